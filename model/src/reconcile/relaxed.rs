@@ -14,7 +14,7 @@ pub(super) fn relaxed(text: &str) -> String {
             [b'/', b'*', ..] => rest.windows(2).skip(2).position(|end| end == b"*/").map_or(1, |end| end + 4),
             _ => 1,
         };
-        let is_comment = matches!(rest, [b'#', ..] | [b'/', b'/' | b'*', ..]) && length > 1;
+        let is_comment = rest[0] == b'#' || rest[0] == b'/' && length > 1;
         match rest[0] {
             _ if is_comment => blank(&mut bytes[at..at + length]),
             b',' => comma = Some(at),
@@ -60,6 +60,7 @@ mod tests {
             ("[1, /* ü\n */ ]", "[1       \n    ]"),
             (r##"["a//b", "\"#", ]"##, r##"["a//b", "\"#"  ]"##),
             ("[1, /* open", "[1, /* open"),
+            ("#\n//\n/**/[]#", " \n  \n    [] "),
             ("[,]", "[ ]"),
         ];
         for (text, expected) in texts {

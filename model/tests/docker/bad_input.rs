@@ -86,3 +86,40 @@ fn a_dry_run_prints_the_plan_and_does_nothing() {
     assert_eq!((checked.rounds, checked.calls), (1, 2));
     scenario.clean();
 }
+
+#[test]
+fn wrong_options_are_named_and_start_nothing() {
+    let Some(mut scenario) = Scenario::new("options", Policy::Steady) else { return };
+    scenario.want("app:1", 1);
+    for (option, value, words) in [
+        ("--trace", "missing/trace", "--trace missing/trace: No such file"),
+        ("--poll", "0", "expected at least 0.1 seconds"),
+        ("--prefix", "a b", "expected a letter or digit"),
+        ("--prefix", "", "expected a letter or digit"),
+    ] {
+        let output = scenario.command().args(["--once", option, value]).output().expect("the agent runs");
+        assert!(!output.status.success() && said(&output).contains(words), "{}", said(&output));
+    }
+    assert!(scenario.containers().is_empty());
+    scenario.clean();
+}
+
+#[test]
+fn each_failed_step_has_one_line_with_its_image() {
+    let Some(mut scenario) = Scenario::new("lines", Policy::Steady) else { return };
+    // The engine refuses capital letters before it asks a registry.
+    scenario.want("localhost:1/NONE:1", 2);
+    let log = said(&scenario.run("--once"));
+    let errors: Vec<_> = log.lines().filter(|line| line.contains("ERROR")).collect();
+    assert!(errors.len() == 2 && errors.iter().all(|line| line.contains("image `localhost:1/NONE:1`")), "{log}");
+    scenario.clean();
+}
+
+#[test]
+fn a_warning_of_the_engine_is_logged() {
+    let Some(mut scenario) = Scenario::new("warning", Policy::Steady) else { return };
+    scenario.want_with("app:needs", 1, &serde_json::json!({ "publishPort": 18083 }));
+    let log = said(&scenario.command().args(["--once", "--network", "host"]).output().expect("the agent runs"));
+    assert!(log.contains("the engine warns: web/0: Published ports are discarded"), "{log}");
+    scenario.clean();
+}

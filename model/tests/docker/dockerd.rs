@@ -27,6 +27,8 @@ pid=$!
 cat >/dev/null
 kill "$pid"
 wait "$pid"
+# The engine leaves this mount behind once a container has used the network `host`.
+umount "$0/exec/netns/default" 2>/dev/null
 rm -rf "$0"
 "#;
 

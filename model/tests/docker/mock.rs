@@ -104,6 +104,16 @@ fn an_image_is_fetched_with_the_login_of_its_registry() {
     assert!(logins[0] > 60 && logins[1] < 10, "{:?}", mock.asked("/images/create"));
 }
 
+#[test]
+fn a_file_of_logins_may_be_empty_or_edited() {
+    let mock = Mock::start();
+    let file = mock.folder.path().join("config.json");
+    for text in ["", "\r\n", "\u{feff}{}", "// none yet\n{\"auths\": {},}"] {
+        fs::write(&file, text).unwrap();
+        mock.engine().with_logins(Some(file.clone())).ensure_image(&ImageRef::new("app:1")).expect(text);
+    }
+}
+
 /// Those that take long take no longer than one of them; and each has the time that it was created with.
 #[test]
 fn containers_end_side_by_side_in_their_own_time() {

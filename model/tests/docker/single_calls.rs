@@ -46,7 +46,7 @@ fn rc_27_create_is_idempotent_per_slot() {
 fn the_engine_receives_every_field_of_a_container() {
     let Some(mut scenario) = Scenario::new("spec", Policy::Published) else { return };
     let mut spec = WorkloadSpec::new("web", "app:1", 1);
-    spec.env = vec!["PATH".into(), "SURELY_NOT_SET".into()];
+    spec.env = vec!["PATH".into(), "SURELY_NOT_SET".into(), "A=1".into()];
     spec.limits.memory_mb = Some(64);
     spec.limits.cpu_floor = Some(250);
     spec.limits.cpu_burst = Some(500);
@@ -58,7 +58,7 @@ fn the_engine_receives_every_field_of_a_container() {
     let id = scenario.engine().create(&order).unwrap();
     let inspected = scenario.raw().with(|docker| async move { docker.inspect_container(id.as_str(), None).await });
     let (config, host) = (inspected.config.unwrap(), inspected.host_config.unwrap());
-    assert_eq!(config.env.unwrap(), [format!("PATH={}", std::env::var("PATH").unwrap())]);
+    assert_eq!(config.env.unwrap(), [format!("PATH={}", std::env::var("PATH").unwrap()), "A=1".to_owned()]);
     assert_eq!((host.memory, host.pids_limit), (Some(64 * 1024 * 1024), Some(32)));
     assert_eq!((host.cpu_shares, host.nano_cpus), (Some(256), Some(500_000_000)));
     assert_eq!((host.readonly_rootfs, host.cap_drop.unwrap()), (Some(true), vec!["NET_RAW".to_owned()]));

@@ -1,7 +1,9 @@
 //! RC-01 to RC-21, RC-29, RC-31 and RC-32: the comparison of desired and actual containers by the policy `Published`.
 
 use crate::support::{container, desired, healthy, legacy, lines, sick, stale, workload};
-use selvedge_model::reconcile::{Action, Container, ContainerState, DesiredState, Step, WorkloadSpec, diff};
+use selvedge_model::reconcile::{
+    Action, Container, ContainerState, DesiredState, Memory, Policy, Step, WorkloadSpec, diff,
+};
 
 #[test]
 fn rc_01_the_same_arguments_give_the_same_plan() {
@@ -256,4 +258,17 @@ fn rd_08_a_duplicate_workload_is_planned_once() {
     state.workloads.push(WorkloadSpec::new("a", "image:2", 2));
     assert!(diff(&state, &[healthy("1", "a", 0)]).is_empty());
     assert_eq!(lines(&diff(&state, &[])), ["start a/0"]);
+}
+
+/// RD-5: the default policy pauses longer after each restart.
+#[test]
+fn rd_05_restarts_back_off() {
+    let (state, crashed) = (desired(&[("a", 1)]), [container("1", "a", 0, ContainerState::Crashed)]);
+    let (mut memory, mut restarts) = (Memory::default(), Vec::new());
+    for round in 0..64 {
+        let (plan, next) = Policy::default().plan(&state, &crashed, &memory);
+        restarts.extend((lines(&plan) == ["restart a/0 (1)"]).then_some(round));
+        memory = next;
+    }
+    assert_eq!(restarts, [0, 2, 6, 14, 30, 61]);
 }

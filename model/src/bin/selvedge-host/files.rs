@@ -15,11 +15,16 @@ pub(crate) fn read_all(options: &Options) -> Result<(Tokens, Workers), String> {
 
 /// Reads a file and parses it. Skips the byte order mark with which some editors begin a file.
 fn read<T, E: Error>(path: &Path, from_json: impl FnOnce(&str) -> Result<T, E>) -> Result<T, String> {
-    let text = fs::read_to_string(path).map_err(|error| format!("{}: {error}", path.display()))?;
+    let bytes = fs::read(path).map_err(|error| format!("{}: {error}", path.display()))?;
+    let text = String::from_utf8(bytes)
+        .map_err(|_| format!("{}: the file is not in UTF-8: save it as such", path.display()))?;
     let text = text.strip_prefix('\u{feff}').unwrap_or(&text);
     from_json(text).map_err(|error| {
-        let is_json = serde_json::from_str::<serde_json::Value>(text).is_ok();
-        let hint = if is_json { "" } else { " (JSON has no comments, and no comma behind the last item)" };
+        let hint = match serde_json::from_str::<serde_json::Value>(text) {
+            Ok(_) => "",
+            Err(error) if error.is_eof() => " (the file is empty or cut off; `--help` shows an example)",
+            Err(_) => " (JSON has no comments, and no comma behind the last item)",
+        };
         format!("{}: {error}{hint}", path.display())
     })
 }

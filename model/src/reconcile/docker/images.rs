@@ -3,6 +3,7 @@
 use super::DockerError;
 use super::connection::Client;
 use super::error::found;
+use crate::reconcile::relaxed::relaxed;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use bollard::auth::DockerCredentials;
@@ -56,10 +57,13 @@ fn registry(name: &str) -> &str {
 fn login(file: &Path, registry: &str) -> Result<Option<DockerCredentials>, String> {
     let fail = |error: &dyn std::fmt::Display| format!("{}: {error}", file.display());
     let text = match fs::read_to_string(file) {
-        Ok(text) => text,
+        Ok(text) => relaxed(&text),
         Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(None),
         Err(error) => return Err(fail(&error)),
     };
+    if text.trim().is_empty() {
+        return Ok(None);
+    }
     let config: Value = serde_json::from_str(&text).map_err(|error| fail(&error))?;
     let helper = config["credHelpers"][registry].as_str().or(config["credsStore"].as_str());
     if let Some(helper) = helper.filter(|helper| !helper.is_empty()) {

@@ -199,6 +199,20 @@ fn ha_12_duplicate_and_invalid_entries_of_workers_are_rejected_with_a_position()
 }
 
 #[test]
+fn a_file_that_is_empty_or_in_another_encoding_is_rejected_with_a_remedy() {
+    for file in ["tokens", "workers"] {
+        let place = Place::new("cat");
+        for (bytes, remedy) in
+            [(&b""[..], "empty or cut off"), (b"{", "empty or cut off"), (b"\xff\xfe{\0}\0", "UTF-8: save it as such")]
+        {
+            fs::write(place.path(file), bytes).unwrap();
+            let said = place.refused(&["--check"]);
+            assert!(said.contains(file) && said.contains(remedy), "{said}");
+        }
+    }
+}
+
+#[test]
 fn events_of_workers_are_private_to_the_user() {
     let place = Place::new("echo; exec sleep 60");
     let (_host, client) = place.start();
