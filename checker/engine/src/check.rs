@@ -1,7 +1,7 @@
 //! Runs a check: explores the reachable worlds of a declaration within a bound, and returns a report.
 
 use crate::declaration::{CommandError, Declaration};
-use crate::limits::{Limits, MAX_COMMANDS, Stop};
+use crate::limits::{Limits, MAX_COMMANDS};
 use crate::progress::Watch;
 use crate::report::{CheckRun, Report};
 use crate::search::{BreadthFirst, Engine, Exact, Slicing};
@@ -77,7 +77,7 @@ pub(crate) fn check_any(
     if options.unbounded.enabled || declaration.system.bounds.is_empty() {
         check_unbounded(declaration, options, make)
     } else {
-        check_within_bound(declaration, options, false, Box::new(make))
+        check_within_bound(declaration, options, Box::new(make))
     }
 }
 
@@ -93,21 +93,15 @@ pub fn check_subject<S: Subject>(
     if options.unbounded.enabled {
         return Err(CommandError::usage("`check_subject` needs a bound: call `check_unbounded`"));
     }
-    check_within_bound(
-        declaration,
-        options,
-        false,
-        Box::new(|system, commands| make(system, commands).map(Opaque::new)),
-    )
+    check_within_bound(declaration, options, Box::new(|system, commands| make(system, commands).map(Opaque::new)))
 }
 
 type MakeSubjectOnce<'a> = Box<dyn FnOnce(&Arc<System>, &[(CommandId, Input)]) -> Result<Opaque, String> + 'a>;
 
-/// Checks within a bound. A caller that reads `only_verdicts` does not mind if the worlds are too many to count.
+/// Checks within a bound.
 pub(crate) fn check_within_bound(
     declaration: &Declaration,
     options: &Options,
-    only_verdicts: bool,
     make: MakeSubjectOnce<'_>,
 ) -> Result<Report, CommandError> {
     let system = &declaration.system;
@@ -154,11 +148,10 @@ pub(crate) fn check_within_bound(
         started,
         watch: Arc::clone(&options.watch),
     };
-    let mut explored = engine.explore(&task).map_err(|fault| CommandError {
+    let explored = engine.explore(&task).map_err(|fault| CommandError {
         message: format!("error: internal error of the checker, please report it: {fault}"),
         exit: Exit::Internal,
     })?;
-    explored.stop.take_if(|stop| only_verdicts && *stop == Stop::Numbers);
     let run = CheckRun {
         declaration,
         bound,

@@ -54,7 +54,7 @@ pub enum Stop {
     Time,
     /// The worlds need more than [`Limits::bytes`].
     Memory,
-    /// There are more worlds than 64 bits can count.
+    /// No search ends for this reason: see [`Report::has_saturated_counts`](crate::report::Report::has_saturated_counts).
     Numbers,
     /// [`Watch::interrupt`](crate::progress::Watch::interrupt) or Ctrl-C asked the search to end.
     Interrupted,

@@ -281,9 +281,9 @@ fn engines_agree_on_several_entities() {
 }
 
 /// Nine identities have 4.3e17 worlds, which fit into 64 bits, but their steps do not. For ten, even the number of
-/// worlds is too large. A check with an inexact count is incomplete.
+/// worlds is too large, which changes no verdict.
 #[test]
-fn an_overflowing_count_is_incomplete() {
+fn ten_names_get_the_verdicts_of_nine() {
     let bounds = |names: u32| {
         LOOM_AGENT.replace(
             "bound xl {\n            LoomAgent: 4;\n            generation: 1..=3;",
@@ -291,10 +291,9 @@ fn an_overflowing_count_is_incomplete() {
         )
     };
     let check = |names| interpreted(&loom_agent(&bounds(names)), &within("xl", EngineChoice::Exact));
-    let ten = check(10);
-    assert_eq!(ten.verdict, Verdict::Incomplete);
-    assert_eq!(ten.incomplete.as_deref(), Some("there are more worlds than 64 bits can count"));
-    let nine = check(9);
+    let (nine, ten) = (check(9), check(10));
+    assert_eq!((ten.verdict, ended(&ten, Verdict::Holds)), (Verdict::Holds, ended(&nine, Verdict::Holds)));
+    assert_eq!((nine.has_saturated_counts(), ten.has_saturated_counts()), (false, true));
     assert_eq!((nine.verdict, nine.incomplete.as_deref()), (Verdict::Holds, None));
     assert_eq!(nine.worlds, 91usize.pow(9));
     assert_eq!(nine.steps, 91u128.pow(9) * nine.commands as u128);

@@ -112,12 +112,14 @@ fn a_check_beyond_the_memory_limit_is_incomplete() {
     assert_eq!(report.verdict, Verdict::Incomplete, "{:?}", report.rules);
 }
 
-/// A check with more worlds than 64 bits can count is incomplete.
+/// There are 9^26 worlds, and only a rule that relates rows needs each of them.
 #[test]
-fn more_worlds_than_numbers_are_incomplete() {
-    let text = changed(DOOR, "bound two { Door: 2;", "bound two { Door: 26;");
-    let report = interpreted(&declared(&text), &within("two", EngineChoice::Exact));
-    assert_eq!(report.verdict, Verdict::Incomplete, "9^26 worlds, told as {}", report.worlds);
+fn more_worlds_than_numbers_are_incomplete_only_if_a_rule_relates_rows() {
+    for (rule, verdict) in [("", Verdict::Holds), ("always r: count(one in Door) < 26;", Verdict::Incomplete)] {
+        let text = changed(DOOR, "bound two { Door: 2;", &format!("{rule} bound two {{ Door: 26;"));
+        let report = interpreted(&declared(&text), &within("two", EngineChoice::Exact));
+        assert_eq!((report.verdict, report.has_saturated_counts()), (verdict, true));
+    }
 }
 
 /// An incomplete search must not report unreached items as missing.

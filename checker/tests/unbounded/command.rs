@@ -53,3 +53,50 @@ fn wrong_requests_name_their_remedy() {
         assert!(exit == 2 && text.contains(words), "{arguments}: {text}");
     }
 }
+
+#[test]
+fn reports_for_people_give_each_rule_its_scope_and_its_grounds() {
+    let short = "fields a: Int;\nmake(a: Int) when input.a > 0 => set { a }\nbound b { E: 2; a: 0..=1; }
+        always proved: all x in E: x.a > 0;\nalways few: count(x in E) < 50;\nalways wrong: all x in E: x.a != 42;";
+    for format in ["text", "markdown", "html"] {
+        let (_, text) =
+            run("scopes", short, &format!("check short.life --unbounded --solver ./missing --format {format}"));
+        let text = text.replace('\\', "");
+        let after = |name: &str, words: &str| {
+            let rest = text.lines().find_map(|line| line.split_once(name)?.1.split_once(words));
+            rest.unwrap_or_else(|| panic!("{format}: no `{words}` after `{name}`:\n{text}")).1
+        };
+        after("wrong", "by example");
+        for (rule, scope, ground) in [
+            ("proved", "for every value and any number of rows [", "enough for any number"),
+            ("few", "within the bound b [", "more than 8 rows"),
+        ] {
+            after(&format!("[{}] searched", &after(rule, scope)[..1]), ground);
+        }
+        assert!(text.contains(", unbounded") && text.matches("Install Z3").count() == 1, "{format}: {text}");
+    }
+}
+
+/// The rules are about the second entity, so the first row exercises none of them.
+#[test]
+fn a_bound_with_more_worlds_than_64_bits_holds_and_marks_its_counts() {
+    let short = "fields a: Int;\nmake(a: Int) => set { a }
+        entity F { key id: Int; states initial New, final Done; move end: New -> Done; }
+        command Go(id: Int) on F[id] { made when absent => create; ended when in New => move end; idle otherwise => keep; }
+        always r: all x in F: x in Done implies x.id > 0;
+        eventually e under fair Go: all x in F: x in New leads to x in Done;
+        bound few { E: 2; F: 2; a: 1..=5; }\nbound many { E: 26; F: 2; a: 1..=5; }";
+    let words = "at least 18,446,744,073,709,551,615";
+    for (format, mark) in [
+        ("text", words),
+        ("markdown", words),
+        ("html", words),
+        ("json", "counts_saturated"),
+        ("junit", "counts_saturated"),
+    ] {
+        for bound in ["few", "many"] {
+            let (exit, text) = run("many", short, &format!("check short.life --bound {bound} --format {format}"));
+            assert_eq!((exit, text.contains(mark)), (0, bound == "many"), "{text}");
+        }
+    }
+}

@@ -35,6 +35,8 @@ struct SystemEntry<'a> {
     factors: BTreeMap<&'a str, u128>,
     worlds: usize,
     steps: u128,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    counts_saturated: bool,
     depth: u32,
     outcomes: ShareEntry<'a>,
     moves: ShareEntry<'a>,
@@ -130,6 +132,7 @@ fn system(report: &Report) -> SystemEntry<'_> {
         factors: report.factors.iter().map(|(command, count)| (command.as_str(), *count)).collect(),
         worlds: report.worlds,
         steps: report.steps,
+        counts_saturated: report.has_saturated_counts(),
         depth: report.depth,
         outcomes: part(&report.coverage.outcomes),
         moves: part(&report.coverage.moves),

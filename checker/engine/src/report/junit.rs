@@ -109,7 +109,8 @@ fn properties(out: &mut String, report: &Report) {
         ("hazards", report.findings.len().to_string()),
     ];
     out.push_str("    <properties>\n");
-    for (name, value) in all {
+    let saturated = report.has_saturated_counts().then(|| ("counts_saturated", true.to_string()));
+    for (name, value) in all.into_iter().chain(saturated) {
         let _ = writeln!(out, "      <property name=\"{name}\" value=\"{}\"/>", xml(&value));
     }
     out.push_str("    </properties>\n");

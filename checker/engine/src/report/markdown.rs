@@ -1,6 +1,7 @@
 //! The report as Markdown, for the summary of a job or a comment on a pull request.
 
 use crate::report::phrases::{field_change, on_one_line, reason, short_step, sizes, step_result, undecided_reason};
+use crate::report::scope::NumberedGrounds;
 use crate::report::{Report, RuleReport, Share, StepReport, code_spans};
 use crate::rules::Kind;
 use crate::support::numbers::{grouped, plural};
@@ -19,7 +20,7 @@ pub fn markdown(verdict: Verdict, reports: &[Report]) -> String {
     if reports.len() > 1 {
         let mut table = Table::new(["System", "Bound", "Verdict", "Worlds", "Steps"]);
         for report in reports {
-            let [worlds, steps] = [report.worlds as u128, report.steps].map(grouped);
+            let [worlds, steps] = [report.worlds as u128, report.steps].map(|count| report.qualified(grouped(count)));
             let verdict = badge(report.verdict).to_owned();
             table.row([code(&report.system), code(&report.bound), verdict, worlds, steps]);
         }
@@ -54,8 +55,8 @@ fn badge(verdict: Verdict) -> &'static str {
 }
 
 fn system(out: &mut String, report: &Report) {
-    let (name, bound) = (code(&report.system), code(&report.bound));
-    let _ = writeln!(out, "### {name}, bound {bound}: {}\n", badge(report.verdict));
+    let (name, bound) = (code(&report.system), report.bound_text(code));
+    let _ = writeln!(out, "### {name}, {bound}: {}\n", badge(report.verdict));
     let _ = writeln!(out, "{}\n", sizes(report));
     let how = [
         ("Subject", prose(report.subject)),
@@ -72,7 +73,9 @@ fn details(out: &mut String, report: &Report) {
     coverage(out, report);
     rules(out, report);
     hazards(out, report);
-    factors(out, report);
+    if report.unbounded.is_none() {
+        factors(out, report);
+    }
 }
 
 /// The rules that do not hold, with their counterexamples. Unlike the sections below, this one is not collapsed.
@@ -145,17 +148,23 @@ fn rules(out: &mut String, report: &Report) {
     let rules: Vec<&RuleReport> = report.rules.iter().filter(|rule| rule.kind != Kind::Hazard).collect();
     let holding = rules.iter().filter(|rule| rule.verdict == Verdict::Holds).count();
     let summary = format!("{holding} of {} hold", plural(rules.len(), "rule"));
-    let mut table = Table::new(["Verdict", "Rule", "", "Worlds", "Description"]);
+    let mut table = Table::new(["Verdict", "Rule", "", NumberedGrounds::column(report), "Description"]);
+    let mut grounds = NumberedGrounds::default();
     for rule in rules {
-        let worlds = grouped(rule.worlds_exercised);
+        let scope = prose(&grounds.cell(report, rule));
         let [verdict, kind] = [badge(rule.verdict), rule.kind.word()].map(str::to_owned);
-        table.row([verdict, code(&rule.name), kind, worlds, prose(&on_one_line(&rule.says))]);
+        table.row([verdict, code(&rule.name), kind, scope, prose(&on_one_line(&rule.says))]);
     }
     for name in &report.not_applicable {
         let reason = report.not_applicable_reason(name);
         table.row(["not applicable".to_owned(), code(name), String::new(), String::new(), reason]);
     }
-    folded(out, &summary, |out| table.write(out));
+    folded(out, &summary, |out| {
+        table.write(out);
+        for line in grounds.lines(report) {
+            let _ = writeln!(out, "{}\n", prose(&line));
+        }
+    });
 }
 
 fn hazards(out: &mut String, report: &Report) {

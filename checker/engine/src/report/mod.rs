@@ -76,7 +76,7 @@ pub struct Report {
     pub factors: Vec<(String, u128)>,
     /// The total number of commands within the bound.
     pub commands: usize,
-    /// The number of distinct worlds, including the initial one.
+    /// The number of distinct worlds, including the initial one. See [`Report::has_saturated_counts`].
     pub worlds: usize,
     /// The number of executed steps: a complete exploration executes every command in every world.
     pub steps: u128,
@@ -187,6 +187,13 @@ impl Finding {
 }
 
 impl Report {
+    /// Returns true if there are more worlds than `worlds` can count. The numbers of worlds and steps, also those of
+    /// the rules, are then lower bounds. No verdict depends on them.
+    #[must_use]
+    pub fn has_saturated_counts(&self) -> bool {
+        self.worlds == usize::MAX
+    }
+
     /// The report on a subject that cannot decode the commands of the bound.
     #[must_use]
     pub fn unusable(declaration: &Declaration, bound: &Bound, engine: EngineChoice, fault: String) -> Self {

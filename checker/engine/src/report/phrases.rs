@@ -59,14 +59,16 @@ pub(super) fn reason(report: &Report, rule: &RuleReport) -> String {
     if !rule.detail.is_empty() && rule.verdict != Verdict::Holds {
         return rule.detail.clone();
     }
+    let within =
+        if report.scope(&rule.name).is_none_or(|scope| scope.bound.is_some()) { " within the bound" } else { "" };
     match rule.verdict {
         Verdict::Holds => String::new(),
-        Verdict::Vacuous => "It was never exercised within the bound.".to_owned(),
+        Verdict::Vacuous => format!("It was never exercised{within}."),
         Verdict::Incomplete => undecided_reason(report),
         Verdict::Violated => {
             let finding = match &rule.path {
                 _ if rule.loop_from.is_some() => describe_run(rule),
-                None => "No world and no step within the bound satisfies it.".to_owned(),
+                None => format!("No world and no step{within} satisfies it."),
                 Some(path) if path.is_empty() => "Violated in the initial world, before any command.".to_owned(),
                 Some(path) => format!("Violated after {}.", plural(path.len(), "step")),
             };
@@ -94,6 +96,25 @@ pub(super) fn describe_run(rule: &RuleReport) -> String {
 }
 
 impl Report {
+    /// Marks a count of worlds or steps as a lower bound if it is one.
+    pub(super) fn qualified(&self, count: String) -> String {
+        if self.has_saturated_counts() && count.starts_with(|first: char| ('1'..='9').contains(&first)) {
+            format!("at least {count}")
+        } else {
+            count
+        }
+    }
+
+    /// `227 worlds`, or `154 arrangements` in a check without a bound.
+    pub(super) fn worlds_text(&self) -> String {
+        self.qualified(plural(self.worlds, if self.unbounded.is_some() { "arrangement" } else { "world" }))
+    }
+
+    /// `bound small` or `unbounded`. `style` formats the bound's name.
+    pub(super) fn bound_text(&self, style: fn(&str) -> String) -> String {
+        if self.unbounded.is_some() { "unbounded".to_owned() } else { format!("bound {}", style(&self.bound)) }
+    }
+
     /// The violated rules, then the vacuous ones. Each needs an explanation of its own.
     pub(super) fn unmet(&self) -> Vec<&RuleReport> {
         let is_unmet = |rule: &&RuleReport| matches!(rule.verdict, Verdict::Violated | Verdict::Vacuous);
@@ -128,12 +149,12 @@ pub(super) fn complete(report: &Report) -> String {
 pub(super) fn sizes(report: &Report) -> String {
     if report.unbounded.is_some() {
         let proved = report.bound_says.trim_end_matches('.');
-        return format!("{} · {} · {proved}", plural(report.worlds, "arrangement"), complete(report));
+        return format!("{} · {} · {proved}", report.worlds_text(), complete(report));
     }
     format!(
         "{} · {} · depth {} · {}",
-        plural(report.worlds, "world"),
-        plural(report.steps, "step"),
+        report.worlds_text(),
+        report.qualified(plural(report.steps, "step")),
         report.depth,
         complete(report)
     )

@@ -1,6 +1,8 @@
 //! The scope of each verdict in a check without a bound.
 
-use crate::report::Report;
+use crate::report::{Report, RuleReport};
+use crate::support::numbers::grouped;
+use crate::verdict::Verdict;
 use serde::Serialize;
 
 /// The worlds about which a verdict speaks.
@@ -59,5 +61,43 @@ impl Report {
     #[must_use]
     pub fn scope(&self, rule: &str) -> Option<&VerdictScope> {
         self.unbounded.as_ref()?.scopes.iter().find(|(name, _)| name == rule).map(|(_, scope)| scope)
+    }
+}
+
+/// The grounds of the verdicts written so far, to which these refer by number.
+#[derive(Default)]
+pub(super) struct NumberedGrounds(Vec<String>);
+
+impl NumberedGrounds {
+    /// Describes the extent of a verdict, with the number of its ground.
+    pub(super) fn cite(&mut self, verdict: Verdict, scope: &VerdictScope) -> String {
+        if scope.reason.is_empty() {
+            return scope.words();
+        }
+        let index = self.0.iter().position(|known| *known == scope.reason).unwrap_or(self.0.len());
+        if index == self.0.len() {
+            self.0.push(scope.reason.clone());
+        }
+        let words = if verdict == Verdict::Incomplete { "see".to_owned() } else { scope.words() };
+        format!("{words} [{}]", index + 1)
+    }
+
+    /// Returns the heading of the column that [`NumberedGrounds::cell`] fills.
+    pub(super) fn column(report: &Report) -> &'static str {
+        if report.unbounded.is_some() { "Scope" } else { "Worlds" }
+    }
+
+    /// Returns the scope of a rule for a table; within a bound, the number of worlds that exercised it.
+    pub(super) fn cell(&mut self, report: &Report, rule: &RuleReport) -> String {
+        match report.scope(&rule.name) {
+            Some(scope) => self.cite(rule.verdict, scope),
+            None => report.qualified(grouped(rule.worlds_exercised)),
+        }
+    }
+
+    /// Lists the cited grounds with their numbers, and then the notes on the whole check.
+    pub(super) fn lines(&self, report: &Report) -> Vec<String> {
+        let grounds = self.0.iter().zip(1..).map(|(ground, number)| format!("[{number}] {ground}"));
+        grounds.chain(report.unbounded.iter().flat_map(|unbounded| unbounded.notes.clone())).collect()
     }
 }

@@ -1,7 +1,8 @@
 //! The report as text for people.
 
 use crate::report::phrases::{describe_run, describe_start, field_change, short_step, step_result};
-use crate::report::{Report, RuleReport, Share, StepReport, VerdictScope};
+use crate::report::scope::NumberedGrounds;
+use crate::report::{Report, RuleReport, Share, StepReport};
 use crate::rules::Kind;
 use crate::support::numbers::{grouped, plural};
 use crate::verdict::Verdict;
@@ -33,7 +34,7 @@ const NO_BREAK: char = '\u{a0}';
 /// All reports as text. If there are several, a summary follows at the end, where a terminal shows it.
 #[must_use]
 pub fn text(verdict: Verdict, reports: &[Report], style: Style) -> String {
-    let page = || Page { style, out: String::new(), grounds: Vec::new() };
+    let page = || Page { style, out: String::new(), grounds: NumberedGrounds::default() };
     let mut parts: Vec<String> = reports.iter().map(|report| page().report(report)).collect();
     if reports.len() > 1 {
         parts.push(page().summary(verdict, reports));
@@ -44,8 +45,7 @@ pub fn text(verdict: Verdict, reports: &[Report], style: Style) -> String {
 struct Page {
     style: Style,
     out: String,
-    /// The grounds of the verdicts so far, to which their lines refer by number.
-    grounds: Vec<String>,
+    grounds: NumberedGrounds,
 }
 
 #[derive(Clone, Copy)]
@@ -116,7 +116,7 @@ impl Page {
     fn head(&mut self, report: &Report) {
         let name = self.inked(Ink::Strong, &report.system);
         let verdict = self.inked(ink(report.verdict), report.verdict.word());
-        self.line(0, &format!("{name}, {}: {verdict}", bound(report)));
+        self.line(0, &format!("{name}, {}: {verdict}", report.bound_text(str::to_owned)));
         if !report.bound_says.is_empty() {
             let says = self.inked(Ink::Faint, &report.bound_says.replace('\n', " "));
             self.line(2, &says);
@@ -129,8 +129,12 @@ impl Page {
             None => "complete".to_owned(),
             Some(reason) => self.inked(Ink::Warn, &format!("not complete: {reason}")),
         };
-        let sizes =
-            format!("{} · {} · depth {} · {complete}", worlds(report), plural(report.steps, "step"), report.depth);
+        let sizes = format!(
+            "{} · {} · depth {} · {complete}",
+            report.worlds_text(),
+            report.qualified(plural(report.steps, "step")),
+            report.depth
+        );
         self.line(2, &sizes);
         let factors: Vec<String> =
             report.factors.iter().map(|(command, count)| format!("{command}{NO_BREAK}{}", grouped(*count))).collect();
@@ -171,7 +175,7 @@ impl Page {
             self.out.push('\n');
             self.line(2, &title);
             for rule in group {
-                self.rule(rule, report.scope(&rule.name));
+                self.rule(report, rule);
             }
             if wanted && !report.not_applicable.is_empty() {
                 let within = if report.unbounded.is_some() { "" } else { " within this bound" };
@@ -184,35 +188,22 @@ impl Page {
 
     /// Writes the grounds of the verdicts and the notes of a check without a bound.
     fn grounds(&mut self, report: &Report) {
-        let Some(unbounded) = &report.unbounded else { return };
+        if report.unbounded.is_none() {
+            return;
+        }
         let title = self.inked(Ink::Strong, "Grounds");
         self.out.push('\n');
         self.line(2, &title);
-        for (index, ground) in std::mem::take(&mut self.grounds).iter().enumerate() {
-            self.line(INDENT, &format!("[{}] {ground}", index + 1));
-        }
-        for note in &unbounded.notes {
-            self.line(INDENT, note);
+        for line in self.grounds.lines(report) {
+            self.line(INDENT, &line);
         }
     }
 
-    /// Describes the extent of a verdict, with the number of its ground.
-    fn extent(&mut self, verdict: Verdict, scope: &VerdictScope) -> String {
-        if scope.reason.is_empty() {
-            return scope.words();
-        }
-        let index = self.grounds.iter().position(|known| *known == scope.reason).unwrap_or(self.grounds.len());
-        if index == self.grounds.len() {
-            self.grounds.push(scope.reason.clone());
-        }
-        let words = if verdict == Verdict::Incomplete { "see".to_owned() } else { scope.words() };
-        format!("{words} [{}]", index + 1)
-    }
-
-    fn rule(&mut self, rule: &RuleReport, scope: Option<&VerdictScope>) {
+    fn rule(&mut self, report: &Report, rule: &RuleReport) {
+        let scope = report.scope(&rule.name);
         let extent = match scope {
-            Some(scope) => self.extent(rule.verdict, scope),
-            None => format!("in {}", plural(rule.worlds_exercised, "world")),
+            Some(scope) => self.grounds.cite(rule.verdict, scope),
+            None => format!("in {}", report.qualified(plural(rule.worlds_exercised, "world"))),
         };
         self.row(rule.verdict, &kind_and_name(rule), RULES, &extent);
         if rule.verdict != Verdict::Holds {
@@ -242,7 +233,7 @@ impl Page {
         let names: Vec<String> = reports.iter().map(name_and_bound).collect();
         let column = names.iter().map(|name| name.chars().count()).max().unwrap_or_default();
         for (report, name) in reports.iter().zip(&names) {
-            self.row(report.verdict, name, column, &format!("in {}", worlds(report)));
+            self.row(report.verdict, name, column, &format!("in {}", report.worlds_text()));
             let why: Vec<String> =
                 report.unmet().into_iter().map(kind_and_name).chain(report.incomplete.clone()).collect();
             if !why.is_empty() {
@@ -326,15 +317,7 @@ impl Page {
 
 /// The name of a system and its bound.
 fn name_and_bound(report: &Report) -> String {
-    format!("{}, {}", report.system, bound(report))
-}
-
-fn bound(report: &Report) -> String {
-    if report.unbounded.is_some() { "unbounded".to_owned() } else { format!("bound {}", report.bound) }
-}
-
-fn worlds(report: &Report) -> String {
-    plural(report.worlds, if report.unbounded.is_some() { "arrangement" } else { "world" })
+    format!("{}, {}", report.system, report.bound_text(str::to_owned))
 }
 
 /// The name of a rule, after its kind if it is declared.

@@ -83,7 +83,7 @@ impl UnboundedCheck<'_> {
             if let Some(bound) = self.bound.filter(|_| !is_decided) {
                 let bounded = match &mut bounded {
                     Some(bounded) => bounded,
-                    none => none.insert(check_within_bound(self.declaration, self.options, true, Box::new(self.make))?),
+                    none => none.insert(check_within_bound(self.declaration, self.options, Box::new(self.make))?),
                 };
                 use_bound(form, bound, find(&bounded.rules), &mut rule, &mut scope);
             }

@@ -68,7 +68,7 @@ fn page(verdict: Verdict, reports: &[Report], stamp: &str) -> String {
 /// The verdict and the rules that do not hold, then everything else in collapsed sections.
 fn system(out: &mut String, id: &str, report: &Report, is_alone: bool) {
     let policy = report.policy.map_or_else(String::new, |policy| format!(", policy {policy}"));
-    let title = text(&format!("{}, bound {}{policy}", report.system, report.bound));
+    let title = text(&format!("{}, {}{policy}", report.system, report.bound_text(str::to_owned)));
     let _ = writeln!(out, "<section class=\"system\" id=\"{id}\">\n<h2>{title}</h2>");
     summary::banner(out, report);
     let failures = rules::failures(report);

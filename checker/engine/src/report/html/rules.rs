@@ -3,28 +3,32 @@
 use crate::report::html::markup::{HtmlTable, code, codes, number, plain, prose, text, verdict};
 use crate::report::html::path::{PathEnd, path_section};
 use crate::report::phrases::{on_one_line, reason, short_step, undecided_reason};
+use crate::report::scope::NumberedGrounds;
 use crate::report::{Report, RuleReport, StepReport};
 use crate::rules::Kind;
-use crate::support::numbers::{grouped, plural};
+use crate::support::numbers::plural;
 use crate::verdict::Verdict;
 use selvedge_spec::ir::Rule;
 use selvedge_spec::print::Printer;
 use std::fmt::Write as _;
 
-/// Every rule, those that do not hold first.
+/// Every rule, those that do not hold first, and the grounds of their scopes.
 pub(super) fn table(report: &Report) -> String {
-    let mut table = HtmlTable::new("rules stacked", "Every rule", ["Rule", "Verdict", "Kind", "Worlds", "Description"]);
+    let head = ["Rule", "Verdict", "Kind", NumberedGrounds::column(report), "Description"];
+    let mut table = HtmlTable::new("rules stacked", "Every rule", head);
+    let mut grounds = NumberedGrounds::default();
     let mut rules: Vec<&RuleReport> = report.rules.iter().collect();
     rules.sort_by_key(|rule| std::cmp::Reverse(rule.verdict));
     for rule in rules {
         let is_found = rule.kind == Kind::Hazard && rule.verdict == Verdict::Holds;
         let found = if is_found { ", found" } else { "" };
+        let scope = text(&grounds.cell(report, rule));
         table.row(
             &code(&rule.name),
             [
                 plain(verdict(rule.verdict)),
                 ("kind", format!("{}{found}", rule.kind.word())),
-                number(grouped(rule.worlds_exercised)),
+                if report.unbounded.is_some() { plain(scope) } else { number(scope) },
                 plain(meaning(report, rule)),
             ],
         );
@@ -33,7 +37,8 @@ pub(super) fn table(report: &Report) -> String {
         let reason = text(&report.not_applicable_reason(name));
         table.row(&code(name), [plain("not applicable"), plain(""), plain(""), plain(reason)]);
     }
-    table.finish()
+    let grounds: String = grounds.lines(report).iter().map(|line| format!("<p>{}</p>\n", prose(line))).collect();
+    table.finish() + &grounds
 }
 
 /// A rule's description and its declared condition.

@@ -18,8 +18,8 @@ pub(super) fn overview(out: &mut String, reports: &[Report]) {
             [
                 plain(code(&report.bound)),
                 plain(verdict(report.verdict)),
-                number(grouped(report.worlds)),
-                number(grouped(report.steps)),
+                number(report.qualified(grouped(report.worlds))),
+                number(report.qualified(grouped(report.steps))),
                 number(report.depth.to_string()),
             ],
         );
@@ -43,9 +43,12 @@ pub(super) fn banner(out: &mut String, report: &Report) {
 
 fn sentence(report: &Report) -> String {
     let with = |wanted: Verdict| report.rules.iter().filter(|rule| rule.verdict == wanted).count() as u128;
-    let worlds = plural(report.worlds, "world");
+    let worlds = report.worlds_text();
     let all = report.rules.len() as u128;
     let mut parts = match report.verdict {
+        Verdict::Holds if report.unbounded.is_some() || report.has_saturated_counts() => {
+            vec![format!("All {} hold", plural(all, "rule"))]
+        }
         Verdict::Holds => vec![format!("All {} hold in all {worlds}", plural(all, "rule"))],
         _ => vec![format!("Of {} in {worlds}, {} hold", plural(all, "rule"), grouped(with(Verdict::Holds)))],
     };
@@ -72,8 +75,8 @@ pub(super) fn figures(report: &Report) -> String {
     let coverage = &report.coverage;
     let share = |share: &Share| format!("{}<small> of {}</small>", share.reached, share.declared);
     let figures = [
-        ("Worlds", grouped(report.worlds)),
-        ("Steps", grouped(report.steps)),
+        (if report.unbounded.is_some() { "Arrangements" } else { "Worlds" }, report.qualified(grouped(report.worlds))),
+        ("Steps", report.qualified(grouped(report.steps))),
         ("Depth", report.depth.to_string()),
         ("Commands", grouped(report.commands)),
         ("Outcomes reached", share(&coverage.outcomes)),
@@ -82,7 +85,7 @@ pub(super) fn figures(report: &Report) -> String {
         ("Cells reached", share(&coverage.cells)),
     ];
     let mut out = String::from("<dl class=\"figures\">");
-    for (name, value) in figures {
+    for (name, value) in figures.into_iter().filter(|(name, _)| report.unbounded.is_none() || *name != "Commands") {
         let _ = write!(out, "<div><dt>{name}</dt><dd>{value}</dd></div>");
     }
     out.push_str("</dl>\n");

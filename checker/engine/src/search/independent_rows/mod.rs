@@ -54,7 +54,6 @@ struct ProductSearch<'a> {
 
 impl ProductSearch<'_> {
     fn explore(&self) -> Result<Explored, String> {
-        let is_too_large = (self.product.size() > u128::from(u64::MAX)).then_some(Stop::Numbers);
         let mut stop = self.rows.iter().find_map(|row| row.stop);
         let expected_levels = self.count_levels();
         let (result, method) = match self.symmetry_classes() {
@@ -67,12 +66,13 @@ impl ProductSearch<'_> {
         }
         let graphs: Vec<_> = self.rows.iter().map(|row| &row.graph as &dyn liveness::WorldGraph).collect();
         let mut liveness = liveness::check(self.task, &graphs)?;
-        // This reason comes last: it says that nothing but the count is incomplete.
-        stop = stop.or(liveness.stop).or(is_too_large);
-        if stop == Some(Stop::Numbers) {
-            // A difference of two counts that overflowed is 0, so one row gives the better lower bound.
-            for (rule, alone) in liveness::check(self.task, &graphs[..1])?.rulings {
-                liveness.rulings.entry(rule).and_modify(|all| all.exercised = all.exercised.max(alone.exercised));
+        stop = stop.or(liveness.stop);
+        if self.exceeds_64_bits() {
+            // The difference of two saturated counts is 0, which would make a rule vacuous. Each row gives a lower bound.
+            for graph in graphs {
+                for (rule, alone) in liveness::check(self.task, &[graph])?.rulings {
+                    liveness.rulings.entry(rule).and_modify(|all| all.exercised = all.exercised.max(alone.exercised));
+                }
             }
         }
         Ok(self.result(&result, stop, method, &liveness))
@@ -103,7 +103,7 @@ impl ProductSearch<'_> {
     /// Enumerates all combinations if they fit into memory and are few, or if a rule or a limit needs each of them.
     /// Otherwise returns the computed numbers.
     fn enumerate_combinations(&self, expected_levels: &[u64]) -> (SweepResult, Method) {
-        let fits = self.product.bytes() <= u128::from(self.task.limits.max_bytes());
+        let fits = !self.exceeds_64_bits() && self.product.bytes() <= u128::from(self.task.limits.max_bytes());
         let is_needed = !self.cross_row_rules.is_empty() || self.has_size_limit();
         if fits && (is_needed || self.product.size() <= MAX_ENUMERATED) {
             let method = if self.task.subject.lags() { Method::OneByOne } else { Method::Exhaustion(self.sizes()) };
@@ -122,10 +122,9 @@ impl ProductSearch<'_> {
     fn symmetry_classes(&self) -> Option<SymmetryClasses> {
         let distinguishes_keys =
             |rule: &CrossRowRule<'_>| distinguishes_keys(rule.body) || distinguishes_keys(rule.premise);
-        let fits_into_u64 = self.product.size() <= u128::from(u64::MAX);
         if !self.task.symmetry
             || self.has_size_limit()
-            || !fits_into_u64
+            || self.exceeds_64_bits()
             || self.cross_row_rules.iter().any(distinguishes_keys)
         {
             return None;
@@ -168,6 +167,11 @@ impl ProductSearch<'_> {
     /// Returns the sizes of the rows' state spaces.
     fn sizes(&self) -> Vec<usize> {
         self.rows.iter().map(RowStateSpace::len).collect()
+    }
+
+    /// Returns true if the number of combinations needs more than 64 bits.
+    fn exceeds_64_bits(&self) -> bool {
+        self.product.size() > u128::from(u64::MAX)
     }
 
     fn has_size_limit(&self) -> bool {

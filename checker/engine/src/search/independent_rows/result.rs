@@ -89,25 +89,28 @@ impl ProductSearch<'_> {
     fn count_exercised(&self, rule: RuleId, worlds: u64) -> u64 {
         if rule == Builtin::OthersUntouched.into() {
             // Each existing row exercises this rule, because the commands to all other rows must leave it unchanged.
-            let without_rows = self.rows.iter().map(RowStateSpace::count_without_row).fold(1, u64::saturating_mul);
-            return if self.rows.len() > 1 { worlds.saturating_sub(without_rows) } else { 0 };
+            let with_row = self.rows.iter().map(|row| row.len() as u64 - row.count_without_row());
+            return if self.rows.len() > 1 { self.count_with_any(with_row, worlds) } else { 0 };
         }
-        let exercised = |row: &RowStateSpace| row.graph.record(rule).exercised;
-        let not_exercised = self.rows.iter().map(|row| row.len() as u64 - exercised(row));
-        // After a limit was reached, the difference is only a lower bound, and one row alone can exceed it.
-        worlds
-            .saturating_sub(not_exercised.fold(1, u64::saturating_mul))
-            .max(self.rows.iter().map(exercised).max().unwrap_or(0))
-            .min(worlds)
+        self.count_with_any(self.rows.iter().map(|row| row.graph.record(rule).exercised), worlds)
+    }
+
+    /// Counts the combinations in which some local world has a property, given the number of such worlds of each row.
+    /// If a limit was reached or a count saturates, the result is a lower bound, and it is 0 only if all numbers are.
+    fn count_with_any(&self, counts: impl Iterator<Item = u64>, worlds: u64) -> u64 {
+        let (mut without, mut most) = (1u64, 0);
+        for (row, count) in self.rows.iter().zip(counts) {
+            without = without.saturating_mul(row.len() as u64 - count);
+            most = most.max(count);
+        }
+        worlds.saturating_sub(without).max(most).min(worlds)
     }
 
     /// Returns the result of the rule about resettable entities: the nearest violation of all rows.
     fn resettable_ruling(&self, worlds: u64) -> Ruling {
         let rulings = self.rows.iter().map(|row| liveness::check_resettable(&self.task.system, &row.graph));
         let rulings: Vec<Ruling> = rulings.collect();
-        let not_exercised = self.rows.iter().zip(&rulings).map(|(row, ruling)| row.len() as u64 - ruling.exercised);
-        let exercised = worlds.saturating_sub(not_exercised.fold(1, u64::saturating_mul));
-        let exercised = rulings.iter().map(|ruling| ruling.exercised).fold(exercised, u64::max);
+        let exercised = self.count_with_any(rulings.iter().map(|ruling| ruling.exercised), worlds);
         let length = |ruling: &Ruling| ruling.decided.as_ref().map_or(usize::MAX, Vec::len);
         let nearest = rulings.into_iter().min_by_key(length).unwrap_or_default();
         Ruling { exercised, ..nearest }
