@@ -3,7 +3,8 @@
 //! The program uses the engine as a user's test does, without its features. `SELVEDGE_COMPILED` sets the number of
 //! declarations.
 
-use crate::random::declarations;
+use crate::random::{ARRANGEMENTS, declarations};
+use selvedge_engine::declaration::Declaration;
 use std::fs;
 use std::path::Path;
 use std::process::Command;
@@ -13,7 +14,7 @@ fn compare<S: selvedge::Store + 'static>(text: &'static str) -> usize {
     use selvedge_engine::{GeneratedSystem, check};
     let system = GeneratedSystem::new::<S>("drawn", "drawn.life", text, "");
     let (declaration, mut options) = (system.declaration(false).unwrap(), check::Options::default());
-    options.limits.worlds = Some(30);
+    options.limits.worlds = Some(ARRANGEMENTS);
     let generated = system.check(&declaration, &options).unwrap();
     let interpreted = check::check_interpreted(&declaration, &options).unwrap();
     assert_eq!(format!("{:?}", generated.rules), format!("{:?}", interpreted.rules), "{text}");
@@ -21,10 +22,21 @@ fn compare<S: selvedge::Store + 'static>(text: &'static str) -> usize {
 }
 "#;
 
+/// The most declarations in one program, which limits the compiler's memory.
+const BATCH: usize = 50;
+
 #[test]
 fn paths_replay_on_generated_code() {
-    let (mut modules, mut calls) = (String::new(), String::new());
-    for (seed, declaration, _) in declarations("SELVEDGE_COMPILED", 20) {
+    let all: Vec<_> = declarations("SELVEDGE_COMPILED", 20).collect();
+    let paths: usize = all.chunks(BATCH).map(replay).sum();
+    println!("replayed: {paths} paths");
+    assert!(paths >= all.len());
+}
+
+/// Compiles and checks some declarations. Returns the number of their paths.
+fn replay(batch: &[(u64, Declaration, String)]) -> usize {
+    let (mut modules, mut calls) = (format!("const ARRANGEMENTS: usize = {ARRANGEMENTS};\n"), String::new());
+    for (seed, declaration, _) in batch {
         let (text, store) =
             (&declaration.text, if declaration.system.entities.len() > 1 { "ShortStore" } else { "Rows" });
         modules += &format!("pub mod drawn{seed} {{ selvedge::lifecycle!({text}); }}\n");
@@ -47,7 +59,5 @@ fn paths_replay_on_generated_code() {
     let output = cargo.current_dir(folder).env_remove("RUSTFLAGS").output().expect("cargo runs");
     let errors = String::from_utf8_lossy(&output.stderr);
     assert!(output.status.success() && !errors.contains("engine/src"), "{errors}");
-    let paths: usize = String::from_utf8_lossy(&output.stdout).parse().expect("the number of paths");
-    println!("replayed: {paths} paths");
-    assert!(paths >= 20);
+    String::from_utf8_lossy(&output.stdout).parse().expect("the number of paths")
 }

@@ -19,7 +19,7 @@ struct Draw {
     plausible: Vec<String>,
 }
 
-/// Returns the declaration of a seed: without a bound, and with one.
+/// Returns the declaration of a seed: without a bound, and with several.
 pub(crate) fn declaration(seed: u64) -> (String, String) {
     let mut random = fastrand::Rng::with_seed(seed);
     let (is_related, computes, has_events) = (random.u8(..3) == 0, random.u8(..8) == 0, random.u8(..4) == 0);
@@ -27,7 +27,7 @@ pub(crate) fn declaration(seed: u64) -> (String, String) {
     let fields = vec![FIELDS[0], FIELDS[random.usize(1..5 + usize::from(is_related))]];
     let mut draw = Draw { random, fields, constants, is_related, computes, has_events, plausible: Vec::new() };
     let short = draw.system();
-    (expanded(&short), expanded(&format!("{short}\n{}", draw.bound(&short))))
+    (expanded(&short), expanded(&format!("{short}\n{}", draw.bounds(&short))))
 }
 
 impl Draw {
@@ -181,20 +181,27 @@ impl Draw {
         }
     }
 
-    /// Draws a bound with many values, with many rows, or with a command in flight.
-    fn bound(&mut self, system: &str) -> String {
-        let (rows, count) = match self.random.u8(..4) {
-            0 | 1 if system.contains("basis") => ("1; E.late: 1", 3),
-            0..=2 if system.contains("y in E") || system.contains("F[") => (self.one(&["3", "4"]), 2),
-            _ if self.is_related => ("2", 4),
-            _ => ("1", 9),
-        };
-        let mut values = ["-2", "-1", "0", "1", "2", "3", "4", "7", "8", "9"];
-        self.random.shuffle(&mut values);
-        let numbers = format!("N: {{{}}};", values[..count].join(", "));
-        let entries = [("p: N", numbers.as_str()), ("t: String", "t: {\"a\", \"x\"};"), ("entity F", "F: 2;")];
+    /// Draws a bound with many values and one with many rows. Rules that read `basis` get a third, with a command in
+    /// flight.
+    fn bounds(&mut self, system: &str) -> String {
+        // Each gap between the constants has several values, as far as it has room for them.
+        let mut values = ["-2", "-1", "0", "1", "2", "3", "4", "5", "6", "7", "8", "9"];
         let system = system.replace("q: N", "p: N");
-        let entries: String = entries.iter().filter(|entry| system.contains(entry.0)).map(|entry| entry.1).collect();
-        format!("bound drawn {{ E: {rows}; {entries} }}")
+        let bound = |name: &str, rows: &str, referenced: usize, values: &[&str]| {
+            let entries = [
+                ("p: N", format!("N: {{{}}};", values.join(", "))),
+                ("t: String", "t: {\"a\", \"x\"};".to_owned()),
+                ("entity F", format!("F: {referenced};")),
+            ];
+            let entries: String = entries.into_iter().filter(|it| system.contains(it.0)).map(|it| it.1).collect();
+            format!("bound {name} {{ E: {rows}; {entries} }}\n")
+        };
+        let mut bounds = bound("many_values", "1", 1, &values);
+        self.random.shuffle(&mut values);
+        bounds += &bound("many_rows", if self.second() == "f" { "3" } else { "4" }, 2, &values[..2]);
+        if system.contains("basis") {
+            bounds += &bound("in_flight", "1; E.late: 1", 1, &values[..3]);
+        }
+        bounds
     }
 }

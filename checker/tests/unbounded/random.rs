@@ -12,7 +12,7 @@ use selvedge_engine::rules::Kind;
 use selvedge_engine::verdict::Verdict;
 use std::collections::BTreeMap;
 
-/// The valid declarations with their seeds: without a bound, and the text with one.
+/// The valid declarations with their seeds: without a bound, and the text with bounds.
 pub(crate) fn declarations(variable: &str, usual: usize) -> impl Iterator<Item = (u64, Declaration, String)> {
     let count = std::env::var(variable).map_or(usual, |asked| asked.parse().expect("the variable is a number"));
     let valid = (0..).filter_map(|seed| {
@@ -22,26 +22,34 @@ pub(crate) fn declarations(variable: &str, usual: usize) -> impl Iterator<Item =
     valid.take(count)
 }
 
+/// The most arrangements of one search.
+pub(crate) const ARRANGEMENTS: usize = 100;
+
+/// Each engine with the most worlds that it explores in a bound.
+const ENGINES: [(EngineChoice, usize); 3] =
+    [(EngineChoice::Exact, 5000), (EngineChoice::Walk, 200), (EngineChoice::Stateright, 200)];
+
+fn limits(worlds: usize) -> Limits {
+    Limits { worlds: Some(worlds), ..Limits::default() }
+}
+
 #[test]
 fn no_bound_contradicts_a_proof() {
     let (has_z3, mut counts) = (has_z3(), BTreeMap::new());
-    let limits = |worlds| Limits { worlds: Some(worlds), ..Limits::default() };
-    let engines = [EngineChoice::Exact, EngineChoice::Walk, EngineChoice::Stateright].into_iter().cycle();
-    for ((seed, declaration, with_bound), engine) in declarations("SELVEDGE_DECLARATIONS", 200).zip(engines) {
-        let mut options = Options { limits: limits(100), ..unbounded() };
+    let mut count = |what: &str, number| *counts.entry(what.to_owned()).or_insert(0) += number;
+    for (seed, declaration, with_bounds) in declarations("SELVEDGE_DECLARATIONS", 100) {
+        let mut options = Options { limits: limits(ARRANGEMENTS), ..unbounded() };
         // The solver takes much longer than the searches.
         let uses_solver = has_z3 && seed % 10 == 0;
         options.unbounded.solver = (!uses_solver).then(|| "./no-solver".into());
+        options.unbounded.certificate = uses_solver;
         let report = checked(&declaration, &options);
-        let within = Options { engine, limits: limits(200), threads: Some(1), ..Options::default() };
-        let bounded = checked(&declared(&with_bound), &within);
-        let mut count = |what, number| *counts.entry(what).or_insert(0) += number;
-        let mut result = compare(&report, &bounded, &mut count);
+        let mut result = compare_with_bounds(&report, &declared(&with_bounds), &mut count);
         if uses_solver {
             result = result.and(confirm(certificate(&report)).map(|questions| count("questions to Z3", questions)));
         }
         if let Err(fault) = result {
-            panic!("seed {seed}: {fault}\n{with_bound}\n{}\n{}", shown(&report), shown(&bounded));
+            panic!("seed {seed}: {fault}\n{with_bounds}\n{}", shown(&report));
         }
     }
     let summary: Vec<_> = counts.iter().map(|(what, count)| format!("{count} {what}")).collect();
@@ -49,37 +57,58 @@ fn no_bound_contradicts_a_proof() {
     assert!(counts["proofs that a whole bound confirms"] >= 50 && counts["paths"] >= 50, "{counts:?}");
 }
 
-fn compare(report: &Report, bounded: &Report, count: &mut dyn FnMut(&'static str, usize)) -> Result<(), String> {
+/// Compares a report with those of every engine in every bound.
+fn compare_with_bounds(
+    report: &Report,
+    declaration: &Declaration,
+    count: &mut dyn FnMut(&str, usize),
+) -> Result<(), String> {
     let text = shown(report);
     if let Some(fault) =
         ["could not be replayed", "a step failed", "the solver "].into_iter().find(|it| text.contains(it))
     {
         return Err(fault.to_owned());
     }
+    let mut others = Vec::new();
+    for bound in &declaration.system.bounds {
+        count("bounds", 1);
+        for (engine, worlds) in ENGINES {
+            let bound = Some(bound.name.text.clone());
+            let options = Options { bound, engine, limits: limits(worlds), threads: Some(1), ..Options::default() };
+            let bounded = checked(declaration, &options);
+            compare(report, &bounded).map_err(|fault| format!("{fault}\n{}", shown(&bounded)))?;
+            count(&format!("bounds that {} completed", engine.word()), bounded.incomplete.is_none().into());
+            others.extend(bounded.rules);
+        }
+    }
+    count("paths", report.rules.iter().filter(|rule| rule.path.is_some()).count());
+    for rule in report.rules.iter().filter(|rule| rule.kind != Kind::Builtin && rule.path.is_none()) {
+        let scope = report.scope(&rule.name).expect("each rule has a scope");
+        if scope.extent == Extent::Unbounded {
+            count(if scope.reason.contains("induction") { "proofs by induction" } else { "proofs by search" }, 1);
+            let is_confirmed = others.iter().any(|other| other.name == rule.name && other.verdict == rule.verdict);
+            count("proofs that a whole bound confirms", is_confirmed.into());
+        } else {
+            count("open rules", 1);
+        }
+    }
+    Ok(())
+}
+
+fn compare(report: &Report, bounded: &Report) -> Result<(), String> {
+    let Declaration { system, text, .. } = &report.declaration;
+    let has_shortest_paths = !system.computes_numbers() && !text.contains("y in E") && !system.relates_rows();
     for other in &bounded.rules {
         let Some(rule) = report.rules.iter().find(|rule| rule.name == other.name) else { continue };
-        let scope = report.scope(&rule.name).expect("each rule has a scope");
-        let declared = usize::from(rule.kind != Kind::Builtin);
-        if scope.extent == Extent::Unbounded {
+        if report.scope(&rule.name).is_some_and(|scope| scope.extent == Extent::Unbounded) {
             let is_unreached = matches!(rule.verdict, Verdict::Vacuous | Verdict::Violated);
             if other.path.is_some() || is_unreached && other.verdict == Verdict::Holds {
                 return Err(format!("the bound contradicts `{}`", rule.name));
             }
-            count(
-                if scope.reason.contains("induction") { "proofs by induction" } else { "proofs by search" },
-                declared,
-            );
-            count("proofs that a whole bound confirms", if other.verdict == rule.verdict { declared } else { 0 });
-        } else if let Some(path) = &rule.path {
-            let is_exact = !report.declaration.system.computes_numbers()
-                && !report.declaration.text.contains("y in E")
-                && !report.declaration.system.relates_rows();
-            if is_exact && other.path.as_ref().is_some_and(|other| other.len() < path.len()) {
-                return Err(format!("the bound has a shorter path for `{}`", rule.name));
-            }
-            count("paths", 1);
-        } else {
-            count("open rules", declared);
+        } else if let (true, Some(path), Some(other)) = (has_shortest_paths, &rule.path, &other.path)
+            && other.len() < path.len()
+        {
+            return Err(format!("the bound has a shorter path for `{}`", rule.name));
         }
     }
     Ok(())
