@@ -2,15 +2,15 @@
 
 /// Atomic commitment with simple broadcast.
 pub mod acp_sb {
-    selvedge::lifecycle!(file = "../checker/tests/known_answers/created/acp_sb.life");
+    selvedge::lifecycle!(file = "declarations/acp_sb.life");
 }
 
 /// Readers and writers with a queue.
 pub mod rw {
-    selvedge::lifecycle!(file = "../checker/tests/known_answers/created/rw.life");
+    selvedge::lifecycle!(file = "declarations/rw.life");
 }
 
 /// Dijkstra's self-stabilising token ring.
 pub mod tokenring {
-    selvedge::lifecycle!(file = "../checker/tests/known_answers/created/tokenring.life");
+    selvedge::lifecycle!(file = "declarations/tokenring.life");
 }

@@ -1,3 +1,3 @@
 //! Two-phase commit, a system with related rows. The checker's tests use the same declaration.
 
-selvedge::lifecycle!(file = "../checker/tests/engine/two_phase.life");
+selvedge::lifecycle!(file = "declarations/two_phase.life");
