@@ -43,11 +43,10 @@ impl Source {
         let home = cargo_home();
         let built_by_cargo = home.as_ref().is_some_and(|home| Path::new(BUILT_IN).starts_with(home));
         let clone = if built_by_cargo { None } else { clone_at(Path::new(BUILT_IN)) };
-        let installed = || {
-            let text = std::fs::read_to_string(home?.join(".crates2.json")).ok()?;
-            installed_from(&text)
-        };
-        clone.or_else(installed).unwrap_or_else(|| Self::Registry(env!("CARGO_PKG_VERSION").to_owned()))
+        // `cargo install --root ROOT` writes `ROOT/bin/selvedge`. The default root is cargo's home.
+        let beside_program = || installed_in(std::env::current_exe().ok()?.parent()?.parent()?);
+        let source = beside_program().or(clone).or_else(|| installed_in(&home?));
+        source.unwrap_or_else(|| Self::Registry(env!("CARGO_PKG_VERSION").to_owned()))
     }
 
     /// The value of a dependency in `Cargo.toml` on the crate in this folder of the repository.
@@ -76,6 +75,11 @@ fn clone_at(path: &Path) -> Option<Source> {
 fn cargo_home() -> Option<PathBuf> {
     let home = std::env::var_os("CARGO_HOME").map(PathBuf::from);
     home.or_else(|| Some(std::env::home_dir()?.join(".cargo"))).and_then(|home| std::fs::canonicalize(home).ok())
+}
+
+/// The git repository from which cargo installed this program into the directory `root`.
+fn installed_in(root: &Path) -> Option<Source> {
+    installed_from(&std::fs::read_to_string(root.join(".crates2.json")).ok()?)
 }
 
 /// The git repository from which cargo installed this program, according to cargo's list of installed programs.

@@ -33,7 +33,7 @@ fn tested(krate: &Path) {
     let output = Command::new(env!("CARGO"))
         .args(["test", "--offline", "--quiet", "--color=never"])
         .current_dir(krate)
-        .env("CARGO_TARGET_DIR", Path::new(env!("CARGO_TARGET_TMPDIR")).join("init"))
+        .env("CARGO_TARGET_DIR", Path::new(env!("CARGO_TARGET_TMPDIR")).join("downstream"))
         .env_remove("RUSTFLAGS")
         .output()
         .expect("cargo runs");
@@ -113,4 +113,23 @@ fn a_crate_depends_on_the_repository_at_a_url() {
     let manifest = scratch.read("my-crate/Cargo.toml");
     assert!(manifest.contains(&format!("selvedge = {{ git = \"{url}\" }}")), "{manifest}");
     assert!(manifest.contains(&format!("selvedge-engine = {{ git = \"{url}\" }}")), "{manifest}");
+}
+
+/// `cargo install --root` keeps its list of programs in that root, not in cargo's home.
+#[test]
+fn a_program_installed_in_any_root_names_its_repository() {
+    let root = Path::new(env!("CARGO_TARGET_TMPDIR")).join("installed");
+    let _ = fs::remove_dir_all(&root);
+    fs::create_dir_all(root.join("bin")).expect("a directory");
+    // A copy could still be open for writing in a process that another test forks, and would then not start.
+    fs::hard_link(env!("CARGO_BIN_EXE_selvedge"), root.join("bin/selvedge")).expect("a link");
+    let package = format!("selvedge-checker {} (git+file:///srv/selvedge#0a1b)", env!("CARGO_PKG_VERSION"));
+    fs::write(root.join(".crates2.json"), serde_json::json!({ "installs": { package: {} } }).to_string())
+        .expect("a file");
+    let scratch = Scratch::new("init-installed");
+    let ran =
+        Command::new(root.join("bin/selvedge")).args(["init", "my-crate"]).current_dir(scratch.directory()).output();
+    assert!(ran.expect("it starts").status.success());
+    let manifest = scratch.read("my-crate/Cargo.toml");
+    assert!(manifest.contains(r#"selvedge = { git = "file:///srv/selvedge", rev = "0a1b" }"#), "{manifest}");
 }
