@@ -4,6 +4,7 @@
 //! `illegal/*.rs` that must be refused, and the same line with another state in `illegal/*_twin.rs` that must compile:
 //! so that a line is refused for its states and for nothing else. The files are made from the declaration;
 //! `TRYBUILD=overwrite cargo test -p selvedge --test illegal` refreshes them and the compile errors.
+//! The test `legal` compiles the twins.
 
 use selvedge_spec::ir::{CommandId, Entity, EntityId, MoveId, StateId, System};
 use selvedge_spec::names::snake;
@@ -35,7 +36,6 @@ fn illegal_calls() {
     for (name, pairs) in all {
         write(&format!("{name}.rs"), &file(name, pairs.iter().map(|pair| &pair.refused)));
         write(&format!("{name}_twin.rs"), &file(name, pairs.iter().map(|pair| &pair.twin)));
-        cases.pass(folder().join(format!("{name}_twin.rs")));
         cases.compile_fail(folder().join(format!("{name}.rs")));
     }
     cases.compile_fail(folder().join("borrowed_delete.rs"));

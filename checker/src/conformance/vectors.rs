@@ -131,7 +131,7 @@ pub fn vectors(system: &System) -> Vectors {
     }
     let missing = kept.missing(system, &oversized);
     let mut seen = BTreeSet::new();
-    let all = kept.found.into_values().flat_map(|(few, many)| [few, many]);
+    let all = kept.found.into_values().flatten().map(|(_, vector)| vector);
     let once = all.filter(|vector| seen.insert((vector.command, vector.input.clone(), vector.world.clone())));
     Vectors { all: once.enumerate().map(|(index, vector)| Vector { number: index + 1, ..vector }).collect(), missing }
 }
@@ -142,8 +142,8 @@ pub(super) type Class = (CommandId, Option<StateId>, OutcomeId, Vec<i64>);
 /// The vectors found so far.
 #[derive(Debug, Default)]
 pub(super) struct VectorSet {
-    /// For each class the vector with the fewest fields, and the one with the most.
-    found: BTreeMap<Class, (Vector, Vector)>,
+    /// For each class the vector with the fewest fields, and the one with the most, each with its size.
+    found: BTreeMap<Class, [(usize, Vector); 2]>,
 }
 
 impl VectorSet {
@@ -157,14 +157,15 @@ impl VectorSet {
     ) {
         let place = world.row(step.entity, &step.key).map(|row| row.state);
         let class = (command, place, step.outcome, evaluation);
-        let vector = |step| Vector { number: 0, command, input: input.clone(), world: world.clone(), step };
+        let size = size(world);
+        let vector = |step| (size, Vector { number: 0, command, input: input.clone(), world: world.clone(), step });
         match self.found.get_mut(&class) {
             None => {
                 let vector = vector(step);
-                self.found.insert(class, (vector.clone(), vector));
+                self.found.insert(class, [vector.clone(), vector]);
             }
-            Some((few, _)) if size(world) < size(&few.world) => *few = vector(step),
-            Some((_, many)) if size(world) > size(&many.world) => *many = vector(step),
+            Some([few, _]) if size < few.0 => *few = vector(step),
+            Some([_, many]) if size > many.0 => *many = vector(step),
             Some(_) => {}
         }
     }

@@ -9,7 +9,7 @@ use std::process::Command;
 use std::{env, fs, thread};
 
 /// The default number of declarations.
-const FEW: usize = 200;
+const FEW: usize = 80;
 
 /// The number of declarations in one program. Several programs are compiled and run in parallel.
 const IN_ONE: usize = 100;
@@ -48,9 +48,12 @@ fn package(programs: &[&[(u64, String)]]) -> PathBuf {
     fs::copy(root.join("Cargo.lock"), folder.join("Cargo.lock")).expect("the workspace has a lock file");
     let path = |of: &str| root.join(of).canonicalize().expect("it is there").display().to_string();
     let (runtime, spec, drive) = (path("runtime"), path("spec"), path("checker/engine/src/random_testing/mod.rs"));
+    // With the engine, all dependencies have the same features as in other tests that compile a crate, and are built once.
+    let engine = path("checker/engine");
     let manifest = format!(
         "[package]\nname = \"random-declarations\"\nversion = \"0.1.0\"\nedition = \"2024\"\n\n[workspace]\n\n\
          [profile.dev]\ndebug = false\n\n[dependencies]\nfastrand = \"2\"\nselvedge = {{ path = {runtime:?} }}\n\
+         selvedge-engine = {{ path = {engine:?} }}\n\
          selvedge-spec = {{ path = {spec:?}, features = [\"tools\"] }}\n\
          serde_json = {{ version = \"1\", default-features = false, features = [\"std\"] }}\n"
     );

@@ -30,6 +30,7 @@ pub(crate) fn lines(witnesses: &Witnesses) -> Vec<Line> {
         for bound in *bounds {
             let report = checked(&declaration, bound);
             let ours = Found { worlds: report.worlds, steps: report.steps, broken: None };
+            let witnesses = witnesses.for_steps(report.steps);
             let (spin, rumur) = (witnesses.spin(&declaration, bound), witnesses.rumur(&declaration, bound));
             assert_eq!(spin, ours, "{name} {bound}");
             assert_eq!(rumur, ours, "{name} {bound}");

@@ -20,7 +20,10 @@ pub(crate) struct Found {
 }
 
 /// The other checkers.
-pub(crate) struct Witnesses(());
+pub(crate) struct Witnesses {
+    /// The option for the C compiler. Optimising a small model takes longer than exploring it.
+    optimisation: &'static str,
+}
 
 impl Witnesses {
     /// Returns `None` if a tool is not installed, which is an error in continuous integration.
@@ -35,7 +38,12 @@ impl Witnesses {
                 Err(error) => panic!("`{tool}` must run here (Debian: spin, rumur, gcc): {error}"),
             }
         }
-        Some(Self(()))
+        Some(Self { optimisation: "-O0" })
+    }
+
+    /// The checkers for a model with this number of steps.
+    pub(crate) fn for_steps(&self, steps: u128) -> Self {
+        Self { optimisation: if steps > 1_000_000 { "-O1" } else { self.optimisation } }
     }
 
     /// Checks a bounded system with SPIN.
@@ -44,7 +52,7 @@ impl Witnesses {
         let place = Place::new(declaration, bound, "spin");
         place.write("model.pml", &text);
         place.run("spin", &["-a", "model.pml"]);
-        place.run("cc", &["-O1", "-DSAFETY", "-DNOREDUCE", "-o", "pan", "pan.c"]);
+        place.run("cc", &[self.optimisation, "-DSAFETY", "-DNOREDUCE", "-o", "pan", "pan.c"]);
         let said = place.run("./pan", &["-m1000000"]);
         // Where rows exist from the start, a state of its own leads to each first world.
         let system = &declaration.system;
@@ -65,7 +73,7 @@ impl Witnesses {
         let place = Place::new(declaration, bound, "rumur");
         place.write("model.m", &text);
         place.run("rumur", &["--deadlock-detection", "off", "--output", "pan.c", "model.m"]);
-        place.run("cc", &["-O1", "-march=native", "-o", "pan", "pan.c", "-lpthread"]);
+        place.run("cc", &[self.optimisation, "-march=native", "-o", "pan", "pan.c", "-lpthread"]);
         let said = place.run("./pan", &[]);
         let broken = said
             .lines()

@@ -50,7 +50,15 @@ fn in_rust(text: &str) -> Vec<String> {
     for (at, call) in text.match_indices("lifecycle! {") {
         let start = at + call.len();
         let ends = text[start..].match_indices('}').map(|(end, _)| start + end);
-        let whole = ends.map(|end| &text[start..end]).find(|inside| source::tokens(inside).is_ok());
+        let candidates = ends.map(|end| &text[start..end]);
+        // Counting braces is much faster than lexing each candidate. It fails only for braces in strings and comments.
+        let mut depth = 1;
+        let balanced = text[start..].split(|c| {
+            depth += i32::from(c == '{') - i32::from(c == '}');
+            depth == 0
+        });
+        let balanced = balanced.take(1).filter(|inside| start + inside.len() < text.len());
+        let whole = balanced.chain(candidates).find(|inside| source::tokens(inside).is_ok());
         found.extend(whole.map(str::to_owned));
     }
     found
