@@ -98,7 +98,7 @@ for name in "${asked[@]}"; do
     threads)
         # A factor for the number of schedules in the tests. Exhaustive tests are not repeated.
         export SELVEDGE_SCHEDULES=${SELVEDGE_SCHEDULES:-100}
-        found=$(cargo test --quiet --package selvedge --package selvedge-checker --lib -- --nocapture 2>&1) || { echo "$found"; exit 1; }
+        found=$(cargo test --quiet --package selvedge --package selvedge-engine --package selvedge-checker --lib -- --nocapture 2>&1) || { echo "$found"; exit 1; }
         count=$(grep -o '[0-9]* schedules' <<<"$found" | awk '{ sum += $1 } END { print sum }')
         row "thread schedules" "$count" "0 differences, 0 deadlocks" 1
         ;;
