@@ -3,6 +3,7 @@
 #
 #   fuzz/run.sh declaration|expand|wire RUNS [libFuzzer's options]      RUNS inputs, seed 1; fails with the first input that causes a fault
 #   fuzz/run.sh declaration|expand|wire -max_total_time=60              runs for this number of seconds
+#   fuzz/run.sh declaration|expand|wire 0                               runs only the initial inputs, in a build without instrumentation
 set -euo pipefail
 target=$1 runs=$2
 shift 2
@@ -23,11 +24,17 @@ marks=(
 host=$(rustc -vV | sed -n 's/^host: //p')
 features=()
 [[ $target != wire ]] || features=(--features systems)
-RUSTFLAGS="${marks[*]}" cargo build --quiet --release --target "$host" --bin "$target" "${features[@]}"
+if [[ $runs == -runs=0 ]]; then
+    cargo build --quiet --bin "$target" "${features[@]}"
+    program=$directory/debug/$target
+else
+    RUSTFLAGS="${marks[*]}" cargo build --quiet --release --target "$host" --bin "$target" "${features[@]}"
+    program=$directory/$host/release/$target
+fi
 seeds=$(mktemp -d)
 trap 'rm -r "$seeds"' EXIT
 corpus=$directory/corpus/$target
 mkdir -p "$corpus" "artifacts/$target" "$seeds/seeds"
 touch "$seeds/seeds.dict"
-SELVEDGE_SEEDS=$seeds/seeds "$directory/$host/release/$target" "$corpus" "$seeds/seeds" -dict="$seeds/seeds.dict" \
+SELVEDGE_SEEDS=$seeds/seeds "$program" "$corpus" "$seeds/seeds" -dict="$seeds/seeds.dict" \
     -artifact_prefix="artifacts/$target/" -seed=1 -timeout=20 -rss_limit_mb=4096 -print_final_stats=1 "$runs" "$@"

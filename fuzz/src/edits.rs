@@ -23,8 +23,8 @@ pub fn edit(data: &mut [u8], size: usize, seed: u32, other: impl FnOnce(&mut [u8
 
 /// Draws a random declaration.
 fn drawn(rng: &mut Rng) -> String {
-    let mut draw = Draw::of(rng.u64(..));
-    if rng.bool() { draw.independent() } else { draw.related() }
+    let kinds = [Draw::independent, Draw::related, Draw::started];
+    kinds[rng.usize(..kinds.len())](&mut Draw::of(rng.u64(..)))
 }
 
 /// Deletes or copies a part of the text, or replaces a part by another one.

@@ -1,0 +1,13 @@
+# The common part of the scripts in this folder.
+
+# Everything is built only once, so incremental compilation would only cost time and disk space.
+export CARGO_INCREMENTAL=0
+# Only profilers read the line tables of optimised code.
+export CARGO_PROFILE_RELEASE_DEBUG=false
+
+# step COMMAND...: runs a command, and prints its cost
+step() {
+    local TIMEFORMAT='-- %0R s; CPU: %0U s user, %0S s system'
+    printf '\n== %s\n' "$*"
+    time "$@"
+}
