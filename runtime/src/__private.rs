@@ -1,5 +1,7 @@
 //! The functions and macros that generated code calls. They can change with every release.
 
+pub mod elements;
+
 pub use crate::hold::KeyChecked;
 pub use crate::rows::{Keyed, Rows, collect, count, every, some, sum, unique};
 pub use crate::store::{RowVisitor, TypedRow};
@@ -8,10 +10,11 @@ pub use crate::{
     __selvedge_any_state as any_state, __selvedge_illegal as illegal, __selvedge_moves as moves,
     __selvedge_newtype as newtype, __selvedge_outcomes as outcomes, __selvedge_ranged_int as ranged_int,
     __selvedge_record as record, __selvedge_reply as reply, __selvedge_reply_from as reply_from,
-    __selvedge_tagged_enum as tagged_enum, __selvedge_typed_row as typed_row, __selvedge_unit_enum as unit_enum,
-    __selvedge_unknown_state as unknown_state,
+    __selvedge_row_key as row_key, __selvedge_store_only as store_only, __selvedge_tagged_enum as tagged_enum,
+    __selvedge_typed_row as typed_row, __selvedge_unit_enum as unit_enum,
 };
 pub use alloc::boxed::Box;
+pub use alloc::collections::BTreeSet;
 pub use alloc::string::String;
 pub use alloc::vec::Vec;
 pub use selvedge_macros::lifecycle_impl;
@@ -20,7 +23,7 @@ pub use serde_json::Value;
 
 use crate::hold::Hold;
 use crate::wire::WireError;
-use crate::{Timestamp, Unmet};
+use crate::{RowEvent, Timestamp, Unmet};
 use alloc::format;
 use core::fmt;
 
@@ -37,15 +40,7 @@ pub fn illegal() -> Illegal {
     unreachable!("a call of an illegal method does not compile")
 }
 
-/// The bound of commands on a row in any state. No type implements it.
-#[diagnostic::on_unimplemented(
-    message = "`{Self}` is a method of rows whose state is known",
-    label = "the state of this row is not known here",
-    note = "match on the row to get its type, or send the command to the store with `execute`"
-)]
-pub trait KnownState {}
-
-/// The bound of commands that read or change other rows, where there is no row. No type implements it.
+/// The bound of commands that read or change other rows, outside the store. No type implements it.
 #[diagnostic::on_unimplemented(
     message = "`{Self}` is answered by the store",
     label = "this command reads or changes other rows",
@@ -107,6 +102,14 @@ pub fn join<T, const N: usize>(lists: [Vec<T>; N]) -> Vec<T> {
     lists.into_iter().flatten().collect()
 }
 
+/// Iterates over the events of a reply, each with its row.
+pub fn all_events<'r, K, E>(
+    first: Option<&'r E>,
+    more: &'r [RowEvent<K, E>],
+) -> impl Iterator<Item = (Option<&'r K>, &'r E)> {
+    first.map(|event| (None, event)).into_iter().chain(more.iter().map(|more| (more.row.as_ref(), &more.event)))
+}
+
 /// The error for a name that no entity has.
 #[must_use]
 pub fn no_entity(name: &str) -> WireError {
@@ -124,13 +127,13 @@ pub fn find<T: Copy>(all: &[T], test: impl Fn(T) -> bool) -> Option<T> {
     all.iter().copied().find(|one| test(*one))
 }
 
-/// Decodes a variant of an enum that has none.
+/// Decodes a variant that an enum does not have.
 ///
 /// # Panics
-/// Always. Decoding fails before, because no name is known.
+/// Always. Decoding fails before, because the name is unknown.
 #[must_use]
 pub fn no_variant<T>(_: usize) -> T {
-    unreachable!("an enum without variants has no names")
+    unreachable!("every known name has a variant")
 }
 
 /// Checks a requirement on the rows in a state.

@@ -48,6 +48,8 @@
 //! | [`Rejected`], [`Unmet`] | errors of typed methods, with the unchanged row |
 //! | [`Timestamp`], [`Json`], [`OutOfRange`] | field types and their errors |
 //! | [`Hold`], [`Owned`] | bounds for code that is generic over owned and borrowed rows |
+//! | [`RowEvent`] | an event with its row |
+//! | [`Authorize`], [`ActorOf`], [`Forbidden`] | the actor of a command |
 //! | [`wire`] | strict JSON |
 //! | [`storage`] | the rows that a command reads and changes, for databases |
 //!
@@ -62,11 +64,13 @@ extern crate alloc;
 #[cfg(feature = "std")]
 extern crate std;
 
+mod authorize;
 mod hold;
 mod json;
 mod macros;
 mod out_of_range;
 mod rejected;
+mod row_event;
 mod rows;
 #[cfg(all(test, feature = "std"))]
 mod schedules;
@@ -77,10 +81,12 @@ mod store;
 mod timestamp;
 pub mod wire;
 
+pub use authorize::{ActorOf, Authorize, Forbidden};
 pub use hold::{Hold, Owned};
 pub use json::Json;
 pub use out_of_range::OutOfRange;
 pub use rejected::{Rejected, Unmet};
+pub use row_event::RowEvent;
 pub use rows::Slot;
 #[cfg(feature = "std")]
 pub use shared::Shared;

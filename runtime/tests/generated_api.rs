@@ -232,3 +232,74 @@ fn jiff_timestamps() {
     assert_eq!(jiff::Timestamp::from(epoch), jiff::Timestamp::UNIX_EPOCH);
     assert_eq!(Timestamp::try_from(jiff::Timestamp::UNIX_EPOCH), Ok(epoch));
 }
+
+mod review {
+    selvedge::lifecycle!(file = "../examples/lifecycles/review.life");
+}
+
+#[test]
+fn calls_without_the_key() {
+    let packed::ShipOutcome::Shipped { parcel, .. } = packed_parcel().do_ship("Ann".to_owned());
+    assert!(parcel.do_deliver("Ann".to_owned()).is_ok());
+}
+
+#[test]
+fn commands_in_any_state() {
+    let parcel: AnyParcel = packed_parcel().into_any();
+    let (parcel, reply) = parcel.deliver(deliver("Ann"));
+    assert_eq!(reply.outcome, Outcome::DeliverWrongState);
+
+    let (parcel, reply) = parcel.do_discard();
+    assert_eq!((parcel, reply.outcome), (None, Outcome::DiscardDiscarded));
+}
+
+#[test]
+fn several_events() {
+    use review::{absent, draft};
+    let absent::WriteOutcome::Written { document, .. } = absent::write(review::Write { document: 1, author: None });
+    let outcome = document.do_discard();
+    let draft::DiscardOutcome::Discarded { events: (discarded, _notified) } = &outcome;
+    assert_eq!(discarded.document, 1);
+
+    let reply = review::Reply::from(outcome);
+    let events: Vec<_> = reply.events().map(|(row, event)| (row, event.name())).collect();
+    assert_eq!(events, [(None, "Discarded"), (None, "AuthorNotified")]);
+}
+
+#[test]
+fn actors() {
+    use selvedge::{ActorOf, Authorize};
+    type Actor = ActorOf<review::Command>;
+
+    let command = review::Command::from(review::Submit { document: 1 });
+    assert_eq!(command.actor(), Some(Actor::Author));
+    let error = command.issued_by(Actor::Reviewer).unwrap_err();
+    assert_eq!(error.to_string(), "`reviewer` may not issue a command of `author`");
+}
+
+#[test]
+fn a_command_on_a_row_in_any_state_equals_the_dispatcher() {
+    for parcel in [packed_parcel().into_any(), shipped_parcel().into_any()] {
+        let mut store = Parcels::new();
+        store.insert(parcel.clone());
+        let (id, mut borrowed, mut other) = (ParcelId::new("p1"), store.clone(), store.clone());
+        assert_eq!(borrowed.get_mut(&id).unwrap().ship(ship()).1, store.execute(ship().into()));
+        assert_eq!(borrowed, store);
+        let reply = other.execute(Discard { id: id.clone() }.into());
+        assert_eq!(parcel.do_discard(), (other.remove(&id), reply));
+    }
+}
+
+#[test]
+#[should_panic(expected = "names another row")]
+fn a_row_in_any_state_refuses_another_key() {
+    let _ = packed_parcel().into_any().discard(Discard { id: ParcelId::new("p2") });
+}
+
+#[test]
+fn an_actor_may_issue_its_own_commands_and_those_of_nobody() {
+    use selvedge::{ActorOf, Authorize};
+    for command in [review::Command::from(review::Submit { document: 1 }), review::Discard { document: 1 }.into()] {
+        assert_eq!(command.clone().issued_by(ActorOf::<review::Command>::Author), Ok(command));
+    }
+}

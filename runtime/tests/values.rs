@@ -113,3 +113,35 @@ fn the_debug_text_of_a_store_shows_its_rows() {
     let debug = format!("{store:?}");
     assert!(debug.contains("\"v\"") && debug.contains("count"), "{debug}");
 }
+
+#[allow(unreachable_pub, reason = "written for a crate of its own")]
+mod carts {
+    selvedge::lifecycle! {
+        context carts {
+            newtype Tag(String);
+            enum Size { Small, Large }
+            record Line { price: Int, tag: Tag?, sizes: Set<Size> }
+            entity Cart { key id: Int; lines: List<Line>; copy: List<Line>?; total: Int; do_fill: Tag; states initial final Open; }
+            command Fill(id: Int, lines: List<Line>, tag: Tag) on Cart[id] {
+                filled when absent && (all l in input.lines: l.tag != "old" && Small in l.sizes) => create, set {
+                    total = sum(l.price for l in input.lines),
+                    do_fill = input.tag,
+                    copy = input.lines,
+                    lines = append(input.lines, { price = 0, tag, sizes = [Large, Small] }),
+                };
+                ignored when absent => keep;
+                kept otherwise => keep;
+            }
+        }
+    }
+}
+
+/// The last use of an input moves it, whatever the order of `set` and of the fields.
+#[test]
+fn a_new_row_can_read_an_input_several_times() {
+    let line = carts::Line { price: 4, tag: None, sizes: [carts::Size::Small].into() };
+    let mut store = carts::CartStore::new();
+    let reply = store.execute(carts::Fill { id: 1, lines: vec![line; 2], tag: carts::Tag::new("new") }.into());
+    assert_eq!(reply.outcome, carts::Outcome::FillFilled);
+    assert_eq!(store.get(&1).map(|cart| (cart.total(), cart.lines().len())), Some((8, 3)));
+}

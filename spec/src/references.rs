@@ -11,6 +11,8 @@ pub struct References {
     pub declared: Vec<(SpanId, SpanId)>,
     /// The names that conditions bind to rows, with their entities. Elements can repeat.
     pub rows: Vec<(Name, EntityId)>,
+    /// The names that conditions bind to elements, each with its list as written.
+    pub elements: Vec<(Name, String)>,
     /// Locations of unknown names, with the names that would be valid there.
     pub candidates: Vec<(SpanId, Vec<String>)>,
 }

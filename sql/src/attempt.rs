@@ -152,8 +152,12 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
             writes.change(&S::LAYOUT.tables[change.table], change)?;
         }
         let reply = wire::to_value(reply).expect(ENCODES);
-        if let Some(event) = reply.get("event") {
-            let values = [S::SYSTEM, table.entity, &key.to_string(), &event.to_string()];
+        for (index, (row, event)) in events(&reply).enumerate() {
+            if index > 0 || row.is_some() {
+                writes.end_statement();
+            }
+            let (entity, key) = row.unwrap_or((table.entity, key));
+            let values = [S::SYSTEM, entity, &key.to_string(), &event.to_string()];
             writes.record("selvedge_outbox (system, entity, key, event)", &values);
         }
         if self.keeps_history || self.key.is_some() {
@@ -215,4 +219,12 @@ fn is_refusal(error: &sqlx::Error) -> bool {
     let code = error.as_database_error().and_then(sqlx::error::DatabaseError::code).unwrap_or_default();
     // PostgreSQL: a deferred constraint or a rollback. SQLite: busy, full, a deferred foreign key.
     (code.len() == 5 && matches!(code.get(..2), Some("23" | "40"))) || matches!(&*code, "5" | "13" | "787")
+}
+
+/// The events of an encoded reply in order, each with the entity and the key of its row unless that is the addressed one.
+pub(crate) fn events(reply: &Value) -> impl Iterator<Item = (Option<(&str, &Value)>, &Value)> {
+    std::iter::once(reply).chain(reply["more_events"].as_array().into_iter().flatten()).filter_map(|holder| {
+        let row = holder["row"].as_object().and_then(|row| row.iter().next());
+        Some((row.map(|(entity, key)| (entity.as_str(), key)), holder.get("event")?))
+    })
 }

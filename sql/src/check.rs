@@ -1,7 +1,7 @@
 //! The SQL store as a [`Store`], so that the model checker explores it like any other.
 
 use crate::Error;
-use crate::attempt::Request;
+use crate::attempt::{Request, events};
 use crate::backend::driver::{Dialect, Driver};
 use crate::read::all_rows;
 use crate::write::Writes;
@@ -29,7 +29,7 @@ pub trait Schema: Clone + Default + Eq + Hash + Debug + 'static {
 ///
 /// The checker needs worlds as values. So a step fills the empty tables with the world, runs the command as
 /// [`Database::run_in`](crate::Database::run_in) does, reads all tables, and rolls back. It panics if the database
-/// refuses something or the outbox lacks the event; the checker reports that with a path.
+/// refuses something or the outbox lacks an event; the checker reports that with a path.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct InSqlite<T: Schema>(T::Store);
 
@@ -60,9 +60,10 @@ impl<T: Schema> InSqlite<T> {
         let reply = request.execute::<Sqlite>(&mut transaction).await?;
         self.0 = all_rows::<T::Store, Sqlite>(&mut transaction).await?;
         let outbox: Vec<String> =
-            sqlx::query_scalar("SELECT event FROM selvedge_outbox").fetch_all(&mut *transaction).await?;
-        let event = wire::to_value(&reply).ok().and_then(|reply| reply.get("event").map(Value::to_string));
-        assert_eq!(outbox, event.as_slice(), "the outbox differs from the reply");
+            sqlx::query_scalar("SELECT event FROM selvedge_outbox ORDER BY seq").fetch_all(&mut *transaction).await?;
+        let encoded = wire::to_value(&reply).unwrap_or_default();
+        let events: Vec<String> = events(&encoded).map(|(_, event)| event.to_string()).collect();
+        assert_eq!(outbox, events, "the outbox differs from the reply");
         drop(transaction);
         CONNECTIONS.with_borrow_mut(|all| all.insert(TypeId::of::<T>(), connection));
         Ok(reply)

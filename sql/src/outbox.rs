@@ -1,6 +1,6 @@
 //! Delivers the events of committed commands.
 //!
-//! A command numbers its event while it holds the lock of its row, so the events of a row commit in the order of their
+//! A command numbers its events while it holds the locks of their rows, so the events of a row commit in the order of their
 //! numbers. The reader deletes delivered events and keeps no cursor, which would skip an event that commits late.
 
 use crate::backend::driver::Dialect;
@@ -16,7 +16,7 @@ use serde_json::Value;
 pub struct Message {
     /// The number that identifies the message. It grows from each event of a row to the next.
     pub seq: i64,
-    /// The entity of the row that the command addressed.
+    /// The entity of the row that emitted the event: the addressed row, or one that an `also` changed.
     pub entity: String,
     /// The key of that row.
     pub key: Value,

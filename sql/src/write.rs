@@ -32,6 +32,11 @@ impl Writes {
         sql
     }
 
+    /// Makes later writes happen later: `PostgreSQL` executes those of one statement in any order.
+    pub(crate) fn end_statement(&mut self) {
+        self.count = 0;
+    }
+
     pub(crate) fn insert(&mut self, table: &Table, row: &Value) -> Result<(), Error> {
         let sql = self.next().push("INSERT INTO ").name(table.name);
         for (index, column) in table.columns.iter().enumerate() {

@@ -58,7 +58,16 @@ impl<C: Controller> Explorer<'_, C> {
                     let step = self.command(declaration, before, command, before)?;
                     let to = step.from.clone();
                     let outcome = FAILS.to_owned();
-                    StepReport { outcome, to, event: None, error: None, taken: None, changes: Vec::new(), ..step }
+                    StepReport {
+                        outcome,
+                        to,
+                        event: None,
+                        more_events: Vec::new(),
+                        error: None,
+                        taken: None,
+                        changes: Vec::new(),
+                        ..step
+                    }
                 }
                 None => plain("Fail", agent, "there is nothing to fail".to_owned()),
             },

@@ -29,7 +29,13 @@ pub(super) fn samples(system: &System, ty: &Type) -> Vec<Value> {
             }
         },
         Type::Ref(entity) => samples(system, system.identity(*entity)),
-        Type::List(item) => samples(system, item).into_iter().map(|item| Value::List([item].into())).collect(),
+        Type::Set(item) => samples(system, item).into_iter().map(|item| Value::List([item].into())).collect(),
+        Type::List(item) => {
+            let items = samples(system, item);
+            // A set refuses this one.
+            let twice = items.first().map(|item| Value::List([item.clone(), item.clone()].into()));
+            items.into_iter().map(|item| Value::List([item].into())).chain(twice).collect()
+        }
         ty => vec![sample(system, ty, &[])],
     }
 }

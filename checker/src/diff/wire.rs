@@ -25,6 +25,13 @@ pub(super) fn compare(old: &System, new: &System, changes: &mut Changes) {
         read(changes, &subject, (old, &before.inputs), (new, &after.inputs));
         outcomes(changes, before, after);
     }
+    if new.has_more_events() && !old.has_more_events() {
+        changes.breaks(
+            Concern::Wire,
+            "replies can have the key `more_events`, which clients do not know".to_owned(),
+            None,
+        );
+    }
     payloads(changes, "event", (old, &old.events), (new, &new.events));
     payloads(changes, "error", (old, &old.errors), (new, &new.errors));
     let (entities, removed, added) = paired(&old.entities, &new.entities, |entity| entity.name.as_str());

@@ -6,6 +6,9 @@ use selvedge_spec::ir::{System, Type, TypeKind};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+/// All longer lists count as one case, so that a search ends although a command can always append.
+const LONGEST_LIST: usize = 12;
+
 /// Numbers, instants and strings. For other types every value is a candidate, or a single default.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Candidates {
@@ -96,7 +99,7 @@ impl Candidates {
             Value::Record(fields) => {
                 fields.iter().flat_map(|field| self.relative_position_of(field.as_ref())).collect()
             }
-            Value::List(items) => vec![number(items.len())],
+            Value::List(items) => vec![number(items.len().min(LONGEST_LIST))],
             Value::Json(_) => Vec::new(),
         }
     }
@@ -113,6 +116,11 @@ impl Candidates {
             Type::Int => self.numbers.iter().map(|number| Value::Int(*number)).collect(),
             Type::Timestamp => self.instants.iter().map(|instant| Value::Timestamp(*instant)).collect(),
             Type::String => self.texts.iter().map(|text| Value::Text(Arc::clone(text))).collect(),
+            Type::List(item) | Type::Set(item) => {
+                let items = self.values(system, item);
+                let prefixes = (0..=items.len().min(LONGEST_LIST)).map(|length| &items[..length]);
+                prefixes.chain(items[1..].chunks(1)).map(|items| Value::List(items.into())).collect()
+            }
             Type::Ref(entity) => return self.values(system, system.identity(*entity)),
             Type::Named(id) => match &system.type_def(*id).kind {
                 TypeKind::Newtype(_, Some(range)) => {
@@ -123,7 +131,7 @@ impl Candidates {
                 TypeKind::Enum(variants) => (0..variants.len()).map(Value::Variant).collect(),
                 _ => Vec::new(),
             },
-            _ => Vec::new(),
+            Type::Json => Vec::new(),
         };
         if values.is_empty() { vec![super::default(system, ty)] } else { values }
     }

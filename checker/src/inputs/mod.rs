@@ -94,6 +94,10 @@ impl<'a> GuardReads<'a> {
         match value {
             Source::Number(number) => self.condition(number),
             Source::Record(_, fields) => fields.iter().for_each(|field| self.numbers(field)),
+            Source::List(_, edits) => edits.iter().for_each(|(_, element)| match element {
+                Source::Path(path) => self.path(path),
+                other => self.numbers(other),
+            }),
             Source::Path(_) | Source::Literal(_) | Source::Absent => {}
         }
     }
@@ -113,6 +117,10 @@ impl<'a> GuardReads<'a> {
             }
             Expr::Convert(_, inner) | Expr::Not(inner) | Expr::Quantified { body: inner, .. } => self.condition(inner),
             Expr::All(parts) | Expr::Any(parts) => parts.iter().for_each(|part| self.condition(part)),
+            Expr::Elements(elements) => {
+                elements.paths().for_each(|path| self.path(path));
+                self.condition(&elements.condition);
+            }
             Expr::Count(rows) | Expr::Sum(_, rows) | Expr::Unique(_, rows) => self.condition(&rows.condition),
             Expr::In(Root::Other(lookup), _) | Expr::Exists(Root::Other(lookup), _) => self.path(&lookup.key),
             Expr::In(..) | Expr::Exists(..) | Expr::Gone => {}
@@ -179,7 +187,9 @@ impl<'a> GuardReads<'a> {
 fn add_input_paths(source: &Source, paths: &mut Vec<Vec<Step>>) {
     match source {
         Source::Path(Path { root: Root::Input, steps }) if !paths.contains(steps) => paths.push(steps.clone()),
-        Source::Record(_, values) => values.iter().for_each(|value| add_input_paths(value, paths)),
+        Source::Record(..) | Source::List(..) => {
+            source.parts().into_iter().for_each(|part| add_input_paths(part, paths));
+        }
         Source::Number(number) => number.visit_paths(&mut |path| {
             if path.root == Root::Input && !paths.contains(&path.steps) {
                 paths.push(path.steps.clone());

@@ -11,7 +11,7 @@ pub(crate) fn default(system: &System, ty: &Type) -> Value {
         Type::String => Value::text(""),
         Type::Timestamp => Value::Timestamp(jiff::Timestamp::UNIX_EPOCH),
         Type::Json => Value::json(&serde_json::Value::Null),
-        Type::List(_) => Value::List([].into()),
+        Type::List(_) | Type::Set(_) => Value::List([].into()),
         Type::Ref(entity) => default(system, system.identity(*entity)),
         Type::Named(id) => match &system.type_def(*id).kind {
             TypeKind::Newtype(_, Some(range)) => Value::Int(0.clamp(range.low, range.high)),
@@ -38,7 +38,7 @@ pub(crate) fn sample(system: &System, ty: &Type, way: &[Step]) -> Value {
         Type::String => Value::text(&format!("text {number}")),
         Type::Timestamp => Value::Timestamp(jiff::Timestamp::from_second(number).unwrap_or_default()),
         Type::Json => Value::json(&serde_json::json!({ "any": number })),
-        Type::List(item) => Value::List([sample(system, item, way)].into()),
+        Type::List(item) | Type::Set(item) => Value::List([sample(system, item, way)].into()),
         Type::Ref(entity) => sample(system, system.identity(*entity), way),
         Type::Named(id) => match &system.type_def(*id).kind {
             TypeKind::Newtype(_, Some(range)) => Value::Int(number.clamp(range.low, range.high)),

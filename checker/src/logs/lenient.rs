@@ -54,11 +54,32 @@ impl PassedOver {
                 "command" | "outcome" => return true,
                 "event" => &system.events,
                 "error" => &system.errors,
+                "more_events" if system.has_more_events() => {
+                    let events = value.as_array_mut().into_iter().flatten().filter_map(Json::as_object_mut);
+                    events.for_each(|more| more.retain(|key, value| self.row_event_member(system, key, value)));
+                    return self.is_present(value);
+                }
                 _ => return self.drop_key(key),
             };
             self.named(system, &payloads.iter().map(|own| (own.name.as_str(), &own.fields[..])), value);
             self.is_present(value)
         });
+    }
+
+    /// Returns true if a member of an element of `more_events` stays.
+    fn row_event_member(&mut self, system: &System, key: &str, json: &mut Json) -> bool {
+        match key {
+            "event" => self.named(system, &system.events.iter().map(|own| (own.name.as_str(), &own.fields[..])), json),
+            "row" => {
+                for entity in &system.entities {
+                    json.get_mut(entity.name.as_str())
+                        .into_iter()
+                        .for_each(|key| self.value(system, &entity.key.ty, key));
+                }
+            }
+            _ => return self.drop_key(key),
+        }
+        self.is_present(json)
     }
 
     pub(super) fn value(&mut self, system: &System, ty: &Type, json: &mut Json) {
@@ -69,7 +90,9 @@ impl PassedOver {
                     (*json, self.floats) = (number.into(), true);
                 }
             }
-            Type::List(ty) => json.as_array_mut().into_iter().flatten().for_each(|item| self.value(system, ty, item)),
+            Type::List(ty) | Type::Set(ty) => {
+                json.as_array_mut().into_iter().flatten().for_each(|item| self.value(system, ty, item));
+            }
             Type::Ref(entity) => self.value(system, system.identity(*entity), json),
             Type::Named(id) => match &system.type_def(*id).kind {
                 TypeKind::Newtype(base, _) => self.value(system, base, json),

@@ -20,7 +20,7 @@ impl Definition {
     }
 }
 
-/// All declared items, and the rows that conditions bind to names.
+/// All declared items, and the rows and elements that conditions bind to names.
 pub(super) fn definitions(system: &System, uses: &Uses) -> BTreeMap<At, Definition> {
     let mut found = DefinitionCollector { printer: Printer::new(system), definitions: BTreeMap::new() };
     let version = system.version.as_ref().map_or(String::new(), |version| format!(" @ {version:?}"));
@@ -48,6 +48,7 @@ pub(super) fn definitions(system: &System, uses: &Uses) -> BTreeMap<At, Definiti
     for (row, entity) in &uses.rows {
         found.add(row, format!("{row} in {}", system.entity(*entity).name), "");
     }
+    uses.elements.iter().for_each(|(element, list)| found.add(element, format!("{element} in {list}"), ""));
     found.definitions
 }
 
@@ -106,6 +107,10 @@ impl DefinitionCollector<'_> {
             let facts = facts.as_ref().map(|facts| self.printer.clone().on(id).facts(facts)).unwrap_or_default();
             let facts = if facts.is_empty() { facts } else { format!("\n// facts: {facts}") };
             self.add(&state.name, format!("state {} of {name}{facts}", state.name), &state.docs);
+        }
+        for group in &entity.groups {
+            let states: Vec<&str> = group.states.iter().map(|id| entity.state(*id).name.as_str()).collect();
+            self.add(&group.name, format!("group {}: {{{}}};", group.name, states.join(", ")), &group.docs);
         }
         for mv in &entity.moves {
             let from: Vec<&str> = mv.from.iter().map(|id| entity.state(*id).name.as_str()).collect();

@@ -31,6 +31,12 @@ fn change_mutants(system: &System, outcome_ref: &OutcomeRef<'_>, index: usize, a
             outcome.also[index].clears.remove(number);
         }));
     }
+    for (number, emission) in also.emits.iter().enumerate() {
+        let place = format!("{place}/{}", system.events[emission.event.0].name);
+        mutants.push(outcome_ref.mutant("event-dropped", &place, move |outcome| {
+            outcome.also[index].emits.remove(number);
+        }));
+    }
     if let Effect::Move(original) = also.effect {
         let from = &entity.move_(original).from;
         let others = entity.moves.iter().enumerate().filter(|(id, mv)| *id != original.0 && mv.from.is_superset(from));

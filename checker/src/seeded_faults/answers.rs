@@ -29,6 +29,12 @@ fn event_mutants(system: &System, outcome_ref: &OutcomeRef<'_>, emission: &Emiss
             .into_iter()
             .filter_map(|(event, mutant)| (event != emission.event).then_some(mutant)),
     );
+    for (index, more) in outcome_ref.outcome.more_emits.iter().enumerate() {
+        let place = format!("{name}/{}", system.events[more.event.0].name);
+        mutants.push(outcome_ref.mutant("event-dropped", &place, move |outcome| {
+            outcome.more_emits.remove(index);
+        }));
+    }
     mutants.push(Mutant::planted("event-repeated", &name, InterpreterFault::EventRepeated(outcome_ref.id)));
     let fields = &system.events[emission.event.0].fields;
     for (index, (source, field)) in emission.payload.iter().zip(fields).enumerate() {
@@ -88,6 +94,7 @@ fn rejecting(system: &System, outcome_ref: &OutcomeRef<'_>, own: Option<ErrorId>
         Some(outcome_ref.mutant(operator, &place, move |outcome| {
             outcome.effect = effect.clone();
             outcome.emits = None;
+            outcome.more_emits.clear();
         }))
     });
     mutants.collect()

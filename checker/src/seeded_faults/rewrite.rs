@@ -1,7 +1,7 @@
 //! Rewrites of conditions that change one part.
 
 use selvedge_spec::ir::{
-    Arithmetic, Comparison, Entity, EntityId, Expr, Literal, Root, Rows, StateId, System, TypeKind,
+    Arithmetic, Comparison, Elements, Entity, EntityId, Expr, ListQuery, Literal, Root, Rows, StateId, System, TypeKind,
 };
 use std::collections::BTreeSet;
 
@@ -63,6 +63,9 @@ impl<'a> ConditionScope<'a> {
         }
         let mut below = |inner: &Expr, wrap: &dyn Fn(Box<Expr>) -> Expr| beneath(self, inner, wrap);
         match condition {
+            Expr::Elements(over) => {
+                below(&over.condition, &|inner| Elements { condition: *inner, ..(**over).clone() }.into());
+            }
             Expr::Not(inner) => below(inner, &Expr::Not),
             Expr::Implies(premise, conclusion) => {
                 below(premise, &|inner| Expr::Implies(inner, conclusion.clone()));
@@ -105,6 +108,11 @@ impl<'a> ConditionScope<'a> {
                 let changed = Expr::Quantified { all: !all, entity: *entity, body: body.clone() };
                 vec![("quantifier-exchanged", String::new(), changed)]
             }
+            Expr::Elements(over) => [("all", ListQuery::All), ("some", ListQuery::Some), ("first", ListQuery::First)]
+                .map(|(word, query)| {
+                    ("quantifier-exchanged", word.to_owned(), Elements { query, ..(**over).clone() }.into())
+                })
+                .into(),
             Expr::Not(inner) => vec![("guard-part-dropped", "not".to_owned(), (**inner).clone())],
             Expr::All(parts) => parted(parts, Expr::All, Expr::Any),
             Expr::Any(parts) => parted(parts, Expr::Any, Expr::All),

@@ -40,6 +40,18 @@ pub(super) fn wrong(
         }
         return all;
     }
+    if let (Source::List(list, edits), Type::List(ty) | Type::Set(ty)) = (source, target.ty) {
+        let mut all = Vec::new();
+        for (index, (edit, element)) in edits.iter().enumerate() {
+            let others = wrong(system, outcome_ref, element, &Destination { ty, optional: false });
+            let others = others.into_iter().map(|(words, other)| (words, Some((*edit, other))));
+            for (words, replacement) in others.chain([("-dropped".to_owned(), None)]) {
+                let edits = [&edits[..index], replacement.as_slice(), &edits[index + 1..]].concat();
+                all.push((format!(".{}{words}", edit.name()), Source::List(list.clone(), edits)));
+            }
+        }
+        return all;
+    }
     if let Source::Number(number) = source {
         let wrong = rewrite::numbers(number).into_iter();
         return wrong.map(|(words, number)| (format!("={words}"), Source::Number(Box::new(number)))).collect();
@@ -87,7 +99,7 @@ pub(super) fn constants(system: &System, ty: &Type) -> Vec<Literal> {
         Type::Int => vec![Literal::Int(-7)],
         Type::String => vec![Literal::Text("mutant".to_owned())],
         Type::Timestamp => vec![Literal::Timestamp("1970-01-01T00:00:00Z".to_owned())],
-        Type::Json | Type::List(_) => Vec::new(),
+        Type::Json | Type::List(_) | Type::Set(_) => Vec::new(),
         Type::Ref(entity) => constants(system, system.identity(*entity)),
         Type::Named(id) => match &system.type_def(*id).kind {
             TypeKind::Newtype(_, Some(range)) => {

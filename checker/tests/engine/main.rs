@@ -8,6 +8,7 @@ mod expansions;
 mod faults;
 mod interrupt;
 mod language;
+mod lists;
 mod planted;
 mod related;
 mod several;

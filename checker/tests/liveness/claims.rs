@@ -66,6 +66,41 @@ const CLAIMS: &[(&str, &str, End, End)] = &[
         Holds,
         Run(2, 5),
     ),
+    // Stability: reaching the goal again and again is not enough.
+    ("under fair Turn", "all t in Ticket: t in Parked leads to t in Waiting forever", Run(2, 2), Run(2, 2)),
+    ("under fair Draw", "count(t in Ticket) > 0 forever", Run(0, 3), Run(0, 6)),
+    (
+        "under strongly fair Serve, strongly fair Throw, fair Turn",
+        "all t in Ticket: t in Parked leads to t in Served forever",
+        Holds,
+        Holds,
+    ),
+    ("", "count(t in Ticket) < 3 forever", Vacuous, Vacuous),
+    // A ticket that stays parked satisfies the inner `leads to`.
+    (
+        "under strongly fair Serve",
+        "all t in Ticket: t in Parked leads to (t in Waiting leads to t in Served)",
+        Holds,
+        Holds,
+    ),
+    (
+        "under fair Serve",
+        "all t in Ticket: t in Parked leads to (t in Waiting leads to t in Served)",
+        Run(2, 2),
+        Run(2, 2),
+    ),
+    ("", "all t in Ticket: t in Parked leads to (t.number > 2 leads to t in Served)", Vacuous, Vacuous),
+    ("", "all t in Ticket: (t in Waiting leads to t in Served) leads to t in {Served, Parked}", Holds, Holds),
+    ("", "all t in Ticket: (t in Waiting leads to t in Served) leads to t in Served", Run(2, 0), Run(2, 0)),
+    // One of several commands satisfies their common assumption, and so does another row.
+    (
+        "under strongly fair Serve || Turn.unparked",
+        "all t in Ticket: t in Waiting leads to t in Served",
+        Run(1, 2),
+        Run(1, 2),
+    ),
+    ("under fair Serve || Turn.unparked", "all t in Ticket: t in Parked leads to t in Waiting", Holds, Holds),
+    ("under fair Turn on any row", "all t in Ticket: t in Parked leads to t in Waiting", Holds, Run(3, 2)),
     // Vacuous rules: no world satisfies the premise, or the goal already holds in the initial world.
     ("", "all t in Ticket: t in Served && t.number > 2 leads to t in Waiting", Vacuous, Vacuous),
     ("", "all t in Ticket: t in Served leads to t in {Served, Waiting}", Vacuous, Vacuous),

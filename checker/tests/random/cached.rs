@@ -61,7 +61,8 @@ fn the_cache_hides_no_fault_in_a_condition_over_several_rows() {
 
 #[test]
 fn the_cache_hides_no_fault_of_random_declarations() {
-    let declarations = (0..).filter_map(|number| sound(number, Draw::linked)).map(|(_, declaration)| declaration);
+    let declarations = (0..).flat_map(|number| [Draw::linked, Draw::listed].map(|kind| sound(number, kind))).flatten();
+    let declarations = declarations.map(|(_, declaration)| declaration).filter(|it| it.system.relates_rows());
     let small =
         declarations.filter(|declaration| (20..150).contains(&checked(declaration, EngineChoice::Exact, 1).worlds));
     let found: usize = small.take((count() / 250).max(3)).map(|declaration| assert_none_is_hidden(&declaration)).sum();

@@ -40,7 +40,10 @@ const DECLARATION: &str = "context random.drawn {
     eventually e <fair>: <run>;
 }";
 
-const GRAMMAR: &[(&str, &[&str])] = &[
+/// Names, each with its alternatives.
+pub(crate) type Grammar = &'static [(&'static str, &'static [&'static str])];
+
+const GRAMMAR: Grammar = &[
     ("resettable", &["", "resettable;"]),
     ("missing", &["keep", "reject Refused"]),
     ("op", &["==", "!=", "<", "<=", ">", ">="]),
@@ -102,7 +105,6 @@ const GRAMMAR: &[(&str, &[&str])] = &[
         &[
             "bound drawn {",
             "bound drawn {",
-            "bound drawn {",
             "record Mark { tenant: String, number: Int }
     entity Note { key mark: Mark; tags: List<Int>; note: Json; states initial final S0; }
     command Write(mark: Mark, tags: List<Int>, note: Json) on Note[mark] {
@@ -147,17 +149,17 @@ const GRAMMAR: &[(&str, &[&str])] = &[
 impl Draw {
     /// Draws a declaration from the grammar.
     pub(crate) fn linked(&mut self) -> String {
-        self.expand(DECLARATION)
+        self.expand(GRAMMAR, DECLARATION)
     }
 
-    fn expand(&mut self, text: &str) -> String {
+    pub(crate) fn expand(&mut self, grammar: Grammar, text: &str) -> String {
         let mut parts = text.split('<');
         let mut expanded = parts.next().unwrap_or_default().to_owned();
         for part in parts {
             let (name, rest) = part.split_once('>').unwrap_or_default();
-            if let Some((_, alternatives)) = GRAMMAR.iter().find(|(known, _)| *known == name) {
+            if let Some((_, alternatives)) = grammar.iter().find(|(known, _)| *known == name) {
                 let chosen = self.one(alternatives);
-                expanded.extend([&self.expand(chosen), rest]);
+                expanded.extend([&self.expand(grammar, chosen), rest]);
             } else {
                 expanded.extend(["<", part]);
             }

@@ -9,6 +9,7 @@ mod commands;
 mod compiled;
 mod draw;
 mod linked;
+mod listed;
 mod logs;
 mod planted;
 mod typed;
@@ -103,8 +104,15 @@ fn engines_agree_on_declarations_with_references_and_rules_over_runs() {
     assert!(verdicts.len() >= 2, "declarations of all kinds are drawn: {verdicts:?}");
 }
 
+#[test]
+fn engines_agree_on_declarations_with_lists_and_several_events() {
+    let verdicts = compare(count(), Draw::listed);
+    assert!(verdicts.len() >= 2, "declarations of all kinds are drawn: {verdicts:?}");
+}
+
 /// All kinds of declarations. Tests draw equally many of each.
-const KINDS: [fn(&mut Draw) -> String; 4] = [Draw::independent, Draw::related, Draw::started, Draw::linked];
+const KINDS: [fn(&mut Draw) -> String; 5] =
+    [Draw::independent, Draw::related, Draw::started, Draw::linked, Draw::listed];
 
 /// Rare constructs would hardly be tested.
 #[test]
@@ -113,7 +121,20 @@ fn each_construct_occurs_in_one_declaration_of_twenty() {
     let texts: Vec<String> = KINDS.into_iter().flat_map(valid).collect();
     let arithmetic = [" + ", " - ", " * ", " / ", " % ", "min(", "max(", "Int(self.level)", "Level(min("];
     let rows = [" marked when ", " when absent => keep;", "start {", "[1] in", "resettable", "also Lamp["];
-    for construct in arithmetic.iter().chain(&rows).chain(&["spot: Spot", "List<Int>", "Json {", "key mark: Mark"]) {
+    let types = ["spot: Spot", "List<Int>", "Json {", "key mark: Mark", "Set<", "group ", "self.owner "];
+    let lists = [
+        ".n in self.items",
+        "len(",
+        "(all e in",
+        "(some e in",
+        "(first ",
+        "sum(e for",
+        "append(",
+        "insert(",
+        "remove(",
+    ];
+    let others = ["emit Changed, emit", "emit Changed }", " forever", "(x in Lit leads to", " || Go", " on any row"];
+    for construct in [&arithmetic[..], &rows, &types, &lists, &others].concat() {
         let count = texts.iter().filter(|text| text.contains(construct)).count();
         assert!(count * 20 >= texts.len(), "{construct} occurs in {count} of {} declarations", texts.len());
     }

@@ -2,6 +2,7 @@
 
 mod command;
 mod document;
+mod lists;
 mod numbers;
 mod related;
 mod small;

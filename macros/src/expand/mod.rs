@@ -43,12 +43,14 @@ use types::payloads;
 /// Expands a declaration without errors. `krate` is the path to the runtime crate.
 pub(crate) fn expand(system: &System, spans: &Spans, krate: &TokenStream) -> TokenStream {
     let scope = Scope::new(system, spans, krate);
-    let private = scope.private();
+
     let data = expand_data(&scope);
     let command_enum = payloads::expand_command_enum(&scope);
     let event_enum = payloads::expand_event_enum(&scope);
     let error_enum = payloads::expand_error_enum(&scope);
     let outcome_enum = replies::expand_flat_outcome_enum(&scope);
+    let reply = replies::expand_reply(&scope);
+    let actors = types::actors::expand_actors(&scope);
     let single_row = system.commands.iter().filter(|command| !is_multi_row(command));
     let effects = single_row.map(|command| effects::expand_effects(command, &scope));
     let entities = (0..system.entities.len()).map(|index| expand_entity(EntityId(index), &scope));
@@ -60,7 +62,8 @@ pub(crate) fn expand(system: &System, spans: &Spans, krate: &TokenStream) -> Tok
         #event_enum
         #error_enum
         #outcome_enum
-        #private::reply! {}
+        #reply
+        #actors
         #(#effects)*
         #(#entities)*
         #store
@@ -99,6 +102,7 @@ fn expand_entity(id: EntityId, scope: &Scope<'_>) -> TokenStream {
     let reply_conversions = modules.expand_reply_conversions(scope);
     let moves = moves::expand_moves(entity, scope);
     let illegal_methods = illegal.expand_methods(scope);
+    let methods_in_any_state = store::any_row::expand_methods(id, scope);
     let calls_in_any_state = expand_calls_in_any_state(id, scope);
     quote! {
         #row
@@ -109,6 +113,7 @@ fn expand_entity(id: EntityId, scope: &Scope<'_>) -> TokenStream {
         #reply_conversions
         #moves
         #illegal_methods
+        #methods_in_any_state
         #calls_in_any_state
     }
 }

@@ -44,20 +44,26 @@ macro_rules! __selvedge_outcomes {
 }
 
 /// Defines `Reply`, which contains the `Outcome`, `Event` and `Error` of the same expansion.
+///
+/// The argument `more_events` adds that field. Without it, programs can write a `Reply` with three fields.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __selvedge_reply {
-    () => {
+    ($($more:ident)?) => {
         /// The result of a command: exactly one outcome, with its event or error.
         #[derive(::core::clone::Clone, ::core::fmt::Debug, ::core::cmp::PartialEq, ::core::hash::Hash)]
         #[must_use]
         pub struct Reply {
             /// The outcome.
             pub outcome: Outcome,
-            /// The emitted event, if the outcome has one.
+            /// The first event of the addressed row, if the outcome has one.
             pub event: ::core::option::Option<Event>,
             /// The reported error, if the outcome rejects.
             pub error: ::core::option::Option<Error>,
+            $(
+                /// The other events of the addressed row, then those of each `also`, in the order of the rows' keys.
+                pub $more: $crate::__private::Vec<$crate::RowEvent<RowKey, Event>>,
+            )?
         }
 
         #[automatically_derived]
@@ -66,13 +72,26 @@ macro_rules! __selvedge_reply {
         impl Reply {
             #[inline]
             const fn accepted(outcome: Outcome, event: ::core::option::Option<Event>) -> Self {
-                Self { outcome, event, error: ::core::option::Option::None }
+                Self { outcome, event, error: ::core::option::Option::None, $($more: $crate::__private::Vec::new())? }
             }
 
             #[inline]
             const fn rejected(outcome: Outcome, error: Error) -> Self {
-                Self { outcome, event: ::core::option::Option::None, error: ::core::option::Option::Some(error) }
+                let error = ::core::option::Option::Some(error);
+                Self { outcome, event: ::core::option::Option::None, error, $($more: $crate::__private::Vec::new())? }
             }
+
+            $(
+                /// Iterates over all events in order, each with its row. `None` is the row that the command addressed.
+                pub fn events(&self) -> impl ::core::iter::Iterator<Item = (::core::option::Option<&RowKey>, &Event)> {
+                    $crate::__private::all_events(self.event.as_ref(), &self.$more)
+                }
+
+                fn with_event(mut self, row: ::core::option::Option<RowKey>, event: impl ::core::convert::Into<Event>) -> Self {
+                    self.$more.push($crate::RowEvent { row, event: event.into() });
+                    self
+                }
+            )?
         }
 
         #[automatically_derived]
@@ -86,13 +105,15 @@ macro_rules! __selvedge_reply {
                 fields.required("outcome", self.outcome.name())?;
                 fields.optional("event", &self.event)?;
                 fields.optional("error", &self.error)?;
+                $(fields.optional(::core::stringify!($more), &(!self.$more.is_empty()).then_some(&self.$more))?;)?
                 fields.end()
             }
         }
 
         #[automatically_derived]
         impl $crate::wire::Record for Reply {
-            const KEYS: &'static [&'static ::core::primitive::str] = &["command", "outcome", "event", "error"];
+            const KEYS: &'static [&'static ::core::primitive::str] =
+                &["command", "outcome", "event", "error", $(::core::stringify!($more))?];
 
             fn from_fields<Source: $crate::wire::FieldSource>(
                 fields: &mut Source,
@@ -104,11 +125,39 @@ macro_rules! __selvedge_reply {
                 };
                 let event = fields.optional("event")?;
                 let error = fields.optional("error")?;
-                ::core::result::Result::Ok(Self { outcome, event, error })
+                $(let $more = fields.optional(::core::stringify!($more))?.unwrap_or_default();)?
+                ::core::result::Result::Ok(Self { outcome, event, error, $($more)? })
             }
         }
 
         $crate::__selvedge_deserialize! { Reply }
+    };
+}
+
+/// Implements the wire form of `RowKey`, and `Eq`.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! __selvedge_row_key {
+    ($($index:literal $variant:ident $name:literal,)*) => {
+        #[automatically_derived]
+        impl $crate::__private::Serialize for RowKey {
+            fn serialize<Encoder: $crate::__private::Serializer>(
+                &self,
+                serializer: Encoder,
+            ) -> ::core::result::Result<Encoder::Ok, Encoder::Error> {
+                match self {
+                    $(Self::$variant(key) => $crate::__private::encode_variant(serializer, "RowKey", $index, $name, key),)*
+                }
+            }
+        }
+
+        $crate::__selvedge_tagged_enum_form! {
+            RowKey { $($name),* }
+            |index, data| match index {
+                $($index => data.decode().map(Self::$variant),)*
+                _ => $crate::__private::no_variant(index),
+            }
+        }
     };
 }
 

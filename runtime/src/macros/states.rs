@@ -148,10 +148,10 @@ macro_rules! __selvedge_illegal {
     };
 }
 
-/// Defines hidden methods for commands on a row in any state. Calling one is a compile error that names the remedy.
+/// Defines hidden methods of a row in any state for commands that need other rows. Calling one is a compile error.
 #[doc(hidden)]
 #[macro_export]
-macro_rules! __selvedge_unknown_state {
+macro_rules! __selvedge_store_only {
     ($any_row:ident { $($method:ident($input:ident);)* }) => {
         #[doc(hidden)]
         #[allow(unused_lifetimes, clippy::unused_self, clippy::needless_pass_by_value, clippy::extra_unused_lifetimes)]
@@ -160,7 +160,7 @@ macro_rules! __selvedge_unknown_state {
                 #[doc(hidden)]
                 pub fn $method(self, _: $input) -> $crate::__private::Illegal
                 where
-                    for<'illegal> $input: $crate::__private::KnownState,
+                    for<'illegal> $input: $crate::__private::NeedsNoStore,
                 {
                     $crate::__private::illegal()
                 }

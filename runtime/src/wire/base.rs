@@ -1,7 +1,8 @@
-//! Decoding of Booleans, integers, strings and lists.
+//! Decoding of Booleans, integers, strings, lists and sets.
 
 use super::{Decode, Doc, NotCanonical, Reader, WireError};
 use alloc::borrow::ToOwned;
+use alloc::collections::BTreeSet;
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -59,4 +60,21 @@ impl<T: Decode> Decode for Vec<T> {
     fn read(from: &mut Reader<'_>) -> Result<Self, NotCanonical> {
         from.list()
     }
+}
+
+/// A set is a list in any order, without equal elements.
+impl<T: Decode + Ord> Decode for BTreeSet<T> {
+    fn decode(doc: Doc) -> Result<Self, WireError> {
+        distinct(Vec::decode(doc)?)
+    }
+
+    fn read(from: &mut Reader<'_>) -> Result<Self, NotCanonical> {
+        Ok(distinct(from.list()?)?)
+    }
+}
+
+fn distinct<T: Ord>(items: Vec<T>) -> Result<BTreeSet<T>, WireError> {
+    let count = items.len();
+    let set = BTreeSet::from_iter(items);
+    if set.len() == count { Ok(set) } else { Err(WireError::new("an element stands twice in this set")) }
 }

@@ -84,6 +84,9 @@ pub(super) fn check(system: &System, by_entity: &[Vec<CommandId>], scope: &Globa
 /// Items at the top of the module. Modules share their namespace.
 fn items(system: &System, by_entity: &[Vec<CommandId>], scope: &GlobalScope<'_>) {
     let mut space = Namespace::new(scope, &ITEMS, "the expansion's own");
+    if system.has_more_events() {
+        space.reserve(&["RowKey"], "the expansion's own");
+    }
     for entity in &system.entities {
         entity_items(entity, &mut space);
     }

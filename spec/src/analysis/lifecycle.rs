@@ -1,6 +1,7 @@
 //! Entities: key, fields, states and moves.
 
-use super::scope::{DeclarationMap, GlobalScope};
+use super::scope::GlobalScope;
+use super::state_names::StateNames;
 use super::types::field;
 use super::wire_names::{WireStyle, WireStyles, check_distinct_fields, check_distinct_wire_names};
 use crate::ast::{Context, EntityDecl, FromStates, MoveDecl};
@@ -9,8 +10,6 @@ use crate::diagnostics::Diagnostic;
 use crate::ir::{Entity, Field, Move, Name, State, StateId, System, Type, TypeKind};
 use std::collections::BTreeSet;
 
-type States = DeclarationMap<StateId>;
-
 /// The entities, in declared order.
 pub(super) fn entities(context: &Context, scope: &GlobalScope<'_>, styles: &WireStyles) -> Vec<Entity> {
     context.entities.iter().map(|decl| entity(decl, scope, styles)).collect()
@@ -18,6 +17,8 @@ pub(super) fn entities(context: &Context, scope: &GlobalScope<'_>, styles: &Wire
 
 fn entity(decl: &EntityDecl, scope: &GlobalScope<'_>, styles: &WireStyles) -> Entity {
     let states = scope.declarations("state", &mut decl.states.iter().map(|state| &state.name), StateId);
+    let mut states = StateNames::new(states, &[]);
+    let groups = decl.groups.iter().filter_map(|group| states.declare(group, scope)).collect();
     let moves = declared_moves(decl, &states, scope, styles.moves);
     let key = key(decl, scope, styles.entity_fields);
     let entity = Entity {
@@ -33,6 +34,7 @@ fn entity(decl: &EntityDecl, scope: &GlobalScope<'_>, styles: &WireStyles) -> En
                 is_final: state.is_final,
             })
             .collect(),
+        groups,
         initial: initial(decl, scope),
         is_resettable: decl.resettable.is_some(),
         moves,
@@ -123,7 +125,7 @@ fn refers(system: &System, ty: &Type) -> bool {
     while let Some(ty) = open.pop() {
         match ty {
             Type::Ref(_) => return true,
-            Type::List(item) => open.push(item),
+            Type::List(item) | Type::Set(item) => open.push(item),
             Type::Named(id) if seen.insert(id.0) => {
                 if let TypeKind::Record(fields) = &system.type_def(*id).kind {
                     open.extend(fields.iter().map(|field| &field.ty));
@@ -152,7 +154,7 @@ fn initial(decl: &EntityDecl, scope: &GlobalScope<'_>) -> StateId {
 }
 
 /// The moves that could be resolved. The name of a move with an unknown state is poisoned.
-fn declared_moves(decl: &EntityDecl, states: &States, scope: &GlobalScope<'_>, style: WireStyle) -> Vec<Move> {
+fn declared_moves(decl: &EntityDecl, states: &StateNames, scope: &GlobalScope<'_>, style: WireStyle) -> Vec<Move> {
     scope.check_distinct("move", &mut decl.moves.iter().map(|mv| &mv.name));
     let mut moves = Vec::new();
     for mv in &decl.moves {
@@ -167,15 +169,15 @@ fn declared_moves(decl: &EntityDecl, states: &States, scope: &GlobalScope<'_>, s
 fn declared_move(
     decl: &MoveDecl,
     count: usize,
-    states: &States,
+    states: &StateNames,
     scope: &GlobalScope<'_>,
     style: WireStyle,
 ) -> Option<Move> {
     let from = match &decl.from {
         FromStates::Any => Some((0..count).map(StateId).collect()),
-        FromStates::Named(names) => state_set(names, states, scope),
+        FromStates::Named(names) => states.several(names, scope),
     };
-    let to = state(&decl.to, states, scope);
+    let to = states.one(&decl.to, scope);
     Some(Move {
         name: decl.name.clone(),
         docs: decl.attributes.docs.clone(),
@@ -183,14 +185,4 @@ fn declared_move(
         from: from?,
         to: to?,
     })
-}
-
-/// Resolves a set of states and reports unknown ones.
-pub(super) fn state_set(names: &[Name], states: &States, scope: &GlobalScope<'_>) -> Option<BTreeSet<StateId>> {
-    let found: Vec<Option<StateId>> = names.iter().map(|name| state(name, states, scope)).collect();
-    found.into_iter().collect()
-}
-
-fn state(name: &Name, states: &States, scope: &GlobalScope<'_>) -> Option<StateId> {
-    scope.find("state", name, states)
 }

@@ -151,7 +151,10 @@ fn unused_actors(context: &Context, scope: &GlobalScope<'_>) {
 fn unused_payloads(context: &Context, scope: &GlobalScope<'_>) {
     let (mut emitted, mut reported) = (NameSet::default(), NameSet::default());
     let outcomes = context.commands.iter().flat_map(|command| &command.outcomes);
-    for effect in outcomes.flat_map(|outcome: &OutcomeDecl| &outcome.effects) {
+    let own = outcomes.flat_map(|outcome: &OutcomeDecl| &outcome.effects);
+    let related =
+        own.clone().flat_map(|effect| if let EffectDecl::Also(_, also) = effect { &also.effects[..] } else { &[] });
+    for effect in own.chain(related) {
         match effect {
             EffectDecl::Emit(_, name, _) => emitted.insert(name.as_str()),
             EffectDecl::Reject(_, name, _) => reported.insert(name.as_str()),
@@ -198,7 +201,7 @@ fn unused_types(context: &Context, system: &System, scope: &GlobalScope<'_>) {
 fn name_type(ty: &Type, named: &mut [bool]) {
     match ty {
         Type::Named(id) => named[id.0] = true,
-        Type::List(element) => name_type(element, named),
+        Type::List(element) | Type::Set(element) => name_type(element, named),
         _ => {}
     }
 }

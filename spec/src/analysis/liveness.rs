@@ -5,7 +5,7 @@ use super::rules::find_outcome;
 use crate::ast::{FairDecl, RunDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
-use crate::ir::{Command, CommandId, Effect, Fairness, Name, Outcome, RunBody};
+use crate::ir::{Command, CommandId, Effect, Fairness, Name, NestedPremise, Outcome, OutcomeId, RunBody};
 use crate::name_map::NameMap;
 
 /// Resolves a rule over runs. Returns `None` after reporting an error.
@@ -16,23 +16,35 @@ pub(super) fn run_body(decl: &RunDecl, local: &LocalScope<'_>) -> Option<RunBody
         Some((row, entity)) => local.bind(row, entity).map(|(entity, inner)| (Some(entity), inner))?,
         None => (None, local.clone()),
     };
-    let premise = decl.premise.as_ref().map(|premise| inner.condition(premise));
-    // Facts from the premise need not hold in the later world in which the goal is evaluated.
+    // Facts from a premise need not hold in the later worlds in which the other conditions are evaluated.
+    let mut nested = Vec::new();
+    for (trigger, condition) in &decl.premises {
+        let trigger = trigger.as_ref().map_or(Some(None), |trigger| inner.condition(trigger).map(Some));
+        nested.push(
+            trigger.zip(inner.condition(condition)).map(|(trigger, condition)| NestedPremise { trigger, condition }),
+        );
+    }
     let goal = inner.condition(&decl.goal);
-    let premise = match premise {
-        Some(premise) => Some(premise?),
-        None => None,
-    };
-    Some(RunBody { entity, premise, goal: goal?, fair: fair.into_iter().collect::<Option<_>>()? })
+    let mut nested: Vec<NestedPremise> = nested.into_iter().collect::<Option<_>>()?;
+    let premise = nested.first().is_some_and(|first| first.trigger.is_none()).then(|| nested.remove(0).condition);
+    Some(RunBody {
+        entity,
+        premise,
+        nested,
+        forever: decl.forever,
+        goal: goal?,
+        fair: fair.into_iter().collect::<Option<_>>()?,
+    })
 }
 
 /// Reports duplicate fairness assumptions.
 fn check_distinct(fair: &[FairDecl], local: &LocalScope<'_>) {
     let mut seen: NameMap<&Name> = NameMap::default();
-    for fair in fair {
-        let (last, what) = match &fair.outcome {
-            Some(outcome) => (outcome, format!("{}.{outcome}", fair.command)),
-            None => (&fair.command, fair.command.text.clone()),
+    for fair in fair.iter().filter(|fair| !fair.any_row) {
+        let (last, what) = match &fair.commands[..] {
+            [(command, Some(outcome))] => (outcome, format!("{command}.{outcome}")),
+            [(command, None)] => (command, command.text.clone()),
+            _ => continue,
         };
         if let Some(first) = seen.insert(what, last) {
             local.scope.report_duplicate("assumption about", last, first.at);
@@ -41,23 +53,37 @@ fn check_distinct(fair: &[FairDecl], local: &LocalScope<'_>) {
 }
 
 fn fairness(decl: &FairDecl, local: &LocalScope<'_>) -> Option<Fairness> {
+    let actions: Vec<_> = decl.commands.iter().map(|(name, outcome)| action(name, outcome.as_ref(), local)).collect();
+    let mut alternatives: Vec<_> = actions.into_iter().collect::<Option<_>>()?;
+    let (command, outcome) = alternatives.remove(0);
+    let entity = |id| local.system.command(id).entity;
+    if !decl.any_row && alternatives.iter().any(|(other, _)| entity(*other) != entity(command)) {
+        let message = "these commands address different entities, and fairness applies to each row";
+        let problem = Diagnostic::new(Code::TypeMismatch, decl.commands[0].0.at, message);
+        local.scope.report(problem.help("add `on any row`, or write one assumption for each entity"));
+        return None;
+    }
+    Some(Fairness { strong: decl.strong, command, outcome, alternatives, any_row: decl.any_row })
+}
+
+fn action(name: &Name, outcome_name: Option<&Name>, local: &LocalScope<'_>) -> Option<(CommandId, Option<OutcomeId>)> {
     let commands = &local.system.commands;
-    let Some(index) = commands.iter().position(|command| command.name.text == decl.command.text) else {
-        local.scope.report_unknown("command", &decl.command, &mut commands.iter().map(|command| command.name.as_str()));
+    let Some(index) = commands.iter().position(|command| command.name.text == name.text) else {
+        local.scope.report_unknown("command", name, &mut commands.iter().map(|command| command.name.as_str()));
         return None;
     };
     let command = &commands[index];
-    local.scope.add_reference(&decl.command, command.name.at);
-    let outcome = match &decl.outcome {
+    local.scope.add_reference(name, command.name.at);
+    let outcome = match outcome_name {
         Some(name) => Some(find_outcome(name, command, local.scope)?),
         None => None,
     };
     let meant = |(id, _): &(_, _)| outcome.is_none_or(|outcome| outcome == *id);
     if !command.outcome_ids().zip(&command.outcomes).filter(meant).any(|(_, outcome)| may_change(outcome)) {
-        idle(decl, command, local);
+        idle(name, outcome_name, command, local);
         return None;
     }
-    Some(Fairness { strong: decl.strong, command: CommandId(index), outcome })
+    Some((CommandId(index), outcome))
 }
 
 fn may_change(outcome: &Outcome) -> bool {
@@ -65,14 +91,14 @@ fn may_change(outcome: &Outcome) -> bool {
 }
 
 /// Reports a fairness assumption about a command that never changes a row: it excludes no run.
-fn idle(decl: &FairDecl, command: &Command, local: &LocalScope<'_>) {
+fn idle(name: &Name, outcome_name: Option<&Name>, command: &Command, local: &LocalScope<'_>) {
     // An incomplete outcome may be one that changes a row.
     if local.scope.is_incomplete(&local.system.entity(command.entity).name.text) {
         return;
     }
-    let (name, at) = match &decl.outcome {
+    let (name, at) = match outcome_name {
         Some(outcome) => (format!("{}.{outcome}", command.name), outcome.at),
-        None => (command.name.text.clone(), decl.command.at),
+        None => (command.name.text.clone(), name.at),
     };
     let message = format!("`{name}` never changes a row, so nothing follows from its fairness");
     let problem = Diagnostic::new(Code::IdleFairness, at, message);

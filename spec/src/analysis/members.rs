@@ -1,6 +1,7 @@
 //! Symbol tables for the members of entities, records and commands.
 
 use super::scope::DeclarationMap;
+use super::state_names::StateNames;
 use crate::ir::{Entity, EntityId, Field, FieldId, MoveId, Name, StateId, System, TypeId, TypeKind};
 use crate::name_map::NameMap;
 
@@ -12,7 +13,7 @@ pub(super) struct Members {
 
 /// The members of one entity.
 pub(super) struct EntityMembers {
-    pub(super) states: DeclarationMap<StateId>,
+    pub(super) states: StateNames,
     pub(super) fields: NameMap<FieldId>,
     pub(super) moves: NameMap<MoveId>,
 }
@@ -20,7 +21,7 @@ pub(super) struct EntityMembers {
 impl Members {
     pub(super) fn new(system: &System) -> Self {
         let entities = system.entities.iter().map(|entity| EntityMembers {
-            states: states(entity),
+            states: StateNames::new(states(entity), &entity.groups),
             fields: by_name(entity.fields.iter().map(|field| &field.name), FieldId),
             moves: by_name(entity.moves.iter().map(|mv| &mv.name), MoveId),
         });

@@ -20,13 +20,14 @@ mod overflow;
 mod ranges;
 mod rules;
 mod scope;
+mod state_names;
 mod types;
 mod value_exprs;
 mod views;
 mod wire_names;
 
 #[cfg(feature = "tools")]
-pub(crate) use overflow::stored_numbers;
+pub(crate) use overflow::{longest_list, stored_numbers};
 #[cfg(feature = "tools")]
 pub(crate) use ranges::Range;
 
@@ -65,6 +66,7 @@ pub(crate) fn check(context: &Context, poisoned: NameSet, sink: &Sink, is_expand
     let (commands, sound): (Vec<_>, Vec<_>) =
         commands::commands(context, &scope, &styles, &system, &members).into_iter().unzip();
     system.commands = commands;
+    types::check_sets(&system, &scope);
     let by_entity = commands_by_entity(&system);
     facts::assume_first_rows(context, &mut system);
     facts::analyse(&mut system, &sound, &by_entity, &scope);

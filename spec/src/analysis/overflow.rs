@@ -6,14 +6,19 @@
 //! leaves a negative number. State facts are not used: a row that was loaded by hand may break them.
 
 mod linear;
+#[cfg(feature = "tools")]
+mod list_length;
 mod relations;
+
+#[cfg(feature = "tools")]
+pub(crate) use list_length::longest_list;
 
 use super::ranges::Range;
 use super::scope::GlobalScope;
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
 use crate::ir::{
-    Command, CommandId, Effect, Expr, Field, OutcomeId, RelatedChange, SpanId, StateId, System, Target, TypeKind,
+    Command, CommandId, Effect, Expr, Field, OutcomeId, RelatedChange, SpanId, StateId, System, Target, Type, TypeKind,
     ValueExpr,
 };
 use crate::print::Printer;
@@ -82,6 +87,8 @@ struct WrittenNumber<'s> {
     /// The change of another row to which the number belongs.
     also: Option<&'s RelatedChange>,
     field: &'s Field,
+    /// The type of the field, or of its elements.
+    ty: &'s Type,
     value: &'s Expr,
     at: SpanId,
 }
@@ -95,8 +102,9 @@ fn collect_stored_numbers<'s>(
     let outcome = command.outcome(id);
     let also = outcome.also.iter().flat_map(|also| also.sets.iter().map(move |set| (Some(also), also.entity(), set)));
     for (also, entity, set) in outcome.sets.iter().map(|set| (None, command.entity, set)).chain(also) {
-        collect_parts(system, system.entity(entity).field(set.field), &set.value, &mut |field, value| {
-            written.push(WrittenNumber { outcome: id, also, field, value, at: set.at });
+        let field = system.entity(entity).field(set.field);
+        collect_parts(system, (field, &field.ty), &set.value, &mut |field, ty, value| {
+            written.push(WrittenNumber { outcome: id, also, field, ty, value, at: set.at });
         });
     }
 }
@@ -108,30 +116,41 @@ fn collect_sent_numbers<'s>(
     written: &mut Vec<WrittenNumber<'s>>,
 ) {
     let outcome = command.outcome(id);
-    let (payload, values) = match (&outcome.effect, &outcome.emits) {
-        (Effect::Reject { error, payload }, _) => (&system.errors[error.0], payload),
-        (_, Some(emission)) => (&system.events[emission.event.0], &emission.payload),
-        _ => return,
+    let mut collect = |also, fields: &'s [Field], values: &'s [ValueExpr]| {
+        for (field, value) in fields.iter().zip(values) {
+            collect_parts(system, (field, &field.ty), value, &mut |field, ty, value| {
+                written.push(WrittenNumber { outcome: id, also, field, ty, value, at: outcome.name.at });
+            });
+        }
     };
-    for (field, value) in payload.fields.iter().zip(values) {
-        collect_parts(system, field, value, &mut |field, value| {
-            written.push(WrittenNumber { outcome: id, also: None, field, value, at: outcome.name.at });
-        });
+    if let Effect::Reject { error, payload } = &outcome.effect {
+        collect(None, &system.errors[error.0].fields, payload);
+    }
+    let related = outcome.also.iter().flat_map(|also| also.emits.iter().map(move |emission| (Some(also), emission)));
+    for (also, emission) in outcome.own_emissions().map(|emission| (None, emission)).chain(related) {
+        collect(also, &system.events[emission.event.0].fields, &emission.payload);
     }
 }
 
 /// Calls `found` for each computed number in a value, with the field or the part of a record that receives it.
 fn collect_parts<'s>(
     system: &'s System,
-    field: &'s Field,
+    (field, ty): (&'s Field, &'s Type),
     value: &'s ValueExpr,
-    found: &mut impl FnMut(&'s Field, &'s Expr),
+    found: &mut impl FnMut(&'s Field, &'s Type, &'s Expr),
 ) {
     match value {
-        ValueExpr::Number(number) => found(field, number),
+        ValueExpr::Number(number) => found(field, ty, number),
+        ValueExpr::List(_, edits) => {
+            let (Type::List(ty) | Type::Set(ty)) = ty else { return };
+            edits.iter().for_each(|(_, element)| collect_parts(system, (field, ty), element, found));
+        }
         ValueExpr::Record(id, values) => {
             let TypeKind::Record(fields) = &system.type_def(*id).kind else { return };
-            fields.iter().zip(values).for_each(|(field, value)| collect_parts(system, field, value, found));
+            fields
+                .iter()
+                .zip(values)
+                .for_each(|(field, value)| collect_parts(system, (field, &field.ty), value, found));
         }
         ValueExpr::Literal(_) | ValueExpr::Path(_) | ValueExpr::Absent => {}
     }
@@ -152,7 +171,7 @@ impl WrittenNumber<'_> {
     fn report_outside(&self, known: &Relations<'_>, scope: &GlobalScope<'_>) -> bool {
         let system = known.system;
         let Some(found) = self.range(known) else { return false };
-        let allowed = Range::of_type(system, &self.field.ty);
+        let allowed = Range::of_type(system, self.ty);
         let (reached, end, word, symbol) = if found.high > allowed.high {
             (found.high, allowed.high, "largest", ">")
         } else if found.low < allowed.low {
@@ -165,7 +184,7 @@ impl WrittenNumber<'_> {
             printer = printer.bind(*entity).1;
         }
         let value = printer.expr(self.value);
-        let (ty, field) = (printer.ty(&self.field.ty), &self.field.name);
+        let (ty, field) = (printer.ty(self.ty), &self.field.name);
         let message =
             format!("`{value}` may be {reached} here, and {end} is the {word} `{ty}` that `{field}` can have");
         let help = format!("let an outcome above answer `when {value} {symbol} {end}`");

@@ -1,6 +1,6 @@
 //! The global scope: all declared names, and the errors that have been reported about them.
 
-use crate::ast::{Allow, Attributes, Context};
+use crate::ast::{Allow, Attributes, Context, PathDecl};
 use crate::code::Code;
 use crate::diagnostics::{Diagnostic, Sink};
 use crate::foreign_words;
@@ -9,9 +9,6 @@ use crate::name_map::{NameMap, NameSet};
 use crate::references::References;
 use crate::spelling::nearest;
 use std::cell::{Cell, RefCell};
-
-/// Marks an error that has been reported.
-pub(super) struct Reported;
 
 /// The declarations of one kind, with their locations.
 pub(super) type DeclarationMap<T> = NameMap<(T, SpanId)>;
@@ -178,6 +175,11 @@ impl<'a> GlobalScope<'a> {
     /// Records the name that a condition binds to a row.
     pub(super) fn add_row_name(&self, name: &Name, entity: EntityId) {
         self.references.borrow_mut().rows.push((name.clone(), entity));
+    }
+
+    /// Records the name that a condition binds to the elements of a list.
+    pub(super) fn add_element_name(&self, name: &Name, list: &PathDecl) {
+        self.references.borrow_mut().elements.push((name.clone(), list.to_string()));
     }
 
     pub(super) fn into_references(self) -> References {

@@ -5,7 +5,7 @@ use super::wire_names::{WireStyle, WireStyles, check_distinct_fields};
 use crate::ast::{Context, FieldDecl, PayloadDecl, RangeDecl, TypeDeclKind, TypeRef};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
-use crate::ir::{Field, IntRange, Name, Payload, Type, TypeDef, TypeKind};
+use crate::ir::{Field, IntRange, Name, Payload, System, Type, TypeDef, TypeKind};
 use crate::parse::MAX_NESTING;
 
 /// The declared types, in declared order.
@@ -111,6 +111,7 @@ pub(super) fn payloads(decls: &[PayloadDecl], scope: &GlobalScope<'_>, style: Wi
 fn type_of(reference: &TypeRef, scope: &GlobalScope<'_>) -> Option<Type> {
     let name = match reference {
         TypeRef::List(element) => return Some(Type::List(Box::new(type_of(element, scope)?))),
+        TypeRef::Set(element) => return Some(Type::Set(Box::new(type_of(element, scope)?))),
         TypeRef::Ref(entity) => return scope.find("entity", entity, &scope.entities).map(Type::Ref),
         TypeRef::Named(name) => name,
     };
@@ -124,6 +125,39 @@ fn type_of(reference: &TypeRef, scope: &GlobalScope<'_>) -> Option<Type> {
     let bases = BASES.iter().map(|(base, _)| *base);
     scope.report_unknown("type", name, &mut scope.types.names().chain(bases));
     None
+}
+
+/// Reports sets whose elements are not single values.
+pub(super) fn check_sets(system: &System, scope: &GlobalScope<'_>) {
+    let check = |name: &Name, mut ty: &Type| {
+        while let Type::List(item) = ty {
+            ty = item;
+        }
+        let Type::Set(item) = ty else { return };
+        let is_base = matches!(system.underlying_type(item), Type::Bool | Type::Int | Type::String | Type::Timestamp);
+        if !is_base && !matches!(system.underlying_kind(item), Some(TypeKind::Enum(_))) {
+            let problem = Diagnostic::new(
+                Code::TypeMismatch,
+                name.at,
+                format!("the elements of the set `{name}` cannot be compared"),
+            );
+            scope.report(problem.help("keep records, lists and JSON values in a `List`"));
+        }
+    };
+    let check_all = |fields: &[Field]| fields.iter().for_each(|field| check(&field.name, &field.ty));
+    for def in &system.types {
+        match &def.kind {
+            TypeKind::Newtype(base, _) => check(&def.name, base),
+            TypeKind::Record(fields) => check_all(fields),
+            TypeKind::Enum(_) | TypeKind::External(_) => {}
+        }
+    }
+    for entity in &system.entities {
+        check(&entity.key.name, &entity.key.ty);
+        check_all(&entity.fields);
+    }
+    system.commands.iter().for_each(|command| check_all(&command.inputs));
+    system.events.iter().chain(&system.errors).for_each(|payload| check_all(&payload.fields));
 }
 
 /// Reports types that contain themselves, or that are nested too deep, except through a list. Uses an explicit stack.

@@ -1,10 +1,12 @@
 //! Value expressions of effects, events and errors.
 
+mod lists;
+
 use super::conditions::{LocalScope, Unit};
-use crate::ast::{AssignDecl, Operand, ValueDecl};
+use crate::ast::{AssignDecl, Operand, PathDecl, ValueDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
-use crate::ir::{Field, Name, Path, Root, Slot, SpanId, Step, Type, TypeId, TypeKind, ValueExpr};
+use crate::ir::{EntityId, Expr, Field, Name, Path, Root, Slot, SpanId, Step, Type, TypeId, TypeKind, ValueExpr};
 use crate::name_map::NameMap;
 
 /// Resolves values in the scope that the guard of an outcome leaves.
@@ -14,6 +16,8 @@ pub(super) struct ValueResolver<'p, 'a> {
     pub(super) creates: bool,
     /// True if all inputs of the command and all fields of the row could be resolved.
     pub(super) whole: bool,
+    /// Inside `also`, the changed row.
+    pub(super) related: Option<(&'p Root, EntityId)>,
 }
 
 /// The field that receives a value.
@@ -46,13 +50,11 @@ impl ValueResolver<'_, '_> {
         match value {
             ValueDecl::None(_) if target.optional => Some(ValueExpr::Absent),
             ValueDecl::None(at) => self.never_absent(*at, target),
+            ValueDecl::List(at, items) => self.list(*at, items, field, target),
+            ValueDecl::Edit(at, edit, list, element) => self.edit((*at, *edit), [list, element], field, target),
             ValueDecl::Record(at, assigns) => self.record(*at, assigns, target),
             ValueDecl::Operand(Operand::Path(path)) if path.bare().is_none() => {
-                if path.first().text == "self" && self.creates {
-                    let problem = Diagnostic::new(Code::RowMayBeAbsent, path.first().at, "there is no row yet");
-                    self.report(problem.help("take the value from `input`"));
-                    return None;
-                }
+                self.check_readable(path)?;
                 let at = path.names.last().map_or(field.at, |name| name.at);
                 let (path, ty, optional) = self.local.source_path(path)?;
                 self.fits(path, &ty, optional, at, target)
@@ -62,6 +64,15 @@ impl ValueResolver<'_, '_> {
             ) => self.computed(operand, field.at, target),
             ValueDecl::Operand(constant) => self.local.literal(constant, target.ty).map(ValueExpr::Literal),
         }
+    }
+
+    fn check_readable(&self, path: &PathDecl) -> Option<()> {
+        if path.first().text == "self" && self.creates {
+            let problem = Diagnostic::new(Code::RowMayBeAbsent, path.first().at, "there is no row yet");
+            self.report(problem.help("take the value from `input`"));
+            return None;
+        }
+        Some(())
     }
 
     /// Resolves a computed number.
@@ -74,6 +85,17 @@ impl ValueResolver<'_, '_> {
             return None;
         }
         self.local.agree(at, number.unit, Unit::Of(wanted.clone()))?;
+        let mut tests_row = false;
+        number.expr.visit(&mut |part| tests_row |= matches!(part, Expr::In(Root::Row, _) | Expr::Exists(Root::Row, _)));
+        if tests_row && number.expr.reads_elements() {
+            let problem = Diagnostic::new(
+                Code::TypeMismatch,
+                at,
+                "a value over a list cannot test the state of the addressed row",
+            );
+            self.report(problem.help("test it in the guard, with one outcome for each case"));
+            return None;
+        }
         Some(ValueExpr::Number(Box::new(number.expr)))
     }
 
@@ -214,17 +236,29 @@ impl ValueResolver<'_, '_> {
         self.fits(path.clone(), ty, *optional, payload.at, target)
     }
 
-    /// The values with this name, in order of preference.
+    /// The values with this name, in order of preference. Inside `also`, the changed row comes before the addressed one.
     fn candidates(&self, name: &str) -> Vec<(Path, Type, bool)> {
+        if let Some((root, id)) = self.related
+            && self.local.system.entity(id).key.name.text == name
+        {
+            let key = match root {
+                Root::Other(lookup) => lookup.key.clone(),
+                _ => Path { root: root.clone(), steps: vec![Step::Slot(Slot::Key)] },
+            };
+            return vec![(key, self.local.system.identity(id).clone(), false)];
+        }
         let mut found = Vec::new();
         if let Some((inputs, index)) = self.local.inputs.and_then(|inputs| Some((inputs, inputs.position(name)?))) {
             let input = &inputs.fields[index];
             let path = Path { root: Root::Input, steps: vec![Step::Input(index)] };
             found.push((path, input.ty.clone(), input.optional));
         }
-        if let Some(id) = self.local.row.filter(|_| !self.creates && self.local.known.is_present(&Root::Row)) {
+        let addressed = self.local.row.filter(|_| !self.creates).map(|id| (&Root::Row, id));
+        for (root, id) in
+            self.related.into_iter().chain(addressed).filter(|(root, _)| self.local.known.is_present(root))
+        {
             let entity = self.local.system.entity(id);
-            let row = |slot| Path { root: Root::Row, steps: vec![Step::Slot(slot)] };
+            let row = |slot| Path { root: root.clone(), steps: vec![Step::Slot(slot)] };
             if entity.key.name.text == name {
                 found.push((row(Slot::Key), entity.key.ty.clone(), false));
             } else if let Some(field) = self.local.members.entity(id).fields.get(name) {

@@ -27,17 +27,20 @@ pub(crate) struct StepDecl {
 pub(crate) struct RunDecl {
     /// The quantified row and its entity. Each such row is an obligation of its own.
     pub(crate) row: Option<(Name, Name)>,
-    pub(crate) premise: Option<ConditionDecl>,
+    /// The left sides of `leads to`. One that is a `leads to` itself has two conditions.
+    pub(crate) premises: Vec<(Option<ConditionDecl>, ConditionDecl)>,
     pub(crate) goal: ConditionDecl,
+    pub(crate) forever: bool,
     pub(crate) fair: Vec<FairDecl>,
 }
 
-/// `fair Command.outcome`, `strongly fair Command`
+/// `fair Command.outcome`, `strongly fair One || Other on any row`
 #[derive(Debug)]
 pub(crate) struct FairDecl {
     pub(crate) strong: bool,
-    pub(crate) command: Name,
-    pub(crate) outcome: Option<Name>,
+    /// The commands with their outcomes. Never empty.
+    pub(crate) commands: Vec<(Name, Option<Name>)>,
+    pub(crate) any_row: bool,
 }
 
 #[derive(Debug)]

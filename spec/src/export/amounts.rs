@@ -1,6 +1,7 @@
 //! Numbers as integers instead of ordinals: counts, sums and arithmetic; and `unique`.
 
 use super::Unexportable;
+use super::lists::MAX_ELEMENTS;
 use super::literals;
 use super::lower::LoweringScope;
 use super::symbolic::{RowRef, RowSelector, STATE, Sum, Term, Test};
@@ -12,7 +13,7 @@ const MOST: i64 = i32::MAX as i64;
 
 /// Returns true for a count, a sum or a computed number.
 pub(super) fn is_amount(value: &Expr) -> bool {
-    matches!(value, Expr::Count(_) | Expr::Sum(..) | Expr::Arithmetic(..) | Expr::Convert(..))
+    matches!(value, Expr::Count(_) | Expr::Sum(..) | Expr::Arithmetic(..) | Expr::Convert(..) | Expr::Elements(_))
 }
 
 impl LoweringScope<'_> {
@@ -58,11 +59,9 @@ impl LoweringScope<'_> {
             Expr::Count(rows) => self.sum(rows, |_| Ok(Term::Amount(1))),
             Expr::Sum(path, rows) => self.sum(rows, |inner| inner.integer(path)),
             Expr::Convert(_, inner) => self.amount(inner),
+            Expr::Arithmetic(..) | Expr::Elements(_) if !self.fits(value) => Err(self.too_large()),
+            Expr::Elements(elements) => self.sum_elements(elements),
             Expr::Arithmetic(operator, left, right) => {
-                if self.range(value).is_none_or(|range| range.low < -i128::from(MOST) || range.high > i128::from(MOST))
-                {
-                    return Err(self.too_large());
-                }
                 Ok(Term::Arithmetic(*operator, Box::new(self.amount(left)?), Box::new(self.amount(right)?)))
             }
             _ => Err(self.refuse("a condition compared as a number")),
@@ -77,7 +76,7 @@ impl LoweringScope<'_> {
     }
 
     /// Translates a path to the integer itself. Refuses integers with which a sum could exceed 32 bits.
-    fn integer(&self, path: &Path) -> Result<Term, Unexportable> {
+    pub(super) fn integer(&self, path: &Path) -> Result<Term, Unexportable> {
         let most = MOST / i64::try_from(self.most_rows).unwrap_or(i64::MAX).max(1);
         if self.constants.integers().any(|integer| integer.checked_abs().is_none_or(|integer| integer > most)) {
             return Err(self.too_large());
@@ -88,6 +87,10 @@ impl LoweringScope<'_> {
             Some(first) if self.constants.has_no_gaps() => shifted(ordinal, first - 1),
             _ => Term::Integer(Box::new(ordinal)),
         })
+    }
+
+    fn fits(&self, number: &Expr) -> bool {
+        self.range(number).is_some_and(|range| range.low >= -i128::from(MOST) && range.high <= i128::from(MOST))
     }
 
     fn too_large(&self) -> Unexportable {
@@ -104,6 +107,10 @@ impl LoweringScope<'_> {
             Expr::Arithmetic(operator, left, right) => self.range(left)?.combine(*operator, self.range(right)?),
             Expr::Convert(_, inner) => self.range(inner),
             Expr::Count(_) => Some(rows),
+            Expr::Elements(elements) => {
+                let summands = if elements.summand().is_some() { values } else { Range::only(1) };
+                summands.combine(Arithmetic::Mul, Range { low: 0, high: MAX_ELEMENTS as i128 })
+            }
             Expr::Sum(..) => values.combine(Arithmetic::Mul, rows),
             Expr::Literal(literal) => match literals::base(literal) {
                 Literal::Int(value) => Some(Range::only(*value)),

@@ -4,11 +4,12 @@ use super::Unexportable;
 use super::columns::{Column, Layout, Shape};
 use super::constants::{Constant, Constants};
 use super::identifiers::Identifiers;
+use super::lists::MAX_ELEMENTS;
 use super::lower::LoweringScope;
 use super::machine::{Claim, Machine, Param, Procedure, ReservedIdents, RowTable};
 use super::rules;
-use super::symbolic::{RowRef, RowSelector, Symbolic, Term, When};
-use crate::ir::{Bound, Command, EntityId, Literal, Name, State, System};
+use super::symbolic::{RowRef, RowSelector, Symbolic, Term, Test, When};
+use crate::ir::{Bound, Command, Comparison, EntityId, Literal, Name, State, System, Type};
 use std::collections::BTreeSet;
 
 /// The parts of the machine that the translation of conditions needs.
@@ -106,8 +107,8 @@ impl Machine {
 /// The message for a field whose values cannot be exported.
 pub(super) fn no_value(field: &Name) -> String {
     format!(
-        "a value of `{field}` has no counterpart in an export, which holds single values and records of them: choose a \
-         bound that leaves it absent"
+        "a value of `{field}` has no counterpart in an export, which holds single values, records of them and lists \
+         of up to {MAX_ELEMENTS} single values: choose a bound that leaves it absent"
     )
 }
 
@@ -177,6 +178,7 @@ impl MachineBuilder<'_> {
             after: None,
             others: When::Before,
             bound: Vec::new(),
+            elements: Vec::new(),
             depth: 0,
             place,
         }
@@ -204,6 +206,24 @@ impl MachineBuilder<'_> {
         self.constants.get(left).code == self.constants.get(right).code
     }
 
+    /// An input that is a list. Its parameter is the position of the list in `values`, from 1.
+    fn numbered_list(&self, values: &[Option<Literal>], param: usize) -> Symbolic {
+        let lists: Vec<Symbolic> = values
+            .iter()
+            .map(|value| value.as_ref().and_then(|list| self.symbolic(list)).unwrap_or(Symbolic::Nothing))
+            .collect();
+        let select = |part: &dyn Fn(Symbolic) -> Symbolic| {
+            lists.iter().zip(1..).fold(Term::Absent, |rest, (list, number)| {
+                let is_chosen = Test::compare(Comparison::Eq, Term::Param(param), Term::Amount(number));
+                Term::choose(is_chosen, part(list.clone()).presence(), rest)
+            })
+        };
+        Symbolic::list(
+            select(&|list| list),
+            (0..self.constants.longest_list).map(|index| select(&|list| list.field(index))),
+        )
+    }
+
     fn params(&self, command: &Command, index: usize) -> Result<(Vec<Param>, Vec<Symbolic>), Unexportable> {
         let (mut params, mut inputs) = (Vec::new(), Vec::new());
         // Inputs are local to their command, but their names must not shadow global ones.
@@ -220,6 +240,18 @@ impl MachineBuilder<'_> {
             }
             if values.iter().all(Option::is_none) {
                 inputs.push(Symbolic::Nothing);
+                continue;
+            }
+            if let Type::List(item) | Type::Set(item) = system.underlying_type(&field.ty)
+                && constants.sort_of(item).is_some()
+            {
+                let column = Column {
+                    name: names.give(&format!("in_{}", field.name)),
+                    most: values.len(),
+                    meaning: field.name.text.clone(),
+                };
+                inputs.push(self.numbered_list(values, params.len()));
+                params.push(Param { column, values: (1..).map(Term::Amount).take(values.len()).collect() });
                 continue;
             }
             let mut layout = Layout { system, constants, names: &mut names, columns: Vec::new(), empty: &empty };

@@ -23,8 +23,19 @@ impl MachineBuilder<'_> {
     ) -> Result<Branch, Unexportable> {
         let command = &self.system.commands[index];
         // The pattern lists every field, so that a new kind of effect cannot be forgotten here.
-        let Outcome { name, docs: _, wire, guard, guard_at: _, effect: _, sets: _, clears: _, also, emits: _ } =
-            outcome;
+        let Outcome {
+            name,
+            docs: _,
+            wire,
+            guard,
+            guard_at: _,
+            effect: _,
+            sets: _,
+            clears: _,
+            also,
+            emits: _,
+            more_emits: _,
+        } = outcome;
         let place = format!("{}.{name}", command.name);
         let row = RowRef { table: command.entity.0, which: RowSelector::Addressed };
         let scope = LoweringScope { own: Some(row.clone()), inputs, ..self.scope(&place) };

@@ -2,6 +2,7 @@
 
 use super::constants::Constants;
 use super::identifiers::Identifiers;
+use super::lists::MAX_ELEMENTS;
 use crate::ir::{Field, System, Type, TypeKind};
 use std::collections::BTreeSet;
 
@@ -13,7 +14,7 @@ pub(super) enum Shape {
         /// The column.
         column: usize,
     },
-    /// A record: its presence, if it is optional, and its fields.
+    /// A record or a list: its presence, if it is optional, and its fields or elements.
     Record {
         /// The column that is 1 if the record is present. `None` if it always is.
         mark: Option<usize>,
@@ -59,6 +60,17 @@ impl<'a> Layout<'a, '_> {
         if let Some(sort) = self.constants.sort_of(ty) {
             let most = self.constants.count(sort);
             return Shape::Single { column: self.column(&format!("{prefix}{path}"), path, most) };
+        }
+        if let list @ (Type::List(item) | Type::Set(item)) = self.system.underlying_type(ty) {
+            let length = |sort| {
+                if matches!(list, Type::Set(_)) { self.constants.count(sort) } else { self.constants.longest_list }
+            };
+            let Some(length @ 0..=MAX_ELEMENTS) = self.constants.sort_of(item).map(length) else {
+                return Shape::Nothing;
+            };
+            let mark = optional.then(|| self.column(&format!("{prefix}{path}"), path, 1));
+            let elements = (0..length).map(|index| self.shape(prefix, &format!("{path}.{index}"), item, true));
+            return Shape::Record { mark, fields: elements.collect() };
         }
         let Some(fields) = self.record(ty) else { return Shape::Nothing };
         let mark = optional.then(|| self.column(&format!("{prefix}{path}"), path, 1));

@@ -1,7 +1,7 @@
 //! Encodes values as ordinals: 0 is absent, and the values of one type are numbered from 1 in their order.
 
 use super::identifiers::Identifiers;
-use super::{Unexportable, literals};
+use super::{Unexportable, lists, literals};
 use crate::analysis::{Range, stored_numbers};
 use crate::ir::{Bound, Literal, System, Type, TypeId, TypeKind};
 use std::collections::BTreeMap;
@@ -43,6 +43,8 @@ pub(super) struct Constants<'a> {
     named: BTreeMap<Sort, Vec<Constant>>,
     /// True if commands compute numbers. The integers have no gaps then.
     computed: bool,
+    /// The length of the longest list.
+    pub(super) longest_list: usize,
 }
 
 /// The largest number of integers in a system that computes numbers.
@@ -62,7 +64,9 @@ impl<'a> Constants<'a> {
             let name = |(index, literal): (usize, &Literal)| constant(system, *sort, index + 1, literal, names);
             by_sort.insert(*sort, found.iter().enumerate().map(name).collect());
         }
-        Ok(Self { system, literals, named: by_sort, computed: computed.is_some() })
+        let constants = Self { system, literals, named: by_sort, computed: computed.is_some(), longest_list: 0 };
+        let integers = constants.integers().map(Range::only).fold(Range::only(0), Range::and);
+        Ok(Self { longest_list: lists::capacity(system, bound, integers)?, ..constants })
     }
 
     /// The smallest integer.
@@ -82,7 +86,7 @@ impl<'a> Constants<'a> {
             Type::Int => Some(Sort::Int),
             Type::String => Some(Sort::Text),
             Type::Timestamp => Some(Sort::Instant),
-            Type::Json | Type::List(_) => None,
+            Type::Json | Type::List(_) | Type::Set(_) => None,
             Type::Ref(entity) => self.sort_of(self.system.identity(*entity)),
             Type::Named(id) => match &self.system.type_def(*id).kind {
                 TypeKind::Newtype(inner, _) => self.sort_of(inner),

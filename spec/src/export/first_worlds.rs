@@ -101,8 +101,8 @@ impl MachineBuilder<'_> {
         if fits { Ok(columns) } else { Err(Unexportable::new(place, no_value(name))) }
     }
 
-    /// A constant; `None` for a list or a JSON value.
-    fn symbolic(&self, literal: &Literal) -> Option<Symbolic> {
+    /// A constant; `None` for a JSON value.
+    pub(super) fn symbolic(&self, literal: &Literal) -> Option<Symbolic> {
         Some(match literals::base(literal) {
             Literal::Record(_, fields) => {
                 let field = |field: &Option<Literal>| match field {
@@ -111,7 +111,10 @@ impl MachineBuilder<'_> {
                 };
                 Symbolic::Record(Term::There, fields.iter().map(field).collect::<Option<_>>()?)
             }
-            Literal::List(_) | Literal::Json(_) => return None,
+            Literal::List(items) => {
+                Symbolic::Record(Term::There, items.iter().map(|item| self.symbolic(item)).collect::<Option<_>>()?)
+            }
+            Literal::Json(_) => return None,
             scalar => {
                 let constant = self.constants.get(scalar);
                 Symbolic::Single(Term::Constant(constant.name.clone(), constant.code))

@@ -25,11 +25,12 @@ pub(super) fn visit(system: &System, bound: &Bound, found: &mut impl FnMut(&Lite
     }
 }
 
-/// Visits the constants in a value of a bound. Lists and JSON values are not exported.
+/// Visits the constants in a value of a bound. JSON values are not exported.
 fn scalars(literal: &Literal, found: &mut impl FnMut(&Literal)) {
     match base(literal) {
         Literal::Record(_, fields) => fields.iter().flatten().for_each(|field| scalars(field, found)),
-        Literal::List(_) | Literal::Json(_) => {}
+        Literal::List(items) => items.iter().for_each(|item| scalars(item, found)),
+        Literal::Json(_) => {}
         scalar => found(scalar),
     }
 }
@@ -60,8 +61,8 @@ fn outcome_literals(outcome: &Outcome, found: &mut impl FnMut(&Literal)) {
 
 fn source(value: &ValueExpr, found: &mut impl FnMut(&Literal)) {
     match value {
-        ValueExpr::Literal(literal) => found(base(literal)),
-        ValueExpr::Record(_, fields) => fields.iter().for_each(|field| source(field, found)),
+        ValueExpr::Literal(literal) => scalars(literal, found),
+        ValueExpr::Record(..) | ValueExpr::List(..) => value.parts().into_iter().for_each(|part| source(part, found)),
         ValueExpr::Number(number) => expr(number, found),
         ValueExpr::Path(path) => key(path, found),
         ValueExpr::Absent => {}
@@ -91,6 +92,7 @@ fn parts(condition: &Expr, found: &mut impl FnMut(&Literal)) {
         }
         Expr::Not(inner) | Expr::Quantified { body: inner, .. } | Expr::Convert(_, inner) => parts(inner, found),
         Expr::All(all) | Expr::Any(all) => all.iter().for_each(|part| parts(part, found)),
+        Expr::Elements(elements) => parts(&elements.condition, found),
         Expr::Count(rows) | Expr::Sum(_, rows) | Expr::Unique(_, rows) => parts(&rows.condition, found),
         Expr::Path(_) | Expr::Is(..) | Expr::In(..) | Expr::Exists(..) | Expr::Gone => {}
     }

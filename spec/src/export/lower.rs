@@ -27,6 +27,8 @@ pub(super) struct LoweringScope<'a> {
     pub(super) others: When,
     /// The bound rows, outermost first.
     pub(super) bound: Vec<RowRef>,
+    /// The bound elements of lists, outermost first.
+    pub(super) elements: Vec<Term>,
     /// The number of enclosing quantifiers. It can exceed the length of `bound` by one.
     pub(super) depth: usize,
     /// The exported item, for error messages.
@@ -62,6 +64,7 @@ impl LoweringScope<'_> {
             Expr::Quantified { all, entity, body } => {
                 Test::each(*all, (entity.0, self.depth), self.others, self.binding(*entity).test(body)?)
             }
+            Expr::Elements(elements) => self.test_elements(elements)?,
             Expr::Unique(path, rows) => self.unique(path, rows)?,
             Expr::Count(_) | Expr::Sum(..) | Expr::Arithmetic(..) | Expr::Convert(..) => {
                 return Err(self.refuse("a number as a condition"));
@@ -79,6 +82,7 @@ impl LoweringScope<'_> {
                 Symbolic::Record(Term::There, fields)
             }
             ValueExpr::Number(number) => Symbolic::Single(self.stored_number(number)?),
+            ValueExpr::List(list, edits) => self.edited(list, edits)?,
             ValueExpr::Absent => Symbolic::Nothing,
         })
     }
@@ -126,7 +130,7 @@ impl LoweringScope<'_> {
             Root::Row | Root::Before | Root::After | Root::Basis => self.own.clone(),
             Root::Bound(depth) => self.bound.get(*depth).cloned(),
             Root::Other(lookup) => return self.named(lookup),
-            Root::Input | Root::Key(..) => None,
+            Root::Input | Root::Key(..) | Root::Element(_) => None,
         };
         holder.ok_or_else(|| self.refuse("a row that is not there to be read"))
     }
@@ -142,7 +146,7 @@ impl LoweringScope<'_> {
 
     fn when(&self, root: &Root) -> When {
         match root {
-            Root::Input | Root::Row | Root::Before | Root::Basis | Root::Key(..) => When::Before,
+            Root::Input | Root::Row | Root::Before | Root::Basis | Root::Key(..) | Root::Element(_) => When::Before,
             Root::After => When::After,
             Root::Bound(_) | Root::Other(_) => self.others,
         }
@@ -155,6 +159,7 @@ impl LoweringScope<'_> {
             (Root::Input, Some(Step::Input(index))) => {
                 self.inputs.get(*index).cloned().ok_or_else(|| self.refuse("an input that is not there to be read"))?
             }
+            (Root::Element(depth), _) => Symbolic::Single(self.elements[*depth].clone()),
             (Root::Key(_, key), _) => Symbolic::Single(match &**key {
                 Expr::Literal(literal) => self.constant(literal),
                 number if self.constants.has_no_gaps() => self.stored_number(number)?,
@@ -207,6 +212,8 @@ pub(super) fn write(shape: &Shape, value: &Symbolic, put: &mut impl FnMut(usize,
             if let Some(mark) = mark {
                 put(*mark, there.clone());
             }
+            // A list can have fewer elements than columns.
+            let values = values.iter().chain(std::iter::repeat(&Symbolic::Nothing));
             return fields.iter().zip(values).all(|(field, value)| write(field, value, put));
         }
         (Shape::Record { mark, fields }, Symbolic::Nothing) => {

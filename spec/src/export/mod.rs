@@ -20,6 +20,7 @@ mod crd;
 mod declaration;
 mod first_worlds;
 mod identifiers;
+mod lists;
 mod literals;
 mod lower;
 mod machine;

@@ -86,6 +86,9 @@ fn reply(schema: &Schema<'_>, command: &Command, outcomes: &[&Outcome]) -> Value
             properties.insert(key.to_owned(), schema.payload(payload));
             required.push(key.to_owned());
         }
+        if outcome.has_more_events() {
+            properties.insert("more_events".to_owned(), schema.more_events());
+        }
         closed(properties, &required)
     };
     json!({ "anyOf": outcomes.iter().map(answer).collect::<Vec<_>>() })

@@ -45,7 +45,11 @@ impl Schema<'_> {
         defs.insert("command".to_owned(), self.command());
         defs.insert("event".to_owned(), self.payloads(&system.events));
         defs.insert("error".to_owned(), self.payloads(&system.errors));
-        defs.insert("reply".to_owned(), self.reply());
+        let mut reply = self.reply();
+        if system.has_more_events() {
+            reply["properties"]["more_events"] = self.more_events();
+        }
+        defs.insert("reply".to_owned(), reply);
         defs
     }
 
@@ -71,6 +75,7 @@ impl Schema<'_> {
             Type::Timestamp => json!({ "type": "string", "format": "date-time", "pattern": INSTANT }),
             Type::Json => json!({}),
             Type::List(item) => json!({ "type": "array", "items": self.ty(item) }),
+            Type::Set(item) => json!({ "type": "array", "items": self.ty(item), "uniqueItems": true }),
             Type::Ref(entity) => self.ty(self.system.identity(*entity)),
             Type::Named(id) => self.reference(&format!("type.{}", self.system.type_def(*id).name)),
         }
@@ -185,6 +190,14 @@ impl Schema<'_> {
     /// The schema of an event or error.
     pub(super) fn payload(&self, payload: &Payload) -> Value {
         named(&payload.name.text, self.object(payload.fields.iter(), None), &payload.docs)
+    }
+
+    /// The schema of a reply's `more_events`.
+    pub(super) fn more_events(&self) -> Value {
+        let rows: Vec<Value> =
+            self.system.entities.iter().map(|entity| named(&entity.name.text, self.ty(&entity.key.ty), "")).collect();
+        let properties = [("row".to_owned(), json!({ "anyOf": rows })), ("event".to_owned(), self.reference("event"))];
+        json!({ "type": "array", "items": closed(properties.into_iter().collect(), &["event".to_owned()]) })
     }
 
     /// The schema of replies. Like the decoder, it accepts every event and error with every outcome.

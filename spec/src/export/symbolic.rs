@@ -55,6 +55,8 @@ pub enum Term {
     Sum(Box<Sum>),
     /// An operation on two integers.
     Arithmetic(Arithmetic, Box<Term>, Box<Term>),
+    /// The first term if the test holds, else the second.
+    If(Box<Test>, Box<Term>, Box<Term>),
 }
 
 /// A sum over the rows of a table.
@@ -69,6 +71,21 @@ pub struct Sum {
 }
 
 impl Term {
+    /// Creates a conditional term.
+    pub(super) fn choose(test: Test, yes: Self, no: Self) -> Self {
+        match test {
+            Test::Decided(holds) => {
+                if holds {
+                    yes
+                } else {
+                    no
+                }
+            }
+            _ if yes == no => yes,
+            test => Self::If(Box::new(test), Box::new(yes), Box::new(no)),
+        }
+    }
+
     /// The value of the term, if it is constant.
     pub(super) fn code(&self) -> Option<i64> {
         match self {
@@ -76,9 +93,13 @@ impl Term {
             Self::There => Some(1),
             Self::Constant(_, code) => i64::try_from(*code).ok(),
             Self::Amount(amount) => Some(*amount),
-            Self::Param(_) | Self::Cell(..) | Self::Key(_) | Self::Integer(_) | Self::Sum(_) | Self::Arithmetic(..) => {
-                None
-            }
+            Self::Param(_)
+            | Self::Cell(..)
+            | Self::Key(_)
+            | Self::Integer(_)
+            | Self::Sum(_)
+            | Self::Arithmetic(..)
+            | Self::If(..) => None,
         }
     }
 
@@ -94,6 +115,11 @@ impl Term {
             Self::Arithmetic(_, left, right) => {
                 left.visit(visit);
                 right.visit(visit);
+            }
+            Self::If(test, yes, no) => {
+                test.visit(visit);
+                yes.visit(visit);
+                no.visit(visit);
             }
             Self::Sum(sum) => {
                 sum.condition.visit(visit);
@@ -224,7 +250,7 @@ pub(super) const STATE: usize = 0;
 pub(super) enum Symbolic {
     /// A scalar.
     Single(Term),
-    /// A record: its presence and its fields.
+    /// A record or a list: its presence, and its fields or elements.
     Record(Term, Vec<Symbolic>),
     /// Always absent.
     Nothing,

@@ -49,6 +49,9 @@ pub(super) trait TargetLanguage {
             Term::Key(holder) => self.key(&self.machine().tables[holder.table], &self.row(holder, bound)),
             Term::Amount(amount) => amount.to_string(),
             Term::Integer(of) => self.integer(of, bound),
+            Term::If(test, yes, no) => {
+                self.conditional(&self.test(test, bound), &self.term(yes, bound), &self.term(no, bound))
+            }
             Term::Sum(sum) => self.sum(sum, bound),
             Term::Arithmetic(operator, left, right) => {
                 self.arithmetic(*operator, &self.term(left, bound), &self.term(right, bound))

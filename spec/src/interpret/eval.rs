@@ -19,6 +19,7 @@ pub struct Scope<'a> {
     basis: Option<&'a Row>,
     gone: bool,
     bound: Vec<(EntityId, &'a Row)>,
+    elements: Vec<&'a Value>,
 }
 
 impl<'a> Scope<'a> {
@@ -27,7 +28,19 @@ impl<'a> Scope<'a> {
     pub fn world(system: &'a System, world: &'a World) -> Self {
         let bound = Vec::new();
         let (row, before, after, basis) = (None, None, None, None);
-        Self { system, world, command: None, entity: None, row, before, after, basis, gone: false, bound }
+        Self {
+            system,
+            world,
+            command: None,
+            entity: None,
+            row,
+            before,
+            after,
+            basis,
+            gone: false,
+            bound,
+            elements: Vec::new(),
+        }
     }
 
     /// The scope of a guard: `input`, and `self` if the row exists.
@@ -80,6 +93,12 @@ impl<'a> Scope<'a> {
         self
     }
 
+    /// Binds another element of a list.
+    pub(super) fn with_element(mut self, element: &'a Value) -> Self {
+        self.elements.push(element);
+        self
+    }
+
     /// The row that the command addresses.
     pub(super) fn addressed_row(&self) -> Option<&'a Row> {
         self.row
@@ -91,7 +110,7 @@ impl<'a> Scope<'a> {
     /// Returns an error if the condition reads an absent value or is not Boolean.
     pub fn holds(&self, condition: &Expr) -> Result<bool, EvalError> {
         match condition {
-            Expr::Literal(_) | Expr::Path(_) => match *self.operand(condition)? {
+            Expr::Literal(_) | Expr::Path(_) | Expr::Elements(_) => match *self.operand(condition)? {
                 Value::Bool(value) => Ok(value),
                 _ => Err(EvalError::new("a condition is neither true nor false")),
             },
@@ -145,6 +164,11 @@ impl<'a> Scope<'a> {
             }
             ValueExpr::Number(number) => Some(self.stored_number(number)?),
             ValueExpr::Absent => None,
+            ValueExpr::List(list, edits) => {
+                let present = |part| self.source(part)?.ok_or_else(|| EvalError::new("a part of a list is absent"));
+                let edits = edits.iter().map(|(edit, element)| Ok((*edit, present(element)?)));
+                present(list)?.edited(edits.collect::<Result<Vec<_>, EvalError>>()?)
+            }
         })
     }
 
@@ -207,6 +231,7 @@ impl<'a> Scope<'a> {
         match value {
             Expr::Literal(literal) => Ok(Cow::Owned(Value::from(literal))),
             Expr::Path(path) => self.present(path),
+            Expr::Elements(elements) => self.over_elements(elements).map(Cow::Owned),
             Expr::Count(rows) => {
                 let count = self.each_bound(rows.entity, &rows.condition)?.len();
                 Ok(Cow::Owned(Value::Int(i64::try_from(count).unwrap_or(i64::MAX))))
@@ -218,7 +243,7 @@ impl<'a> Scope<'a> {
     }
 
     /// Reads a path whose value must be present.
-    fn present(&self, path: &Path) -> Result<Cow<'a, Value>, EvalError> {
+    pub(super) fn present(&self, path: &Path) -> Result<Cow<'a, Value>, EvalError> {
         self.find(path)?.ok_or_else(|| self.absent(&path.root, &path.steps))
     }
 
@@ -226,6 +251,7 @@ impl<'a> Scope<'a> {
     fn find(&self, path: &Path) -> Result<Option<Cow<'a, Value>>, EvalError> {
         let mut value = match (&path.root, path.steps.first()) {
             (Root::Input, Some(Step::Input(index))) => self.input()?.0[*index].as_ref().map(Cow::Borrowed),
+            (Root::Element(depth), _) => self.elements.get(*depth).copied().map(Cow::Borrowed),
             (Root::Key(_, key), _) => self.key(key)?.map(Cow::Owned),
             (root, Some(Step::Slot(slot))) => self.rooted(root)?.1.slot(*slot),
             _ => return Err(EvalError::new("a path that leads nowhere")),
@@ -263,7 +289,7 @@ impl<'a> Scope<'a> {
     /// Returns an error if the key of another row is absent.
     fn row_at(&self, root: &Root) -> Result<Option<(EntityId, &'a Row)>, EvalError> {
         Ok(match root {
-            Root::Input | Root::Key(..) => None,
+            Root::Input | Root::Key(..) | Root::Element(_) => None,
             Root::Row => self.entity.zip(self.row),
             Root::Before => self.entity.zip(self.before),
             Root::After => self.entity.zip(self.after),
@@ -316,14 +342,14 @@ impl<'a> Scope<'a> {
                 TypeKind::Record(fields) => Some(&fields[index]),
                 _ => None,
             },
-            (Step::Field(_), _) => None,
+            (Step::Field(_) | Step::Element, _) => None,
         };
         field.map_or_else(|| ("?".to_owned(), None), |field| (field.name.text.clone(), Some(field.ty.clone())))
     }
 
     fn entity_at(&self, root: &Root) -> Option<EntityId> {
         match root {
-            Root::Input => None,
+            Root::Input | Root::Element(_) => None,
             Root::Row | Root::Before | Root::After | Root::Basis => self.entity,
             Root::Bound(depth) => self.bound.get(*depth).map(|(entity, _)| *entity),
             Root::Other(lookup) => Some(lookup.entity),
@@ -338,6 +364,7 @@ impl<'a> Scope<'a> {
             Root::Before => "before".to_owned(),
             Root::After => "after".to_owned(),
             Root::Basis => "basis".to_owned(),
+            Root::Element(depth) => format!("element {depth}"),
             Root::Bound(depth) => format!("row {depth}"),
             Root::Key(entity, _) => format!("key of {}", self.system.entity(*entity).name),
             Root::Other(lookup) => {

@@ -2,13 +2,14 @@
 //!
 //! A consumer of events knows the row before the event, the payload and the declaration, but not the command. [`fold`]
 //! therefore replays every outcome that can have emitted the event, with the inputs that the payload contains. All
-//! outcomes that are possible must leave the same row.
+//! outcomes that are possible must leave the same row. Of several events of a row, the first describes its change.
 
 use super::effect::{EffectError, effect};
 use super::step::outcome_name;
 use super::{FoldError, Row, RowChange, Value, arithmetic};
 use crate::ir::{
-    Change, Command, EntityId, EventId, Expr, FieldId, Outcome, Path, Root, Slot, Step, System, ValueExpr,
+    Change, Command, Elements, EntityId, EventId, Expr, FieldId, ListEdit, Outcome, Path, Root, Slot, Step, System,
+    Target, ValueExpr,
 };
 use std::borrow::Cow;
 use std::collections::BTreeSet;
@@ -120,6 +121,9 @@ fn event_name(system: &System, event: EventId) -> String {
 struct Emitted<'a> {
     command: &'a Command,
     outcome: &'a Outcome,
+    change: Change<'a>,
+    /// The root at which the outcome reads the changed row.
+    row: Root,
     event: EventId,
     sources: &'a [ValueExpr],
     payload: &'a [Option<Value>],
@@ -142,10 +146,19 @@ fn emissions<'a>(
     (kept, before): (&'a BTreeSet<Slot>, Option<&'a Row>),
     payload: &'a [Option<Value>],
 ) -> impl Iterator<Item = Emitted<'a>> {
-    system.commands_on(entity).flat_map(move |(_, command)| {
-        command.outcomes.iter().filter_map(move |outcome| {
-            let emission = outcome.emits.as_ref().filter(|emission| emission.event == event)?;
-            Some(Emitted { command, outcome, event, sources: &emission.payload, payload, kept, before })
+    let outcomes =
+        system.commands.iter().flat_map(|command| command.outcomes.iter().map(move |outcome| (command, outcome)));
+    outcomes.flat_map(move |(command, outcome)| {
+        let related = outcome.also.iter().map(|also| (also.emits.first(), Some(&also.target)));
+        let firsts = std::iter::once((outcome.emits.as_ref(), None)).chain(related);
+        firsts.zip(outcome.changes(command.entity)).filter_map(move |((first, target), change)| {
+            let sources = &first.filter(|first| first.event == event && change.entity == entity)?.payload;
+            let row = match target {
+                None => Root::Row,
+                Some(Target::One(lookup)) => Root::Other(Box::new(lookup.clone())),
+                Some(Target::Each { .. }) => Root::Bound(0),
+            };
+            Some(Emitted { command, outcome, change, row, event, sources, payload, kept, before })
         })
     })
 }
@@ -157,9 +170,7 @@ impl Emitted<'_> {
         if self.contradicted() {
             return Ok(Replay::Impossible);
         }
-        let (entity, outcome) = (self.command.entity, self.outcome);
-        let change = Change { entity, effect: &outcome.effect, sets: &outcome.sets, clears: &outcome.clears };
-        match effect(system, change, &key, self.before, |set| {
+        match effect(system, self.change, &key, self.before, |set| {
             if self.keeps(Slot::Field(set.field)) {
                 self.carried(&set.value).map_err(|NotInferable| set.field)
             } else {
@@ -176,7 +187,7 @@ impl Emitted<'_> {
 
     /// The written fields whose new values cannot be inferred from the event.
     fn lacks(&self) -> impl Iterator<Item = FieldId> {
-        let kept = self.outcome.sets.iter().filter(|set| self.keeps(Slot::Field(set.field)));
+        let kept = self.change.sets.iter().filter(|set| self.keeps(Slot::Field(set.field)));
         kept.filter(|set| self.carried(&set.value).is_err()).map(|set| set.field)
     }
 
@@ -191,10 +202,10 @@ impl Emitted<'_> {
 
     fn is_key(&self, source: &ValueExpr) -> bool {
         let ValueExpr::Path(path) = source else { return false };
-        match (&path.root, path.steps.as_slice()) {
-            (Root::Input, [Step::Input(index)]) => *index == self.command.key_input,
-            (Root::Row, [Step::Slot(Slot::Key)]) => true,
-            _ => false,
+        match (&self.row, path.steps.as_slice()) {
+            (Root::Row, [Step::Input(index)]) => *index == self.command.key_input,
+            (Root::Other(lookup), _) if lookup.key == *path => true,
+            (row, steps) => path.root == *row && steps == [Step::Slot(Slot::Key)],
         }
     }
 
@@ -217,7 +228,8 @@ impl Emitted<'_> {
                 self.before.map(|row| Some(row.key.clone())).ok_or(NotInferable)
             }
             ValueExpr::Path(path) => self.stored(path),
-            ValueExpr::Number(number) => compute(number, |path| self.known(path)),
+            ValueExpr::Number(number) => compute(number, &|path| self.known(path)),
+            ValueExpr::List(list, edits) => edited(list, edits, &|part| self.known(part)),
         }
     }
 
@@ -227,8 +239,8 @@ impl Emitted<'_> {
 
     /// Reads a value of the row before the event.
     fn stored(&self, path: &Path) -> Inferred {
-        let (Root::Row, Step::Slot(slot)) = (&path.root, path.steps[0]) else { return Err(NotInferable) };
-        if !self.keeps(slot) {
+        let Step::Slot(slot) = path.steps[0] else { return Err(NotInferable) };
+        if path.root != self.row || !self.keeps(slot) {
             return Err(NotInferable);
         }
         let row = self.before.ok_or(NotInferable)?;
@@ -249,7 +261,8 @@ impl Emitted<'_> {
                 Ok(Some(Value::Record(fields?.into())))
             }
             ValueExpr::Path(path) if path.steps.len() > 1 => self.within(path),
-            ValueExpr::Number(number) => compute(number, |path| self.carried(path)),
+            ValueExpr::Number(number) => compute(number, &|path| self.carried(path)),
+            ValueExpr::List(list, edits) => edited(list, edits, &|part| self.carried(part)),
             _ => Err(NotInferable),
         }
     }
@@ -268,20 +281,32 @@ impl Emitted<'_> {
     fn not_carried(&self, system: &System, field: FieldId) -> FoldError {
         FoldError::NotCarried {
             event: event_name(system, self.event),
-            field: system.entity(self.command.entity).field(field).name.text.clone(),
+            field: system.entity(self.change.entity).field(field).name.text.clone(),
             outcome: self.name(),
         }
     }
 }
 
 /// Computes a number from the values of its paths.
-fn compute(number: &Expr, read: impl Fn(&ValueExpr) -> Inferred) -> Inferred {
+fn compute(number: &Expr, read: &dyn Fn(&ValueExpr) -> Inferred) -> Inferred {
     let computed = arithmetic::evaluate(number, &|part| match part {
         Expr::Literal(literal) => integer(Some(&Value::from(literal))),
         Expr::Path(path) => integer(read(&ValueExpr::Path(path.clone()))?.as_ref()),
+        Expr::Elements(all) if **all == Elements::length(all.list.clone()) => {
+            match read(&ValueExpr::Path(all.list.clone()))? {
+                Some(Value::List(items)) => i64::try_from(items.len()).map_err(|_| NotInferable),
+                _ => Err(NotInferable),
+            }
+        }
         _ => Err(NotInferable),
     })?;
     i64::try_from(computed).map(|value| Some(Value::Int(value))).map_err(|_| NotInferable)
+}
+
+/// Computes a list from the values of its parts.
+fn edited(list: &ValueExpr, edits: &[(ListEdit, ValueExpr)], read: &dyn Fn(&ValueExpr) -> Inferred) -> Inferred {
+    let edits = edits.iter().map(|(edit, element)| Ok((*edit, read(element)?.ok_or(NotInferable)?)));
+    Ok(read(list)?.ok_or(NotInferable)?.edited(edits.collect::<Result<Vec<_>, NotInferable>>()?))
 }
 
 fn integer(value: Option<&Value>) -> Result<i64, NotInferable> {

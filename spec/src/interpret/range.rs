@@ -21,7 +21,9 @@ fn admits_field(system: &System, field: &Field, value: Option<&Value>) -> bool {
 fn admits(system: &System, ty: &Type, value: &Value) -> bool {
     match (ty, value) {
         (Type::Ref(entity), value) => admits(system, system.identity(*entity), value),
-        (Type::List(item), Value::List(items)) => items.iter().all(|value| admits(system, item, value)),
+        (Type::List(item) | Type::Set(item), Value::List(items)) => {
+            items.iter().all(|value| admits(system, item, value))
+        }
         (Type::Named(id), value) => match (&system.type_def(*id).kind, value) {
             (TypeKind::Newtype(_, Some(range)), Value::Int(number)) => range.contains(*number),
             (TypeKind::Newtype(base, _), value) => admits(system, base, value),

@@ -1,11 +1,11 @@
 //! Changes of rows that the command does not address (`also`).
 
-use super::step::change_row;
-use super::{EvalError, OtherChange, Row, Scope, Value};
+use super::step::{change_row, emit};
+use super::{EvalError, OtherChange, Row, RowEvent, Scope, Value};
 use crate::ir::{Effect, EntityId, Outcome, RelatedChange, System, Target};
 use std::collections::BTreeSet;
 
-/// Computes the changes of other rows. All values are read before the step. `own` is the addressed row.
+/// Computes the changes of other rows, and appends their events. `own` is the addressed row.
 ///
 /// # Errors
 /// Returns an error if an effect is impossible, or if a row is changed twice.
@@ -14,6 +14,7 @@ pub(super) fn related_changes(
     outcome: &Outcome,
     own: (EntityId, &Value),
     scope: &Scope,
+    events: &mut Vec<RowEvent>,
 ) -> Result<Vec<OtherChange>, EvalError> {
     let mut others = Vec::new();
     if outcome.also.is_empty() {
@@ -23,11 +24,11 @@ pub(super) fn related_changes(
         match &also.target {
             Target::One(lookup) => {
                 let key = scope.lookup_key(lookup)?.into_owned();
-                others.push(other(system, also, key, scope)?);
+                others.push(other(system, also, key, scope, events)?);
             }
             Target::Each { entity, condition } => {
                 for (inner, row) in scope.each_bound(*entity, condition)? {
-                    others.push(other(system, also, row.key.clone(), &inner)?);
+                    others.push(other(system, also, row.key.clone(), &inner, events)?);
                 }
             }
         }
@@ -42,10 +43,19 @@ pub(super) fn related_changes(
     }
 }
 
-fn other(system: &System, also: &RelatedChange, key: Value, scope: &Scope) -> Result<OtherChange, EvalError> {
+fn other(
+    system: &System,
+    also: &RelatedChange,
+    key: Value,
+    scope: &Scope,
+    events: &mut Vec<RowEvent>,
+) -> Result<OtherChange, EvalError> {
     let id = also.entity();
     let before: Option<&Row> = scope.stored_row(id, &key);
     let change = change_row(system, also.change(), &key, before, scope)?;
+    for emission in &also.emits {
+        events.push(RowEvent { row: Some((id, key.clone())), event: emit(system, emission, scope)? });
+    }
     let taken = if let Effect::Move(id) = also.effect { Some(id) } else { None };
     Ok(OtherChange { entity: id, key, change, taken })
 }

@@ -5,8 +5,8 @@ use super::range::admitted;
 use super::related_changes::related_changes;
 use super::{EvalError, Input, Row, Scope, Value, World};
 use crate::ir::{
-    Change, Command, CommandId, Effect, EntityId, ErrorId, EventId, Field, MoveId, Outcome, OutcomeId, Payload, System,
-    ValueExpr,
+    Change, Command, CommandId, Effect, Emission, EntityId, ErrorId, EventId, Field, MoveId, Outcome, OutcomeId,
+    Payload, System, ValueExpr,
 };
 
 /// The change of a row.
@@ -35,6 +35,15 @@ pub struct OtherChange {
     pub taken: Option<MoveId>,
 }
 
+/// An event with its row.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RowEvent {
+    /// The entity and the key of the row. `None` is the addressed row.
+    pub row: Option<(EntityId, Value)>,
+    /// The event, with one value for each of its fields.
+    pub event: (EventId, Vec<Option<Value>>),
+}
+
 /// The result of a command.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StepResult {
@@ -50,8 +59,10 @@ pub struct StepResult {
     pub change: RowChange,
     /// The changes of other rows. Each row occurs once.
     pub others: Vec<OtherChange>,
-    /// The event emitted, with one value for each of its fields.
+    /// The first event of the addressed row, with one value for each of its fields.
     pub event: Option<(EventId, Vec<Option<Value>>)>,
+    /// Its other events, then those of each `also`, row by row in the order of the keys.
+    pub more_events: Vec<RowEvent>,
     /// The error reported, with one value for each of its fields.
     pub error: Option<(ErrorId, Vec<Option<Value>>)>,
 }
@@ -109,6 +120,7 @@ fn execute(
         change: RowChange::Unchanged,
         others: Vec::new(),
         event: None,
+        more_events: Vec::new(),
         error: None,
     };
     perform(system, outcome, result, before, scope).map_err(|error| error.at(|| outcome_name(command, outcome)))
@@ -158,11 +170,11 @@ fn perform(
 ) -> Result<StepResult, EvalError> {
     let own = Change { entity: result.entity, effect: &outcome.effect, sets: &outcome.sets, clears: &outcome.clears };
     result.change = change_row(system, own, &result.key, before, scope)?;
-    result.others = related_changes(system, outcome, (result.entity, &result.key), scope)?;
-    if let Some(emission) = &outcome.emits {
-        let shape = &system.events[emission.event.0];
-        result.event = Some((emission.event, payload(shape, &emission.payload, scope)?));
+    result.event = outcome.emits.as_ref().map(|emission| emit(system, emission, scope)).transpose()?;
+    for emission in &outcome.more_emits {
+        result.more_events.push(RowEvent { row: None, event: emit(system, emission, scope)? });
     }
+    result.others = related_changes(system, outcome, (result.entity, &result.key), scope, &mut result.more_events)?;
     if let Effect::Reject { error, payload: sources } = &outcome.effect {
         result.error = Some((*error, payload(&system.errors[error.0], sources, scope)?));
     }
@@ -188,6 +200,14 @@ pub(super) fn change_row(
         complete(&system.entity(change.entity).fields, &row.fields)?;
     }
     Ok(changed)
+}
+
+pub(super) fn emit(
+    system: &System,
+    emission: &Emission,
+    scope: &Scope,
+) -> Result<(EventId, Vec<Option<Value>>), EvalError> {
+    Ok((emission.event, payload(&system.events[emission.event.0], &emission.payload, scope)?))
 }
 
 fn payload(shape: &Payload, sources: &[ValueExpr], scope: &Scope) -> Result<Vec<Option<Value>>, EvalError> {

@@ -24,7 +24,7 @@ pub enum Value {
     Variant(usize),
     /// The fields of a record, in declared order.
     Record(Arc<[Option<Value>]>),
-    /// A list.
+    /// A list, or a set in ascending order.
     List(Arc<[Value]>),
 }
 

@@ -1,8 +1,8 @@
 //! Commands, actors and outcomes.
 
 use super::{
-    ActorId, EntityId, ErrorId, EventId, Expr, Field, FieldId, Literal, Lookup, MoveId, Name, OutcomeId, Path, SpanId,
-    StateId, TypeId,
+    ActorId, EntityId, ErrorId, EventId, Expr, Field, FieldId, ListEdit, Literal, Lookup, MoveId, Name, OutcomeId,
+    Path, SpanId, StateId, TypeId,
 };
 
 /// An actor, which issues commands.
@@ -89,8 +89,10 @@ pub struct Outcome {
     pub clears: Vec<FieldId>,
     /// The changes of other rows in the same step, in declared order.
     pub also: Vec<RelatedChange>,
-    /// The emitted event.
+    /// The first event of the addressed row.
     pub emits: Option<Emission>,
+    /// Its other events, in declared order.
+    pub more_emits: Vec<Emission>,
 }
 
 impl Outcome {
@@ -102,8 +104,23 @@ impl Outcome {
 
     /// All value expressions of the outcome.
     pub fn sources(&self) -> impl Iterator<Item = &ValueExpr> {
-        let also = self.also.iter().flat_map(|also| &also.sets);
-        self.own_sources().chain(also.map(|set| &set.value))
+        self.own_sources().chain(self.also.iter().flat_map(RelatedChange::sources))
+    }
+
+    /// The events of the addressed row.
+    pub fn own_emissions(&self) -> impl Iterator<Item = &Emission> {
+        self.emits.iter().chain(&self.more_emits)
+    }
+
+    /// The events of all rows.
+    pub fn emissions(&self) -> impl Iterator<Item = &Emission> {
+        self.own_emissions().chain(self.also.iter().flat_map(|also| &also.emits))
+    }
+
+    /// Returns true if the outcome declares other events than [`emits`](Self::emits).
+    #[must_use]
+    pub fn has_more_events(&self) -> bool {
+        !self.more_emits.is_empty() || self.also.iter().any(|also| !also.emits.is_empty())
     }
 
     /// The value expressions outside `also`: no row is bound in them.
@@ -112,7 +129,7 @@ impl Outcome {
             Effect::Reject { payload, .. } => payload.as_slice(),
             _ => &[],
         };
-        let emitted = self.emits.as_ref().map_or(&[][..], |emission| &emission.payload);
+        let emitted = self.own_emissions().flat_map(|emission| &emission.payload);
         self.sets.iter().map(|set| &set.value).chain(emitted).chain(reported)
     }
 
@@ -180,6 +197,8 @@ pub struct RelatedChange {
     pub sets: Vec<Assignment>,
     /// The fields that are cleared, in declared order.
     pub clears: Vec<FieldId>,
+    /// The events of each row, in declared order.
+    pub emits: Vec<Emission>,
     /// The location of the change.
     pub at: SpanId,
 }
@@ -189,6 +208,11 @@ impl RelatedChange {
     #[must_use]
     pub fn change(&self) -> Change<'_> {
         Change { entity: self.entity(), effect: &self.effect, sets: &self.sets, clears: &self.clears }
+    }
+
+    /// The value expressions of the assignments and of the events.
+    pub fn sources(&self) -> impl Iterator<Item = &ValueExpr> {
+        self.sets.iter().map(|set| &set.value).chain(self.emits.iter().flat_map(|emission| &emission.payload))
     }
 
     /// The entity of the rows.
@@ -250,4 +274,6 @@ pub enum ValueExpr {
     Number(Box<Expr>),
     /// Absent.
     Absent,
+    /// A list or a set, which is a path or the empty constant, after some edits. No part is ever absent.
+    List(Box<ValueExpr>, Vec<(ListEdit, ValueExpr)>),
 }

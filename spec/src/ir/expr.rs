@@ -1,6 +1,6 @@
 //! Conditions of guards, view filters and rules.
 
-use super::{EntityId, Slot, StateId, Type, TypeId};
+use super::{Elements, EntityId, Slot, StateId, Type, TypeId};
 use std::collections::BTreeSet;
 
 /// A condition, or an operand of one.
@@ -48,6 +48,8 @@ pub enum Expr {
     Arithmetic(Arithmetic, Box<Expr>, Box<Expr>),
     /// `Money(a)`, or `Int(a)` without a type: a number as a value of another type. The number stays the same.
     Convert(Option<TypeId>, Box<Expr>),
+    /// `all x in list: condition`, `value in list`, `len(list)`, ...
+    Elements(Box<Elements>),
 }
 
 /// An operation on two integers.
@@ -179,9 +181,9 @@ pub enum Literal {
     Variant(TypeId, usize),
     /// A constant of a newtype.
     Newtype(TypeId, Box<Literal>),
-    /// A record, with one constant for each field; `None` is absent. Only bounds contain records, lists and JSON values.
+    /// A record, with one constant for each field; `None` is absent. Only bounds contain records and JSON values.
     Record(TypeId, Vec<Option<Literal>>),
-    /// A list.
+    /// A list, or a set in ascending order. Outside bounds it is empty.
     List(Vec<Literal>),
     /// A JSON value, as canonical text: without white space, and with the keys of every object sorted.
     Json(String),
@@ -207,6 +209,9 @@ pub enum Root {
     /// No row, but the key of one of this entity: a constant as in `Room[1]`, or a computed number as in
     /// `Node[self.node + 1]`. The path has a single step, [`Slot::Key`].
     Key(EntityId, Box<Expr>),
+    /// No row, but the element that an enclosing [`Elements`] binds. The outermost one has depth 0. The path starts
+    /// with [`Step::Element`].
+    Element(usize),
 }
 
 /// A reference to a row by its key. The row need not exist.
@@ -236,6 +241,8 @@ pub enum Step {
     Input(usize),
     /// A field of a record, by index.
     Field(usize),
+    /// The bound element itself.
+    Element,
 }
 
 impl Literal {

@@ -16,6 +16,8 @@ pub struct Entity {
     pub fields: Vec<Field>,
     /// The states.
     pub states: Vec<State>,
+    /// The named groups of states.
+    pub groups: Vec<StateGroup>,
     /// The state of a created row.
     pub initial: StateId,
     /// True if every row must be able to return to the initial state from each state that is not final.
@@ -66,6 +68,17 @@ pub struct State {
     pub docs: String,
     /// True if the state is declared `final`: no move leaves it.
     pub is_final: bool,
+}
+
+/// A name for several states. Moves and conditions contain the states themselves.
+#[derive(Clone, Debug)]
+pub struct StateGroup {
+    /// The name.
+    pub name: Name,
+    /// The documentation comment.
+    pub docs: String,
+    /// The states.
+    pub states: BTreeSet<StateId>,
 }
 
 /// A permitted transition.

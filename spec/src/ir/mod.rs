@@ -8,6 +8,7 @@ mod command;
 mod expr;
 mod int_set;
 mod lifecycle;
+mod list;
 mod literal;
 mod reads;
 mod rule;
@@ -18,10 +19,11 @@ pub use command::{
     Actor, Answers, Assignment, Change, Command, Effect, Emission, Outcome, RelatedChange, Target, ValueExpr,
 };
 pub use expr::{Arithmetic, Comparison, Expr, Literal, Lookup, Path, Root, Rows, Step};
-pub use lifecycle::{Entity, Fact, Facts, IntSet, Known, Move, Presence, Slot, State};
+pub use lifecycle::{Entity, Fact, Facts, IntSet, Known, Move, Presence, Slot, State, StateGroup};
+pub use list::{Elements, ListEdit, ListQuery};
 pub use rule::{
-    ALLOWABLE_RULES, BUILTIN_RULES, Bound, ExemptPart, Exemption, Fairness, Freshness, Rule, RuleBody, RuleKind,
-    RunBody, StepBody, View, ViewField,
+    ALLOWABLE_RULES, BUILTIN_RULES, Bound, ExemptPart, Exemption, Fairness, Freshness, NestedPremise, Rule, RuleBody,
+    RuleKind, RunBody, StepBody, View, ViewField,
 };
 pub use start::{FirstRow, Start};
 pub use types::{Field, IntRange, Payload, Type, TypeDef, TypeKind};
@@ -192,7 +194,7 @@ impl System {
     /// Returns true if a built-in rule does not apply to an outcome.
     #[must_use]
     pub fn is_exempt(&self, rule: &str, command: CommandId, outcome: OutcomeId) -> bool {
-        let emits = |event| self.command(command).outcome(outcome).emits.as_ref().is_some_and(|it| it.event == event);
+        let emits = |event| self.command(command).outcome(outcome).emissions().any(|it| it.event == event);
         self.exemptions.iter().filter(|exemption| exemption.rule == rule).any(|exemption| match exemption.part {
             ExemptPart::System => true,
             ExemptPart::Event(event) => emits(event),
@@ -214,6 +216,12 @@ impl System {
         let outcomes =
             self.commands.iter().flat_map(|command| command.outcomes.iter().map(|outcome| (command.entity, outcome)));
         outcomes.flat_map(|(own, outcome)| outcome.changes(own))
+    }
+
+    /// Returns true if replies can have `more_events`: an outcome emits several events, or one for another row.
+    #[must_use]
+    pub fn has_more_events(&self) -> bool {
+        self.commands.iter().flat_map(|command| &command.outcomes).any(Outcome::has_more_events)
     }
 
     /// Returns true if some command creates rows of an entity.

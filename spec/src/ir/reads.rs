@@ -1,6 +1,6 @@
 //! Visitors for the paths that conditions and outcomes read, and tests for dependencies between rows.
 
-use super::{Expr, Outcome, Path, Root, RuleBody, System, ValueExpr};
+use super::{Expr, ListQuery, Outcome, Path, Root, RuleBody, System, ValueExpr};
 
 impl Expr {
     /// Calls `visit` for the condition and all of its parts, outer parts first.
@@ -14,6 +14,7 @@ impl Expr {
             Self::Not(inner) | Self::Quantified { body: inner, .. } | Self::Convert(_, inner) => inner.visit(visit),
             Self::All(parts) | Self::Any(parts) => parts.iter().for_each(|part| part.visit(visit)),
             Self::Count(rows) | Self::Sum(_, rows) | Self::Unique(_, rows) => rows.condition.visit(visit),
+            Self::Elements(elements) => elements.condition.visit(visit),
             Self::Literal(_) | Self::Path(_) | Self::Is(..) | Self::In(..) | Self::Exists(..) | Self::Gone => {}
         }
     }
@@ -23,8 +24,14 @@ impl Expr {
         self.visit(&mut |part| match part {
             Self::Path(path) | Self::Is(path, _) | Self::Sum(path, _) | Self::Unique(path, _) => path.visit(visit),
             Self::In(root, _) | Self::Exists(root, _) => root.visit_paths(visit),
+            Self::Elements(elements) => elements.paths().for_each(|path| path.visit(visit)),
             _ => {}
         });
+    }
+
+    /// Returns true for a number of rows or elements, which is never negative.
+    pub(crate) fn is_count(&self) -> bool {
+        matches!(self, Self::Count(_)) || matches!(self, Self::Elements(elements) if elements.query == ListQuery::Count)
     }
 
     /// Returns true if the condition reads `basis`.
@@ -47,17 +54,30 @@ impl Expr {
                 Self::Quantified { .. } | Self::Count(_) | Self::Sum(..) | Self::Unique(..) => true,
                 Self::In(root, _) | Self::Exists(root, _) => root.is_other(),
                 Self::Path(path) | Self::Is(path, _) => path.root.is_other(),
+                Self::Elements(elements) => elements.paths().any(|path| path.root.is_other()),
                 _ => false,
             };
         });
         relates
     }
-}
 
-impl Expr {
+    /// Returns true if the condition reads the elements of a list or a set.
+    #[must_use]
+    pub fn reads_elements(&self) -> bool {
+        let is_elements = |part: &Self| matches!(part, Self::Elements(_));
+        let mut reads = false;
+        self.visit(&mut |part| reads |= is_elements(part));
+        self.visit_paths(&mut |path| {
+            if let Root::Key(_, key) = &path.root {
+                key.visit(&mut |part| reads |= is_elements(part));
+            }
+        });
+        reads
+    }
+
     fn computes_numbers(&self) -> bool {
         let mut computes = false;
-        self.visit(&mut |part| computes |= matches!(part, Self::Arithmetic(..)));
+        self.visit(&mut |part| computes |= matches!(part, Self::Arithmetic(..) | Self::Elements(_)));
         computes
     }
 }
@@ -88,12 +108,22 @@ impl Path {
 }
 
 impl ValueExpr {
+    /// The values from which a record or a list is built.
+    #[must_use]
+    pub fn parts(&self) -> Vec<&Self> {
+        match self {
+            Self::Record(_, fields) => fields.iter().collect(),
+            Self::List(list, edits) => std::iter::once(&**list).chain(edits.iter().map(|(_, item)| item)).collect(),
+            Self::Literal(_) | Self::Path(_) | Self::Number(_) | Self::Absent => Vec::new(),
+        }
+    }
+
     /// Returns true if the value depends on the input.
     #[must_use]
     pub fn reads_input(&self) -> bool {
         match self {
             Self::Path(path) => path.root == Root::Input,
-            Self::Record(_, fields) => fields.iter().any(Self::reads_input),
+            Self::Record(..) | Self::List(..) => self.parts().into_iter().any(Self::reads_input),
             Self::Number(number) => {
                 let mut reads = false;
                 number.visit_paths(&mut |path| reads |= path.root == Root::Input);
@@ -106,7 +136,7 @@ impl ValueExpr {
     fn computes_numbers(&self) -> bool {
         match self {
             Self::Number(_) => true,
-            Self::Record(_, fields) => fields.iter().any(Self::computes_numbers),
+            Self::Record(..) | Self::List(..) => self.parts().into_iter().any(Self::computes_numbers),
             Self::Literal(_) | Self::Path(_) | Self::Absent => false,
         }
     }
@@ -116,7 +146,7 @@ impl ValueExpr {
     pub fn relates_rows(&self) -> bool {
         match self {
             Self::Path(path) => path.root.is_other(),
-            Self::Record(_, fields) => fields.iter().any(Self::relates_rows),
+            Self::Record(..) | Self::List(..) => self.parts().into_iter().any(Self::relates_rows),
             Self::Number(expr) => expr.relates_rows(),
             Self::Literal(_) | Self::Absent => false,
         }

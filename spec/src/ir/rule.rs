@@ -200,15 +200,37 @@ pub struct RunBody {
     /// The entity whose rows are separate obligations; the conditions read the row as
     /// [`Root::Bound(0)`](super::Root::Bound). `None` if the conditions are about the whole world.
     pub entity: Option<EntityId>,
-    /// The condition that starts an obligation. `None` starts one obligation in the initial world.
+    /// The condition that starts an obligation. `None` if the rule has no `leads to`, or starts with a nested one.
     pub premise: Option<Expr>,
+    /// The other premises of a rule with several `leads to`, from left to right.
+    pub nested: Vec<NestedPremise>,
     /// The condition that fulfils the obligation.
     pub goal: Expr,
+    /// True for `goal forever`: the goal must hold from some world on.
+    pub forever: bool,
     /// The fairness assumptions.
     pub fair: Vec<Fairness>,
 }
 
-/// A fairness assumption about a command. It applies to each row that the command can address.
+impl RunBody {
+    /// All conditions of the rule.
+    pub fn conditions(&self) -> impl Iterator<Item = &Expr> {
+        let nested = self.nested.iter().flat_map(|nested| nested.trigger.iter().chain([&nested.condition]));
+        self.premise.iter().chain(nested).chain([&self.goal])
+    }
+}
+
+/// `Q` in `P leads to (Q leads to R)`, or `P leads to Q` in `(P leads to Q) leads to R`. The rule restricts only the runs
+/// in which the condition holds again and again, or in which the trigger does not.
+#[derive(Clone, Debug)]
+pub struct NestedPremise {
+    /// The left side, if the premise is a `leads to` itself.
+    pub trigger: Option<Expr>,
+    /// The premise, or its right side.
+    pub condition: Expr,
+}
+
+/// A fairness assumption about a command, or about several that count as one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fairness {
     /// True for strong fairness: the command must be executed if it is enabled again and again. With weak fairness it
@@ -218,4 +240,15 @@ pub struct Fairness {
     pub command: CommandId,
     /// The outcome to which the assumption is restricted.
     pub outcome: Option<OutcomeId>,
+    /// The commands and outcomes after `||`.
+    pub alternatives: Vec<(CommandId, Option<OutcomeId>)>,
+    /// True for one assumption about all rows together, false for one about each row.
+    pub any_row: bool,
+}
+
+impl Fairness {
+    /// All commands of the assumption, each with the outcome to which it is restricted.
+    pub fn commands(&self) -> impl Iterator<Item = (CommandId, Option<OutcomeId>)> {
+        std::iter::once((self.command, self.outcome)).chain(self.alternatives.iter().copied())
+    }
 }

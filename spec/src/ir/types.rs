@@ -63,6 +63,8 @@ pub enum Type {
     /// `ref Entity`: the key of a row. It has the values and the wire format of the entity's key. The row need not
     /// exist.
     Ref(EntityId),
+    /// A set of values that conditions can compare.
+    Set(Box<Type>),
 }
 
 /// A field of a record, entity, command, event or error.

@@ -3,7 +3,8 @@
 use super::cursor::Cursor;
 use super::{Parsed, condition, entity, operand, types, unknown_word};
 use crate::ast::{AlsoDecl, AssignDecl, Attributes, CommandDecl, EffectDecl, OutcomeDecl, TargetDecl, ValueDecl};
-use proc_macro2::Delimiter;
+use crate::ir::ListEdit;
+use proc_macro2::{Delimiter, TokenTree};
 
 const EFFECTS: [&str; 9] = ["create", "move", "keep", "delete", "set", "clear", "emit", "reject", "also"];
 
@@ -76,7 +77,7 @@ fn effect(cursor: &mut Cursor<'_>) -> Parsed<EffectDecl> {
 fn also(cursor: &mut Cursor<'_>) -> Parsed<AlsoDecl> {
     let (entity, target) = if cursor.take_word("each").is_some() {
         let (row, entity, condition) = condition::rows(cursor)?;
-        (entity, TargetDecl::Each(row, condition))
+        (condition::entity_only(&entity)?, TargetDecl::Each(row, condition))
     } else {
         let entity = cursor.name("the entity of another row, or `each`")?;
         let key = cursor.group(Delimiter::Bracket, "`[` and what names the row")?;
@@ -106,7 +107,7 @@ fn values(cursor: &mut Cursor<'_>) -> Parsed<Vec<AssignDecl>> {
     }))
 }
 
-/// `{ a, b = input.c }`, `none`, a path or a literal
+/// `{ a, b = input.c }`, `[a, b]`, `append(list, a)`, `none` or an operand
 fn value(cursor: &mut Cursor<'_>) -> Parsed<ValueDecl> {
     let at = cursor.location();
     if cursor.take_word("none").is_some() {
@@ -115,5 +116,28 @@ fn value(cursor: &mut Cursor<'_>) -> Parsed<ValueDecl> {
     if cursor.peek_group(Delimiter::Brace) {
         return Ok(ValueDecl::Record(at, cursor.parser().nested(cursor, values)?));
     }
-    Ok(ValueDecl::Operand(operand::operand(cursor)?))
+    let parser = cursor.parser();
+    if let Some(group) = cursor.take_group(Delimiter::Bracket) {
+        let items = parser
+            .nested(&mut Cursor::inside(parser, &group), |inside| Ok(parser.parse_each(inside.split(','), value)))?;
+        return Ok(ValueDecl::List(at, items));
+    }
+    let Some(edit) = edit(cursor) else { return Ok(ValueDecl::Operand(operand::operand(cursor)?)) };
+    let group = cursor.group(Delimiter::Parenthesis, "`(`")?;
+    operand::in_parentheses(cursor, &group, |inside| {
+        let list = value(inside)?;
+        inside.punct(",")?;
+        let element = value(inside)?;
+        inside.take_punct(",");
+        Ok(ValueDecl::Edit(at, edit, Box::new(list), Box::new(element)))
+    })
+}
+
+/// `append`, `insert` or `remove` before several arguments. Before one, the word is a declared type.
+fn edit(cursor: &mut Cursor<'_>) -> Option<ListEdit> {
+    let Some(TokenTree::Group(arguments)) = cursor.peek_second() else { return None };
+    arguments.stream().into_iter().find(|token| matches!(token, TokenTree::Punct(it) if it.as_char() == ','))?;
+    [ListEdit::Append, ListEdit::Insert, ListEdit::Remove]
+        .into_iter()
+        .find(|edit| cursor.take_word(edit.name()).is_some())
 }

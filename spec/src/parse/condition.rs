@@ -2,11 +2,11 @@
 
 use super::cursor::Cursor;
 use super::{Parsed, entity, operand};
-use crate::ast::{ConditionDecl, Operand, PathDecl};
+use crate::ast::{ConditionDecl, Operand, PathDecl, Quantifier};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
-use crate::ir::{Comparison, Name, SpanId};
-use proc_macro2::Delimiter;
+use crate::ir::{Comparison, ListQuery, Name, SpanId};
+use proc_macro2::{Delimiter, TokenTree};
 
 const COMPARISONS: [(&str, Comparison); 6] = [
     ("==", Comparison::Eq),
@@ -91,42 +91,50 @@ fn atom(cursor: &mut Cursor<'_>) -> Parsed<ConditionDecl> {
     if let Some(at) = cursor.take_word("in") {
         return Ok(ConditionDecl::In(None, at, states(cursor)?));
     }
-    if let Some(Quantifier { all, row, entity }) = quantifier(cursor)? {
-        let body = Box::new(condition(cursor)?);
-        return Ok(ConditionDecl::Quantified { all, row, entity, body });
+    if let Some(quantifier) = quantifier(cursor)? {
+        return Ok(ConditionDecl::Quantified(quantifier, Box::new(condition(cursor)?)));
     }
     comparison(cursor)
 }
 
-/// The head of a quantified condition.
-pub(super) struct Quantifier {
-    /// True for `all`, false for `some`.
-    pub(super) all: bool,
-    pub(super) row: Name,
-    pub(super) entity: Name,
-}
-
-/// `all row in Entity:` or `some row in Entity:`
+/// `all x in collection:`, `some x in collection:` or `first x in list:`
 pub(super) fn quantifier(cursor: &mut Cursor<'_>) -> Parsed<Option<Quantifier>> {
-    let all = cursor.take_word("all").is_some();
-    if !all && cursor.take_word("some").is_none() {
-        return Ok(None);
-    }
-    let row = cursor.name("a name for the row")?;
+    // `first in Open` tests a row of this name.
+    let has_name = matches!(cursor.peek_second(), Some(TokenTree::Ident(name)) if name != "in");
+    let query = match cursor.peek_any_word().as_deref() {
+        Some("all") => ListQuery::All,
+        Some("some") => ListQuery::Some,
+        Some("first") if has_name => ListQuery::First,
+        _ => return Ok(None),
+    };
+    cursor.next();
+    let name = cursor.name("a name for the row")?;
     cursor.word("in")?;
-    let entity = entity_of_rows(cursor)?;
+    let collection = collection(cursor)?;
     cursor.punct(":")?;
-    Ok(Some(Quantifier { all, row, entity }))
+    Ok(Some(Quantifier { query, name, collection }))
 }
 
-/// The entity after `row in`. A list is a frequent mistake there.
-fn entity_of_rows(cursor: &mut Cursor<'_>) -> Parsed<Name> {
-    if cursor.peek_word("self") || cursor.is_followed_by('.') {
-        let problem = Diagnostic::new(Code::Syntax, cursor.location(), "expected an entity: conditions go over rows");
-        let help = "conditions cannot read the elements of a list: keep them as rows of an entity of their own";
-        return Err(problem.help(help).into());
+/// An entity, or the path of a list
+fn collection(cursor: &mut Cursor<'_>) -> Parsed<PathDecl> {
+    if cursor.peek_any_word().is_none() {
+        return Err(cursor.expected("an entity or a list").into());
     }
-    cursor.name("an entity")
+    operand::path(cursor)
+}
+
+/// Refuses a list where only an entity can stand.
+pub(super) fn entity_only(collection: &PathDecl) -> Parsed<Name> {
+    collection.bare().cloned().ok_or_else(|| {
+        let problem = Diagnostic::new(Code::Syntax, collection.first().at, "expected an entity, found a value");
+        problem.help(format!("select the rows by their keys: `x in Entity: x.key in {collection}`")).into()
+    })
+}
+
+/// Returns true if a path with several parts is next. After `in`, that is a list and not a state.
+fn is_list_next(cursor: &Cursor<'_>) -> bool {
+    cursor.is_followed_by('.')
+        || matches!(cursor.peek_second(), Some(TokenTree::Group(key)) if key.delimiter() == Delimiter::Bracket)
 }
 
 /// `A` or `{A, B}`
@@ -152,6 +160,15 @@ fn comparison(cursor: &mut Cursor<'_>) -> Parsed<ConditionDecl> {
 /// Continues after the first term of a comparison, or of a Boolean operand alone.
 fn compared(cursor: &mut Cursor<'_>, first: Operand) -> Parsed<ConditionDecl> {
     let left = operand::operand_from(cursor, first)?;
+    if let Some(at) = cursor.take_word("in") {
+        if cursor.peek_any_word().is_none() {
+            return Err(cursor
+                .expected("a field that is a list or a set")
+                .help("to test for one of several constants, write `a == 1 || a == 2`")
+                .into());
+        }
+        return Ok(ConditionDecl::Member(left, at, operand::path(cursor)?));
+    }
     let operator = COMPARISONS.into_iter().find_map(|(text, op)| cursor.take_punct(text).map(|at| (op, at)));
     match operator {
         Some((op, at)) => Ok(ConditionDecl::Compare(op, at, left, operand::operand(cursor)?)),
@@ -181,7 +198,11 @@ fn path_test(cursor: &mut Cursor<'_>, path: PathDecl) -> Parsed<PathTest> {
     if path.names.len() == 1
         && let Some(at) = cursor.take_word("in")
     {
-        return Ok(PathTest::Condition(ConditionDecl::In(Some(path), at, states(cursor)?)));
+        return Ok(PathTest::Condition(if is_list_next(cursor) {
+            ConditionDecl::Member(Operand::Path(path), at, operand::path(cursor)?)
+        } else {
+            ConditionDecl::In(Some(path), at, states(cursor)?)
+        }));
     }
     Ok(PathTest::Missing(path))
 }
@@ -195,14 +216,14 @@ fn basis_is_gone(row: &Name, at: SpanId) -> Parsed<ConditionDecl> {
     Err(Box::new(problem.help("only `basis is gone` is one")))
 }
 
-/// `row in Entity` or `row in Entity: condition`
-pub(super) fn rows(cursor: &mut Cursor<'_>) -> Parsed<(Name, Name, Option<ConditionDecl>)> {
+/// `x in collection` or `x in collection: condition`
+pub(super) fn rows(cursor: &mut Cursor<'_>) -> Parsed<(Name, PathDecl, Option<ConditionDecl>)> {
     let row = cursor.name("a name for the row")?;
     cursor.word("in")?;
-    let entity = entity_of_rows(cursor)?;
+    let collection = collection(cursor)?;
     let condition = match cursor.take_punct(":") {
         Some(_) => Some(condition(cursor)?),
         None => None,
     };
-    Ok((row, entity, condition))
+    Ok((row, collection, condition))
 }

@@ -1,8 +1,8 @@
 //! Entities: key, fields, states and moves.
 
 use super::cursor::Cursor;
-use super::{Parsed, types};
-use crate::ast::{Attributes, EntityDecl, FromStates, MoveDecl, StateDecl};
+use super::{Parsed, condition, types};
+use crate::ast::{Attributes, EntityDecl, FromStates, GroupDecl, MoveDecl, StateDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
 use crate::ir::Name;
@@ -20,6 +20,7 @@ pub(super) fn entity(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<
         key: None,
         fields: Vec::new(),
         states: Vec::new(),
+        groups: Vec::new(),
         moves: Vec::new(),
         resettable: None,
         whole: true,
@@ -35,7 +36,7 @@ pub(super) fn entity(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<
 
 fn member(cursor: &mut Cursor<'_>, entity: &mut EntityDecl) -> Parsed<()> {
     let attributes = types::attributes(cursor)?;
-    // `key: T`, `states: T`, `move: T` and `resettable: T` declare fields with these names.
+    // Before a colon, each keyword is the name of a field.
     if cursor.peek_word("key") && !cursor.is_followed_by(':') {
         let at = cursor.word("key")?;
         let mut key = types::field(cursor)?;
@@ -49,6 +50,11 @@ fn member(cursor: &mut Cursor<'_>, entity: &mut EntityDecl) -> Parsed<()> {
         cursor.word("states")?;
         let parser = cursor.parser();
         entity.states.extend(parser.parse_each(cursor.split(','), state));
+    } else if cursor.peek_word("group") && !cursor.is_followed_by(':') {
+        cursor.word("group")?;
+        let name = cursor.name("a group of states")?;
+        cursor.punct(":")?;
+        entity.groups.push(GroupDecl { attributes, name, members: condition::states(cursor)? });
     } else if cursor.peek_word("move") && !cursor.is_followed_by(':') {
         cursor.word("move")?;
         entity.moves.push(move_(cursor, attributes)?);
@@ -59,7 +65,8 @@ fn member(cursor: &mut Cursor<'_>, entity: &mut EntityDecl) -> Parsed<()> {
             return Err(problem.related(first, "the first one").into());
         }
     } else {
-        let near = cursor.peek_any_word().and_then(|word| nearest(&word, ["key", "states", "move", "resettable"]));
+        let near =
+            cursor.peek_any_word().and_then(|word| nearest(&word, ["key", "states", "group", "move", "resettable"]));
         let is_field = cursor.is_followed_by(':');
         // Without a colon, the word may be a misspelled keyword.
         let mut field = types::field(cursor).map_err(|problem| match near {

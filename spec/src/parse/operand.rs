@@ -82,7 +82,7 @@ pub(super) fn term(cursor: &mut Cursor<'_>) -> Parsed<Operand> {
 }
 
 /// Parses the whole text in parentheses, one nesting level deeper.
-fn in_parentheses<T>(
+pub(super) fn in_parentheses<T>(
     cursor: &mut Cursor<'_>,
     group: &Group,
     parse: impl FnOnce(&mut Cursor<'_>) -> Parsed<T>,
@@ -135,9 +135,9 @@ fn aggregate(cursor: &mut Cursor<'_>, function: Aggregate, at: SpanId) -> Parsed
             Some(value)
         }
     };
-    let (row, entity, condition) = condition::rows(&mut inside)?;
+    let (row, collection, condition) = condition::rows(&mut inside)?;
     inside.end("`)`")?;
-    Ok(AggregateDecl { function, at, value, row, entity, condition })
+    Ok(AggregateDecl { function, at, value, row, collection, condition })
 }
 
 /// `input.a.b`, `Worker[input.worker].a`, or one word

@@ -1,12 +1,12 @@
 //! Rules: over worlds, over steps, and over runs (liveness).
 
 use super::cursor::Cursor;
-use super::{Parsed, condition};
-use crate::ast::{Attributes, ConditionDecl, FairDecl, RuleBodyDecl, RuleDecl, RunDecl, StepDecl};
+use super::{Parsed, condition, operand};
+use crate::ast::{Attributes, ConditionDecl, FairDecl, Quantifier, RuleBodyDecl, RuleDecl, RunDecl, StepDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
-use crate::ir::{Name, RuleKind, SpanId};
-use condition::{Quantifier, quantifier};
+use crate::ir::{ListQuery, Name, RuleKind, SpanId};
+use proc_macro2::{Delimiter, Group, TokenTree};
 
 /// `always name: condition;`, `never name: step of Entity: condition;`
 pub(super) fn rule(cursor: &mut Cursor<'_>, attributes: Attributes, kind: RuleKind) -> Parsed<RuleDecl> {
@@ -104,40 +104,81 @@ fn fair(cursor: &mut Cursor<'_>) -> Parsed<FairDecl> {
         let expected = if strong { "`fair`" } else { "`fair` or `strongly fair`, and a command" };
         return Err(cursor.expected(expected).into());
     }
+    let mut commands = vec![action(cursor)?];
+    while cursor.take_punct("||").is_some() {
+        commands.push(action(cursor)?);
+    }
+    let any_row = cursor.take_word("on").is_some();
+    if any_row {
+        cursor.word("any")?;
+        cursor.word("row")?;
+    }
+    Ok(FairDecl { strong, commands, any_row })
+}
+
+/// `Command` or `Command.outcome`
+fn action(cursor: &mut Cursor<'_>) -> Parsed<(Name, Option<Name>)> {
     let command = cursor.name("a command")?;
-    let outcome = match cursor.take_punct(".") {
-        Some(_) => Some(cursor.name("an outcome")?),
-        None => None,
-    };
-    Ok(FairDecl { strong, command, outcome })
+    let outcome = cursor.take_punct(".").map(|_| cursor.name("an outcome")).transpose()?;
+    Ok((command, outcome))
 }
 
 /// `goal`, `premise leads to goal` or `all row in Entity: premise leads to goal`. The scope of a leading quantifier
 /// includes the goal: each row is an obligation of its own.
 fn run(cursor: &mut Cursor<'_>) -> Parsed<RunDecl> {
     let at = cursor.location();
-    let quantifier = quantifier(cursor)?;
-    let first = condition::condition(cursor)?;
-    let fair = Vec::new();
-    if cursor.take_word("leads").is_none() {
-        return Ok(RunDecl { row: None, premise: None, goal: quantified(quantifier, first), fair });
-    }
-    cursor.word("to")?;
-    let goal = condition::condition(cursor)?;
+    let quantifier = condition::quantifier(cursor)?;
+    let mut run = temporal(cursor)?;
     match quantifier {
-        Some(Quantifier { all: false, row, .. }) => Err(leads_to_of_some_row(at, &row).into()),
-        Some(Quantifier { all: true, row, entity }) => {
-            Ok(RunDecl { row: Some((row, entity)), premise: Some(first), goal, fair })
+        None => {}
+        Some(quantifier) if run.premises.is_empty() => {
+            run.goal = ConditionDecl::Quantified(quantifier, Box::new(run.goal));
         }
-        None => Ok(RunDecl { row: None, premise: Some(first), goal, fair }),
+        Some(Quantifier { query: ListQuery::All, name, collection }) => {
+            run.row = Some((name, condition::entity_only(&collection)?));
+        }
+        Some(Quantifier { name, .. }) => return Err(leads_to_of_some_row(at, &name).into()),
     }
+    Ok(run)
 }
 
-fn quantified(quantifier: Option<Quantifier>, body: ConditionDecl) -> ConditionDecl {
-    match quantifier {
-        Some(Quantifier { all, row, entity }) => ConditionDecl::Quantified { all, row, entity, body: Box::new(body) },
-        None => body,
+/// `a` or `a leads to b`, where either side can be a `leads to` in parentheses
+fn temporal(cursor: &mut Cursor<'_>) -> Parsed<RunDecl> {
+    let at = cursor.location();
+    let mut left = side(cursor)?;
+    if cursor.take_word("leads").is_none() {
+        return Ok(left);
     }
+    cursor.word("to")?;
+    if left.forever || !matches!(left.premises[..], [] | [(None, _)]) {
+        let problem = Diagnostic::new(Code::Syntax, at, "this cannot stand before `leads to`");
+        return Err(problem.help("write a condition, or `(a leads to b)` of two conditions").into());
+    }
+    let mut run = side(cursor)?;
+    if cursor.peek_word("leads") {
+        let problem = Diagnostic::new(Code::Syntax, cursor.location(), "a second `leads to` needs parentheses");
+        return Err(problem.help("for a sequence, write two rules: `a leads to b` and `b leads to c`").into());
+    }
+    run.premises.insert(0, (left.premises.pop().map(|(_, trigger)| trigger), left.goal));
+    Ok(run)
+}
+
+/// `condition`, `condition forever` or `(a leads to b)`
+fn side(cursor: &mut Cursor<'_>) -> Parsed<RunDecl> {
+    if matches!(cursor.peek(), Some(TokenTree::Group(group)) if has_leads_to(group)) {
+        let group = cursor.group(Delimiter::Parenthesis, "`(`")?;
+        return operand::in_parentheses(cursor, &group, temporal);
+    }
+    let goal = condition::condition(cursor)?;
+    let forever = cursor.take_word("forever").is_some();
+    Ok(RunDecl { row: None, premises: Vec::new(), goal, forever, fair: Vec::new() })
+}
+
+fn has_leads_to(group: &Group) -> bool {
+    let tokens: Vec<TokenTree> = group.stream().into_iter().collect();
+    tokens
+        .windows(2)
+        .any(|pair| matches!(pair, [TokenTree::Ident(a), TokenTree::Ident(b)] if a == "leads" && b == "to"))
 }
 
 fn leads_to_of_some_row(at: SpanId, row: &Name) -> Diagnostic {

@@ -76,7 +76,7 @@ pub(super) fn fields(cursor: &mut Cursor<'_>, delimiter: Delimiter) -> Parsed<Ve
     Ok(parser.parse_each(Cursor::inside(parser, &body).split(','), field))
 }
 
-/// `Name`, `List<Type>` or `ref Entity`
+/// `Name`, `List<Type>`, `Set<Type>` or `ref Entity`
 pub(super) fn type_(cursor: &mut Cursor<'_>) -> Parsed<TypeRef> {
     let name = cursor.name("a type")?;
     if name.text == "ref" {
@@ -85,9 +85,9 @@ pub(super) fn type_(cursor: &mut Cursor<'_>) -> Parsed<TypeRef> {
     if cursor.take_punct("<").is_none() {
         return Ok(TypeRef::Named(name));
     }
-    if !matches!(name.text.as_str(), "List" | "Option") {
+    if !matches!(name.text.as_str(), "List" | "Set" | "Option") {
         let message = format!("`{name}` takes no type in `<>`");
-        return Err(Diagnostic::new(Code::Syntax, name.at, message).help("only `List<T>` does").into());
+        return Err(Diagnostic::new(Code::Syntax, name.at, message).help("only `List<T>` and `Set<T>` do").into());
     }
     let element = cursor.parser().nested(cursor, type_)?;
     if name.text == "Option" {
@@ -95,6 +95,7 @@ pub(super) fn type_(cursor: &mut Cursor<'_>) -> Parsed<TypeRef> {
             TypeRef::Named(element) => element.to_string(),
             TypeRef::Ref(entity) => format!("ref {entity}"),
             TypeRef::List(_) => "List<...>".to_owned(),
+            TypeRef::Set(_) => "Set<...>".to_owned(),
         };
         let problem = Diagnostic::new(Code::Syntax, name.at, "an optional value has no type of its own");
         return Err(problem.help(format!("write `{written}?`")).into());
@@ -104,7 +105,7 @@ pub(super) fn type_(cursor: &mut Cursor<'_>) -> Parsed<TypeRef> {
         return Err(problem.help("leave the `?` out: an absent element is one that is not in the list").into());
     }
     cursor.punct(">")?;
-    Ok(TypeRef::List(Box::new(element)))
+    Ok(if name.text == "Set" { TypeRef::Set(Box::new(element)) } else { TypeRef::List(Box::new(element)) })
 }
 
 /// `newtype Name(Base);` or `newtype Name(Int in 1..=10);`

@@ -52,6 +52,7 @@ impl Printer<'_> {
                 format!("{premise} implies {}", self.inside(conclusion, least))
             }
             Expr::Quantified { all, entity, body } => self.quantified(*all, *entity, body),
+            Expr::Elements(elements) => self.elements(elements),
             Expr::Count(rows) => self.over("count", None, rows),
             Expr::Sum(path, rows) => self.over("sum", Some(path), rows),
             Expr::Unique(path, rows) => self.over("unique", Some(path), rows),
@@ -115,18 +116,30 @@ impl Printer<'_> {
             of = format!("all {} in {}: ", bound_name(printer.bound.len()), self.system.entity(entity).name);
             printer.bound.push(entity);
         }
-        let goal = printer.expr(&body.goal);
-        let Some(premise) = &body.premise else { return goal };
-        format!("{of}{} leads to {goal}", printer.inside(premise, Tightness::Implies))
+        let closed = |condition| printer.inside(condition, Tightness::Implies);
+        let nested = body.nested.iter().map(|nested| match &nested.trigger {
+            Some(trigger) => format!("({} leads to {})", closed(trigger), closed(&nested.condition)),
+            None => closed(&nested.condition),
+        });
+        let mut text = printer.expr(&body.goal) + if body.forever { " forever" } else { "" };
+        for (index, premise) in body.premise.iter().map(closed).chain(nested).rev().enumerate() {
+            text =
+                if index == 0 { format!("{premise} leads to {text}") } else { format!("{premise} leads to ({text})") };
+        }
+        of + &text
     }
 
     /// Formats the fairness assumptions of a rule: `fair RecordCheck, strongly fair ObserveRun.completed`.
     #[must_use]
     pub fn fairness(&self, body: &RunBody) -> String {
         let fair = body.fair.iter().map(|fair| {
-            let command = self.system.command(fair.command);
-            let outcome = fair.outcome.map_or(String::new(), |id| format!(".{}", command.outcome(id).name));
-            format!("{}fair {}{outcome}", if fair.strong { "strongly " } else { "" }, command.name)
+            let commands = fair.commands().map(|(command, outcome)| {
+                let command = self.system.command(command);
+                outcome.map_or(command.name.text.clone(), |id| format!("{}.{}", command.name, command.outcome(id).name))
+            });
+            let (strongly, rows) =
+                (if fair.strong { "strongly " } else { "" }, if fair.any_row { " on any row" } else { "" });
+            format!("{strongly}fair {}{rows}", commands.collect::<Vec<_>>().join(" || "))
         });
         fair.collect::<Vec<_>>().join(", ")
     }
@@ -180,36 +193,38 @@ impl Printer<'_> {
     /// Formats a part of a chain. A nested chain of the same kind keeps its parentheses, as declared.
     fn inside_chain(&self, part: &Expr, own: Tightness) -> String {
         let text = self.expr(part);
-        if tightness(part) > own { text } else { format!("({text})") }
+        if self.tightness(part) > own { text } else { format!("({text})") }
     }
 
     fn inside(&self, expr: &Expr, least: Tightness) -> String {
         let text = self.expr(expr);
-        if tightness(expr) >= least { text } else { format!("({text})") }
+        if self.tightness(expr) >= least { text } else { format!("({text})") }
     }
-}
 
-fn tightness(expr: &Expr) -> Tightness {
-    match expr {
-        Expr::Quantified { .. } => Tightness::Open,
-        Expr::Implies(..) => Tightness::Implies,
-        Expr::All(parts) | Expr::Any(parts) if parts.is_empty() => Tightness::Atom,
-        Expr::All(parts) | Expr::Any(parts) if parts.len() == 1 => tightness(&parts[0]),
-        Expr::Any(_) => Tightness::Any,
-        Expr::All(_) => Tightness::All,
-        Expr::Compare(..) | Expr::Is(..) | Expr::In(..) => Tightness::Test,
-        Expr::Exists(root, _) if *root != Root::Row => Tightness::Test,
-        Expr::Arithmetic(Arithmetic::Add | Arithmetic::Sub, ..) => Tightness::Sum,
-        Expr::Arithmetic(Arithmetic::Mul | Arithmetic::Div | Arithmetic::Rem, ..) => Tightness::Product,
-        Expr::Not(_) => Tightness::Not,
-        Expr::Arithmetic(..)
-        | Expr::Convert(..)
-        | Expr::Literal(_)
-        | Expr::Path(_)
-        | Expr::Exists(..)
-        | Expr::Gone
-        | Expr::Count(_)
-        | Expr::Sum(..)
-        | Expr::Unique(..) => Tightness::Atom,
+    fn tightness(&self, expr: &Expr) -> Tightness {
+        match expr {
+            Expr::Elements(elements) if elements.is_number() => Tightness::Atom,
+            Expr::Elements(elements) if self.sought_value(elements).is_some() => Tightness::Test,
+            Expr::Quantified { .. } | Expr::Elements(_) => Tightness::Open,
+            Expr::Implies(..) => Tightness::Implies,
+            Expr::All(parts) | Expr::Any(parts) if parts.is_empty() => Tightness::Atom,
+            Expr::All(parts) | Expr::Any(parts) if parts.len() == 1 => self.tightness(&parts[0]),
+            Expr::Any(_) => Tightness::Any,
+            Expr::All(_) => Tightness::All,
+            Expr::Compare(..) | Expr::Is(..) | Expr::In(..) => Tightness::Test,
+            Expr::Exists(root, _) if *root != Root::Row => Tightness::Test,
+            Expr::Arithmetic(Arithmetic::Add | Arithmetic::Sub, ..) => Tightness::Sum,
+            Expr::Arithmetic(Arithmetic::Mul | Arithmetic::Div | Arithmetic::Rem, ..) => Tightness::Product,
+            Expr::Not(_) => Tightness::Not,
+            Expr::Arithmetic(..)
+            | Expr::Convert(..)
+            | Expr::Literal(_)
+            | Expr::Path(_)
+            | Expr::Exists(..)
+            | Expr::Gone
+            | Expr::Count(_)
+            | Expr::Sum(..)
+            | Expr::Unique(..) => Tightness::Atom,
+        }
     }
 }

@@ -5,6 +5,7 @@
 
 mod expr;
 mod fact;
+mod list;
 mod outcome;
 
 pub use fact::{int_set, presence};
@@ -23,13 +24,15 @@ pub struct Printer<'a> {
     command: Option<&'a Command>,
     /// The entities of the bound rows, outermost first.
     bound: Vec<EntityId>,
+    /// The types of the bound elements, outermost first.
+    elements: Vec<Option<&'a Type>>,
 }
 
 impl<'a> Printer<'a> {
     /// A printer for text outside entities and commands, such as rules over worlds.
     #[must_use]
     pub fn new(system: &'a System) -> Self {
-        Self { system, entity: None, command: None, bound: Vec::new() }
+        Self { system, entity: None, command: None, bound: Vec::new(), elements: Vec::new() }
     }
 
     /// Sets the entity of `self`, `before` and `after`.
@@ -57,6 +60,7 @@ impl<'a> Printer<'a> {
             Type::Timestamp => "Timestamp".into(),
             Type::Json => "Json".into(),
             Type::List(item) => format!("List<{}>", self.ty(item)),
+            Type::Set(item) => format!("Set<{}>", self.ty(item)),
             Type::Named(id) => self.system.type_def(*id).name.text.clone(),
             Type::Ref(entity) => format!("ref {}", self.system.entity(*entity).name),
         }
@@ -122,12 +126,19 @@ impl<'a> Printer<'a> {
         if let Root::Key(_, key) = &path.root {
             return self.expr(key);
         }
+        self.follow(path).0
+    }
+
+    /// The text of a path, and its type if that is known in this scope.
+    fn follow(&self, path: &Path) -> (String, Option<&'a Type>) {
         let mut names = vec![self.root(&path.root)];
-        let mut here = None;
+        let mut here =
+            if let Root::Element(depth) = path.root { self.elements.get(depth).copied().flatten() } else { None };
         for step in &path.steps {
             let field = self.step(&path.root, here, *step);
             names.push(match (field, step) {
                 (Some(field), _) => field.name.text.clone(),
+                (None, Step::Element) => continue,
                 (None, Step::Slot(Slot::State)) => "state".into(),
                 (None, Step::Slot(Slot::Key)) => "key".into(),
                 (None, Step::Slot(Slot::Field(id))) => format!("#{}", id.0),
@@ -135,12 +146,13 @@ impl<'a> Printer<'a> {
             });
             here = field.map(|field| &field.ty);
         }
-        names.join(".")
+        (names.join("."), here)
     }
 
     /// The field to which `step` leads, from a row or from a value of type `here`.
     fn step(&self, root: &Root, here: Option<&Type>, step: Step) -> Option<&'a Field> {
         match step {
+            Step::Element => None,
             Step::Slot(slot) => self.column(root, slot),
             Step::Input(index) => self.command?.inputs.get(index),
             Step::Field(index) => match here? {
@@ -183,6 +195,8 @@ impl<'a> Printer<'a> {
             Root::After => "after".into(),
             Root::Basis => "basis".into(),
             Root::Bound(depth) => bound_name(*depth),
+            Root::Element(0) => "item".into(),
+            Root::Element(depth) => format!("item{}", depth + 1),
             Root::Key(_, key) => self.expr(key),
             Root::Other(lookup) => {
                 format!("{}[{}]", self.system.entity(lookup.entity).name, self.path(&lookup.key))

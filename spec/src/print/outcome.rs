@@ -23,7 +23,7 @@ impl Printer<'_> {
         if let Effect::Reject { error, payload } = &outcome.effect {
             phrases.push(format!("reject {}", self.filled(&self.system.errors[error.0], payload, full)));
         }
-        if let Some(emission) = &outcome.emits {
+        for emission in outcome.own_emissions() {
             let event = &self.system.events[emission.event.0];
             phrases.push(format!("emit {}", self.filled(event, &emission.payload, full)));
         }
@@ -48,7 +48,14 @@ impl Printer<'_> {
                 (format!("each {row} in {name}: {}", inner.expr(condition)), inner)
             }
         };
-        let change = inner.change(also.change(), full);
+        let mut change = inner.change(also.change(), full);
+        for emission in &also.emits {
+            // Values are found by other names here than in the addressed row's events, so all are written out.
+            let event = &self.system.events[emission.event.0];
+            let values = event.fields.iter().zip(&emission.payload).map(|(field, value)| inner.named(field, value));
+            let word = format!("emit {}", event.name);
+            change.push(if full { listed(&word, values, true) } else { word });
+        }
         format!("also {target} {{ {} }}", change.join(", "))
     }
 
@@ -95,6 +102,7 @@ impl Printer<'_> {
             ValueExpr::Literal(literal) => self.literal(literal),
             ValueExpr::Path(path) => self.path(path),
             ValueExpr::Number(number) => self.expr(number),
+            ValueExpr::List(list, edits) => self.edited(list, edits),
             ValueExpr::Absent => "none".into(),
             ValueExpr::Record(id, values) => {
                 let TypeKind::Record(fields) = &self.system.type_def(*id).kind else { return "{ }".into() };

@@ -87,7 +87,7 @@ pub fn reads(system: &System, command: &Command) -> Vec<RowRead> {
                 Target::Each { entity, condition } => collector.bind(*entity, condition, true),
             };
             collector.reads[read].may_change = true;
-            also.sets.iter().for_each(|set| collector.visit_value(&set.value));
+            also.sources().for_each(|value| collector.visit_value(value));
             collector.bound.clear();
         }
     }
@@ -114,7 +114,9 @@ impl ReadCollector<'_> {
     fn visit_value(&mut self, value: &ValueExpr) {
         match value {
             ValueExpr::Path(path) => self.visit_root(&path.root),
-            ValueExpr::Record(_, fields) => fields.iter().for_each(|field| self.visit_value(field)),
+            ValueExpr::Record(..) | ValueExpr::List(..) => {
+                value.parts().into_iter().for_each(|part| self.visit_value(part));
+            }
             ValueExpr::Number(number) => self.visit(number),
             ValueExpr::Literal(_) | ValueExpr::Absent => {}
         }
@@ -131,6 +133,10 @@ impl ReadCollector<'_> {
             }
             Expr::Not(inner) | Expr::Convert(_, inner) => self.visit(inner),
             Expr::All(parts) | Expr::Any(parts) => parts.iter().for_each(|part| self.visit(part)),
+            Expr::Elements(elements) => {
+                elements.paths().for_each(|path| self.visit_root(&path.root));
+                self.visit(&elements.condition);
+            }
             // Only counterexamples influence `all`.
             Expr::Quantified { all, entity, body } => {
                 self.bind(*entity, body, !all);

@@ -88,6 +88,7 @@ fn ticket() -> Entity {
         key: number(),
         fields,
         states: vec![state("Open"), state("Closed")],
+        groups: Vec::new(),
         initial: OPEN,
         is_resettable: false,
         moves: vec![move_("close", OPEN, CLOSED), move_("reopen", CLOSED, OPEN)],
@@ -222,6 +223,7 @@ pub(crate) fn outcome(text: &str, effect: Effect) -> Outcome {
         clears: Vec::new(),
         also: Vec::new(),
         emits: None,
+        more_emits: Vec::new(),
     }
 }
 

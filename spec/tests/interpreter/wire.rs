@@ -163,7 +163,7 @@ fn commands_stand_under_their_name() {
 fn replies_carry_an_event_or_an_error_or_neither() {
     let system = desk();
     let event = Some((ANSWERED, vec![text("a"), text("no"), None]));
-    let reply = wire::Reply { command: ANSWER, outcome: OutcomeId(1), event, error: None };
+    let reply = wire::Reply { command: ANSWER, outcome: OutcomeId(1), event, more_events: Vec::new(), error: None };
     let json = json!({
         "command": "Answer", "outcome": "answered", "event": { "Answered": { "number": "a", "text": "no" } },
     });

@@ -1,5 +1,6 @@
 //! Systems with several entities: references, conditions on other rows, and changes of several rows in one step.
 
+mod lists;
 mod mistakes;
 
 use selvedge_spec::interpret::wire::{decode_value, encode_value};

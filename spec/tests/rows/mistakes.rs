@@ -34,7 +34,7 @@ const MISTAKES: &[(&str, &str, &str)] = &[
         "also Version[input.version] { move retire }",
         "bad_effect: `Version[input.version]` is the row that the command addresses",
     ),
-    ("clear { weight } }", "clear { weight }, emit Nothing }", "bad_effect: an `also` emits nothing"),
+    ("clear { weight } }", "clear { weight }, emit Nothing }", "unknown_name: no event is called `Nothing`"),
     ("{ move cancel }", "{ create }", "bad_effect: `each` selects existing rows, so it cannot create any"),
     ("{ move cancel }", "{ keep }", "bad_effect: an `also` creates, changes or deletes a row"),
     (

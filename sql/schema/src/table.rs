@@ -150,7 +150,7 @@ impl<'a> Table<'a> {
                 let IntRange { low, high } = range(self.system, &field.ty);
                 Condition::all([form(Form::Plain), Condition::between(place, low, high)])
             }
-            (Type::List(_), _) => form(Form::List),
+            (Type::List(_) | Type::Set(_), _) => form(Form::List),
             (_, Some(TypeKind::Enum(_))) => Condition::OneOf(place.clone(), variants(self.system, &field.ty)),
             (_, Some(TypeKind::Record(fields))) => {
                 let keys = form(Form::Record(fields.iter().map(|it| it.wire.clone()).collect()));

@@ -2,10 +2,12 @@
 //!
 //! `under fair C` assumes weak fairness: if C is enabled forever without interruption, it is executed infinitely often.
 //! `strongly fair C` assumes strong fairness: it is enough that C is enabled infinitely often. Each constraint applies
-//! to each row that C can address. A command counts as enabled or executed only if it changes a row.
+//! to each row that C can address, or to all together. A command
+//! counts as enabled or executed only if it changes a row.
 
 use crate::liveness::components::Components;
 use crate::liveness::graph::{GraphStep, ProductGraph};
+use crate::liveness::obligations::Recurrence;
 use selvedge_spec::interpret::{Input, Value};
 use selvedge_spec::ir::{CommandId, EntityId, Fairness, System};
 use std::collections::BTreeMap;
@@ -16,6 +18,8 @@ pub(super) struct FairnessConstraints<'a> {
     /// For each command of the bound, the number of the row that it addresses.
     addressed_rows: &'a [usize],
     rows: usize,
+    /// Further strong constraints. A request enables one, and a response executes it.
+    recurrences: &'a [Vec<Recurrence>],
 }
 
 /// Numbers the rows that the commands of the bound address. Returns the row of each command.
@@ -31,16 +35,30 @@ pub(super) fn number_addressed_rows(system: &System, commands: &[(CommandId, Inp
 
 impl<'a> FairnessConstraints<'a> {
     pub(super) fn new(assumptions: &'a [Fairness], addressed_rows: &'a [usize]) -> Self {
-        Self { assumptions, addressed_rows, rows: addressed_rows.iter().max().map_or(0, |last| last + 1) }
+        Self {
+            assumptions,
+            addressed_rows,
+            rows: addressed_rows.iter().max().map_or(0, |last| last + 1),
+            recurrences: &[],
+        }
     }
 
-    /// Returns the number of constraints.
-    pub(super) fn len(&self) -> usize {
+    pub(super) fn with(&self, recurrences: &'a [Vec<Recurrence>]) -> Self {
+        Self { recurrences, ..*self }
+    }
+
+    /// Returns the number of constraints about commands. They come first.
+    pub(super) fn of_commands(&self) -> usize {
         self.assumptions.len() * self.rows
     }
 
+    /// Returns the number of constraints.
+    fn len(&self) -> usize {
+        self.of_commands() + self.recurrences.len()
+    }
+
     fn is_strong(&self, constraint: usize) -> bool {
-        self.assumptions[constraint / self.rows].strong
+        constraint >= self.of_commands() || self.assumptions[constraint / self.rows].strong
     }
 
     /// Iterates over the constraints whose command a step executes, if it changes a row.
@@ -48,20 +66,21 @@ impl<'a> FairnessConstraints<'a> {
         let answer = step.edge.answer.map(|answer| (answer, self.addressed_rows[step.edge.act.command as usize]));
         answer.into_iter().flat_map(move |((command, outcome), row)| {
             let is_about = move |assumption: &Fairness| {
-                assumption.command == command && assumption.outcome.is_none_or(|declared| declared == outcome)
+                assumption.commands().any(|(own, declared)| own == command && declared.is_none_or(|it| it == outcome))
             };
             let matching = self.assumptions.iter().enumerate().filter(move |(_, assumption)| is_about(assumption));
-            matching.map(move |(index, _)| index * self.rows + row)
+            matching.map(move |(index, assumption)| index * self.rows + if assumption.any_row { 0 } else { row })
         })
     }
 
     /// Returns, for each constraint, whether its command is enabled in a world.
     fn enabled(&self, graph: &ProductGraph<'_>, world: u32) -> Vec<bool> {
-        let mut enabled = vec![false; self.len()];
+        let mut enabled = vec![false; self.of_commands()];
         if !enabled.is_empty() {
             let executed = graph.steps(world).flat_map(|step| self.executed_by(step));
             executed.for_each(|constraint| enabled[constraint] = true);
         }
+        enabled.extend(self.recurrences.iter().map(|pair| pair[world as usize].is_request));
         enabled
     }
 }
@@ -88,6 +107,9 @@ impl FairnessStatus {
         for (index, is_enabled) in constraints.enabled(graph, world).into_iter().enumerate() {
             self.always_enabled[index] &= is_enabled;
             self.ever_enabled[index] |= is_enabled;
+        }
+        for (executed, pair) in self.executed[constraints.of_commands()..].iter_mut().zip(constraints.recurrences) {
+            *executed |= pair[world as usize].is_response;
         }
     }
 

@@ -37,8 +37,9 @@ impl Lasso {
         obligations: &Obligations,
         constraints: &FairnessConstraints<'_>,
     ) -> Result<Option<Self>, String> {
+        let constraints = &constraints.with(&obligations.recurrences);
         // The commands enabled in an unexpanded world are unknown, so no run through it can be proved fair.
-        let is_known = |world: u32| constraints.len() == 0 || graph.is_expanded(world);
+        let is_known = |world: u32| constraints.of_commands() == 0 || graph.is_expanded(world);
         let is_allowed: Vec<bool> =
             graph.worlds().map(|world| obligations.pending[world as usize] && is_known(world)).collect();
         let components = fair_components(graph, &is_allowed, constraints);

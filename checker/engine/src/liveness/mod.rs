@@ -82,7 +82,7 @@ pub(crate) fn check(task: &Task, parts: &[&dyn WorldGraph]) -> Result<LivenessRe
 
 /// Returns true if the rule creates obligations for each row that depend on no other row.
 fn is_about_single_rows(rule: &RunBody) -> bool {
-    rule.entity.is_some() && !rule.premise.iter().chain([&rule.goal]).any(Expr::relates_rows)
+    rule.entity.is_some() && !rule.conditions().any(Expr::relates_rows) && !rule.fair.iter().any(|fair| fair.any_row)
 }
 
 /// The check of one rule.

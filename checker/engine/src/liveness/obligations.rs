@@ -3,6 +3,9 @@
 //! The rule `eventually r: premise leads to goal` creates an obligation in each world that satisfies the premise;
 //! without a premise, only in the first worlds. The obligation is pending until a world satisfies the goal. A rule
 //! over rows creates the obligation for each row, and it also ends when the row is deleted.
+//!
+//! With `forever` or a nested `leads to`, no single world fulfils the obligation: only the worlds that a run visits
+//! infinitely often decide. Such a rule adds [`Recurrence`]s, all of which the cycle of a violation satisfies.
 
 use crate::liveness::graph::ProductGraph;
 use crate::support::fast_map::Map;
@@ -11,10 +14,19 @@ use selvedge_spec::ir::{RunBody, System};
 
 /// The obligations of a rule, by world.
 pub(super) struct Obligations {
-    /// The goal does not hold in the world. An obligation that was pending before is still pending.
+    /// An obligation that was pending before is still pending in the world.
     pub(super) pending: Vec<bool>,
-    /// The premise holds in the world and the goal does not, so an obligation starts here.
+    /// An obligation starts in the world and is pending there.
     pub(super) starts: Vec<bool>,
+    /// One for each nested premise, and the last one for the goal.
+    pub(super) recurrences: Vec<Vec<Recurrence>>,
+}
+
+/// A Streett pair in one world. A cycle satisfies the pair if it visits a response, or no request.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Recurrence {
+    pub(super) is_request: bool,
+    pub(super) is_response: bool,
 }
 
 /// A world in which the rule cannot be evaluated, and the reason.
@@ -23,17 +35,10 @@ pub(super) struct RuleError {
     pub(super) message: String,
 }
 
-/// The obligation in one world.
-#[derive(Clone, Copy, Default)]
-struct Obligation {
-    is_pending: bool,
-    starts: bool,
-}
-
 impl Obligations {
     /// Creates an obligation that starts in every world and is never fulfilled, so that every run violates it.
     pub(super) fn unfulfillable(worlds: usize) -> Self {
-        Self { pending: vec![true; worlds], starts: vec![true; worlds] }
+        Self { pending: vec![true; worlds], starts: vec![true; worlds], recurrences: Vec::new() }
     }
 
     /// Evaluates the rule in each world, for the row with this key if the rule quantifies over rows. A world whose rows
@@ -44,50 +49,70 @@ impl Obligations {
         rule: &RunBody,
         key: Option<&Value>,
     ) -> Result<Self, RuleError> {
-        let mut obligations = Self { pending: vec![false; graph.size()], starts: vec![false; graph.size()] };
+        let pairs = if rule.forever || !rule.nested.is_empty() { rule.nested.len() + 1 } else { 0 };
+        let recurrences = (0..pairs).map(|_| vec![Recurrence::default(); graph.size()]).collect();
+        let mut obligations =
+            Self { pending: vec![false; graph.size()], starts: vec![false; graph.size()], recurrences };
         let classes = graph.classes(rule, key);
-        let mut known: Map<(u32, bool), Obligation> = Map::default();
+        let mut known: Map<(u32, bool), usize> = Map::default();
         for id in graph.worlds() {
-            let is_first = graph.is_first(id);
-            let class = classes.as_ref().map(|classes| (classes[id as usize], is_first));
-            let obligation = if let Some(obligation) = class.and_then(|class| known.get(&class)) {
-                *obligation
-            } else {
-                let Some(world) = graph.rows(system, id) else { continue };
-                let obligation = obligation(system, rule, key, is_first, &world)
-                    .map_err(|error| RuleError { world: id, message: error.to_string() })?;
-                known.extend(class.map(|class| (class, obligation)));
-                obligation
-            };
-            obligations.pending[id as usize] = obligation.is_pending;
-            obligations.starts[id as usize] = obligation.starts;
+            let (index, is_first) = (id as usize, graph.is_first(id));
+            let class = classes.as_ref().map(|classes| (classes[index], is_first));
+            if let Some(equal) = class.and_then(|class| known.get(&class)) {
+                obligations.copy(*equal, index);
+            } else if let Some(world) = graph.rows(system, id) {
+                let result = scope(system, rule, key, &world)
+                    .map_or(Ok(()), |scope| obligations.set(index, rule, is_first, &scope));
+                result.map_err(|error| RuleError { world: id, message: error.to_string() })?;
+                known.extend(class.map(|class| (class, index)));
+            }
+        }
+        // The rule is vacuous if the goal always holds, or a nested premise never.
+        let is_satisfiable = |pair: &Vec<Recurrence>| {
+            pair.iter()
+                .zip(&obligations.pending)
+                .any(|(it, is_pending)| *is_pending && (it.is_response || !it.is_request))
+        };
+        if !obligations.recurrences.iter().all(is_satisfiable) {
+            obligations.starts.fill(false);
         }
         Ok(obligations)
     }
+
+    fn copy(&mut self, from: usize, to: usize) {
+        (self.pending[to], self.starts[to]) = (self.pending[from], self.starts[from]);
+        self.recurrences.iter_mut().for_each(|pair| pair[to] = pair[from]);
+    }
+
+    /// Evaluates the rule in one world.
+    fn set(&mut self, world: usize, rule: &RunBody, is_first: bool, scope: &Scope<'_>) -> Result<(), EvalError> {
+        let is_goal = scope.holds(&rule.goal)?;
+        match self.recurrences.last_mut() {
+            None if is_goal => return Ok(()),
+            None => {}
+            // The cycle of a violation leaves a goal that must hold forever, and never visits any other goal.
+            Some(pair) => {
+                pair[world] = Recurrence { is_request: rule.forever || is_goal, is_response: rule.forever && !is_goal }
+            }
+        }
+        for (pair, nested) in self.recurrences.iter_mut().zip(&rule.nested) {
+            let is_request = nested.trigger.as_ref().map_or(Ok(true), |trigger| scope.holds(trigger))?;
+            pair[world] = Recurrence { is_request, is_response: scope.holds(&nested.condition)? };
+        }
+        self.pending[world] = true;
+        self.starts[world] = match &rule.premise {
+            None => is_first || !rule.nested.is_empty(),
+            Some(premise) => scope.holds(premise)?,
+        };
+        Ok(())
+    }
 }
 
-/// Evaluates the rule in one world.
-fn obligation(
-    system: &System,
-    rule: &RunBody,
-    key: Option<&Value>,
-    is_first: bool,
-    world: &World,
-) -> Result<Obligation, EvalError> {
+/// The scope of the rule's conditions; `None` if its row does not exist.
+fn scope<'a>(system: &'a System, rule: &RunBody, key: Option<&Value>, world: &'a World) -> Option<Scope<'a>> {
     let scope = Scope::world(system, world);
-    let scope = match rule.entity.zip(key) {
-        None => scope,
-        Some((entity, key)) => match world.row(entity, key) {
-            None => return Ok(Obligation::default()),
-            Some(row) => scope.of_row(entity, row),
-        },
-    };
-    if scope.holds(&rule.goal)? {
-        return Ok(Obligation::default());
+    match rule.entity.zip(key) {
+        None => Some(scope),
+        Some((entity, key)) => Some(scope.with_bound_row(entity, world.row(entity, key)?)),
     }
-    let starts = match &rule.premise {
-        None => is_first,
-        Some(premise) => scope.holds(premise)?,
-    };
-    Ok(Obligation { is_pending: true, starts })
 }

@@ -87,6 +87,11 @@ impl Draw {
             Type::String => Value::text(self.pick(&TEXTS)),
             Type::Timestamp => Value::Timestamp(self.pick(&TIMES).parse().expect("an instant")),
             Type::Json => Value::json(&[json!(null), json!({"b": 1, "a": []}), json!(-0.5)][self.below(3)]),
+            Type::Set(item) => {
+                let items: std::collections::BTreeSet<_> =
+                    (0..self.below(3)).map(|_| self.value(system, item)).collect();
+                Value::List(items.into_iter().collect())
+            }
             Type::List(item) => Value::List((0..self.below(3)).map(|_| self.value(system, item)).collect()),
             Type::Ref(entity) => self.identity(system, system.identity(*entity)),
             Type::Named(id) => match &system.type_def(*id).kind {

@@ -170,7 +170,7 @@ impl<'s, S: Store> ComparedStore<'s, S> {
             .map_err(|error| self.difference("the code cannot encode its reply", &error, &"a valid reply"))?;
         let expected_reply = oracle::encode_reply(self.system, &Reply::of(id, &expected));
         if reply != expected_reply {
-            return Err(self.difference("the replies difference", &reply, &expected_reply));
+            return Err(self.difference("the replies differ", &reply, &expected_reply));
         }
         apply(&mut self.world, &expected);
         let [command, outcome] = ["command", "outcome"].map(|key| reply[key].as_str().unwrap_or_default().to_owned());

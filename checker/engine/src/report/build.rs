@@ -14,7 +14,7 @@ use crate::state_graph::PathStep;
 use crate::support::numbers::grouped;
 use crate::verdict::Verdict;
 use selvedge_spec::interpret::{self, Input};
-use selvedge_spec::ir::{Bound, CommandId, EntityId, Expr, MoveId, RuleBody, StateId, System};
+use selvedge_spec::ir::{Bound, CommandId, EntityId, MoveId, RuleBody, StateId, System};
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -298,7 +298,7 @@ fn coverage_within(
     for (index, command) in system.commands.iter().enumerate() {
         let (id, entity) = (CommandId(index), system.entity(command.entity));
         let mut guards = command.outcomes.iter().filter_map(|outcome| outcome.guard.as_ref());
-        let relates = guards.any(Expr::relates_rows);
+        let relates = guards.any(|guard| guard.relates_rows() || guard.reads_elements());
         let is_unreachable = |outcome| system.is_exempt(Builtin::EveryOutcomeReached.name(), id, outcome);
         for outcome in command.outcome_ids() {
             if !answered.contains(&(id, outcome)) && permanent.rule_out(index, command, command.outcome(outcome)) {

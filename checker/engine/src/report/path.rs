@@ -5,7 +5,7 @@ use crate::declaration::Declaration;
 use crate::report::{FirstRowReport, first_rows_text};
 use crate::state_graph::Delivery;
 use crate::state_graph::PathStep;
-use selvedge_spec::interpret::{self, Input, Row, Value, World, wire};
+use selvedge_spec::interpret::{self, Input, Row, RowEvent, Value, World, wire};
 use selvedge_spec::ir::{CommandId, Effect, Entity, EntityId, Field, Outcome, Payload, System, View};
 use serde::{Deserialize, Serialize};
 
@@ -32,6 +32,9 @@ pub struct StepReport {
     /// The emitted event: `LoomAgentApplied(name: "a", generation: 1)`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub event: Option<String>,
+    /// The other events. That of another row starts with the row: `Seat[2]: SeatFreed(seat: 2)`.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub more_events: Vec<String>,
     /// The reported error.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub error: Option<String>,
@@ -57,6 +60,12 @@ impl StepReport {
     pub fn outcome_text(&self) -> &str {
         if self.late == Some(Late::Issued) { "issued" } else { &self.outcome }
     }
+    /// The events and the error, each after its verb: `emits` or `reports`.
+    pub fn messages(&self) -> impl Iterator<Item = (&'static str, &str)> {
+        let events = self.event.iter().chain(&self.more_events).map(|event| ("emits", event.as_str()));
+        events.chain(self.error.as_deref().map(|error| ("reports", error)))
+    }
+
     /// A step that addresses no row.
     #[must_use]
     pub fn bare(command: String, wire: serde_json::Value, outcome: String) -> Self {
@@ -69,6 +78,7 @@ impl StepReport {
             by: None,
             outcome,
             event: None,
+            more_events: Vec::new(),
             error: None,
             from: String::new(),
             to: String::new(),
@@ -157,6 +167,7 @@ fn issue(declaration: &Declaration, before: &World, id: CommandId, input: &Input
         by: actor(system, id),
         outcome: "under way".to_owned(),
         event: None,
+        more_events: Vec::new(),
         error: None,
         from: state.clone(),
         to: state,
@@ -200,6 +211,7 @@ fn execution(
         by: actor(system, id),
         outcome: outcome.wire.clone(),
         event,
+        more_events: expected.more_events.iter().map(|more| row_event_text(system, more)).collect(),
         error,
         from: state_name(entity, old),
         to: state_name(entity, new),
@@ -239,6 +251,13 @@ fn command_text(system: &System, id: CommandId, input: &Input) -> String {
 /// `Event(a: 1, b: "x")`, without absent fields.
 fn payload_text(system: &System, payload: &Payload, values: &[Option<Value>]) -> String {
     call_text(system, &payload.name.text, &payload.fields, values)
+}
+
+fn row_event_text(system: &System, RowEvent { row, event: (id, values) }: &RowEvent) -> String {
+    let event = payload_text(system, &system.events[id.0], values);
+    let Some((entity, key)) = row else { return event };
+    let entity = system.entity(*entity);
+    format!("{}[{}]: {event}", entity.name, wire::encode_value(system, &entity.key.ty, key))
 }
 
 fn call_text(system: &System, name: &str, fields: &[Field], values: &[Option<Value>]) -> String {

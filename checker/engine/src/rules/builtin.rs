@@ -53,7 +53,7 @@ builtin! {
     EveryOutcomeReached = "every_outcome_reached", "Every declared outcome answers some command.";
     EveryMoveReached = "every_move_reached", "Every declared move is executed.";
     EveryStateReached = "every_state_reached", "Every declared state is reached by some row.";
-    EveryCellReached = "every_cell_reached", "Every outcome answers in each state in which it can. Commands whose guards read other rows are exempt.";
+    EveryCellReached = "every_cell_reached", "Every outcome answers in each state in which it can. Commands whose guards read other rows or lists are exempt.";
 }
 
 #[cfg(test)]

@@ -7,6 +7,7 @@ pub mod facts;
 mod id;
 mod observed_step;
 mod premise;
+mod rebuild;
 mod ruling;
 mod step_rules;
 

@@ -64,9 +64,13 @@ impl<'a> ObservedStep<'a> {
         world.all_rows().filter(is_unrelated).collect()
     }
 
+    pub(crate) fn has_event(&self) -> bool {
+        self.reply.event.is_some() || !self.reply.more_events.is_empty()
+    }
+
     /// Describes a change by an outcome that must change nothing.
     pub(crate) fn describe_change(&self, verb: &str) -> String {
-        let what = if self.reply.event.is_some() { "emitted an event" } else { "changed a row" };
+        let what = if self.has_event() { "emitted an event" } else { "changed a row" };
         format!("`{}`, which {verb}, {what}", self.outcome.wire)
     }
 }

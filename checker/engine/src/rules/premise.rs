@@ -2,7 +2,7 @@
 //!
 //! A rule whose premise never holds is vacuous, not proved.
 
-use selvedge_spec::ir::{Expr, Literal};
+use selvedge_spec::ir::{Elements, Expr, ListQuery, Literal};
 
 /// Derives the premise of a rule's body. `holds` is true if the rule claims that the body holds (`always`), and false
 /// if it claims that the body does not hold (`never`).
@@ -20,6 +20,9 @@ pub fn premise(body: &Expr, holds: bool) -> Expr {
         }
         (Expr::Quantified { all, entity, body }, _) if *all == holds => {
             Expr::Quantified { all: false, entity: *entity, body: Box::new(premise(body, holds)) }
+        }
+        (Expr::Elements(all), true) if all.query == ListQuery::All => {
+            Elements { query: ListQuery::Some, list: all.list.clone(), condition: premise(&all.condition, true) }.into()
         }
         (Expr::Not(inner), _) => premise(inner, !holds),
         (Expr::All(parts), false) => chain(parts, parts.len().saturating_sub(1), Clone::clone, false),

@@ -2,10 +2,9 @@
 
 use crate::rules::Builtin;
 use crate::rules::evaluate::Evaluator;
-use crate::rules::observed_step::{ObservedStep, agree_in, describe_message, describe_row};
-use selvedge_spec::interpret::{self, FoldError, RowChange, StepResult};
-use selvedge_spec::ir::{CommandId, Effect, ErrorId, EventId, Slot, StateId, System};
-use std::collections::BTreeSet;
+use crate::rules::observed_step::{ObservedStep, describe_message, describe_row};
+use selvedge_spec::interpret::{RowChange, StepResult};
+use selvedge_spec::ir::{CommandId, Effect, ErrorId, EventId, Slot, StateId};
 
 impl Evaluator<'_> {
     /// Evaluates the built-in rules on a step. `command` is the one that was sent, and `expected` the interpreter's
@@ -30,7 +29,7 @@ impl Evaluator<'_> {
         if is_expected_outcome || step.outcome.also.is_empty() {
             self.unrelated_rows(step);
         }
-        self.event_rebuilds_row(step);
+        self.events_rebuild_rows(step);
     }
 
     /// Records coverage, and checks the static analysis: it lists the outcomes that can answer in each state.
@@ -53,7 +52,7 @@ impl Evaluator<'_> {
 
     /// Checks the effect that the outcome's kind implies, independently of the interpreter.
     fn effect_of_outcome(&mut self, step: &ObservedStep<'_>) {
-        let is_unchanged = step.before == step.after && step.reply.event.is_none();
+        let is_unchanged = step.before == step.after && !step.has_event();
         match &step.outcome.effect {
             Effect::Reject { .. } => {
                 self.check(Builtin::RejectionsChangeNothing, step.witness, is_unchanged, || {
@@ -130,11 +129,28 @@ impl Evaluator<'_> {
     /// Compares event and error with the interpreter's.
     fn event_and_error(&mut self, step: &ObservedStep<'_>, expected: &StepResult) {
         let system = self.system;
-        self.check(Builtin::EventsAsDeclared, step.witness, step.reply.event == expected.event, || {
-            let name = |id: Option<EventId>| id.map_or("none", |id| system.events[id.0].name.as_str());
-            let found = step.reply.event.as_ref().map(|(id, _)| *id);
-            describe_message("event", name(found), name(expected.event.as_ref().map(|(id, _)| *id)))
-        });
+        let (found, declared) = (&step.reply.more_events, &expected.more_events);
+        self.check(
+            Builtin::EventsAsDeclared,
+            step.witness,
+            step.reply.event == expected.event && found == declared,
+            || {
+                if step.reply.event == expected.event {
+                    let index = found.iter().zip(declared).take_while(|(found, declared)| found == declared).count();
+                    let [found, declared] = [found, declared]
+                        .map(|all| all.get(index).map_or("none", |more| system.events[more.event.0.0].name.as_str()));
+                    let difference = if found == declared {
+                        "with another row or payload than declared".to_owned()
+                    } else {
+                        format!("instead of `{declared}`")
+                    };
+                    return format!("`more_events[{index}]` is `{found}` {difference}");
+                }
+                let name = |id: Option<EventId>| id.map_or("none", |id| system.events[id.0].name.as_str());
+                let found = step.reply.event.as_ref().map(|(id, _)| *id);
+                describe_message("event", name(found), name(expected.event.as_ref().map(|(id, _)| *id)))
+            },
+        );
         self.check(Builtin::ErrorsAsDeclared, step.witness, step.reply.error == expected.error, || {
             let name = |id: Option<ErrorId>| id.map_or("none", |id| system.errors[id.0].name.as_str());
             let found = step.reply.error.as_ref().map(|(id, _)| *id);
@@ -152,42 +168,5 @@ impl Evaluator<'_> {
         self.check(Builtin::OthersUntouched, step.witness, before == after, || {
             format!("`{}` changed an unrelated row", step.outcome.wire)
         });
-    }
-
-    /// Checks that the event alone suffices to compute the row's new content, in the columns that views show. The rule
-    /// does not apply to a system without events, and not to outcomes that the declaration exempts.
-    fn event_rebuilds_row(&mut self, step: &ObservedStep<'_>) {
-        if self.system.events.is_empty() {
-            return;
-        }
-        let Some(columns) = &self.rules.view_columns[step.entity.0] else { return };
-        let rule = Builtin::EventsRebuildRows;
-        if self.system.is_exempt(rule.name(), step.reply.command, step.reply.outcome) {
-            return;
-        }
-        if step.reply.event.is_none() && agree_in(columns, step.row_before(), step.row_after()) {
-            return;
-        }
-        let faults = event_faults(self.system, step, columns);
-        self.check(rule, step.witness, faults.is_empty(), || faults[0].clone());
-        self.graph.event_faults.extend(faults);
-    }
-}
-
-/// The reasons why the event does not suffice to compute the row's new content. Each names the outcome.
-fn event_faults(system: &System, step: &ObservedStep<'_>, columns: &BTreeSet<Slot>) -> Vec<String> {
-    let outcome = format!("{}.{}", system.command(step.reply.command).name, step.outcome.name);
-    let (entity, before) = (step.entity, step.row_before());
-    let Some((event, payload)) = &step.reply.event else {
-        return vec![format!("`{outcome}` changed the row without an event")];
-    };
-    match interpret::fold_kept(system, entity, columns, before, *event, payload) {
-        Ok(row) if agree_in(columns, row.as_ref(), step.row_after()) => Vec::new(),
-        Ok(_) => vec![format!("the event of `{outcome}` describes another row than the stored one")],
-        Err(FoldError::NotCarried { .. }) => {
-            let lacking = interpret::not_carried(system, entity, columns, before, *event, payload);
-            lacking.iter().map(ToString::to_string).collect()
-        }
-        Err(error) => vec![error.to_string()],
     }
 }

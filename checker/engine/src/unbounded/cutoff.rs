@@ -4,6 +4,7 @@
 //! breaks the rule too, if each guard and the rule keep their values without the other rows. The *support* of a
 //! condition is the rows that have to stay for that.
 
+use super::lists::NEEDS_A_BOUND;
 use super::places::{PathRoots, ValuePlaces};
 use selvedge_spec::ir::{
     Command, CommandId, Comparison, Effect, EntityId, Expr, FieldId, Literal, Lookup, Outcome, Path, Root, Rows, Rule,
@@ -284,6 +285,7 @@ impl<'a> RowCutoffs<'a> {
     fn source(&self, source: &ValueExpr) -> Supported {
         match source {
             ValueExpr::Literal(_) | ValueExpr::Absent => Ok(self.none()),
+            ValueExpr::List(..) => unreachable!("{NEEDS_A_BOUND}"),
             ValueExpr::Path(path) => self.root(&path.root, true),
             ValueExpr::Number(number) => self.operand(number),
             ValueExpr::Record(_, fields) => {

@@ -5,6 +5,7 @@
 //!
 //! | modules | job |
 //! |---|---|
+//! | `lists` | refuse declarations that look into lists |
 //! | `places`, `usage`, `classes` | find the distinctions between values that the declaration makes |
 //! | `cutoff`, `plan` | find the number of rows that each rule needs |
 //! | `arrangement`, `search`, `evidence` | explore one representative of each arrangement |
@@ -17,6 +18,7 @@ mod classes;
 mod concrete;
 mod cutoff;
 mod evidence;
+mod lists;
 mod places;
 mod plan;
 mod replay;
@@ -79,7 +81,7 @@ struct UnboundedCheck<'a> {
 /// Checks a subject for every value and any number of rows.
 ///
 /// # Errors
-/// If the options name an unknown bound, or the declaration is too large.
+/// If the options name an unknown bound, or the declaration is too large or has operations on lists.
 pub fn check_unbounded(
     declaration: &Declaration,
     options: &Options,
@@ -97,6 +99,13 @@ pub fn check_unbounded(
             )));
         }
     };
+    if let Some(item) = lists::item_with_elements(system) {
+        let place = format!("{}:{}", declaration.path, declaration.line(item.at).0);
+        let help = "declare a `bound`, and check within it";
+        return Err(CommandError::usage(format!(
+            "{place}: `{item}` needs a bound, because lists and sets can have any length\n  help: {help}"
+        )));
+    }
     let Some(places) = &ValuePlaces::new(system) else {
         let message = format!("`{}` has more than {MAX_PLACES} fields and inputs", declaration.path);
         return Err(CommandError::usage(format!("{message}, counting those of records: check it within a bound")));
@@ -120,6 +129,12 @@ pub fn check_unbounded(
     if subject.lags() {
         for rule in [Builtin::EventualViewsConverge, Builtin::DeletedRowsGone] {
             check.evidence[rule.index()].obstacles.push("views lagged by only one command".to_owned());
+        }
+    }
+    if system.has_more_events() {
+        let reason = "the arrangements do not distinguish the values in `more_events`";
+        for rule in [Builtin::EventsAsDeclared, Builtin::EventsRebuildRows] {
+            check.evidence[rule.index()].obstacles.push(reason.to_owned());
         }
     }
     options.watch.begin(Stage::Worlds, None);

@@ -1,5 +1,6 @@
 //! The places at which values occur: keys, fields, inputs and payloads, with records taken apart.
 
+use super::lists::NEEDS_A_BOUND;
 use jiff::Timestamp;
 use selvedge_spec::interpret::{Row, Value};
 use selvedge_spec::ir::{CommandId, EntityId, Field, FieldId, Path, Root, Slot, StateId, Step, System, Type, TypeKind};
@@ -84,6 +85,7 @@ impl PathRoots {
             Root::Bound(depth) => self.bound[*depth],
             Root::Other(lookup) => lookup.entity,
             Root::Key(entity, _) => *entity,
+            Root::Element(_) => unreachable!("{NEEDS_A_BOUND}"),
             Root::Input | Root::Row | Root::Before | Root::After | Root::Basis => self.entity,
         }
     }
@@ -159,6 +161,7 @@ impl<'a> ValuePlaces<'a> {
                 Step::Slot(Slot::State) => return None,
                 Step::Slot(Slot::Key) => self.key(entity),
                 Step::Slot(Slot::Field(field)) => self.field(entity, field),
+                Step::Element => unreachable!("{NEEDS_A_BOUND}"),
                 Step::Input(index) => self.input(roots.command, index),
                 Step::Field(index) => self.sibling(place + 1, index),
             };
@@ -237,7 +240,7 @@ fn sort_of(system: &System, ty: &Type) -> (ValueSort, (i128, i128)) {
         Type::Bool => (ValueSort::Bool, (0, 1)),
         Type::Int => (ValueSort::Int, whole),
         Type::Timestamp => (ValueSort::Instant, (FIRST_INSTANT, Timestamp::MAX.as_nanosecond())),
-        Type::String | Type::Json | Type::List(_) => (ValueSort::Unordered, whole),
+        Type::String | Type::Json | Type::List(_) | Type::Set(_) => (ValueSort::Unordered, whole),
         Type::Ref(entity) => sort_of(system, system.identity(*entity)),
         Type::Named(id) => match &system.type_def(*id).kind {
             TypeKind::Newtype(_, Some(range)) => (ValueSort::Int, (range.low.into(), range.high.into())),

@@ -3,6 +3,7 @@
 //! Two places belong to one class if the declaration compares them or copies between them. The search distinguishes
 //! only what this analysis reports, so every operation of the interpreter has to appear here.
 
+use super::lists::NEEDS_A_BOUND;
 use super::places::{PathRoots, ValuePlaces};
 use crate::rules::Builtin;
 use selvedge_spec::interpret::Value;
@@ -113,6 +114,10 @@ impl<'a> PlaceUsage<'a> {
         }
         self.assign(roots.entity, &outcome.sets, roots);
         for also in &outcome.also {
+            for source in also.emits.iter().flat_map(|emission| &emission.payload) {
+                let is_each = matches!(also.target, Target::Each { .. });
+                self.copy(None, source, &if is_each { roots.bind(also.entity()) } else { roots.clone() });
+            }
             match &also.target {
                 Target::One(lookup) => {
                     self.root(&Root::Other(Box::new(lookup.clone())), roots);
@@ -134,6 +139,7 @@ impl<'a> PlaceUsage<'a> {
 
     fn copy(&mut self, target: Option<usize>, source: &ValueExpr, roots: &PathRoots) {
         let operand = match source {
+            ValueExpr::List(..) => unreachable!("{NEEDS_A_BOUND}"),
             ValueExpr::Absent => return,
             ValueExpr::Record(_, fields) => {
                 for (index, field) in fields.iter().enumerate() {
@@ -150,6 +156,7 @@ impl<'a> PlaceUsage<'a> {
 
     fn condition(&mut self, condition: &Expr, roots: &PathRoots) {
         match condition {
+            Expr::Elements(_) => unreachable!("{NEEDS_A_BOUND}"),
             Expr::Gone => {}
             Expr::Compare(Comparison::Eq | Comparison::Ne, left, right) => {
                 self.relate(None, &[left, right], ValueUse::Equated, roots);

@@ -1,5 +1,7 @@
 //! Evaluates the conditions and effects of a declaration to terms.
 
+mod lists;
+
 use super::row::{Possibility, RowRef, SymbolicRow};
 use super::term::Term;
 use crate::logs::knowledge::Knowledge;
@@ -23,6 +25,8 @@ pub(in crate::logs) struct Evaluator<'a> {
     after: RowRef<'a>,
     /// The row of the innermost quantifier with its depth, and the evaluator outside of it.
     bound: Option<(usize, RowRef<'a>, &'a Evaluator<'a>)>,
+    /// The bound elements of lists, outermost first.
+    elements: &'a [&'a Value],
     /// The row that `also E[key]` changes.
     target: Option<(&'a Lookup, RowRef<'a>)>,
     /// The number of rows that quantifiers may still read. The rest are unknown.
@@ -36,7 +40,17 @@ impl<'a> Evaluator<'a> {
         input: &'a [Term],
         row: RowRef<'a>,
     ) -> Self {
-        Self { system, others, input, row, after: RowRef::Unknown, bound: None, target: None, budget: None }
+        Self {
+            system,
+            others,
+            input,
+            row,
+            after: RowRef::Unknown,
+            bound: None,
+            elements: &[],
+            target: None,
+            budget: None,
+        }
     }
 
     pub(in crate::logs) fn with_after(self, after: RowRef<'a>) -> Self {
@@ -114,7 +128,10 @@ impl<'a> Evaluator<'a> {
     /// The condition under which a change leaves the observed row.
     pub(in crate::logs) fn leaves(&self, change: Change, before: RowRef, after: Option<&Row>) -> Term {
         let fields = after.map_or(&[][..], |row| &row.fields).iter().enumerate();
-        let equal = fields.map(|(index, value)| self.written(change, before, FieldId(index)).equals(&value.into()));
+        let equal = fields.map(|(index, value)| match change.sets.iter().find(|set| set.field.0 == index) {
+            Some(set) => self.gives(&set.value, value.as_ref()),
+            None => self.written(change, before, FieldId(index)).equals(&value.into()),
+        });
         Term::Bool(Self::leads(self.system, change, before.state(), after.map(|row| row.state)))
             .and(|| Term::all(equal))
     }
@@ -129,6 +146,9 @@ impl<'a> Evaluator<'a> {
         match (source, value) {
             (ValueExpr::Record(_, sources), Some(Value::Record(fields))) => {
                 Term::all(sources.iter().zip(fields.iter()).map(|(source, field)| self.gives(source, field.as_ref())))
+            }
+            (ValueExpr::List(list, edits), Some(result)) if edits.len() == 1 => {
+                self.edit_gives(list, &edits[0], result)
             }
             _ => self.source(source).equals(&value.map_or(Term::Absent, Term::from)),
         }
@@ -148,6 +168,7 @@ impl<'a> Evaluator<'a> {
             ValueExpr::Path(path) => self.path(path),
             ValueExpr::Record(_, fields) => Term::record(fields.iter().map(|field| self.source(field)).collect()),
             ValueExpr::Number(number) => self.term(number),
+            ValueExpr::List(list, edits) => self.edited(list, edits),
             ValueExpr::Absent => Term::Absent,
         }
     }
@@ -171,6 +192,7 @@ impl<'a> Evaluator<'a> {
                 self.read(root, |row| Term::Bool(row.state().is_some_and(|own| states.contains(&own))))
             }
             Expr::Exists(root, exists) => self.read(root, |row| Term::Bool(row.state().is_some() == *exists)),
+            Expr::Elements(elements) => self.over_elements(elements),
             Expr::Gone => Term::Unknown,
             Expr::Not(inner) => self.holds(inner).negated(),
             Expr::All(parts) => Term::all(parts.iter().map(|part| self.holds(part))),
@@ -250,6 +272,7 @@ impl<'a> Evaluator<'a> {
         }
         let first = match (&path.root, path.steps.first()) {
             (Root::Input, Some(Step::Input(index))) => self.input[*index].clone(),
+            (Root::Element(depth), _) => self.elements[*depth].into(),
             (Root::Key(_, key), _) => self.term(key),
             (root, Some(Step::Slot(slot))) => self.read(root, |row| row.slot(*slot)),
             _ => Term::Unknown,

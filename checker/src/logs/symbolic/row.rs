@@ -165,7 +165,7 @@ impl<'a> Variables<'a> {
             Type::Bool => VariableDomain::Bool,
             Type::Int => VariableDomain::Int(i64::MIN, i64::MAX),
             Type::Timestamp => VariableDomain::Instant,
-            Type::String | Type::Json | Type::List(_) => VariableDomain::Opaque,
+            Type::String | Type::Json | Type::List(_) | Type::Set(_) => VariableDomain::Opaque,
             Type::Ref(entity) => return self.value(system.identity(*entity)),
             Type::Named(id) => match &system.type_def(*id).kind {
                 TypeKind::Newtype(_, Some(range)) => VariableDomain::Int(range.low, range.high),

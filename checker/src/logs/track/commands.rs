@@ -1,5 +1,6 @@
 //! Checks a line with a command: with the interpreter if all rows that it reads are known, else symbolically.
 
+use super::replies::replies;
 use super::{LineResult, Tracker};
 use crate::logs::explain::own_change;
 use crate::logs::knowledge::anything;
@@ -7,7 +8,7 @@ use crate::logs::line::Exchange;
 use crate::logs::symbolic::{Evaluator, Possibility, RowRef, Satisfiable, Solver, Term};
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{self, RowChange, StepResult, Value};
-use selvedge_spec::ir::{Effect, EntityId, Outcome, OutcomeId, Target, ValueExpr};
+use selvedge_spec::ir::{Effect, EntityId, Outcome, OutcomeId, Target};
 use std::collections::BTreeSet;
 
 /// A way in which a command may have been answered.
@@ -29,6 +30,7 @@ impl<'a> Tracker<'a> {
         if self.knows_all_for(exchange) && !is_optional {
             let is_reply = |step: &StepResult, reply: &Reply| {
                 (step.outcome, &step.event, &step.error) == (reply.outcome, &reply.event, &reply.error)
+                    && step.more_events == reply.more_events
             };
             match interpret::step(system, &self.knowledge.world, exchange.command, &exchange.input) {
                 Ok(step) if exchange.reply.as_ref().is_none_or(|reply| is_reply(&step, reply)) => {
@@ -211,19 +213,4 @@ impl<'a> Tracker<'a> {
         after.retain(|after| solver.solve(&after.condition) != Satisfiable::No);
         after
     }
-}
-
-/// The condition under which an outcome has the event and the error of a reply.
-fn replies(step: &Evaluator, outcome: &Outcome, reply: &Reply) -> Term {
-    let equal = |sources: &[ValueExpr], values: &[Option<Value>]| {
-        Term::all(sources.iter().zip(values).map(|(source, value)| step.source(source).equals(&value.into())))
-    };
-    let event = match (&outcome.emits, &reply.event) {
-        (Some(emits), Some((event, values))) if emits.event == *event => equal(&emits.payload, values),
-        (emits, event) => Term::Bool(emits.is_none() && event.is_none()),
-    };
-    event.and(|| match (&outcome.effect, &reply.error) {
-        (Effect::Reject { error, payload }, Some((found, values))) if error == found => equal(payload, values),
-        (_, error) => Term::Bool(!outcome.is_rejection() && error.is_none()),
-    })
 }

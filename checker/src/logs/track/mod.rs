@@ -1,6 +1,7 @@
 //! Tracks the rows of a system along its log, and checks whether the next line fits them.
 
 mod commands;
+mod replies;
 mod rows;
 
 use super::TraceOptions;

@@ -44,10 +44,8 @@ pub(super) fn section(session: &WebSession, position: &PathPosition) -> Html {
 /// The emitted event or the reported error.
 pub(super) fn message(step: &StepReport) -> Html {
     let mut message = Html::default();
-    for (verb, text) in [("emits ", &step.event), ("reports ", &step.error)] {
-        if let Some(text) = text {
-            message.raw("<span class=\"change\">").raw(verb).add(&code(text)).raw("</span>");
-        }
+    for (verb, text) in step.messages() {
+        message.raw("<span class=\"change\">").raw(verb).raw(" ").add(&code(text)).raw("</span>");
     }
     message
 }

@@ -95,6 +95,8 @@ fn logs_of_written_declarations_are_explained() {
         ("loom_agent.rs", selvedge_model::loom_agent::SOURCE),
         ("container.rs", selvedge_model::container::SOURCE),
         ("worker_deployment.rs", selvedge_model::worker_deployment::SOURCE),
+        ("review.life", include_str!("../../../../examples/lifecycles/review.life")),
+        ("printer.life", include_str!("../../../../examples/lifecycles/printer.life")),
         ("hall.life", include_str!("../../engine/hall.life")),
         ("roll.life", include_str!("../../engine/roll.life")),
         ("two_phase.life", include_str!("../../engine/two_phase.life")),
@@ -110,6 +112,24 @@ fn logs_of_written_declarations_are_explained() {
                     && found.unreadable.is_empty()
                     && found.broken.iter().all(|rule| rule.is_hazard);
                 assert!(holds, "{name}, seed {seed}, {options:?}\n{found:?}\n{log}");
+            }
+        }
+    }
+}
+
+#[test]
+fn logs_with_lists_and_several_events_are_explained() {
+    for (seed, (text, declaration)) in
+        (0..).filter_map(|seed| Some((seed, sound(seed, Draw::listed)?))).take(super::count() / 5)
+    {
+        let (system, random) = (&*declaration.system, &mut fastrand::Rng::with_seed(seed));
+        let run = Run::draw(system, random, 10);
+        for (of_rows, kept) in Kept::ALL {
+            let (lines, options) = run.log(system, random, of_rows, kept);
+            if !lines.is_empty() {
+                let (found, log) = traced(system, &lines, options);
+                let is_true = found.broken.iter().all(|broken| run.broken.contains_key(&broken.rule));
+                assert!(found.unexplained.is_none() && is_true, "seed {seed}, {options:?}\n{found:?}\n{log}{text}");
             }
         }
     }

@@ -150,7 +150,7 @@ pub(crate) fn error_struct(outcome: &Outcome, scope: &Scope<'_>) -> TokenStream 
     quote!(#ident)
 }
 
-/// The struct of the event that an outcome emits.
+/// The struct of the first event that an outcome emits.
 pub(crate) fn event_struct(outcome: &Outcome, scope: &Scope<'_>) -> Option<Ident> {
     outcome.emits.as_ref().map(|emission| scope.ident(&scope.system.events[emission.event.0].name))
 }

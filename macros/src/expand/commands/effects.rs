@@ -10,7 +10,9 @@ use crate::expand::expressions::simplify_guard::{KnownState, simplify_operand};
 use crate::expand::scope::Scope;
 use proc_macro2::{Ident, TokenStream};
 use quote::{format_ident, quote};
-use selvedge_spec::ir::{Command, Effect, Entity, Field, FieldId, Outcome, Path, Root, Source, Step, TypeKind};
+use selvedge_spec::ir::{
+    Command, Effect, Emission, Entity, Field, FieldId, ListEdit, Outcome, Path, Root, Source, Step, Type, TypeKind,
+};
 use std::collections::BTreeMap;
 
 /// Expands the methods of a command's input.
@@ -43,22 +45,28 @@ pub(crate) fn expand_error_struct(outcome: &Outcome, row: &TokenStream, scope: &
 
 /// True if the event or error of the outcome has data of the row.
 pub(super) fn payload_reads_row(outcome: &Outcome) -> bool {
-    payload(outcome).iter().any(reads_row)
+    payload(outcome).any(reads_row)
 }
 
-/// The values of the event or error, in the order of its fields.
-fn payload(outcome: &Outcome) -> &[Source] {
-    match (&outcome.effect, &outcome.emits) {
-        (Effect::Reject { payload, .. }, _) => payload,
-        (_, Some(emission)) => &emission.payload,
-        _ => &[],
-    }
+/// The values of the events or of the error.
+fn payload(outcome: &Outcome) -> impl Iterator<Item = &Source> {
+    outcome.own_sources().skip(outcome.sets.len())
+}
+
+/// The struct of the addressed row's event, or the tuple of several. `root` is the prefix of paths to the root.
+pub(super) fn event_type(outcome: &Outcome, root: &TokenStream, scope: &Scope<'_>) -> TokenStream {
+    let idents = outcome.own_emissions().map(|emission| scope.ident(&scope.system.events[emission.event.0].name));
+    one_or_tuple(&idents.map(|ident| quote!(#root #ident)).collect::<Vec<_>>())
+}
+
+fn one_or_tuple(parts: &[TokenStream]) -> TokenStream {
+    if let [one] = parts { one.clone() } else { quote!((#(#parts),*)) }
 }
 
 fn reads_row(source: &Source) -> bool {
     match source {
         Source::Path(path) => path.root == Root::Row,
-        Source::Record(_, parts) => parts.iter().any(reads_row),
+        Source::Record(..) | Source::List(..) => source.parts().into_iter().any(reads_row),
         Source::Number(number) => {
             let mut reads = false;
             number.visit_paths(&mut |path| reads |= path.root == Root::Row);
@@ -146,7 +154,7 @@ impl<'a, 's> OutcomeExpander<'a, 's> {
         match source {
             Source::Path(path) => self.count_path(path),
             Source::Number(number) => number.visit_paths(&mut |path| self.count_path(path)),
-            Source::Record(_, parts) => parts.iter().for_each(|part| self.count_use(part)),
+            Source::Record(..) | Source::List(..) => source.parts().into_iter().for_each(|part| self.count_use(part)),
             Source::Literal(_) | Source::Absent => {}
         }
     }
@@ -157,16 +165,20 @@ impl<'a, 's> OutcomeExpander<'a, 's> {
         }
     }
 
-    /// The event or error of an outcome: its type, and the expression that makes it.
+    /// The event or error of an outcome: its type, and the expression that makes it. Several events are a tuple.
     pub(crate) fn expand_payload(&mut self, outcome: &Outcome) -> (TokenStream, TokenStream) {
-        let declared = match (&outcome.effect, &outcome.emits) {
-            (Effect::Reject { error, .. }, _) => &self.scope.system.errors[error.0],
-            (_, Some(emission)) => &self.scope.system.events[emission.event.0],
-            _ => return (quote!(()), quote!()),
-        };
-        let ident = self.scope.ident(&declared.name);
-        let value = self.expand_struct_literal(&ident, &declared.fields, payload(outcome));
-        (quote!(#ident), value)
+        if let Effect::Reject { error, payload } = &outcome.effect {
+            let declared = &self.scope.system.errors[error.0];
+            let ident = self.scope.ident(&declared.name);
+            return (quote!(#ident), self.expand_struct_literal(&ident, &declared.fields, payload));
+        }
+        let values: Vec<_> = outcome.own_emissions().map(|emission| self.expand_event(emission)).collect();
+        (event_type(outcome, &quote!(), self.scope), one_or_tuple(&values))
+    }
+
+    pub(crate) fn expand_event(&mut self, emission: &Emission) -> TokenStream {
+        let declared = &self.scope.system.events[emission.event.0];
+        self.expand_struct_literal(&self.scope.ident(&declared.name), &declared.fields, &emission.payload)
     }
 
     /// The statements that change the row.
@@ -207,13 +219,11 @@ impl<'a, 's> OutcomeExpander<'a, 's> {
         let initial = self.scope.ident(&self.entity.state(self.entity.initial).name);
         let key = self.scope.ident(&self.entity.key.name);
         let key_value = self.expand_value(&self.key(), &self.entity.key);
-        let mut values = BTreeMap::new();
-        for set in &outcome.sets {
-            values.insert(set.field, self.expand_value(&set.value, self.entity.field(set.field)));
-        }
+        // The literal evaluates its fields in declared order, so the uses of inputs are counted in that order.
+        let values: BTreeMap<_, _> = outcome.sets.iter().map(|set| (set.field, &set.value)).collect();
         let fields = self.entity.fields.iter().enumerate().map(|(index, field)| {
             let ident = self.scope.ident(&field.name);
-            let value = values.remove(&FieldId(index)).unwrap_or_else(|| quote!(::core::option::Option::None));
+            let value = self.expand_value(values.get(&FieldId(index)).unwrap_or(&&Source::Absent), field);
             quote!(#ident: #value,)
         });
         quote!(#row { #key: #key_value, #(#fields)* state: #state_enum::#initial })
@@ -226,11 +236,16 @@ impl<'a, 's> OutcomeExpander<'a, 's> {
 
     /// A value for a field.
     pub(crate) fn expand_value(&mut self, source: &Source, field: &Field) -> TokenStream {
+        self.expand_typed(source, &field.ty, field.optional)
+    }
+
+    fn expand_typed(&mut self, source: &Source, ty: &Type, optional: bool) -> TokenStream {
         let value = match source {
+            Source::List(list, edits) => self.expand_edits(list, edits, ty),
             Source::Absent => return quote!(::core::option::Option::None),
             Source::Path(path) => {
                 let moved = self.is_last_use(path);
-                return expand_path(path, &self.roots, self.scope).owned(field.optional, moved, self.scope);
+                return expand_path(path, &self.roots, self.scope).owned(optional, moved, self.scope);
             }
             Source::Literal(literal) => expand_constant(literal, self.scope),
             Source::Number(number) => {
@@ -238,7 +253,7 @@ impl<'a, 's> OutcomeExpander<'a, 's> {
                     self.is_last_use(path);
                 });
                 let number = simplify_operand(number, KnownState::Any);
-                expand_stored_number(&number, &field.ty, &self.roots, self.scope)
+                expand_stored_number(&number, ty, &self.roots, self.scope)
             }
             Source::Record(id, parts) => {
                 let def = self.scope.system.type_def(*id);
@@ -246,7 +261,21 @@ impl<'a, 's> OutcomeExpander<'a, 's> {
                 self.expand_struct_literal(&self.scope.ident(&def.name), fields, parts)
             }
         };
-        if field.optional { quote!(::core::option::Option::Some(#value)) } else { value }
+        if optional { quote!(::core::option::Option::Some(#value)) } else { value }
+    }
+
+    fn expand_edits(&mut self, list: &Source, edits: &[(ListEdit, Source)], ty: &Type) -> TokenStream {
+        let private = self.scope.private();
+        let (Type::List(element_type) | Type::Set(element_type)) = ty else { unreachable!("types agree") };
+        let list = self.expand_typed(list, ty, false);
+        edits.iter().fold(list, |list, (edit, element)| {
+            let element = self.expand_typed(element, element_type, false);
+            match (edit, ty) {
+                (ListEdit::Append | ListEdit::Insert, _) => quote!(#private::elements::with(#list, #element)),
+                (ListEdit::Remove, Type::Set(_)) => quote!(#private::elements::set_without(#list, &#element)),
+                (ListEdit::Remove, _) => quote!(#private::elements::list_without(#list, &#element)),
+            }
+        })
     }
 
     fn expand_struct_literal(&mut self, ident: &Ident, fields: &[Field], sources: &[Source]) -> TokenStream {

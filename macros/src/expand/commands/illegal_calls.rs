@@ -204,13 +204,16 @@ pub(crate) fn expand_calls_in_any_state(id: EntityId, scope: &Scope<'_>) -> Toke
     let private = scope.private();
     let any_row = scope.any_type(scope.system.entity(id));
     // A row in any state has a method `state` of its own, and a command may be called `State`.
-    let commands = scope.system.commands_on(id).filter(|(_, command)| snake(&command.name.text) != "state");
+    let commands = scope
+        .system
+        .commands_on(id)
+        .filter(|(_, command)| is_multi_row(command) && snake(&command.name.text) != "state");
     let methods = commands.map(|(_, command)| {
         let method = scope.snake(&command.name);
         let input = scope.ident(&command.name);
         quote!(#method(#input);)
     });
-    quote!(#private::unknown_state! { #any_row { #(#methods)* } })
+    quote!(#private::store_only! { #any_row { #(#methods)* } })
 }
 
 /// Expands the hidden functions of the module `absent`: commands that create rows and touch others.

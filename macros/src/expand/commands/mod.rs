@@ -3,6 +3,7 @@
 pub(crate) mod command_in_state;
 pub(crate) mod effects;
 pub(crate) mod illegal_calls;
+pub(crate) mod keyless;
 mod outcome_enums;
 pub(crate) mod replies;
 pub(crate) mod state_modules;

@@ -1,6 +1,7 @@
 //! The enums that typed methods return: the accepting outcomes of a command in a state, and the rejecting ones.
 
-use super::command_in_state::{CommandInState, error_struct, event_struct};
+use super::command_in_state::{CommandInState, error_struct};
+use super::effects::event_type;
 use crate::expand::scope::{Scope, docs, expand_eq, list_names};
 use proc_macro2::TokenStream;
 use quote::quote;
@@ -43,9 +44,14 @@ fn expand_variant(outcome: &Outcome, command: &CommandInState<'_>, scope: &Scope
         quote!(#docs #field: #ty,)
     });
     let root = scope.root_from_state();
-    let event = event_struct(outcome, scope).map(|event| {
-        let docs = docs("", "The emitted event.");
-        quote!(#docs event: #root #event,)
+    let event = outcome.emits.as_ref().map(|_| {
+        let (field, text) = if outcome.more_emits.is_empty() {
+            (quote!(event), "The emitted event.")
+        } else {
+            (quote!(events), "The emitted events.")
+        };
+        let (docs, ty) = (docs("", text), event_type(outcome, &root, scope));
+        quote!(#docs #field: #ty,)
     });
     if row.is_none() && event.is_none() {
         quote!(#variant_docs #ident)

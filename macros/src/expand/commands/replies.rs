@@ -2,7 +2,7 @@
 
 use super::command_in_state::{CommandInState, event_struct};
 use crate::expand::scope::{Scope, docs, order_derives};
-use proc_macro2::TokenStream;
+use proc_macro2::{Literal, TokenStream};
 use quote::quote;
 use selvedge_spec::ir::{Command, Outcome};
 
@@ -30,6 +30,26 @@ pub(crate) fn expand_flat_outcome_enum(scope: &Scope<'_>) -> TokenStream {
     }
 }
 
+/// `pub struct Reply`, and `pub enum RowKey` if replies have more events than one.
+pub(crate) fn expand_reply(scope: &Scope<'_>) -> TokenStream {
+    let (private, derives, entities) = (scope.private(), scope.derives(), &scope.system.entities);
+    if !scope.system.has_more_events() {
+        return quote!(#private::reply! {});
+    }
+    let variants: Vec<_> = entities.iter().map(|entity| scope.ident(&entity.name)).collect();
+    let variant_docs = entities.iter().map(|entity| docs("", &format!("The key of a `{}`.", entity.name)));
+    let keys = entities.iter().map(|entity| scope.ty(&entity.key.ty));
+    let names = entities.iter().map(|entity| entity.name.as_str());
+    let indices = (0..entities.len()).map(Literal::usize_unsuffixed);
+    quote! {
+        /// The entity and the key of a row.
+        #[derive(#derives)]
+        pub enum RowKey { #(#variant_docs #variants(#keys),)* }
+        #private::row_key! { #(#indices #variants #names,)* }
+        #private::reply! { more_events }
+    }
+}
+
 fn all_outcomes<'a>(scope: &Scope<'a>) -> impl Iterator<Item = (&'a Command, &'a Outcome)> {
     scope.system.commands.iter().flat_map(|command| command.outcomes.iter().map(move |outcome| (command, outcome)))
 }
@@ -39,6 +59,21 @@ pub(super) fn expand_reply_conversion(command: &CommandInState<'_>, scope: &Scop
     let private = scope.private();
     let outcome_enum = command.outcome_enum_path(scope);
     let arguments = command.outcome_enum_arguments(&quote!(S));
+    if command.accepting().iter().any(|outcome| outcome.has_more_events()) {
+        let arms = command.accepting().into_iter().map(|outcome| {
+            let (variant, event) = (scope.pascal(&outcome.name), event_member(outcome));
+            let reply = expand_accepted(command.command, outcome, scope);
+            quote!(#outcome_enum::#variant { #event .. } => #reply,)
+        });
+        return quote! {
+            #[automatically_derived]
+            impl #arguments ::core::convert::From<#outcome_enum #arguments> for Reply {
+                fn from(outcome: #outcome_enum #arguments) -> Self {
+                    match outcome { #(#arms)* }
+                }
+            }
+        };
+    }
     let expand_variant = |outcome: &Outcome| {
         let variant = scope.pascal(&outcome.name);
         let flat = scope.outcome_variant(command.command, outcome);
@@ -53,10 +88,21 @@ pub(super) fn expand_reply_conversion(command: &CommandInState<'_>, scope: &Scop
     }
 }
 
-/// The pattern that binds the event of a typed outcome, and the value of `Reply::event` made from it.
-pub(crate) fn expand_event_binding(outcome: &Outcome, scope: &Scope<'_>) -> (TokenStream, TokenStream) {
-    match event_struct(outcome, scope) {
-        Some(event) => (quote!(event,), quote!(::core::option::Option::Some(Event::#event(event)))),
-        None => (quote!(), quote!(::core::option::Option::None)),
+/// The field of a typed outcome that has the value of the variable `event`, for a pattern or a literal.
+pub(crate) fn event_member(outcome: &Outcome) -> Option<TokenStream> {
+    outcome.emits.as_ref().map(|_| if outcome.more_emits.is_empty() { quote!(event,) } else { quote!(events: event,) })
+}
+
+/// `Reply::accepted(..)` with the events of the addressed row, which are in the variable `event`.
+pub(crate) fn expand_accepted(command: &Command, outcome: &Outcome, scope: &Scope<'_>) -> TokenStream {
+    let flat = scope.outcome_variant(command, outcome);
+    let Some(variant) = event_struct(outcome, scope) else {
+        return quote!(Reply::accepted(Outcome::#flat, ::core::option::Option::None));
+    };
+    let first = if outcome.more_emits.is_empty() { quote!(event) } else { quote!(event.0) };
+    let others = (1..=outcome.more_emits.len()).map(Literal::usize_unsuffixed);
+    quote! {
+        Reply::accepted(Outcome::#flat, ::core::option::Option::Some(Event::#variant(#first)))
+            #(.with_event(::core::option::Option::None, event.#others))*
     }
 }

@@ -46,7 +46,7 @@ fn read_entities(command: &Command) -> BTreeSet<EntityId> {
 fn numbers(value: &ValueExpr) -> Vec<&Expr> {
     match value {
         ValueExpr::Number(number) => vec![number],
-        ValueExpr::Record(_, fields) => fields.iter().flat_map(numbers).collect(),
+        ValueExpr::Record(..) | ValueExpr::List(..) => value.parts().into_iter().flat_map(numbers).collect(),
         ValueExpr::Literal(_) | ValueExpr::Path(_) | ValueExpr::Absent => Vec::new(),
     }
 }

@@ -2,7 +2,9 @@
 
 use super::command_in_state::{CommandInState, error_struct};
 use super::effects::{effect_method, expand_error_struct, payload_reads_row};
+use super::keyless::expand_keyless_method;
 use super::outcome_enums::describe_states;
+use super::replies::event_member;
 use super::touched_rows::is_multi_row;
 use crate::expand::expressions::place::Roots;
 use crate::expand::scope::{Docs, Scope, docs, list_names};
@@ -83,6 +85,7 @@ fn expand_method(command: &CommandInState<'_>, scope: &Scope<'_>) -> TokenStream
     let name = &declared.name.text;
     let roots = Roots::new(command.entity, quote!(self.row), Some((declared, quote!(input))));
     let body = command.expand_outcomes(&roots, scope, |outcome| expand_method_outcome(outcome, command, scope));
+    let keyless = expand_keyless_method(declared, &quote!(#return_type #owned), scope);
     quote! {
         #docs
         #[inline]
@@ -92,6 +95,7 @@ fn expand_method(command: &CommandInState<'_>, scope: &Scope<'_>) -> TokenStream
             #private::check_key(&self.row, &input.#key, #name);
             #body
         }
+        #keyless
     }
 }
 
@@ -108,21 +112,22 @@ fn expand_method_outcome(outcome: &Outcome, command: &CommandInState<'_>, scope:
     let typed_row = scope.ident(&command.entity.name);
     let field = scope.snake(&command.entity.name);
     let effect = effect_method(outcome, scope);
+    let event = event_member(outcome);
     let row = payload_reads_row(outcome).then(|| quote!(&self.row));
     let (statement, value) = match (&outcome.effect, outcome.emits.is_some()) {
         (Effect::Move(_), true) => (
             quote!(let event = input.#effect(&mut self.row);),
-            quote!(#path { #field: #typed_row::of(self.row), event }),
+            quote!(#path { #field: #typed_row::of(self.row), #event }),
         ),
         (Effect::Move(_), false) => {
             (quote!(input.#effect(&mut self.row);), quote!(#path { #field: #typed_row::of(self.row) }))
         }
         (Effect::Update, true) => {
-            (quote!(let event = input.#effect(&mut self.row);), quote!(#path { #field: self, event }))
+            (quote!(let event = input.#effect(&mut self.row);), quote!(#path { #field: self, #event }))
         }
         (Effect::Update, false) => (quote!(input.#effect(&mut self.row);), quote!(#path { #field: self })),
         (Effect::Keep, _) => (quote!(), quote!(#path { #field: self })),
-        (_, true) => (quote!(let event = input.#effect(#row);), quote!(#path { event })),
+        (_, true) => (quote!(let event = input.#effect(#row);), quote!(#path { #event })),
         (_, false) => (quote!(), path),
     };
     if command.rejecting().is_empty() {
@@ -182,10 +187,11 @@ fn expand_function_outcome(outcome: &Outcome, command: &CommandInState<'_>, scop
     let typed_row = scope.ident(&command.entity.name);
     let field = scope.snake(&command.entity.name);
     let effect = effect_method(outcome, scope);
+    let event = event_member(outcome);
     let value = match (&outcome.effect, outcome.emits.is_some()) {
         (Effect::Create, true) => quote! {{
             let (row, event) = input.#effect();
-            #outcome_enum::#variant { #field: #root #typed_row::of(#private::Box::new(row)), event }
+            #outcome_enum::#variant { #field: #root #typed_row::of(#private::Box::new(row)), #event }
         }},
         (Effect::Create, false) => {
             quote!(#outcome_enum::#variant { #field: #root #typed_row::of(#private::Box::new(input.#effect())) })

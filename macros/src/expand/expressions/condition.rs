@@ -9,7 +9,7 @@ use super::place::{Form, Place, Roots, bound_ident, expand_exists, expand_lookup
 use crate::expand::scope::Scope;
 use proc_macro2::{Ident, TokenStream, TokenTree};
 use quote::quote;
-use selvedge_spec::ir::{Comparison, Entity, Expr, Literal, Path, Root, Rows, StateId, Type};
+use selvedge_spec::ir::{Comparison, Elements, Entity, Expr, ListQuery, Literal, Path, Root, Rows, StateId, Type};
 use std::collections::BTreeSet;
 
 /// Expands a condition to an expression of type `bool`.
@@ -45,6 +45,7 @@ pub(crate) fn expand_condition<'a>(expr: &Expr, roots: &Roots<'a>, scope: &Scope
             if *expected { exists } else { quote!(!#exists) }
         }
         Expr::Quantified { .. } | Expr::Unique(..) => expand_quantifier(expr, roots, scope),
+        Expr::Elements(elements) => expand_elements(elements, roots, scope),
         // A Boolean field.
         Expr::Path(_) => with_operand(expr, &quote!(value), roots, scope, |value| value.unwrapped(0, scope)),
         Expr::Literal(_) | Expr::Exists(..) | Expr::Implies(..) => unreachable!("`simplify_guard` removes these"),
@@ -231,6 +232,26 @@ pub(super) fn expand_aggregate<'a>(expr: &Expr, roots: &Roots<'a>, scope: &Scope
     }
 }
 
+/// Expands a condition over the elements of a list to a `bool`, or a number to an `i64`.
+pub(super) fn expand_elements<'a>(elements: &Elements, roots: &Roots<'a>, scope: &Scope<'a>) -> TokenStream {
+    let private = scope.private();
+    let place = expand_path(&elements.list, roots, scope);
+    let (Type::List(ty) | Type::Set(ty)) = place.ty else { unreachable!("types agree") };
+    let (inner, item) = roots.bind_element(ty);
+    let list = place.present_ref(scope);
+    let test = expand_closure(&item, &expand_condition(&elements.condition, &inner, scope));
+    match &elements.query {
+        ListQuery::All => quote!(#private::elements::all(#list, #test)),
+        ListQuery::Some => quote!(#private::elements::some(#list, #test)),
+        ListQuery::First => quote!(#private::elements::first(#list, #test)),
+        ListQuery::Count => quote!(#private::elements::sum(#list, #test, |_| 1)),
+        ListQuery::Sum(path) => {
+            let value = expand_closure(&item, &expand_integer(&expand_path(path, &inner, scope), scope));
+            quote!(#private::elements::sum(#list, #test, #value))
+        }
+    }
+}
+
 /// The arguments for rows with a condition: all rows, and the closure that selects some.
 fn expand_filtered_rows<'a>(rows: &Rows, roots: &Roots<'a>, scope: &Scope<'a>) -> (TokenStream, TokenStream) {
     let entity = scope.system.entity(rows.entity);
@@ -266,7 +287,7 @@ fn expand_row_value<'a>(
     expand_closure(&row, &expand_place(expand_path(path, &inner, scope)))
 }
 
-/// A closure over a row. Its argument is `_` if the body does not use the row.
+/// A closure over a row or an element. Its argument is `_` if the body does not use it.
 fn expand_closure(row: &Ident, body: &TokenStream) -> TokenStream {
     if contains_ident(body, row) { quote!(|#row| #body) } else { quote!(|_| #body) }
 }

@@ -28,6 +28,7 @@ pub(crate) fn expand_constant(literal: &Literal, scope: &Scope<'_>) -> TokenStre
             let inner = expand_constant(inner, scope);
             quote!(#ident(#inner))
         }
+        Literal::List(items) if items.is_empty() => quote!(::core::default::Default::default()),
         Literal::Record(..) | Literal::List(_) | Literal::Json(_) => unreachable!("only bounds contain them"),
     }
 }

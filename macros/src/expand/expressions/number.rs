@@ -1,8 +1,9 @@
 //! Computed numbers as Rust expressions of type `i128`. The declaration's checker guarantees that they do not overflow.
 
-use super::condition::expand_aggregate;
+use super::condition::{expand_aggregate, expand_elements};
 use super::constant::{expand_constant, value_type, wrapped_type};
 use super::place::{Form, Place, Roots, expand_path};
+use super::simplify_guard::{KnownState, simplify_operand};
 use crate::expand::scope::Scope;
 use proc_macro2::{Literal as Token, TokenStream};
 use quote::quote;
@@ -10,7 +11,7 @@ use selvedge_spec::ir::{Arithmetic, Expr, Literal, Type};
 
 /// Returns true if an operand is computed.
 pub(super) fn is_computed(operand: &Expr) -> bool {
-    matches!(operand, Expr::Arithmetic(..) | Expr::Convert(..))
+    matches!(operand, Expr::Arithmetic(..) | Expr::Convert(..) | Expr::Elements(_))
 }
 
 /// Expands a number to an expression of type `i128`.
@@ -25,6 +26,7 @@ pub(super) fn expand_number<'a>(number: &Expr, roots: &Roots<'a>, scope: &Scope<
             quote!(#token)
         }
         Expr::Path(path) => widen(&expand_integer(&expand_path(path, roots, scope), scope)),
+        Expr::Elements(elements) => widen(&expand_elements(elements, roots, scope)),
         Expr::Count(_) | Expr::Sum(..) => widen(&expand_aggregate(number, roots, scope)),
         _ => unreachable!("only numbers are computed with"),
     }
@@ -43,7 +45,7 @@ pub(super) fn expand_key<'a>(key: &Expr, ty: &Type, roots: &Roots<'a>, scope: &S
     if let Expr::Literal(literal) = key {
         return (expand_constant(literal, scope), true);
     }
-    let number = expand_number(key, roots, scope);
+    let number = expand_number(&simplify_operand(key, KnownState::Any), roots, scope);
     let wrapped = wrap(quote!(key), ty, scope);
     (quote!(::core::primitive::i64::try_from(#number).ok().map(|key| #wrapped)), false)
 }

@@ -19,12 +19,14 @@ pub(crate) struct Roots<'a> {
     pub(crate) root: TokenStream,
     /// The entities of the rows that enclosing closures take as arguments, outermost first.
     pub(crate) bound: Vec<&'a Entity>,
+    /// The same for the types of list elements.
+    elements: Vec<&'a Type>,
 }
 
 impl<'a> Roots<'a> {
     /// The roots in a function at the root of the expansion.
     pub(crate) fn new(entity: &'a Entity, row: TokenStream, input: Option<(&'a Command, TokenStream)>) -> Self {
-        Self { entity, row, input, root: TokenStream::new(), bound: Vec::new() }
+        Self { entity, row, input, root: TokenStream::new(), bound: Vec::new(), elements: Vec::new() }
     }
 
     /// The same roots in the module of a state.
@@ -38,6 +40,13 @@ impl<'a> Roots<'a> {
         let mut inner = self.clone();
         inner.bound.push(entity);
         (inner, bound_ident(self.bound.len()))
+    }
+
+    /// The roots inside a closure that takes an element of a list, and the name of its argument.
+    pub(super) fn bind_element(&self, ty: &'a Type) -> (Self, Ident) {
+        let mut inner = self.clone();
+        inner.elements.push(ty);
+        (inner, format_ident!("item{}", self.elements.len()))
     }
 }
 
@@ -159,6 +168,10 @@ fn expand_first_step<'a>(root: &Root, step: Step, roots: &Roots<'a>, scope: &Sco
         (Root::Input, Step::Input(index)) => {
             let (command, input) = roots.input.as_ref().expect("only a command has an input");
             Place::field(input, &command.inputs[index], scope)
+        }
+        (Root::Element(depth), _) => {
+            let item = format_ident!("item{depth}");
+            Place { tokens: quote!((*#item)), ty: roots.elements[*depth], form: Form::Plain }
         }
         (Root::Key(entity, key), _) => {
             let ty = &scope.system.entity(*entity).key.ty;

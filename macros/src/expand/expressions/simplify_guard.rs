@@ -3,7 +3,7 @@
 //! The expansion of a guard runs where the row's state is already known: in a method of one state, or where the row is
 //! absent. `simplify` replaces the parts of the guard that this knowledge decides.
 
-use selvedge_spec::ir::{Expr, Literal, Root, Rows, StateId};
+use selvedge_spec::ir::{Elements, Expr, Literal, Root, Rows, StateId};
 
 /// The state of the row, as far as it is known where a guard is evaluated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -47,6 +47,7 @@ pub(crate) fn simplify(expr: &Expr, known: KnownState) -> Expr {
         (Expr::Quantified { all, entity, body }, _) => {
             Expr::Quantified { all: *all, entity: *entity, body: Box::new(simplify(body, known)) }
         }
+        (Expr::Elements(_), _) => simplify_operand(expr, known),
         (Expr::Unique(path, rows), _) => Expr::Unique(path.clone(), simplify_rows(rows, known)),
         (Expr::Compare(comparison, left, right), _) => {
             let left = simplify_operand(left, known);
@@ -63,6 +64,9 @@ pub(crate) fn simplify(expr: &Expr, known: KnownState) -> Expr {
 /// Simplifies the conditions within a number.
 pub(crate) fn simplify_operand(operand: &Expr, known: KnownState) -> Expr {
     match operand {
+        Expr::Elements(elements) => {
+            Elements { condition: simplify(&elements.condition, known), ..(**elements).clone() }.into()
+        }
         Expr::Count(rows) => Expr::Count(simplify_rows(rows, known)),
         Expr::Sum(path, rows) => Expr::Sum(path.clone(), simplify_rows(rows, known)),
         Expr::Arithmetic(operator, left, right) => {

@@ -101,6 +101,10 @@ impl<'a> Scope<'a> {
                 let item = self.ty(item);
                 quote!(#private::Vec<#item>)
             }
+            Type::Set(item) => {
+                let item = self.ty(item);
+                quote!(#private::BTreeSet<#item>)
+            }
             Type::Ref(entity) => self.ty(self.system.identity(*entity)),
             Type::Named(id) => {
                 let ident = self.ident(&self.system.type_def(*id).name);
@@ -119,7 +123,7 @@ impl<'a> Scope<'a> {
     pub(crate) fn is_copy(&self, ty: &Type) -> bool {
         match ty {
             Type::Bool | Type::Int | Type::Timestamp => true,
-            Type::String | Type::Json | Type::List(_) => false,
+            Type::String | Type::Json | Type::List(_) | Type::Set(_) => false,
             Type::Ref(entity) => self.is_copy(self.system.identity(*entity)),
             Type::Named(id) => match &self.system.type_def(*id).kind {
                 TypeKind::Enum(_) => true,

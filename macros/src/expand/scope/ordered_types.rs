@@ -23,7 +23,7 @@ fn can_order(system: &System, ty: &Type) -> bool {
     match ty {
         Type::Bool | Type::Int | Type::String | Type::Timestamp => true,
         Type::Json => false,
-        Type::List(item) => can_order(system, item),
+        Type::List(item) | Type::Set(item) => can_order(system, item),
         Type::Ref(entity) => can_order(system, system.identity(*entity)),
         Type::Named(id) => match &system.type_def(*id).kind {
             TypeKind::Enum(_) => true,
@@ -36,7 +36,7 @@ fn can_order(system: &System, ty: &Type) -> bool {
 
 fn add_ordered(system: &System, ty: &Type, ordered: &mut BTreeSet<TypeId>) {
     match ty {
-        Type::List(item) => add_ordered(system, item, ordered),
+        Type::List(item) | Type::Set(item) => add_ordered(system, item, ordered),
         Type::Named(id) if ordered.insert(*id) => match &system.type_def(*id).kind {
             TypeKind::Newtype(base, _) => add_ordered(system, base, ordered),
             TypeKind::Record(fields) => fields.iter().for_each(|field| add_ordered(system, &field.ty, ordered)),

@@ -1,5 +1,6 @@
 //! The store: all rows of the system, the dispatcher, and the views.
 
+pub(crate) mod any_row;
 mod dispatch;
 mod layout;
 mod multi_row;

@@ -4,15 +4,18 @@
 //! none.
 
 use super::state_match::{execute_method, expand_state_match};
-use crate::expand::commands::command_in_state::{CommandInState, error_struct, event_struct};
+use crate::expand::commands::command_in_state::{CommandInState, error_struct};
 use crate::expand::commands::effects::OutcomeExpander;
+use crate::expand::commands::replies::expand_accepted;
 use crate::expand::expressions::condition::{expand_row_test, expand_rows};
 use crate::expand::expressions::place::{Roots, expand_path};
 use crate::expand::expressions::simplify_guard::{KnownState, simplify};
 use crate::expand::scope::Scope;
 use proc_macro2::{Ident, TokenStream};
 use quote::{format_ident, quote};
-use selvedge_spec::ir::{Also, Assignment, Command, CommandId, Effect, Entity, Expr, FieldId, Outcome, Path, Target};
+use selvedge_spec::ir::{
+    Also, Assignment, Command, CommandId, Effect, Emission, Entity, Expr, FieldId, Outcome, Path, Target,
+};
 
 /// `fn execute_switch(&mut self, input: Switch) -> Reply`.
 pub(super) fn expand_execute_method(id: CommandId, command: &Command, scope: &Scope<'_>) -> TokenStream {
@@ -56,23 +59,24 @@ fn expand_outcome<'a>(
         let error = error_struct(outcome, scope);
         return quote!(Reply::rejected(Outcome::#flat, Error::#error(#payload)));
     }
-    let event_struct = event_struct(outcome, scope);
-    let read_event = event_struct.iter().map(|_| quote!(let event = #payload;));
-    let event = if let Some(event) = &event_struct {
-        quote!(::core::option::Option::Some(Event::#event(event)))
-    } else {
-        quote!(::core::option::Option::None)
-    };
+    let read_event = outcome.emits.iter().map(|_| quote!(let event = #payload;));
     let own = RowChange::of_named_row(outcome, command, scope);
     let others = outcome.also.iter().enumerate().map(|(index, also)| RowChange::of_other_rows(index, also, scope));
     let changes: Vec<_> = own.into_iter().chain(others).collect();
     let reads = changes.iter().map(|change| change.expand_reads(command.command, roots, scope));
     let writes = changes.iter().map(|change| change.expand_writes(scope));
+    let reply = expand_accepted(command.command, outcome, scope);
+    let (start, end) = if changes.iter().all(|change| change.emits.is_empty()) {
+        (None, reply)
+    } else {
+        (Some(quote!(let mut reply = #reply;)), quote!(reply))
+    };
     quote! {
         #(#read_event)*
         #(#reads)*
+        #start
         #(#writes)*
-        Reply::accepted(Outcome::#flat, #event)
+        #end
     }
 }
 
@@ -83,6 +87,8 @@ struct RowChange<'a> {
     effect: &'a Effect,
     sets: &'a [Assignment],
     clears: &'a [FieldId],
+    /// The events of an `also`.
+    emits: &'a [Emission],
     /// The prefix of its variables, which keeps the changes of one outcome apart.
     prefix: String,
 }
@@ -107,6 +113,7 @@ impl<'a> RowChange<'a> {
             effect: &outcome.effect,
             sets: &outcome.sets,
             clears: &outcome.clears,
+            emits: &[],
             prefix: "new".to_owned(),
         })
     }
@@ -123,6 +130,7 @@ impl<'a> RowChange<'a> {
             effect: &also.effect,
             sets: &also.sets,
             clears: &also.clears,
+            emits: &also.emits,
             prefix: format!("also{index}"),
         }
     }
@@ -136,14 +144,21 @@ impl<'a> RowChange<'a> {
         self.sets.iter().map(|set| self.variable(&self.entity.field(set.field).name.text)).collect()
     }
 
-    /// The `let` statements that read keys and new values.
+    fn event_variables(&self) -> Vec<Ident> {
+        (0..self.emits.len()).map(|index| format_ident!("event{index}_{}", self.prefix)).collect()
+    }
+
+    /// The `let` statements that read keys, new values and events.
     fn expand_reads(&self, command: &'a Command, roots: &Roots<'a>, scope: &Scope<'a>) -> TokenStream {
         let private = scope.private();
         let key = self.variable("key");
-        let variables = self.value_variables();
+        let variables = [self.value_variables(), self.event_variables()].concat();
         let expand_values = |roots: &Roots<'a>| -> Vec<TokenStream> {
             let mut expander = OutcomeExpander::in_store(command, roots.clone(), scope);
-            self.sets.iter().map(|set| expander.expand_value(&set.value, self.entity.field(set.field))).collect()
+            let mut values: Vec<_> =
+                self.sets.iter().map(|set| expander.expand_value(&set.value, self.entity.field(set.field))).collect();
+            values.extend(self.emits.iter().map(|emission| expander.expand_event(emission)));
+            values
         };
         match &self.rows {
             ChangedRows::Matching(condition) => {
@@ -153,7 +168,10 @@ impl<'a> RowChange<'a> {
                 let rows = expand_rows(self.entity, scope);
                 let test = expand_row_test(self.entity, &simplify(condition, KnownState::Any), roots, scope);
                 let read = quote!(|#row| (::core::clone::Clone::clone(&#row.#key_field), #(#values,)*));
-                quote!(let #key = #private::collect(#rows, #test, #read);)
+                // Events are in the order of their rows' keys.
+                let sort = (!self.emits.is_empty())
+                    .then(|| quote!(let mut #key = #key; #key.sort_by(|a, b| ::core::cmp::Ord::cmp(&a.0, &b.0));));
+                quote!(let #key = #private::collect(#rows, #test, #read); #sort)
             }
             ChangedRows::ByKey(path) => {
                 let value = expand_path(path, roots, scope).owned(false, false, scope);
@@ -172,7 +190,7 @@ impl<'a> RowChange<'a> {
     /// The statements that change the rows.
     fn expand_writes(&self, scope: &Scope<'_>) -> TokenStream {
         let key = self.variable("key");
-        let variables = self.value_variables();
+        let variables = [self.value_variables(), self.event_variables()].concat();
         match &self.rows {
             ChangedRows::Named(input) => self.expand_write(&quote!(input.#input), scope),
             ChangedRows::ByKey(_) => self.expand_write(&quote!(#key), scope),
@@ -183,8 +201,15 @@ impl<'a> RowChange<'a> {
         }
     }
 
-    /// The statement that changes the row with this key.
+    /// The statements that add the events of the row with this key to the reply, and change the row.
     fn expand_write(&self, key: &TokenStream, scope: &Scope<'_>) -> TokenStream {
+        let (entity, events, effect) =
+            (scope.ident(&self.entity.name), self.event_variables(), self.expand_effect(key, scope));
+        let row = quote!(::core::option::Option::Some(RowKey::#entity(::core::clone::Clone::clone(&#key))));
+        quote!(#(reply = reply.with_event(#row, #events);)* #effect)
+    }
+
+    fn expand_effect(&self, key: &TokenStream, scope: &Scope<'_>) -> TokenStream {
         let private = scope.private();
         let rows = scope.rows_field(self.entity);
         let variables = self.value_variables();

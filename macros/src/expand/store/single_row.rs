@@ -6,11 +6,11 @@
 use super::state_match::{execute_method, expand_state_match};
 use crate::expand::commands::command_in_state::{CommandInState, error_struct};
 use crate::expand::commands::effects::expand_error_struct;
-use crate::expand::commands::replies::expand_event_binding;
+use crate::expand::commands::replies::{event_member, expand_accepted};
 use crate::expand::expressions::place::Roots;
 use crate::expand::scope::Scope;
-use proc_macro2::TokenStream;
-use quote::quote;
+use proc_macro2::{Ident, TokenStream};
+use quote::{format_ident, quote};
 use selvedge_spec::ir::{Command, CommandId, Effect, Outcome, StateId};
 
 /// `fn execute_record_check(&mut self, input: RecordCheck) -> Reply`.
@@ -20,7 +20,7 @@ pub(super) fn expand_execute_method(id: CommandId, command: &Command, scope: &Sc
     let states: Vec<_> = entity.state_ids().map(|state| CommandInState::new(scope.system, id, Some(state))).collect();
     // Deleting needs an owned row, so a command that may delete takes the row out of the store and restores it
     // otherwise.
-    let takes_row = states.iter().any(CommandInState::may_delete);
+    let takes_row = may_delete(command);
     let method = execute_method(command);
     let input = scope.ident(&command.name);
     let key = scope.ident(&command.inputs[command.key_input].name);
@@ -34,14 +34,35 @@ pub(super) fn expand_execute_method(id: CommandId, command: &Command, scope: &Sc
             expand_illegal(command, takes_row, scope)
         }
     });
+    let (on_row, function) = if takes_row {
+        (state_match, None)
+    } else {
+        let (name, row) = (on_row_function(command), scope.row_type(entity));
+        let function = quote! {
+            #[inline(always)]
+            #[allow(clippy::needless_pass_by_value, clippy::inline_always)]
+            fn #name(row: &mut #row, input: #input) -> Reply { #state_match }
+        };
+        (quote!(Self::#name(row, input)), Some(function))
+    };
     quote! {
         #[inline]
         #[allow(clippy::needless_pass_by_value)]
         fn #method(&mut self, input: #input) -> Reply {
             let ::core::option::Option::Some(#pattern) = self.#rows.#lookup(&input.#key) else { #absent };
-            #state_match
+            #on_row
         }
+        #function
     }
+}
+
+pub(super) fn may_delete(command: &Command) -> bool {
+    command.outcomes.iter().any(|outcome| matches!(outcome.effect, Effect::Delete))
+}
+
+/// The store's function that executes a command on a row which exists, if the command never deletes it.
+pub(super) fn on_row_function(command: &Command) -> Ident {
+    format_ident!("__{}", execute_method(command))
 }
 
 /// The match arm of a state in which the command is legal: calls the typed method and converts its result to a `Reply`.
@@ -85,9 +106,7 @@ fn expand_accepting_arms(command: &CommandInState<'_>, takes_row: bool, scope: &
     let rows = scope.rows_field(command.entity);
     let arms = command.accepting().into_iter().map(|outcome| {
         let variant = scope.pascal(&outcome.name);
-        let flat = scope.outcome_variant(command.command, outcome);
-        let (binding, event) = expand_event_binding(outcome, scope);
-        let reply = quote!(Reply::accepted(Outcome::#flat, #event));
+        let (binding, reply) = (event_member(outcome), expand_accepted(command.command, outcome, scope));
         if matches!(outcome.effect, Effect::Delete) {
             quote! {
                 #outcome_enum::#variant { #binding .. } => {
@@ -170,9 +189,7 @@ fn expand_absent(command: &CommandInState<'_>, scope: &Scope<'_>) -> TokenStream
     let rows = scope.rows_field(command.entity);
     let arms = command.accepting().into_iter().map(|outcome| {
         let variant = scope.pascal(&outcome.name);
-        let flat = scope.outcome_variant(command.command, outcome);
-        let (binding, event) = expand_event_binding(outcome, scope);
-        let reply = quote!(Reply::accepted(Outcome::#flat, #event));
+        let (binding, reply) = (event_member(outcome), expand_accepted(command.command, outcome, scope));
         if matches!(outcome.effect, Effect::Create) {
             quote! {
                 #outcome_enum::#variant { #field: created, #binding .. } => {

@@ -1,5 +1,6 @@
 //! Data types: declared types, the inputs of commands, events and errors.
 
+pub(crate) mod actors;
 pub(crate) mod payloads;
 mod ranged_int;
 pub(crate) mod struct_field;
@@ -108,7 +109,7 @@ fn expand_newtype_methods(base: &Type, ty: &TokenStream, scope: &Scope<'_>) -> T
 /// True if the generated type implements `Display`.
 fn has_display(ty: &Type, scope: &Scope<'_>) -> bool {
     match ty {
-        Type::List(_) => false,
+        Type::List(_) | Type::Set(_) => false,
         Type::Ref(entity) => has_display(scope.system.identity(*entity), scope),
         Type::Named(id) => match &scope.system.type_def(*id).kind {
             TypeKind::Newtype(base, _) => has_display(base, scope),

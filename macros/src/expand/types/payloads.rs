@@ -37,7 +37,7 @@ pub(crate) fn expand_events(scope: &Scope<'_>) -> TokenStream {
     let system = scope.system;
     let expand_event = |event: &Payload| {
         let emitters = find_outcomes(scope, |outcome| {
-            outcome.emits.as_ref().is_some_and(|emission| system.events[emission.event.0].name.text == event.name.text)
+            outcome.emissions().any(|emission| system.events[emission.event.0].name.text == event.name.text)
         });
         let emitters = list_names(emitters.iter().map(String::as_str));
         let description = format!("The event `{}`, emitted by {emitters}.", event.name);

@@ -19,9 +19,14 @@ impl BoundResolver<'_> {
                 (TypeKind::Record(_), ConstantDecl::Record(name, fields)) => self.record_constant(*id, name, fields),
                 _ => self.scalar(constant, ty),
             },
-            (Type::List(element), ConstantDecl::List(_, items)) => {
+            (Type::List(element) | Type::Set(element), ConstantDecl::List(_, items)) => {
                 let items: Vec<_> = items.iter().map(|(_, item)| self.constant(item, element)).collect();
-                items.into_iter().collect::<Option<_>>().map(Literal::List)
+                let mut items: Vec<Literal> = items.into_iter().collect::<Option<_>>()?;
+                if matches!(ty, Type::Set(_)) {
+                    items.sort_by(Literal::compare);
+                    items.dedup();
+                }
+                Some(Literal::List(items))
             }
             _ => self.scalar(constant, ty),
         }
@@ -32,7 +37,7 @@ impl BoundResolver<'_> {
         let at = match constant {
             ConstantDecl::Operand(operand) => {
                 let is_composite = match ty {
-                    Type::List(_) => true,
+                    Type::List(_) | Type::Set(_) => true,
                     Type::Named(id) => matches!(self.system.type_def(*id).kind, TypeKind::Record(_)),
                     _ => false,
                 };
@@ -45,7 +50,7 @@ impl BoundResolver<'_> {
             ConstantDecl::List(at, _) => *at,
         };
         let help = match ty {
-            Type::List(_) => "write a list: `[...]`".to_owned(),
+            Type::List(_) | Type::Set(_) => "write a list: `[...]`".to_owned(),
             Type::Named(id) => match &self.system.type_def(*id).kind {
                 TypeKind::Record(_) => format!("write a record: `{} {{ field = ... }}`", self.type_name(ty)),
                 _ => format!("write a `{}`", self.type_name(ty)),

@@ -113,9 +113,10 @@ impl BoundResolver<'_> {
         values
     }
 
-    /// All lists with at most `most` elements of a domain, the shorter ones first.
+    /// All lists or sets with at most `most` elements of a domain, the shorter ones first.
     fn lists(&self, at: SpanId, most: i64, elements: &DomainDecl, field: &Field) -> Values {
-        let Type::List(element) = self.system.underlying_type(&field.ty) else {
+        let ty = self.system.underlying_type(&field.ty);
+        let (Type::List(element) | Type::Set(element)) = ty else {
             let message = format!("`{}` is a `{}`, not a list", field.name, self.type_name(&field.ty));
             self.report(at, message, "write its values: `{...}`");
             return Vec::new();
@@ -132,6 +133,10 @@ impl BoundResolver<'_> {
             let with =
                 |list: &Vec<Literal>, element: &Literal| [list.as_slice(), std::slice::from_ref(element)].concat();
             longest = longest.iter().flat_map(|list| elements.iter().map(move |element| with(list, element))).collect();
+            longest.retain(|list| matches!(ty, Type::List(_)) || list.is_sorted_by(|a, b| a.compare(b).is_lt()));
+            if longest.is_empty() {
+                break;
+            }
             lists.extend(longest.iter().cloned());
         }
         lists.into_iter().map(|list| Some(self.wrapped(Literal::List(list), &field.ty))).collect()

@@ -75,7 +75,7 @@ impl BoundResolver<'_> {
         let (mut known, mut found) = (BTreeSet::new(), Vec::new());
         while let Some(ty) = types.pop() {
             match ty {
-                Type::List(element) => types.push(element),
+                Type::List(element) | Type::Set(element) => types.push(element),
                 Type::Named(id) if known.insert(id.0) => {
                     if let TypeKind::Record(fields) = &self.system.type_def(*id).kind {
                         types.extend(fields.iter().map(|field| &field.ty));

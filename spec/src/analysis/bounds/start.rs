@@ -1,7 +1,7 @@
 //! The first worlds of a bound.
 
 use super::{BoundResolver, Values};
-use crate::analysis::lifecycle::state_set;
+
 use crate::ast::{FirstRowDecl, StartDecl};
 use crate::ir::{Entity, EntityId, Fact, Field, FirstRow, Known, Literal, Name, Presence, SpanId, Start, StateId};
 use crate::print::Printer;
@@ -71,7 +71,7 @@ impl BoundResolver<'_> {
     fn first_row(&self, decl: &FirstRowDecl, id: EntityId) -> Option<(Vec<StateId>, Vec<Values>)> {
         let (entity, members) = (self.system.entity(id), self.local.members.entity(id));
         let scope = self.local.scope;
-        let states: Vec<StateId> = state_set(&decl.states, &members.states, scope)?.into_iter().collect();
+        let states: Vec<StateId> = members.states.several(&decl.states, scope)?.into_iter().collect();
         scope.check_distinct("field", &mut decl.fields.iter().map(|(name, _)| name));
         let mut values: Vec<Option<(SpanId, Values)>> = vec![None; entity.fields.len()];
         for (name, domain) in &decl.fields {

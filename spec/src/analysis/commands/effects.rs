@@ -2,7 +2,7 @@
 //! it. Without a main effect, `set` and `clear` update the row in its state.
 
 use crate::analysis::conditions::LocalScope;
-use crate::analysis::scope::{GlobalScope, Reported};
+use crate::analysis::scope::GlobalScope;
 use crate::analysis::value_exprs::ValueResolver;
 use crate::ast::{AlsoDecl, AssignDecl, EffectDecl, OutcomeDecl};
 use crate::code::Code;
@@ -16,7 +16,7 @@ pub(super) struct SortedEffects<'d> {
     pub(super) sets: Vec<&'d AssignDecl>,
     pub(super) clears: Vec<&'d Name>,
     pub(super) also: Vec<(SpanId, &'d AlsoDecl)>,
-    emit: Option<(&'d Name, &'d [AssignDecl])>,
+    emits: Vec<(&'d Name, &'d [AssignDecl])>,
 }
 
 impl SortedEffects<'_> {
@@ -34,12 +34,8 @@ pub(super) fn sort_effects<'d>(effects: &'d [EffectDecl], scope: &GlobalScope<'_
             EffectDecl::Set(_, assigns) => effects_by_kind.sets.extend(assigns),
             EffectDecl::Clear(_, fields) => effects_by_kind.clears.extend(fields),
             EffectDecl::Also(at, also) => effects_by_kind.also.push((*at, also)),
-            EffectDecl::Emit(at, name, _) if effects_by_kind.emit.is_some() => {
-                let message = format!("a second event, `{name}`: an outcome emits at most one");
-                bad_effect(scope, *at, message, "keep one `emit`");
-                return None;
-            }
-            EffectDecl::Emit(_, name, written) => effects_by_kind.emit = Some((name, written)),
+
+            EffectDecl::Emit(_, name, written) => effects_by_kind.emits.push((name, written)),
             main if effects_by_kind.main.is_some() => {
                 let help = "an outcome does one of create, move, keep, delete, reject";
                 bad_effect(scope, main.location(), "a second main effect".to_owned(), help);
@@ -123,14 +119,12 @@ pub(super) fn find_move(name: &Name, entity: EntityId, local: &LocalScope<'_>) -
     found.inspect(|id| local.scope.add_reference(name, local.system.entity(entity).move_(*id).name.at))
 }
 
-/// Resolves the event, if one is emitted.
-pub(super) fn emission(
-    effects_by_kind: &SortedEffects<'_>,
-    sources: &ValueResolver<'_, '_>,
-) -> Result<Option<Emission>, Reported> {
-    let Some((name, written)) = effects_by_kind.emit else { return Ok(None) };
+/// Resolves the events of a row.
+pub(super) fn emissions(effects_by_kind: &SortedEffects<'_>, sources: &ValueResolver<'_, '_>) -> Option<Vec<Emission>> {
     let local = sources.local;
-    let event = local.scope.find("event", name, &local.scope.events).ok_or(Reported)?;
-    let payload = sources.payload(name, &local.system.events[event.0].fields, written).ok_or(Reported)?;
-    Ok(Some(Emission { event, payload }))
+    let emissions = effects_by_kind.emits.iter().map(|(name, written)| {
+        let event = local.scope.find("event", name, &local.scope.events)?;
+        Some(Emission { event, payload: sources.payload(name, &local.system.events[event.0].fields, written)? })
+    });
+    emissions.collect()
 }

@@ -160,7 +160,7 @@ fn unguarded(decl: &OutcomeDecl, here: &LocalScope<'_>, styles: &WireStyles, who
     let entity = here.row?;
     let effects_by_kind = effects::sort_effects(&decl.effects, here.scope)?;
     let creates = matches!(effects_by_kind.main, Some(EffectDecl::Create(_)));
-    let sources = ValueResolver { local: here, creates, whole };
+    let sources = ValueResolver { local: here, creates, whole, related: None };
     let sets = writes::sets(entity, &effects_by_kind, &sources);
     let clears = writes::clears(entity, &effects_by_kind, here);
     let effect = effects::effect(decl, &effects_by_kind, &sources);
@@ -168,7 +168,7 @@ fn unguarded(decl: &OutcomeDecl, here: &LocalScope<'_>, styles: &WireStyles, who
         writes::all_set(&decl.name, entity, &effects_by_kind, here);
     }
     let also = related_changes::related_changes(decl, &effects_by_kind, &sources);
-    let emits = effects::emission(&effects_by_kind, &sources).ok();
+    let mut emits = effects::emissions(&effects_by_kind, &sources)?.into_iter();
     Some(Outcome {
         name: decl.name.clone(),
         docs: decl.attributes.docs.clone(),
@@ -179,6 +179,7 @@ fn unguarded(decl: &OutcomeDecl, here: &LocalScope<'_>, styles: &WireStyles, who
         sets: sets?,
         clears,
         also: also?,
-        emits: emits?,
+        emits: emits.next(),
+        more_emits: emits.collect(),
     })
 }

@@ -3,7 +3,7 @@
 //! The guards must guarantee that a row to be created does not exist, that a row to be changed exists, and that no row
 //! is changed twice.
 
-use super::effects::{SortedEffects, bad_effect, find_move, sort_effects};
+use super::effects::{SortedEffects, bad_effect, emissions, find_move, sort_effects};
 use super::writes;
 use crate::analysis::conditions::LocalScope;
 use crate::analysis::value_exprs::ValueResolver;
@@ -89,13 +89,19 @@ fn change(
     let local = &changed.local;
     let effects_by_kind = sort_effects(&decl.effects, local.scope)?;
     let effect = effect(&outcome.name, decl, changed, &effects_by_kind)?;
-    let sources = ValueResolver { local, creates: outer.creates, whole: outer.whole };
+    let sources = ValueResolver {
+        local,
+        creates: outer.creates,
+        whole: outer.whole,
+        related: Some((&changed.root, changed.entity)),
+    };
     let sets = writes::sets(changed.entity, &effects_by_kind, &sources);
     let clears = writes::clears(changed.entity, &effects_by_kind, local);
     if let (Effect::Create, Some(_)) = (&effect, &sets) {
         writes::all_set(&outcome.name, changed.entity, &effects_by_kind, local);
     }
-    Some(RelatedChange { target, effect, sets: sets?, clears, at: changed.at })
+    let emits = emissions(&effects_by_kind, &sources)?;
+    Some(RelatedChange { target, effect, sets: sets?, clears, emits, at: changed.at })
 }
 
 fn effect(
@@ -110,11 +116,7 @@ fn effect(
         bad_effect(scope, *at, "an `also` inside another one".to_owned(), "write them side by side");
         return None;
     }
-    if let Some(EffectDecl::Emit(at, ..)) = decl.effects.iter().find(|effect| matches!(effect, EffectDecl::Emit(..))) {
-        let help = "emit it outside of `also`: the outcome emits one event for the whole step";
-        bad_effect(scope, *at, "an `also` emits nothing".to_owned(), help);
-        return None;
-    }
+
     match effects_by_kind.main {
         Some(EffectDecl::Create(at)) if is_each => {
             let message = "`each` selects existing rows, so it cannot create any".to_owned();

@@ -6,7 +6,7 @@ use crate::ast::Operand;
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
 use crate::foreign_words;
-use crate::ir::{Comparison, Expr, Name, SpanId, Type, TypeDef, TypeKind};
+use crate::ir::{Comparison, Expr, Name, Path, SpanId, Type, TypeDef, TypeKind};
 
 /// An operand of a comparison.
 enum Side {
@@ -22,7 +22,8 @@ impl LocalScope<'_> {
         if is_computed(left) || is_computed(right) {
             return self.compare_numbers(op, at, left, right);
         }
-        let (left, right, ty) = match (self.side(left), self.side(right)) {
+        let mut optional = Vec::new();
+        let (left, right, ty) = match (self.side(op, left, &mut optional), self.side(op, right, &mut optional)) {
             (Side::Wrong, _) | (_, Side::Wrong) => return None,
             (Side::Value(left, ty), Side::Value(right, other)) => {
                 self.check_same_type(at, &ty, &other)?;
@@ -33,7 +34,7 @@ impl LocalScope<'_> {
             (Side::Constant, Side::Constant) => return self.two_constants(at, left, right),
         };
         self.check_comparable(op, at, &ty)?;
-        Some(Expr::Compare(op, Box::new(left), Box::new(right)))
+        Some(with_absence(op, left, right, &optional))
     }
 
     fn compare_numbers(&self, op: Comparison, at: SpanId, left: &Operand, right: &Operand) -> Option<Expr> {
@@ -68,10 +69,19 @@ impl LocalScope<'_> {
     }
 
     /// Classifies an operand. A single word is a constant: a variant whose enum follows from the other operand.
-    fn side(&self, operand: &Operand) -> Side {
+    /// An operand of `==` or `!=` that may be absent is added to `optional`.
+    fn side(&self, op: Comparison, operand: &Operand, optional: &mut Vec<Path>) -> Side {
         match operand {
-            Operand::Path(path) if path.bare().is_none() => {
-                self.present_path(path).map_or(Side::Wrong, |typed| Side::Value(Expr::Path(typed.path), typed.ty))
+            Operand::Path(path) if self.is_value(path) => {
+                let found = match op {
+                    Comparison::Eq | Comparison::Ne => self.path(path),
+                    _ => self.present_path(path).map(|typed| (typed, false)),
+                };
+                let Some((typed, is_optional)) = found else { return Side::Wrong };
+                if is_optional && !self.known.is_some(&typed.path) {
+                    optional.push(typed.path.clone());
+                }
+                Side::Value(Expr::Path(typed.path), typed.ty)
             }
             _ => Side::Constant,
         }
@@ -106,7 +116,7 @@ impl LocalScope<'_> {
     fn check_comparable(&self, op: Comparison, at: SpanId, ty: &Type) -> Option<()> {
         let is_ordered = matches!(self.system.underlying_type(ty), Type::Int | Type::Timestamp);
         let is_scalar = match ty {
-            Type::Json | Type::List(_) => false,
+            Type::Json | Type::List(_) | Type::Set(_) => false,
             Type::Named(id) => matches!(self.system.type_def(*id).kind, TypeKind::Newtype(..) | TypeKind::Enum(_)),
             Type::Ref(entity) => return self.check_comparable(op, at, self.system.identity(*entity)),
             _ => true,
@@ -121,10 +131,26 @@ impl LocalScope<'_> {
                 format!("`{name}` has no order"),
                 "only `Int`, `Timestamp` and newtypes of them have one: use `==` or `!=`",
             )
+        } else if matches!(ty, Type::List(_) | Type::Set(_)) {
+            (format!("`{name}` cannot be compared"), "compare its `len(...)`, or ask `all x in one: x in other`")
         } else {
             (format!("`{name}` cannot be compared"), "compare one of its fields")
         };
         self.report(Diagnostic::new(Code::TypeMismatch, at, message).help(help));
         None
     }
+}
+
+/// Builds a comparison, with tests for the operands that may be absent. An absent value equals only an absent value.
+fn with_absence(op: Comparison, left: Expr, right: Expr, optional: &[Path]) -> Expr {
+    let comparison = Expr::Compare(op, Box::new(left), Box::new(right));
+    // The form for `!=` is the dual of that for `==`.
+    let is_equal = op == Comparison::Eq;
+    let chain = |all: bool, parts| if all == is_equal { Expr::All(parts) } else { Expr::Any(parts) };
+    let are = |some: bool| optional.iter().map(move |path| Expr::Is(path.clone(), some == is_equal));
+    if optional.is_empty() {
+        return comparison;
+    }
+    let present = chain(true, are(true).chain([comparison]).collect());
+    if optional.len() == 1 { present } else { chain(false, vec![chain(true, are(false).collect()), present]) }
 }

@@ -2,6 +2,7 @@
 
 mod compare;
 mod constants;
+mod elements;
 mod narrowing;
 mod numbers;
 mod paths;
@@ -11,13 +12,12 @@ mod rows;
 pub(super) use narrowing::Narrowing;
 pub(super) use numbers::Unit;
 
-use super::lifecycle::state_set;
 use super::members::{Inputs, Members};
 use super::scope::GlobalScope;
 use crate::ast::{ConditionDecl, LiteralDecl, Operand, PathDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
-use crate::ir::{EntityId, Expr, Literal, Name, Root, SpanId, StateId, System, Type};
+use crate::ir::{EntityId, Expr, Field, Literal, Name, Root, SpanId, StateId, System, Type};
 use crate::print::Printer;
 use std::collections::BTreeSet;
 
@@ -37,6 +37,8 @@ pub(super) struct LocalScope<'a> {
     pub(super) step: Option<EntityId>,
     /// The rows bound by quantifiers, outermost first.
     bound: Vec<(Name, EntityId)>,
+    /// The bound elements of lists, outermost first. Each is like a field with the bound name.
+    elements: Vec<Field>,
     /// The states that `elsewhere` stands for, in a guard.
     pub(super) elsewhere: Option<&'a BTreeSet<StateId>>,
     /// Facts from earlier conditions.
@@ -48,7 +50,7 @@ impl<'a> LocalScope<'a> {
     pub(super) fn world(system: &'a System, scope: &'a GlobalScope<'a>, members: &'a Members) -> Self {
         let (bound, known) = (Vec::new(), Narrowing::default());
         let (inputs, row, key_input, step, elsewhere) = (None, None, None, None, None);
-        Self { system, scope, members, inputs, row, key_input, step, bound, elsewhere, known }
+        Self { system, scope, members, inputs, row, key_input, step, bound, elements: Vec::new(), elsewhere, known }
     }
 
     fn report(&self, diagnostic: Diagnostic) {
@@ -89,7 +91,8 @@ impl<'a> LocalScope<'a> {
                 let conclusion = after.condition(conclusion)?;
                 Some(Expr::Implies(Box::new(premise?), Box::new(conclusion)))
             }
-            ConditionDecl::Quantified { all, row, entity, body } => self.quantified(*all, row, entity, body),
+            ConditionDecl::Quantified(quantifier, body) => self.quantified(quantifier, body),
+            ConditionDecl::Member(value, at, list) => self.member(value, *at, list),
         }
     }
 
@@ -152,6 +155,6 @@ impl<'a> LocalScope<'a> {
             None => (Root::Row, self.row.or_else(|| self.out_of_place(at, "in"))?),
         };
         let declared = &self.members.entity(entity).states;
-        state_set(states, declared, self.scope).map(|states| Expr::In(root, states))
+        declared.several(states, self.scope).map(|states| Expr::In(root, states))
     }
 }

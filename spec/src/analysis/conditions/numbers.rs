@@ -1,11 +1,12 @@
 //! Numbers: constants, integers that are read, counts, sums, arithmetic and conversions.
 
 use super::LocalScope;
+use super::paths::TypedPath;
 use crate::analysis::ranges::Range;
 use crate::ast::{Aggregate, AggregateDecl, ArithmeticDecl, LiteralDecl, Operand};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
-use crate::ir::{Arithmetic, Expr, Literal, Name, SpanId, Type, TypeId};
+use crate::ir::{Arithmetic, Expr, Literal, Name, Path, SpanId, Type, TypeId};
 
 /// A resolved number.
 pub(in crate::analysis) struct Number {
@@ -50,7 +51,11 @@ impl LocalScope<'_> {
                 Some(Number { expr: Expr::Path(typed.path), unit: Unit::Of(ty), range })
             }
             Operand::Aggregate(rows) => {
-                let (expr, of) = self.number_over_rows(rows)?;
+                let (expr, of) = if self.is_value(&rows.collection) {
+                    self.number_over_elements(rows)?
+                } else {
+                    self.number_over_rows(rows)?
+                };
                 let unit = match of {
                     Some(ty) if ty != Type::Int => Unit::SumOf(ty),
                     Some(ty) => Unit::Of(ty),
@@ -59,6 +64,9 @@ impl LocalScope<'_> {
                 Some(Number { expr, unit, range: Range::INT })
             }
             Operand::Arithmetic(arithmetic) => self.arithmetic(arithmetic),
+            Operand::Conversion(name, list) if name.text == "len" && !self.scope.types.contains("len") => {
+                Some(Number { expr: self.length(name.at, list)?, unit: Unit::Any, range: Range::INT })
+            }
             Operand::Conversion(name, inner) => self.conversion(name, inner),
         }
     }
@@ -166,21 +174,25 @@ impl LocalScope<'_> {
             let ty = Type::Named(*id);
             return if self.is_number(&ty) { Some(ty) } else { self.no_number(name.at, &format!("`{name}`")) };
         }
-        let functions = ["count", "sum", "unique", "min", "max", "Int"].into_iter();
+        let functions = ["count", "sum", "unique", "len", "min", "max", "Int"].into_iter();
         self.scope.report_unknown("function", name, &mut functions.chain(self.scope.types.names()));
         None
+    }
+
+    /// Checks that the values of a sum are numbers.
+    pub(super) fn summand(&self, of: TypedPath) -> Option<(Path, Type)> {
+        if self.is_number(&of.ty) {
+            Some((of.path, of.ty))
+        } else {
+            self.no_number(of.at, &format!("`{}`", self.type_name(&of.ty)))
+        }
     }
 
     /// Resolves `count(...)` or `sum(...)`, the latter with the type of its values.
     fn number_over_rows(&self, decl: &AggregateDecl) -> Option<(Expr, Option<Type>)> {
         match (decl.function, self.rows(decl)?) {
             (Aggregate::Count, (rows, _)) => Some((Expr::Count(rows), None)),
-            (Aggregate::Sum, (rows, Some(of))) => {
-                if !self.is_number(&of.ty) {
-                    return self.no_number(of.at, &format!("`{}`", self.type_name(&of.ty)));
-                }
-                Some((Expr::Sum(of.path, rows), Some(of.ty)))
-            }
+            (Aggregate::Sum, (rows, Some(of))) => self.summand(of).map(|(path, ty)| (Expr::Sum(path, rows), Some(ty))),
             _ => self.wrong_place(decl.at, "`unique(...)` is a condition, not a value", "let it stand by itself"),
         }
     }

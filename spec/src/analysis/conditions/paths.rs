@@ -36,6 +36,16 @@ impl<'a> LocalScope<'a> {
         };
         match name.text.as_str() {
             _ if found.is_some() => {}
+            _ if self.element_depth(path).is_some() => {
+                let problem = Diagnostic::new(
+                    Code::TypeMismatch,
+                    name.at,
+                    format!("`{name}` is an element of a list, not a row"),
+                );
+                self.report(
+                    problem.help(format!("compare it with `==`, or name the row that it refers to: `Entity[{name}]`")),
+                );
+            }
             "input" if self.step.is_some() => {
                 let message = "this rule covers the steps of every command, so `input` has no type";
                 let problem = Diagnostic::new(Code::UnknownName, name.at, message);
@@ -52,7 +62,7 @@ impl<'a> LocalScope<'a> {
         let id = self.scope.entity(entity)?;
         let Operand::Path(path) = key else { return self.lookup_value(id, key, entity.at) };
         let is_enum = matches!(self.system.underlying_kind(self.system.identity(id)), Some(TypeKind::Enum(_)));
-        if is_enum && path.bare().is_some() {
+        if is_enum && !self.is_value(path) {
             return self.lookup_value(id, key, entity.at);
         }
         let typed = self.present_path(path)?;
@@ -109,6 +119,7 @@ impl<'a> LocalScope<'a> {
     /// The names with which a path can start here.
     fn roots(&self) -> Vec<String> {
         let mut roots: Vec<String> = self.bound.iter().map(|(row, _)| row.text.clone()).collect();
+        roots.extend(self.elements.iter().map(|element| element.name.text.clone()).filter(|name| !name.contains(' ')));
         roots.extend(self.inputs.map(|_| "input".to_owned()));
         roots.extend(self.row.map(|_| "self".to_owned()));
         if self.step.is_some() {
@@ -132,6 +143,11 @@ impl<'a> LocalScope<'a> {
         None
     }
 
+    /// Resolves a path in an effect whose value is known to be present.
+    pub(in crate::analysis) fn present_source(&self, path: &PathDecl) -> Option<(Path, Type)> {
+        self.present_path(path).map(|typed| (typed.path, typed.ty))
+    }
+
     /// Resolves a path in an effect. The flag is true if the value is optional, whatever the guards establish.
     pub(in crate::analysis) fn source_path(&self, path: &PathDecl) -> Option<(Path, Type, bool)> {
         let (typed, optional) = self.path(path)?;
@@ -141,7 +157,16 @@ impl<'a> LocalScope<'a> {
     /// Resolves a path. The flag is true if its value is optional. All values before the last name must be known to be
     /// present.
     pub(super) fn path(&self, decl: &PathDecl) -> Option<(TypedPath, bool)> {
-        let [first, second, rest @ ..] = decl.names.as_slice() else {
+        if let Some(depth) = self.element_depth(decl) {
+            let (name, element) = (decl.first(), &self.elements[depth]);
+            // The element of `value in list` has no name in the text.
+            if name.at != element.name.at {
+                self.scope.add_reference(name, element.name.at);
+            }
+            let path = Path { root: Root::Element(depth), steps: vec![Step::Element] };
+            return self.fields_after(path, element, name.text.clone(), &decl.names);
+        }
+        let [first, second, ..] = decl.names.as_slice() else {
             match decl.bare() {
                 Some(word) => self.report_bare_word(word),
                 None => self.row_is_no_value(decl),
@@ -149,11 +174,21 @@ impl<'a> LocalScope<'a> {
             return None;
         };
         let (root, step, field) = self.first_step(decl, second)?;
-        let mut path = Path { root, steps: vec![step] };
-        let (mut ty, mut optional, mut at) = (&field.ty, field.optional, second.at);
+
         let key = decl.key.as_ref().map_or(String::new(), |key| format!("[{key}]"));
-        let mut read = format!("{first}{key}.{second}");
-        for name in rest {
+        self.fields_after(Path { root, steps: vec![step] }, field, format!("{first}{key}.{second}"), &decl.names[1..])
+    }
+
+    /// Continues a path into records. So far it has the text `read` and ends at `start`, the first of `names`.
+    fn fields_after(
+        &self,
+        mut path: Path,
+        start: &Field,
+        mut read: String,
+        names: &[Name],
+    ) -> Option<(TypedPath, bool)> {
+        let (mut ty, mut optional, mut at) = (&start.ty, start.optional, names[0].at);
+        for name in &names[1..] {
             if optional && !self.known.is_some(&path) {
                 return self.may_be_absent(&read, at);
             }
@@ -230,7 +265,9 @@ impl<'a> LocalScope<'a> {
         };
         let Some((id, fields)) = record else {
             let message = format!("`{}` has no fields, so no `{name}` either", self.type_name(ty));
-            self.report(Diagnostic::new(Code::UnknownName, name.at, message));
+            let help = matches!(ty, Type::List(_) | Type::Set(_))
+                .then(|| "write `len(list)`, `value in list` or `all x in list: ...`".to_owned());
+            self.report(Diagnostic::new(Code::UnknownName, name.at, message).maybe_help(help));
             return None;
         };
         let position = self.members.record_field(id, &name.text);

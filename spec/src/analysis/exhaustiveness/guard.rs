@@ -27,7 +27,7 @@ impl CaseAnalysis<'_, '_> {
         let not = |guard| CaseGuard::Not(Box::new(guard));
         let each = |parts: &'e [Expr]| parts.iter().map(|part| self.guard(part)).collect();
         match expr {
-            Expr::Literal(_) | Expr::Path(_) | Expr::Quantified { .. } | Expr::Unique(..) => {
+            Expr::Literal(_) | Expr::Path(_) | Expr::Quantified { .. } | Expr::Unique(..) | Expr::Elements(_) => {
                 CaseGuard::Compare(Comparison::Eq, self.operand(expr), CaseOperand::Literal(&Literal::Bool(true)))
             }
             Expr::Compare(how, left, right) => CaseGuard::Compare(*how, self.operand(left), self.operand(right)),

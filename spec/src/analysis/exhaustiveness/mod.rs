@@ -21,7 +21,7 @@ pub(super) use witness::Witness;
 
 use super::facts::path_field;
 use crate::ir::{
-    Command, Expr, Fact, IntSet, Known, Literal, OutcomeId, Path, Presence, Root, Slot, StateId, Step, System, Type,
+    Command, Fact, IntSet, Known, Literal, OutcomeId, Path, Presence, Root, Slot, StateId, Step, System, Type,
 };
 use std::cmp::Reverse;
 
@@ -154,7 +154,7 @@ impl<'s, 'r> CaseAnalysis<'s, 'r> {
                 let field = path_field(self.system, self.command, None, path);
                 values::possible(self.system, &field.ty, self.certain(path).value)
             }
-            Read::Number(Expr::Count(_)) => Known::Int(IntSet { ranges: vec![(0, i64::MAX)] }),
+            Read::Number(number) if number.is_count() => Known::Int(IntSet { ranges: vec![(0, i64::MAX)] }),
             Read::Number(_) | Read::Row(_) | Read::Truth(_) => Known::Any,
         }
     }

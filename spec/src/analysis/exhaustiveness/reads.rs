@@ -15,7 +15,7 @@ pub(super) enum Read<'r> {
     Path(&'r Path),
     /// A count, a sum or a computed number.
     Number(&'r Expr),
-    /// A condition over several rows.
+    /// A condition over several rows or elements.
     Truth(&'r Expr),
 }
 
@@ -104,7 +104,8 @@ impl<'r> GuardReads<'r> {
             Expr::In(Root::Other(lookup), _) | Expr::Exists(Root::Other(lookup), _) => Some(Read::Row(lookup)),
             Expr::Count(_) | Expr::Sum(..) | Expr::Arithmetic(..) => Some(Read::Number(expr)),
             Expr::Convert(_, inner) => self.read(inner),
-            Expr::Quantified { .. } | Expr::Unique(..) => Some(Read::Truth(expr)),
+            Expr::Elements(elements) if elements.is_number() => Some(Read::Number(expr)),
+            Expr::Quantified { .. } | Expr::Unique(..) | Expr::Elements(_) => Some(Read::Truth(expr)),
             _ => None,
         }
     }

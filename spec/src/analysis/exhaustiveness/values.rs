@@ -53,7 +53,7 @@ pub(super) fn samples(system: &System, ty: &Type, boundaries: &Boundaries<'_>, k
             TypeKind::Record(_) | TypeKind::External(_) => return None,
         },
         Type::Ref(entity) => return samples(system, system.identity(*entity), boundaries, known),
-        Type::Json | Type::List(_) => return None,
+        Type::Json | Type::List(_) | Type::Set(_) => return None,
     })
 }
 

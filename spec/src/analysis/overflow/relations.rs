@@ -165,7 +165,7 @@ impl<'s> Relations<'s> {
                 let range = Range::of_type(self.system, &path_field(self.system, self.command, self.bound, path).ty);
                 self.read.map_or(range, |read| range.within(read))
             }
-            Expr::Count(_) => Range { low: 0, high: Range::INT.high },
+            _ if number.is_count() => Range { low: 0, high: Range::INT.high },
             Expr::Convert(_, inner) => self.range_of_types(inner),
             Expr::Arithmetic(operator, left, right) => {
                 let result = self.range_of_types(left).combine(*operator, self.range_of_types(right));

@@ -38,6 +38,10 @@ fn birth_and_death(out: &mut String, system: &System, id: EntityId) {
     } else {
         let _ = writeln!(out, "- Deleted by {deleted}.");
     }
+    for group in &entity.groups {
+        let states = codes(group.states.iter().map(|id| entity.state(*id).name.as_str()));
+        let _ = writeln!(out, "- The group {} stands for {states}.", code(group.name.as_str()));
+    }
     if entity.is_resettable {
         let _ = writeln!(out, "- Can come back to {initial} from every state that is not final.");
     }

@@ -7,8 +7,7 @@ use crate::print::Printer;
 use std::fmt::Write as _;
 
 pub(super) fn write(out: &mut String, system: &System) {
-    let emits =
-        |outcome: &Outcome, index: usize| outcome.emits.as_ref().is_some_and(|emission| emission.event.0 == index);
+    let emits = |outcome: &Outcome, index: usize| outcome.emissions().any(|emission| emission.event.0 == index);
     section(out, system, "Event", "Emitted by", &system.events, &emits);
     let reports =
         |outcome: &Outcome, index: usize| matches!(&outcome.effect, Effect::Reject { error, .. } if error.0 == index);

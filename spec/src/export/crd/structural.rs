@@ -32,6 +32,9 @@ impl Structural<'_> {
             Type::List(item) => {
                 json!({ "type": "array", "items": self.ty(item, around)?, "x-kubernetes-list-type": "atomic" })
             }
+            Type::Set(item) => {
+                json!({ "type": "array", "items": self.ty(item, around)?, "x-kubernetes-list-type": "set" })
+            }
             Type::Ref(entity) => self.ty(self.system.identity(*entity), around)?,
             Type::Named(id) => self.named(*id, around)?,
         })

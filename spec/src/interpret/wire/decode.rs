@@ -17,7 +17,7 @@ use std::fmt;
 #[derive(Clone, Copy)]
 pub(super) struct DecodeContext<'a> {
     pub(super) system: &'a System,
-    path: &'a JsonPath<'a>,
+    pub(super) path: &'a JsonPath<'a>,
     noted: &'a OnceCell<WireError>,
 }
 
@@ -148,15 +148,22 @@ impl<'de> Visitor<'de> for ValueSeed<'_> {
     }
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut items: A) -> Result<Value, A::Error> {
-        let WireType::List(ty) = self.wire_type else { return Err(self.refused()) };
+        let (WireType::List(ty) | WireType::Set(ty)) = self.wire_type else { return Err(self.refused()) };
         let mut values = Vec::new();
         loop {
             let path = JsonPath::Item(self.reader.path, values.len());
             match items.next_element_seed(ValueSeed::new(self.reader.under(&path), ty))? {
                 Some(value) => values.push(value),
-                None => return Ok(Value::List(values.into())),
+                None => break,
             }
         }
+        if matches!(self.wire_type, WireType::Set(_)) {
+            values.sort();
+            if values.windows(2).any(|pair| pair[0] == pair[1]) {
+                return Err(self.reader.wrong("an element stands twice in this set"));
+            }
+        }
+        Ok(Value::List(values.into()))
     }
 
     fn visit_map<A: MapAccess<'de>>(self, map: A) -> Result<Value, A::Error> {

@@ -18,7 +18,9 @@ pub(super) fn encode_value(system: &System, ty: &Type, value: &Value) -> Json {
         (Type::String, Value::Text(text)) => Json::String(text.as_ref().to_owned()),
         (Type::Timestamp, Value::Timestamp(instant)) => Json::String(instant.to_string()),
         (Type::Json, Value::Json(text)) => any(text),
-        (Type::List(item), Value::List(items)) => items.iter().map(|value| encode_value(system, item, value)).collect(),
+        (Type::List(item) | Type::Set(item), Value::List(items)) => {
+            items.iter().map(|value| encode_value(system, item, value)).collect()
+        }
         (ty, value) => panic!("{value:?} is no value of {ty:?}"),
     }
 }

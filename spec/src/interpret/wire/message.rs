@@ -1,8 +1,9 @@
 //! Commands and replies.
 
-use super::super::{Input, StepResult, Value};
+use super::super::{Input, RowEvent, StepResult, Value};
 use super::column::{ObjectShape, encode_object};
 use super::decode::reading;
+use super::encode::encode_value;
 use super::error::WireError;
 use super::object::{NamedItems, SingleKeySeed};
 use super::reply::ReplySeed;
@@ -17,8 +18,10 @@ pub struct Reply {
     pub command: CommandId,
     /// The outcome that answered.
     pub outcome: OutcomeId,
-    /// The event emitted, with one value for each of its fields.
+    /// The first event of the addressed row, with one value for each of its fields.
     pub event: Option<(EventId, Vec<Option<Value>>)>,
+    /// All other events.
+    pub more_events: Vec<RowEvent>,
     /// The error reported, with one value for each of its fields.
     pub error: Option<(ErrorId, Vec<Option<Value>>)>,
 }
@@ -27,7 +30,13 @@ impl Reply {
     /// Creates the reply for the result of `command`.
     #[must_use]
     pub fn from_step(command: CommandId, step: &StepResult) -> Self {
-        Self { command, outcome: step.outcome, event: step.event.clone(), error: step.error.clone() }
+        Self {
+            command,
+            outcome: step.outcome,
+            event: step.event.clone(),
+            more_events: step.more_events.clone(),
+            error: step.error.clone(),
+        }
     }
 }
 
@@ -68,6 +77,22 @@ pub fn encode_reply(system: &System, reply: &Reply) -> Json {
     if let Some((id, values)) = &reply.error {
         object.insert("error".to_owned(), encode_payload(system, &system.errors[id.0], values));
     }
+    if !reply.more_events.is_empty() {
+        object.insert(
+            "more_events".to_owned(),
+            reply.more_events.iter().map(|event| encode_row_event(system, event)).collect(),
+        );
+    }
+    Json::Object(object)
+}
+
+fn encode_row_event(system: &System, RowEvent { row, event: (id, values) }: &RowEvent) -> Json {
+    let mut object = Map::new();
+    if let Some((entity, key)) = row {
+        let entity = system.entity(*entity);
+        object.insert("row".to_owned(), named(&entity.name.text, encode_value(system, &entity.key.ty, key)));
+    }
+    object.insert("event".to_owned(), encode_payload(system, &system.events[id.0], values));
     Json::Object(object)
 }
 

@@ -12,6 +12,7 @@ mod error;
 mod message;
 mod object;
 mod reply;
+mod row_events;
 mod wire_type;
 
 pub use error::WireError;

@@ -3,7 +3,7 @@
 use super::super::Value;
 use super::column::ObjectShape;
 use super::decode::{DecodeContext, ValueSeed};
-use crate::ir::{Command, Field, Payload};
+use crate::ir::{Command, Entity, Field, Payload};
 use serde::de::{DeserializeSeed, Deserializer, Error, MapAccess, Visitor};
 use std::fmt;
 
@@ -84,6 +84,8 @@ impl<T, F: Fn(&str) -> Option<T>> Visitor<'_> for KeySeed<'_, F> {
 pub(super) enum NamedItems<'a> {
     Commands(&'a [Command]),
     Payloads(&'a [Payload]),
+    /// The value is the key of a row, not an object.
+    Entities(&'a [Entity]),
 }
 
 impl<'a> NamedItems<'a> {
@@ -91,6 +93,7 @@ impl<'a> NamedItems<'a> {
         match self {
             Self::Commands(commands) => commands.iter().position(|command| command.name.text == name),
             Self::Payloads(payloads) => payloads.iter().position(|payload| payload.name.text == name),
+            Self::Entities(entities) => entities.iter().position(|entity| entity.name.text == name),
         }
     }
 
@@ -98,6 +101,7 @@ impl<'a> NamedItems<'a> {
         match self {
             Self::Commands(commands) => (&commands[index].name.text, &commands[index].inputs),
             Self::Payloads(payloads) => (&payloads[index].name.text, &payloads[index].fields),
+            Self::Entities(entities) => (&entities[index].name.text, std::slice::from_ref(&entities[index].key)),
         }
     }
 
@@ -105,6 +109,7 @@ impl<'a> NamedItems<'a> {
         match self {
             Self::Commands(_) => "no such command",
             Self::Payloads(_) => "no such name",
+            Self::Entities(_) => "no such entity",
         }
     }
 }
@@ -139,8 +144,14 @@ impl<'de> Visitor<'de> for SingleKeySeed<'_> {
         let Some(index) = map.next_key_seed(key)? else { return Err(reader.wrong(ONE_KEY)) };
         let (name, fields) = named.fields(index);
         let path = reader.key(name);
-        let values =
-            map.next_value_seed(ObjectSeed { reader: reader.under(&path), columns: ObjectShape::Fields(fields) })?;
+        let values = match named {
+            NamedItems::Entities(_) => {
+                vec![Some(map.next_value_seed(ValueSeed::new(reader.under(&path), &fields[0].ty))?)]
+            }
+            _ => {
+                map.next_value_seed(ObjectSeed { reader: reader.under(&path), columns: ObjectShape::Fields(fields) })?
+            }
+        };
         let other = KeySeed { reader, find: |_: &str| Some(()), unknown: ONE_KEY };
         if map.next_key_seed(other)?.is_some() { Err(reader.wrong(ONE_KEY)) } else { Ok((index, values)) }
     }

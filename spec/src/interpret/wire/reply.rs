@@ -4,13 +4,14 @@ use super::super::Value;
 use super::decode::{DecodeContext, ValueSeed};
 use super::message::Reply;
 use super::object::{KeySeed, NamedItems, SingleKeySeed, TWICE};
+use super::row_events::RowEventsSeed;
 use super::wire_type::WireType;
 use crate::ir::{CommandId, ErrorId, EventId, OutcomeId};
 use serde::de::{DeserializeSeed, Deserializer, Error, MapAccess, Visitor};
 use std::fmt;
 
-/// The keys of a reply: two names, then two payloads.
-const KEYS: [&str; 4] = ["command", "outcome", "event", "error"];
+/// The keys of a reply: two names, two payloads, and a list.
+const KEYS: [&str; 5] = ["command", "outcome", "event", "error", "more_events"];
 
 pub(super) struct ReplySeed<'a>(pub(super) DecodeContext<'a>);
 
@@ -34,13 +35,18 @@ impl<'de> Visitor<'de> for ReplySeed<'_> {
         let system = self.0.system;
         let carriers = [NamedItems::Payloads(&system.events), NamedItems::Payloads(&system.errors)];
         let (mut names, mut carried) = ([None, None], [None, None]);
-        let find = |name: &str| KEYS.iter().position(|key| *key == name);
+        let mut more_events = None;
+        let find = |name: &str| {
+            KEYS.iter().position(|key| *key == name && (name != "more_events" || system.has_more_events()))
+        };
         while let Some(index) = map.next_key_seed(KeySeed { reader: self.0, find, unknown: "unknown key" })? {
             let path = self.0.key(KEYS[index]);
             let reader = self.0.under(&path);
             let is_twice = if index < names.len() {
                 let name = ValueSeed { reader, wire_type: WireType::Text, optional: false };
                 names[index].replace(map.next_value_seed(name)?).is_some()
+            } else if KEYS[index] == "more_events" {
+                more_events.replace(map.next_value_seed(RowEventsSeed(reader))?).is_some()
             } else {
                 let payload = SingleKeySeed { reader, named: carriers[index - names.len()] };
                 carried[index - names.len()].replace(map.next_value_seed(payload)?).is_some()
@@ -56,7 +62,7 @@ impl<'de> Visitor<'de> for ReplySeed<'_> {
         let outcome = OutcomeId(self.choice("outcome", outcome.as_ref(), outcomes)?);
         let event = event.map(|(index, values)| (EventId(index), values));
         let error = error.map(|(index, values)| (ErrorId(index), values));
-        Ok(Reply { command, outcome, event, error })
+        Ok(Reply { command, outcome, event, more_events: more_events.unwrap_or_default(), error })
     }
 }
 

@@ -14,6 +14,7 @@ pub(super) enum WireType<'a> {
     State(&'a [State]),
     Record(&'a [Field]),
     List(&'a Type),
+    Set(&'a Type),
 }
 
 impl<'a> WireType<'a> {
@@ -25,6 +26,7 @@ impl<'a> WireType<'a> {
             Type::Timestamp => Self::Instant,
             Type::Json => Self::Any,
             Type::List(item) => Self::List(item),
+            Type::Set(item) => Self::Set(item),
             Type::Ref(entity) => Self::new(system, system.identity(*entity)),
             Type::Named(id) => match &system.type_def(*id).kind {
                 TypeKind::Newtype(_, Some(range)) => Self::Int(Some(*range)),
@@ -47,7 +49,7 @@ impl<'a> WireType<'a> {
             Self::Variant(variants) => one_of(variants.iter().map(|(name, _)| name)),
             Self::State(states) => one_of(states.iter().map(|state| &state.name)),
             Self::Record(_) => "an object is expected".to_owned(),
-            Self::List(_) => "a list is expected".to_owned(),
+            Self::List(_) | Self::Set(_) => "a list is expected".to_owned(),
         }
     }
 

@@ -34,7 +34,7 @@ pub(super) fn simple(system: &System, ty: &Type) -> Value {
         (Type::Int, _) => 1.clamp(range(system, ty).low, range(system, ty).high).into(),
         (Type::String, _) => "a b".into(),
         (Type::Timestamp, _) => "1970-01-01T00:00:00Z".into(),
-        (Type::List(_), _) => json!([]),
+        (Type::List(_) | Type::Set(_), _) => json!([]),
         (_, Some(TypeKind::Enum(_))) => variants(system, ty).into_iter().next().into(),
         (_, Some(TypeKind::Record(fields))) => {
             fields.iter().filter(|it| !it.optional).map(|it| (it.wire.clone(), simple(system, &it.ty))).collect()
@@ -57,7 +57,10 @@ pub(super) fn misfit(systems: [&System; 2], old: &Type, new: &Type) -> Option<Va
             let (old, new) = (range(from, old), range(to, new));
             [old.low, old.high].into_iter().find(|limit| !new.contains(*limit)).map(Value::from)
         }
-        (Type::List(old), _, Type::List(new), _) => misfit(systems, old, new).map(|item| json!([item])),
+        (Type::List(old), _, Type::Set(_), _) => Some(json!([simple(from, old), simple(from, old)])),
+        (Type::List(old) | Type::Set(old), _, Type::List(new) | Type::Set(new), _) => {
+            misfit(systems, old, new).map(|item| json!([item]))
+        }
         (_, Some(TypeKind::Enum(_)), _, Some(TypeKind::Enum(_))) => {
             variants(from, old).into_iter().find(|name| !variants(to, new).contains(name)).map(Value::from)
         }

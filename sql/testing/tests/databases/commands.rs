@@ -5,7 +5,15 @@ use selvedge_sql::{Backend, Database};
 use selvedge_sql_testing::stock::{AnyItem, Delist, List, Outcome, Release, Remove, Reserve, Restock, StockStore};
 use sqlx::Pool;
 
-on_both!(transactions, keys, failed_delivery, many_rows_in_one_step, changed_schemas, illegal_rows);
+on_both!(
+    transactions,
+    keys,
+    failed_delivery,
+    events_of_several_rows,
+    many_rows_in_one_step,
+    changed_schemas,
+    illegal_rows
+);
 
 pub(crate) async fn listed<B: Backend>(pool: &Pool<B>, stock: i64) -> Database<StockStore, B> {
     let database = open::<StockStore, B>(pool, STOCK).await;
@@ -110,4 +118,23 @@ async fn illegal_rows<B: Backend>(pool: Pool<B>) {
     fails(database.get::<AnyItem>("Item", 5).await, "row 5 of the table `item`");
     fails(database.get::<AnyItem>("Itme", 1).await, "no entity `Itme`");
     assert!(matches!(database.get("Item", 1).await, Ok(Some(AnyItem::OnSale(_)))));
+}
+
+mod printer {
+    selvedge::lifecycle!(file = "../../examples/lifecycles/printer.life");
+}
+
+async fn events_of_several_rows<B: Backend>(pool: Pool<B>) {
+    use printer::{Command, Install, PrinterStore, Retire, Send};
+    let database = open::<PrinterStore, B>(&pool, include_str!("../../../../examples/lifecycles/printer.life")).await;
+    let send = |job| Command::from(Send { printer: 1, job });
+    for command in [Install { printer: 1 }.into(), send(9), send(4)] {
+        assert_eq!(database.run(command).await.unwrap().error, None);
+    }
+    assert_eq!(outbox(&database).await.len(), 4);
+    let reply = database.run_once("k", Retire { printer: 1 }).await.unwrap();
+    assert_eq!(database.run_once("k", Retire { printer: 1 }).await.unwrap(), reply);
+    let rows: Vec<_> =
+        outbox(&database).await.iter().map(|message| format!("{} {}", message.entity, message.key)).collect();
+    assert_eq!(rows, ["Printer 1", "Job 4", "Job 9"]);
 }

@@ -4,6 +4,7 @@ use crate::limits::Stop;
 use crate::liveness::WorldGraph;
 use crate::liveness::budget::SearchBudget;
 use crate::liveness::lasso::*;
+use crate::liveness::obligations::Recurrence;
 use crate::state_graph::{Action, Delivery, Edge, StateGraph, SystemState};
 use crate::subject::OpaqueWorld;
 use selvedge_spec::ir::{CommandId, Fairness, OutcomeId};
@@ -78,7 +79,11 @@ fn lasso_exists(graph: &ProductGraph<'_>, obligations: &Obligations, constraints
         }
         let is_pending = worlds.iter().all(|world| obligations.pending[*world as usize]);
         let has_stem = reachable_pending.iter().any(|is_reachable| is_reachable[worlds[0] as usize]);
-        is_strongly_connected && is_pending && has_stem && status.is_fair(constraints)
+        let recurs = obligations.recurrences.iter().all(|pair| {
+            let mut visited = worlds.iter().map(|world| pair[*world as usize]);
+            visited.clone().any(|it| it.is_response) || visited.all(|it| !it.is_request)
+        });
+        recurs && is_strongly_connected && is_pending && has_stem && status.is_fair(constraints)
     })
 }
 
@@ -94,13 +99,22 @@ fn a_lasso_is_found_exactly_if_one_exists() {
         let assumptions: Vec<Fairness> = (0..2)
             .filter_map(|command| {
                 let strong = random.below(2) == 0;
-                (random.below(3) > 0).then_some(Fairness { strong, command: CommandId(command), outcome: None })
+                (random.below(3) > 0).then_some(Fairness {
+                    strong,
+                    command: CommandId(command),
+                    outcome: None,
+                    alternatives: Vec::new(),
+                    any_row: false,
+                })
             })
             .collect();
         let constraints = FairnessConstraints::new(&assumptions, &[0, 0, 0]);
         let pending: Vec<bool> = (0..WORLDS).map(|_| random.below(4) > 0).collect();
         let starts = pending.iter().map(|is_pending| *is_pending && random.below(2) == 0).collect();
-        let obligations = Obligations { pending, starts };
+        let pairs = random.below(3);
+        let mut recurrence = || Recurrence { is_request: random.below(2) == 0, is_response: random.below(4) == 0 };
+        let recurrences = (0..pairs).map(|_| (0..WORLDS).map(|_| recurrence()).collect()).collect();
+        let obligations = Obligations { pending, starts, recurrences };
         let found = Lasso::find(&graph, &obligations, &constraints).expect("the lasso is valid");
         let expected = lasso_exists(&graph, &obligations, &constraints);
         assert_eq!(found.is_some(), expected, "{assumptions:?}");
@@ -113,7 +127,8 @@ fn a_lasso_is_found_exactly_if_one_exists() {
 #[test]
 fn a_search_ends_when_its_time_is_over() {
     let mut random = Random(11);
-    let assumptions = [Fairness { strong: true, command: CommandId(0), outcome: None }];
+    let assumptions =
+        [Fairness { strong: true, command: CommandId(0), outcome: None, alternatives: Vec::new(), any_row: false }];
     let constraints = FairnessConstraints::new(&assumptions, &[0, 0, 0]);
     let mut ended = 0;
     let mut complete = 0;
@@ -160,9 +175,10 @@ fn an_invalid_lasso_is_rejected() {
     let parts: [&dyn WorldGraph; 1] = [&states];
     let budget = SearchBudget::new(&|| None, 1);
     let graph = ProductGraph::new(&parts, &budget).unwrap();
-    let assumptions = [Fairness { strong: false, command: CommandId(1), outcome: None }];
+    let assumptions =
+        [Fairness { strong: false, command: CommandId(1), outcome: None, alternatives: Vec::new(), any_row: false }];
     let constraints = FairnessConstraints::new(&assumptions, &[0, 0]);
-    let obligations = Obligations { pending: vec![true; 3], starts: vec![true, false, false] };
+    let obligations = Obligations { pending: vec![true; 3], starts: vec![true, false, false], recurrences: Vec::new() };
     let step = |from, to| graph.steps(from).find(|step| step.to == to).unwrap();
     let valid = Lasso { start: 0, stem: vec![step(0, 1)], cycle: vec![step(1, 2), step(2, 1)] };
     assert!(valid.is_valid(&graph, &obligations, &constraints));
@@ -174,6 +190,7 @@ fn an_invalid_lasso_is_rejected() {
     for invalid in [unfair, not_closed, disconnected, not_from_the_start, no_such_step] {
         assert!(!invalid.is_valid(&graph, &obligations, &constraints), "{invalid:?}");
     }
-    let fulfilled = Obligations { pending: vec![true, false, true], starts: vec![true, false, false] };
+    let fulfilled =
+        Obligations { pending: vec![true, false, true], starts: vec![true, false, false], recurrences: Vec::new() };
     assert!(!valid.is_valid(&graph, &fulfilled, &constraints), "the obligation is fulfilled on the stem");
 }

@@ -37,10 +37,8 @@ pub(super) fn path_section(path: &[StepReport], title: &str, ending: &PathEnd) -
 
 fn step(out: &mut String, number: usize, step: &StepReport) {
     let _ = writeln!(out, "<li><p>{}</p>\n<p>{}</p>", code(&step.command), text(&step_result(step)));
-    for (word, message) in [("emits", &step.event), ("reports", &step.error)] {
-        if let Some(message) = message {
-            let _ = writeln!(out, "<p>{word} {}</p>", code(message));
-        }
+    for (word, message) in step.messages() {
+        let _ = writeln!(out, "<p>{word} {}</p>", code(message));
     }
     if !step.changes.is_empty() {
         let mut table =

@@ -98,10 +98,8 @@ impl SequenceDrawing<'_> {
         self.changes(step);
         self.y += 18;
         self.text("q-outcome", step.outcome_text());
-        for (word, message) in [("emits", &step.event), ("reports", &step.error)] {
-            if let Some(message) = message {
-                self.text("q-input", &format!("{word} {}", message.split('(').next().unwrap_or_default()));
-            }
+        for (word, message) in step.messages() {
+            self.text("q-input", &format!("{word} {}", message.split('(').next().unwrap_or_default()));
         }
         self.arrow("q-reply", x, CLIENT);
     }

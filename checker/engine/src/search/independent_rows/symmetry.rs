@@ -211,6 +211,10 @@ pub(super) fn distinguishes_keys(condition: &Expr) -> bool {
         Expr::Convert(_, inner) | Expr::Not(inner) | Expr::Quantified { body: inner, .. } => distinguishes_keys(inner),
         Expr::All(parts) | Expr::Any(parts) => parts.iter().any(distinguishes_keys),
         Expr::Count(rows) => distinguishes_keys(&rows.condition),
+        Expr::Elements(elements) => {
+            elements.paths().any(|path| leads_to_key(path) || path.root.is_other())
+                || distinguishes_keys(&elements.condition)
+        }
         // A sum of keys, or a condition on distinct keys, depends on their values.
         Expr::Sum(path, rows) | Expr::Unique(path, rows) => {
             leads_to_key(path) || path.root.is_other() || distinguishes_keys(&rows.condition)

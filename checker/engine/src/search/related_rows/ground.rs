@@ -2,9 +2,11 @@
 //! chain with one operand for each identity.
 
 use crate::search::related_rows::identities::{Identities, Identity};
-use crate::search::related_rows::terms::{Operator, Term, Terms};
+use crate::search::related_rows::terms::{Combiner, Operator, Term, Terms, narrow};
 use selvedge_spec::interpret::{Input, Value};
-use selvedge_spec::ir::{Comparison, EntityId, Expr, Lookup, Path, Root, Rows, Slot, Step, System, ValueExpr};
+use selvedge_spec::ir::{
+    Comparison, Elements, EntityId, Expr, ListQuery, Lookup, Path, Root, Rows, Slot, Step, System, ValueExpr,
+};
 
 /// A row that a step may change.
 pub(super) struct RowWrite {
@@ -13,6 +15,8 @@ pub(super) struct RowWrite {
     pub(super) when: Term,
     /// The new results of [`Operator::Exists`] and [`Operator::Column`].
     pub(super) values: Vec<(Operator, Term)>,
+    /// The values in the events of an `also`.
+    pub(super) sent: Vec<Term>,
 }
 
 /// The scope in which expressions are grounded.
@@ -25,13 +29,15 @@ pub(super) struct Grounder<'a> {
     pub(super) row: Option<Identity>,
     /// The rows that quantifiers bind, outermost first.
     pub(super) bound: Vec<Identity>,
+    /// The number of bound elements of lists.
+    elements: u32,
     /// The changes of the step, while a rule over steps is grounded. Such a rule reads the world after the step.
     pub(super) writes: Vec<RowWrite>,
 }
 
 impl<'a> Grounder<'a> {
     pub(super) fn new(system: &'a System, identities: &'a Identities, terms: &'a mut Terms) -> Self {
-        Self { system, identities, terms, input: None, row: None, bound: Vec::new(), writes: Vec::new() }
+        Self { system, identities, terms, input: None, row: None, bound: Vec::new(), elements: 0, writes: Vec::new() }
     }
 
     /// Grounds a condition or an operand.
@@ -40,6 +46,7 @@ impl<'a> Grounder<'a> {
             Expr::Literal(literal) => return self.terms.value(Some(literal.into())),
             Expr::Path(path) => return self.present(path),
             Expr::Convert(_, inner) => return self.expr(inner),
+            Expr::Elements(elements) => return self.over_elements(elements),
             Expr::Gone => return Term::FALSE,
             Expr::Is(path, true) => (Operator::IsSome, vec![self.path(path)]),
             Expr::Is(path, false) => (Operator::Not, vec![self.expr(&Expr::Is(path.clone(), true))]),
@@ -79,12 +86,48 @@ impl<'a> Grounder<'a> {
             ValueExpr::Literal(literal) => self.terms.value(Some(literal.into())),
             ValueExpr::Path(path) => self.path(path),
             ValueExpr::Number(number) => self.expr(number),
+            ValueExpr::List(list, edits) => edits.iter().fold(self.value(list), |list, (edit, element)| {
+                let element = self.value(element);
+                self.terms.apply(Operator::Edit(*edit), &[list, element])
+            }),
             ValueExpr::Absent => Term::ABSENT,
             ValueExpr::Record(_, fields) => {
                 let fields: Vec<Term> = fields.iter().map(|field| self.value(field)).collect();
                 self.terms.apply(Operator::Record, &fields)
             }
         }
+    }
+
+    fn over_elements(&mut self, elements: &Elements) -> Term {
+        let combiner = match elements.query {
+            ListQuery::All => Combiner::All,
+            ListQuery::Some => Combiner::Any,
+            ListQuery::First => Combiner::First,
+            ListQuery::Count | ListQuery::Sum(_) => Combiner::Sum,
+        };
+        self.each_element(combiner, &elements.list, |this| {
+            let holds = this.expr(&elements.condition);
+            let summand = match &elements.query {
+                ListQuery::Count => this.terms.number(1),
+                ListQuery::Sum(path) => this.present(path),
+                _ => return holds,
+            };
+            this.branch(holds, summand, Term::ABSENT)
+        })
+    }
+
+    /// Binds an element of a list while `ground` runs. The term is unrolled as soon as the list is known.
+    pub(super) fn each_element(
+        &mut self,
+        combiner: Combiner,
+        list: &Path,
+        ground: impl FnOnce(&mut Self) -> Term,
+    ) -> Term {
+        let list = self.present(list);
+        self.elements += 1;
+        let body = ground(self);
+        self.elements -= 1;
+        self.terms.apply(Operator::Each(combiner, self.elements), &[list, body])
     }
 
     pub(super) fn branch(&mut self, condition: Term, then: Term, otherwise: Term) -> Term {
@@ -142,6 +185,8 @@ impl<'a> Grounder<'a> {
                 self.input.map_or(Term::ERROR, |input| self.terms.value(input.0[*index].clone()))
             }
             (_, Step::Field(index)) => self.terms.apply(Operator::Field(*index), &[value]),
+            (Root::Element(depth), _) => self.terms.apply(Operator::Element(narrow(*depth)), &[]),
+            (_, Step::Element) => Term::ERROR,
             (Root::Key(_, key), _) => self.expr(key),
             (Root::Bound(depth), Step::Slot(Slot::Key)) => {
                 self.terms.value(Some(self.identities.key(self.bound[*depth]).1.clone()))

@@ -7,7 +7,7 @@ use crate::search::related_rows::identities::Identity;
 use crate::search::related_rows::terms::{Operator, Term, narrow};
 use crate::task::Task;
 use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::{Change, CommandId, Effect, Expr, OutcomeId, RuleBody, RunBody, Slot, Target};
+use selvedge_spec::ir::{Change, CommandId, Effect, Expr, OutcomeId, RelatedChange, RuleBody, RunBody, Slot, Target};
 
 impl<'a> Grounder<'a> {
     pub(super) fn tuple(&mut self, parts: &[Term]) -> Term {
@@ -28,7 +28,7 @@ impl<'a> Grounder<'a> {
     pub(super) fn obligation_key(&mut self, rule: &RunBody, row: Option<Identity>) -> Term {
         self.bound.extend(row);
         let exists = row.map_or(Term::TRUE, |row| self.terms.apply(Operator::Exists(row), &[]));
-        let values = self.conditions_key(rule.premise.iter().chain([&rule.goal]));
+        let values = self.conditions_key(rule.conditions());
         self.branch(exists, values, Term::ABSENT)
     }
 
@@ -73,26 +73,31 @@ impl<'a> Grounder<'a> {
                 Target::One(lookup) => {
                     let (named, candidates) = self.candidates(lookup);
                     key.push(named);
-                    writes.extend(candidates.into_iter().map(|(row, when)| self.write(also.change(), row, when)));
+                    writes.extend(candidates.into_iter().map(|(row, when)| self.related_write(also, row, when)));
                 }
                 Target::Each { entity, condition } => writes.extend(self.each_row(*entity, |this, row, exists| {
                     let condition = this.expr(condition);
                     let when = this.branch(exists, condition, Term::FALSE);
-                    this.write(also.change(), row, when)
+                    this.related_write(also, row, when)
                 })),
             }
             // The values decide whether the creation of a row fails, also if its identity is not known yet.
             if matches!(also.target, Target::One(_)) {
-                key.extend(also.sets.iter().map(|set| self.value(&set.value)));
+                key.extend(also.sources().map(|source| self.value(source)));
             }
         }
         for write in &writes[1..] {
-            let values = write.values.iter().map(|(_, value)| *value);
+            let values = write.values.iter().map(|(_, value)| *value).chain(write.sent.iter().copied());
             let parts: Vec<Term> = values.chain([self.content(write.identity)]).collect();
             let changed = self.tuple(&parts);
             key.push(self.branch(write.when, changed, Term::ABSENT));
         }
         writes
+    }
+
+    fn related_write(&mut self, also: &RelatedChange, identity: Identity, when: Term) -> RowWrite {
+        let sent = also.emits.iter().flat_map(|emission| &emission.payload).map(|value| self.value(value)).collect();
+        RowWrite { sent, ..self.write(also.change(), identity, when) }
     }
 
     fn write(&mut self, change: Change<'_>, identity: Identity, when: Term) -> RowWrite {
@@ -113,7 +118,7 @@ impl<'a> Grounder<'a> {
         };
         values.extend(change.clears.iter().map(|field| (column(Slot::Field(*field)), Term::ABSENT)));
         values.extend(change.sets.iter().map(|set| (column(Slot::Field(set.field)), self.value(&set.value))));
-        RowWrite { identity, when, values }
+        RowWrite { identity, when, values, sent: Vec::new() }
     }
 
     /// Adds to a key the values of the rules over steps that read other rows. The key decides all others already.

@@ -6,7 +6,7 @@
 //! world, it also matters in the first world with the same probe value.
 
 use crate::search::related_rows::ground::Grounder;
-use crate::search::related_rows::terms::{Operator, Term};
+use crate::search::related_rows::terms::{Combiner, Operator, Term};
 use selvedge_spec::ir::{Command, Comparison, EntityId, Expr, Path, Root, Slot, Target, ValueExpr};
 
 impl Grounder<'_> {
@@ -70,6 +70,11 @@ impl Grounder<'_> {
             Expr::Quantified { entity, body, .. } => {
                 values.push(self.operands_of_rows(Operator::Set, *entity, body, None));
             }
+            Expr::Elements(elements) => values.push(self.each_element(Combiner::Tuple, &elements.list, |this| {
+                let mut values = Vec::from_iter(elements.summand().map(|path| this.present(path)));
+                this.operands(&elements.condition, &mut values);
+                this.tuple(&values)
+            })),
             Expr::Count(rows) => {
                 values.push(self.operands_of_rows(Operator::Multiset, rows.entity, &rows.condition, None));
             }

@@ -2,7 +2,8 @@
 //!
 //! Each rewrite keeps the term's result in every world, also where that result is a failure.
 
-use crate::search::related_rows::terms::{Constant, Operator, Term, Terms};
+use crate::search::related_rows::terms::{Combiner, Constant, Operator, Term, Terms};
+use crate::support::fast_map::Map;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::Arithmetic;
 
@@ -10,9 +11,6 @@ impl Terms {
     /// Applies an operator to its operands.
     pub(super) fn apply(&mut self, operator: Operator, operands: &[Term]) -> Term {
         match (operator, operands) {
-            (Operator::Tuple | Operator::Content(_) | Operator::Exists(_) | Operator::Column(..), _) => {
-                self.intern(operator, operands)
-            }
             (Operator::Set | Operator::Multiset, _) => {
                 let (mut open, mut known) = self.open_and_known(operands);
                 known.dedup_by(|one, other| operator == Operator::Set && one == other);
@@ -23,7 +21,19 @@ impl Terms {
             (Operator::If, [Term::TRUE, result, _] | [Term::FALSE, _, result]) => *result,
             (Operator::If, [condition, ..]) if self.first_read(*condition).is_none() => Term::ERROR,
             (Operator::If, [condition, then, otherwise]) if then == otherwise && !self.may_fail(*condition) => *then,
-            (Operator::If, _) => self.intern(operator, operands),
+            (Operator::Each(combiner, depth), [list, body]) if self.first_read(*list).is_none() => {
+                self.each(combiner, depth, *list, *body)
+            }
+            (
+                Operator::If
+                | Operator::Each(..)
+                | Operator::Tuple
+                | Operator::Content(_)
+                | Operator::Exists(_)
+                | Operator::Column(..)
+                | Operator::Element(_),
+                _,
+            ) => self.intern(operator, operands),
             _ if operands.contains(&Term::ERROR) => Term::ERROR,
             (Operator::Sum, _) => self.sum(operands),
             (Operator::Unique, _) => self.unique(operands),
@@ -42,6 +52,14 @@ impl Terms {
 
     fn as_number(&self, term: Term) -> Option<i128> {
         if let Constant::Number(number) = self.as_constant(term)? { Some(*number) } else { None }
+    }
+
+    fn as_value(&self, term: Term) -> Option<Value> {
+        match self.as_constant(term)? {
+            Constant::Value(value) => Some(value.clone()),
+            Constant::Number(number) => Some(Value::Int((*number).try_into().ok()?)),
+            Constant::Absent | Constant::Error => None,
+        }
     }
 
     /// Builds `&&` or `||`: flat, without repeated and neutral operands, and up to the first one that decides it.
@@ -68,6 +86,41 @@ impl Terms {
             [only] => only,
             _ => self.intern(operator, &kept),
         }
+    }
+
+    /// Unrolls [`Operator::Each`] for a constant list.
+    fn each(&mut self, combiner: Combiner, depth: u32, list: Term, body: Term) -> Term {
+        let Some(Value::List(items)) = self.as_value(list) else { return Term::ERROR };
+        let (operator, most) = match combiner {
+            Combiner::All => (Operator::All, items.len()),
+            Combiner::Any => (Operator::Any, items.len()),
+            Combiner::Sum => (Operator::Sum, items.len()),
+            Combiner::Tuple => (Operator::Tuple, items.len()),
+            Combiner::First => (Operator::Any, 1),
+        };
+        let mut results = Vec::new();
+        for item in items.iter().take(most) {
+            let element = (self.intern(Operator::Element(depth), &[]), self.value(Some(item.clone())));
+            results.push(self.replace(body, depth, &mut Map::from_iter([element])));
+        }
+        self.apply(operator, &results)
+    }
+
+    /// Replaces the element of this depth. `done` maps it to its value, and collects the results for other terms.
+    fn replace(&mut self, term: Term, depth: u32, done: &mut Map<Term, Term>) -> Term {
+        if let Some(result) = done.get(&term) {
+            return *result;
+        }
+        let operator = self.operator(term);
+        // A written value can bind the same depth again. It reads no element from outside.
+        if self.first_read(term).is_none() || matches!(operator, Operator::Each(_, own) if own == depth) {
+            return term;
+        }
+        let mut operands = self.operands(term).to_vec();
+        operands.iter_mut().for_each(|operand| *operand = self.replace(*operand, depth, done));
+        let result = self.apply(operator, &operands);
+        done.insert(term, result);
+        result
     }
 
     /// Builds a sum with one constant, which comes last.
@@ -114,13 +167,13 @@ impl Terms {
                 let Constant::Value(Value::Record(fields)) = self.as_constant(*record)? else { return None };
                 self.value(fields[index].clone())
             }
+            (Operator::Edit(edit), [list, element]) => {
+                self.value(self.as_value(*list)?.edited([(edit, self.as_value(*element)?)]))
+            }
             (Operator::Record, fields) => {
-                let fields = fields.iter().map(|field| match self.as_constant(*field)? {
-                    Constant::Value(value) => Some(Some(value.clone())),
-                    Constant::Number(number) => Some(Some(Value::Int((*number).try_into().ok()?))),
-                    Constant::Absent => Some(None),
-                    Constant::Error => None,
-                });
+                let fields = fields
+                    .iter()
+                    .map(|field| if *field == Term::ABSENT { Some(None) } else { self.as_value(*field).map(Some) });
                 self.value(Some(Value::Record(fields.collect::<Option<_>>()?)))
             }
             _ => return None,

@@ -7,7 +7,7 @@ use crate::search::related_rows::identities::{Identities, Identity, IdentitySet}
 use crate::support::fast_map::{Map, hash};
 use hashbrown::HashTable;
 use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::{Arithmetic, Comparison, Slot};
+use selvedge_spec::ir::{Arithmetic, Comparison, ListEdit, Slot};
 use std::borrow::Cow;
 
 /// The number of a term.
@@ -75,6 +75,22 @@ pub(super) enum Operator {
     Multiset,
     /// The same without duplicates.
     Set,
+    /// The element that the enclosing [`Operator::Each`] of this depth binds.
+    Element(u32),
+    /// The combined results of the second operand for the elements of the first. The number is the depth.
+    Each(Combiner, u32),
+    /// The first operand, a list, after an edit by the second.
+    Edit(ListEdit),
+}
+
+/// The way in which [`Operator::Each`] combines its results: as the operator of that name does, or by taking the first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(super) enum Combiner {
+    All,
+    Any,
+    Sum,
+    Tuple,
+    First,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -186,8 +202,9 @@ impl Terms {
             start: narrow(self.operands.len()),
             end: narrow(self.operands.len() + operands.len()),
             reads: first.map_or(0, |identity| 1 << identity),
-            first,
-            may_fail: matches!(operator, Operator::Present | Operator::Record | Operator::Field(_)),
+            // An element is no constant. Its list comes first in the term, so that no search asks for this identity.
+            first: first.or(matches!(operator, Operator::Element(_)).then_some(Identity::MAX)),
+            may_fail: matches!(operator, Operator::Edit(_) | Operator::Present | Operator::Record | Operator::Field(_)),
         };
         for operand in operands.iter().map(|operand| self.data(*operand)) {
             data.reads |= operand.reads;

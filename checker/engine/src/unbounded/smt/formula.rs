@@ -189,7 +189,9 @@ impl SmtScript<'_> {
             Root::Basis => self.refuse("`basis`"),
             Root::Bound(depth) => scope.keys[*depth].clone(),
             Root::Other(lookup) => self.path(&lookup.key, 0, scope).1,
-            Root::Row | Root::Before | Root::After | Root::Input | Root::Key(..) => scope.key.clone(),
+            Root::Row | Root::Before | Root::After | Root::Input | Root::Key(..) | Root::Element(_) => {
+                scope.key.clone()
+            }
         };
         self.name_key(entity, &key);
         (entity, key, scope.after && *root != Root::Before)

@@ -2,6 +2,7 @@
 
 use super::formula::TermScope;
 use super::{and, between, integer, or};
+use crate::unbounded::lists::NEEDS_A_BOUND;
 use crate::unbounded::places::{PathRoots, ValuePlaces, ValueSort, number};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{Change, CommandId, Effect, EntityId, OutcomeId, Rule, RuleBody, RuleKind, Target, ValueExpr};
@@ -253,6 +254,7 @@ impl<'a> SmtScript<'a> {
     fn write(&mut self, place: usize, source: &ValueExpr, scope: &TermScope, writes: &mut Vec<(RowFunction, String)>) {
         writes.push((RowFunction::Has(place), (*source != ValueExpr::Absent).to_string()));
         match source {
+            ValueExpr::List(..) => unreachable!("{NEEDS_A_BOUND}"),
             ValueExpr::Absent => {}
             ValueExpr::Literal(literal) => writes.push((RowFunction::At(place), self.literal(&literal.into()))),
             ValueExpr::Number(number) => writes.push((RowFunction::At(place), self.operand(number, scope))),

@@ -1,0 +1,68 @@
+//! The built-in rule `events_rebuild_rows`: a row's events suffice to compute its new content, in the columns that views
+//! show. The first event describes the change, and a consumer must not mistake a later one for another change.
+
+use crate::rules::Builtin;
+use crate::rules::evaluate::Evaluator;
+use crate::rules::observed_step::{ObservedStep, agree_in};
+use selvedge_spec::interpret::{self, FoldError, Value};
+use selvedge_spec::ir::{EntityId, EventId};
+
+type Event = (EventId, Vec<Option<Value>>);
+
+impl Evaluator<'_> {
+    /// Checks the addressed row, and each other row with events. The rule does not apply to a system without events,
+    /// and not to outcomes that the declaration exempts.
+    pub(super) fn events_rebuild_rows(&mut self, step: &ObservedStep<'_>) {
+        let (system, reply) = (self.system, step.reply);
+        if system.events.is_empty() || system.is_exempt(Builtin::EventsRebuildRows.name(), reply.command, reply.outcome)
+        {
+            return;
+        }
+        let own = reply.more_events.iter().filter(|more| more.row.is_none()).map(|more| &more.event);
+        self.events_rebuild_row(step, (step.entity, step.key), &mut reply.event.iter().chain(own));
+        for of_row in reply.more_events.chunk_by(|one, next| one.row == next.row) {
+            if let Some((entity, key)) = &of_row[0].row {
+                self.events_rebuild_row(step, (*entity, key), &mut of_row.iter().map(|more| &more.event));
+            }
+        }
+    }
+
+    fn events_rebuild_row(
+        &mut self,
+        step: &ObservedStep<'_>,
+        (entity, key): (EntityId, &Value),
+        events: &mut dyn Iterator<Item = &Event>,
+    ) {
+        let Some(columns) = &self.rules.view_columns[entity.0] else { return };
+        let (system, before, after) = (self.system, step.before.row(entity, key), step.after.row(entity, key));
+        let outcome = || format!("{}.{}", system.command(step.reply.command).name, step.outcome.name);
+        let mut faults = match events.next() {
+            None if agree_in(columns, before, after) => return,
+            None => vec![format!("`{}` changed the row without an event", outcome())],
+            Some((event, payload)) => match interpret::fold_kept(system, entity, columns, before, *event, payload) {
+                Ok(row) if agree_in(columns, row.as_ref(), after) => Vec::new(),
+                Ok(_) => vec![format!("the event of `{}` describes another row than the stored one", outcome())],
+                Err(FoldError::NotCarried { .. }) => {
+                    let lacking = interpret::not_carried(system, entity, columns, before, *event, payload);
+                    lacking.iter().map(ToString::to_string).collect()
+                }
+                Err(error) => vec![error.to_string()],
+            },
+        };
+        for (event, payload) in events {
+            match interpret::fold_kept(system, entity, columns, after, *event, payload) {
+                Err(FoldError::Impossible { .. }) => {}
+                Ok(row) if agree_in(columns, row.as_ref(), after) => {}
+                _ => {
+                    let name = &system.events[event.0].name;
+                    faults.push(format!(
+                        "`{name}` only notifies in `{}`, but describes a change where it is first",
+                        outcome()
+                    ));
+                }
+            }
+        }
+        self.check(Builtin::EventsRebuildRows, step.witness, faults.is_empty(), || faults[0].clone());
+        self.graph.event_faults.extend(faults);
+    }
+}

@@ -1,0 +1,47 @@
+//! Operations on lists and sets. Terms have no operators for them, so the result for an unknown list is unknown.
+
+use super::{Evaluator, Term};
+use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::{Elements, ListEdit, ListQuery, ValueExpr};
+
+impl Evaluator<'_> {
+    pub(super) fn over_elements(&self, over: &Elements) -> Term {
+        let Some(Value::List(items)) = self.path(&over.list).value() else { return Term::Unknown };
+        let results = items.iter().map(|item| {
+            let inner = Evaluator { elements: &[self.elements, &[item]].concat(), ..*self };
+            match inner.holds(&over.condition) {
+                holds if holds == Term::Unknown || !over.is_number() => holds,
+                holds => holds.choose(over.summand().map_or(Term::Int(1), |path| inner.path(path)), Term::Int(0)),
+            }
+        });
+        match over.query {
+            ListQuery::All => Term::all(results),
+            ListQuery::Some => Term::any(results),
+            ListQuery::First => Term::any(results.take(1)),
+            ListQuery::Count | ListQuery::Sum(_) => Term::sum(results),
+        }
+    }
+
+    pub(super) fn edited(&self, list: &ValueExpr, edits: &[(ListEdit, ValueExpr)]) -> Term {
+        let edits: Option<Vec<_>> =
+            edits.iter().map(|(edit, element)| Some((*edit, self.source(element).value()?))).collect();
+        edits.and_then(|edits| self.source(list).value()?.edited(edits)).map_or(Term::Unknown, Term::Constant)
+    }
+
+    /// The condition on the element under which one edit of a known list gives the observed result.
+    pub(super) fn edit_gives(&self, list: &ValueExpr, (edit, element): &(ListEdit, ValueExpr), result: &Value) -> Term {
+        let (Some(list @ Value::List(before)), Value::List(after)) = (&self.source(list).value(), result) else {
+            return Term::Unknown;
+        };
+        let is_member = || Term::any(before.iter().map(|item| self.gives(element, Some(item))));
+        let longer = match edit {
+            ListEdit::Insert if before == after => return is_member(),
+            ListEdit::Remove if before == after => return is_member().negated(),
+            ListEdit::Append | ListEdit::Insert => after,
+            ListEdit::Remove => before,
+        };
+        let first_difference = longer.get(before.iter().zip(after.iter()).take_while(|(old, new)| old == new).count());
+        let found = first_difference.filter(|item| list.edited([(*edit, (*item).clone())]).as_ref() == Some(result));
+        found.map_or(Term::Bool(false), |item| self.gives(element, Some(item)))
+    }
+}

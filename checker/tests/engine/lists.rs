@@ -1,0 +1,122 @@
+//! Declarations with lists, sets and several events: their generated code, their events and their logs.
+
+use selvedge::{Store, wire};
+use selvedge_checker::check::{Options, check_interpreted};
+use selvedge_checker::declaration::Declaration;
+use selvedge_checker::engine::check as engine;
+use selvedge_checker::engine::subject::Generated;
+use selvedge_checker::logs::{TraceOptions, trace};
+use selvedge_checker::verdict::Verdict;
+use selvedge_spec::interpret::wire::decode_reply;
+use serde_json::json;
+
+const PRINTER: &str = include_str!("../../../examples/lifecycles/printer.life");
+const REVIEW: &str = include_str!("../../../examples/lifecycles/review.life");
+
+mod printer {
+    selvedge::lifecycle!(file = "../examples/lifecycles/printer.life");
+}
+
+mod review {
+    selvedge::lifecycle!(file = "../examples/lifecycles/review.life");
+}
+
+fn declared(text: &str) -> Declaration {
+    Declaration::parse("test.life", text, false).unwrap_or_else(|refused| panic!("{}", refused.message))
+}
+
+fn assert_holds<S: Store + 'static>(text: &str) {
+    let report = engine::check_subject(&declared(text), &engine::Options::default(), |system, commands| {
+        Generated::<S>::new(system.clone(), commands)
+    })
+    .expect("a bound");
+    assert_eq!(report.verdict, Verdict::Holds, "{:?}", report.rules);
+}
+
+#[test]
+fn the_generated_code_of_the_examples_holds() {
+    assert_holds::<printer::PrinterStore>(PRINTER);
+    assert_holds::<review::Documents>(REVIEW);
+}
+
+#[test]
+fn the_events_of_each_row_must_rebuild_it() {
+    for (text, words) in [
+        (PRINTER.replace("emit JobCancelled", "emit JobDone, emit JobCancelled"), "`Retire.retired`"),
+        (
+            REVIEW.replace("emit Submitted", "emit Submitted, emit Edited"),
+            "`Edited` only notifies in `Submit.submitted`",
+        ),
+    ] {
+        let report = check_interpreted(&declared(&text), &Options::default()).expect("a bound");
+        let rule = report.rules.iter().find(|rule| rule.name == "events_rebuild_rows").expect("it applies");
+        assert!(rule.verdict == Verdict::Violated && rule.detail.contains(words), "{rule:?}");
+    }
+}
+
+#[test]
+fn a_check_without_a_bound_names_what_needs_one() {
+    for (text, words) in [(PRINTER, "`Install` needs a bound"), (REVIEW, "test.life:9: `approvals` needs a bound")] {
+        let mut options = engine::Options::default();
+        options.unbounded.enabled = true;
+        let refusal = engine::check_interpreted(&declared(text), &options).expect_err("no verdict").message;
+        assert!(refusal.contains(words), "{refusal}");
+    }
+}
+
+#[test]
+fn both_decoders_accept_the_same_replies() {
+    let system = declared(REVIEW).system;
+    let event = |approvals| json!({ "Released": { "document": 1, "approvals": approvals } });
+    let valid = event(json!(["b", "a"]));
+    for (more, is_valid) in [
+        (json!([]), true),
+        (json!([{ "event": valid }, { "row": { "Document": 2 }, "event": valid }]), true),
+        (json!([{ "event": event(json!(["a", "b", "a"])) }]), false),
+        (json!([{ "row": { "Document": "2" }, "event": valid }]), false),
+        (json!([{ "row": { "Job": 2 }, "event": valid }]), false),
+        (json!([{ "row": null, "event": valid }]), false),
+        (json!([{ "key": 2, "event": valid }]), false),
+        (json!([{ "row": { "Document": 2 } }]), false),
+        (json!(null), false),
+    ] {
+        let reply = json!({ "command": "Submit", "outcome": "submitted", "more_events": more });
+        assert_eq!(decode_reply(&system, &reply).is_ok(), is_valid, "{reply}");
+        assert_eq!(wire::from_str::<review::Reply>(&reply.to_string()).is_ok(), is_valid, "{reply}");
+    }
+}
+
+fn is_explained(text: &str, log: &str, midway: bool) -> bool {
+    let traced = trace(&declared(text).system, log.as_bytes(), TraceOptions { midway, ..TraceOptions::default() })
+        .expect("a log");
+    assert!(traced.unreadable.is_empty(), "{traced:?}");
+    traced.unexplained.is_none()
+}
+
+#[test]
+fn a_log_with_a_wrong_event_of_another_row_is_refused() {
+    use printer::{Command, Install, PrinterStore, Retire, Send};
+    let commands: [Command; 3] =
+        [Install { printer: 1 }.into(), Send { printer: 1, job: 7 }.into(), Retire { printer: 1 }.into()];
+    let mut store = PrinterStore::new();
+    let log =
+        commands.map(|command| json!({ "command": command, "reply": store.execute(command) }).to_string()).join("\n");
+    for midway in [false, true] {
+        assert!(is_explained(PRINTER, &log, midway));
+        for (right, wrong) in [(r#""Job":7"#, r#""Job":8"#), ("JobCreated", "JobDone"), ("JobCancelled", "Dequeued")] {
+            assert!(!is_explained(PRINTER, &log.replace(right, wrong), midway), "{wrong}");
+        }
+    }
+}
+
+#[test]
+fn a_log_of_rows_with_an_impossible_edit_is_refused() {
+    let row = |state, approvals: &[&str]| {
+        json!({ "row": { "document": 1, "author": "ann", "approvals": approvals, "state": state } })
+            .to_string()
+    };
+    for (approvals, is_possible) in [(&["ben"][..], true), (&["ann"], false), (&["ben", "cy"], false)] {
+        let log = [row("Draft", &[]), row("InReview", &[]), row("InReview", approvals)].join("\n");
+        assert_eq!(is_explained(REVIEW, &log, false), is_possible, "{approvals:?}");
+    }
+}

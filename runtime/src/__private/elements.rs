@@ -1,0 +1,44 @@
+//! The operations on lists and sets that generated code calls.
+
+use alloc::collections::BTreeSet;
+use alloc::vec::Vec;
+
+/// Returns true if every element satisfies the test.
+pub fn all<T>(list: impl IntoIterator<Item = T>, test: impl Fn(T) -> bool) -> bool {
+    list.into_iter().all(test)
+}
+
+/// Returns true if some element satisfies the test.
+pub fn some<T>(list: impl IntoIterator<Item = T>, test: impl Fn(T) -> bool) -> bool {
+    list.into_iter().any(test)
+}
+
+/// Returns true if there is a first element and it satisfies the test.
+pub fn first<T>(list: impl IntoIterator<Item = T>, test: impl Fn(T) -> bool) -> bool {
+    list.into_iter().next().is_some_and(test)
+}
+
+/// Adds up a value of the elements that satisfy the test. Only the result saturates.
+pub fn sum<T: Copy>(list: impl IntoIterator<Item = T>, test: impl Fn(T) -> bool, value: impl Fn(T) -> i64) -> i64 {
+    super::integer(list.into_iter().filter(|item| test(*item)).map(|item| i128::from(value(item))).sum())
+}
+
+/// Appends an element to a list, or inserts it into a set.
+pub fn with<T, L: Extend<T>>(mut list: L, element: T) -> L {
+    list.extend([element]);
+    list
+}
+
+/// Removes the first equal element.
+pub fn list_without<T: PartialEq>(mut list: Vec<T>, element: &T) -> Vec<T> {
+    if let Some(index) = list.iter().position(|item| item == element) {
+        list.remove(index);
+    }
+    list
+}
+
+/// Removes an element.
+pub fn set_without<T: Ord>(mut set: BTreeSet<T>, element: &T) -> BTreeSet<T> {
+    set.remove(element);
+    set
+}

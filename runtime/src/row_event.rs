@@ -1,0 +1,30 @@
+//! An event with its row.
+
+use crate::wire::{Decode, FieldSource, Record, StructEncoder};
+use serde_core::{Serialize, Serializer};
+
+/// An element of a reply's `more_events`. The type arguments are the generated `RowKey` and `Event`.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct RowEvent<K, E> {
+    /// The row that an `also` changed. `None` is the row that the command addressed.
+    pub row: Option<K>,
+    /// The event.
+    pub event: E,
+}
+
+impl<K: Decode, E: Decode> Record for RowEvent<K, E> {
+    const KEYS: &'static [&'static str] = &["row", "event"];
+
+    fn from_fields<S: FieldSource>(fields: &mut S) -> Result<Self, S::Error> {
+        Ok(Self { row: fields.optional("row")?, event: fields.required("event")? })
+    }
+}
+
+impl<K: Decode + Serialize, E: Decode + Serialize> Serialize for RowEvent<K, E> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let mut fields = StructEncoder::new::<Self>(serializer, "RowEvent")?;
+        fields.optional("row", &self.row)?;
+        fields.required("event", &self.event)?;
+        fields.end()
+    }
+}

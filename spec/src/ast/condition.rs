@@ -1,0 +1,163 @@
+//! Conditions and their operands.
+
+use crate::ir::{Arithmetic, Comparison, ListQuery, Name, SpanId};
+use std::fmt;
+
+/// A value in a condition.
+#[derive(Debug)]
+pub(crate) enum Operand {
+    /// `input.a.b`, or a single word. A word is a variant of an enum; the type of the other operand tells which enum.
+    Path(PathDecl),
+    Literal(SpanId, LiteralDecl),
+    /// `count(...)`, `sum(...)`, `unique(...)`
+    Aggregate(Box<AggregateDecl>),
+    /// `a + b`, `min(a, b)`
+    Arithmetic(Box<ArithmeticDecl>),
+    /// `Money(a)`: a number as a value of another type.
+    Conversion(Name, Box<Operand>),
+}
+
+/// An operation on two numbers.
+#[derive(Debug)]
+pub(crate) struct ArithmeticDecl {
+    pub(crate) operator: Arithmetic,
+    /// The location of the operator.
+    pub(crate) at: SpanId,
+    pub(crate) left: Operand,
+    pub(crate) right: Operand,
+}
+
+/// `input.a.b`, `Worker[input.worker].a`, a row or a single word.
+#[derive(Debug)]
+pub(crate) struct PathDecl {
+    /// The key in `Entity[key]`. The first element of `names` is the entity then.
+    pub(crate) key: Option<Box<Operand>>,
+    /// The names between the dots. Never empty.
+    pub(crate) names: Vec<Name>,
+}
+
+impl PathDecl {
+    /// Returns the word if the path is a single word.
+    pub(crate) fn bare(&self) -> Option<&Name> {
+        match (&self.key, self.names.as_slice()) {
+            (None, [word]) => Some(word),
+            _ => None,
+        }
+    }
+
+    /// Returns the first name.
+    pub(crate) fn first(&self) -> &Name {
+        &self.names[0]
+    }
+}
+
+impl fmt::Display for PathDecl {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(self.names[0].as_str())?;
+        if let Some(key) = &self.key {
+            write!(f, "[{key}]")?;
+        }
+        self.names[1..].iter().try_for_each(|name| write!(f, ".{name}"))
+    }
+}
+
+impl fmt::Display for Operand {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Path(path) => path.fmt(f),
+            Self::Literal(_, LiteralDecl::Bool(value)) => value.fmt(f),
+            Self::Literal(_, LiteralDecl::Int(value)) => value.fmt(f),
+            Self::Literal(_, LiteralDecl::Text(value)) => write!(f, "{value:?}"),
+            Self::Arithmetic(operation) => operation.fmt(f),
+            Self::Conversion(ty, value) => write!(f, "{ty}({value})"),
+            Self::Aggregate(_) => f.write_str("..."),
+        }
+    }
+}
+
+impl fmt::Display for ArithmeticDecl {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self { operator, left, right, .. } = self;
+        let sums = [Arithmetic::Add, Arithmetic::Sub];
+        let products = [Arithmetic::Mul, Arithmetic::Div, Arithmetic::Rem];
+        let symbol = operator.symbol();
+        if sums.contains(operator) {
+            write!(f, "{left} {symbol} {}", right.in_parentheses(&sums))
+        } else if products.contains(operator) {
+            let right = right.in_parentheses(&[sums.as_slice(), &products].concat());
+            write!(f, "{} {symbol} {right}", left.in_parentheses(&sums))
+        } else {
+            write!(f, "{symbol}({left}, {right})")
+        }
+    }
+}
+
+impl Operand {
+    /// The operand, with parentheses if it is one of these operations.
+    fn in_parentheses(&self, operators: &[Arithmetic]) -> String {
+        match self {
+            Self::Arithmetic(inner) if operators.contains(&inner.operator) => format!("({self})"),
+            _ => self.to_string(),
+        }
+    }
+}
+
+/// A function over several rows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Aggregate {
+    Count,
+    Sum,
+    Unique,
+}
+
+/// `sum(value for row in entity: condition)`
+#[derive(Debug)]
+pub(crate) struct AggregateDecl {
+    pub(crate) function: Aggregate,
+    pub(crate) at: SpanId,
+    /// The value of each row: for `sum` and `unique` only.
+    pub(crate) value: Option<PathDecl>,
+    pub(crate) row: Name,
+    /// An entity or a list.
+    pub(crate) collection: PathDecl,
+    pub(crate) condition: Option<ConditionDecl>,
+}
+
+#[derive(Debug)]
+pub(crate) enum LiteralDecl {
+    Bool(bool),
+    Int(i64),
+    Text(String),
+}
+
+/// A condition.
+#[derive(Debug)]
+pub(crate) enum ConditionDecl {
+    Operand(Operand),
+    Compare(Comparison, SpanId, Operand, Operand),
+    /// `path is some` (true) or `path is none` (false).
+    Is(PathDecl, bool),
+    /// `row in {A, B}`. The row is `None` for `in {A, B}`, which tests `self`.
+    In(Option<PathDecl>, SpanId, Vec<Name>),
+    Exists(SpanId, bool),
+    /// `basis is gone`
+    Gone(SpanId),
+    Elsewhere(SpanId),
+    Not(Box<ConditionDecl>),
+    All(Vec<ConditionDecl>),
+    Any(Vec<ConditionDecl>),
+    Implies(Box<ConditionDecl>, Box<ConditionDecl>),
+    Quantified(Quantifier, Box<ConditionDecl>),
+    /// `value in list`
+    Member(Operand, SpanId, PathDecl),
+}
+
+/// `all x in collection:`
+#[derive(Debug)]
+pub(crate) struct Quantifier {
+    /// `All`, `Some` or `First`.
+    pub(crate) query: ListQuery,
+    pub(crate) name: Name,
+    /// An entity or a list.
+    pub(crate) collection: PathDecl,
+}

@@ -1,0 +1,57 @@
+//! Operations on lists and sets. A set is a list in ascending order.
+
+use super::{EvalError, Scope, Value};
+use crate::ir::{Elements, ListEdit, ListQuery};
+
+impl Value {
+    /// Returns a list or a set after some edits; `None` for any other value.
+    #[must_use]
+    pub fn edited(&self, edits: impl IntoIterator<Item = (ListEdit, Self)>) -> Option<Self> {
+        let Self::List(items) = self else { return None };
+        let mut items = items.to_vec();
+        for (edit, element) in edits {
+            match edit {
+                ListEdit::Append => items.push(element),
+                ListEdit::Insert => {
+                    if let Err(index) = items.binary_search(&element) {
+                        items.insert(index, element);
+                    }
+                }
+                ListEdit::Remove => {
+                    if let Some(index) = items.iter().position(|item| *item == element) {
+                        items.remove(index);
+                    }
+                }
+            }
+        }
+        Some(Self::List(items.into()))
+    }
+}
+
+impl Scope<'_> {
+    /// Evaluates a condition or a number over the elements of a list.
+    pub(super) fn over_elements(&self, elements: &Elements) -> Result<Value, EvalError> {
+        let list = self.present(&elements.list)?;
+        let Value::List(items) = &*list else { return Err(EvalError::new("a value that is no list has no elements")) };
+        let mut sum: i128 = 0;
+        for item in items.iter() {
+            let inner = self.clone().with_element(item);
+            match (&elements.query, inner.holds(&elements.condition)?) {
+                (ListQuery::All, holds @ false) | (ListQuery::Some, holds @ true) | (ListQuery::First, holds) => {
+                    return Ok(Value::Bool(holds));
+                }
+                (ListQuery::Count, true) => sum += 1,
+                (ListQuery::Sum(summand), true) => match *inner.present(summand)? {
+                    Value::Int(number) => sum += i128::from(number),
+                    _ => return Err(EvalError::new("a summand is no number")),
+                },
+                _ => {}
+            }
+        }
+        Ok(if elements.is_number() {
+            Value::Int(i64::try_from(sum).unwrap_or(if sum < 0 { i64::MIN } else { i64::MAX }))
+        } else {
+            Value::Bool(elements.query == ListQuery::All)
+        })
+    }
+}

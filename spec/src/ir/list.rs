@@ -1,0 +1,83 @@
+//! Operations on lists and sets.
+
+use super::{Expr, Path};
+
+/// A condition or a number over the elements of a list or a set.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
+pub struct Elements {
+    /// The kind of result.
+    pub query: ListQuery,
+    /// The list or the set. It is always present when it is evaluated.
+    pub list: Path,
+    /// The condition. It reads the element as [`Root::Element`](super::Root::Element) of the current depth.
+    pub condition: Expr,
+}
+
+/// The result of [`Elements`].
+#[derive(Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
+pub enum ListQuery {
+    /// `all x in list: condition`
+    All,
+    /// `some x in list: condition`, and `value in list`.
+    Some,
+    /// `first x in list: condition`. It is false for an empty list.
+    First,
+    /// `count(x in list: condition)`, and `len(list)`.
+    Count,
+    /// `sum(x.field for x in list: condition)`. A sum beyond 64 bits is the nearest 64-bit integer.
+    Sum(Path),
+}
+
+impl Elements {
+    /// Creates `len(list)`.
+    #[must_use]
+    pub fn length(list: Path) -> Self {
+        Self { query: ListQuery::Count, list, condition: Expr::All(Vec::new()) }
+    }
+
+    /// Returns true for a number, and false for a condition.
+    #[must_use]
+    pub fn is_number(&self) -> bool {
+        matches!(self.query, ListQuery::Count | ListQuery::Sum(_))
+    }
+
+    /// The value that a sum reads for each element.
+    #[must_use]
+    pub fn summand(&self) -> Option<&Path> {
+        if let ListQuery::Sum(path) = &self.query { Some(path) } else { None }
+    }
+
+    /// The paths outside the condition: the list and the summand.
+    pub fn paths(&self) -> impl Iterator<Item = &Path> {
+        std::iter::once(&self.list).chain(self.summand())
+    }
+}
+
+impl From<Elements> for Expr {
+    fn from(elements: Elements) -> Self {
+        Self::Elements(Box::new(elements))
+    }
+}
+
+/// A change of a list or a set by one element.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum ListEdit {
+    /// Adds the element at the end of a list.
+    Append,
+    /// Adds the element to a set that lacks it.
+    Insert,
+    /// Removes the first equal element, if there is one.
+    Remove,
+}
+
+impl ListEdit {
+    /// The name of the function.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Append => "append",
+            Self::Insert => "insert",
+            Self::Remove => "remove",
+        }
+    }
+}

@@ -1,0 +1,51 @@
+//! Formats operations on lists and sets.
+
+use super::Printer;
+use crate::ir::{Comparison, Elements, Expr, ListEdit, ListQuery, Path, Root, Step, Type, ValueExpr};
+
+impl Printer<'_> {
+    pub(super) fn elements(&self, elements: &Elements) -> String {
+        let (list, ty) = self.follow(&elements.list);
+        let name = self.root(&Root::Element(self.elements.len()));
+        let mut inner = self.clone();
+        inner.elements.push(if let Some(Type::List(ty) | Type::Set(ty)) = ty { Some(ty) } else { None });
+        if let Some(value) = self.sought_value(elements) {
+            return format!("{} in {list}", inner.expr(value));
+        }
+        let is_plain = elements.is_number() && elements.condition == Expr::All(Vec::new());
+        let condition = if is_plain { String::new() } else { format!(": {}", inner.expr(&elements.condition)) };
+        let each = format!("{name} in {list}{condition}");
+        match &elements.query {
+            ListQuery::All => format!("all {each}"),
+            ListQuery::Some => format!("some {each}"),
+            ListQuery::First => format!("first {each}"),
+            ListQuery::Count if is_plain => format!("len({list})"),
+            ListQuery::Count => format!("count({each})"),
+            ListQuery::Sum(summand) => format!("sum({} for {each})", inner.path(summand)),
+        }
+    }
+
+    /// The value in `value in list`, if the condition has this form.
+    pub(super) fn sought_value<'e>(&self, elements: &'e Elements) -> Option<&'e Expr> {
+        let (ListQuery::Some, Expr::Compare(Comparison::Eq, left, value)) = (&elements.query, &elements.condition)
+        else {
+            return None;
+        };
+        let root = Root::Element(self.elements.len());
+        let mut reads_element = false;
+        value.visit_paths(&mut |path| reads_element |= path.root == root);
+        (**left == Expr::Path(Path { root, steps: vec![Step::Element] }) && !reads_element).then_some(value)
+    }
+
+    /// `[a, b]`, `remove(self.tags, a)`
+    pub(super) fn edited(&self, list: &ValueExpr, edits: &[(ListEdit, ValueExpr)]) -> String {
+        let mut edits = edits.iter().map(|(edit, element)| (*edit, self.source(element))).peekable();
+        let start = if matches!(list, ValueExpr::Path(_)) {
+            self.source(list)
+        } else {
+            let listed = std::iter::from_fn(|| edits.next_if(|(edit, _)| *edit != ListEdit::Remove));
+            format!("[{}]", listed.map(|(_, element)| element).collect::<Vec<_>>().join(", "))
+        };
+        edits.fold(start, |list, (edit, element)| format!("{}({list}, {element})", edit.name()))
+    }
+}
