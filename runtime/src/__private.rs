@@ -3,7 +3,7 @@
 pub mod elements;
 
 pub use crate::hold::KeyChecked;
-pub use crate::rows::{Keyed, Rows, collect, count, every, some, sum, unique};
+pub use crate::rows::{Keyed, Rows, collect, collect_sorted, count, every, some, sum, unique};
 pub use crate::store::{RowVisitor, TypedRow};
 pub use crate::wire::{StructEncoder, encode_variant};
 pub use crate::{

@@ -112,8 +112,7 @@ fn a_log_with_a_wrong_event_of_another_row_is_refused() {
 #[test]
 fn a_log_of_rows_with_an_impossible_edit_is_refused() {
     let row = |state, approvals: &[&str]| {
-        json!({ "row": { "document": 1, "author": "ann", "approvals": approvals, "state": state } })
-            .to_string()
+        json!({ "row": { "document": 1, "author": "ann", "approvals": approvals, "state": state } }).to_string()
     };
     for (approvals, is_possible) in [(&["ben"][..], true), (&["ann"], false), (&["ben", "cy"], false)] {
         let log = [row("Draft", &[]), row("InReview", &[]), row("InReview", approvals)].join("\n");

@@ -1,6 +1,7 @@
 //! Compiles random declarations: every expansion compiles, and its code agrees with the interpreter.
 //!
-//! `SELVEDGE_COMPILED=10000` sets the number of declarations. `benches/long.sh` uses it, and its result is committed.
+//! `SELVEDGE_COMPILED=10000` sets the number of declarations, and `4000..10000` continues an interrupted run.
+//! `benches/long.sh` uses it, and its result is committed.
 
 use super::{KINDS, sound};
 use std::fmt::Write;
@@ -9,28 +10,36 @@ use std::process::Command;
 use std::{env, fs, thread};
 
 /// The default number of declarations.
-const FEW: usize = 80;
+const FEW: usize = 200;
 
 /// The number of declarations in one program. Several programs are compiled and run in parallel.
-const IN_ONE: usize = 100;
+const IN_ONE: usize = 50;
+
+/// The settings of a long run. They pay off only there, because other tests cannot share the dependencies then.
+const LONG_PROFILE: &str =
+    "panic = \"abort\"\ndebug-assertions = false\ncodegen-units = 1\npackage.\"*\".opt-level = 1\n";
 
 #[test]
 fn compiled_declarations_answer_as_declared() {
-    let asked = env::var("SELVEDGE_COMPILED").ok();
-    let count: usize = asked.map_or(FEW, |asked| asked.parse().expect("SELVEDGE_COMPILED is a number"));
+    let asked = env::var("SELVEDGE_COMPILED").unwrap_or_else(|_| FEW.to_string());
+    let ends: [&str; 2] = asked.split_once("..").unwrap_or(("0", &asked)).into();
+    let [mut done, end]: [usize; 2] = ends.map(|end| end.parse().expect("SELVEDGE_COMPILED is a number or a range"));
     let drawn = (0..).flat_map(|number| KINDS.map(|kind| (number, kind)));
     let declarations = drawn.filter_map(|(number, kind)| sound(number, kind).map(|(text, _)| (number, text)));
-    let declarations: Vec<_> = declarations.take(count).collect();
-    let programs: Vec<_> = declarations.chunks(IN_ONE).collect();
-    let built = build(&package(&programs));
-    let programs: Vec<_> =
-        programs.iter().enumerate().map(|(index, some)| (built.join(program(index)), some.len())).collect();
+    let mut declarations = declarations.take(end).skip(done);
     let side_by_side = thread::available_parallelism().map_or(1, Into::into);
-    thread::scope(|scope| {
-        for some in programs.chunks(programs.len().div_ceil(side_by_side)) {
-            scope.spawn(|| some.iter().for_each(|(program, count)| run(program, *count)));
-        }
-    });
+    while done < end {
+        let batch: Vec<_> = declarations.by_ref().take(2 * side_by_side * IN_ONE).collect();
+        let programs: Vec<_> = batch.chunks(IN_ONE).collect();
+        let built = &build(&package(&programs, if end > 1_000 { LONG_PROFILE } else { "" }));
+        thread::scope(|scope| {
+            for (index, some) in programs.iter().enumerate() {
+                scope.spawn(move || run(&built.join(program(index)), some.len()));
+            }
+        });
+        done += batch.len();
+        println!("{done} declarations agree");
+    }
 }
 
 fn program(index: usize) -> String {
@@ -38,7 +47,7 @@ fn program(index: usize) -> String {
 }
 
 /// Writes a crate with one program for each group of declarations.
-fn package(programs: &[&[(u64, String)]]) -> PathBuf {
+fn package(programs: &[&[(u64, String)]], profile: &str) -> PathBuf {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("random");
     // Cargo would also build the programs of an earlier, longer run.
@@ -47,12 +56,10 @@ fn package(programs: &[&[(u64, String)]]) -> PathBuf {
     // The dependency versions of this workspace, so that nothing is downloaded.
     fs::copy(root.join("Cargo.lock"), folder.join("Cargo.lock")).expect("the workspace has a lock file");
     let path = |of: &str| root.join(of).canonicalize().expect("it is there").display().to_string();
-    let (runtime, spec, drive) = (path("runtime"), path("spec"), path("checker/engine/src/random_testing/mod.rs"));
-    // With the engine, all dependencies have the same features as in other tests that compile a crate, and are built once.
-    let engine = path("checker/engine");
+    let (runtime, spec, engine) = (path("runtime"), path("spec"), path("checker/engine"));
     let manifest = format!(
         "[package]\nname = \"random-declarations\"\nversion = \"0.1.0\"\nedition = \"2024\"\n\n[workspace]\n\n\
-         [profile.dev]\ndebug = false\n\n[dependencies]\nfastrand = \"2\"\nselvedge = {{ path = {runtime:?} }}\n\
+         [profile.dev]\ndebug = false\n{profile}\n[dependencies]\nfastrand = \"2\"\nselvedge = {{ path = {runtime:?} }}\n\
          selvedge-engine = {{ path = {engine:?} }}\n\
          selvedge-spec = {{ path = {spec:?}, features = [\"tools\"] }}\n\
          serde_json = {{ version = \"1\", default-features = false, features = [\"std\"] }}\n"
@@ -60,13 +67,14 @@ fn package(programs: &[&[(u64, String)]]) -> PathBuf {
     fs::write(folder.join("Cargo.toml"), manifest).expect("it can be written");
     for (index, declarations) in programs.iter().enumerate() {
         let path = folder.join(format!("src/bin/{}.rs", program(index)));
-        fs::write(path, text(&drive, declarations)).expect("it can be written");
+        fs::write(path, text(declarations)).expect("it can be written");
     }
     folder
 }
 
-fn text(drive: &str, declarations: &[(u64, String)]) -> String {
-    let mut program = format!("#![allow(dead_code, unused_imports)]\n\n#[path = {drive:?}]\nmod drive;\n");
+fn text(declarations: &[(u64, String)]) -> String {
+    let mut program =
+        "#![allow(dead_code, unused_imports)]\n\nuse selvedge_engine::random_testing as drive;\n".to_owned();
     let mut calls = String::new();
     for (index, (number, text)) in declarations.iter().enumerate() {
         let store = if text.contains("entity Room") { "DrawnStore" } else { "LampStore" };

@@ -5,7 +5,7 @@ mod slot;
 #[cfg(test)]
 mod tests;
 
-pub use queries::{collect, count, every, some, sum, unique};
+pub use queries::{collect, collect_sorted, count, every, some, sum, unique};
 pub use slot::Slot;
 
 use alloc::boxed::Box;
@@ -38,6 +38,20 @@ pub struct Rows<R> {
     free: Vec<u32>,
     /// The numbers of the occupied slots, hashed by key. Empty up to `FEW` slots.
     index: HashTable<u32>,
+}
+
+fn sorted_by_key<'r, R: Keyed>(rows: &[&'r R]) -> Vec<&'r R> {
+    // Sorting takes long to compile. Entities with the same type of key share the code that sorts these pairs.
+    let mut order = Vec::with_capacity(rows.len());
+    for row in rows {
+        order.push((row.key(), order.len()));
+    }
+    order.sort_unstable();
+    let mut sorted = Vec::with_capacity(rows.len());
+    for (_, index) in order {
+        sorted.push(rows[index]);
+    }
+    sorted
 }
 
 /// The number of slots up to which a linear search is as fast as a hash table.
@@ -137,9 +151,7 @@ impl<R: Keyed> Rows<R> {
     /// Returns all rows, sorted by key.
     #[must_use]
     pub fn sorted(&self) -> Vec<&R> {
-        let mut rows: Vec<_> = self.values().collect();
-        rows.sort_unstable_by_key(|row| row.key());
-        rows
+        sorted_by_key(&self.values().collect::<Vec<_>>())
     }
 
     /// Inserts a row. It replaces a row with the same key, takes over its slot, and returns it.

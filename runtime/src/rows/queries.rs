@@ -1,6 +1,6 @@
 //! Queries over all rows of an entity, which guards and multi-row commands call.
 
-use super::Rows;
+use super::{Keyed, Rows, sorted_by_key};
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 
@@ -41,4 +41,10 @@ pub fn unique<'r, R, T: Ord + 'r>(
 /// Collects a value from each row that satisfies the test.
 pub fn collect<R, T>(rows: &Rows<R>, test: impl Fn(&R) -> bool, value: impl Fn(&R) -> T) -> Vec<T> {
     rows.values().filter(|row| test(row)).map(value).collect()
+}
+
+/// The same as [`collect`], in the order of the keys.
+pub fn collect_sorted<R: Keyed, T>(rows: &Rows<R>, test: impl Fn(&R) -> bool, value: impl Fn(&R) -> T) -> Vec<T> {
+    let selected: Vec<&R> = rows.values().filter(|row| test(row)).collect();
+    sorted_by_key(&selected).into_iter().map(value).collect()
 }

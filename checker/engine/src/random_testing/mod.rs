@@ -11,9 +11,11 @@
 //! ```
 
 mod draw;
+mod driven_store;
 
 use draw::Draw;
-use selvedge::{Store, wire};
+use driven_store::DrivenStore;
+use selvedge::Store;
 use selvedge_spec::interpret::wire::{self as oracle, Reply};
 use selvedge_spec::interpret::{Input, World, apply, commands, first_worlds, step, view_rows};
 use selvedge_spec::ir::{Bound, CommandId, System};
@@ -104,18 +106,22 @@ pub fn drive_by<S: Store>(
     how: &Drive,
     execute: impl Fn(&mut S, S::Command) -> S::Reply,
 ) -> Result<Driven, Difference> {
+    drive_store(system, how, &mut (S::default(), execute))
+}
+
+fn drive_store(system: &System, how: &Drive, store: &mut dyn DrivenStore) -> Result<Driven, Difference> {
     let bound = how.bound.as_ref().map(|name| bound_of(system, name));
     let known: Vec<(CommandId, Input)> = bound.map_or_else(Vec::new, |bound| commands(system, bound).collect());
     let first = bound.map_or_else(|| vec![World::empty(system)], |bound| first_worlds(system, bound));
     let declared = system.commands.iter().map(|command| command.outcomes.len()).sum();
     let (mut draw, mut driven) = (Draw::new(how.seed), Driven { outcomes: BTreeMap::new(), declared });
-    let mut compared = ComparedStore::<S>::new(system, &first[0])?;
+    let mut compared = ComparedStore::new(system, store, &first[0])?;
     for count in 0..how.commands {
         if count % how.life == 0 {
-            compared = ComparedStore::new(system, draw.first_world(&first))?;
+            compared = ComparedStore::new(system, store, draw.first_world(&first))?;
         }
         let (id, input) = draw.command(system, &known);
-        let outcome = compared.execute_both(id, &input, &execute)?;
+        let outcome = compared.execute_both(id, &input)?;
         *driven.outcomes.entry(outcome).or_default() += 1;
         if count % COMPARE_EVERY == 0 {
             compared.compare_contents()?;
@@ -130,19 +136,19 @@ fn bound_of<'s>(system: &'s System, name: &str) -> &'s Bound {
 }
 
 /// A generated store, and the interpreter's world after the same commands.
-struct ComparedStore<'s, S> {
+struct ComparedStore<'s> {
     system: &'s System,
-    store: S,
+    store: &'s mut dyn DrivenStore,
     world: World,
     start: Vec<String>,
     commands: Vec<String>,
 }
 
-impl<'s, S: Store> ComparedStore<'s, S> {
-    /// Loads the rows of a first world into an empty store.
-    fn new(system: &'s System, first: &World) -> Result<Self, Difference> {
-        let (store, world) = (S::default(), first.clone());
-        let mut compared = Self { system, store, world, start: Vec::new(), commands: Vec::new() };
+impl<'s> ComparedStore<'s> {
+    /// Replaces the rows of the store by those of a first world.
+    fn new(system: &'s System, store: &'s mut dyn DrivenStore, first: &World) -> Result<Self, Difference> {
+        store.clear();
+        let mut compared = Self { system, store, world: first.clone(), start: Vec::new(), commands: Vec::new() };
         for (entity, row) in first.all_rows() {
             let json = oracle::encode_row(system, entity, row);
             compared.start.push(json.to_string());
@@ -153,21 +159,16 @@ impl<'s, S: Store> ComparedStore<'s, S> {
     }
 
     /// Executes a command with both; returns the names of the command and of its outcome.
-    fn execute_both(
-        &mut self,
-        id: CommandId,
-        input: &Input,
-        execute: &impl Fn(&mut S, S::Command) -> S::Reply,
-    ) -> Result<(String, String), Difference> {
+    fn execute_both(&mut self, id: CommandId, input: &Input) -> Result<(String, String), Difference> {
         let text = oracle::encode_command(self.system, id, input).to_string();
-        let decoded = wire::from_str::<S::Command>(&text);
+        let executed = self.store.execute(&text);
         self.commands.push(text);
-        let command = decoded
+        let encoded = executed
             .map_err(|error| self.difference("the code cannot decode the command", &error, &"a valid command"))?;
         let expected = step(self.system, &self.world, id, input)
-            .map_err(|error| self.difference("no outcome answers", &"not executed", &format!("{error:?}")))?;
-        let reply = wire::to_value(&execute(&mut self.store, command))
-            .map_err(|error| self.difference("the code cannot encode its reply", &error, &"a valid reply"))?;
+            .map_err(|error| self.difference("no outcome answers", &format!("{encoded:?}"), &format!("{error:?}")))?;
+        let reply =
+            encoded.map_err(|error| self.difference("the code cannot encode its reply", &error, &"a valid reply"))?;
         let expected_reply = oracle::encode_reply(self.system, &Reply::of(id, &expected));
         if reply != expected_reply {
             return Err(self.difference("the replies differ", &reply, &expected_reply));
@@ -179,7 +180,7 @@ impl<'s, S: Store> ComparedStore<'s, S> {
 
     /// Compares all rows and all views.
     fn compare_contents(&self) -> Result<(), Difference> {
-        let (found, expected) = (store_contents(&self.store), expected_contents(self.system, &self.world));
+        let (found, expected) = (store_contents(self.store), expected_contents(self.system, &self.world));
         if found == expected {
             return Ok(());
         }
@@ -195,7 +196,7 @@ impl<'s, S: Store> ComparedStore<'s, S> {
 /// All rows, and the rows of each view by its name, as sorted JSON texts.
 type StoreContents = (Vec<String>, BTreeMap<String, Vec<String>>);
 
-fn store_contents(store: &impl Store) -> StoreContents {
+fn store_contents(store: &dyn DrivenStore) -> StoreContents {
     let rows = store.rows().into_iter().map(|(entity, row)| format!("{entity} {row}"));
     let views = store.views().into_iter();
     let views = views.map(|(view, rows)| (view.to_owned(), sorted(rows.iter().map(Value::to_string))));

@@ -31,7 +31,7 @@ pub(crate) fn expand_keyless_method(command: &Command, result: &TokenStream, sco
     let docs = docs("", &format!("Calls `{method}` with the key of this row."));
     Some(quote! {
         #docs
-        #[allow(non_snake_case, clippy::all, clippy::pedantic)]
+        #[allow(clippy::too_many_arguments)]
         pub fn #keyless(self, #(#parameters),*) -> #result {
             let input = #input { #key_input: ::core::clone::Clone::clone(&self.row().#key), #(#fields),* };
             self.#method(input)

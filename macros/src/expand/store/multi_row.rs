@@ -169,9 +169,8 @@ impl<'a> RowChange<'a> {
                 let test = expand_row_test(self.entity, &simplify(condition, KnownState::Any), roots, scope);
                 let read = quote!(|#row| (::core::clone::Clone::clone(&#row.#key_field), #(#values,)*));
                 // Events are in the order of their rows' keys.
-                let sort = (!self.emits.is_empty())
-                    .then(|| quote!(let mut #key = #key; #key.sort_by(|a, b| ::core::cmp::Ord::cmp(&a.0, &b.0));));
-                quote!(let #key = #private::collect(#rows, #test, #read); #sort)
+                let collect = if self.emits.is_empty() { quote!(collect) } else { quote!(collect_sorted) };
+                quote!(let #key = #private::#collect(#rows, #test, #read);)
             }
             ChangedRows::ByKey(path) => {
                 let value = expand_path(path, roots, scope).owned(false, false, scope);

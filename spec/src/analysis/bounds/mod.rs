@@ -173,7 +173,12 @@ impl<'a> BoundResolver<'a> {
             let own = commands.first().map_or(String::new(), |command| format!("`{command}.{name}: {{...}};` or "));
             let fields = self.fields_without_values(ty);
             let fields = if fields.is_empty() { String::new() } else { format!(", or to its fields: {fields}") };
-            let help = format!("add `{name}: {{...}};`, {own}`{ty}: {{...}};`{fields}");
+            // An entry cannot name the type of a list.
+            let help = if ty.ends_with('>') {
+                format!("add `{name}: {{[], [...]}};` or `{name}: up to 2 of {{...}};`")
+            } else {
+                format!("add `{name}: {{...}};`, {own}`{ty}: {{...}};`{fields}")
+            };
             self.report(self.decl.name.at, message, &help);
         }
     }

@@ -9,6 +9,9 @@ use crate::code::Code;
 use crate::diagnostics::Diagnostic;
 use crate::ir::{Effect, Emission, EntityId, MoveId, Name, SpanId};
 
+/// The greatest number of events of one row. They become a tuple, and longer tuples lack the standard traits.
+const MAX_EVENTS: usize = 12;
+
 /// The effects on one row, by kind.
 #[derive(Default)]
 pub(super) struct SortedEffects<'d> {
@@ -35,6 +38,10 @@ pub(super) fn sort_effects<'d>(effects: &'d [EffectDecl], scope: &GlobalScope<'_
             EffectDecl::Clear(_, fields) => effects_by_kind.clears.extend(fields),
             EffectDecl::Also(at, also) => effects_by_kind.also.push((*at, also)),
 
+            EffectDecl::Emit(at, ..) if effects_by_kind.emits.len() == MAX_EVENTS => {
+                bad_effect(scope, *at, format!("more than {MAX_EVENTS} events of one row"), "combine some of them");
+                return None;
+            }
             EffectDecl::Emit(_, name, written) => effects_by_kind.emits.push((name, written)),
             main if effects_by_kind.main.is_some() => {
                 let help = "an outcome does one of create, move, keep, delete, reject";

@@ -6,6 +6,9 @@ use crate::code::Code;
 use crate::diagnostics::Diagnostic;
 use crate::ir::{ListEdit, Literal, Name, SpanId, Type, ValueExpr};
 
+/// The greatest number of elements in `[...]`. The generated code nests one call for each.
+const MAX_ELEMENTS: usize = 100;
+
 impl ValueResolver<'_, '_> {
     /// Resolves `[a, b]`: the empty list, to which each element is added.
     pub(super) fn list(
@@ -16,6 +19,12 @@ impl ValueResolver<'_, '_> {
         target: &TargetField<'_>,
     ) -> Option<ValueExpr> {
         let (add, ty) = self.element_type(at, target)?;
+        if items.len() > MAX_ELEMENTS {
+            let problem =
+                Diagnostic::new(Code::NestingTooDeep, at, format!("more than {MAX_ELEMENTS} elements in one value"));
+            self.report(problem.help("pass the list as an input"));
+            return None;
+        }
         let edits: Vec<_> = items.iter().map(|item| Some((add, self.element(item, field, ty)?))).collect();
         let empty = ValueExpr::Literal(Literal::List(Vec::new()));
         Some(ValueExpr::List(Box::new(empty), edits.into_iter().collect::<Option<_>>()?))

@@ -1,0 +1,42 @@
+//! A store behind its wire format, so that the driver is compiled once and not for each system.
+
+use selvedge::Store;
+use selvedge::wire::{self, WireError};
+use serde_json::Value;
+
+/// The methods of [`Store`] without its types.
+pub(super) trait DrivenStore {
+    fn clear(&mut self);
+
+    fn load(&mut self, entity: &str, row: &Value) -> Result<(), WireError>;
+
+    /// The outer error is that of decoding the command, the inner one that of encoding the reply.
+    fn execute(&mut self, command: &str) -> Result<Result<Value, WireError>, WireError>;
+
+    fn rows(&self) -> Vec<(&'static str, Value)>;
+
+    fn views(&self) -> Vec<(&'static str, Vec<Value>)>;
+}
+
+/// A store with the function that executes its commands.
+impl<S: Store, F: Fn(&mut S, S::Command) -> S::Reply> DrivenStore for (S, F) {
+    fn clear(&mut self) {
+        self.0 = S::default();
+    }
+
+    fn load(&mut self, entity: &str, row: &Value) -> Result<(), WireError> {
+        self.0.load(entity, row)
+    }
+
+    fn execute(&mut self, command: &str) -> Result<Result<Value, WireError>, WireError> {
+        Ok(wire::to_value(&self.1(&mut self.0, wire::from_str(command)?)))
+    }
+
+    fn rows(&self) -> Vec<(&'static str, Value)> {
+        self.0.rows()
+    }
+
+    fn views(&self) -> Vec<(&'static str, Vec<Value>)> {
+        self.0.views()
+    }
+}
