@@ -181,3 +181,9 @@ fn a_module_breaks_the_rules_that_the_declaration_breaks() {
     }
     assert_eq!(found(&BROKEN.map(|(rule, _)| rule).concat(), false), without);
 }
+
+#[test]
+fn lists_and_sets() {
+    agree(&system(include_str!("../../../examples/lifecycles/printer.life")), "small", 366);
+    agree(&system(include_str!("../../../examples/lifecycles/review.life")), "small", 196);
+}
