@@ -919,6 +919,54 @@ pub enum Outcome {
     "PlaceByHand" "taken" true,
 }
 ::selvedge::__private::reply! {}
+#[allow(non_camel_case_types)]
+const _: () = {
+    /// A declared actor.
+    #[derive(
+        ::core::clone::Clone,
+        ::core::fmt::Debug,
+        ::core::cmp::PartialEq,
+        ::core::hash::Hash,
+        ::core::marker::Copy,
+        ::core::cmp::PartialOrd,
+        ::core::cmp::Ord
+    )]
+    pub enum Actor {
+        /// The agent of the host.
+        Agent,
+        /// The engine, which finishes the work that it has begun.
+        Engine,
+        /// Everything outside the agent's control: faults, other people, older agents.
+        Environment,
+    }
+    ::selvedge::__private::unit_enum! {
+        Actor { Agent "agent", Engine "engine", Environment "environment", }
+    }
+    #[automatically_derived]
+    impl ::selvedge::Authorize for Command {
+        type Actor = Actor;
+        fn actor(&self) -> ::core::option::Option<Actor> {
+            match *self {
+                Self::CreateContainer(_) => ::core::option::Option::Some(Actor::Agent),
+                Self::StartContainer(_) => ::core::option::Option::Some(Actor::Agent),
+                Self::RestartContainer(_) => ::core::option::Option::Some(Actor::Agent),
+                Self::StopContainer(_) => ::core::option::Option::Some(Actor::Agent),
+                Self::DrainContainer(_) => ::core::option::Option::Some(Actor::Agent),
+                Self::FinishBuild(_) => ::core::option::Option::Some(Actor::Engine),
+                Self::BecomeHealthy(_) => ::core::option::Option::Some(Actor::Engine),
+                Self::BecomeUnhealthy(_) => {
+                    ::core::option::Option::Some(Actor::Environment)
+                }
+                Self::Crash(_) => ::core::option::Option::Some(Actor::Environment),
+                Self::Exit(_) => ::core::option::Option::Some(Actor::Environment),
+                Self::Pause(_) => ::core::option::Option::Some(Actor::Environment),
+                Self::Resume(_) => ::core::option::Option::Some(Actor::Environment),
+                Self::RemoveByHand(_) => ::core::option::Option::Some(Actor::Environment),
+                Self::PlaceByHand(_) => ::core::option::Option::Some(Actor::Environment),
+            }
+        }
+    }
+};
 #[allow(clippy::unused_self, clippy::needless_pass_by_value)]
 impl CreateContainer {
     fn answer_created(self) -> (ContainerRow, ContainerCreated) {
@@ -2724,6 +2772,18 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Pending, R> {
             }
         }
     }
+    /// Calls `start_container` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_start_container(
+        self,
+        built_: ::core::primitive::bool,
+    ) -> pending::StartContainerOutcome<R> {
+        let input = StartContainer {
+            id: ::core::clone::Clone::clone(&self.row().id),
+            built: built_,
+        };
+        self.start_container(input)
+    }
     /// Restarts a container in place.
     ///
     /// Executes `RestartContainer` in `Pending`: accepts with `restarted`.
@@ -2744,6 +2804,14 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Pending, R> {
             event,
         }
     }
+    /// Calls `restart_container` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_restart_container(self) -> pending::RestartContainerOutcome<R> {
+        let input = RestartContainer {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.restart_container(input)
+    }
     /// Stops a container and removes it.
     ///
     /// Executes `StopContainer` in `Pending`: accepts with `removed`.
@@ -2762,6 +2830,17 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Pending, R> {
         pending::StopContainerOutcome::Removed {
             event,
         }
+    }
+    /// Calls `stop_container` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_stop_container(self) -> pending::StopContainerOutcome
+    where
+        R: ::selvedge::Owned<ContainerRow>,
+    {
+        let input = StopContainer {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.stop_container(input)
     }
     /// Lets a container finish its work, then removes it.
     ///
@@ -2782,6 +2861,17 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Pending, R> {
             event,
         }
     }
+    /// Calls `drain_container` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_drain_container(self) -> pending::DrainContainerOutcome
+    where
+        R: ::selvedge::Owned<ContainerRow>,
+    {
+        let input = DrainContainer {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.drain_container(input)
+    }
     /// Somebody removes the container by hand.
     ///
     /// Executes `RemoveByHand` in `Pending`: accepts with `removed`.
@@ -2800,6 +2890,17 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Pending, R> {
         pending::RemoveByHandOutcome::Removed {
             event,
         }
+    }
+    /// Calls `remove_by_hand` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_remove_by_hand(self) -> pending::RemoveByHandOutcome
+    where
+        R: ::selvedge::Owned<ContainerRow>,
+    {
+        let input = RemoveByHand {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.remove_by_hand(input)
     }
 }
 impl<R: ::selvedge::Hold<ContainerRow>> Container<Building, R> {
@@ -2841,6 +2942,18 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Building, R> {
             container: self,
         }
     }
+    /// Calls `start_container` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_start_container(
+        self,
+        built_: ::core::primitive::bool,
+    ) -> building::StartContainerOutcome<Building, R> {
+        let input = StartContainer {
+            id: ::core::clone::Clone::clone(&self.row().id),
+            built: built_,
+        };
+        self.start_container(input)
+    }
     /// Stops a container and removes it.
     ///
     /// Executes `StopContainer` in `Building`: accepts with `removed`.
@@ -2859,6 +2972,17 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Building, R> {
         building::StopContainerOutcome::Removed {
             event,
         }
+    }
+    /// Calls `stop_container` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_stop_container(self) -> building::StopContainerOutcome
+    where
+        R: ::selvedge::Owned<ContainerRow>,
+    {
+        let input = StopContainer {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.stop_container(input)
     }
     /// Lets a container finish its work, then removes it.
     ///
@@ -2882,6 +3006,17 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Building, R> {
             event,
         }
     }
+    /// Calls `drain_container` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_drain_container(self) -> building::DrainContainerOutcome
+    where
+        R: ::selvedge::Owned<ContainerRow>,
+    {
+        let input = DrainContainer {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.drain_container(input)
+    }
     /// The image is built, so the container starts.
     ///
     /// Executes `FinishBuild` in `Building`: accepts with `started`.
@@ -2902,6 +3037,14 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Building, R> {
             event,
         }
     }
+    /// Calls `finish_build` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_finish_build(self) -> building::FinishBuildOutcome<R> {
+        let input = FinishBuild {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.finish_build(input)
+    }
     /// Somebody removes the container by hand.
     ///
     /// Executes `RemoveByHand` in `Building`: accepts with `removed`.
@@ -2920,6 +3063,17 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Building, R> {
         building::RemoveByHandOutcome::Removed {
             event,
         }
+    }
+    /// Calls `remove_by_hand` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_remove_by_hand(self) -> building::RemoveByHandOutcome
+    where
+        R: ::selvedge::Owned<ContainerRow>,
+    {
+        let input = RemoveByHand {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.remove_by_hand(input)
     }
 }
 impl<R: ::selvedge::Hold<ContainerRow>> Container<Starting, R> {
@@ -2961,6 +3115,18 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Starting, R> {
             container: self,
         }
     }
+    /// Calls `start_container` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_start_container(
+        self,
+        built_: ::core::primitive::bool,
+    ) -> starting::StartContainerOutcome<Starting, R> {
+        let input = StartContainer {
+            id: ::core::clone::Clone::clone(&self.row().id),
+            built: built_,
+        };
+        self.start_container(input)
+    }
     /// Restarts a container in place.
     ///
     /// Executes `RestartContainer` in `Starting`: accepts with `restarted`.
@@ -2981,6 +3147,14 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Starting, R> {
             event,
         }
     }
+    /// Calls `restart_container` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_restart_container(self) -> starting::RestartContainerOutcome<R> {
+        let input = RestartContainer {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.restart_container(input)
+    }
     /// Stops a container and removes it.
     ///
     /// Executes `StopContainer` in `Starting`: accepts with `removed`.
@@ -2999,6 +3173,17 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Starting, R> {
         starting::StopContainerOutcome::Removed {
             event,
         }
+    }
+    /// Calls `stop_container` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_stop_container(self) -> starting::StopContainerOutcome
+    where
+        R: ::selvedge::Owned<ContainerRow>,
+    {
+        let input = StopContainer {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.stop_container(input)
     }
     /// Lets a container finish its work, then removes it.
     ///
@@ -3022,6 +3207,17 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Starting, R> {
             event,
         }
     }
+    /// Calls `drain_container` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_drain_container(self) -> starting::DrainContainerOutcome
+    where
+        R: ::selvedge::Owned<ContainerRow>,
+    {
+        let input = DrainContainer {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.drain_container(input)
+    }
     /// The container becomes healthy.
     ///
     /// Executes `BecomeHealthy` in `Starting`: accepts with `answered`.
@@ -3042,6 +3238,14 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Starting, R> {
             event,
         }
     }
+    /// Calls `become_healthy` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_become_healthy(self) -> starting::BecomeHealthyOutcome<R> {
+        let input = BecomeHealthy {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.become_healthy(input)
+    }
     /// The container exits with a fault.
     ///
     /// Executes `Crash` in `Starting`: accepts with `crashed`.
@@ -3059,6 +3263,14 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Starting, R> {
             event,
         }
     }
+    /// Calls `crash` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_crash(self) -> starting::CrashOutcome<R> {
+        let input = Crash {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.crash(input)
+    }
     /// The container exits without a fault.
     ///
     /// Executes `Exit` in `Starting`: accepts with `exited`.
@@ -3075,6 +3287,14 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Starting, R> {
             container: Container::of(self.row),
             event,
         }
+    }
+    /// Calls `exit` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_exit(self) -> starting::ExitOutcome<R> {
+        let input = Exit {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.exit(input)
     }
     /// Somebody removes the container by hand.
     ///
@@ -3094,6 +3314,17 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Starting, R> {
         starting::RemoveByHandOutcome::Removed {
             event,
         }
+    }
+    /// Calls `remove_by_hand` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_remove_by_hand(self) -> starting::RemoveByHandOutcome
+    where
+        R: ::selvedge::Owned<ContainerRow>,
+    {
+        let input = RemoveByHand {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.remove_by_hand(input)
     }
 }
 impl<R: ::selvedge::Hold<ContainerRow>> Container<Running, R> {
@@ -3135,6 +3366,18 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Running, R> {
             container: self,
         }
     }
+    /// Calls `start_container` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_start_container(
+        self,
+        built_: ::core::primitive::bool,
+    ) -> running::StartContainerOutcome<Running, R> {
+        let input = StartContainer {
+            id: ::core::clone::Clone::clone(&self.row().id),
+            built: built_,
+        };
+        self.start_container(input)
+    }
     /// Restarts a container in place.
     ///
     /// Executes `RestartContainer` in `Running`: accepts with `restarted`.
@@ -3155,6 +3398,14 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Running, R> {
             event,
         }
     }
+    /// Calls `restart_container` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_restart_container(self) -> running::RestartContainerOutcome<R> {
+        let input = RestartContainer {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.restart_container(input)
+    }
     /// Stops a container and removes it.
     ///
     /// Executes `StopContainer` in `Running`: accepts with `removed`.
@@ -3174,6 +3425,17 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Running, R> {
             event,
         }
     }
+    /// Calls `stop_container` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_stop_container(self) -> running::StopContainerOutcome
+    where
+        R: ::selvedge::Owned<ContainerRow>,
+    {
+        let input = StopContainer {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.stop_container(input)
+    }
     /// Lets a container finish its work, then removes it.
     ///
     /// Executes `DrainContainer` in `Running`: accepts with `drained`.
@@ -3192,6 +3454,17 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Running, R> {
         running::DrainContainerOutcome::Drained {
             event,
         }
+    }
+    /// Calls `drain_container` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_drain_container(self) -> running::DrainContainerOutcome
+    where
+        R: ::selvedge::Owned<ContainerRow>,
+    {
+        let input = DrainContainer {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.drain_container(input)
     }
     /// The container becomes healthy.
     ///
@@ -3219,6 +3492,14 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Running, R> {
             }
         }
     }
+    /// Calls `become_healthy` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_become_healthy(self) -> running::BecomeHealthyOutcome<Running, R> {
+        let input = BecomeHealthy {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.become_healthy(input)
+    }
     /// The container becomes unhealthy and still runs.
     ///
     /// Executes `BecomeUnhealthy` in `Running`: accepts with `silent` and `same`.
@@ -3245,6 +3526,14 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Running, R> {
             }
         }
     }
+    /// Calls `become_unhealthy` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_become_unhealthy(self) -> running::BecomeUnhealthyOutcome<Running, R> {
+        let input = BecomeUnhealthy {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.become_unhealthy(input)
+    }
     /// The container exits with a fault.
     ///
     /// Executes `Crash` in `Running`: accepts with `crashed`.
@@ -3261,6 +3550,14 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Running, R> {
             container: Container::of(self.row),
             event,
         }
+    }
+    /// Calls `crash` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_crash(self) -> running::CrashOutcome<R> {
+        let input = Crash {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.crash(input)
     }
     /// The container exits without a fault.
     ///
@@ -3279,6 +3576,14 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Running, R> {
             event,
         }
     }
+    /// Calls `exit` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_exit(self) -> running::ExitOutcome<R> {
+        let input = Exit {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.exit(input)
+    }
     /// Somebody pauses the container.
     ///
     /// Executes `Pause` in `Running`: accepts with `paused`.
@@ -3295,6 +3600,14 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Running, R> {
             container: Container::of(self.row),
             event,
         }
+    }
+    /// Calls `pause` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_pause(self) -> running::PauseOutcome<R> {
+        let input = Pause {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.pause(input)
     }
     /// Somebody removes the container by hand.
     ///
@@ -3314,6 +3627,17 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Running, R> {
         running::RemoveByHandOutcome::Removed {
             event,
         }
+    }
+    /// Calls `remove_by_hand` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_remove_by_hand(self) -> running::RemoveByHandOutcome
+    where
+        R: ::selvedge::Owned<ContainerRow>,
+    {
+        let input = RemoveByHand {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.remove_by_hand(input)
     }
 }
 impl<R: ::selvedge::Hold<ContainerRow>> Container<Stopped, R> {
@@ -3357,6 +3681,18 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Stopped, R> {
             event,
         }
     }
+    /// Calls `start_container` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_start_container(
+        self,
+        built_: ::core::primitive::bool,
+    ) -> stopped::StartContainerOutcome<R> {
+        let input = StartContainer {
+            id: ::core::clone::Clone::clone(&self.row().id),
+            built: built_,
+        };
+        self.start_container(input)
+    }
     /// Restarts a container in place.
     ///
     /// Executes `RestartContainer` in `Stopped`: accepts with `restarted`.
@@ -3377,6 +3713,14 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Stopped, R> {
             event,
         }
     }
+    /// Calls `restart_container` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_restart_container(self) -> stopped::RestartContainerOutcome<R> {
+        let input = RestartContainer {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.restart_container(input)
+    }
     /// Stops a container and removes it.
     ///
     /// Executes `StopContainer` in `Stopped`: accepts with `removed`.
@@ -3395,6 +3739,17 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Stopped, R> {
         stopped::StopContainerOutcome::Removed {
             event,
         }
+    }
+    /// Calls `stop_container` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_stop_container(self) -> stopped::StopContainerOutcome
+    where
+        R: ::selvedge::Owned<ContainerRow>,
+    {
+        let input = StopContainer {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.stop_container(input)
     }
     /// Lets a container finish its work, then removes it.
     ///
@@ -3415,6 +3770,17 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Stopped, R> {
             event,
         }
     }
+    /// Calls `drain_container` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_drain_container(self) -> stopped::DrainContainerOutcome
+    where
+        R: ::selvedge::Owned<ContainerRow>,
+    {
+        let input = DrainContainer {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.drain_container(input)
+    }
     /// Somebody removes the container by hand.
     ///
     /// Executes `RemoveByHand` in `Stopped`: accepts with `removed`.
@@ -3433,6 +3799,17 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Stopped, R> {
         stopped::RemoveByHandOutcome::Removed {
             event,
         }
+    }
+    /// Calls `remove_by_hand` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_remove_by_hand(self) -> stopped::RemoveByHandOutcome
+    where
+        R: ::selvedge::Owned<ContainerRow>,
+    {
+        let input = RemoveByHand {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.remove_by_hand(input)
     }
 }
 impl<R: ::selvedge::Hold<ContainerRow>> Container<Crashed, R> {
@@ -3476,6 +3853,18 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Crashed, R> {
             event,
         }
     }
+    /// Calls `start_container` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_start_container(
+        self,
+        built_: ::core::primitive::bool,
+    ) -> crashed::StartContainerOutcome<R> {
+        let input = StartContainer {
+            id: ::core::clone::Clone::clone(&self.row().id),
+            built: built_,
+        };
+        self.start_container(input)
+    }
     /// Restarts a container in place.
     ///
     /// Executes `RestartContainer` in `Crashed`: accepts with `restarted`.
@@ -3496,6 +3885,14 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Crashed, R> {
             event,
         }
     }
+    /// Calls `restart_container` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_restart_container(self) -> crashed::RestartContainerOutcome<R> {
+        let input = RestartContainer {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.restart_container(input)
+    }
     /// Stops a container and removes it.
     ///
     /// Executes `StopContainer` in `Crashed`: accepts with `removed`.
@@ -3514,6 +3911,17 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Crashed, R> {
         crashed::StopContainerOutcome::Removed {
             event,
         }
+    }
+    /// Calls `stop_container` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_stop_container(self) -> crashed::StopContainerOutcome
+    where
+        R: ::selvedge::Owned<ContainerRow>,
+    {
+        let input = StopContainer {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.stop_container(input)
     }
     /// Lets a container finish its work, then removes it.
     ///
@@ -3534,6 +3942,17 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Crashed, R> {
             event,
         }
     }
+    /// Calls `drain_container` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_drain_container(self) -> crashed::DrainContainerOutcome
+    where
+        R: ::selvedge::Owned<ContainerRow>,
+    {
+        let input = DrainContainer {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.drain_container(input)
+    }
     /// Somebody removes the container by hand.
     ///
     /// Executes `RemoveByHand` in `Crashed`: accepts with `removed`.
@@ -3552,6 +3971,17 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Crashed, R> {
         crashed::RemoveByHandOutcome::Removed {
             event,
         }
+    }
+    /// Calls `remove_by_hand` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_remove_by_hand(self) -> crashed::RemoveByHandOutcome
+    where
+        R: ::selvedge::Owned<ContainerRow>,
+    {
+        let input = RemoveByHand {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.remove_by_hand(input)
     }
 }
 impl<R: ::selvedge::Hold<ContainerRow>> Container<Unknown, R> {
@@ -3594,6 +4024,17 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Unknown, R> {
             event,
         }
     }
+    /// Calls `stop_container` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_stop_container(self) -> unknown::StopContainerOutcome
+    where
+        R: ::selvedge::Owned<ContainerRow>,
+    {
+        let input = StopContainer {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.stop_container(input)
+    }
     /// Lets a container finish its work, then removes it.
     ///
     /// Executes `DrainContainer` in `Unknown`: accepts with `drained`.
@@ -3613,6 +4054,17 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Unknown, R> {
             event,
         }
     }
+    /// Calls `drain_container` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_drain_container(self) -> unknown::DrainContainerOutcome
+    where
+        R: ::selvedge::Owned<ContainerRow>,
+    {
+        let input = DrainContainer {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.drain_container(input)
+    }
     /// Somebody resumes the container.
     ///
     /// Executes `Resume` in `Unknown`: accepts with `resumed`.
@@ -3629,6 +4081,14 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Unknown, R> {
             container: Container::of(self.row),
             event,
         }
+    }
+    /// Calls `resume` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_resume(self) -> unknown::ResumeOutcome<R> {
+        let input = Resume {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.resume(input)
     }
     /// Somebody removes the container by hand.
     ///
@@ -3648,6 +4108,17 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Unknown, R> {
         unknown::RemoveByHandOutcome::Removed {
             event,
         }
+    }
+    /// Calls `remove_by_hand` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_remove_by_hand(self) -> unknown::RemoveByHandOutcome
+    where
+        R: ::selvedge::Owned<ContainerRow>,
+    {
+        let input = RemoveByHand {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.remove_by_hand(input)
     }
 }
 ::selvedge::__private::reply_from! {
@@ -3915,13 +4386,348 @@ impl<R: ::selvedge::Hold<ContainerRow>> Container<Unknown, R> {
     __illegal::ExitFromUnknown]; take_crash() [Unknown : __illegal::CrashFromUnknown];
     take_pause() [Unknown : __illegal::PauseFromUnknown]; }
 }
-::selvedge::__private::unknown_state! {
-    AnyContainer { create_container(CreateContainer); start_container(StartContainer);
-    restart_container(RestartContainer); stop_container(StopContainer);
-    drain_container(DrainContainer); finish_build(FinishBuild);
-    become_healthy(BecomeHealthy); become_unhealthy(BecomeUnhealthy); crash(Crash);
-    exit(Exit); pause(Pause); resume(Resume); remove_by_hand(RemoveByHand);
-    place_by_hand(PlaceByHand); }
+impl<R: ::selvedge::Hold<ContainerRow>> AnyContainer<R> {
+    /// Executes `CreateContainer`, and returns the row after it with the reply.
+    ///
+    /// # Panics
+    /// If the input has the key of another row.
+    #[inline]
+    #[track_caller]
+    pub fn create_container(self, input: CreateContainer) -> (Self, Reply) {
+        let row = self.into_row();
+        ::selvedge::__private::check_key(&row, &input.id, "CreateContainer");
+        let mut row = row;
+        let reply = Containers::__execute_create_container(&mut row, input);
+        (Self::of(row), reply)
+    }
+    /// Calls `create_container` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_create_container(
+        self,
+        workload_: WorkloadId,
+        replica_: ::core::primitive::i64,
+        image_: ImageRef,
+        version_: Version,
+    ) -> (Self, Reply) {
+        let input = CreateContainer {
+            id: ::core::clone::Clone::clone(&self.row().id),
+            workload: workload_,
+            replica: replica_,
+            image: image_,
+            version: version_,
+        };
+        self.create_container(input)
+    }
+    /// Executes `StartContainer`, and returns the row after it with the reply.
+    ///
+    /// # Panics
+    /// If the input has the key of another row.
+    #[inline]
+    #[track_caller]
+    pub fn start_container(self, input: StartContainer) -> (Self, Reply) {
+        let row = self.into_row();
+        ::selvedge::__private::check_key(&row, &input.id, "StartContainer");
+        let mut row = row;
+        let reply = Containers::__execute_start_container(&mut row, input);
+        (Self::of(row), reply)
+    }
+    /// Calls `start_container` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_start_container(self, built_: ::core::primitive::bool) -> (Self, Reply) {
+        let input = StartContainer {
+            id: ::core::clone::Clone::clone(&self.row().id),
+            built: built_,
+        };
+        self.start_container(input)
+    }
+    /// Executes `RestartContainer`, and returns the row after it with the reply.
+    ///
+    /// # Panics
+    /// If the input has the key of another row.
+    #[inline]
+    #[track_caller]
+    pub fn restart_container(self, input: RestartContainer) -> (Self, Reply) {
+        let row = self.into_row();
+        ::selvedge::__private::check_key(&row, &input.id, "RestartContainer");
+        let mut row = row;
+        let reply = Containers::__execute_restart_container(&mut row, input);
+        (Self::of(row), reply)
+    }
+    /// Calls `restart_container` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_restart_container(self) -> (Self, Reply) {
+        let input = RestartContainer {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.restart_container(input)
+    }
+    /// Executes `FinishBuild`, and returns the row after it with the reply.
+    ///
+    /// # Panics
+    /// If the input has the key of another row.
+    #[inline]
+    #[track_caller]
+    pub fn finish_build(self, input: FinishBuild) -> (Self, Reply) {
+        let row = self.into_row();
+        ::selvedge::__private::check_key(&row, &input.id, "FinishBuild");
+        let mut row = row;
+        let reply = Containers::__execute_finish_build(&mut row, input);
+        (Self::of(row), reply)
+    }
+    /// Calls `finish_build` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_finish_build(self) -> (Self, Reply) {
+        let input = FinishBuild {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.finish_build(input)
+    }
+    /// Executes `BecomeHealthy`, and returns the row after it with the reply.
+    ///
+    /// # Panics
+    /// If the input has the key of another row.
+    #[inline]
+    #[track_caller]
+    pub fn become_healthy(self, input: BecomeHealthy) -> (Self, Reply) {
+        let row = self.into_row();
+        ::selvedge::__private::check_key(&row, &input.id, "BecomeHealthy");
+        let mut row = row;
+        let reply = Containers::__execute_become_healthy(&mut row, input);
+        (Self::of(row), reply)
+    }
+    /// Calls `become_healthy` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_become_healthy(self) -> (Self, Reply) {
+        let input = BecomeHealthy {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.become_healthy(input)
+    }
+    /// Executes `BecomeUnhealthy`, and returns the row after it with the reply.
+    ///
+    /// # Panics
+    /// If the input has the key of another row.
+    #[inline]
+    #[track_caller]
+    pub fn become_unhealthy(self, input: BecomeUnhealthy) -> (Self, Reply) {
+        let row = self.into_row();
+        ::selvedge::__private::check_key(&row, &input.id, "BecomeUnhealthy");
+        let mut row = row;
+        let reply = Containers::__execute_become_unhealthy(&mut row, input);
+        (Self::of(row), reply)
+    }
+    /// Calls `become_unhealthy` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_become_unhealthy(self) -> (Self, Reply) {
+        let input = BecomeUnhealthy {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.become_unhealthy(input)
+    }
+    /// Executes `Crash`, and returns the row after it with the reply.
+    ///
+    /// # Panics
+    /// If the input has the key of another row.
+    #[inline]
+    #[track_caller]
+    pub fn crash(self, input: Crash) -> (Self, Reply) {
+        let row = self.into_row();
+        ::selvedge::__private::check_key(&row, &input.id, "Crash");
+        let mut row = row;
+        let reply = Containers::__execute_crash(&mut row, input);
+        (Self::of(row), reply)
+    }
+    /// Calls `crash` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_crash(self) -> (Self, Reply) {
+        let input = Crash {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.crash(input)
+    }
+    /// Executes `Exit`, and returns the row after it with the reply.
+    ///
+    /// # Panics
+    /// If the input has the key of another row.
+    #[inline]
+    #[track_caller]
+    pub fn exit(self, input: Exit) -> (Self, Reply) {
+        let row = self.into_row();
+        ::selvedge::__private::check_key(&row, &input.id, "Exit");
+        let mut row = row;
+        let reply = Containers::__execute_exit(&mut row, input);
+        (Self::of(row), reply)
+    }
+    /// Calls `exit` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_exit(self) -> (Self, Reply) {
+        let input = Exit {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.exit(input)
+    }
+    /// Executes `Pause`, and returns the row after it with the reply.
+    ///
+    /// # Panics
+    /// If the input has the key of another row.
+    #[inline]
+    #[track_caller]
+    pub fn pause(self, input: Pause) -> (Self, Reply) {
+        let row = self.into_row();
+        ::selvedge::__private::check_key(&row, &input.id, "Pause");
+        let mut row = row;
+        let reply = Containers::__execute_pause(&mut row, input);
+        (Self::of(row), reply)
+    }
+    /// Calls `pause` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_pause(self) -> (Self, Reply) {
+        let input = Pause {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.pause(input)
+    }
+    /// Executes `Resume`, and returns the row after it with the reply.
+    ///
+    /// # Panics
+    /// If the input has the key of another row.
+    #[inline]
+    #[track_caller]
+    pub fn resume(self, input: Resume) -> (Self, Reply) {
+        let row = self.into_row();
+        ::selvedge::__private::check_key(&row, &input.id, "Resume");
+        let mut row = row;
+        let reply = Containers::__execute_resume(&mut row, input);
+        (Self::of(row), reply)
+    }
+    /// Calls `resume` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_resume(self) -> (Self, Reply) {
+        let input = Resume {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.resume(input)
+    }
+    /// Executes `PlaceByHand`, and returns the row after it with the reply.
+    ///
+    /// # Panics
+    /// If the input has the key of another row.
+    #[inline]
+    #[track_caller]
+    pub fn place_by_hand(self, input: PlaceByHand) -> (Self, Reply) {
+        let row = self.into_row();
+        ::selvedge::__private::check_key(&row, &input.id, "PlaceByHand");
+        let mut row = row;
+        let reply = Containers::__execute_place_by_hand(&mut row, input);
+        (Self::of(row), reply)
+    }
+    /// Calls `place_by_hand` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_place_by_hand(
+        self,
+        workload_: ::core::option::Option<WorkloadId>,
+        replica_: ::core::option::Option<::core::primitive::i64>,
+        image_: ::core::option::Option<ImageRef>,
+        version_: ::core::option::Option<Version>,
+    ) -> (Self, Reply) {
+        let input = PlaceByHand {
+            id: ::core::clone::Clone::clone(&self.row().id),
+            workload: workload_,
+            replica: replica_,
+            image: image_,
+            version: version_,
+        };
+        self.place_by_hand(input)
+    }
+}
+impl AnyContainer {
+    /// Executes `StopContainer`, and returns the row after it with the reply.
+    ///
+    /// # Panics
+    /// If the input has the key of another row.
+    #[inline]
+    #[track_caller]
+    pub fn stop_container(
+        self,
+        input: StopContainer,
+    ) -> (::core::option::Option<Self>, Reply) {
+        let row = self.into_row();
+        ::selvedge::__private::check_key(&row, &input.id, "StopContainer");
+        let (mut store, key) = (
+            Containers::new(),
+            ::core::clone::Clone::clone(&input.id),
+        );
+        store.rows.insert(row);
+        let reply = store.execute_stop_container(input);
+        (store.rows.remove(&key).map(Self::of), reply)
+    }
+    /// Calls `stop_container` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_stop_container(self) -> (::core::option::Option<Self>, Reply) {
+        let input = StopContainer {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.stop_container(input)
+    }
+    /// Executes `DrainContainer`, and returns the row after it with the reply.
+    ///
+    /// # Panics
+    /// If the input has the key of another row.
+    #[inline]
+    #[track_caller]
+    pub fn drain_container(
+        self,
+        input: DrainContainer,
+    ) -> (::core::option::Option<Self>, Reply) {
+        let row = self.into_row();
+        ::selvedge::__private::check_key(&row, &input.id, "DrainContainer");
+        let (mut store, key) = (
+            Containers::new(),
+            ::core::clone::Clone::clone(&input.id),
+        );
+        store.rows.insert(row);
+        let reply = store.execute_drain_container(input);
+        (store.rows.remove(&key).map(Self::of), reply)
+    }
+    /// Calls `drain_container` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_drain_container(self) -> (::core::option::Option<Self>, Reply) {
+        let input = DrainContainer {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.drain_container(input)
+    }
+    /// Executes `RemoveByHand`, and returns the row after it with the reply.
+    ///
+    /// # Panics
+    /// If the input has the key of another row.
+    #[inline]
+    #[track_caller]
+    pub fn remove_by_hand(
+        self,
+        input: RemoveByHand,
+    ) -> (::core::option::Option<Self>, Reply) {
+        let row = self.into_row();
+        ::selvedge::__private::check_key(&row, &input.id, "RemoveByHand");
+        let (mut store, key) = (
+            Containers::new(),
+            ::core::clone::Clone::clone(&input.id),
+        );
+        store.rows.insert(row);
+        let reply = store.execute_remove_by_hand(input);
+        (store.rows.remove(&key).map(Self::of), reply)
+    }
+    /// Calls `remove_by_hand` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_remove_by_hand(self) -> (::core::option::Option<Self>, Reply) {
+        let input = RemoveByHand {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.remove_by_hand(input)
+    }
+}
+::selvedge::__private::store_only! {
+    AnyContainer {}
 }
 /// All rows of `Container`, and the dispatcher for its commands.
 #[derive(
@@ -3982,6 +4788,14 @@ impl Containers {
                 }
             };
         };
+        Self::__execute_create_container(row, input)
+    }
+    #[inline(always)]
+    #[allow(clippy::needless_pass_by_value, clippy::inline_always)]
+    fn __execute_create_container(
+        row: &mut ContainerRow,
+        input: CreateContainer,
+    ) -> Reply {
         match row.state {
             ContainerState::Pending
             | ContainerState::Building
@@ -4006,6 +4820,14 @@ impl Containers {
                 Error::NoSuchContainer(input.answer_unknown()),
             );
         };
+        Self::__execute_start_container(row, input)
+    }
+    #[inline(always)]
+    #[allow(clippy::needless_pass_by_value, clippy::inline_always)]
+    fn __execute_start_container(
+        row: &mut ContainerRow,
+        input: StartContainer,
+    ) -> Reply {
         match row.state {
             ContainerState::Pending => {
                 ::core::convert::From::from(
@@ -4060,6 +4882,14 @@ impl Containers {
                 Error::NoSuchContainer(input.answer_unknown()),
             );
         };
+        Self::__execute_restart_container(row, input)
+    }
+    #[inline(always)]
+    #[allow(clippy::needless_pass_by_value, clippy::inline_always)]
+    fn __execute_restart_container(
+        row: &mut ContainerRow,
+        input: RestartContainer,
+    ) -> Reply {
         match row.state {
             ContainerState::Pending => {
                 ::core::convert::From::from(
@@ -4230,6 +5060,11 @@ impl Containers {
                 Error::NoSuchContainer(input.answer_unknown()),
             );
         };
+        Self::__execute_finish_build(row, input)
+    }
+    #[inline(always)]
+    #[allow(clippy::needless_pass_by_value, clippy::inline_always)]
+    fn __execute_finish_build(row: &mut ContainerRow, input: FinishBuild) -> Reply {
         match row.state {
             ContainerState::Pending
             | ContainerState::Starting
@@ -4259,6 +5094,11 @@ impl Containers {
                 Error::NoSuchContainer(input.answer_unknown()),
             );
         };
+        Self::__execute_become_healthy(row, input)
+    }
+    #[inline(always)]
+    #[allow(clippy::needless_pass_by_value, clippy::inline_always)]
+    fn __execute_become_healthy(row: &mut ContainerRow, input: BecomeHealthy) -> Reply {
         match row.state {
             ContainerState::Pending
             | ContainerState::Building
@@ -4293,6 +5133,14 @@ impl Containers {
                 Error::NoSuchContainer(input.answer_unknown()),
             );
         };
+        Self::__execute_become_unhealthy(row, input)
+    }
+    #[inline(always)]
+    #[allow(clippy::needless_pass_by_value, clippy::inline_always)]
+    fn __execute_become_unhealthy(
+        row: &mut ContainerRow,
+        input: BecomeUnhealthy,
+    ) -> Reply {
         match row.state {
             ContainerState::Pending
             | ContainerState::Building
@@ -4322,6 +5170,11 @@ impl Containers {
                 Error::NoSuchContainer(input.answer_unknown()),
             );
         };
+        Self::__execute_crash(row, input)
+    }
+    #[inline(always)]
+    #[allow(clippy::needless_pass_by_value, clippy::inline_always)]
+    fn __execute_crash(row: &mut ContainerRow, input: Crash) -> Reply {
         match row.state {
             ContainerState::Pending
             | ContainerState::Building
@@ -4356,6 +5209,11 @@ impl Containers {
                 Error::NoSuchContainer(input.answer_unknown()),
             );
         };
+        Self::__execute_exit(row, input)
+    }
+    #[inline(always)]
+    #[allow(clippy::needless_pass_by_value, clippy::inline_always)]
+    fn __execute_exit(row: &mut ContainerRow, input: Exit) -> Reply {
         match row.state {
             ContainerState::Pending
             | ContainerState::Building
@@ -4390,6 +5248,11 @@ impl Containers {
                 Error::NoSuchContainer(input.answer_unknown()),
             );
         };
+        Self::__execute_pause(row, input)
+    }
+    #[inline(always)]
+    #[allow(clippy::needless_pass_by_value, clippy::inline_always)]
+    fn __execute_pause(row: &mut ContainerRow, input: Pause) -> Reply {
         match row.state {
             ContainerState::Pending
             | ContainerState::Building
@@ -4419,6 +5282,11 @@ impl Containers {
                 Error::NoSuchContainer(input.answer_unknown()),
             );
         };
+        Self::__execute_resume(row, input)
+    }
+    #[inline(always)]
+    #[allow(clippy::needless_pass_by_value, clippy::inline_always)]
+    fn __execute_resume(row: &mut ContainerRow, input: Resume) -> Reply {
         match row.state {
             ContainerState::Pending
             | ContainerState::Building
@@ -4514,6 +5382,11 @@ impl Containers {
                 }
             };
         };
+        Self::__execute_place_by_hand(row, input)
+    }
+    #[inline(always)]
+    #[allow(clippy::needless_pass_by_value, clippy::inline_always)]
+    fn __execute_place_by_hand(row: &mut ContainerRow, input: PlaceByHand) -> Reply {
         match row.state {
             ContainerState::Pending
             | ContainerState::Building

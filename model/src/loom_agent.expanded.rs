@@ -2681,6 +2681,21 @@ impl<R: ::selvedge::Hold<LoomAgentRow>> LoomAgent<Pending, R> {
             })
         }
     }
+    /// Calls `apply_loom_agent` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_apply_loom_agent(
+        self,
+        generation_: ::core::primitive::i64,
+    ) -> ::core::result::Result<
+        pending::ApplyLoomAgentOutcome<Pending, R>,
+        ::selvedge::Rejected<Self, StaleGeneration>,
+    > {
+        let input = ApplyLoomAgent {
+            name: ::core::clone::Clone::clone(&self.row().name),
+            generation: generation_,
+        };
+        self.apply_loom_agent(input)
+    }
     /// Deletes the LoomAgent; no view shows it afterwards.
     ///
     /// Executes `DeleteLoomAgent` in `Pending`: accepts with `deleted`.
@@ -2702,6 +2717,17 @@ impl<R: ::selvedge::Hold<LoomAgentRow>> LoomAgent<Pending, R> {
         pending::DeleteLoomAgentOutcome::Deleted {
             event,
         }
+    }
+    /// Calls `delete_loom_agent` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_delete_loom_agent(self) -> pending::DeleteLoomAgentOutcome
+    where
+        R: ::selvedge::Owned<LoomAgentRow>,
+    {
+        let input = DeleteLoomAgent {
+            name: ::core::clone::Clone::clone(&self.row().name),
+        };
+        self.delete_loom_agent(input)
     }
     /// Reports the result of checking a generation's spec.
     ///
@@ -2741,6 +2767,27 @@ impl<R: ::selvedge::Hold<LoomAgentRow>> LoomAgent<Pending, R> {
                 event,
             })
         }
+    }
+    /// Calls `record_check` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_record_check(
+        self,
+        generation_: ::core::primitive::i64,
+        exit_code_: ::core::primitive::i64,
+        message_: ::selvedge::__private::String,
+        variant_: AgentVariant,
+    ) -> ::core::result::Result<
+        pending::RecordCheckOutcome<R>,
+        ::selvedge::Rejected<Self, StaleGeneration>,
+    > {
+        let input = RecordCheck {
+            name: ::core::clone::Clone::clone(&self.row().name),
+            generation: generation_,
+            exit_code: exit_code_,
+            message: message_,
+            variant: variant_,
+        };
+        self.record_check(input)
     }
 }
 impl<R: ::selvedge::Hold<LoomAgentRow>> LoomAgent<Running, R> {
@@ -2801,6 +2848,21 @@ impl<R: ::selvedge::Hold<LoomAgentRow>> LoomAgent<Running, R> {
             })
         }
     }
+    /// Calls `apply_loom_agent` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_apply_loom_agent(
+        self,
+        generation_: ::core::primitive::i64,
+    ) -> ::core::result::Result<
+        running::ApplyLoomAgentOutcome<Running, R>,
+        ::selvedge::Rejected<Self, StaleGeneration>,
+    > {
+        let input = ApplyLoomAgent {
+            name: ::core::clone::Clone::clone(&self.row().name),
+            generation: generation_,
+        };
+        self.apply_loom_agent(input)
+    }
     /// Deletes the LoomAgent; no view shows it afterwards.
     ///
     /// Executes `DeleteLoomAgent` in `Running`: accepts with `deleted`.
@@ -2822,6 +2884,17 @@ impl<R: ::selvedge::Hold<LoomAgentRow>> LoomAgent<Running, R> {
         running::DeleteLoomAgentOutcome::Deleted {
             event,
         }
+    }
+    /// Calls `delete_loom_agent` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_delete_loom_agent(self) -> running::DeleteLoomAgentOutcome
+    where
+        R: ::selvedge::Owned<LoomAgentRow>,
+    {
+        let input = DeleteLoomAgent {
+            name: ::core::clone::Clone::clone(&self.row().name),
+        };
+        self.delete_loom_agent(input)
     }
     /// Reports the availability of the child Deployment.
     ///
@@ -2850,6 +2923,18 @@ impl<R: ::selvedge::Hold<LoomAgentRow>> LoomAgent<Running, R> {
                 event,
             }
         }
+    }
+    /// Calls `observe_deployment` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_observe_deployment(
+        self,
+        availability_: DeploymentAvailability,
+    ) -> running::ObserveDeploymentOutcome<R> {
+        let input = ObserveDeployment {
+            name: ::core::clone::Clone::clone(&self.row().name),
+            availability: availability_,
+        };
+        self.observe_deployment(input)
     }
     /// Reports the phase of the child Job's run and, if it has ended, its result.
     ///
@@ -2882,6 +2967,24 @@ impl<R: ::selvedge::Hold<LoomAgentRow>> LoomAgent<Running, R> {
             }
         }
     }
+    /// Calls `observe_run` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_observe_run(
+        self,
+        phase_: RunPhase,
+        exit_code_: ::core::option::Option<::core::primitive::i64>,
+        finished_at_: ::core::option::Option<::selvedge::Timestamp>,
+        reason_: ::core::option::Option<::selvedge::__private::String>,
+    ) -> running::ObserveRunOutcome<R> {
+        let input = ObserveRun {
+            name: ::core::clone::Clone::clone(&self.row().name),
+            phase: phase_,
+            exit_code: exit_code_,
+            finished_at: finished_at_,
+            reason: reason_,
+        };
+        self.observe_run(input)
+    }
     /// Reports one run of a schedule; the LoomAgent keeps running.
     ///
     /// Executes `ObserveScheduledRun` in `Running`: accepts with `last-run-succeeded`, `last-run-failed` and `run-active`.
@@ -2913,6 +3016,24 @@ impl<R: ::selvedge::Hold<LoomAgentRow>> LoomAgent<Running, R> {
                 loom_agent: self,
             }
         }
+    }
+    /// Calls `observe_scheduled_run` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_observe_scheduled_run(
+        self,
+        phase_: RunPhase,
+        exit_code_: ::core::option::Option<::core::primitive::i64>,
+        finished_at_: ::core::option::Option<::selvedge::Timestamp>,
+        reason_: ::core::option::Option<::selvedge::__private::String>,
+    ) -> running::ObserveScheduledRunOutcome<Running, R> {
+        let input = ObserveScheduledRun {
+            name: ::core::clone::Clone::clone(&self.row().name),
+            phase: phase_,
+            exit_code: exit_code_,
+            finished_at: finished_at_,
+            reason: reason_,
+        };
+        self.observe_scheduled_run(input)
     }
 }
 impl<R: ::selvedge::Hold<LoomAgentRow>> LoomAgent<Refused, R> {
@@ -2963,6 +3084,21 @@ impl<R: ::selvedge::Hold<LoomAgentRow>> LoomAgent<Refused, R> {
             })
         }
     }
+    /// Calls `apply_loom_agent` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_apply_loom_agent(
+        self,
+        generation_: ::core::primitive::i64,
+    ) -> ::core::result::Result<
+        refused::ApplyLoomAgentOutcome<Refused, R>,
+        ::selvedge::Rejected<Self, StaleGeneration>,
+    > {
+        let input = ApplyLoomAgent {
+            name: ::core::clone::Clone::clone(&self.row().name),
+            generation: generation_,
+        };
+        self.apply_loom_agent(input)
+    }
     /// Deletes the LoomAgent; no view shows it afterwards.
     ///
     /// Executes `DeleteLoomAgent` in `Refused`: accepts with `deleted`.
@@ -2984,6 +3120,17 @@ impl<R: ::selvedge::Hold<LoomAgentRow>> LoomAgent<Refused, R> {
         refused::DeleteLoomAgentOutcome::Deleted {
             event,
         }
+    }
+    /// Calls `delete_loom_agent` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_delete_loom_agent(self) -> refused::DeleteLoomAgentOutcome
+    where
+        R: ::selvedge::Owned<LoomAgentRow>,
+    {
+        let input = DeleteLoomAgent {
+            name: ::core::clone::Clone::clone(&self.row().name),
+        };
+        self.delete_loom_agent(input)
     }
 }
 impl<R: ::selvedge::Hold<LoomAgentRow>> LoomAgent<Degraded, R> {
@@ -3044,6 +3191,21 @@ impl<R: ::selvedge::Hold<LoomAgentRow>> LoomAgent<Degraded, R> {
             })
         }
     }
+    /// Calls `apply_loom_agent` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_apply_loom_agent(
+        self,
+        generation_: ::core::primitive::i64,
+    ) -> ::core::result::Result<
+        degraded::ApplyLoomAgentOutcome<Degraded, R>,
+        ::selvedge::Rejected<Self, StaleGeneration>,
+    > {
+        let input = ApplyLoomAgent {
+            name: ::core::clone::Clone::clone(&self.row().name),
+            generation: generation_,
+        };
+        self.apply_loom_agent(input)
+    }
     /// Deletes the LoomAgent; no view shows it afterwards.
     ///
     /// Executes `DeleteLoomAgent` in `Degraded`: accepts with `deleted`.
@@ -3065,6 +3227,17 @@ impl<R: ::selvedge::Hold<LoomAgentRow>> LoomAgent<Degraded, R> {
         degraded::DeleteLoomAgentOutcome::Deleted {
             event,
         }
+    }
+    /// Calls `delete_loom_agent` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_delete_loom_agent(self) -> degraded::DeleteLoomAgentOutcome
+    where
+        R: ::selvedge::Owned<LoomAgentRow>,
+    {
+        let input = DeleteLoomAgent {
+            name: ::core::clone::Clone::clone(&self.row().name),
+        };
+        self.delete_loom_agent(input)
     }
     /// Reports the availability of the child Deployment.
     ///
@@ -3093,6 +3266,18 @@ impl<R: ::selvedge::Hold<LoomAgentRow>> LoomAgent<Degraded, R> {
                 event,
             }
         }
+    }
+    /// Calls `observe_deployment` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_observe_deployment(
+        self,
+        availability_: DeploymentAvailability,
+    ) -> degraded::ObserveDeploymentOutcome<R> {
+        let input = ObserveDeployment {
+            name: ::core::clone::Clone::clone(&self.row().name),
+            availability: availability_,
+        };
+        self.observe_deployment(input)
     }
 }
 impl<R: ::selvedge::Hold<LoomAgentRow>> LoomAgent<Completed, R> {
@@ -3158,6 +3343,21 @@ impl<R: ::selvedge::Hold<LoomAgentRow>> LoomAgent<Completed, R> {
             })
         }
     }
+    /// Calls `apply_loom_agent` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_apply_loom_agent(
+        self,
+        generation_: ::core::primitive::i64,
+    ) -> ::core::result::Result<
+        completed::ApplyLoomAgentOutcome<Completed, R>,
+        ::selvedge::Rejected<Self, StaleGeneration>,
+    > {
+        let input = ApplyLoomAgent {
+            name: ::core::clone::Clone::clone(&self.row().name),
+            generation: generation_,
+        };
+        self.apply_loom_agent(input)
+    }
     /// Deletes the LoomAgent; no view shows it afterwards.
     ///
     /// Executes `DeleteLoomAgent` in `Completed`: accepts with `deleted`.
@@ -3180,6 +3380,17 @@ impl<R: ::selvedge::Hold<LoomAgentRow>> LoomAgent<Completed, R> {
             event,
         }
     }
+    /// Calls `delete_loom_agent` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_delete_loom_agent(self) -> completed::DeleteLoomAgentOutcome
+    where
+        R: ::selvedge::Owned<LoomAgentRow>,
+    {
+        let input = DeleteLoomAgent {
+            name: ::core::clone::Clone::clone(&self.row().name),
+        };
+        self.delete_loom_agent(input)
+    }
     /// Reports the phase of the child Job's run and, if it has ended, its result.
     ///
     /// Executes `ObserveRun` in `Completed`: accepts with `finished`.
@@ -3197,6 +3408,24 @@ impl<R: ::selvedge::Hold<LoomAgentRow>> LoomAgent<Completed, R> {
         completed::ObserveRunOutcome::Finished {
             loom_agent: self,
         }
+    }
+    /// Calls `observe_run` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_observe_run(
+        self,
+        phase_: RunPhase,
+        exit_code_: ::core::option::Option<::core::primitive::i64>,
+        finished_at_: ::core::option::Option<::selvedge::Timestamp>,
+        reason_: ::core::option::Option<::selvedge::__private::String>,
+    ) -> completed::ObserveRunOutcome<Completed, R> {
+        let input = ObserveRun {
+            name: ::core::clone::Clone::clone(&self.row().name),
+            phase: phase_,
+            exit_code: exit_code_,
+            finished_at: finished_at_,
+            reason: reason_,
+        };
+        self.observe_run(input)
     }
 }
 impl<R: ::selvedge::Hold<LoomAgentRow>> LoomAgent<Failed, R> {
@@ -3262,6 +3491,21 @@ impl<R: ::selvedge::Hold<LoomAgentRow>> LoomAgent<Failed, R> {
             })
         }
     }
+    /// Calls `apply_loom_agent` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_apply_loom_agent(
+        self,
+        generation_: ::core::primitive::i64,
+    ) -> ::core::result::Result<
+        failed::ApplyLoomAgentOutcome<Failed, R>,
+        ::selvedge::Rejected<Self, StaleGeneration>,
+    > {
+        let input = ApplyLoomAgent {
+            name: ::core::clone::Clone::clone(&self.row().name),
+            generation: generation_,
+        };
+        self.apply_loom_agent(input)
+    }
     /// Deletes the LoomAgent; no view shows it afterwards.
     ///
     /// Executes `DeleteLoomAgent` in `Failed`: accepts with `deleted`.
@@ -3284,6 +3528,17 @@ impl<R: ::selvedge::Hold<LoomAgentRow>> LoomAgent<Failed, R> {
             event,
         }
     }
+    /// Calls `delete_loom_agent` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_delete_loom_agent(self) -> failed::DeleteLoomAgentOutcome
+    where
+        R: ::selvedge::Owned<LoomAgentRow>,
+    {
+        let input = DeleteLoomAgent {
+            name: ::core::clone::Clone::clone(&self.row().name),
+        };
+        self.delete_loom_agent(input)
+    }
     /// Reports the phase of the child Job's run and, if it has ended, its result.
     ///
     /// Executes `ObserveRun` in `Failed`: accepts with `finished`.
@@ -3298,6 +3553,24 @@ impl<R: ::selvedge::Hold<LoomAgentRow>> LoomAgent<Failed, R> {
         failed::ObserveRunOutcome::Finished {
             loom_agent: self,
         }
+    }
+    /// Calls `observe_run` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_observe_run(
+        self,
+        phase_: RunPhase,
+        exit_code_: ::core::option::Option<::core::primitive::i64>,
+        finished_at_: ::core::option::Option<::selvedge::Timestamp>,
+        reason_: ::core::option::Option<::selvedge::__private::String>,
+    ) -> failed::ObserveRunOutcome<Failed, R> {
+        let input = ObserveRun {
+            name: ::core::clone::Clone::clone(&self.row().name),
+            phase: phase_,
+            exit_code: exit_code_,
+            finished_at: finished_at_,
+            reason: reason_,
+        };
+        self.observe_run(input)
     }
 }
 ::selvedge::__private::reply_from! {
@@ -3486,10 +3759,183 @@ impl<R: ::selvedge::Hold<LoomAgentRow>> LoomAgent<Failed, R> {
     __illegal::ObserveDegradedFromFailed]; take_complete() [Failed :
     __illegal::CompleteFromFailed]; take_fail() [Failed : __illegal::FailFromFailed]; }
 }
-::selvedge::__private::unknown_state! {
-    AnyLoomAgent { apply_loom_agent(ApplyLoomAgent); delete_loom_agent(DeleteLoomAgent);
-    record_check(RecordCheck); observe_deployment(ObserveDeployment);
-    observe_run(ObserveRun); observe_scheduled_run(ObserveScheduledRun); }
+impl<R: ::selvedge::Hold<LoomAgentRow>> AnyLoomAgent<R> {
+    /// Executes `ApplyLoomAgent`, and returns the row after it with the reply.
+    ///
+    /// # Panics
+    /// If the input has the key of another row.
+    #[inline]
+    #[track_caller]
+    pub fn apply_loom_agent(self, input: ApplyLoomAgent) -> (Self, Reply) {
+        let row = self.into_row();
+        ::selvedge::__private::check_key(&row, &input.name, "ApplyLoomAgent");
+        let mut row = row;
+        let reply = LoomAgents::__execute_apply_loom_agent(&mut row, input);
+        (Self::of(row), reply)
+    }
+    /// Calls `apply_loom_agent` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_apply_loom_agent(
+        self,
+        generation_: ::core::primitive::i64,
+    ) -> (Self, Reply) {
+        let input = ApplyLoomAgent {
+            name: ::core::clone::Clone::clone(&self.row().name),
+            generation: generation_,
+        };
+        self.apply_loom_agent(input)
+    }
+    /// Executes `RecordCheck`, and returns the row after it with the reply.
+    ///
+    /// # Panics
+    /// If the input has the key of another row.
+    #[inline]
+    #[track_caller]
+    pub fn record_check(self, input: RecordCheck) -> (Self, Reply) {
+        let row = self.into_row();
+        ::selvedge::__private::check_key(&row, &input.name, "RecordCheck");
+        let mut row = row;
+        let reply = LoomAgents::__execute_record_check(&mut row, input);
+        (Self::of(row), reply)
+    }
+    /// Calls `record_check` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_record_check(
+        self,
+        generation_: ::core::primitive::i64,
+        exit_code_: ::core::primitive::i64,
+        message_: ::selvedge::__private::String,
+        variant_: AgentVariant,
+    ) -> (Self, Reply) {
+        let input = RecordCheck {
+            name: ::core::clone::Clone::clone(&self.row().name),
+            generation: generation_,
+            exit_code: exit_code_,
+            message: message_,
+            variant: variant_,
+        };
+        self.record_check(input)
+    }
+    /// Executes `ObserveDeployment`, and returns the row after it with the reply.
+    ///
+    /// # Panics
+    /// If the input has the key of another row.
+    #[inline]
+    #[track_caller]
+    pub fn observe_deployment(self, input: ObserveDeployment) -> (Self, Reply) {
+        let row = self.into_row();
+        ::selvedge::__private::check_key(&row, &input.name, "ObserveDeployment");
+        let mut row = row;
+        let reply = LoomAgents::__execute_observe_deployment(&mut row, input);
+        (Self::of(row), reply)
+    }
+    /// Calls `observe_deployment` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_observe_deployment(
+        self,
+        availability_: DeploymentAvailability,
+    ) -> (Self, Reply) {
+        let input = ObserveDeployment {
+            name: ::core::clone::Clone::clone(&self.row().name),
+            availability: availability_,
+        };
+        self.observe_deployment(input)
+    }
+    /// Executes `ObserveRun`, and returns the row after it with the reply.
+    ///
+    /// # Panics
+    /// If the input has the key of another row.
+    #[inline]
+    #[track_caller]
+    pub fn observe_run(self, input: ObserveRun) -> (Self, Reply) {
+        let row = self.into_row();
+        ::selvedge::__private::check_key(&row, &input.name, "ObserveRun");
+        let mut row = row;
+        let reply = LoomAgents::__execute_observe_run(&mut row, input);
+        (Self::of(row), reply)
+    }
+    /// Calls `observe_run` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_observe_run(
+        self,
+        phase_: RunPhase,
+        exit_code_: ::core::option::Option<::core::primitive::i64>,
+        finished_at_: ::core::option::Option<::selvedge::Timestamp>,
+        reason_: ::core::option::Option<::selvedge::__private::String>,
+    ) -> (Self, Reply) {
+        let input = ObserveRun {
+            name: ::core::clone::Clone::clone(&self.row().name),
+            phase: phase_,
+            exit_code: exit_code_,
+            finished_at: finished_at_,
+            reason: reason_,
+        };
+        self.observe_run(input)
+    }
+    /// Executes `ObserveScheduledRun`, and returns the row after it with the reply.
+    ///
+    /// # Panics
+    /// If the input has the key of another row.
+    #[inline]
+    #[track_caller]
+    pub fn observe_scheduled_run(self, input: ObserveScheduledRun) -> (Self, Reply) {
+        let row = self.into_row();
+        ::selvedge::__private::check_key(&row, &input.name, "ObserveScheduledRun");
+        let mut row = row;
+        let reply = LoomAgents::__execute_observe_scheduled_run(&mut row, input);
+        (Self::of(row), reply)
+    }
+    /// Calls `observe_scheduled_run` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_observe_scheduled_run(
+        self,
+        phase_: RunPhase,
+        exit_code_: ::core::option::Option<::core::primitive::i64>,
+        finished_at_: ::core::option::Option<::selvedge::Timestamp>,
+        reason_: ::core::option::Option<::selvedge::__private::String>,
+    ) -> (Self, Reply) {
+        let input = ObserveScheduledRun {
+            name: ::core::clone::Clone::clone(&self.row().name),
+            phase: phase_,
+            exit_code: exit_code_,
+            finished_at: finished_at_,
+            reason: reason_,
+        };
+        self.observe_scheduled_run(input)
+    }
+}
+impl AnyLoomAgent {
+    /// Executes `DeleteLoomAgent`, and returns the row after it with the reply.
+    ///
+    /// # Panics
+    /// If the input has the key of another row.
+    #[inline]
+    #[track_caller]
+    pub fn delete_loom_agent(
+        self,
+        input: DeleteLoomAgent,
+    ) -> (::core::option::Option<Self>, Reply) {
+        let row = self.into_row();
+        ::selvedge::__private::check_key(&row, &input.name, "DeleteLoomAgent");
+        let (mut store, key) = (
+            LoomAgents::new(),
+            ::core::clone::Clone::clone(&input.name),
+        );
+        store.rows.insert(row);
+        let reply = store.execute_delete_loom_agent(input);
+        (store.rows.remove(&key).map(Self::of), reply)
+    }
+    /// Calls `delete_loom_agent` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_delete_loom_agent(self) -> (::core::option::Option<Self>, Reply) {
+        let input = DeleteLoomAgent {
+            name: ::core::clone::Clone::clone(&self.row().name),
+        };
+        self.delete_loom_agent(input)
+    }
+}
+::selvedge::__private::store_only! {
+    AnyLoomAgent {}
 }
 /// All rows of `LoomAgent`, and the dispatcher for its commands.
 #[derive(
@@ -3544,6 +3990,14 @@ impl LoomAgents {
                 }
             };
         };
+        Self::__execute_apply_loom_agent(row, input)
+    }
+    #[inline(always)]
+    #[allow(clippy::needless_pass_by_value, clippy::inline_always)]
+    fn __execute_apply_loom_agent(
+        row: &mut LoomAgentRow,
+        input: ApplyLoomAgent,
+    ) -> Reply {
         match row.state {
             LoomAgentState::Pending => {
                 match LoomAgent::<Pending, _>::of(::selvedge::__private::KeyChecked(row))
@@ -3706,6 +4160,11 @@ impl LoomAgents {
                 Error::LoomAgentNotFound(input.answer_unknown()),
             );
         };
+        Self::__execute_record_check(row, input)
+    }
+    #[inline(always)]
+    #[allow(clippy::needless_pass_by_value, clippy::inline_always)]
+    fn __execute_record_check(row: &mut LoomAgentRow, input: RecordCheck) -> Reply {
         match row.state {
             LoomAgentState::Pending => {
                 match LoomAgent::<Pending, _>::of(::selvedge::__private::KeyChecked(row))
@@ -3750,6 +4209,14 @@ impl LoomAgents {
                 Error::LoomAgentNotFound(input.answer_unknown()),
             );
         };
+        Self::__execute_observe_deployment(row, input)
+    }
+    #[inline(always)]
+    #[allow(clippy::needless_pass_by_value, clippy::inline_always)]
+    fn __execute_observe_deployment(
+        row: &mut LoomAgentRow,
+        input: ObserveDeployment,
+    ) -> Reply {
         match row.state {
             LoomAgentState::Pending
             | LoomAgentState::Refused
@@ -3783,6 +4250,11 @@ impl LoomAgents {
                 Error::LoomAgentNotFound(input.answer_unknown()),
             );
         };
+        Self::__execute_observe_run(row, input)
+    }
+    #[inline(always)]
+    #[allow(clippy::needless_pass_by_value, clippy::inline_always)]
+    fn __execute_observe_run(row: &mut LoomAgentRow, input: ObserveRun) -> Reply {
         match row.state {
             LoomAgentState::Pending
             | LoomAgentState::Refused
@@ -3821,6 +4293,14 @@ impl LoomAgents {
                 Error::LoomAgentNotFound(input.answer_unknown()),
             );
         };
+        Self::__execute_observe_scheduled_run(row, input)
+    }
+    #[inline(always)]
+    #[allow(clippy::needless_pass_by_value, clippy::inline_always)]
+    fn __execute_observe_scheduled_run(
+        row: &mut LoomAgentRow,
+        input: ObserveScheduledRun,
+    ) -> Reply {
         match row.state {
             LoomAgentState::Pending
             | LoomAgentState::Refused

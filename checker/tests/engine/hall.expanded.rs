@@ -27,20 +27,7 @@ impl HallStore {
                 }
             };
         };
-        match row.state {
-            TableState::Open => {
-                ::core::convert::From::from(
-                    Table::<table::Open, _>::of(::selvedge::__private::KeyChecked(row))
-                        .lay(input),
-                )
-            }
-            TableState::Closed => {
-                ::core::convert::From::from(
-                    Table::<table::Closed, _>::of(::selvedge::__private::KeyChecked(row))
-                        .lay(input),
-                )
-            }
-        }
+        Self::__execute_lay(row, input)
     }
     #[inline]
     #[allow(clippy::needless_pass_by_value)]
@@ -181,29 +168,7 @@ impl HallStore {
                 Error::NoGuest(input.answer_unknown()),
             );
         };
-        match row.state {
-            GuestState::Waiting => {
-                ::core::convert::From::from(
-                    Guest::<
-                        guest::Waiting,
-                        _,
-                    >::of(::selvedge::__private::KeyChecked(row))
-                        .leave(input),
-                )
-            }
-            GuestState::Seated => {
-                ::core::convert::From::from(
-                    Guest::<guest::Seated, _>::of(::selvedge::__private::KeyChecked(row))
-                        .leave(input),
-                )
-            }
-            GuestState::Gone => {
-                ::core::convert::From::from(
-                    Guest::<guest::Gone, _>::of(::selvedge::__private::KeyChecked(row))
-                        .leave(input),
-                )
-            }
-        }
+        Self::__execute_leave(row, input)
     }
     #[inline]
     #[allow(clippy::needless_pass_by_value)]

@@ -296,35 +296,7 @@ impl TwoPhaseStore {
                 Error::NoTransaction(input.answer_unknown()),
             );
         };
-        match row.state {
-            TransactionState::Open => {
-                ::core::convert::From::from(
-                    Transaction::<
-                        transaction::Open,
-                        _,
-                    >::of(::selvedge::__private::KeyChecked(row))
-                        .abort(input),
-                )
-            }
-            TransactionState::Committed => {
-                ::core::convert::From::from(
-                    Transaction::<
-                        transaction::Committed,
-                        _,
-                    >::of(::selvedge::__private::KeyChecked(row))
-                        .abort(input),
-                )
-            }
-            TransactionState::Aborted => {
-                ::core::convert::From::from(
-                    Transaction::<
-                        transaction::Aborted,
-                        _,
-                    >::of(::selvedge::__private::KeyChecked(row))
-                        .abort(input),
-                )
-            }
-        }
+        Self::__execute_abort(row, input)
     }
     #[inline]
     #[allow(clippy::needless_pass_by_value)]

@@ -1070,6 +1070,14 @@ impl<R: ::selvedge::Hold<OrderRow>> Order<order::Placed, R> {
             event,
         }
     }
+    /// Calls `cancel` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_cancel(self) -> order::placed::CancelOutcome<R> {
+        let input = Cancel {
+            order: ::core::clone::Clone::clone(&self.row().order),
+        };
+        self.cancel(input)
+    }
 }
 impl<R: ::selvedge::Hold<OrderRow>> Order<order::Awaiting, R> {
     /// `payment` on the wire; may be absent.
@@ -1091,6 +1099,14 @@ impl<R: ::selvedge::Hold<OrderRow>> Order<order::Awaiting, R> {
             order: Order::of(self.row),
             event,
         }
+    }
+    /// Calls `cancel` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_cancel(self) -> order::awaiting::CancelOutcome<R> {
+        let input = Cancel {
+            order: ::core::clone::Clone::clone(&self.row().order),
+        };
+        self.cancel(input)
     }
 }
 impl<R: ::selvedge::Hold<OrderRow>> Order<order::Paid, R> {
@@ -1121,6 +1137,14 @@ impl<R: ::selvedge::Hold<OrderRow>> Order<order::Cancelled, R> {
         order::cancelled::CancelOutcome::Stays {
             order: self,
         }
+    }
+    /// Calls `cancel` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_cancel(self) -> order::cancelled::CancelOutcome<order::Cancelled, R> {
+        let input = Cancel {
+            order: ::core::clone::Clone::clone(&self.row().order),
+        };
+        self.cancel(input)
     }
 }
 ::selvedge::__private::reply_from! {
@@ -1189,8 +1213,32 @@ impl<R: ::selvedge::Hold<OrderRow>> Order<order::Cancelled, R> {
     order::__illegal::PayFromCancelled]; take_cancel() [order::Cancelled :
     order::__illegal::CancelFromCancelled]; }
 }
-::selvedge::__private::unknown_state! {
-    AnyOrder { place(Place); ask(Ask); cancel(Cancel); close(Close); }
+impl<R: ::selvedge::Hold<OrderRow>> AnyOrder<R> {
+    /// Executes `Cancel`, and returns the row after it with the reply.
+    ///
+    /// # Panics
+    /// If the input has the key of another row.
+    #[inline]
+    #[track_caller]
+    pub fn cancel(self, input: Cancel) -> (Self, Reply) {
+        let row = self.into_row();
+        ::selvedge::__private::check_key(&row, &input.order, "Cancel");
+        let mut row = row;
+        let reply = CheckoutStore::__execute_cancel(&mut row, input);
+        (Self::of(row), reply)
+    }
+    /// Calls `cancel` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_cancel(self) -> (Self, Reply) {
+        let input = Cancel {
+            order: ::core::clone::Clone::clone(&self.row().order),
+        };
+        self.cancel(input)
+    }
+}
+impl AnyOrder {}
+::selvedge::__private::store_only! {
+    AnyOrder { place(Place); ask(Ask); close(Close); }
 }
 /// The stored data of a `Payment`. Anyone can read it; only commands change it.
 #[derive(
@@ -1474,7 +1522,9 @@ impl<R: ::selvedge::Hold<PaymentRow>> Payment<payment::Voided, R> {}
     payment::__illegal::CaptureFromVoided]; take_void() [payment::Voided :
     payment::__illegal::VoidFromVoided]; }
 }
-::selvedge::__private::unknown_state! {
+impl<R: ::selvedge::Hold<PaymentRow>> AnyPayment<R> {}
+impl AnyPayment {}
+::selvedge::__private::store_only! {
     AnyPayment { capture(Capture); }
 }
 /// All rows of `example.checkout`, and the dispatcher for its commands.
@@ -1699,6 +1749,11 @@ impl CheckoutStore {
                 Error::NoOrder(input.answer_unknown()),
             );
         };
+        Self::__execute_cancel(row, input)
+    }
+    #[inline(always)]
+    #[allow(clippy::needless_pass_by_value, clippy::inline_always)]
+    fn __execute_cancel(row: &mut OrderRow, input: Cancel) -> Reply {
         match row.state {
             OrderState::Placed => {
                 ::core::convert::From::from(

@@ -983,6 +983,18 @@ impl<R: ::selvedge::Hold<OrderRow>> Order<order::Open, R> {
             order: self,
         }
     }
+    /// Calls `buy` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_buy(
+        self,
+        quantity_: ::core::primitive::i64,
+    ) -> order::open::BuyOutcome<order::Open, R> {
+        let input = Buy {
+            id: ::core::clone::Clone::clone(&self.row().id),
+            quantity: quantity_,
+        };
+        self.buy(input)
+    }
     /// Executes `Send` in `Open`: accepts with `sent`.
     ///
     /// # Panics
@@ -998,6 +1010,18 @@ impl<R: ::selvedge::Hold<OrderRow>> Order<order::Open, R> {
             event,
         }
     }
+    /// Calls `send` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_send(
+        self,
+        left_by_: ::selvedge::__private::String,
+    ) -> order::open::SendOutcome<R> {
+        let input = Send {
+            id: ::core::clone::Clone::clone(&self.row().id),
+            left_by: left_by_,
+        };
+        self.send(input)
+    }
     /// Executes `Cancel` in `Open`: accepts with `cancelled`.
     ///
     /// # Panics
@@ -1012,6 +1036,14 @@ impl<R: ::selvedge::Hold<OrderRow>> Order<order::Open, R> {
             order: Order::of(self.row),
             event,
         }
+    }
+    /// Calls `cancel` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_cancel(self) -> order::open::CancelOutcome<R> {
+        let input = Cancel {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.cancel(input)
     }
 }
 impl<R: ::selvedge::Hold<OrderRow>> Order<order::Settled, R> {
@@ -1033,6 +1065,18 @@ impl<R: ::selvedge::Hold<OrderRow>> Order<order::Settled, R> {
             order: self,
         }
     }
+    /// Calls `buy` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_buy(
+        self,
+        quantity_: ::core::primitive::i64,
+    ) -> order::settled::BuyOutcome<order::Settled, R> {
+        let input = Buy {
+            id: ::core::clone::Clone::clone(&self.row().id),
+            quantity: quantity_,
+        };
+        self.buy(input)
+    }
     /// Executes `Cancel` in `Settled`: accepts with `cancelled`.
     ///
     /// # Panics
@@ -1048,6 +1092,14 @@ impl<R: ::selvedge::Hold<OrderRow>> Order<order::Settled, R> {
             event,
         }
     }
+    /// Calls `cancel` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_cancel(self) -> order::settled::CancelOutcome<R> {
+        let input = Cancel {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.cancel(input)
+    }
 }
 impl<R: ::selvedge::Hold<OrderRow>> Order<order::Failed, R> {
     /// Executes `Buy` in `Failed`: accepts with `kept`.
@@ -1062,6 +1114,18 @@ impl<R: ::selvedge::Hold<OrderRow>> Order<order::Failed, R> {
         order::failed::BuyOutcome::Kept {
             order: self,
         }
+    }
+    /// Calls `buy` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_buy(
+        self,
+        quantity_: ::core::primitive::i64,
+    ) -> order::failed::BuyOutcome<order::Failed, R> {
+        let input = Buy {
+            id: ::core::clone::Clone::clone(&self.row().id),
+            quantity: quantity_,
+        };
+        self.buy(input)
     }
     /// Executes `Cancel` in `Failed`: accepts with `forgotten`.
     ///
@@ -1079,6 +1143,17 @@ impl<R: ::selvedge::Hold<OrderRow>> Order<order::Failed, R> {
         order::failed::CancelOutcome::Forgotten {
             event,
         }
+    }
+    /// Calls `cancel` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_cancel(self) -> order::failed::CancelOutcome
+    where
+        R: ::selvedge::Owned<OrderRow>,
+    {
+        let input = Cancel {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.cancel(input)
     }
 }
 ::selvedge::__private::reply_from! {
@@ -1128,8 +1203,81 @@ impl<R: ::selvedge::Hold<OrderRow>> Order<order::Failed, R> {
     order::__illegal::SettleFromFailed]; take_fail() [order::Failed :
     order::__illegal::FailFromFailed]; }
 }
-::selvedge::__private::unknown_state! {
-    AnyOrder { buy(Buy); send(Send); cancel(Cancel); }
+impl<R: ::selvedge::Hold<OrderRow>> AnyOrder<R> {
+    /// Executes `Buy`, and returns the row after it with the reply.
+    ///
+    /// # Panics
+    /// If the input has the key of another row.
+    #[inline]
+    #[track_caller]
+    pub fn buy(self, input: Buy) -> (Self, Reply) {
+        let row = self.into_row();
+        ::selvedge::__private::check_key(&row, &input.id, "Buy");
+        let mut row = row;
+        let reply = ShopStore::__execute_buy(&mut row, input);
+        (Self::of(row), reply)
+    }
+    /// Calls `buy` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_buy(self, quantity_: ::core::primitive::i64) -> (Self, Reply) {
+        let input = Buy {
+            id: ::core::clone::Clone::clone(&self.row().id),
+            quantity: quantity_,
+        };
+        self.buy(input)
+    }
+    /// Executes `Send`, and returns the row after it with the reply.
+    ///
+    /// # Panics
+    /// If the input has the key of another row.
+    #[inline]
+    #[track_caller]
+    pub fn send(self, input: Send) -> (Self, Reply) {
+        let row = self.into_row();
+        ::selvedge::__private::check_key(&row, &input.id, "Send");
+        let mut row = row;
+        let reply = ShopStore::__execute_send(&mut row, input);
+        (Self::of(row), reply)
+    }
+    /// Calls `send` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_send(self, left_by_: ::selvedge::__private::String) -> (Self, Reply) {
+        let input = Send {
+            id: ::core::clone::Clone::clone(&self.row().id),
+            left_by: left_by_,
+        };
+        self.send(input)
+    }
+}
+impl AnyOrder {
+    /// Executes `Cancel`, and returns the row after it with the reply.
+    ///
+    /// # Panics
+    /// If the input has the key of another row.
+    #[inline]
+    #[track_caller]
+    pub fn cancel(self, input: Cancel) -> (::core::option::Option<Self>, Reply) {
+        let row = self.into_row();
+        ::selvedge::__private::check_key(&row, &input.id, "Cancel");
+        let (mut store, key) = (
+            ShopStore::new(),
+            ::core::clone::Clone::clone(&input.id),
+        );
+        store.rows_order.insert(row);
+        let reply = store.execute_cancel(input);
+        (store.rows_order.remove(&key).map(Self::of), reply)
+    }
+    /// Calls `cancel` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_cancel(self) -> (::core::option::Option<Self>, Reply) {
+        let input = Cancel {
+            id: ::core::clone::Clone::clone(&self.row().id),
+        };
+        self.cancel(input)
+    }
+}
+::selvedge::__private::store_only! {
+    AnyOrder {}
 }
 /// An expected payment.
 ///
@@ -1414,6 +1562,18 @@ impl<R: ::selvedge::Hold<PaymentRow>> Payment<payment::Open, R> {
             payment: self,
         }
     }
+    /// Calls `ask` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_ask(
+        self,
+        amount_: ::core::primitive::i64,
+    ) -> payment::open::AskOutcome<payment::Open, R> {
+        let input = Ask {
+            id: ::core::clone::Clone::clone(&self.row().id),
+            amount: amount_,
+        };
+        self.ask(input)
+    }
     /// Executes `Pay` in `Open`: accepts with `paid`, or rejects with `too-little`.
     ///
     /// # Errors
@@ -1445,6 +1605,21 @@ impl<R: ::selvedge::Hold<PaymentRow>> Payment<payment::Open, R> {
             })
         }
     }
+    /// Calls `pay` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_pay(
+        self,
+        amount_: ::core::primitive::i64,
+    ) -> ::core::result::Result<
+        payment::open::PayOutcome<R>,
+        ::selvedge::Rejected<Self, TooLittle>,
+    > {
+        let input = Pay {
+            id: ::core::clone::Clone::clone(&self.row().id),
+            amount: amount_,
+        };
+        self.pay(input)
+    }
 }
 impl<R: ::selvedge::Hold<PaymentRow>> Payment<payment::Settled, R> {
     /// Executes `Ask` in `Settled`: accepts with `kept`.
@@ -1460,6 +1635,18 @@ impl<R: ::selvedge::Hold<PaymentRow>> Payment<payment::Settled, R> {
             payment: self,
         }
     }
+    /// Calls `ask` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_ask(
+        self,
+        amount_: ::core::primitive::i64,
+    ) -> payment::settled::AskOutcome<payment::Settled, R> {
+        let input = Ask {
+            id: ::core::clone::Clone::clone(&self.row().id),
+            amount: amount_,
+        };
+        self.ask(input)
+    }
     /// Executes `Pay` in `Settled`: accepts with `settled`.
     ///
     /// # Panics
@@ -1472,6 +1659,18 @@ impl<R: ::selvedge::Hold<PaymentRow>> Payment<payment::Settled, R> {
         payment::settled::PayOutcome::Settled {
             payment: self,
         }
+    }
+    /// Calls `pay` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_pay(
+        self,
+        amount_: ::core::primitive::i64,
+    ) -> payment::settled::PayOutcome<payment::Settled, R> {
+        let input = Pay {
+            id: ::core::clone::Clone::clone(&self.row().id),
+            amount: amount_,
+        };
+        self.pay(input)
     }
 }
 ::selvedge::__private::reply_from! {
@@ -1500,8 +1699,55 @@ impl<R: ::selvedge::Hold<PaymentRow>> Payment<payment::Settled, R> {
     Payment < payment::Settled > { take_settle() [payment::Settled :
     payment::__illegal::SettleFromSettled]; }
 }
-::selvedge::__private::unknown_state! {
-    AnyPayment { ask(Ask); pay(Pay); }
+impl<R: ::selvedge::Hold<PaymentRow>> AnyPayment<R> {
+    /// Executes `Ask`, and returns the row after it with the reply.
+    ///
+    /// # Panics
+    /// If the input has the key of another row.
+    #[inline]
+    #[track_caller]
+    pub fn ask(self, input: Ask) -> (Self, Reply) {
+        let row = self.into_row();
+        ::selvedge::__private::check_key(&row, &input.id, "Ask");
+        let mut row = row;
+        let reply = ShopStore::__execute_ask(&mut row, input);
+        (Self::of(row), reply)
+    }
+    /// Calls `ask` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_ask(self, amount_: ::core::primitive::i64) -> (Self, Reply) {
+        let input = Ask {
+            id: ::core::clone::Clone::clone(&self.row().id),
+            amount: amount_,
+        };
+        self.ask(input)
+    }
+    /// Executes `Pay`, and returns the row after it with the reply.
+    ///
+    /// # Panics
+    /// If the input has the key of another row.
+    #[inline]
+    #[track_caller]
+    pub fn pay(self, input: Pay) -> (Self, Reply) {
+        let row = self.into_row();
+        ::selvedge::__private::check_key(&row, &input.id, "Pay");
+        let mut row = row;
+        let reply = ShopStore::__execute_pay(&mut row, input);
+        (Self::of(row), reply)
+    }
+    /// Calls `pay` with the key of this row.
+    #[allow(clippy::too_many_arguments)]
+    pub fn do_pay(self, amount_: ::core::primitive::i64) -> (Self, Reply) {
+        let input = Pay {
+            id: ::core::clone::Clone::clone(&self.row().id),
+            amount: amount_,
+        };
+        self.pay(input)
+    }
+}
+impl AnyPayment {}
+::selvedge::__private::store_only! {
+    AnyPayment {}
 }
 /// All rows of `example.shop`, and the dispatcher for its commands.
 #[derive(
@@ -1551,6 +1797,11 @@ impl ShopStore {
                 }
             };
         };
+        Self::__execute_buy(row, input)
+    }
+    #[inline(always)]
+    #[allow(clippy::needless_pass_by_value, clippy::inline_always)]
+    fn __execute_buy(row: &mut OrderRow, input: Buy) -> Reply {
         match row.state {
             OrderState::Open => {
                 ::core::convert::From::from(
@@ -1584,6 +1835,11 @@ impl ShopStore {
                 Error::NoOrder(input.answer_unknown()),
             );
         };
+        Self::__execute_send(row, input)
+    }
+    #[inline(always)]
+    #[allow(clippy::needless_pass_by_value, clippy::inline_always)]
+    fn __execute_send(row: &mut OrderRow, input: Send) -> Reply {
         match row.state {
             OrderState::Open => {
                 ::core::convert::From::from(
@@ -1667,6 +1923,11 @@ impl ShopStore {
                 }
             };
         };
+        Self::__execute_ask(row, input)
+    }
+    #[inline(always)]
+    #[allow(clippy::needless_pass_by_value, clippy::inline_always)]
+    fn __execute_ask(row: &mut PaymentRow, input: Ask) -> Reply {
         match row.state {
             PaymentState::Open => {
                 ::core::convert::From::from(
@@ -1698,6 +1959,11 @@ impl ShopStore {
                 Error::NoPayment(input.answer_unknown()),
             );
         };
+        Self::__execute_pay(row, input)
+    }
+    #[inline(always)]
+    #[allow(clippy::needless_pass_by_value, clippy::inline_always)]
+    fn __execute_pay(row: &mut PaymentRow, input: Pay) -> Reply {
         match row.state {
             PaymentState::Open => {
                 match Payment::<

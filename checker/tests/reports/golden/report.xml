@@ -152,7 +152,7 @@ checker/tests/a desk.life:2</error>
     <testcase name="every_state_reached" classname="office.desk.two.builtin"/>
     <testcase name="every_cell_reached" classname="office.desk.two.builtin">
       <error type="vacuous" message="never reached: ShutDesk.loud in Open">never reached: ShutDesk.loud in Open
-Every outcome answers in each state in which it can. Commands whose guards read other rows are exempt.
+Every outcome answers in each state in which it can. Commands whose guards read other rows or lists are exempt.
 checker/tests/a desk.life:2</error>
     </testcase>
     <testcase name="shut_has_note" classname="office.desk.two.always"/>
@@ -260,7 +260,7 @@ checker/tests/a desk.life:2</error>
     </testcase>
     <testcase name="every_cell_reached" classname="office.desk.two.builtin">
       <error type="incomplete" message="never reached: OpenDesk.is-open in Open, OpenDesk.reopened in Shut, ShutDesk.shut in Open, ShutDesk.is-shut in Shut">never reached: OpenDesk.is-open in Open, OpenDesk.reopened in Shut, ShutDesk.shut in Open, ShutDesk.is-shut in Shut
-Every outcome answers in each state in which it can. Commands whose guards read other rows are exempt.
+Every outcome answers in each state in which it can. Commands whose guards read other rows or lists are exempt.
 checker/tests/a desk.life:2</error>
     </testcase>
     <testcase name="shut_has_note" classname="office.desk.two.always">
