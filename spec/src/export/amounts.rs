@@ -34,8 +34,7 @@ impl LoweringScope<'_> {
         second.depth += 1;
         second.bound.pop();
         second.bound.push(other);
-        let value = |scope: &Self| Ok::<_, Unexportable>(scope.path(path)?.presence());
-        let differ = Test::compare(Comparison::Ne, value(&first)?, value(&second)?);
+        let differ = first.path(path)?.differs(second.path(path)?);
         let inner = Test::any([same, Test::not(second.test(&rows.condition)?), differ]);
         let inner = Test::each(true, (rows.entity.0, first.depth), self.others, inner);
         let outer = Test::any([Test::not(first.test(&rows.condition)?), inner]);

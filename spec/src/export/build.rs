@@ -1,6 +1,5 @@
 //! Builds a [`Machine`] from a bounded system.
 
-use super::Unexportable;
 use super::columns::{Column, Layout, Shape};
 use super::constants::{Constant, Constants};
 use super::identifiers::Identifiers;
@@ -9,6 +8,7 @@ use super::lower::LoweringScope;
 use super::machine::{Claim, Machine, Param, Procedure, ReservedIdents, RowTable};
 use super::rules;
 use super::symbolic::{RowRef, RowSelector, Symbolic, Term, Test, When};
+use super::{Unexportable, literals};
 use crate::ir::{Bound, Command, Comparison, EntityId, Literal, Name, State, System, Type};
 use std::collections::BTreeSet;
 
@@ -47,7 +47,7 @@ impl Machine {
     ) -> Result<Self, Unexportable> {
         let declared = &system.bounds[bound];
         refuse_late(system, declared)?;
-        refuse_record_keys(system, declared)?;
+        refuse_composite_keys(system, declared)?;
         let mut names = Identifiers::new(reserved);
         let reserved = reserved_idents(system, declared, &mut names);
         let constants = Constants::new(system, declared, &mut names)?;
@@ -125,13 +125,21 @@ fn refuse_late(system: &System, bound: &Bound) -> Result<(), Unexportable> {
     Err(Unexportable::new(format!("bound {}", bound.name), words))
 }
 
-/// Refuses keys that are records: exported rows are numbered by scalars.
-fn refuse_record_keys(system: &System, bound: &Bound) -> Result<(), Unexportable> {
-    let is_record = |keys: &Vec<Literal>| matches!(keys.first(), Some(Literal::Record(..)));
-    let Some(entity) = bound.keys.iter().position(is_record) else { return Ok(()) };
-    let entity = &system.entities[entity];
-    let words = "a key that is a record has no counterpart in an export: export a declaration whose key is one value";
-    Err(Unexportable::new(format!("{}.{}", entity.name, entity.key.name), words))
+/// Refuses keys that are records, lists or JSON values: exported rows are numbered by scalars.
+fn refuse_composite_keys(system: &System, bound: &Bound) -> Result<(), Unexportable> {
+    for (entity, keys) in system.entities.iter().zip(&bound.keys) {
+        let kind = match keys.first().map(literals::base) {
+            Some(Literal::Record(..)) => "a record",
+            Some(Literal::List(_)) => "a list",
+            Some(Literal::Json(_)) => "JSON",
+            _ => continue,
+        };
+        let words = format!(
+            "a key that is {kind} has no counterpart in an export: export a declaration whose key is one value"
+        );
+        return Err(Unexportable::new(format!("{}.{}", entity.name, entity.key.name), words));
+    }
+    Ok(())
 }
 
 fn reserved_idents(system: &System, bound: &Bound, names: &mut Identifiers) -> ReservedIdents {

@@ -265,6 +265,17 @@ impl Symbolic {
         }
     }
 
+    /// Tests that the values of one field in two rows differ in some column.
+    pub(super) fn differs(self, other: Self) -> Test {
+        match (self, other) {
+            (Self::Record(there, parts), Self::Record(other_there, others)) => {
+                let parts = parts.into_iter().zip(others).map(|(part, other)| part.differs(other));
+                Test::any(parts.chain([Test::compare(Comparison::Ne, there, other_there)]))
+            }
+            (one, other) => Test::compare(Comparison::Ne, one.presence(), other.presence()),
+        }
+    }
+
     /// A field of a record. An absent record has no fields.
     pub(super) fn field(self, index: usize) -> Self {
         match self {

@@ -187,3 +187,29 @@ fn lists_and_sets() {
     agree(&system(include_str!("../../../examples/lifecycles/printer.life")), "small", 366);
     agree(&system(include_str!("../../../examples/lifecycles/review.life")), "small", 196);
 }
+
+/// Each of three rows is absent or has one of two values. The third row needs two others that differ.
+#[test]
+fn unique_compares_whole_records_and_lists() {
+    for (ty, value) in [
+        ("Int", "input.n"),
+        ("Pair", "{ a = 1, b = input.n }"),
+        ("List<Int>", "[1, input.n]"),
+        ("Set<Int>", "[input.n]"),
+    ] {
+        let record = if ty == "Pair" { "record Pair { a: Int, b: Int }" } else { "" };
+        let text = format!(
+            "context example.values {{
+                {record}
+                entity Cell {{ key id: Int; value: {ty}; states initial final Filled; }}
+                command Put(id: Int, n: Int) on Cell[id] {{
+                    put when absent && unique(c.value for c in Cell) => create, set {{ value = {value} }};
+                    refused when absent => keep;
+                    kept otherwise => keep;
+                }}
+                bound few {{ Cell: 3; n: 1..=2; }}
+            }}"
+        );
+        agree(&system(&text), "few", 3 * 3 * 3 - 2);
+    }
+}
