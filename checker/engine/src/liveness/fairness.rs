@@ -85,43 +85,50 @@ impl<'a> FairnessConstraints<'a> {
     }
 }
 
-/// The status of each fairness constraint on a cycle, or on a part of one.
-#[derive(Clone, Debug)]
-pub(super) struct FairnessStatus {
-    /// The command is enabled in every world visited.
-    always_enabled: Vec<bool>,
-    /// The command is enabled in some world visited.
-    ever_enabled: Vec<bool>,
-    executed: Vec<bool>,
+/// The status of one constraint on a cycle. More worlds and steps can only raise it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+enum Status {
+    /// No world so far enables the command.
+    NeverEnabled,
+    Violated,
+    /// A step executes the command; or the constraint is weak, and some world does not enable its command.
+    Satisfied,
 }
 
+/// The status of each fairness constraint on a cycle, or on a part of one.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) struct FairnessStatus(Vec<Status>);
+
 impl FairnessStatus {
-    /// Creates the status of an empty cycle.
+    /// Creates the status of a cycle without worlds.
     pub(super) fn new(constraints: &FairnessConstraints<'_>) -> Self {
-        let all = |value| vec![value; constraints.len()];
-        Self { always_enabled: all(true), ever_enabled: all(false), executed: all(false) }
+        Self(vec![Status::NeverEnabled; constraints.len()])
     }
 
     /// Adds a world to the cycle.
     pub(super) fn visit(&mut self, constraints: &FairnessConstraints<'_>, graph: &ProductGraph<'_>, world: u32) {
         for (index, is_enabled) in constraints.enabled(graph, world).into_iter().enumerate() {
-            self.always_enabled[index] &= is_enabled;
-            self.ever_enabled[index] |= is_enabled;
+            if is_enabled {
+                self.0[index] = self.0[index].max(Status::Violated);
+            } else if !constraints.is_strong(index) {
+                self.0[index] = Status::Satisfied;
+            }
         }
-        for (executed, pair) in self.executed[constraints.of_commands()..].iter_mut().zip(constraints.recurrences) {
-            *executed |= pair[world as usize].is_response;
+        for (status, pair) in self.0[constraints.of_commands()..].iter_mut().zip(constraints.recurrences) {
+            if pair[world as usize].is_response {
+                *status = Status::Satisfied;
+            }
         }
     }
 
     /// Adds a step to the cycle.
     pub(super) fn execute(&mut self, constraints: &FairnessConstraints<'_>, step: GraphStep) {
-        constraints.executed_by(step).for_each(|constraint| self.executed[constraint] = true);
+        constraints.executed_by(step).for_each(|constraint| self.0[constraint] = Status::Satisfied);
     }
 
-    /// Returns true if repeating the cycle forever violates a constraint.
-    fn violates(&self, constraints: &FairnessConstraints<'_>, index: usize) -> bool {
-        let enabled = if constraints.is_strong(index) { &self.ever_enabled } else { &self.always_enabled };
-        enabled[index] && !self.executed[index]
+    /// Iterates over the constraints that repeating the cycle forever violates.
+    fn violated(&self) -> impl Iterator<Item = usize> {
+        (0..self.0.len()).filter(|index| self.0[*index] == Status::Violated)
     }
 
     /// Returns true if adding a step, and the world after it, satisfies a constraint that the cycle violates now.
@@ -134,12 +141,12 @@ impl FairnessStatus {
         let mut after = self.clone();
         after.execute(constraints, step);
         after.visit(constraints, graph, step.to);
-        (0..constraints.len()).any(|index| self.violates(constraints, index) && !after.violates(constraints, index))
+        self.violated().any(|index| after.0[index] == Status::Satisfied)
     }
 
     /// Returns true if repeating the cycle forever satisfies all constraints.
-    pub(super) fn is_fair(&self, constraints: &FairnessConstraints<'_>) -> bool {
-        !(0..constraints.len()).any(|index| self.violates(constraints, index))
+    pub(super) fn is_fair(&self) -> bool {
+        self.violated().next().is_none()
     }
 }
 
@@ -159,9 +166,7 @@ pub(super) fn fair_components(
     let mut open: Vec<Vec<u32>> = vec![graph.worlds().filter(|world| is_allowed[*world as usize]).collect()];
     while let Some(worlds) = open.pop() {
         for component in components.find(&worlds) {
-            let status = status_of(graph, &component, constraints);
-            let violated: Vec<usize> =
-                (0..constraints.len()).filter(|index| status.violates(constraints, *index)).collect();
+            let violated: Vec<usize> = status_of(graph, &component, constraints).violated().collect();
             if violated.is_empty() {
                 fair.push(component);
             } else if violated.iter().all(|index| constraints.is_strong(*index)) {

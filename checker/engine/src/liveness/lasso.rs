@@ -1,9 +1,10 @@
 //! Lassos: infinite runs that violate a liveness rule, given as a finite stem and a cycle that repeats forever.
 
+use crate::liveness::cycle;
 use crate::liveness::fairness::{FairnessConstraints, FairnessStatus, fair_components};
 use crate::liveness::graph::{GraphStep, ProductGraph};
 use crate::liveness::obligations::Obligations;
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 
 /// An infinite run.
 #[derive(Clone, Debug, Default)]
@@ -21,6 +22,9 @@ const NONE: u32 = u32::MAX;
 
 /// The number of worlds from which the search tries to close a cycle, nearest first, to find a short lasso.
 const MAX_CYCLE_STARTS: usize = 10_000;
+
+/// The number of steps that the search tries in order to shorten a lasso.
+const MAX_SHORTENING_STEPS: usize = 200_000;
 
 impl Lasso {
     /// Returns the length by which lassos are compared: all steps, then those of the stem.
@@ -59,7 +63,8 @@ impl Lasso {
         }
     }
 
-    /// Returns the shortest lasso that the search finds from the nearest worlds of fair components.
+    /// Returns a lasso through one of the nearest worlds of fair components. No shorter one exists, unless the search
+    /// reaches [`MAX_CYCLE_STARTS`] or [`MAX_SHORTENING_STEPS`].
     fn shortest<'s>(
         graph: &ProductGraph<'_>,
         obligations: &Obligations,
@@ -69,14 +74,23 @@ impl Lasso {
         let stems = StemSearch::run(graph, obligations);
         let mut shortest: Option<Self> = None;
         let starts = stems.pending.iter().filter_map(|(world, depth)| Some((*world, *depth, component_of(*world)?)));
-        for (start, depth, component) in starts.take(MAX_CYCLE_STARTS) {
-            let max = shortest.as_ref().map_or(usize::MAX, |lasso| lasso.length().0);
-            if depth >= max {
-                break;
-            }
-            if let Some(cycle) = find_cycle(graph, component, start, constraints, max - depth) {
-                let (start, stem) = stems.stem_to(graph, start)?;
-                shortest = Some(Self { start, stem, cycle });
+        let mut steps_left = MAX_SHORTENING_STEPS;
+        // The greedy pass comes first, because its result limits the depth of the exact one.
+        for is_greedy in [true, false] {
+            for (start, depth, component) in starts.clone().take(MAX_CYCLE_STARTS) {
+                let max = shortest.as_ref().map_or(usize::MAX, |lasso| lasso.length().0);
+                if depth >= max || steps_left == 0 {
+                    break;
+                }
+                let found = if is_greedy {
+                    cycle::greedy(graph, component, start, constraints, max - depth)
+                } else {
+                    cycle::shortest(graph, component, start, constraints, max - depth, &mut steps_left)
+                };
+                if let Some(cycle) = found {
+                    let (start, stem) = stems.stem_to(graph, start)?;
+                    shortest = Some(Self { start, stem, cycle });
+                }
             }
         }
         shortest
@@ -102,11 +116,7 @@ impl Lasso {
         let mut status = FairnessStatus::new(constraints);
         cycle.iter().for_each(|world| status.visit(constraints, graph, *world));
         self.cycle.iter().for_each(|step| status.execute(constraints, *step));
-        graph.is_first(self.start)
-            && is_path
-            && is_violation
-            && cycle.first() == cycle.last()
-            && status.is_fair(constraints)
+        graph.is_first(self.start) && is_path && is_violation && cycle.first() == cycle.last() && status.is_fair()
     }
 }
 
@@ -182,69 +192,6 @@ impl StemSearch {
 pub(super) fn path_to(graph: &ProductGraph<'_>, world: u32) -> (u32, Vec<GraphStep>) {
     let obligations = Obligations::unfulfillable(graph.size());
     StemSearch::run(graph, &obligations).stem_to(graph, world).unwrap_or((world, Vec::new()))
-}
-
-/// Finds a fair cycle through `start` inside a fair component, with fewer steps than `max`.
-///
-/// The search is greedy: it goes to the nearest step that satisfies one more constraint, until all are satisfied, and
-/// then back to `start`.
-fn find_cycle(
-    graph: &ProductGraph<'_>,
-    component: &[u32],
-    start: u32,
-    constraints: &FairnessConstraints<'_>,
-    max: usize,
-) -> Option<Vec<GraphStep>> {
-    let mut status = FairnessStatus::new(constraints);
-    status.visit(constraints, graph, start);
-    let mut cycle: Vec<GraphStep> = Vec::new();
-    while cycle.len() < max {
-        let current = cycle.last().map_or(start, |step| step.to);
-        let is_fair = status.is_fair(constraints);
-        if is_fair && current == start {
-            return Some(cycle);
-        }
-        let is_target = |step: GraphStep| {
-            if is_fair { step.to == start } else { status.is_improved_by(constraints, graph, step) }
-        };
-        for step in shortest_path(graph, component, current, max - cycle.len(), is_target)? {
-            status.execute(constraints, step);
-            status.visit(constraints, graph, step.to);
-            cycle.push(step);
-        }
-    }
-    None
-}
-
-/// Finds a shortest path inside a component whose last step is a target, with fewer steps than `max`, by breadth-first
-/// search.
-fn shortest_path(
-    graph: &ProductGraph<'_>,
-    component: &[u32],
-    start: u32,
-    max: usize,
-    is_target: impl Fn(GraphStep) -> bool,
-) -> Option<Vec<GraphStep>> {
-    let mut parents: BTreeMap<u32, GraphStep> = BTreeMap::new();
-    let mut queue = VecDeque::from([(start, 1)]);
-    let last = 'search: loop {
-        let (world, length) = queue.pop_front().filter(|(_, length)| *length < max)?;
-        for step in graph.steps(world).filter(|step| component.binary_search(&step.to).is_ok()) {
-            if is_target(step) {
-                break 'search step;
-            }
-            if step.to != start && !parents.contains_key(&step.to) {
-                parents.insert(step.to, step);
-                queue.push_back((step.to, length + 1));
-            }
-        }
-    };
-    let mut steps = vec![last];
-    while let Some(step) = steps.last().filter(|step| step.from != start).map(|step| parents[&step.from]) {
-        steps.push(step);
-    }
-    steps.reverse();
-    Some(steps)
 }
 
 #[cfg(test)]

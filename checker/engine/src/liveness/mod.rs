@@ -9,6 +9,7 @@
 
 mod budget;
 mod components;
+mod cycle;
 mod fairness;
 mod graph;
 mod lasso;

@@ -83,15 +83,31 @@ fn lasso_exists(graph: &ProductGraph<'_>, obligations: &Obligations, constraints
             let mut visited = worlds.iter().map(|world| pair[*world as usize]);
             visited.clone().any(|it| it.is_response) || visited.all(|it| !it.is_request)
         });
-        recurs && is_strongly_connected && is_pending && has_stem && status.is_fair(constraints)
+        recurs && is_strongly_connected && is_pending && has_stem && status.is_fair()
     })
 }
 
+/// Lists every path with fewer steps than `max`, split into stem and cycle in every way.
+fn candidates(graph: &ProductGraph<'_>, max: usize) -> Vec<Lasso> {
+    let mut lassos = Vec::new();
+    let mut open: Vec<(u32, Vec<GraphStep>)> =
+        graph.worlds().filter(|world| graph.is_first(*world)).map(|world| (world, Vec::new())).collect();
+    while let Some((start, path)) = open.pop() {
+        if path.len() < max {
+            let splits = (0..=path.len()).map(|index| path.split_at(index));
+            lassos.extend(splits.map(|(stem, cycle)| Lasso { start, stem: stem.into(), cycle: cycle.into() }));
+            let steps = graph.steps(path.last().map_or(start, |step| step.to));
+            open.extend(steps.map(|step| (start, [&path[..], &[step]].concat())));
+        }
+    }
+    lassos
+}
+
 #[test]
-fn a_lasso_is_found_exactly_if_one_exists() {
+fn a_shortest_lasso_is_found_exactly_if_one_exists() {
     let mut random = Random(7);
     let mut counts = [0, 0];
-    for _ in 0..4000 {
+    for _ in 0..20_000 {
         let states = random_graph(&mut random);
         let parts: [&dyn WorldGraph; 1] = [&states];
         let budget = SearchBudget::new(&|| None, 1);
@@ -118,6 +134,9 @@ fn a_lasso_is_found_exactly_if_one_exists() {
         let found = Lasso::find(&graph, &obligations, &constraints).expect("the lasso is valid");
         let expected = lasso_exists(&graph, &obligations, &constraints);
         assert_eq!(found.is_some(), expected, "{assumptions:?}");
+        for shorter in candidates(&graph, found.as_ref().map_or(0, |lasso| lasso.length().0)) {
+            assert!(!shorter.is_valid(&graph, &obligations, &constraints), "{shorter:?} is shorter than {found:?}");
+        }
         counts[usize::from(expected)] += 1;
     }
     assert!(counts.iter().all(|count| *count > 500), "both cases occur: {counts:?}");

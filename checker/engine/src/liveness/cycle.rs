@@ -1,0 +1,111 @@
+//! Searches for a fair cycle through a given world.
+//!
+//! Finding the shortest one is NP-hard in the number of fairness constraints. [`greedy`] always finds some cycle, and
+//! [`shortest`] may give up.
+
+use crate::liveness::fairness::{FairnessConstraints, FairnessStatus};
+use crate::liveness::graph::{GraphStep, ProductGraph};
+use crate::support::fast_map::Set;
+use std::collections::{BTreeMap, VecDeque};
+
+/// Finds a shortest fair cycle through `start` inside a fair component, with at least one step and fewer than `max`.
+///
+/// The search is breadth-first, over pairs of a world and a status. It gives up when no `steps_left` remain.
+pub(super) fn shortest(
+    graph: &ProductGraph<'_>,
+    component: &[u32],
+    start: u32,
+    constraints: &FairnessConstraints<'_>,
+    max: usize,
+    steps_left: &mut usize,
+) -> Option<Vec<GraphStep>> {
+    let mut visited = Set::default();
+    // Each step comes with the index of the step before it.
+    let mut tree: Vec<(GraphStep, Option<usize>)> = Vec::new();
+    let mut queue = VecDeque::from([(start, FairnessStatus::new(constraints), None, 1)]);
+    loop {
+        let (world, mut status, parent, length) = queue.pop_front().filter(|(.., length)| *length < max)?;
+        status.visit(constraints, graph, world);
+        for step in graph.steps(world) {
+            *steps_left = steps_left.checked_sub(1)?;
+            if component.binary_search(&step.to).is_err() {
+                continue;
+            }
+            let mut after = status.clone();
+            after.execute(constraints, step);
+            if step.to == start && after.is_fair() {
+                let backwards = std::iter::successors(Some((step, parent)), |(_, parent)| parent.map(|it| tree[it]));
+                let mut cycle: Vec<GraphStep> = backwards.map(|(step, _)| step).collect();
+                cycle.reverse();
+                return Some(cycle);
+            }
+            if visited.insert((step.to, after.clone())) {
+                queue.push_back((step.to, after, Some(tree.len()), length + 1));
+                tree.push((step, parent));
+            }
+        }
+    }
+}
+
+/// Finds a fair cycle through `start` inside a fair component, with fewer steps than `max`.
+///
+/// The search is greedy: it goes to the nearest step that satisfies one more constraint, until all are satisfied, and
+/// then back to `start`.
+pub(super) fn greedy(
+    graph: &ProductGraph<'_>,
+    component: &[u32],
+    start: u32,
+    constraints: &FairnessConstraints<'_>,
+    max: usize,
+) -> Option<Vec<GraphStep>> {
+    let mut status = FairnessStatus::new(constraints);
+    status.visit(constraints, graph, start);
+    let mut cycle: Vec<GraphStep> = Vec::new();
+    while cycle.len() < max {
+        let current = cycle.last().map_or(start, |step| step.to);
+        let is_fair = status.is_fair();
+        if is_fair && current == start {
+            return Some(cycle);
+        }
+        let is_target = |step: GraphStep| {
+            if is_fair { step.to == start } else { status.is_improved_by(constraints, graph, step) }
+        };
+        for step in shortest_path(graph, component, current, max - cycle.len(), is_target)? {
+            status.execute(constraints, step);
+            status.visit(constraints, graph, step.to);
+            cycle.push(step);
+        }
+    }
+    None
+}
+
+/// Finds a shortest path inside a component whose last step is a target, with fewer steps than `max`, by breadth-first
+/// search.
+fn shortest_path(
+    graph: &ProductGraph<'_>,
+    component: &[u32],
+    start: u32,
+    max: usize,
+    is_target: impl Fn(GraphStep) -> bool,
+) -> Option<Vec<GraphStep>> {
+    let mut parents: BTreeMap<u32, GraphStep> = BTreeMap::new();
+    let mut queue = VecDeque::from([(start, 1)]);
+    let last = 'search: loop {
+        let (world, length) = queue.pop_front().filter(|(_, length)| *length < max)?;
+        for step in graph.steps(world).filter(|step| component.binary_search(&step.to).is_ok()) {
+            if is_target(step) {
+                break 'search step;
+            }
+            if step.to != start && !parents.contains_key(&step.to) {
+                parents.insert(step.to, step);
+                queue.push_back((step.to, length + 1));
+            }
+        }
+    };
+    let mut steps = vec![last];
+    while let Some(step) = steps.last().filter(|step| step.from != start).map(|step| parents[&step.from]) {
+        steps.push(step);
+    }
+    steps.reverse();
+    Some(steps)
+}
