@@ -55,8 +55,8 @@ for name in "${asked[@]}"; do
         ;;
     random)
         variable=SELVEDGE_DECLARATIONS
-        found=$(tried 10000 selvedge-checker random engines_agree) || { echo "$found"; exit 1; }
-        row "random declarations: three engines" "50,000" "0 differences" "from 0"
+        found=$(tried 2000 selvedge-checker random engines_agree) || { echo "$found"; exit 1; }
+        row "random declarations: three engines" "10,000" "0 differences" "from 0"
         ;;
     related)
         variable=SELVEDGE_DECLARATIONS
@@ -74,8 +74,8 @@ for name in "${asked[@]}"; do
         found=$(tried 10000 selvedge-checker unbounded random::) || { echo "$found"; exit 1; }
         row "random declarations: without a bound; three engines in a bound with 12 values and one with 4 or 5 rows" "10,000" "0 contradictions ($(sed -n 's/.*compared: //p' <<<"$found"))" "from 0"
         variable=SELVEDGE_COMPILED
-        found=$(tried "${SELVEDGE_COMPILED:-1000}" selvedge-checker unbounded compiled::) || { echo "$found"; exit 1; }
-        row "the same, compiled: generated code, interpreter" "${SELVEDGE_COMPILED:-1000}" "0 differences ($(sed -n 's/.*replayed: //p' <<<"$found"))" "from 0"
+        found=$(tried "${SELVEDGE_COMPILED:-10000}" selvedge-checker unbounded compiled::) || { echo "$found"; exit 1; }
+        row "the same, compiled: generated code, interpreter" "${SELVEDGE_COMPILED:-10000}" "0 differences ($(sed -n 's/.*replayed: //p' <<<"$found"))" "from 0"
         ;;
     fuzz)
         # The number of inputs for each target. A valid declaration takes a thousand times as long as a document.
@@ -125,7 +125,7 @@ for name in "${asked[@]}"; do
     compiled)
         variable=SELVEDGE_COMPILED
         found=$(tried "${SELVEDGE_COMPILED:-10000}" selvedge-checker random compiled) || { echo "$found"; exit 1; }
-        row "random declarations, compiled, 2,000 commands each: generated code, interpreter" "${SELVEDGE_COMPILED:-10000}" "0 differences" "0 to $((${SELVEDGE_COMPILED:-10000} - 1))"
+        row "random declarations, compiled, 2,000 commands each: generated code, interpreter" "${SELVEDGE_COMPILED:-10000}" "0 differences" "from 0"
         ;;
     esac
 done

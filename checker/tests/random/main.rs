@@ -12,6 +12,7 @@ mod linked;
 mod listed;
 mod logs;
 mod planted;
+mod programs;
 mod typed;
 
 use draw::Draw;

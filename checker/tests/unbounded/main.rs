@@ -4,6 +4,8 @@ mod command;
 mod compiled;
 mod draw;
 mod pairs;
+#[path = "../random/programs.rs"]
+mod programs;
 mod random;
 mod support;
 mod systems;

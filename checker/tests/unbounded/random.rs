@@ -13,13 +13,11 @@ use selvedge_engine::verdict::Verdict;
 use std::collections::BTreeMap;
 
 /// The valid declarations with their seeds: without a bound, and the text with bounds.
-pub(crate) fn declarations(variable: &str, usual: usize) -> impl Iterator<Item = (u64, Declaration, String)> {
-    let count = std::env::var(variable).map_or(usual, |asked| asked.parse().expect("the variable is a number"));
-    let valid = (0..).filter_map(|seed| {
+pub(crate) fn declarations() -> impl Iterator<Item = (u64, Declaration, String)> {
+    (0..).filter_map(|seed| {
         let (text, with_bound) = draw::declaration(seed);
         Some((seed, Declaration::parse("random.life", &text, false).ok()?, with_bound))
-    });
-    valid.take(count)
+    })
 }
 
 /// The most arrangements of one search.
@@ -37,7 +35,8 @@ fn limits(worlds: usize) -> Limits {
 fn no_bound_contradicts_a_proof() {
     let (has_z3, mut counts) = (has_z3(), BTreeMap::new());
     let mut count = |what: &str, number| *counts.entry(what.to_owned()).or_insert(0) += number;
-    for (seed, declaration, with_bounds) in declarations("SELVEDGE_DECLARATIONS", 100) {
+    let asked = std::env::var("SELVEDGE_DECLARATIONS").map_or(100, |it| it.parse().expect("the variable is a number"));
+    for (seed, declaration, with_bounds) in declarations().take(asked) {
         let mut options = Options { limits: limits(ARRANGEMENTS), ..unbounded() };
         // The solver takes much longer than the searches.
         let uses_solver = has_z3 && seed % 10 == 0;
