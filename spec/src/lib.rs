@@ -43,6 +43,7 @@ pub mod print;
 mod references;
 #[cfg(feature = "tools")]
 mod search_condition;
+mod sort;
 pub mod source;
 pub mod spelling;
 pub mod storage;
@@ -53,6 +54,8 @@ pub use diagnostics::{Diagnostic, Sink, Spans, render_plain, render_plain_lex_er
 pub use diagnostics::{render, render_lex_error};
 #[doc(hidden)]
 pub use earlier_names::*;
+#[doc(hidden)]
+pub use name_map::NameSet;
 pub use references::References;
 #[cfg(feature = "tools")]
 pub use search_condition::parse_search_condition;

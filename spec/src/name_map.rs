@@ -7,14 +7,14 @@ use std::collections::BTreeMap;
 
 /// A set of names.
 #[derive(Debug, Default)]
-pub(crate) struct NameSet {
+pub struct NameSet {
     /// The number of names that were inserted before each name.
     numbers: BTreeMap<String, usize>,
 }
 
 impl NameSet {
     /// Adds a name. Returns true if it is new.
-    pub(crate) fn insert(&mut self, name: impl Into<String>) -> bool {
+    pub fn insert(&mut self, name: impl Into<String>) -> bool {
         let before = self.numbers.len();
         self.number(name.into()) == before
     }

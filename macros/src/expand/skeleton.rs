@@ -5,8 +5,8 @@ use super::scope::Scope;
 use super::states::state_types::expand_state_types;
 use proc_macro2::TokenStream;
 use quote::quote;
-use selvedge_spec::Spans;
-use selvedge_spec::ir::{Field, Name, System, TypeId, TypeKind};
+use selvedge_spec::ir::{Field, Name, System, TypeKind};
+use selvedge_spec::{NameSet, Spans};
 use std::collections::BTreeSet;
 
 /// Expands the data types and the states. `krate` is the path to the runtime crate.
@@ -27,9 +27,9 @@ pub(crate) fn expand_skeleton(system: &System, spans: &Spans, krate: &TokenStrea
 /// trait.
 ///
 /// Types are referred to by their index, so duplicate types stay in the list and are returned.
-fn drop_duplicates(system: &mut System) -> BTreeSet<TypeId> {
+fn drop_duplicates(system: &mut System) -> BTreeSet<usize> {
     // Names that the expansion adds.
-    let mut seen: BTreeSet<String> = system.entities.iter().map(|entity| format!("{}State", entity.name)).collect();
+    let mut seen: NameSet = system.entities.iter().map(|entity| format!("{}State", entity.name)).collect();
     if system.entities.len() == 1 {
         seen.insert("State".to_owned());
     }
@@ -41,9 +41,7 @@ fn drop_duplicates(system: &mut System) -> BTreeSet<TypeId> {
             TypeKind::Newtype(..) | TypeKind::External(_) => {}
         }
     }
-    let duplicates =
-        system.types.iter().enumerate().filter(|(_, def)| !first(&def.name)).map(|(index, _)| TypeId(index));
-    let duplicates = duplicates.collect();
+    let duplicates = (0..system.types.len()).filter(|index| !first(&system.types[*index].name)).collect();
     system.commands.retain(|command| first(&command.name));
     system.events.retain(|event| first(&event.name));
     system.errors.retain(|error| first(&error.name));
@@ -68,6 +66,6 @@ fn drop_duplicate_fields(fields: &mut Vec<Field>) {
 }
 
 fn drop_duplicates_by_name<T>(items: &mut Vec<T>, name: impl Fn(&T) -> &Name) {
-    let mut seen = BTreeSet::new();
+    let mut seen = NameSet::default();
     items.retain(|item| seen.insert(name(item).text.clone()));
 }

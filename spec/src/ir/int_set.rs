@@ -1,6 +1,7 @@
 //! Sets of integers, as sorted inclusive ranges.
 
 use super::{Comparison, IntSet};
+use crate::sort::sort;
 
 impl IntSet {
     /// Every integer.
@@ -29,7 +30,7 @@ impl IntSet {
     #[must_use]
     pub fn union(&self, other: &Self) -> Self {
         let mut all: Vec<(i64, i64)> = self.ranges.iter().chain(&other.ranges).copied().collect();
-        all.sort_unstable();
+        sort(&mut all);
         let mut ranges: Vec<(i64, i64)> = Vec::new();
         for (low, high) in all {
             match ranges.last_mut() {

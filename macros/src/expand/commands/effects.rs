@@ -11,7 +11,7 @@ use crate::expand::scope::Scope;
 use proc_macro2::{Ident, TokenStream};
 use quote::{format_ident, quote};
 use selvedge_spec::ir::{
-    Command, Effect, Emission, Entity, Field, FieldId, ListEdit, Outcome, Path, Root, Source, Step, Type, TypeKind,
+    Command, Effect, Emission, Entity, Field, ListEdit, Outcome, Path, Root, Source, Step, Type, TypeKind,
 };
 use std::collections::BTreeMap;
 
@@ -220,10 +220,13 @@ impl<'a, 's> OutcomeExpander<'a, 's> {
         let key = self.scope.ident(&self.entity.key.name);
         let key_value = self.expand_value(&self.key(), &self.entity.key);
         // The literal evaluates its fields in declared order, so the uses of inputs are counted in that order.
-        let values: BTreeMap<_, _> = outcome.sets.iter().map(|set| (set.field, &set.value)).collect();
+        let mut values = vec![&Source::Absent; self.entity.fields.len()];
+        for set in &outcome.sets {
+            values[set.field.0] = &set.value;
+        }
         let fields = self.entity.fields.iter().enumerate().map(|(index, field)| {
             let ident = self.scope.ident(&field.name);
-            let value = self.expand_value(values.get(&FieldId(index)).unwrap_or(&&Source::Absent), field);
+            let value = self.expand_value(values[index], field);
             quote!(#ident: #value,)
         });
         quote!(#row { #key: #key_value, #(#fields)* state: #state_enum::#initial })

@@ -1,8 +1,11 @@
 //! The rows that a command reads or changes in addition to the one that its key names.
 
 use crate::expand::scope::{Scope, list_names};
-use selvedge_spec::ir::{Also, Command, EntityId, Expr, Outcome, Root, Target, ValueExpr};
+use selvedge_spec::ir::{Command, Expr, Outcome, Root, Target, ValueExpr};
 use std::collections::BTreeSet;
+
+/// Indices of entities. The macro compiles faster if its sets share one element type.
+type Entities = BTreeSet<usize>;
 
 /// True if the command reads or changes other rows. Only the store can execute it then, because a typed row cannot
 /// reach them.
@@ -14,7 +17,7 @@ pub(crate) fn is_multi_row(command: &Command) -> bool {
 pub(super) fn describe_touched_rows(command: &Command, scope: &Scope<'_>) -> String {
     let read = read_entities(command);
     let changed = changed_entities(command);
-    let names = |ids: &BTreeSet<EntityId>| list_names(ids.iter().map(|id| scope.system.entity(*id).name.as_str()));
+    let names = |ids: &Entities| list_names(ids.iter().map(|id| scope.system.entities[*id].name.as_str()));
     match (read.is_empty(), changed.is_empty()) {
         (_, true) => format!("reads rows of {}", names(&read)),
         (true, false) => format!("changes rows of {}", names(&changed)),
@@ -23,13 +26,13 @@ pub(super) fn describe_touched_rows(command: &Command, scope: &Scope<'_>) -> Str
     }
 }
 
-fn changed_entities(command: &Command) -> BTreeSet<EntityId> {
-    command.outcomes.iter().flat_map(|outcome| &outcome.also).map(Also::entity).collect()
+fn changed_entities(command: &Command) -> Entities {
+    command.outcomes.iter().flat_map(|outcome| &outcome.also).map(|also| also.entity().0).collect()
 }
 
 /// The entities whose rows the command reads. A value that is a field of another row needs no look: a condition has
 /// tested that the row exists.
-fn read_entities(command: &Command) -> BTreeSet<EntityId> {
+fn read_entities(command: &Command) -> Entities {
     let mut read = BTreeSet::new();
     for outcome in &command.outcomes {
         let filters = outcome.also.iter().filter_map(|also| match &also.target {
@@ -51,18 +54,18 @@ fn numbers(value: &ValueExpr) -> Vec<&Expr> {
     }
 }
 
-fn add_entities(condition: &Expr, read: &mut BTreeSet<EntityId>) {
+fn add_entities(condition: &Expr, read: &mut Entities) {
     condition.visit(&mut |part| match part {
-        Expr::Quantified { entity, .. } => drop(read.insert(*entity)),
-        Expr::Count(rows) | Expr::Sum(_, rows) | Expr::Unique(_, rows) => drop(read.insert(rows.entity)),
+        Expr::Quantified { entity, .. } => drop(read.insert(entity.0)),
+        Expr::Count(rows) | Expr::Sum(_, rows) | Expr::Unique(_, rows) => drop(read.insert(rows.entity.0)),
         Expr::In(root, _) | Expr::Exists(root, _) => add_looked_up(root, read),
         _ => {}
     });
 }
 
-fn add_looked_up(root: &Root, read: &mut BTreeSet<EntityId>) {
+fn add_looked_up(root: &Root, read: &mut Entities) {
     if let Root::Other(lookup) = root {
-        read.insert(lookup.entity);
+        read.insert(lookup.entity.0);
         add_looked_up(&lookup.key.root, read);
     }
 }

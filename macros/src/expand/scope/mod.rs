@@ -23,9 +23,9 @@ pub(crate) struct Scope<'a> {
     private: CachedTokens,
     derives: CachedTokens,
     spans: &'a Spans,
-    ordered: BTreeSet<TypeId>,
+    ordered: BTreeSet<usize>,
     /// Types that repeat the name of another. Only a declaration with errors has any.
-    pub(crate) duplicates: BTreeSet<TypeId>,
+    pub(crate) duplicates: BTreeSet<usize>,
 }
 
 impl<'a> Scope<'a> {
@@ -135,7 +135,7 @@ impl<'a> Scope<'a> {
 
     /// True if the generated type implements `Ord`.
     pub(crate) fn is_ordered(&self, id: TypeId) -> bool {
-        self.ordered.contains(&id)
+        self.ordered.contains(&id.0)
     }
 
     /// The type of an entity's stored rows: `LoomAgentRow`.

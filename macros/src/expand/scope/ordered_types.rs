@@ -3,8 +3,9 @@
 use selvedge_spec::ir::{System, Type, TypeId, TypeKind};
 use std::collections::BTreeSet;
 
-/// Collects the types that implement `Ord`: newtypes and enums whose contents do, and every type inside a key.
-pub(super) fn ordered_types(system: &System) -> BTreeSet<TypeId> {
+/// Collects the indices of the types that implement `Ord`: newtypes and enums whose contents do, and every type inside a
+/// key.
+pub(super) fn ordered_types(system: &System) -> BTreeSet<usize> {
     let mut ordered = BTreeSet::new();
     for (index, def) in system.types.iter().enumerate() {
         if matches!(def.kind, TypeKind::Enum(_) | TypeKind::Newtype(..))
@@ -34,10 +35,10 @@ fn can_order(system: &System, ty: &Type) -> bool {
     }
 }
 
-fn add_ordered(system: &System, ty: &Type, ordered: &mut BTreeSet<TypeId>) {
+fn add_ordered(system: &System, ty: &Type, ordered: &mut BTreeSet<usize>) {
     match ty {
         Type::List(item) | Type::Set(item) => add_ordered(system, item, ordered),
-        Type::Named(id) if ordered.insert(*id) => match &system.type_def(*id).kind {
+        Type::Named(id) if ordered.insert(id.0) => match &system.type_def(*id).kind {
             TypeKind::Newtype(base, _) => add_ordered(system, base, ordered),
             TypeKind::Record(fields) => fields.iter().for_each(|field| add_ordered(system, &field.ty, ordered)),
             TypeKind::Enum(_) | TypeKind::External(_) => {}

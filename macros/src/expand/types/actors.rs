@@ -4,18 +4,17 @@ use super::expand_unit_enum;
 use crate::expand::scope::{Scope, docs};
 use proc_macro2::TokenStream;
 use quote::{format_ident, quote};
+use selvedge_spec::NameSet;
 use selvedge_spec::names::pascal;
-use std::collections::BTreeSet;
 
 /// `impl Authorize for Command`. Only the trait names the enum, because programs may have an `Actor` of their own.
 pub(crate) fn expand_actors(scope: &Scope<'_>) -> Option<TokenStream> {
     let (krate, system) = (scope.krate(), scope.system);
     system.actors.first()?;
     // The variants keep the declared names if Pascal case would make some of them equal or invalid.
-    let names = system.actors.iter().map(|actor| pascal(actor.name.as_str()));
-    let valid: BTreeSet<String> =
-        names.filter(|name| name.starts_with(char::is_alphabetic) && name != "Self").collect();
-    let variant = |name| if valid.len() == system.actors.len() { scope.pascal(name) } else { scope.ident(name) };
+    let (mut names, mut seen) = (system.actors.iter().map(|actor| pascal(actor.name.as_str())), NameSet::default());
+    let are_valid = names.all(|name| name.starts_with(char::is_alphabetic) && name != "Self" && seen.insert(name));
+    let variant = |name| if are_valid { scope.pascal(name) } else { scope.ident(name) };
     let variants: Vec<_> =
         system.actors.iter().map(|it| (variant(&it.name), it.name.as_str(), it.docs.as_str())).collect();
     let actor_enum = expand_unit_enum(&format_ident!("Actor"), &docs("", "A declared actor."), &variants, scope);

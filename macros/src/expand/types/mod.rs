@@ -15,7 +15,7 @@ use struct_field::StructField;
 /// Expands every declared type.
 pub(crate) fn expand_types(scope: &Scope<'_>) -> TokenStream {
     let types = scope.system.types.iter().enumerate().map(|(index, def)| (TypeId(index), def));
-    types.filter(|(id, _)| !scope.duplicates.contains(id)).map(|(id, def)| expand_type(id, def, scope)).collect()
+    types.filter(|(id, _)| !scope.duplicates.contains(&id.0)).map(|(id, def)| expand_type(id, def, scope)).collect()
 }
 
 fn expand_type(id: TypeId, def: &TypeDef, scope: &Scope<'_>) -> TokenStream {

@@ -3,6 +3,7 @@
 use super::BoundResolver;
 use crate::ast::{ConstantDecl, LiteralDecl, Operand};
 use crate::ir::{Literal, Name, SpanId, Type, TypeId, TypeKind};
+use crate::sort::sort_by;
 use std::fmt::Write as _;
 
 impl BoundResolver<'_> {
@@ -23,7 +24,7 @@ impl BoundResolver<'_> {
                 let items: Vec<_> = items.iter().map(|(_, item)| self.constant(item, element)).collect();
                 let mut items: Vec<Literal> = items.into_iter().collect::<Option<_>>()?;
                 if matches!(ty, Type::Set(_)) {
-                    items.sort_by(Literal::compare);
+                    sort_by(&mut items, Literal::compare);
                     items.dedup();
                 }
                 Some(Literal::List(items))
@@ -109,7 +110,7 @@ impl BoundResolver<'_> {
             ConstantDecl::Record(_, members) => {
                 self.local.scope.check_distinct("key", &mut members.iter().map(|(key, _)| key));
                 let mut members: Vec<&(Name, Option<ConstantDecl>)> = members.iter().collect();
-                members.sort_by(|(left, _), (right, _)| left.text.cmp(&right.text));
+                sort_by(&mut members, |(left, _), (right, _)| left.text.cmp(&right.text));
                 let member = |(key, value): &&(Name, Option<ConstantDecl>)| match value {
                     Some(value) => Some(format!("{}:{}", quoted(&key.text), self.json(value)?)),
                     None => self.no_json(key.at),

@@ -1,6 +1,7 @@
 //! The first worlds of a bound.
 
 use super::{BoundResolver, Values};
+use crate::sort::sort_by;
 
 use crate::ast::{FirstRowDecl, StartDecl};
 use crate::ir::{Entity, EntityId, Fact, Field, FirstRow, Known, Literal, Name, Presence, SpanId, Start, StateId};
@@ -53,7 +54,7 @@ impl BoundResolver<'_> {
         let is_named = |row: &FirstRow| rows.iter().any(|other| (other.entity, &other.key) == (row.entity, &row.key));
         let others: Vec<FirstRow> = each.into_iter().filter(|row| !is_named(row)).collect();
         rows.extend(others);
-        rows.sort_by(|left, right| left.entity.cmp(&right.entity).then_with(|| left.key.compare(&right.key)));
+        sort_by(&mut rows, |left, right| left.entity.cmp(&right.entity).then_with(|| left.key.compare(&right.key)));
         Start { at: decl.at, rows }
     }
 

@@ -14,6 +14,7 @@ mod reads;
 mod values;
 mod witness;
 
+use crate::sort::sort_by;
 pub(super) use reads::GuardReads;
 use reads::{ComparisonGroup, Read};
 use values::Boundaries;
@@ -23,7 +24,6 @@ use super::facts::path_field;
 use crate::ir::{
     Command, Fact, IntSet, Known, Literal, OutcomeId, Path, Presence, Root, Slot, StateId, Step, System, Type,
 };
-use std::cmp::Reverse;
 
 /// The maximum number of cases.
 const MAX_CASES: u128 = 200_000;
@@ -204,7 +204,7 @@ impl<'s, 'r> CaseAnalysis<'s, 'r> {
         let several = self.variables.iter().filter(|variable| variable.data.len() > 1);
         let name = |read| witness::variable_name(self.system, self.command, read);
         let mut factors: Vec<_> = several.map(|variable| (name(variable.read), variable.data.len())).collect();
-        factors.sort_by_key(|(_, size)| Reverse(*size));
+        sort_by(&mut factors, |(_, left), (_, right)| right.cmp(left));
         TooManyCases { count, factors }
     }
 

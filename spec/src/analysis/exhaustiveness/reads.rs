@@ -1,6 +1,7 @@
 //! Variables of guards, and comparisons between them.
 
 use crate::ir::{Command, Comparison, Expr, Literal, Lookup, OutcomeId, Path, Root, Slot, StateId, Step};
+use crate::sort::sort;
 use std::collections::BTreeSet;
 
 /// A variable of the guards. Dependencies between variables, such as two lookups of the same row, are ignored; the
@@ -36,8 +37,8 @@ pub(in crate::analysis) struct GuardReads<'r> {
     of_outcome: Vec<Vec<Read<'r>>>,
     /// All comparisons, sorted and without duplicates. A comparison of two variables occurs for each of them.
     compared: Vec<(Read<'r>, ComparedWith<'r>)>,
-    /// The variables that are compared by `<`, `<=`, `>` or `>=`.
-    ordered: BTreeSet<Read<'r>>,
+    /// The variables that are compared by `<`, `<=`, `>` or `>=`, sorted.
+    ordered: Vec<Read<'r>>,
     /// The outcomes whose guard tests the state first, by state. They cannot answer in other states.
     bound: Vec<Vec<OutcomeId>>,
     /// The outcomes that may answer in every state.
@@ -60,7 +61,7 @@ impl<'r> GuardReads<'r> {
             key_input: command.key_input,
             of_outcome: Vec::new(),
             compared: Vec::new(),
-            ordered: BTreeSet::new(),
+            ordered: Vec::new(),
             bound: vec![Vec::new(); command.answers.states.len()],
             free: Vec::new(),
         };
@@ -76,8 +77,9 @@ impl<'r> GuardReads<'r> {
             }
             reads.of_outcome.push(read);
         }
-        reads.compared.sort_unstable();
+        sort(&mut reads.compared);
         reads.compared.dedup();
+        sort(&mut reads.ordered);
         reads
     }
 
@@ -85,14 +87,14 @@ impl<'r> GuardReads<'r> {
     pub(in crate::analysis) fn candidates(&self, place: Option<StateId>) -> Vec<OutcomeId> {
         let bound = place.map(|state| &self.bound[state.0]);
         let mut all: Vec<OutcomeId> = self.free.iter().chain(bound.into_iter().flatten()).copied().collect();
-        all.sort_unstable();
+        sort(&mut all);
         all
     }
 
     /// The variables of these outcomes, sorted and without duplicates.
     pub(super) fn of_all(&self, outcomes: &[OutcomeId]) -> Vec<Read<'r>> {
         let mut all: Vec<Read<'r>> = outcomes.iter().flat_map(|outcome| &self.of_outcome[outcome.0]).copied().collect();
-        all.sort_unstable();
+        sort(&mut all);
         all.dedup();
         all
     }
@@ -174,10 +176,10 @@ impl<'r> GuardReads<'r> {
                 }
             }
         }
-        constants.sort_unstable();
+        sort(&mut constants);
         constants.dedup();
         let members: Vec<_> = group.into_iter().map(|first| self.compared[first].0).collect();
-        let is_ordered = members.iter().any(|member| self.ordered.contains(member));
+        let is_ordered = members.iter().any(|member| self.ordered.binary_search(member).is_ok());
         Some(ComparisonGroup { constants, members, is_ordered })
     }
 

@@ -1,6 +1,7 @@
 //! Samples of a variable: enough values for every possible order relative to the values with which it is compared.
 
 use crate::ir::{IntRange, IntSet, Known, Literal, System, Type, TypeKind};
+use crate::sort::sort;
 use selvedge_instant::Instant;
 
 /// The values that the samples must distinguish.
@@ -102,7 +103,7 @@ fn samples_around(mut boundaries: Vec<i128>, size: usize) -> Vec<i128> {
     if boundaries.is_empty() {
         boundaries.push(0);
     }
-    boundaries.sort_unstable();
+    sort(&mut boundaries);
     let near = size as i128;
     let mut all: Vec<i128> = Vec::new();
     for mark in boundaries {

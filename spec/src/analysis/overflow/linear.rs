@@ -44,7 +44,9 @@ impl Linear {
 
     /// A single part.
     pub(super) fn part(expr: &Expr) -> Self {
-        Self { parts: BTreeMap::from([(expr.clone(), 1)]), constant: 0 }
+        let mut linear = Self::default();
+        linear.parts.insert(expr.clone(), 1);
+        linear
     }
 
     /// `self + factor * other`

@@ -5,7 +5,7 @@ use super::linear::{Linear, integer};
 use crate::analysis::facts::path_field;
 use crate::analysis::ranges::Range;
 use crate::ir::{Arithmetic, Command, Comparison, EntityId, Expr, Literal, OutcomeId, Root, System};
-use std::collections::BTreeMap;
+use crate::sort::sort;
 
 /// The number of relations that a proof combines at most.
 const MAX_STEPS: usize = 2;
@@ -181,8 +181,8 @@ struct Proof<'r, 's> {
     all: &'r Relations<'s>,
     /// The known relations, and those that hold anyway.
     relations: Vec<Linear>,
-    /// The ranges of the parts that are computed themselves.
-    compound: BTreeMap<&'r Expr, Range>,
+    /// The ranges of the parts that are computed themselves, sorted by part.
+    compound: Vec<(&'r Expr, Range)>,
 }
 
 impl Proof<'_, '_> {
@@ -203,7 +203,8 @@ impl Proof<'_, '_> {
 
     fn least_by_ranges(&self, linear: &Linear) -> Option<i128> {
         linear.parts.iter().try_fold(linear.constant, |sum, (part, factor)| {
-            let range = self.compound.get(part).copied().unwrap_or_else(|| self.all.range_of_types(part));
+            let found = self.compound.binary_search_by_key(&part, |(part, _)| part);
+            let range = found.map_or_else(|_| self.all.range_of_types(part), |index| self.compound[index].1);
             let end = if *factor > 0 { range.low } else { range.high };
             sum.checked_add(end.checked_mul(*factor)?)
         })
@@ -217,7 +218,7 @@ fn factors(linear: &Linear, relation: &Linear) -> Vec<i128> {
         (ours % theirs == 0 && ours / theirs > 0).then_some(ours / theirs)
     });
     let mut factors: Vec<i128> = shared.collect();
-    factors.sort_unstable();
+    sort(&mut factors);
     factors.dedup();
     factors
 }
