@@ -202,6 +202,22 @@ fn a_rename_changes_every_reference() {
 }
 
 #[test]
+fn groups_and_elements_are_names_like_others() {
+    // `|` marks the cursor.
+    let review = include_str!("../../../examples/lifecycles/review.life").replace(" || self.author == input.who", "");
+    let at = |marked: &str| review.replacen(&marked.replace('|', ""), marked, 1);
+    let group = at("when in Edit|able");
+    assert!(hover(&group).contains("Draft, InReview"), "{}", hover(&group));
+    assert_eq!(renamed(&group, "Open"), Ok(review.replace("Editable", "Open")));
+    assert_eq!(labels(&at("when in |Draft")), ["Draft", "InReview", "Published", "Editable"]);
+    let element = at("w|ho != d.author");
+    assert!(hover(&element).contains("who in d.approvals"), "{}", hover(&element));
+    assert_eq!(renamed(&element, "one"), Ok(review.replace("who in d.approvals: who", "one in d.approvals: one")));
+    assert!(hover(&at("insert(self.app|rovals")).contains("approvals: Set<String>"));
+    assert!(hover(&at("emit Author|Notified")).contains("event AuthorNotified"));
+}
+
+#[test]
 fn a_rename_that_changes_the_meaning_is_rejected() {
     let refused = [
         (changed("move wall: {Shut,", "move wall: {Sh|ut,"), "Open", "a second state `Open`"),
