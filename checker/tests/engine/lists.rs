@@ -119,3 +119,33 @@ fn a_log_of_rows_with_an_impossible_edit_is_refused() {
         assert_eq!(is_explained(REVIEW, &log, false), is_possible, "{approvals:?}");
     }
 }
+
+/// Such a system has few worlds, but large ones. The test starts processes, because some engines measure theirs.
+#[test]
+fn a_list_without_a_guard_ends_at_the_memory_limit() {
+    let file = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("growing.life");
+    let relates_rows = "&& count(x in Log: x in Open) > 0";
+    for (engine, rows, guard) in
+        [("exact", 1, ""), ("exact", 6, ""), ("exact", 1, relates_rows), ("walk", 1, ""), ("stateright", 1, "")]
+    {
+        let text = format!(
+            "context test.log {{
+                entity Log {{ key id: Int; items: List<Int>; states initial final Open; }}
+                command Add(id: Int, n: Int) on Log[id] {{
+                    made when absent => create, set {{ items = [] }};
+                    added when input.n > 0 {guard} => set {{ items = append(self.items, input.n) }};
+                    kept otherwise => keep;
+                }}
+                bound all {{ Log: {rows}; n: {{1}}; }}
+            }}"
+        );
+        std::fs::write(&file, text).expect("it can be written");
+        let mut check = std::process::Command::new(env!("CARGO_BIN_EXE_selvedge"));
+        check.args(["check", "--engine", engine, "--memory", "30", "--format", "json"]).arg(&file);
+        let report = String::from_utf8(check.output().expect("it runs").stdout).expect("it is text");
+        assert!(report.contains("make sure that a guard limits the length of Log.items"), "{report}");
+        let report: serde_json::Value = serde_json::from_str(&report).expect("it is JSON");
+        let bytes = report["systems"][0]["peak_bytes"].as_u64().expect("a number");
+        assert!(bytes < 160 << 20, "{engine}, {rows} rows {guard}: {bytes} bytes");
+    }
+}

@@ -2,8 +2,8 @@
 
 use crate::check::EngineChoice;
 use crate::declaration::Declaration;
-use crate::limits::Stop;
 use crate::memory::peak_bytes;
+use crate::report::incomplete::incomplete_reason;
 use crate::report::permanent_rows::PermanentRows;
 use crate::report::{CellReport, Coverage, Finding, FirstRowReport, Report, RuleReport, StepReport, describe_path};
 use crate::rules::{Builtin, Kind, RuleInfo, rules_of};
@@ -14,8 +14,7 @@ use crate::state_graph::PathStep;
 use crate::support::numbers::grouped;
 use crate::verdict::Verdict;
 use selvedge_spec::interpret::{self, Input};
-use selvedge_spec::ir::{Bound, CommandId, EntityId, MoveId, RuleBody, StateId, System};
-use std::cmp::Reverse;
+use selvedge_spec::ir::{Bound, CommandId, MoveId, RuleBody, StateId, System};
 use std::collections::BTreeSet;
 use std::time::Duration;
 
@@ -105,20 +104,6 @@ impl CheckRun<'_> {
             "; symmetry reduction had no effect: a rule or the bound distinguishes the identities, or a limit is set"
         }
     }
-}
-
-/// The reason why a search is incomplete. If memory ran out, it names the entities that multiply the worlds, most first.
-fn incomplete_reason(system: &System, stop: Stop, contents: &[(EntityId, usize)]) -> String {
-    if stop != Stop::Memory || contents.is_empty() {
-        return stop.reason().to_owned();
-    }
-    let mut entities: Vec<_> = contents.chunk_by(|one, other| one.0 == other.0).collect();
-    entities.sort_by_key(|rows| Reverse(rows.iter().map(|(_, count)| *count as u128).fold(1, u128::saturating_mul)));
-    let factors = entities.iter().map(|rows| {
-        let most = rows.iter().map(|(_, count)| *count).max().unwrap_or(0);
-        format!("{} × {} with up to {} contents", rows.len(), system.entity(rows[0].0).name, grouped(most))
-    });
-    format!("{}; these rows multiply them: {}", stop.reason(), factors.collect::<Vec<_>>().join(", "))
 }
 
 /// The method of the exploration and its assumption, in a sentence.

@@ -6,6 +6,7 @@ mod first_row;
 mod format;
 mod github;
 mod html;
+mod incomplete;
 mod json;
 mod junit;
 mod markdown;

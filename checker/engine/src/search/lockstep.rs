@@ -98,11 +98,10 @@ impl Lockstep {
                 stop.or_else(|| progress.memory.exceeds(worlds, self.limits.max_bytes()).then_some(Stop::Memory));
             progress.stop = progress.stop.or(stop);
             self.watch.expanded(u64::from(stop.is_none()));
-            let may_expand = stop.is_none() && progress.graph.rows(id).is_some();
-            if may_expand {
-                progress.graph.set_expanded(id, true);
-            }
-            may_expand
+            let Some(rows) = progress.graph.rows(id).filter(|_| stop.is_none()) else { return false };
+            rows.all_rows().for_each(|(_, row)| progress.memory.add(row));
+            progress.graph.set_expanded(id, true);
+            true
         })
     }
 

@@ -13,6 +13,7 @@
 //! [`isolation`]: crate::search::independent_rows::isolation
 
 use crate::limits::Stop;
+use crate::memory::bytes_in_use;
 use crate::progress::Stage;
 use crate::rules::compiled::CompiledRules;
 use crate::search::bfs::{BreadthFirst, VisitedStates};
@@ -75,8 +76,15 @@ impl RowStateSpace {
 pub(super) fn explore_rows(task: &Task) -> Result<Vec<RowStateSpace>, String> {
     let groups = commands_by_row(task);
     task.watch.begin(Stage::Identities, None);
-    let mut spaces = in_parallel(task.threads, &groups, |commands| Ok(explore_row(task, commands.clone())))?;
-    if spaces.len() > 1 {
+    let bytes_before = bytes_in_use();
+    let mut spaces = in_parallel(task.threads, &groups, |commands| {
+        // All rows share the memory limit.
+        let mut task = task.clone();
+        task.limits.bytes = Some(task.limits.max_bytes().saturating_sub(bytes_in_use().saturating_sub(bytes_before)));
+        Ok(explore_row(&task, commands.clone()))
+    })?;
+    // The check of isolation would repeat an incomplete search, which needs its memory a second time.
+    if spaces.len() > 1 && spaces.iter().all(|space| space.stop != Some(Stop::Memory)) {
         let indices: Vec<usize> = (0..spaces.len()).collect();
         task.watch.begin(Stage::Beside, None);
         let failures = in_parallel(task.threads, &indices, |index| {

@@ -185,9 +185,13 @@ impl<'a> CachedAnswers<'a> {
         let entries = self.all.len() + self.executor.identities.content_count();
         self.terms.bytes()
             + entries * BYTES_PER_ENTRY
+            + self.executor.identities.element_count * BYTES_PER_ELEMENT
             + (self.by_value.capacity() + self.probed.capacity()) * size_of::<[u32; 4]>()
     }
 }
 
 /// The estimated memory of an answer with its transition and reply, or of a content with its row.
 const BYTES_PER_ENTRY: usize = 384;
+
+/// The estimated memory of an element of a list, with its copies in a term and in a reply.
+const BYTES_PER_ELEMENT: usize = 72;

@@ -4,6 +4,7 @@
 //! An identity whose numbers need another bit gets the lowest unused one. So its bits are not adjacent, and all worlds
 //! that were packed before keep their meaning.
 
+use crate::memory::list_elements;
 use crate::state_graph::InFlightCommand;
 use crate::support::fast_map::Map;
 use crate::task::Task;
@@ -95,6 +96,8 @@ pub(super) struct Identities {
     /// For each bit of a packed world, its identity and its value in the content number.
     bits: Vec<(Identity, u32)>,
     content_count: usize,
+    /// The number of elements in the lists of all contents.
+    pub(super) element_count: usize,
 }
 
 impl Identities {
@@ -104,8 +107,13 @@ impl Identities {
             return Err(Unfit::System);
         }
         let contents = keys.iter().map(|_| Contents::default()).collect();
-        let mut identities =
-            Self { keys: keys.iter().cloned().collect(), contents, bits: Vec::new(), content_count: 0 };
+        let mut identities = Self {
+            keys: keys.iter().cloned().collect(),
+            contents,
+            bits: Vec::new(),
+            content_count: 0,
+            element_count: 0,
+        };
         for identity in identities.all() {
             identities.number(identity, Content::default())?;
         }
@@ -257,6 +265,7 @@ impl Identities {
         set.0[self.content_count / 64 % 4] = 1 << (self.content_count % 64);
         contents.sets.push(set);
         self.content_count += 1;
+        self.element_count += content.row.as_deref().map_or(0, list_elements);
         contents.all.push(content.clone());
         contents.numbers.insert(content, number);
         Ok(number)
