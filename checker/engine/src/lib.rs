@@ -21,11 +21,12 @@
 //! | [`rules`] | the built-in rules, and the evaluation of every rule on a world or a step |
 //! | `liveness` | rules over infinite runs: fair cycles, lasso counterexamples |
 //! | [`unbounded`] | checks for every value and any number of rows |
-//! | [`verdict`], [`report`] | the result, and one file for each format |
+//! | [`checklist`], [`verdict`], [`report`] | the result, and one file for each format |
 //! | [`interactive`] | a session in which a person chooses the steps |
 //! | [`random_testing`] | generated code driven by random commands, beyond every bound |
 
 pub mod check;
+pub mod checklist;
 pub mod declaration;
 mod generated_system;
 pub mod interactive;
