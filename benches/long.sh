@@ -13,8 +13,11 @@ done
 commit=$(git rev-parse --short HEAD)
 [[ -z $(git status --porcelain --untracked-files=no) ]] || commit="$commit, changed"
 
-# tried COUNT PACKAGE TEST FILTER: runs these tests with the environment variable $variable set to COUNT
-tried() { env "$variable=$1" cargo test --quiet --release --package "$2" --test "$3" -- --nocapture $4 2>&1; }
+# tests PACKAGE BINARY FILTERS: runs these tests of both tiers, optimised
+tests() { cargo test --quiet --release --package "$1" --test "$2" -- --include-ignored --nocapture $3 2>&1; }
+
+# tried COUNT PACKAGE BINARY FILTERS: the same, with the environment variable $variable set to COUNT
+tried() { (export "$variable=$1" && tests "${@:2}"); }
 
 row() { printf '| %s | %s | %s | `%s` | %s | %s | %s |\n' "$1" "$2" "$3" "$name" "$4" "$(date +%F)" "$commit"; }
 
@@ -22,18 +25,18 @@ for name in "${asked[@]}"; do
     case $name in
     texts)
         variable=SELVEDGE_TEXTS
-        found=$(tried 10000000 selvedge-model schema texts) || { echo "$found"; exit 1; }
+        found=$(tried 10000000 selvedge-tests generated schema::texts) || { echo "$found"; exit 1; }
         taken=$(awk '/ taken, / { t += $2; r += $4; n += $6 } END { print t " accepted, " r " rejected, " n " no JSON" }' <<<"$found")
         row "changed JSON texts: both decoders, JSON Schema, interpreter" "10,000,000" "0 differences ($taken)" 3
         ;;
     schema)
         variable=SELVEDGE_DOCUMENTS
-        found=$(tried 1000000 selvedge-model schema schema_and_decoders_agree) || { echo "$found"; exit 1; }
+        found=$(tried 1000000 selvedge-tests generated schema_and_decoders_agree) || { echo "$found"; exit 1; }
         row "generated JSON documents: JSON Schema, generated decoders" "1,000,000" "0 differences" 1
         ;;
     commands)
         variable=SELVEDGE_COMMANDS
-        found=$(tried 25000000 selvedge-checker random commands::) || { echo "$found"; exit 1; }
+        found=$(tried 25000000 selvedge-checker checker random::commands::) || { echo "$found"; exit 1; }
         told=$(grep -o '[0-9]* of [0-9]* outcomes' <<<"$found" | paste -sd ';' | sed 's/;/; /g')
         row "random commands to three systems: typed calls, store, interpreter" "100,000,000" "0 differences ($told)" "1 to 4"
         ;;
@@ -41,40 +44,40 @@ for name in "${asked[@]}"; do
         variable=SELVEDGE_CASES
         # Each kind of damage gets a share of this number; together they get about five sixths.
         cases=${SELVEDGE_CASES:-12200000}
-        found=$(tried "$cases" selvedge-spec robust '') || { echo "$found"; exit 1; }
+        found=$(tried "$cases" selvedge-tests language robust::) || { echo "$found"; exit 1; }
         row "broken declarations: parsed, checked, formatted, documented" "$((cases * 50 / 61))" "0 panics" fixed
         ;;
     sizes)
         variable=SELVEDGE_SIZE
-        cargo test --quiet --release --package selvedge-spec --test robust --no-run
+        cargo test --quiet --release --package selvedge-tests --test language --no-run
         TIMEFORMAT=%U
-        half=$({ time tried 50000 selvedge-spec robust many_of_each >/dev/null; } 2>&1)
-        all=$({ time tried 100000 selvedge-spec robust many_of_each >/dev/null; } 2>&1)
+        half=$({ time tried 50000 selvedge-tests language many_of_each >/dev/null; } 2>&1)
+        all=$({ time tried 100000 selvedge-tests language many_of_each >/dev/null; } 2>&1)
         awk -v all="$all" -v half="$half" 'BEGIN { exit !(all < 2.6 * half) }' || { echo "error: $all CPU seconds, and $half for half as many" >&2; exit 1; }
         row "declarations with up to 100,000 items of a kind" "19" "0 panics, $all CPU seconds; 50,000 of each $half" none
         ;;
     random)
         variable=SELVEDGE_DECLARATIONS
-        found=$(tried 2000 selvedge-checker random engines_agree) || { echo "$found"; exit 1; }
+        found=$(tried 2000 selvedge-checker checker random::engines_agree) || { echo "$found"; exit 1; }
         row "random declarations: three engines" "10,000" "0 differences" "from 0"
         ;;
     related)
         variable=SELVEDGE_DECLARATIONS
-        found=$(tried 10000 selvedge-checker random 'with_references no_fault_of_random') || { echo "$found"; exit 1; }
+        found=$(tried 10000 selvedge-checker checker 'with_references no_fault_of_random') || { echo "$found"; exit 1; }
         row "random declarations with related rows and liveness rules: three engines; all mutants of 40 of them" "10,000" \
             "0 differences; $(grep -o '[0-9]* faults found' <<<"$found"), 0 hidden by the cache" "from 0"
         ;;
     logs)
         variable=SELVEDGE_LOGS
-        found=$(tried 100000 selvedge-checker random logs::) || { echo "$found"; exit 1; }
+        found=$(tried 100000 selvedge-checker checker random::logs::) || { echo "$found"; exit 1; }
         row "random logs: \`selvedge trace\`, brute force" "100,000" "0 differences ($(grep -o 'right: [^}]*[0-9]' <<<"$found"))" "from 0"
         ;;
     unbounded)
         variable=SELVEDGE_DECLARATIONS
-        found=$(tried 10000 selvedge-checker unbounded random::) || { echo "$found"; exit 1; }
+        found=$(tried 10000 selvedge-checker checker unbounded::random::) || { echo "$found"; exit 1; }
         row "random declarations: without a bound; three engines in a bound with 12 values and one with 4 or 5 rows" "10,000" "0 contradictions ($(sed -n 's/.*compared: //p' <<<"$found"))" "from 0"
         variable=SELVEDGE_COMPILED
-        found=$(tried "${SELVEDGE_COMPILED:-10000}" selvedge-checker unbounded compiled::) || { echo "$found"; exit 1; }
+        found=$(tried "${SELVEDGE_COMPILED:-10000}" selvedge-checker checker unbounded::compiled::) || { echo "$found"; exit 1; }
         row "the same, compiled: generated code, interpreter" "${SELVEDGE_COMPILED:-10000}" "0 differences ($(sed -n 's/.*replayed: //p' <<<"$found"))" "from 0"
         ;;
     fuzz)
@@ -104,27 +107,26 @@ for name in "${asked[@]}"; do
         ;;
     operator)
         export SELVEDGE_OPERATIONS=${SELVEDGE_OPERATIONS:-1000}
-        operator/cluster.sh install
+        daemons/operator/cluster.sh install
         cargo build --quiet --package selvedge-checker
-        found=$(CI=1 cargo test --quiet --package selvedge-operator --test cluster chaos -- --nocapture 2>&1) || { echo "$found"; exit 1; }
+        found=$(CI=1 cargo test --quiet --package selvedge-operator --test cluster chaos -- --include-ignored --nocapture 2>&1) || { echo "$found"; exit 1; }
         row "random operations on agents in Kubernetes, with two operators" "$SELVEDGE_OPERATIONS" "all settled; $(grep -o '[0-9]* kills.*' <<<"$found")" 1
         ;;
     crashes)
         # The number of simulated lives of the host. Each is stopped at a write, restarted, and continued to its end.
         lives=${SELVEDGE_CRASHES:-10000}
-        found=$(SELVEDGE_CRASHES=$lives cargo test --quiet --release --package selvedge-model --test host crash::many -- --ignored --nocapture 2>&1) ||
-            { echo "$found"; exit 1; }
+        found=$(SELVEDGE_CRASHES=$lives tests selvedge-host host ha_16_a_crash_at_any_point) || { echo "$found"; exit 1; }
         row "crashes of the host at a write" "$lives" "0 requests lost, 0 repeated" "0 to $((lives - 1))"
         ;;
     requests)
         # The number of finished requests in the store, of new requests, and of kills during rollouts.
         export SELVEDGE_FINISHED=${SELVEDGE_FINISHED:-1000000} SELVEDGE_REQUESTS=${SELVEDGE_REQUESTS:-20000} SELVEDGE_KILLS=${SELVEDGE_KILLS:-100}
-        found=$(cargo test --quiet --release --package selvedge-model --test host http::long -- --nocapture 2>&1) || { echo "$found"; exit 1; }
+        found=$(tests selvedge-host host http::long) || { echo "$found"; exit 1; }
         row "requests to selvedge-host: $(grep -o '[0-9]* finished, opened.*' <<<"$found")" "$SELVEDGE_REQUESTS" "$(grep -o 'killed .*' <<<"$found")" 1
         ;;
     compiled)
         variable=SELVEDGE_COMPILED
-        found=$(tried "${SELVEDGE_COMPILED:-10000}" selvedge-checker random compiled) || { echo "$found"; exit 1; }
+        found=$(tried "${SELVEDGE_COMPILED:-10000}" selvedge-checker checker random::compiled) || { echo "$found"; exit 1; }
         row "random declarations, compiled, 2,000 commands each: generated code, interpreter" "${SELVEDGE_COMPILED:-10000}" "0 differences" "from 0"
         ;;
     esac

@@ -51,8 +51,8 @@ interpreted() { race "$1, interpreted" "$2" model "$release/selvedge" check "$2"
     interpreted "readers and writers" checker/tests/known_answers/created/rw.life
     interpreted "atomic commitment" checker/tests/known_answers/created/acp_sb.life
     interpreted "token ring" checker/tests/known_answers/created/tokenring.life
-    generated WorkerDeployment model/src/worker_deployment.rs ci
-    generated WorkerDeployment model/src/worker_deployment.rs wide
+    generated WorkerDeployment daemons/host/src/worker_deployment.rs ci
+    generated WorkerDeployment daemons/host/src/worker_deployment.rs wide
     generated "two-phase commit" checker/tests/engine/two_phase.life eight
     generated LoomAgent model/src/loom_agent.rs peers
 } >"$place/published"

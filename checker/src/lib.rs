@@ -37,9 +37,6 @@ pub mod logs;
 pub mod lsp;
 pub mod replay;
 pub mod scaffold;
-#[cfg(test)]
-#[path = "../../runtime/src/schedules.rs"]
-mod schedules;
 pub mod seeded_faults;
 mod sync;
 pub mod systems;

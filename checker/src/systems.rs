@@ -44,7 +44,7 @@ pub const SYSTEMS: &[NamedSystem] = &[
     NamedSystem { is_loop: true, ..container("reconcile") },
     example::<worker_deployment::WorkerDeploymentStore>(
         "worker_deployment",
-        "model/src/worker_deployment.rs",
+        "daemons/host/src/worker_deployment.rs",
         worker_deployment::SOURCE,
         "selvedge_model::worker_deployment::WorkerDeploymentStore",
     ),

@@ -237,15 +237,23 @@ fn type_names_are_unique_within_a_crate() {
     );
     let root = Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/..")).canonicalize().expect("it is there");
     let mut twice = Vec::new();
-    for krate in
-        ["spec", "macros", "runtime", "runtime/instant", "model", "checker", "checker/engine", "sql", "sql/schema"]
-    {
+    for krate in [
+        "spec",
+        "macros",
+        "runtime",
+        "runtime/instant",
+        "model",
+        "daemons/host",
+        "daemons/reconcile",
+        "checker",
+        "checker/engine",
+        "sql",
+        "sql/schema",
+    ] {
         let mut seen: BTreeSet<String> = BTreeSet::new();
-        // Programs in `bin` are separate crates, and expansions repeat the declared types.
-        let is_written = |path: &PathBuf| {
-            !path.ends_with("tests.rs")
-                && !["/src/bin/", ".expanded.rs"].iter().any(|part| path.to_string_lossy().contains(part))
-        };
+        // Expansions repeat the declared types.
+        let is_written =
+            |path: &PathBuf| !path.ends_with("tests.rs") && !path.to_string_lossy().ends_with(".expanded.rs");
         for path in sources(&root.join(krate).join("src")).into_iter().filter(is_written) {
             let text = std::fs::read_to_string(&path).expect("it is text");
             for name in declared_types(&text) {

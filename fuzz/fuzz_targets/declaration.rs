@@ -2,7 +2,7 @@
 //! and interprets it.
 #![no_main]
 
-#[path = "../../spec/tests/robust/survive.rs"]
+#[path = "../../tests/language/robust/survive.rs"]
 mod survive;
 
 use libfuzzer_sys::{Corpus, fuzz_mutator, fuzz_target, fuzzer_mutate};

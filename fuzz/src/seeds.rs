@@ -3,7 +3,7 @@
 //! The fuzz target itself writes them before it starts. A separate program would not link, because instrumented code
 //! calls libFuzzer.
 
-#[path = "../../spec/tests/format/declarations.rs"]
+#[path = "../../tests/language/format/declarations.rs"]
 mod declarations;
 
 use std::collections::BTreeSet;

@@ -22,7 +22,7 @@ fn loom_agent() {
 
 #[test]
 fn several_entities() {
-    compare("runtime/tests/several/shop");
+    compare("tests/src/systems/shop");
 }
 
 #[test]
@@ -32,7 +32,7 @@ fn container() {
 
 #[test]
 fn commands_that_touch_other_rows() {
-    compare("runtime/tests/several/checkout");
+    compare("tests/src/systems/checkout");
 }
 
 #[test]

@@ -1,7 +1,8 @@
-//! The systems declared in Selvedge.
+//! The systems declared in Selvedge. The daemons that run two of them are crates of their own, and are re-exported.
 
 pub mod container;
-pub mod host;
 pub mod loom_agent;
-pub mod reconcile;
-pub mod worker_deployment;
+
+pub use selvedge_host as host;
+pub use selvedge_host::worker_deployment;
+pub use selvedge_reconcile as reconcile;

@@ -1,6 +1,6 @@
 //! `LoomAgent`: the lifecycle of a Kubernetes custom resource as its controller reconciles it.
 //!
-//! The tests in `spec/tests/loom_agent_rules` state the rules of this resource. The custom resource itself
+//! The tests in `tests/language/loom_agent_rules` state the rules of this resource. The custom resource itself
 //! defines only the event `LoomAgentApplied`. The other events carry the changed data, so that the events
 //! alone are enough to rebuild every row of the view.
 

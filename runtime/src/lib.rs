@@ -72,8 +72,6 @@ mod out_of_range;
 mod rejected;
 mod row_event;
 mod rows;
-#[cfg(all(test, feature = "std"))]
-mod schedules;
 #[cfg(feature = "std")]
 mod shared;
 pub mod storage;

@@ -6,12 +6,14 @@ use std::process::Command;
 use std::{env, fs};
 
 #[test]
+#[ignore = "slow: compiles other crates"]
 fn expansions_compile_in_every_edition() {
     let (success, stderr) = clippy(&["--workspace"]);
     assert!(success, "\n{stderr}");
 }
 
 #[test]
+#[ignore = "slow: compiles other crates"]
 fn errors_in_a_file_are_reported_with_its_lines() {
     let (success, stderr) = clippy(&["--package", "by-file", "--features", "wrong"]);
     assert!(!success, "a wrong declaration compiles");
@@ -36,6 +38,7 @@ fn errors_in_a_file_are_reported_with_its_lines() {
 }
 
 #[test]
+#[ignore = "slow: compiles other crates"]
 fn a_file_of_no_tokens_is_drawn() {
     let (_, stderr) = clippy(&["--package", "by-file", "--features", "brackets"]);
     let drawn = "

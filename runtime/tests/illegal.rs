@@ -1,10 +1,9 @@
 //! Illegal calls do not compile, and the compile error uses the names of the declaration.
 //!
 //! For each illegal pair of state and command, of state and move, and of two states there is one line in
-//! `illegal/*.rs` that must be refused, and the same line with another state in `illegal/*_twin.rs` that must compile:
+//! `illegal/*.rs` that must be refused, and the same line with another state in `legal/*.rs` that must compile:
 //! so that a line is refused for its states and for nothing else. The files are made from the declaration;
-//! `TRYBUILD=overwrite cargo test -p selvedge --test illegal` refreshes them and the compile errors.
-//! The test `legal` compiles the twins.
+//! `TRYBUILD=overwrite` renews them and the compile errors. The module `legal` compiles the twins.
 
 use selvedge_spec::ir::{CommandId, Entity, EntityId, MoveId, StateId, System};
 use selvedge_spec::names::snake;
@@ -21,8 +20,8 @@ struct Pair {
     expected: Vec<String>,
 }
 
-#[test]
-fn illegal_calls() {
+/// The cases of each file.
+fn cases() -> [(&'static str, Vec<Pair>); 4] {
     let system = system();
     let commands = commands(&system);
     let moves = moves(system.entity(ENTITY));
@@ -30,19 +29,22 @@ fn illegal_calls() {
     let generic = generic(&system);
     // Known numbers: 17 of 36 and 40 of 54; 19 of 30 pairs of different states, and 3 of 6 with themselves.
     assert_eq!((commands.len(), generic.len(), moves.len(), states.len()), (17, 17, 40, 22));
+    [("commands", commands), ("generic", generic), ("moves", moves), ("states", states)]
+}
 
-    let cases = trybuild::TestCases::new();
-    let all = [("commands", &commands), ("generic", &generic), ("moves", &moves), ("states", &states)];
-    for (name, pairs) in all {
-        write(&format!("{name}.rs"), &file(name, pairs.iter().map(|pair| &pair.refused)));
-        write(&format!("{name}_twin.rs"), &file(name, pairs.iter().map(|pair| &pair.twin)));
-        cases.compile_fail(folder().join(format!("{name}.rs")));
+/// Compares the files of the cases with the declaration.
+pub(crate) fn compare_cases() {
+    for (name, pairs) in cases() {
+        write(&format!("illegal/{name}.rs"), &file(name, pairs.iter().map(|pair| &pair.refused)));
+        write(&format!("legal/{name}.rs"), &file(name, pairs.iter().map(|pair| &pair.twin)));
     }
-    cases.compile_fail(folder().join("borrowed_delete.rs"));
-    drop(cases);
+}
 
-    for (name, pairs) in all {
-        check_errors(name, pairs);
+#[test]
+fn every_illegal_call_has_a_recorded_error_in_the_words_of_the_declaration() {
+    compare_cases();
+    for (name, pairs) in cases() {
+        check_errors(name, &pairs);
     }
 }
 
@@ -224,7 +226,7 @@ fn file<'l>(name: &str, lines: impl Iterator<Item = &'l String>) -> String {
 
 /// Compares a file, or writes it if `TRYBUILD=overwrite`.
 fn write(name: &str, text: &str) {
-    let path = root().join(folder()).join(name);
+    let path = root().join("tests").join(name);
     if env::var_os("TRYBUILD").is_some_and(|value| value == "overwrite") {
         fs::write(&path, text).expect("the tests can be written");
     } else {

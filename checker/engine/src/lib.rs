@@ -37,9 +37,6 @@ pub mod progress;
 pub mod random_testing;
 pub mod report;
 pub mod rules;
-#[cfg(test)]
-#[path = "../../../runtime/src/schedules.rs"]
-mod schedules;
 pub mod search;
 pub mod state_graph;
 pub mod subject;

@@ -121,8 +121,8 @@ impl Watch {
 #[cfg(test)]
 mod tests {
     use crate::progress::*;
-    use crate::schedules::on_all;
     use crate::support::sync::thread;
+    use selvedge_tests::schedules::on_all;
 
     /// Three worlds are found and two expanded, so every reading shows a frontier of at least one world.
     #[test]

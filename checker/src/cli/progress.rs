@@ -115,7 +115,7 @@ fn describe(progress: Progress, took: Duration, bytes: u64) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::schedules::on_all;
+    use selvedge_tests::schedules::on_all;
 
     /// Dropping the reporter ends its thread on every schedule.
     #[test]

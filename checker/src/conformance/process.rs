@@ -156,7 +156,7 @@ fn read_all(mut stderr: impl Read, kept: &Mutex<String>) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::schedules::{on_all, on_many};
+    use selvedge_tests::schedules::{on_all, on_many};
 
     /// A reader that yields its bytes one by one.
     struct Dying(std::io::Cursor<&'static [u8]>);

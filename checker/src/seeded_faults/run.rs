@@ -260,7 +260,7 @@ impl MutantRunner<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::schedules::{on_all, on_many};
+    use selvedge_tests::schedules::{on_all, on_many};
 
     const LAMP: &str = "context small.lamp {
         entity Lamp { key number: Int; states initial Off, On; move light: Off -> On; move quench: On -> Off; }

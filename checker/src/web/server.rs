@@ -111,7 +111,7 @@ fn respond(stream: &mut TcpStream, session: &WebSession, port: u16) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::schedules::on_all;
+    use selvedge_tests::schedules::on_all;
 
     /// On every schedule the limit holds, and a finished client makes room for another one.
     #[test]

@@ -1,6 +1,6 @@
 //! `selvedge diff`: each kind of change, with its witness and its exit code.
 
-use crate::support::{Ran, Scratch, TESTS, run, run_in, transcript};
+use crate::commands::support::{Ran, Scratch, TESTS, run, run_in, transcript};
 use serde_json::Value as Json;
 use std::fs;
 use std::process::Command;

@@ -1,6 +1,6 @@
 //! Every command has a transcript. The list of commands comes from the command line itself.
 
-use crate::support::{Ran, Scratch, TESTS, golden, run, run_in, run_with, transcribed};
+use crate::commands::support::{Ran, Scratch, TESTS, golden, run, run_in, run_with, transcribed};
 use lsp_server::Message;
 use selvedge_checker::cli;
 use serde_json::{Value, json};

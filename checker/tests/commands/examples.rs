@@ -1,6 +1,6 @@
 //! The example crate with its own lifecycle: its declaration holds and is formatted.
 
-use crate::support::run;
+use crate::commands::support::run;
 
 #[test]
 fn the_orders_of_the_example_hold() {

@@ -1,6 +1,6 @@
 //! `selvedge fmt`.
 
-use crate::support::{Ran, Scratch, golden, run, run_in, run_with, transcribed};
+use crate::commands::support::{Ran, Scratch, golden, run, run_in, run_with, transcribed};
 use selvedge_checker::systems::SYSTEMS;
 
 const UGLY: &str = "context a{enum  A{B,C} // why\nrecord R{a:A}}\n";

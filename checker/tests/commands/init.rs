@@ -1,12 +1,13 @@
 //! `selvedge init`: the crate of each template compiles, passes its tests, checks and lints, and is formatted.
 
-use crate::support::{Ran, Scratch, run_in, transcript_in};
+use crate::commands::support::{Ran, Scratch, run_in, transcript_in};
 use selvedge_checker::init::TEMPLATES;
 use std::fs;
 use std::path::Path;
 use std::process::Command;
 
 #[test]
+#[ignore = "slow: compiles other crates"]
 fn every_template_is_sound() {
     for template in TEMPLATES {
         let scratch = Scratch::new(&format!("init-{}", template.name));

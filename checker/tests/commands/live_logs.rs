@@ -1,6 +1,6 @@
 //! Logs that `selvedge-log` writes, checked afterwards and while they grow.
 
-use crate::support::{Scratch, run_with, selvedge};
+use crate::commands::support::{Scratch, run_with, selvedge};
 use selvedge_log::Log;
 use selvedge_model::loom_agent::{ApplyLoomAgent, Command, LoomAgents, ResourceName};
 use serde_json::{Value, json};

@@ -1,6 +1,6 @@
 //! `selvedge trace`: small logs of systems whose rows are related, unknown or out of order.
 
-use crate::support::{Ran, Scratch, run_with};
+use crate::commands::support::{Ran, Scratch, run_with};
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 /// Creating a `B` moves every `A` out.

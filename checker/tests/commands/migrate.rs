@@ -1,6 +1,6 @@
 //! `selvedge export sql` and `selvedge migrate`. The tests in `sql/testing` run their output on databases.
 
-use crate::support::{Scratch, TESTS, transcript_in};
+use crate::commands::support::{Scratch, TESTS, transcript_in};
 
 #[test]
 fn the_transcript_of_schemas_and_migrations_is_current() {

@@ -1,6 +1,6 @@
 //! Commands without a target outside the repository that declares the example systems.
 
-use crate::support::{Ran, Scratch, run, run_in};
+use crate::commands::support::{Ran, Scratch, run, run_in};
 
 #[test]
 fn a_command_without_a_target_asks_for_a_file() {

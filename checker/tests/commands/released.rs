@@ -1,6 +1,6 @@
 //! Reports that earlier releases wrote: every path in them can still be replayed.
 
-use crate::support::{Ran, TESTS, run_in};
+use crate::commands::support::{Ran, TESTS, run_in};
 use std::path::Path;
 
 #[test]

@@ -1,6 +1,6 @@
 //! `selvedge completions`, `selvedge man` and `selvedge check --watch`.
 
-use crate::support::{Ran, Scratch, TESTS, run, run_in, selvedge, transcript};
+use crate::commands::support::{Ran, Scratch, TESTS, run, run_in, selvedge, transcript};
 use std::fs;
 use std::io::{BufRead, BufReader, Lines};
 use std::process::{Child, Stdio};

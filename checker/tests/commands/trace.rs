@@ -1,6 +1,6 @@
 //! `selvedge trace` with recorded logs. Each faulty log has a corrected twin.
 
-use crate::support::{Ran, Scratch, TESTS, run, run_with, transcript};
+use crate::commands::support::{Ran, Scratch, TESTS, run, run_with, transcript};
 use serde_json::Value as Json;
 use std::fs;
 

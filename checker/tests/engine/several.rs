@@ -18,18 +18,7 @@ mod hall {
     selvedge::lifecycle!(file = "tests/engine/hall.life");
 }
 
-#[allow(unreachable_pub, missing_docs, clippy::pedantic, reason = "written for a crate of its own")]
-#[path = "../../../runtime/tests/several/checkout.rs"]
-mod checkout;
-#[allow(unreachable_pub, missing_docs, clippy::pedantic, reason = "written for a crate of its own")]
-#[path = "../../../runtime/tests/several/fleet.rs"]
-mod fleet;
-#[allow(unreachable_pub, missing_docs, clippy::pedantic, reason = "written for a crate of its own")]
-#[path = "../../../runtime/tests/several/shop.rs"]
-mod shop;
-#[allow(unreachable_pub, missing_docs, clippy::pedantic, reason = "written for a crate of its own")]
-#[path = "../../../runtime/tests/several/subscription.rs"]
-mod subscription;
+use selvedge_tests::systems::{checkout, fleet, shop, subscription};
 
 #[track_caller]
 fn assert_holds<S: Store + 'static>(declaration: &Declaration, bound: &str, worlds: usize) {

@@ -1,7 +1,7 @@
 //! The explorer and the report in a real browser, operated by keyboard only: with shortcuts, and without any script.
 
-use crate::support::{Explorer, file, noted_desk};
-use crate::webdriver::{Browser, ENTER, ESCAPE, TAB};
+use crate::explorer::support::{Explorer, file, noted_desk};
+use crate::explorer::webdriver::{Browser, ENTER, ESCAPE, TAB};
 use serde_json::json;
 
 fn address(explorer: &Explorer) -> String {
@@ -9,6 +9,7 @@ fn address(explorer: &Explorer) -> String {
 }
 
 #[test]
+#[ignore = "slow: needs a browser"]
 fn the_shortcuts_lead_there_and_back() {
     let explorer = Explorer::start(&[]);
     let Some(browser) = Browser::start("keys", &json!({})) else { return };
@@ -37,6 +38,7 @@ fn the_shortcuts_lead_there_and_back() {
 }
 
 #[test]
+#[ignore = "slow: needs a browser"]
 fn a_search_works_by_keyboard() {
     let explorer = Explorer::start(&[]);
     let Some(browser) = Browser::start("search", &json!({})) else { return };
@@ -58,6 +60,7 @@ fn a_search_works_by_keyboard() {
 }
 
 #[test]
+#[ignore = "slow: needs a browser"]
 fn without_scripts_tab_and_enter_suffice() {
     let explorer = Explorer::start(&[]);
     let without = json!({ "profile.managed_default_content_settings.javascript": 2 });
@@ -78,6 +81,7 @@ fn without_scripts_tab_and_enter_suffice() {
 }
 
 #[test]
+#[ignore = "slow: needs a browser"]
 fn a_telephone_shows_the_whole_width() {
     let explorer = Explorer::start(&[]);
     let Some(browser) = Browser::start("narrow", &json!({})) else { return };
@@ -112,6 +116,7 @@ fn assert_accessible(browser: &Browser, width: u32) {
 }
 
 #[test]
+#[ignore = "slow: needs a browser"]
 fn drawing_and_report_work_by_keyboard_and_for_screen_readers() {
     let explorer = Explorer::start(&[]);
     let Some(browser) = Browser::start("accessible", &json!({})) else { return };

@@ -1,6 +1,6 @@
 //! The HTTP interface of the explorer: valid requests, and requests that it rejects.
 
-use crate::support::{Explorer, selvedge};
+use crate::explorer::support::{Explorer, selvedge};
 use std::net::TcpListener;
 
 #[test]

@@ -1,6 +1,6 @@
 //! Links of the explorer: those on its pages work, and outdated ones get an explanation.
 
-use crate::support::Explorer;
+use crate::explorer::support::Explorer;
 use std::collections::{BTreeSet, VecDeque};
 
 /// The number of pages that the test follows.
@@ -40,8 +40,8 @@ fn a_link_for_another_declaration_or_bound_is_refused_politely() {
 #[test]
 fn a_link_is_the_same_in_another_process_and_spacing() {
     let text = include_str!("../reports/desk.life");
-    let spaced = crate::support::file("spaced.life", &format!("\n\n{}", text.replace("    ", "  \t ")));
-    let original = crate::support::file("original.life", text);
+    let spaced = crate::explorer::support::file("spaced.life", &format!("\n\n{}", text.replace("    ", "  \t ")));
+    let original = crate::explorer::support::file("original.life", text);
     let first = |path: &std::path::Path| Explorer::start(&[path.to_str().expect("UTF-8")]).first();
     assert_eq!(first(&original), first(&spaced));
 }

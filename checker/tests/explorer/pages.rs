@@ -1,6 +1,6 @@
 //! The content of the explorer's pages.
 
-use crate::support::{Explorer, file};
+use crate::explorer::support::{Explorer, file};
 
 fn has(page: &str, all: &[&str]) {
     for words in all {
@@ -110,7 +110,7 @@ fn a_declaration_is_text_wherever_it_shows() {
 #[test]
 fn the_preview_of_a_step_shows_violated_rules() {
     let reach = "reach shut: some d in Desk: d in {Shut};\n    never noted:";
-    let path = file("broken.life", &crate::support::noted_desk().replace("never noted:", reach));
+    let path = file("broken.life", &crate::explorer::support::noted_desk().replace("never noted:", reach));
     let explorer = Explorer::start(&[path.to_str().expect("UTF-8"), "--bound", "one"]);
     let open = explorer.get(&explorer.get(&explorer.first()).step(&["OpenDesk"]));
     has(&open.body, &["✗ violates</span> noted", "✓ reaches</span> shut"]);

@@ -1,10 +1,10 @@
 //! `selvedge replay`: a reproducible path, an outdated file, and a test written from a path.
 
-use crate::support::{Explorer, file, noted_desk, selvedge};
+use crate::explorer::support::{Explorer, file, noted_desk, selvedge};
 use std::path::Path;
 use std::process::Output;
 
-const PROMOTED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/promoted/job_of_a_server.rs");
+const PROMOTED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/explorer/promoted.rs");
 
 fn report(name: &str) -> String {
     let output = selvedge(&["check", "loom_agent", "--format", "json"]);

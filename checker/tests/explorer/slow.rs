@@ -1,6 +1,6 @@
 //! Slow, disconnected and too many clients do not affect others.
 
-use crate::support::{Answer, Explorer};
+use crate::explorer::support::{Answer, Explorer};
 use std::io::Write;
 use std::net::TcpStream;
 use std::time::{Duration, Instant};

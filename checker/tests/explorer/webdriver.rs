@@ -1,7 +1,7 @@
 //! A small `WebDriver` client that controls a browser through `chromedriver`.
 
 use serde_json::{Value, json};
-use std::io::{BufRead, BufReader, ErrorKind, Read, Write};
+use std::io::{BufRead, BufReader, Read, Write};
 use std::net::{Ipv4Addr, TcpStream};
 use std::path::PathBuf;
 use std::process::{Child, ChildStdout, Command, Stdio};
@@ -27,15 +27,11 @@ impl Browser {
     /// Starts a browser with a fresh profile. Returns `None` if there is no browser, which is an error in continuous
     /// integration.
     pub(crate) fn start(name: &str, preferences: &Value) -> Option<Self> {
+        if !selvedge_tests::is_installed("chromedriver", "chromium-driver") {
+            return None;
+        }
         let spawned = Command::new("chromedriver").arg("--port=0").stdout(Stdio::piped()).stderr(Stdio::null()).spawn();
-        let mut driver = match spawned {
-            Ok(driver) => driver,
-            Err(error) if error.kind() == ErrorKind::NotFound && std::env::var("CI").is_err() => {
-                eprintln!("SKIPPED: no `chromedriver` is installed, so the explorer was not tried in a browser");
-                return None;
-            }
-            Err(error) => panic!("`chromedriver` must run here (Debian: chromium-driver): {error}"),
-        };
+        let mut driver = spawned.expect("`chromedriver` starts");
         let mut says = BufReader::new(driver.stdout.take().expect("stdout is piped"));
         let port = port(&mut says);
         let mut browser = Self { driver, _says: says, port, session: String::new() };

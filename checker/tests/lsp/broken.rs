@@ -1,6 +1,6 @@
 //! The server outlives random and broken messages.
 
-use crate::{URI, door};
+use crate::lsp::{URI, door};
 use fastrand::Rng;
 use serde_json::{Value, json};
 use std::io::Write;

@@ -1,7 +1,7 @@
 //! Checks commands that the manual shows and that a test cannot run: the started program knows all their subcommands
 //! and options.
 
-use crate::page;
+use crate::manual::page;
 use selvedge_checker::cli;
 use std::process::Command;
 use std::sync::LazyLock;

@@ -1,7 +1,7 @@
 //! Checks links on all Markdown pages: the file exists, and so does the heading.
 
-use crate::block::prose;
-use crate::page::{Page, root};
+use crate::manual::block::prose;
+use crate::manual::page::{Page, root};
 use std::collections::BTreeMap;
 
 /// The anchors that GitHub gives to the headings of a page.

@@ -1,6 +1,6 @@
 //! Markdown files of the repository.
 
-use crate::block::{self, Block};
+use crate::manual::block::{self, Block};
 use std::fs;
 use std::path::{Path, PathBuf};
 

@@ -1,6 +1,6 @@
 //! `docs/cli.md` lists every command and option, as the program itself defines them.
 
-use crate::page::{Page, bless};
+use crate::manual::page::{Page, bless};
 use clap::{Arg, Command};
 use selvedge_checker::cli;
 use selvedge_checker::rules::Builtin;

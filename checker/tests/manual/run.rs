@@ -1,9 +1,10 @@
 //! Runs one block: transcripts in the page's folder, declarations with the language's parser, and quotations against
 //! their file.
 
-use crate::block::Block;
-use crate::{commands, page};
+use crate::manual::block::Block;
+use crate::manual::{commands, page};
 use selvedge_spec::{declare, source};
+use selvedge_tests::is_installed;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -29,7 +30,7 @@ impl Folder {
     /// Runs a block and returns its text with current outputs.
     pub(crate) fn run(&mut self, block: &Block<'_>) -> Result<String, String> {
         match block.language {
-            "console" if block.value("needs").is_some_and(is_missing) => {}
+            "console" if block.value("needs").is_some_and(|program| !is_installed(program, program)) => {}
             "console" => return self.transcript(block),
             "diff" => return self.edit(block).map(|()| block.text.to_owned()),
             "selvedge" => declaration(block)?,
@@ -199,15 +200,6 @@ fn dependencies(text: &str) -> Result<(), String> {
 fn json(text: &str) -> Result<(), String> {
     let mut values = serde_json::Deserializer::from_str(text).into_iter::<serde_json::Value>();
     values.try_for_each(|value| value.map(drop).map_err(|error| error.to_string()))
-}
-
-/// Returns true if a program is not installed. In continuous integration its blocks run anyway, and fail.
-fn is_missing(program: &str) -> bool {
-    let is_missing = std::env::var_os("CI").is_none() && Command::new(program).arg("--version").output().is_err();
-    if is_missing {
-        eprintln!("SKIPPED: no `{program}` is installed, so an example of the manual does not run");
-    }
-    is_missing
 }
 
 #[test]

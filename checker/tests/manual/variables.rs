@@ -1,6 +1,6 @@
 //! Every environment variable of the project is described in the manual.
 
-use crate::page::{Page, files, root};
+use crate::manual::page::{Page, files, root};
 use std::collections::BTreeSet;
 use std::fs;
 

@@ -1,6 +1,6 @@
 //! The mutants of a door, whose declaration has a view with a filter, and the effect of disabled rules.
 
-use crate::{assert_killed, survey, those};
+use crate::mutants::{assert_killed, survey, those};
 use selvedge_checker::declaration::Declaration;
 use selvedge_checker::mutants::{Fate, json, run, text};
 use selvedge_checker::verdict::Exit;

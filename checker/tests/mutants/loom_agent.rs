@@ -1,6 +1,6 @@
 //! The mutants of `LoomAgent`: their number, the rules that kill them, and why the survivors are equivalent.
 
-use crate::{assert_killed, case, survey, those};
+use crate::mutants::{assert_killed, case, survey, those};
 use selvedge_checker::mutants::{Fate, Survey, mutants_of};
 use selvedge_checker::systems::Compiled;
 use selvedge_checker::verdict::Exit;

@@ -1,6 +1,6 @@
 //! The mutants of systems with related rows.
 
-use crate::{assert_killed, survey, those};
+use crate::mutants::{assert_killed, survey, those};
 use selvedge_checker::declaration::Declaration;
 use selvedge_checker::mutants::{Fate, Survey, mutants_of};
 use selvedge_checker::verdict::Exit;
@@ -33,7 +33,7 @@ fn changes_of_related_rows_are_mutated_where_possible() {
         let ids = mutants_of(&declaration.system).into_iter().map(|mutant| mutant.id);
         ids.filter(|id| id.starts_with(kind) && id.contains(place)).collect()
     };
-    let checkout = include_str!("../../../runtime/tests/several/checkout.rs");
+    let checkout = include_str!("../../../tests/src/systems/checkout.rs");
     let checkout = Declaration::parse("checkout.rs", checkout, false).unwrap_or_else(|no| panic!("{}", no.message));
     assert_eq!(of(&checkout, "move-exchanged", ".captured/Order/"), ["move-exchanged:Capture.captured/Order/cancel"]);
     assert_eq!(of(&checkout, "move-exchanged", ".closed/Payment/"), ["move-exchanged:Close.closed/Payment/capture"]);

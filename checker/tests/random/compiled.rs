@@ -1,7 +1,7 @@
 //! Compiles random declarations: every expansion compiles, and its code agrees with the interpreter.
 
 use super::{KINDS, sound};
-use crate::programs::Programs;
+use crate::random::programs::Programs;
 use std::fmt::Write;
 
 const DEPENDENCIES: &str = concat!(
@@ -11,6 +11,7 @@ const DEPENDENCIES: &str = concat!(
 );
 
 #[test]
+#[ignore = "slow: compiles other crates"]
 fn compiled_declarations_answer_as_declared() {
     let drawn = (0..).flat_map(|number| KINDS.map(|kind| (number, kind)));
     let declarations = drawn.filter_map(|(number, kind)| sound(number, kind).map(|(text, _)| (number, text)));

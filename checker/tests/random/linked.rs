@@ -3,7 +3,7 @@
 //!
 //! The generator expands a grammar: each `<name>` in a text becomes one of the alternatives of that name.
 
-use crate::draw::Draw;
+use crate::random::draw::Draw;
 
 const DECLARATION: &str = "context random.drawn {
     newtype Level(Int in 0..=1);

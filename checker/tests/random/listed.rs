@@ -1,8 +1,8 @@
 //! Draws declarations with lists, sets, several events, groups of states, comparisons of optional values, and nested
 //! liveness rules. In some the rows are independent, in the others related.
 
-use crate::draw::Draw;
-use crate::linked::Grammar;
+use crate::random::draw::Draw;
+use crate::random::linked::Grammar;
 
 const DECLARATION: &str = "context random.drawn {
     actor client;

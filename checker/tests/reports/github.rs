@@ -1,6 +1,6 @@
 //! The report as workflow commands of GitHub Actions.
 
-use crate::examples;
+use crate::reports::examples;
 use selvedge_checker::report::{Report, github};
 
 fn commands(report: Report) -> Vec<String> {

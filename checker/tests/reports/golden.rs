@@ -1,7 +1,7 @@
 //! Compares every format with committed files, for a small report of each verdict. `SELVEDGE_BLESS=1` updates the
 //! files.
 
-use crate::examples;
+use crate::reports::examples;
 use selvedge_checker::report::{Format, Report, Style};
 use selvedge_checker::verdict::Verdict;
 use std::fs;

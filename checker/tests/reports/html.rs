@@ -1,6 +1,6 @@
 //! The HTML page is self-contained, says everything in words, and is readable without seeing shapes or colours.
 
-use crate::examples;
+use crate::reports::examples;
 use roxmltree::{Document, Node, ParsingOptions};
 use selvedge_checker::report::{Report, Seen, html};
 use selvedge_checker::verdict::Verdict;

@@ -1,6 +1,6 @@
 //! The JSON object and its published schema.
 
-use crate::{examples, schema};
+use crate::reports::{examples, schema};
 use selvedge_checker::check::{Options, check_interpreted};
 use selvedge_checker::report::{Report, json};
 use selvedge_checker::verdict::Verdict;

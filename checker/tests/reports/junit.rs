@@ -1,6 +1,6 @@
 //! The report as `JUnit` XML.
 
-use crate::examples;
+use crate::reports::examples;
 use roxmltree::{Document, Node};
 use selvedge_checker::report::{Report, junit};
 use selvedge_checker::verdict::Verdict;

@@ -1,6 +1,6 @@
 //! The report as Markdown.
 
-use crate::examples;
+use crate::reports::examples;
 use selvedge_checker::report::markdown;
 use selvedge_checker::verdict::Verdict;
 

@@ -1,6 +1,6 @@
 //! Infinite runs in each format.
 
-use crate::examples;
+use crate::reports::examples;
 use selvedge_checker::report::{Report, Style, github, html, json, junit, markdown, text};
 use selvedge_checker::verdict::Verdict;
 use serde_json::Value;

@@ -1,6 +1,6 @@
 //! The report as SARIF.
 
-use crate::examples;
+use crate::reports::examples;
 use selvedge_checker::report::sarif;
 use selvedge_checker::verdict::Verdict;
 use serde_json::Value;

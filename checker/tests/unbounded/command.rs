@@ -1,6 +1,6 @@
 //! `selvedge check` without a bound.
 
-use crate::support::expanded;
+use crate::unbounded::support::expanded;
 use std::path::Path;
 use std::process::Command;
 

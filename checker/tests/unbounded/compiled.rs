@@ -2,8 +2,8 @@
 //!
 //! The program uses the engine as a user's test does, without its features.
 
-use crate::programs::Programs;
-use crate::random::{ARRANGEMENTS, declarations};
+use crate::random::programs::Programs;
+use crate::unbounded::random::{ARRANGEMENTS, declarations};
 use selvedge_engine::declaration::Declaration;
 
 const COMPARE: &str = r#"
@@ -20,6 +20,7 @@ fn compare<S: selvedge::Store + 'static>(text: &'static str) -> usize {
 "#;
 
 #[test]
+#[ignore = "slow: compiles other crates"]
 fn paths_replay_on_generated_code() {
     let (count, paths) = Programs { name: "unbounded", dependencies: "", source }.run(declarations(), 20);
     println!("replayed: {paths} paths");

@@ -1,6 +1,6 @@
 //! Draws declarations whose behaviour depends on the order of values and on the number of rows. Some are invalid.
 
-use crate::support::expanded;
+use crate::unbounded::support::expanded;
 
 /// The fields with their types, and the input that has the same type.
 const FIELDS: [(&str, &str, &str); 6] =

@@ -2,7 +2,7 @@
 //!
 //! In `pairs.txt`, `«false¦true»` marks the detail. The rule is `r`, unless the title names a built-in one.
 
-use crate::support::{certificate, checked, confirm, expanded, has_z3, is_proved, rule, shown, unbounded};
+use crate::unbounded::support::{certificate, checked, confirm, expanded, has_z3, is_proved, rule, shown, unbounded};
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::report::Report;
 use selvedge_engine::verdict::Verdict;

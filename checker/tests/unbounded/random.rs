@@ -2,8 +2,8 @@
 //!
 //! `SELVEDGE_DECLARATIONS=10000` sets their number. A failing test names the seed.
 
-use crate::draw;
-use crate::support::{certificate, checked, confirm, declared, has_z3, shown, unbounded};
+use crate::unbounded::draw;
+use crate::unbounded::support::{certificate, checked, confirm, declared, has_z3, shown, unbounded};
 use selvedge_engine::check::{EngineChoice, Options};
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::limits::Limits;

@@ -74,12 +74,7 @@ pub(crate) fn certificate(report: &Report) -> &str {
 
 /// Returns false if Z3 is not installed, which is an error in continuous integration.
 pub(crate) fn has_z3() -> bool {
-    let is_installed = Command::new("z3").arg("--version").output().is_ok();
-    if !is_installed {
-        assert!(std::env::var_os("CI").is_none(), "`z3` must run here (Debian: z3)");
-        eprintln!("SKIPPED: no `z3` is installed, so nothing is proved by induction and no certificate is confirmed");
-    }
-    is_installed
+    selvedge_tests::is_installed("z3", "z3")
 }
 
 /// Asks Z3 the questions of a certificate. Returns their number, or the first unexpected answer.

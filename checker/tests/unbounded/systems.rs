@@ -1,6 +1,6 @@
 //! The example systems without a bound.
 
-use crate::support::{
+use crate::unbounded::support::{
     STOCK, certificate, checked, confirm, declared, expanded, has_z3, is_proved, rule, shown, unbounded,
 };
 use selvedge_checker::systems::NamedSystem;

@@ -37,10 +37,10 @@ fn assert_refused(arguments: &[&str], words: &[&str]) {
 fn loom_agent_is_written_as_committed() {
     assert_golden("loom_agent.s.pml", &["export", "promela", "loom_agent"]);
     assert_golden("loom_agent.s.m", &["export", "murphi", "loom_agent", "--bound", "s"]);
-    assert_golden("../../../../spec/tests/golden/loom_agent.s.tla", &["export", "tla", "loom_agent"]);
-    assert_golden("../../../../spec/tests/golden/loom_agent.schema.json", &["export", "schema", "loom_agent"]);
+    assert_golden("../../../../tests/language/golden/loom_agent.s.tla", &["export", "tla", "loom_agent"]);
+    assert_golden("../../../../tests/language/golden/loom_agent.schema.json", &["export", "schema", "loom_agent"]);
     for (format, name) in [("openapi", "openapi"), ("json", "declaration"), ("crd", "crd")] {
-        let path = format!("../../../../spec/tests/golden/loom_agent.{name}.json");
+        let path = format!("../../../../tests/language/golden/loom_agent.{name}.json");
         assert_golden(&path, &["export", format, "loom_agent"]);
     }
     assert_golden("loom_agent.t.bare.pml", &["export", "promela", "loom_agent", "--bound", "t", "--without-rules"]);

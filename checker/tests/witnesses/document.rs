@@ -12,6 +12,7 @@ const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/other-checkers.
 const MARKS: [&str; 2] = ["<!-- the witnesses' table -->\n", "<!-- its end -->\n"];
 
 #[test]
+#[ignore = "slow: needs SPIN and rumur"]
 fn the_table_is_current() {
     let Some(witnesses) = Witnesses::installed() else { return };
     let table = table(&lines(&witnesses));

@@ -3,6 +3,7 @@
 use super::small::agree;
 
 #[test]
+#[ignore = "slow: needs SPIN and rumur"]
 fn the_example_lifecycles() {
     // A document is absent, or has 8 forms without an author and 5 with one.
     agree(include_str!("../../../examples/lifecycles/review.life"), 14 * 14);
@@ -11,6 +12,7 @@ fn the_example_lifecycles() {
 
 /// The cart reaches each of the 7 lists and the absent one, with each of the 8 sets.
 #[test]
+#[ignore = "slow: needs SPIN and rumur"]
 fn every_edit_and_query_is_computed_alike() {
     let text = "context small.carts {
         entity Cart { key id: Int; list: List<Int>?; set: Set<Int>; states initial final Open; }

@@ -25,6 +25,7 @@ const CELLS: &str = r"context small.cells {
 }";
 
 #[test]
+#[ignore = "slow: needs SPIN and rumur"]
 fn numbers_are_computed_alike() {
     for value in [
         "Level((Int(self.level) + input.by) % 14 - 4)",
@@ -41,6 +42,7 @@ fn numbers_are_computed_alike() {
 
 /// The examples of systems that count.
 #[test]
+#[ignore = "slow: needs SPIN and rumur"]
 fn the_example_lifecycles() {
     for (text, worlds) in [
         (include_str!("../../../examples/lifecycles/payment.life"), 33),
@@ -57,6 +59,7 @@ fn the_example_lifecycles() {
 
 /// A wrong operator, constant or order breaks a rule that says what is computed, in the first step that shows it.
 #[test]
+#[ignore = "slow: needs SPIN and rumur"]
 fn a_fault_of_each_kind_is_found() {
     let declaration = |computed: &str| {
         let rule = "always computed: step of Cell by Change.changed: after.level == RULE";

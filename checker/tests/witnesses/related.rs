@@ -8,6 +8,7 @@ use selvedge_spec::export;
 /// Two-phase commit. Before the transaction begins, each participant is either enlisted or not; after that, the worlds
 /// are those of the classic model.
 #[test]
+#[ignore = "slow: needs SPIN and rumur"]
 fn two_phase_commit() {
     let declaration = declared(include_str!("../engine/two_phase.life"));
     agree_within(&declaration, "three", 288 + 8);
@@ -16,13 +17,14 @@ fn two_phase_commit() {
 
 /// Steps that create, move, delete and change one other row, or one of each entity.
 #[test]
+#[ignore = "slow: needs SPIN and rumur"]
 fn steps_of_several_rows() {
     agree_within(&declared(include_str!("../engine/roll.life")), "two", 84);
     agree_within(&declared(include_str!("../engine/hall.life")), "small", 978);
     for (name, text, worlds) in [
-        ("checkout.rs", include_str!("../../../runtime/tests/several/checkout.rs"), 1250),
-        ("fleet.rs", include_str!("../../../runtime/tests/several/fleet.rs"), 3 * 5 * 5 * 5),
-        ("shop.rs", include_str!("../../../runtime/tests/several/shop.rs"), 7 * 7 * 5),
+        ("checkout.rs", include_str!("../../../tests/src/systems/checkout.rs"), 1250),
+        ("fleet.rs", include_str!("../../../tests/src/systems/fleet.rs"), 3 * 5 * 5 * 5),
+        ("shop.rs", include_str!("../../../tests/src/systems/shop.rs"), 7 * 7 * 5),
     ] {
         agree_within(&declared_in(name, text), "small", worlds);
     }
@@ -30,6 +32,7 @@ fn steps_of_several_rows() {
 
 /// Rows that exist from the start, in one first world or in 24.
 #[test]
+#[ignore = "slow: needs SPIN and rumur"]
 fn first_rows() {
     agree_within(&declared(include_str!("../known_answers/tcommit.life")), "model", 34);
     agree_within(&declared(include_str!("../known_answers/ewd840.life")), "model", 302);
@@ -63,6 +66,7 @@ const RELAY: &str = r"context small.relay {
 }";
 
 #[test]
+#[ignore = "slow: needs SPIN and rumur"]
 fn rows_are_read_as_they_were() {
     let text = RELAY.replace(
         "RULE",
@@ -77,6 +81,7 @@ fn rows_are_read_as_they_were() {
 
 /// Rules over steps read other rows as they are after the step, and apply to each row that the step changes.
 #[test]
+#[ignore = "slow: needs SPIN and rumur"]
 fn a_broken_rule_over_several_rows_is_found() {
     for (rule, name) in [
         ("always few: count(r in Runner: r in Running) == 0;", "few"),
@@ -97,6 +102,7 @@ fn a_broken_rule_over_several_rows_is_found() {
 
 /// A stored value may refer to a row outside the bound, which does not exist. Created rows must be inside the bound.
 #[test]
+#[ignore = "slow: needs SPIN and rumur"]
 fn rows_outside_of_the_bound() {
     let text = |start: &str| {
         r"context small.starts {
@@ -133,6 +139,7 @@ fn rows_outside_of_the_bound() {
 
 /// SPIN and TLC count in 32 bits.
 #[test]
+#[ignore = "slow: needs SPIN and rumur"]
 fn amounts_beyond_32_bits_are_refused() {
     let text = |most: &str| {
         format!(

@@ -50,6 +50,7 @@ pub(crate) fn broken(text: &str, rule: &str) {
 
 /// Two entities, keys of two types, rules that relate rows, and a key read as a value.
 #[test]
+#[ignore = "slow: needs SPIN and rumur"]
 fn several_entities_with_rules_across_them() {
     let text = r#"context small.house {
         entity Door { key number: Int; states initial Shut, Open; move open: Shut -> Open; move shut: Open -> Shut; }
@@ -75,6 +76,7 @@ fn several_entities_with_rules_across_them() {
 
 /// All reads see the values from before the step: two fields exchange their values, and a whole record is copied.
 #[test]
+#[ignore = "slow: needs SPIN and rumur"]
 fn values_are_read_as_they_were_before() {
     let text = r"context small.pair {
         record Pair { left: Int?, right: Int }
@@ -103,6 +105,7 @@ fn values_are_read_as_they_were_before() {
 
 /// Names that are keywords of the other languages.
 #[test]
+#[ignore = "slow: needs SPIN and rumur"]
 fn reserved_names_are_exported() {
     let text = r"context small.words {
         enum Run { Skip, Assert }
@@ -138,6 +141,7 @@ const COUNTER: &str = r"context small.counter {
 }";
 
 #[test]
+#[ignore = "slow: needs SPIN and rumur"]
 fn a_broken_rule_over_worlds_is_found() {
     broken(&COUNTER.replace("RULE", "always small: all c in Counter: c.value < 3;"), "small");
     broken(
@@ -147,6 +151,7 @@ fn a_broken_rule_over_worlds_is_found() {
 }
 
 #[test]
+#[ignore = "slow: needs SPIN and rumur"]
 fn a_broken_rule_over_steps_is_found() {
     broken(&COUNTER.replace("RULE", "always grows: step of Counter: before.value <= after.value;"), "grows");
     let by = "never to_two: step of Counter by Count.counted: input.value == 2 && basis.value == 3;";

@@ -5,7 +5,6 @@ use selvedge_checker::declaration::Declaration;
 use selvedge_checker::report::Report;
 use selvedge_spec::export;
 use selvedge_spec::interpret::first_worlds;
-use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -28,17 +27,9 @@ pub(crate) struct Witnesses {
 impl Witnesses {
     /// Returns `None` if a tool is not installed, which is an error in continuous integration.
     pub(crate) fn installed() -> Option<Self> {
-        for tool in ["spin", "rumur", "cc"] {
-            match Command::new(tool).arg("--version").output() {
-                Ok(_) => {}
-                Err(error) if error.kind() == ErrorKind::NotFound && std::env::var("CI").is_err() => {
-                    eprintln!("SKIPPED: no `{tool}` is installed, so no other checker confirms the exports");
-                    return None;
-                }
-                Err(error) => panic!("`{tool}` must run here (Debian: spin, rumur, gcc): {error}"),
-            }
-        }
-        Some(Self { optimisation: "-O0" })
+        let tools = [("spin", "spin"), ("rumur", "rumur"), ("cc", "gcc")];
+        let are_installed = tools.iter().all(|(program, package)| selvedge_tests::is_installed(program, package));
+        are_installed.then_some(Self { optimisation: "-O0" })
     }
 
     /// The checkers for a model with this number of steps.

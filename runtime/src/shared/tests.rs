@@ -2,10 +2,10 @@
 //! schedules.
 
 use super::Shared;
-use crate::schedules::{on_all, on_many};
 use crate::{Store, wire};
 use alloc::boxed::Box;
 use alloc::vec::Vec;
+use selvedge_tests::schedules::{on_all, on_many};
 use serde_json::{Value, json};
 use shuttle::sync::RwLock;
 use shuttle::thread;

@@ -1,7 +1,7 @@
 //! Commands that need the store because they read other rows, and `Close`, which is illegal for a paid order.
 #![allow(dead_code)]
 
-#[path = "../several/checkout.rs"]
+#[path = "../../../tests/src/systems/checkout.rs"]
 mod checkout;
 
 use checkout::*;

@@ -1,7 +1,7 @@
 //! Calls that are legal only in another state, or in a state with the same name of another entity.
 #![allow(dead_code)]
 
-#[path = "../several/shop.rs"]
+#[path = "../../../tests/src/systems/shop.rs"]
 mod shop;
 
 use shop::*;

@@ -29,8 +29,7 @@ impl Server {
         let versions = fs::read_dir("/usr/lib/postgresql").into_iter().flatten().flatten();
         let Some(programs) = versions.map(|it| it.path().join("bin")).filter(|it| it.join("initdb").exists()).max()
         else {
-            assert!(std::env::var_os("CI").is_none(), "install the package `postgresql`");
-            eprintln!("skipped: the package `postgresql` is missing");
+            selvedge_tests::skip("PostgreSQL is missing; on Debian, `apt install postgresql` installs it");
             return None;
         };
         // `TMPDIR` may be closed to other users, or too long for the name of a socket.

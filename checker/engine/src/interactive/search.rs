@@ -122,10 +122,10 @@ impl ReachableWorlds {
 mod tests {
     use crate::declaration::Declaration;
     use crate::interactive::{DynSession, Session, SessionInput};
-    use crate::schedules::on_all;
     use crate::subject::Interpreted;
     use selvedge_spec::interpret;
     use selvedge_spec::ir::Expr;
+    use selvedge_tests::schedules::on_all;
     use std::sync::Arc;
     use std::time::{Duration, Instant};
 

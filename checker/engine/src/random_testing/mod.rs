@@ -4,7 +4,7 @@
 //! A check is exhaustive within a bound. Random testing complements it with strings, integers and instants that no
 //! bound lists, and with long command sequences. It needs the generated store, so it is a function for tests:
 //!
-//! ```ignore
+//! ```text
 //! let declaration = Declaration::parse("orders.life", include_str!("orders.life"), false)?;
 //! let driven = drive::<Orders>(&declaration.system, &Drive::default())?;
 //! assert_eq!(driven.outcomes.len(), driven.declared);

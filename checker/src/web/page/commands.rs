@@ -175,8 +175,8 @@ fn step(session: &WebSession, position: &PathPosition, offer: &Offer<'_>, show_c
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::schedules::on_all;
     use crate::systems::{NamedSystem, start_interpreted_session};
+    use selvedge_tests::schedules::on_all;
 
     /// A command that is only issued has no outcome yet; one that was executed and got none failed.
     #[test]

@@ -101,11 +101,11 @@ pub(super) fn is_violated(system: &System, graph: &StateGraph, rule: usize) -> b
 mod tests {
     use crate::declaration::Declaration;
     use crate::rules::compiled::CompiledRules;
-    use crate::schedules::on_many;
     use crate::search::independent_rows::cross_row_rule::*;
     use crate::support::sync::thread;
     use selvedge_spec::interpret::{Row, Value};
     use selvedge_spec::ir::{EntityId, StateId};
+    use selvedge_tests::schedules::on_many;
 
     const DOORS: &str = "context small.doors {
         entity Door { key number: Int; width: Int; states initial final Hung; }

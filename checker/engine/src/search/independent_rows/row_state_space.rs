@@ -147,8 +147,8 @@ fn explore_row(task: &Task, commands: Vec<usize>) -> RowStateSpace {
 
 #[cfg(test)]
 mod tests {
-    use crate::schedules::on_all;
     use crate::search::independent_rows::row_state_space::*;
+    use selvedge_tests::schedules::on_all;
 
     #[test]
     fn results_keep_their_order_and_the_first_error_is_returned() {

@@ -235,8 +235,8 @@ fn leads_to_key(path: &Path) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use crate::schedules::{on_all, on_many};
     use crate::search::independent_rows::symmetry::*;
+    use selvedge_tests::schedules::{on_all, on_many};
     use std::collections::BTreeMap;
     use std::sync::Mutex;
 

@@ -1,0 +1,11 @@
+//! The explorer and `selvedge replay` from outside: over plain connections, in a real browser, and on the command line.
+
+mod browser;
+mod http;
+mod links;
+mod pages;
+mod promoted;
+mod replay;
+mod slow;
+mod support;
+mod webdriver;

@@ -1,0 +1,18 @@
+//! Tests of the model checker and of the command `selvedge`. Those of the controller are a binary of their own, which CI
+//! also runs optimised.
+
+mod commands;
+mod engine;
+mod explorer;
+mod known_answers;
+mod liveness;
+mod lsp;
+mod manual;
+mod mutants;
+mod random;
+mod reports;
+mod repository;
+mod unbounded;
+mod verdicts;
+mod witnesses;
+mod worker_deployment;

@@ -1,0 +1,69 @@
+//! Tests the manual, which is the README and the pages in `docs/`: every command and example works, every link has a
+//! target, and generated parts are current. CONTRIBUTING.md describes how a page marks its blocks.
+//!
+//! `SELVEDGE_BLESS=1 cargo test --workspace --test checker manual::` updates outputs and generated parts.
+
+mod block;
+mod commands;
+mod links;
+mod page;
+mod reference;
+mod run;
+mod variables;
+
+use page::Page;
+use run::Folder;
+
+/// Runs the blocks of every page, each page in a folder of its own.
+#[test]
+fn every_example_works() {
+    let tests = page::files("rs").into_iter().filter(|name| name.contains("tests/")).map(|name| Page::read(&name).text);
+    let tests: String = tests.collect();
+    let pages: Vec<Page> = Page::manual().into_iter().filter(|page| !page.has_own_test(&tests)).collect();
+    assert!(pages.len() > 5, "the manual has pages");
+    let failures: Vec<String> = std::thread::scope(|scope| {
+        let threads: Vec<_> = pages.iter().map(|page| scope.spawn(|| examples(page))).collect();
+        threads.into_iter().flat_map(|thread| thread.join().expect("a page's examples do not panic")).collect()
+    });
+    assert!(failures.is_empty(), "{}", failures.join("\n\n"));
+}
+
+/// Runs the blocks of a page from top to bottom. Returns their errors, or writes the page with current outputs.
+fn examples(page: &Page) -> Vec<String> {
+    let mut folder = Folder::new(&page.name);
+    let mut failures = Vec::new();
+    let mut renewed = String::new();
+    let mut copied = 0;
+    for block in page.blocks() {
+        match folder.run(&block) {
+            Ok(text) => {
+                if text != block.text {
+                    failures.push(format!(
+                        "{}:{}: the output differs: run with SELVEDGE_BLESS=1 and read the difference\n{text}",
+                        page.name, block.line
+                    ));
+                }
+                renewed.push_str(&page.text[copied..block.start]);
+                renewed.push_str(&text);
+                copied = block.start + block.text.len();
+            }
+            Err(message) => return vec![format!("{}:{}: {message}", page.name, block.line)],
+        }
+    }
+    renewed.push_str(&page.text[copied..]);
+    if page::bless() && renewed != page.text {
+        page.write(&renewed);
+        return Vec::new();
+    }
+    failures
+}
+
+/// The README has to stay short; details belong to `docs/`.
+#[test]
+fn the_readme_is_short() {
+    let readme = Page::read("README.md");
+    assert!(readme.text.lines().count() <= 120, "{} lines", readme.text.lines().count());
+    for command in ["cargo run --release", "cargo test --workspace"] {
+        assert!(readme.text.lines().any(|line| line.starts_with(command)), "`{command}` is missing");
+    }
+}

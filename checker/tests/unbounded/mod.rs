@@ -1,0 +1,9 @@
+//! Checks without a bound: they prove what is true for every value and any number of rows, and nothing else.
+
+mod command;
+mod compiled;
+mod draw;
+mod pairs;
+mod random;
+mod support;
+mod systems;

@@ -1,0 +1,39 @@
+//! Reads the configuration files of the host.
+
+use crate::http::Tokens;
+use crate::program::options::Options;
+use crate::program::workers::Workers;
+use std::error::Error;
+use std::fs;
+use std::os::unix::fs::MetadataExt;
+use std::path::Path;
+
+/// Reads the file with tokens and the file with Workers.
+pub(crate) fn read_all(options: &Options) -> Result<(Tokens, Workers), String> {
+    Ok((tokens(options.token_file())?, read(options.workers(), Workers::from_json)?))
+}
+
+/// Reads a file and parses it. Skips the byte order mark with which some editors begin a file.
+fn read<T, E: Error>(path: &Path, from_json: impl FnOnce(&str) -> Result<T, E>) -> Result<T, String> {
+    let bytes = fs::read(path).map_err(|error| format!("{}: {error}", path.display()))?;
+    let text = String::from_utf8(bytes)
+        .map_err(|_| format!("{}: the file is not in UTF-8: save it as such", path.display()))?;
+    let text = text.strip_prefix('\u{feff}').unwrap_or(&text);
+    from_json(text).map_err(|error| {
+        let hint = match serde_json::from_str::<serde_json::Value>(text) {
+            Ok(_) => "",
+            Err(error) if error.is_eof() => " (the file is empty or cut off; `--help` shows an example)",
+            Err(_) => " (JSON has no comments, and no comma behind the last item)",
+        };
+        format!("{}: {error}{hint}", path.display())
+    })
+}
+
+/// Reads the token file, and checks that only its owner can read it.
+fn tokens(path: &Path) -> Result<Tokens, String> {
+    let mode = fs::metadata(path).map_err(|error| format!("{}: {error}", path.display()))?.mode() & 0o777;
+    if mode & 0o077 != 0 {
+        return Err(format!("{} can be read by others (mode {mode:03o}): chmod 600 it", path.display()));
+    }
+    read(path, Tokens::from_json)
+}

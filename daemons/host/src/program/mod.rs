@@ -1,0 +1,129 @@
+//! `selvedge-host`: serves Deployments on this machine over HTTP.
+//!
+//! The host stores each accepted command in one file before it answers. Versions run as child processes, which outlive
+//! the host. The host can be killed at any time: the next one with the same file continues from the stored state.
+//! `docs/host.md` is the manual.
+
+mod apply;
+mod files;
+mod options;
+mod store;
+mod workers;
+
+use crate::http::{self, PATIENCE, ROOT, Served, Tokens, listen, router};
+use crate::{InPlace, Redb, Unwritten};
+use clap::Parser;
+use options::Options;
+use std::error::Error;
+use std::io::{self, Write};
+use std::process::ExitCode;
+use std::thread::{self, JoinHandle};
+use tokio::net::TcpListener;
+use tokio::runtime::Runtime;
+use tokio::signal::unix::{SignalKind, signal};
+use tokio::sync::oneshot;
+use tokio::task::JoinError;
+use tracing::{error, info, warn};
+
+/// Runs the program with the arguments of this process.
+#[must_use]
+pub fn main() -> ExitCode {
+    let options = Options::parse();
+    options.log();
+    match run(&options) {
+        Ok(()) => ExitCode::SUCCESS,
+        Err(error) => {
+            error!(error = %error, "ended");
+            ExitCode::FAILURE
+        }
+    }
+}
+
+fn run(options: &Options) -> Result<(), Box<dyn Error>> {
+    if let Some(copy) = &options.backup {
+        return Redb::copy(&options.store, copy)
+            .map_err(|error| format!("{}: {error}", options.store.display()).into());
+    }
+    options.check()?;
+    let (tokens, workers) = files::read_all(options)?;
+    if options.check_files {
+        return Ok(());
+    }
+    let runtime = Runtime::new()?;
+    let listener = runtime.block_on(async { listen(options.listen) });
+    let listener = listener.map_err(|error| format!("{}: {error}", options.listen))?;
+    let (host, processes) = store::open(options)?;
+    let (served, thread) = Served::start(host, processes, Box::new(InPlace));
+    let result = runtime.block_on(async {
+        served
+            .ask(move |thread| workers.apply(thread))
+            .await
+            .map_err(|refusal| at_workers(options, &refusal.detail))?;
+        serve(options, listener, served, tokens, thread).await
+    });
+    // Responses that are still open are dropped here, so they do not delay the exit.
+    runtime.shutdown_background();
+    result
+}
+
+/// Serves until the host is asked to stop, or a fault prevents it from continuing.
+async fn serve(
+    options: &Options,
+    listener: TcpListener,
+    served: Served,
+    tokens: Tokens,
+    thread: HostEnd,
+) -> Result<(), Box<dyn Error>> {
+    let (mut terminate, mut interrupt) = (signal(SignalKind::terminate())?, signal(SignalKind::interrupt())?);
+    let mut hang_up = signal(SignalKind::hangup())?;
+    writeln!(io::stdout(), "listening on http://{}{ROOT}", listener.local_addr()?)?;
+    let (stop, stopped) = oneshot::channel::<()>();
+    let router = router(served.clone(), tokens.clone());
+    let server = tokio::spawn(http::serve(listener, router, PATIENCE, async { drop(stopped.await) }));
+    let mut thread = tokio::task::spawn_blocking(|| thread.join());
+    loop {
+        tokio::select! {
+            ended = &mut thread => return why(ended),
+            _ = hang_up.recv() => reload(options, &served, &tokens).await,
+            _ = terminate.recv() => break,
+            _ = interrupt.recv() => break,
+        }
+    }
+    info!("stopping after the open requests are answered");
+    drop((stop, served));
+    if tokio::time::timeout(options.grace(), server).await.is_err() {
+        warn!(seconds = options.grace().as_secs(), "some responses took longer and were dropped");
+    }
+    Ok(())
+}
+
+/// Reads the files again. If a file has an error, nothing changes.
+async fn reload(options: &Options, served: &Served, tokens: &Tokens) {
+    let read = files::read_all(options);
+    let result = match read {
+        Ok((others, workers)) => {
+            let applied = served.ask(move |thread| workers.apply(thread)).await;
+            applied.map(|()| tokens.replace(&others)).map_err(|refusal| at_workers(options, &refusal.detail))
+        }
+        Err(error) => Err(error),
+    };
+    served.metrics().reloaded(result.is_ok());
+    match result {
+        Ok(()) => info!("the files were read again"),
+        Err(error) => error!(error, "the files were read again; nothing changed"),
+    }
+}
+
+fn at_workers(options: &Options, detail: &str) -> String {
+    format!("{}: {detail}", options.workers().display())
+}
+
+/// The thread that owns the host's state. Its result is the reason why it ended.
+type HostEnd = JoinHandle<Result<(), Unwritten>>;
+
+fn why(ended: Result<thread::Result<Result<(), Unwritten>>, JoinError>) -> Result<(), Box<dyn Error>> {
+    match ended {
+        Ok(Ok(ended)) => Ok(ended?),
+        Ok(Err(_)) | Err(_) => Err("internal error of the host: see above".into()),
+    }
+}

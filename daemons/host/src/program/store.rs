@@ -1,0 +1,36 @@
+//! Opens the store, and finds the processes of an earlier host.
+
+use crate::http::SharedHost;
+use crate::program::options::Options;
+use crate::{Host, Processes, Redb, WallClock};
+use std::collections::BTreeMap;
+use std::error::Error;
+use std::path::Path;
+use tracing::{info, warn};
+
+/// Opens the store, and takes over the processes that an earlier host left running.
+pub(crate) fn open(options: &Options) -> Result<(SharedHost, Processes), Box<dyn Error>> {
+    let named = |error: &dyn Error| format!("{}: {error}", options.store.display());
+    let journal = Redb::open(&options.store).map_err(|error| named(&error))?;
+    let host = Host::open(Box::new(journal) as _, Box::new(WallClock::new()) as _);
+    let mut host: SharedHost = host.map_err(|error| named(&error))?;
+    let mut events = options.store.clone().into_os_string();
+    events.push(".events");
+    let mut processes = Processes::new(events.as_ref(), BTreeMap::new()).map_err(|error| named(&error))?;
+    let own = processes.directories()[0].clone();
+    if !processes.adopt(&own)? {
+        return Err(format!("{}: another host uses this store", own.display()).into());
+    }
+    let running = host.store().running().count();
+    let before: Vec<String> = host.event_directories().to_vec();
+    for directory in before.iter().map(Path::new).filter(|directory| running > 0 && **directory != *own) {
+        if !processes.adopt(directory)? {
+            let directory = directory.display();
+            warn!(%directory, "this store is a copy of one whose host is running: its processes are left alone");
+        }
+    }
+    let directories = processes.directories().iter().map(|directory| directory.display().to_string());
+    host.keep_event_directories(directories.collect())?;
+    info!(store = %options.store.display(), running, "opened");
+    Ok((host, processes))
+}

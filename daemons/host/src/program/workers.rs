@@ -1,0 +1,155 @@
+//! Parses the file with Workers, their Versions with programs, and their attachments.
+
+use crate::worker_deployment::{DemandKind, Uid, VersionForm};
+use crate::{Program, VERSION_FORMS, is_id, version_form};
+use selvedge::wire::{self, Decode, Doc, Fields, WireError};
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+
+/// The content of the file.
+#[derive(Debug)]
+pub(crate) struct Workers(pub(crate) Vec<Worker>);
+
+#[derive(Debug)]
+pub(crate) struct Worker {
+    pub(crate) uid: Uid,
+    pub(crate) space: String,
+    pub(crate) versions: Vec<Version>,
+    pub(crate) attachments: Vec<Attachment>,
+}
+
+#[derive(Debug)]
+pub(crate) struct Version {
+    pub(crate) uid: Uid,
+    pub(crate) form: VersionForm,
+    pub(crate) provides: Vec<String>,
+    program: Vec<String>,
+    cgi: bool,
+}
+
+/// Something that sends work to a Worker, and therefore needs a handler of each of its Versions.
+#[derive(Debug)]
+pub(crate) struct Attachment {
+    pub(crate) uid: Uid,
+    pub(crate) kind: DemandKind,
+    pub(crate) need: String,
+}
+
+/// The kinds of attachments and the handlers that they need. If a handler ends with a space, the name of a class
+/// follows.
+const KINDS: [(&str, DemandKind, &str); 7] = [
+    ("endpoint", DemandKind::Endpoint, "fetch"),
+    ("custom-domain", DemandKind::CustomDomain, "fetch"),
+    ("service-binding", DemandKind::ServiceBinding, "fetch"),
+    ("cron", DemandKind::Cron, "scheduled"),
+    ("queue-consumer", DemandKind::QueueConsumer, "queue"),
+    ("actor-namespace", DemandKind::ActorNamespace, "actor "),
+    ("durable-workflow", DemandKind::DurableWorkflow, "workflow "),
+];
+
+impl Workers {
+    /// Parses the file.
+    pub(crate) fn from_json(text: &str) -> Result<Self, WireError> {
+        wire::from_str(text)
+    }
+
+    /// The program of each Version.
+    pub(crate) fn programs(&self) -> BTreeMap<Uid, Program> {
+        let versions = self.0.iter().flat_map(|worker| &worker.versions);
+        versions.map(|version| (version.uid.clone(), version.program())).collect()
+    }
+}
+
+impl Version {
+    fn program(&self) -> Program {
+        Program { command: self.program.clone(), handlers: Some(self.provides.clone()), cgi: self.cgi }
+    }
+
+    /// The part of the definition that must never change for a Version.
+    pub(crate) fn definition(&self) -> Value {
+        json!({ "provides": self.provides, "program": self.program, "cgi": self.cgi })
+    }
+}
+
+impl Decode for Workers {
+    fn decode(doc: Doc) -> Result<Self, WireError> {
+        let workers: Vec<Worker> = Fields::read(doc, &["workers"])?.required("workers")?;
+        let mut places = BTreeMap::new();
+        for (index, worker) in workers.iter().enumerate() {
+            let place = format!("workers[{index}]");
+            let versions = worker.versions.iter().enumerate();
+            let versions = versions.map(|(index, version)| (&version.uid, format!("{place}.versions[{index}]")));
+            let attachments = worker.attachments.iter().enumerate();
+            let attachments = attachments.map(|(index, one)| (&one.uid, format!("{place}.attachments[{index}]")));
+            for (uid, place) in [(&worker.uid, place.clone())].into_iter().chain(versions).chain(attachments) {
+                if let Some(first) = places.insert(uid.clone(), place.clone()) {
+                    let message = format!("the uid `{uid}` already belongs to `{first}`: each uid may occur once");
+                    return Err(WireError { path: format!("{place}.uid"), ..WireError::new(message) });
+                }
+            }
+        }
+        Ok(Self(workers))
+    }
+}
+
+impl Decode for Worker {
+    fn decode(doc: Doc) -> Result<Self, WireError> {
+        let mut fields = Fields::read(doc, &["uid", "space", "versions", "attachments"])?;
+        Ok(Self {
+            uid: Uid::new(id(&mut fields, "uid")?),
+            space: id(&mut fields, "space")?,
+            versions: fields.required("versions")?,
+            attachments: fields.optional("attachments")?.unwrap_or_default(),
+        })
+    }
+}
+
+impl Decode for Version {
+    fn decode(doc: Doc) -> Result<Self, WireError> {
+        let mut fields = Fields::read(doc, &["uid", "form", "provides", "program", "cgi"])?;
+        let (uid, form) = (Uid::new(id(&mut fields, "uid")?), fields.required::<String>("form")?);
+        let Some(form) = version_form(&form) else {
+            let forms = VERSION_FORMS.map(|(url, _)| url).join(", ");
+            return Err(
+                WireError::new(format!("{form:?} is no Form of a Version: expected one of {forms}")).under("form")
+            );
+        };
+        let program: Vec<String> = fields.required("program")?;
+        if program.is_empty() {
+            return Err(WireError::new("a program is a list: its path, then its arguments").under("program"));
+        }
+        let cgi = fields.optional("cgi")?.unwrap_or(false);
+        Ok(Self { uid, form, provides: fields.required("provides")?, program, cgi })
+    }
+}
+
+impl Decode for Attachment {
+    fn decode(doc: Doc) -> Result<Self, WireError> {
+        let mut fields = Fields::read(doc, &["uid", "kind", "class"])?;
+        let (uid, named) = (Uid::new(id(&mut fields, "uid")?), fields.required::<String>("kind")?);
+        let class: Option<String> = fields.optional("class")?;
+        let Some((_, kind, need)) = KINDS.into_iter().find(|(name, ..)| *name == named) else {
+            let kinds = KINDS.map(|(name, ..)| name).join(", ");
+            let message = format!("{named:?} is no kind of attachment: expected one of {kinds}");
+            return Err(WireError::new(message).under("kind"));
+        };
+        match (need.ends_with(' '), class) {
+            (true, Some(class)) => Ok(Self { uid, kind, need: format!("{need}{class}") }),
+            (false, None) => Ok(Self { uid, kind, need: need.to_owned() }),
+            (true, None) => Err(WireError::new(format!("a {named} names its class")).under("class")),
+            (false, Some(_)) => Err(WireError::new(format!("a {named} has no class")).under("class")),
+        }
+    }
+}
+
+/// Parses a UID or a name by the rules of the API.
+fn id(fields: &mut Fields, key: &str) -> Result<String, WireError> {
+    let text: String = fields.required(key)?;
+    if is_id(&text) {
+        return Ok(text);
+    }
+    let message = format!(
+        "{text:?} cannot be used: expected a letter or digit, then at most 127 of letters, digits, `.`, `_`, `-`"
+    );
+    Err(WireError::new(message).under(key))
+}

@@ -1,0 +1,103 @@
+//! A directory with all files that `selvedge-host` needs, and the command itself.
+
+use super::client::{Client, tokens};
+use rustix::process::{Pid, Signal, kill_process};
+use std::fs::{self, File, Permissions};
+use std::io::{BufRead, BufReader};
+use std::os::unix::fs::PermissionsExt;
+use std::path::PathBuf;
+use std::process::{Child, Command, Output, Stdio};
+use tempfile::TempDir;
+
+pub(crate) const FORM: &str = "https://edge.forms.takoform.com/forms/WorkerVersion/0.6.0/";
+
+/// A directory with all files that a host needs.
+pub(crate) struct Place(TempDir);
+
+impl Place {
+    /// Creates the Worker `w` with the Versions `v1` and `v2`, which run a shell script.
+    pub(crate) fn new(program: &str) -> Self {
+        let place = Self(tempfile::tempdir().unwrap());
+        fs::write(place.path("tokens"), tokens()).unwrap();
+        fs::set_permissions(place.path("tokens"), Permissions::from_mode(0o600)).unwrap();
+        place.write_workers(&[version("v1", program, ""), version("v2", program, "")], "");
+        place
+    }
+
+    /// Replaces the file with Workers: the Versions of `w`, and its attachments.
+    pub(crate) fn write_workers(&self, versions: &[String], attachments: &str) {
+        let versions = versions.join(", ");
+        let workers = format!(
+            r#"{{ "workers": [{{ "uid": "w", "space": "s", "versions": [{versions}], "attachments": [{attachments}] }}] }}"#
+        );
+        fs::write(self.path("workers"), workers).unwrap();
+    }
+
+    pub(crate) fn path(&self, name: &str) -> PathBuf {
+        self.0.path().join(name)
+    }
+
+    pub(crate) fn command(&self, arguments: &[&str]) -> Command {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_host-under-test"));
+        command.args(["--listen", "127.0.0.1:0", "--store", "store", "--token-file", "tokens", "--workers", "workers"]);
+        command.args(arguments).current_dir(self.0.path());
+        command
+    }
+
+    /// Starts a host, and waits until it listens. Its log is in the file `log`.
+    pub(crate) fn start(&self) -> (Running, Client) {
+        self.start_with(&[])
+    }
+
+    /// The same with additional arguments.
+    pub(crate) fn start_with(&self, arguments: &[&str]) -> (Running, Client) {
+        let log = File::options().create(true).append(true).open(self.path("log")).unwrap();
+        let mut child = self.command(arguments).stdout(Stdio::piped()).stderr(log).spawn().unwrap();
+        let mut line = String::new();
+        BufReader::new(child.stdout.take().unwrap()).read_line(&mut line).unwrap();
+        let url = line.trim().strip_prefix("listening on ").unwrap_or_else(|| panic!("{}", self.log()));
+        let origin = url.strip_suffix(selvedge_host::http::ROOT).expect("the root of the API");
+        (Running(child), Client::new(origin.to_owned()))
+    }
+
+    /// The log so far.
+    pub(crate) fn log(&self) -> String {
+        fs::read_to_string(self.path("log")).unwrap()
+    }
+
+    /// The error message of a host that cannot start.
+    pub(crate) fn refused(&self, arguments: &[&str]) -> String {
+        let Output { status, stdout, stderr } = self.command(arguments).output().unwrap();
+        assert!(!status.success() && stdout.is_empty());
+        String::from_utf8(stderr).unwrap()
+    }
+}
+
+/// A Version in the format of the file with Workers, with additional fields, each after a comma.
+pub(crate) fn version(uid: &str, program: &str, more: &str) -> String {
+    let program = serde_json::json!(["/bin/sh", "-c", program]);
+    let provides = if more.contains("provides") { "" } else { r#", "provides": ["fetch"]"# };
+    format!(r#"{{ "uid": "{uid}", "form": "{FORM}", "program": {program}{provides}{more} }}"#)
+}
+
+/// A running host, killed when it is dropped.
+pub(crate) struct Running(pub(crate) Child);
+
+impl Running {
+    pub(crate) fn signal(&self, signal: Signal) {
+        kill_process(Pid::from_child(&self.0), signal).unwrap();
+    }
+
+    /// Kills the host, as the kernel does when there is no memory left.
+    pub(crate) fn kill(mut self) {
+        self.0.kill().unwrap();
+        self.0.wait().unwrap();
+    }
+}
+
+impl Drop for Running {
+    fn drop(&mut self) {
+        drop(self.0.kill());
+        drop(self.0.wait());
+    }
+}

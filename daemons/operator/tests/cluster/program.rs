@@ -1,0 +1,52 @@
+//! Options, endpoints, signals and rights.
+
+use crate::cluster::{PROGRAM, await_text};
+use crate::process::Process;
+use crate::relay::Relay;
+use crate::tenant::{operated, text};
+use selvedge_operator::api::{Kind, items};
+use serde_json::json;
+use std::process::Command;
+
+#[test]
+fn wrong_options_are_reported_with_a_remedy() {
+    for (arguments, words) in [
+        (&["run", "--kubeconfig", "missing"][..], "pass a valid `--kubeconfig`"),
+        (&["run", "--kubeconfig", "Cargo.toml"], "pass a valid `--kubeconfig`"),
+        (&["manifests", "--image", "a", "--namespace", "A/b"], "small letters"),
+        (&["manifests"], "--image"),
+    ] {
+        let output = Command::new(PROGRAM).args(arguments).env_clear().output().expect("it runs");
+        let error = String::from_utf8_lossy(&output.stderr);
+        assert!(output.status.code() == Some(2) && error.contains(words), "{arguments:?}: {error}");
+    }
+}
+
+#[test]
+#[ignore = "slow: needs Kubernetes"]
+fn it_serves_health_and_metrics_and_stops_on_a_signal() {
+    let Some((tenant, mut operator)) = operated("program") else { return };
+    tenant.agent("a", json!({}), "Running Starting");
+    let deployment = tenant.get(Kind::Deployment, "selvedge-operator");
+    let container = &deployment["spec"]["template"]["spec"]["containers"][0];
+    for probe in ["livenessProbe", "readinessProbe"] {
+        await_text("200 OK", || operator.get(text(&container[probe]["httpGet"]["path"])));
+    }
+    // The program accepts the arguments of its Deployment, and gets as far as the missing file.
+    let output = Command::new(PROGRAM).args(items(&container["args"]).map(text)).arg("--kubeconfig=missing").output();
+    assert!(output.expect("it runs").stderr.starts_with(b"error: no cluster is configured"));
+    await_text("selvedge_operator_agents{state=\"Running\"} 1", || operator.get("/metrics"));
+    await_text("selvedge_operator_reconciliations_total{result=\"done\"}", || operator.get("/metrics"));
+    assert_eq!(operator.stop("TERM"), Some(0));
+    assert!(operator.records().iter().any(|line| line["agent"] == "a" && line["reason"] == "ChildCreated"));
+    let relay = Relay::new(tenant.config.clone());
+    relay.set_cut(true);
+    let mut operator = Process::start(&relay.config, "program");
+    await_text("selvedge_operator_watch_errors_total{kind=\"Job\"}", || operator.get("/metrics"));
+    assert!(operator.get("/readyz").contains("503") && operator.get("/healthz").contains("200 OK"));
+    assert_eq!(operator.stop("INT"), Some(0));
+    for action in ["list secrets -n program", "patch loomagents -n program", "create jobs -n default"] {
+        let script = format!("kubectl auth can-i {action} --as system:serviceaccount:program:selvedge-operator");
+        assert!(tenant.cluster.attempt(&script).is_err_and(|answer| answer.starts_with("no")), "{action}");
+    }
+}

@@ -1,0 +1,98 @@
+//! Converts the engine's description of a container.
+
+use super::Labels;
+use crate::{Container, ContainerState};
+use bollard::models::{
+    ContainerInspectResponse, ContainerState as Inspected, ContainerStateStatusEnum as Status, HealthStatusEnum,
+};
+
+/// Converts an inspected container.
+pub(super) fn container(labels: &Labels, inspected: ContainerInspectResponse) -> Container {
+    let (state, healthy) = inspected.state.as_ref().map_or((ContainerState::Unknown, false), state);
+    let published = inspected.network_settings.and_then(|settings| settings.ports).into_iter().flatten();
+    let mut bindings = published.filter_map(|(_, bindings)| bindings).flatten();
+    let labelled = inspected.config.and_then(|config| config.labels).unwrap_or_default();
+    Container {
+        state,
+        healthy,
+        restart_count: inspected.restart_count.and_then(|count| u32::try_from(count).ok()).unwrap_or(0),
+        published_port: bindings.find_map(|binding| binding.host_port?.parse().ok()),
+        paused: inspected.state.as_ref().is_some_and(|state| state.status == Some(Status::PAUSED)),
+        trouble: inspected.state.as_ref().and_then(trouble).map(Into::into),
+        ..labels.container(inspected.id.unwrap_or_default(), &labelled)
+    }
+}
+
+/// A container is `Starting` until its first successful health check. If a later check fails, it is running and
+/// unhealthy. It is `Crashed` if it exited with an error or was out of memory.
+fn state(inspected: &Inspected) -> (ContainerState, bool) {
+    let health = inspected.health.as_ref().and_then(|health| health.status);
+    let ended_badly = inspected.exit_code.is_some_and(|code| code != 0) || inspected.oom_killed == Some(true);
+    match (inspected.status, health) {
+        (Some(Status::CREATED), _) => (ContainerState::Pending, false),
+        (Some(Status::RESTARTING), _) | (Some(Status::RUNNING), Some(HealthStatusEnum::STARTING)) => {
+            (ContainerState::Starting, false)
+        }
+        (Some(Status::RUNNING), health) => (ContainerState::Running, health != Some(HealthStatusEnum::UNHEALTHY)),
+        (Some(Status::EXITED), _) if ended_badly => (ContainerState::Crashed, false),
+        (Some(Status::EXITED), _) => (ContainerState::Stopped, false),
+        _ => (ContainerState::Unknown, false),
+    }
+}
+
+/// The engine's reason for an unhealthy container.
+fn trouble(inspected: &Inspected) -> Option<String> {
+    /// The output of a health check can be long.
+    const LONGEST: usize = 200;
+    if inspected.status == Some(Status::EXITED) {
+        let memory = if inspected.oom_killed == Some(true) { ", out of memory" } else { "" };
+        return inspected.exit_code.map(|code| format!("it ended with exit code {code}{memory}"));
+    }
+    let last = inspected.health.as_ref()?.log.as_ref()?.last()?;
+    let output: String = last.output.as_deref().unwrap_or_default().trim().chars().take(LONGEST).collect();
+    let code = last.exit_code.filter(|code| *code != 0)?;
+    Some(format!(
+        "its health check ended with exit code {code}: {}",
+        output.split_whitespace().collect::<Vec<_>>().join(" ")
+    ))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use bollard::models::Health;
+
+    /// Each line of the mapping, with variants that the engine may report.
+    #[test]
+    fn each_state_of_the_engine_is_mapped() {
+        let health = |status| Some(Health { status: Some(status), ..Health::default() });
+        let said = |status, health, exit_code, oom_killed| Inspected {
+            status: Some(status),
+            health,
+            exit_code: Some(exit_code),
+            oom_killed: Some(oom_killed),
+            ..Inspected::default()
+        };
+        let lines = [
+            (said(Status::CREATED, None, 0, false), ContainerState::Pending),
+            (said(Status::RESTARTING, None, 1, false), ContainerState::Starting),
+            (said(Status::RUNNING, None, 0, false), ContainerState::Running),
+            (said(Status::RUNNING, health(HealthStatusEnum::NONE), 0, false), ContainerState::Running),
+            (said(Status::RUNNING, health(HealthStatusEnum::HEALTHY), 0, false), ContainerState::Running),
+            (said(Status::RUNNING, health(HealthStatusEnum::STARTING), 0, false), ContainerState::Starting),
+            (said(Status::EXITED, None, 0, false), ContainerState::Stopped),
+            (said(Status::EXITED, None, 137, false), ContainerState::Crashed),
+            (said(Status::EXITED, None, 0, true), ContainerState::Crashed),
+            (said(Status::PAUSED, None, 0, false), ContainerState::Unknown),
+            (said(Status::REMOVING, None, 0, false), ContainerState::Unknown),
+            (said(Status::DEAD, None, 1, false), ContainerState::Unknown),
+            (Inspected::default(), ContainerState::Unknown),
+        ];
+        for (inspected, expected) in lines {
+            assert_eq!(state(&inspected), (expected, expected == ContainerState::Running), "{inspected:?}");
+        }
+        // It runs, and needs a restart.
+        let unhealthy = said(Status::RUNNING, health(HealthStatusEnum::UNHEALTHY), 0, false);
+        assert_eq!(state(&unhealthy), (ContainerState::Running, false));
+    }
+}

@@ -1,0 +1,149 @@
+//! Tests the adapter against a mock engine that records requests. A real engine would need a registry for these cases.
+
+use selvedge_reconcile::docker::{DockerEngine, Labels};
+use selvedge_reconcile::{Call, ContainerId, Engine, ImageRef};
+use std::fs;
+use std::io::{BufRead, BufReader, Write};
+use std::os::unix::net::{UnixListener, UnixStream};
+use std::path::PathBuf;
+use std::sync::{Arc, Mutex};
+use std::thread;
+use std::time::{Duration, Instant};
+use tempfile::TempDir;
+
+/// As many containers have to be asked to end before any does.
+const TOGETHER: usize = 6;
+
+/// An engine that has no image, gets every one but `slow`, and ends and restarts every container.
+struct Mock {
+    folder: TempDir,
+    /// The first line and the login of each request.
+    asked: Arc<Mutex<Vec<String>>>,
+}
+
+impl Mock {
+    fn start() -> Self {
+        let folder = tempfile::tempdir().expect("a folder can be made");
+        let listener = UnixListener::bind(folder.path().join("engine")).expect("a socket can be made");
+        let asked = Arc::new(Mutex::new(Vec::new()));
+        let mock = Self { folder, asked: Arc::clone(&asked) };
+        thread::spawn(move || {
+            for stream in listener.incoming().map_while(Result::ok) {
+                let asked = Arc::clone(&asked);
+                thread::spawn(move || answer(&stream, &asked));
+            }
+        });
+        mock
+    }
+
+    fn socket(&self) -> PathBuf {
+        self.folder.path().join("engine")
+    }
+
+    fn engine(&self) -> DockerEngine {
+        DockerEngine::new(&self.socket(), Labels::default()).expect("a runtime can be had")
+    }
+
+    fn asked(&self, words: &str) -> Vec<String> {
+        self.asked.lock().unwrap().iter().filter(|line| line.contains(words)).cloned().collect()
+    }
+}
+
+/// Answers one request.
+fn answer(stream: &UnixStream, asked: &Mutex<Vec<String>>) -> Option<()> {
+    let head: Vec<String> =
+        BufReader::new(stream).lines().map_while(Result::ok).take_while(|line| !line.is_empty()).collect();
+    let login = head.iter().find(|line| line.to_lowercase().starts_with("x-registry-auth:"));
+    let first = head.first()?;
+    asked.lock().ok()?.push(format!("{first} {}", login.map_or("", |login| login)));
+    let (status, body) = match first {
+        first if first.contains("/version") => ("200 OK", r#"{"ApiVersion":"1.41"}"#),
+        first if first.contains("/images/create") && first.contains("slow") => {
+            thread::sleep(Duration::from_mins(1));
+            return None;
+        }
+        first if first.contains("/images/create") => ("200 OK", r#"{"status":"done"}"#),
+        first if first.contains("/stop") => {
+            // One after the other they would wait for each other until the test gives up.
+            let end = Instant::now() + Duration::from_secs(20);
+            while asked.lock().ok()?.iter().filter(|line| line.contains("/stop")).count() < TOGETHER {
+                if Instant::now() > end {
+                    return None;
+                }
+                thread::sleep(Duration::from_millis(5));
+            }
+            ("204 No Content", "")
+        }
+        first if first.contains("/images/") => ("404 Not Found", r#"{"message":"no such image"}"#),
+        _ => ("204 No Content", ""),
+    };
+    let head = format!("HTTP/1.1 {status}\r\nContent-Type: application/json\r\nConnection: close\r\nContent-Length: ");
+    (&mut &*stream).write_all(format!("{head}{}\r\n\r\n{body}", body.len()).as_bytes()).ok()
+}
+
+/// Without a tag the engine would fetch every image of the repository.
+#[test]
+fn an_image_without_a_tag_is_fetched_alone() {
+    let mock = Mock::start();
+    mock.engine().ensure_image(&ImageRef::new("registry.example/app")).unwrap();
+    let [asked] = &mock.asked("/images/create")[..] else { panic!("{:?}", mock.asked("")) };
+    assert!(asked.contains("latest"), "{asked}");
+}
+
+#[test]
+fn an_image_is_fetched_with_the_login_of_its_registry() {
+    let mock = Mock::start();
+    let file = mock.folder.path().join("config.json");
+    // `user:password`
+    fs::write(&file, r#"{"auths":{"registry.example":{"auth":"dXNlcjpwYXNzd29yZA=="}}}"#).unwrap();
+    let mut engine = mock.engine().with_logins(Some(file));
+    engine.ensure_image(&ImageRef::new("registry.example/app:1")).unwrap();
+    engine.ensure_image(&ImageRef::new("other.example/app:1")).unwrap();
+    let logins: Vec<usize> =
+        mock.asked("/images/create").iter().map(|line| line.split(' ').next_back().unwrap().len()).collect();
+    assert!(logins[0] > 60 && logins[1] < 10, "{:?}", mock.asked("/images/create"));
+}
+
+#[test]
+fn a_file_of_logins_may_be_empty_or_edited() {
+    let mock = Mock::start();
+    let file = mock.folder.path().join("config.json");
+    for text in ["", "\r\n", "\u{feff}{}", "// none yet\n{\"auths\": {},}"] {
+        fs::write(&file, text).unwrap();
+        mock.engine().with_logins(Some(file.clone())).ensure_image(&ImageRef::new("app:1")).expect(text);
+    }
+}
+
+/// Those that take long take no longer than one of them; and each has the time that it was created with.
+#[test]
+fn containers_end_side_by_side_in_their_own_time() {
+    let mock = Mock::start();
+    let ids: Vec<_> = (0..TOGETHER).map(|number| ContainerId::new(number.to_string())).collect();
+    let calls: Vec<_> = ids.iter().map(Call::Stop).collect();
+    let results = mock.engine().make_all(&calls);
+    assert!(results.iter().all(Result::is_ok), "{results:?}");
+    assert!(mock.asked("/stop").iter().all(|line| !line.contains("t=")), "{:?}", mock.asked("/stop"));
+}
+
+/// A registry that does not answer holds up no other workload.
+#[test]
+fn a_slow_image_holds_up_nothing_else() {
+    let mock = Mock::start();
+    let mut engine = mock.engine().with_patience(Duration::from_secs(1));
+    let begun = Instant::now();
+    let (old, crashed) = (ContainerId::new("old"), ContainerId::new("crashed"));
+    let image = ImageRef::new("slow:1");
+    let calls = [Call::Roll { container: &old, image: Some(&image), drains: false }, Call::Restart(&crashed)];
+    for round in 1..=2 {
+        let results = engine.make_all(&calls);
+        let error = results[0].as_ref().unwrap_err();
+        assert!(
+            error.is_in_progress() && error.to_string().starts_with("image `slow:1` is being fetched, for "),
+            "{error}"
+        );
+        assert!(results[1].is_ok());
+        assert_eq!(mock.asked("/containers/crashed/restart").len(), round);
+    }
+    assert_eq!(mock.asked("/images/create").len(), 1, "the second round waits for the same image");
+    assert!(mock.asked("/containers/old").is_empty() && begun.elapsed() < Duration::from_secs(30));
+}

@@ -1,0 +1,218 @@
+//! An operator's tasks with the agent, and the agent's reports.
+
+use crate::docker::agent::{Scenario, under_each_policy};
+use crate::docker::dockerd::NETWORK;
+use bollard::query_parameters::ListVolumesOptions;
+use selvedge_reconcile::{Engine, Policy};
+use serde_json::json;
+use std::collections::BTreeSet;
+use std::io::{Read, Write};
+use std::net::TcpStream;
+use std::path::Path;
+use std::process::Output;
+
+fn printed(output: &Output) -> String {
+    String::from_utf8_lossy(&output.stderr).into_owned()
+}
+
+/// Asks for a page of the agent.
+fn get(address: &str, path: &str) -> String {
+    let mut stream = TcpStream::connect(address).expect("the agent listens");
+    write!(stream, "GET {path} HTTP/1.1\r\nHost: {address}\r\nConnection: close\r\n\r\n").expect("it reads");
+    let mut answer = String::new();
+    stream.read_to_string(&mut answer).expect("it answers");
+    answer
+}
+
+#[test]
+#[ignore = "slow: needs Docker"]
+fn health_and_metrics_are_served_where_they_are_asked_for() {
+    let Some(mut scenario) = Scenario::new("metrics", Policy::Published) else { return };
+    scenario.want("app:1", 2);
+    let mut command = scenario.command();
+    command.args(["--listen", "127.0.0.1:0"]);
+    let agent = scenario.spawn(command);
+    scenario.wait_for_goal();
+    scenario.wait_for_rounds(2);
+    let log = scenario.log();
+    let address = log.split("\"address\":\"").nth(1).and_then(|rest| rest.split('"').next()).expect(&log);
+    let health = get(address, "/healthz");
+    assert!(health.starts_with("HTTP/1.1 200 OK\r\n") && health.ends_with("\r\n\r\nok\n"), "{health}");
+    let metrics = get(address, "/metrics");
+    for line in [
+        "content-type: text/plain; version=0.0.4",
+        "\n# TYPE selvedge_reconcile_steps_total counter\n",
+        "\nselvedge_reconcile_steps_total{action=\"start\",result=\"done\"} 2\n",
+        "\nselvedge_reconcile_replicas_wanted{workload=\"web\"} 2\n",
+        "\nselvedge_reconcile_replicas_serving{workload=\"web\"} 2\n",
+    ] {
+        assert!(metrics.contains(line), "{line:?} is not in {metrics}");
+    }
+    // A file that cannot be followed is no good health.
+    let whole = std::fs::read_to_string(scenario.file("desired.json")).unwrap();
+    scenario.write("{");
+    let health = scenario.wait_for("known to be wrong", |_| {
+        Some(get(address, "/healthz")).filter(|health| health.starts_with("HTTP/1.1 503 "))
+    });
+    assert!(health.contains("desired.json: at line 1 column"), "{health}");
+    scenario.write(&whole);
+    scenario.end(agent);
+}
+
+#[test]
+#[ignore = "slow: needs Docker"]
+fn sighup_begins_a_round_and_the_log_begins_with_the_policy_and_its_cost() {
+    let Some(mut scenario) = Scenario::new("reload", Policy::Published) else { return };
+    scenario.want("app:1", 1);
+    let mut command = scenario.command();
+    command.args(["--poll", "86400"]);
+    let agent = scenario.spawn(command);
+    scenario.wait_for_goal();
+    let rounds = scenario.checked().rounds;
+    agent.signal("HUP");
+    scenario.wait_for_rounds(1);
+    assert_eq!(scenario.checked().rounds, rounds + 1);
+    let log = scenario.log();
+    let first = log.lines().next().unwrap_or_default();
+    for words in ["\"policy\":\"published\"", "so it is down for that time"] {
+        assert!(first.contains(words), "{first}");
+    }
+    agent.signal("HUP");
+    scenario.end(agent);
+}
+
+/// Two agents with one prefix would each undo what the other does.
+#[test]
+#[ignore = "slow: needs Docker"]
+fn a_second_agent_is_refused() {
+    let Some(mut scenario) = Scenario::new("second", Policy::Steady) else { return };
+    scenario.want("app:1", 1);
+    let agent = scenario.start();
+    scenario.wait_for_goal();
+    let output = scenario.run("--once");
+    assert_eq!(output.status.code(), Some(1));
+    assert!(
+        printed(&output).contains("another agent already uses the prefix `second-steady` on "),
+        "{}",
+        printed(&output)
+    );
+    scenario.end(agent);
+    // The system lets go of the place of an agent that has ended.
+    scenario.want("app:1", 0);
+    assert!(scenario.run("--once").status.success());
+}
+
+#[test]
+#[ignore = "slow: needs Docker"]
+fn the_file_of_another_host_ends_nothing() {
+    let Some(mut scenario) = Scenario::new("host", Policy::Steady) else { return };
+    scenario.want("app:1", 1);
+    assert!(scenario.run("--once").status.success());
+    let before = scenario.containers();
+    let other = json!({ "host": "there", "version": "1", "workloads": [] }).to_string();
+    scenario.write(&other);
+    let output = scenario.run("--once");
+    assert_eq!(output.status.code(), Some(1));
+    let words = "the file is for the host `there`, but the containers here were made for `here`: nothing is changed; if the host was renamed, use --host there";
+    assert!(printed(&output).contains(words), "{}", printed(&output));
+    assert_eq!(scenario.containers().len(), before.len());
+    let output = scenario.command().args(["--once", "--host", "there"]).output().unwrap();
+    assert!(output.status.success(), "{}", printed(&output));
+    assert!(scenario.containers().is_empty());
+    scenario.clean();
+}
+
+#[test]
+#[ignore = "slow: needs Docker"]
+fn volumes_without_a_name_go_with_their_container() {
+    let Some(mut scenario) = Scenario::new("anonymous", Policy::Steady) else { return };
+    let volumes = |scenario: &Scenario| {
+        let volumes =
+            scenario.raw().with(|docker| async move { docker.list_volumes(None::<ListVolumesOptions>).await }).volumes;
+        volumes.unwrap_or_default().into_iter().map(|volume| volume.name).collect::<BTreeSet<_>>()
+    };
+    let raw = scenario.raw();
+    let labels = [(scenario.label("managed"), "true"), (scenario.label("workload"), "web")];
+    let id = raw.create_with_volume(&scenario.label("old"), &labels);
+    raw.start(&id);
+    let inspected = raw.with(|docker| {
+        let id = id.clone();
+        async move { docker.inspect_container(&id, None).await }
+    });
+    let volume = inspected.mounts.unwrap_or_default().remove(0).name.expect("it has a name all the same");
+    assert!(volumes(&scenario).contains(&volume));
+    scenario.engine().stop(&id.as_str().into()).unwrap();
+    assert!(!volumes(&scenario).contains(&volume));
+    scenario.clean();
+}
+
+/// A database writes down what it has for three seconds, and may need longer than the engine would give it.
+#[test]
+#[ignore = "slow: needs Docker"]
+fn a_container_has_the_time_to_end_that_it_needs() {
+    under_each_policy(|policy| {
+        let Some(mut scenario) = Scenario::new("timeout", policy) else { return };
+        let volume = json!({ "stopTimeout": 77, "volumes": [{ "name": "data", "target": "/data" }] });
+        scenario.want_with("app:slow", 1, &volume);
+        assert!(scenario.run("--once").status.success());
+        let inspected = scenario.inspect();
+        assert_eq!(inspected.config.unwrap().stop_timeout, Some(77));
+        let data = inspected.mounts.unwrap().remove(0).source.expect("it is a folder of this machine");
+        assert!(!Path::new(&data).join("clean").exists());
+        scenario.want_with("app:1", 1, &volume);
+        assert!(scenario.run("--once").status.success());
+        assert!(Path::new(&data).join("clean").exists(), "it was killed");
+        scenario.clean();
+    });
+}
+
+/// Nobody has to count a version up, and whoever wants a new container of the same kind says so.
+#[test]
+#[ignore = "slow: needs Docker"]
+fn each_change_of_a_workload_replaces_its_container_though_the_version_stays() {
+    under_each_policy(|policy| {
+        let Some(mut scenario) = Scenario::new("changed", policy) else { return };
+        let mut seen = BTreeSet::new();
+        for changed in [json!({}), json!({ "limits": { "memoryMb": 64 } }), json!({ "revision": "2" })] {
+            let mut web = json!({ "id": "web", "image": "app:1", "replicas": 1 });
+            web.as_object_mut().unwrap().extend(changed.as_object().unwrap().clone());
+            scenario.write(&json!({ "host": "here", "version": "1", "workloads": [web] }).to_string());
+            let output = scenario.run("--once");
+            assert!(output.status.success(), "{}", printed(&output));
+            let now: BTreeSet<_> = scenario.containers().into_iter().map(|container| container.id).collect();
+            assert!(!now.is_subset(&seen), "{changed} changed nothing");
+            seen.extend(now);
+        }
+        scenario.clean();
+    });
+}
+
+#[test]
+#[ignore = "slow: needs Docker"]
+fn hostnames_are_names_of_the_container_in_its_network() {
+    let Some(mut scenario) = Scenario::new("names", Policy::Steady) else { return };
+    scenario.want_with("app:1", 1, &json!({ "hostnames": ["web.example"] }));
+    let output = scenario.command().args(["--once", "--network", NETWORK]).output().unwrap();
+    assert!(output.status.success(), "{}", printed(&output));
+    let networks = scenario.inspect().network_settings.unwrap().networks.unwrap();
+    let names = networks[NETWORK].aliases.clone().unwrap_or_default();
+    assert!(names.contains(&"web.example".to_owned()), "{names:?}");
+    scenario.clean();
+}
+
+#[test]
+#[ignore = "slow: needs Docker"]
+fn what_the_file_says_in_vain_is_reported() {
+    let Some(mut scenario) = Scenario::new("vain", Policy::Steady) else { return };
+    scenario.want_with("app:1", 1, &json!({ "env": ["SURELY_NOT_SET", "A=1"], "hostnames": ["web.example"] }));
+    let output = scenario.run("--once");
+    assert!(output.status.success(), "{}", printed(&output));
+    let words = [
+        "web: the agent has no environment variable `SURELY_NOT_SET` to pass on: write `SURELY_NOT_SET=value`, or set it",
+        "web: `hostnames` have no effect: they need a --network of your own (`docker network create`)",
+    ];
+    for words in words {
+        assert!(printed(&output).contains(words), "{}", printed(&output));
+    }
+    scenario.clean();
+}

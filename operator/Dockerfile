@@ -1,9 +1,0 @@
-# docker build --file operator/Dockerfile --tag IMAGE .
-FROM rust:1.95-bookworm AS build
-COPY . /source
-RUN cargo install --locked --path /source/operator --root /usr/local
-
-FROM debian:bookworm-slim
-COPY --from=build /usr/local/bin/selvedge-operator /usr/local/bin/
-USER 65532
-ENTRYPOINT ["selvedge-operator"]

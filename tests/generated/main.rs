@@ -1,0 +1,13 @@
+//! Tests of generated code: typed calls, stores, views and the wire format.
+
+mod checkout;
+mod generated_api;
+mod loom_agent_typed;
+mod loom_agent_wire;
+mod rows;
+mod schema;
+mod several;
+mod shared;
+mod values;
+mod valve;
+mod wire;

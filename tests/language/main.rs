@@ -1,0 +1,18 @@
+//! Tests of the language: parser, static analysis, interpreter, formatter, documents and exports.
+
+mod bounds;
+mod comparisons;
+mod documents;
+mod drawing;
+mod exports;
+mod facts;
+mod format;
+mod interpreter;
+mod language;
+mod loom_agent_rules;
+mod mistakes;
+mod print;
+mod robust;
+mod rows;
+mod tla;
+mod uses;

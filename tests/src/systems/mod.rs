@@ -1,0 +1,8 @@
+//! Declarations with their generated code.
+#![allow(missing_docs, reason = "the manual shows some of them without attributes")]
+
+pub mod checkout;
+pub mod fleet;
+pub mod parcels;
+pub mod shop;
+pub mod subscription;
