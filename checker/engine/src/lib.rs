@@ -25,6 +25,7 @@
 //! | [`interactive`] | a session in which a person chooses the steps |
 //! | [`random_testing`] | generated code driven by random commands, beyond every bound |
 
+mod bounded;
 pub mod check;
 pub mod checklist;
 pub mod declaration;
@@ -33,11 +34,13 @@ pub mod interactive;
 pub mod limits;
 mod liveness;
 pub mod memory;
+mod options;
 pub mod progress;
 pub mod random_testing;
 pub mod report;
 pub mod rules;
 pub mod search;
+mod slicing;
 pub mod state_graph;
 pub mod subject;
 #[doc(hidden)]

@@ -2,7 +2,7 @@
 
 use crate::limits::{Limits, Stop};
 use crate::progress::Watch;
-use crate::search::Slicing;
+use crate::slicing::Slicing;
 use crate::state_graph::SystemState;
 use crate::subject::{Opaque, OpaqueWorld};
 use selvedge_spec::interpret::Input;

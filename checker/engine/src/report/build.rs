@@ -1,8 +1,8 @@
 //! Builds a report: turns the results of an exploration into a verdict for every rule.
 
-use crate::check::EngineChoice;
 use crate::declaration::Declaration;
 use crate::memory::peak_bytes;
+use crate::options::EngineChoice;
 use crate::report::incomplete::incomplete_reason;
 use crate::report::permanent_rows::PermanentRows;
 use crate::report::{CellReport, Coverage, Finding, FirstRowReport, Report, RuleReport, StepReport, describe_path};

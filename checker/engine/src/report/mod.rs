@@ -35,8 +35,8 @@ pub use sarif::sarif;
 pub use scope::{Extent, UnboundedReport, VerdictScope};
 pub use text::{Style, text};
 
-use crate::check::EngineChoice;
 use crate::declaration::Declaration;
+use crate::options::EngineChoice;
 use crate::rules::{Builtin, Kind};
 use crate::search::Sliced;
 use crate::verdict::Verdict;

@@ -17,15 +17,14 @@ mod lockstep;
 mod related_rows;
 #[cfg(test)]
 mod schedules;
-mod slicing;
 #[cfg(feature = "stateright")]
 mod stateright;
 
+pub use crate::slicing::{Sliced, Slicing};
 pub use bfs::BreadthFirst;
 pub use explored::{Explored, Method};
 pub use independent_rows::{Exact, product};
 pub use lockstep::{Lockstep, Successor};
-pub use slicing::{Sliced, Slicing};
 #[cfg(feature = "stateright")]
 pub use stateright::Stateright;
 

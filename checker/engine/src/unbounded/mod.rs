@@ -28,8 +28,10 @@ mod smt;
 mod usage;
 mod verdicts;
 
-use crate::check::Options;
+pub use crate::options::UnboundedOptions;
+
 use crate::declaration::{CommandError, Declaration};
+use crate::options::Options;
 use crate::progress::Stage;
 use crate::report::{Report, UnboundedReport};
 use crate::rules::{Builtin, RuleId, Ruling};
@@ -40,21 +42,8 @@ use places::{MAX_PLACES, ValuePlaces};
 use selvedge_spec::interpret::{self, Input, World};
 use selvedge_spec::ir::{Bound, CommandId, System};
 use std::collections::BTreeSet;
-use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Instant;
-
-/// Options of a check without a bound.
-#[derive(Clone, Debug, Default)]
-pub struct UnboundedOptions {
-    /// Checks without a bound although the declaration has one. [`Options::bound`] then gives the first rows, and
-    /// decides the rules that cannot be decided without it.
-    pub enabled: bool,
-    /// The program Z3; by default `z3` on the `PATH`. Needs the feature `solver`.
-    pub solver: Option<PathBuf>,
-    /// Fills [`UnboundedReport::certificate`]. Needs the feature `solver`.
-    pub certificate: bool,
-}
 
 /// A function that creates the system under check for some commands. All its subjects must support
 /// [`Subject::restore`](crate::subject::Subject::restore).

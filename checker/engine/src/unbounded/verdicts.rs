@@ -2,7 +2,7 @@
 
 use super::UnboundedCheck;
 use super::plan::searched_condition;
-use crate::check::check_within_bound;
+use crate::bounded::check_within_bound;
 use crate::declaration::CommandError;
 use crate::report::{CheckRun, Extent, Finding, Report, RuleReport, VerdictScope};
 use crate::rules::{Builtin, Kind, RuleId, RuleRef, rules_of};

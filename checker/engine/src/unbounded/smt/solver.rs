@@ -1,7 +1,7 @@
 //! Z3 as a child process.
 
-use crate::check::Options;
 use crate::limits::Stop;
+use crate::options::Options;
 use std::io::{BufRead, BufReader, Write};
 use std::path::Path;
 use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};

@@ -1,0 +1,68 @@
+//! The options of a check.
+
+use crate::limits::Limits;
+use crate::progress::Watch;
+use std::path::PathBuf;
+use std::sync::Arc;
+
+/// The search that explores the worlds.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[cfg_attr(feature = "clap", derive(clap::ValueEnum))]
+pub enum EngineChoice {
+    /// Explore rows separately, or cache the results of steps where rows are related: the fastest
+    #[default]
+    Exact,
+    /// stateright's breadth-first search, world by world
+    Stateright,
+    /// Selvedge's own breadth-first search, world by world
+    Walk,
+}
+
+impl EngineChoice {
+    /// The engine's name on the command line.
+    #[must_use]
+    pub fn word(self) -> &'static str {
+        match self {
+            Self::Exact => "exact",
+            Self::Stateright => "stateright",
+            Self::Walk => "walk",
+        }
+    }
+}
+
+/// Options of a check.
+#[derive(Clone, Debug, Default)]
+pub struct Options {
+    /// The bound's name; the first declared bound by default. A declaration without any is checked without a bound.
+    pub bound: Option<String>,
+    /// The engine.
+    pub engine: EngineChoice,
+    /// Limits that end the search early.
+    pub limits: Limits,
+    /// Symmetry reduction (exact engine): if worlds differ only by swapped identities, explore one of them.
+    pub symmetry: bool,
+    /// The number of threads; by default one for each processor.
+    pub threads: Option<usize>,
+    /// Reports progress, and ends the search early on request.
+    pub watch: Arc<Watch>,
+    /// Options of a check without a bound.
+    pub unbounded: UnboundedOptions,
+}
+
+/// Options of a check without a bound.
+#[derive(Clone, Debug, Default)]
+pub struct UnboundedOptions {
+    /// Checks without a bound although the declaration has one. [`Options::bound`] then gives the first rows, and
+    /// decides the rules that cannot be decided without it.
+    pub enabled: bool,
+    /// The program Z3; by default `z3` on the `PATH`. Needs the feature `solver`.
+    pub solver: Option<PathBuf>,
+    /// Fills [`UnboundedReport::certificate`](crate::report::UnboundedReport::certificate). Needs the feature `solver`.
+    pub certificate: bool,
+}
+
+/// One thread for each processor.
+#[must_use]
+pub fn all_threads() -> usize {
+    std::thread::available_parallelism().map_or(1, std::num::NonZero::get)
+}
