@@ -120,6 +120,57 @@ impl Declaration {
         let text = self.text.lines().nth(line.saturating_sub(1)).unwrap_or_default();
         (line, text.trim())
     }
+
+    /// Returns the text from a span to the end of its statement, on one line and without comments.
+    pub(crate) fn statement(&self, at: At) -> String {
+        let (line, column) = self.positions.get(at.0 as usize).copied().unwrap_or((1, 0));
+        let start: usize = self.text.split_inclusive('\n').take(line.saturating_sub(1)).map(str::len).sum();
+        let rest = &self.text[start..];
+        let mut rest = &rest[rest.char_indices().nth(column).map_or(rest.len(), |(index, _)| index)..];
+        let mut statement = String::new();
+        let mut depth = 0_usize;
+        while !rest.is_empty() {
+            let (token, after) = rest.split_at(token_length(rest));
+            match token {
+                "{" => depth += 1,
+                "}" if depth == 0 => break,
+                "}" => depth -= 1,
+                _ => {}
+            }
+            let is_comment = token.starts_with("//") || token.starts_with("/*");
+            statement.push_str(if is_comment { " " } else { token });
+            if token == ";" && depth == 0 {
+                break;
+            }
+            rest = after;
+        }
+        statement.split_whitespace().collect::<Vec<_>>().join(" ")
+    }
+}
+
+/// Returns the length of the comment or the string with which a text begins, or else of its first character.
+fn token_length(text: &str) -> usize {
+    let through = |from: usize, end: &str| text[from..].find(end).map_or(text.len(), |at| from + at + end.len());
+    if text.starts_with("//") {
+        return through(2, "\n");
+    }
+    if text.starts_with("/*") {
+        return through(2, "*/");
+    }
+    if let Some(raw) = text.strip_prefix('r') {
+        let hashes = &raw[..raw.len() - raw.trim_start_matches('#').len()];
+        if raw[hashes.len()..].starts_with('"') {
+            return through(hashes.len() + 2, &format!("\"{hashes}"));
+        }
+    }
+    let Some(string) = text.strip_prefix('"') else { return text.chars().next().map_or(0, char::len_utf8) };
+    let mut is_escaped = false;
+    let end = string.find(|letter| {
+        let ends = letter == '"' && !is_escaped;
+        is_escaped = letter == '\\' && !is_escaped;
+        ends
+    });
+    end.map_or(text.len(), |at| at + 2)
 }
 
 /// Renders all diagnostics, each with its source line, and their number at the end.

@@ -66,6 +66,7 @@ impl<C: Controller> Explorer<'_, C> {
                         error: None,
                         taken: None,
                         changes: Vec::new(),
+                        others: Vec::new(),
                         ..step
                     }
                 }

@@ -205,7 +205,11 @@ fn other_rows(current: &StepReport, saved: &SavedStep) -> Option<String> {
         return Some(format!("the saved step is {old}, the current one {new}"));
     }
     let is_same = serde_json::to_value(&current.changes).ok().as_ref() == Some(&saved.changes);
-    (!is_same).then(|| "the changed fields differ from the saved ones".to_owned())
+    if !is_same {
+        return Some("the changed fields differ from the saved ones".to_owned());
+    }
+    let differ = saved.others.is_some() && serde_json::to_value(&current.others).ok() != saved.others;
+    differ.then(|| "the changes of other rows differ from the saved ones".to_owned())
 }
 
 /// The change of state. A step that is no command has no states.

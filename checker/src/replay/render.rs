@@ -51,7 +51,7 @@ fn render_step(out: &mut String, number: usize, step: &ReplayedStep) {
         Some(Late::Issued) | None => "",
     };
     let _ = writeln!(out, "   {}: {late}{}{taken}", reported.outcome, state_change(&reported.from, &reported.to));
-    for change in &reported.changes {
+    for change in &reported.all_changes() {
         let side = |value: &Option<String>| value.clone().unwrap_or_else(|| "absent".to_owned());
         let _ = writeln!(out, "   {}: {} → {}", change.field, side(&change.before), side(&change.after));
     }

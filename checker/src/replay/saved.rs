@@ -44,6 +44,9 @@ pub struct SavedStep {
     pub to: String,
     /// The fields that changed.
     pub changes: Json,
+    /// The other rows that changed. `None` if the file lists none, as those of earlier releases never do.
+    #[serde(default)]
+    pub others: Option<Json>,
 }
 
 #[derive(Serialize)]

@@ -113,7 +113,7 @@ fn prose(text: &str) -> String {
 fn steps(out: &mut String, path: &[StepReport]) {
     for (index, step) in path.iter().enumerate() {
         let _ = writeln!(out, "{}. {} → {}", index + 1, code(&step.command), prose(&step_result(step)));
-        for change in &step.changes {
+        for change in &step.all_changes() {
             let _ = writeln!(out, "   - {}", code(&field_change(change)));
         }
         if !step.line.is_empty() {

@@ -29,7 +29,7 @@ pub use html::{THEME, html};
 pub use json::json;
 pub use junit::junit;
 pub use markdown::markdown;
-pub use path::{Change, Late, StepReport, describe_path};
+pub use path::{Change, ChangedRow, Late, StepReport, describe_path};
 pub use phrases::code_spans;
 pub use sarif::sarif;
 pub use scope::{Extent, UnboundedReport, VerdictScope};

@@ -1,5 +1,4 @@
-//! The steps of a path as reports show them: command, outcome, move, changed fields, and the deciding line of the
-//! declaration.
+//! The steps of a path as reports show them: command, outcome, every changed row, and the outcome's text.
 
 use crate::declaration::Declaration;
 use crate::report::{FirstRowReport, first_rows_text};
@@ -8,6 +7,10 @@ use crate::state_graph::PathStep;
 use selvedge_spec::interpret::{self, Input, Row, RowEvent, Value, World, wire};
 use selvedge_spec::ir::{CommandId, Effect, Entity, EntityId, Field, Outcome, Payload, System, View};
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+
+/// The state of a row that does not exist.
+const ABSENT: &str = "absent";
 
 /// One step of a path.
 #[derive(Clone, Debug, Serialize)]
@@ -45,11 +48,14 @@ pub struct StepReport {
     /// The move, if the outcome makes one.
     #[serde(rename = "move", skip_serializing_if = "Option::is_none")]
     pub taken: Option<String>,
-    /// The changed fields.
+    /// The changed fields of the addressed row.
     pub changes: Vec<Change>,
+    /// The other rows that the step changed, by entity and key.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub others: Vec<ChangedRow>,
     /// The deciding line of the declaration, as `path:line`.
     pub line: String,
-    /// The text of that line.
+    /// The text of the whole outcome that begins there, on one line.
     pub source: String,
 }
 
@@ -60,6 +66,25 @@ impl StepReport {
     pub fn outcome_text(&self) -> &str {
         if self.late == Some(Late::Issued) { "issued" } else { &self.outcome }
     }
+
+    /// Lists the changes of all rows. Those of another row than the addressed one name it: `Stock[1]` for its state,
+    /// and `Stock[1].left` for a field.
+    #[must_use]
+    pub fn all_changes(&self) -> Vec<Change> {
+        let mut all = self.changes.clone();
+        for other in &self.others {
+            let name = format!("{}[{}]", other.entity, other.row);
+            if other.from != other.to {
+                let state = |state: &String| Some(state.clone()).filter(|state| state != ABSENT);
+                all.push(Change { field: name.clone(), before: state(&other.from), after: state(&other.to) });
+            }
+            for change in &other.changes {
+                all.push(Change { field: format!("{name}.{}", change.field), ..change.clone() });
+            }
+        }
+        all
+    }
+
     /// The events and the error, each after its verb: `emits` or `reports`.
     pub fn messages(&self) -> impl Iterator<Item = (&'static str, &str)> {
         let events = self.event.iter().chain(&self.more_events).map(|event| ("emits", event.as_str()));
@@ -84,6 +109,7 @@ impl StepReport {
             to: String::new(),
             taken: None,
             changes: Vec::new(),
+            others: Vec::new(),
             line: String::new(),
             source: String::new(),
         }
@@ -109,6 +135,21 @@ pub struct Change {
     pub before: Option<String>,
     /// Its value after.
     pub after: Option<String>,
+}
+
+/// A row that a step changed although its command addresses another.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct ChangedRow {
+    /// The entity.
+    pub entity: String,
+    /// The key, as JSON.
+    pub row: String,
+    /// The state before the step, or `absent`.
+    pub from: String,
+    /// The state after the step, or `absent`.
+    pub to: String,
+    /// The changed fields.
+    pub changes: Vec<Change>,
 }
 
 /// Describes each step of a path. If a step has no recorded world after it, the interpreter computes one.
@@ -173,6 +214,7 @@ fn issue(declaration: &Declaration, before: &World, id: CommandId, input: &Input
         to: state,
         taken: None,
         changes: Vec::new(),
+        others: Vec::new(),
         line: format!("{}:{line}", declaration.path),
         source: source.split_whitespace().collect::<Vec<_>>().join(" "),
     }
@@ -199,7 +241,7 @@ fn execution(
     let entity = system.entity(expected.entity);
     let old = before.row(expected.entity, &expected.key);
     let new = after.row(expected.entity, &expected.key);
-    let (line, source) = declaration.line(outcome.name.at);
+    let (line, _) = declaration.line(outcome.name.at);
     let event = expected.event.as_ref().map(|(id, values)| payload_text(system, &system.events[id.0], values));
     let error = expected.error.as_ref().map(|(id, values)| payload_text(system, &system.errors[id.0], values));
     StepReport {
@@ -217,9 +259,30 @@ fn execution(
         to: state_name(entity, new),
         taken: move_name(entity, outcome),
         changes: changes(system, expected.entity, old, new),
+        others: other_rows(system, (expected.entity, &expected.key), before, after),
         line: format!("{}:{line}", declaration.path),
-        source: source.split_whitespace().collect::<Vec<_>>().join(" "),
+        source: declaration.statement(outcome.name.at),
     }
+}
+
+/// Lists the rows in which two worlds differ, except the addressed one. Comparing the worlds also shows a row that
+/// faulty code changed without an `also`.
+fn other_rows(system: &System, addressed: (EntityId, &Value), before: &World, after: &World) -> Vec<ChangedRow> {
+    let rows = before.all_rows().chain(after.all_rows());
+    let keys: BTreeSet<(EntityId, &Value)> = rows.map(|(entity, row)| (entity, &row.key)).collect();
+    let changed = keys.into_iter().filter(|other| *other != addressed).filter_map(|(id, key)| {
+        let entity = system.entity(id);
+        let old = before.row(id, key);
+        let new = after.row(id, key);
+        (old != new).then(|| ChangedRow {
+            entity: entity.name.text.clone(),
+            row: wire::encode_value(system, &entity.key.ty, key).to_string(),
+            from: state_name(entity, old),
+            to: state_name(entity, new),
+            changes: changes(system, id, old, new),
+        })
+    });
+    changed.collect()
 }
 
 fn without_outcome(command: String, wire: serde_json::Value, error: &str) -> StepReport {
@@ -239,7 +302,7 @@ fn move_name(entity: &Entity, outcome: &Outcome) -> Option<String> {
 }
 
 fn state_name(entity: &Entity, row: Option<&Row>) -> String {
-    row.map_or_else(|| "absent".to_owned(), |row| entity.state(row.state).name.text.clone())
+    row.map_or_else(|| ABSENT.to_owned(), |row| entity.state(row.state).name.text.clone())
 }
 
 /// `Command(a: 1, b: "x")`, without absent inputs.

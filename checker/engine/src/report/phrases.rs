@@ -41,7 +41,7 @@ pub(super) fn short_step(step: &StepReport) -> String {
 /// A path as numbered lines of plain text.
 pub(super) fn numbered_steps(path: &[StepReport]) -> String {
     let steps = path.iter().enumerate().map(|(index, step)| {
-        let changes = step.changes.iter().map(field_change);
+        let changes = step.all_changes().into_iter().map(|change| field_change(&change));
         let line = format!("{}  {}", step.line, step.source);
         let below: Vec<String> = std::iter::once(step_result(step)).chain(changes).chain([line]).collect();
         format!("{}. {}\n   {}\n", index + 1, step.command, below.join("\n   "))

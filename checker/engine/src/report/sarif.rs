@@ -179,7 +179,7 @@ fn undecided(report: &Report, rules: &mut RuleIndex) -> Option<Value> {
 
 fn flow(report: &Report, path: &[StepReport]) -> Vec<Value> {
     let steps = path.iter().enumerate().map(|(index, step)| {
-        let changes: Vec<String> = step.changes.iter().map(field_change).collect();
+        let changes: Vec<String> = step.all_changes().iter().map(field_change).collect();
         let after = if changes.is_empty() { String::new() } else { format!("; {}", changes.join("; ")) };
         let mut location = json!({ "message": { "text": format!("{} → {}{after}", step.command, step_result(step)) } });
         if let Some(place) = report.step_line(step) {

@@ -281,7 +281,7 @@ impl Page {
             self.line(indent, &format!("{}. {by}{command}", index + 1));
             let inner = indent + 3;
             self.line(inner, &step_result(step));
-            for change in &step.changes {
+            for change in &step.all_changes() {
                 self.line(inner, &field_change(change));
             }
             if !step.line.is_empty() {

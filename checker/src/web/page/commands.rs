@@ -160,7 +160,7 @@ fn step(session: &WebSession, position: &PathPosition, offer: &Offer<'_>, show_c
     if show_change {
         html.raw("<span class=\"change\">").add(&state_change(offer.report)).raw("</span>");
     }
-    html.add(&changes(&offer.report.changes)).add(&message(offer.report));
+    html.add(&changes(&offer.report.all_changes())).add(&message(offer.report));
     match &offer.preview.answered {
         Ok((_, view)) => html.add(&verdicts(session, position, &offer.preview.lights, Some(&view.lights))),
         Err(fault) => {

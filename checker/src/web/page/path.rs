@@ -32,7 +32,7 @@ pub(super) fn section(session: &WebSession, position: &PathPosition) -> Html {
         if !step.from.is_empty() {
             section.raw(": ").add(&state_change(step));
         }
-        section.add(&changes(&step.changes)).add(&message(step));
+        section.add(&changes(&step.all_changes())).add(&message(step));
         section.raw("<span class=\"line\">").text(&step.line).raw(" <code>").text(&step.source);
         section.raw("</code></span></li>");
     }

@@ -40,10 +40,11 @@ fn step(out: &mut String, number: usize, step: &StepReport) {
     for (word, message) in step.messages() {
         let _ = writeln!(out, "<p>{word} {}</p>", code(message));
     }
-    if !step.changes.is_empty() {
+    let changes = step.all_changes();
+    if !changes.is_empty() {
         let mut table =
             HtmlTable::new("changes", &format!("Fields changed by step {number}"), ["Field", "Before", "After"]);
-        for change in &step.changes {
+        for change in &changes {
             let sides = [&change.before, &change.after].map(|value| value.as_deref());
             let cells = sides.map(|value| {
                 if value.is_some() { code(value_or_absent(value)) } else { value_or_absent(value).to_owned() }

@@ -162,7 +162,8 @@ impl SequenceDrawing<'_> {
 
     /// A note with the fields that changed.
     fn changes(&mut self, step: &StepReport) {
-        let lines: Vec<String> = step.changes.iter().flat_map(|change| wrapped(&field_change(change), CHARS)).collect();
+        let lines: Vec<String> =
+            step.all_changes().iter().flat_map(|change| wrapped(&field_change(change), CHARS)).collect();
         if lines.is_empty() {
             return;
         }
