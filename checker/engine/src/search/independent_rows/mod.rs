@@ -183,7 +183,7 @@ impl ProductSearch<'_> {
         SweepLimits {
             depth: limits.depth,
             worlds: limits.worlds.map(|worlds| worlds as u64),
-            until: limits.time.map(|time| self.task.started + time),
+            until: limits.time.and_then(|time| self.task.started.checked_add(time)),
             watch: Arc::clone(&self.task.watch),
         }
     }

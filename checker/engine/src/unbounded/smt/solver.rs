@@ -1,17 +1,25 @@
-//! Z3 as a child process.
+//! Z3 as a child process. It obeys the limits of the check, also in the middle of a question.
 
 use crate::limits::Stop;
 use crate::options::Options;
+use crate::support::sync::mpsc::{Receiver, RecvTimeoutError, channel};
+use crate::support::sync::thread;
 use std::io::{BufRead, BufReader, Write};
 use std::path::Path;
-use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};
-use std::time::Instant;
+use std::process::{Child, ChildStdin, Command, Stdio};
+use std::time::{Duration, Instant};
 
 /// The work that Z3 may spend on a question, in its own units. Unlike a time, it gives the same answer on every machine.
 const MAX_WORK: u32 = 1_000_000;
 
 /// The milliseconds after which Z3 gives up on work that it does not count.
 const MAX_MILLISECONDS: u32 = 30_000;
+
+/// The mebibytes that Z3 gets even under a smaller memory limit. It needs most of them to start.
+const MIN_MEBIBYTES: u64 = 128;
+
+/// The time between two looks at the limits while Z3 works.
+const PAUSE: Duration = Duration::from_millis(50);
 
 /// The line that follows each answer.
 const END: &str = "end of answer";
@@ -20,7 +28,8 @@ const END: &str = "end of answer";
 pub(super) struct SmtSolver<'a> {
     child: Child,
     input: ChildStdin,
-    output: BufReader<ChildStdout>,
+    /// The lines of its output. A thread reads them, because reading a pipe has no time limit.
+    output: Receiver<String>,
     options: &'a Options,
     started: Instant,
 }
@@ -36,18 +45,33 @@ impl<'a> SmtSolver<'a> {
             Command::new(program).arg("-in").stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null()).spawn();
         let mut child = spawned.map_err(|error| fail(error.to_string()))?;
         let (input, output) = child.stdin.take().zip(child.stdout.take()).expect("both are pipes");
-        let mut solver = Self { child, input, output: BufReader::new(output), options, started };
+        let (sender, lines) = channel();
+        // The thread ends with the output, which `drop` closes.
+        thread::spawn(move || {
+            BufReader::new(output).lines().map_while(Result::ok).try_for_each(|line| sender.send(line))
+        });
+        let mut solver = Self { child, input, output: lines, options, started };
         if solver.send("(check-sat)").is_ok_and(|answer| answer == ["sat"]) {
             Ok(solver)
         } else {
+            solver.check_limits()?;
             Err(fail("it does not answer like Z3".to_owned()))
         }
     }
 
+    /// Fails if the time is over or the check was interrupted.
+    fn check_limits(&self) -> Result<(), String> {
+        let stop = self.options.limits.over(self.started, &self.options.watch);
+        stop.map(Stop::reason).map_or(Ok(()), |reason| Err(reason.to_owned()))
+    }
+
     /// Returns true if a script can be satisfied, and `None` if the solver gives up.
     pub(super) fn is_satisfiable(&mut self, script: &str) -> Result<Option<bool>, String> {
-        self.options.limits.over(self.started, &self.options.watch).map(Stop::reason).map_or(Ok(()), Err)?;
-        let limits = format!("(set-option :rlimit {MAX_WORK})\n(set-option :timeout {MAX_MILLISECONDS})");
+        let mebibytes = (self.options.limits.max_bytes() >> 20).clamp(MIN_MEBIBYTES, u32::MAX.into());
+        let limits = format!(
+            "(set-option :rlimit {MAX_WORK})\n(set-option :timeout {MAX_MILLISECONDS})\n\
+             (set-option :memory_max_size {mebibytes})"
+        );
         // Z3 skips a command that it cannot read, so any further line makes the answer worthless.
         match self.send(&format!("(reset)\n{limits}\n{script}(check-sat)"))?.join(" ").as_str() {
             "sat" => Ok(Some(true)),
@@ -67,16 +91,21 @@ impl<'a> SmtSolver<'a> {
     }
 
     fn send(&mut self, commands: &str) -> Result<Vec<String>, String> {
-        let fail = |error| format!("the solver ended: {error}");
-        self.input.write_all(format!("{commands}\n(echo \"{END}\")\n").as_bytes()).map_err(fail)?;
+        self.check_limits()?;
+        let written = self.input.write_all(format!("{commands}\n(echo \"{END}\")\n").as_bytes());
+        written.map_err(|error| format!("the solver ended: {error}"))?;
         let mut answer = Vec::new();
-        for line in (&mut self.output).lines() {
-            match line.map_err(fail)? {
-                line if line.contains(END) => return Ok(answer),
-                line => answer.push(line),
+        loop {
+            let line = self.output.recv_timeout(PAUSE);
+            // Ctrl-C in a terminal reaches Z3 too, which then gives up or ends. That must not count as its answer.
+            self.check_limits()?;
+            match line {
+                Ok(line) if line.contains(END) => return Ok(answer),
+                Ok(line) => answer.push(line),
+                Err(RecvTimeoutError::Timeout) => {}
+                Err(RecvTimeoutError::Disconnected) => return Err("the solver ended without an answer".to_owned()),
             }
         }
-        Err("the solver ended without an answer".to_owned())
     }
 }
 
