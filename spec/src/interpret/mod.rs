@@ -30,6 +30,7 @@ pub use error::{EvalError, FoldError};
 pub use eval::Scope;
 pub use first_worlds::{first_rows, first_worlds};
 pub use fold::{event_key, fold, fold_kept, not_carried};
+pub use range::admits;
 pub use step::{OtherChange, RowChange, RowEvent, StepResult, apply, step, step_by};
 pub use value::{Input, Row, Value};
 pub use view::view_rows;

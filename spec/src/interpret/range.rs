@@ -18,7 +18,9 @@ fn admits_field(system: &System, field: &Field, value: Option<&Value>) -> bool {
     value.is_none_or(|value| admits(system, &field.ty, value))
 }
 
-fn admits(system: &System, ty: &Type, value: &Value) -> bool {
+/// Returns true if each number in a value is within the range of its type.
+#[must_use]
+pub fn admits(system: &System, ty: &Type, value: &Value) -> bool {
     match (ty, value) {
         (Type::Ref(entity), value) => admits(system, system.identity(*entity), value),
         (Type::List(item) | Type::Set(item), Value::List(items)) => {

@@ -4,7 +4,7 @@
 //! state graph. It does not depend on the search.
 
 use crate::rules::compiled::CompiledRules;
-use crate::rules::facts::contradiction;
+use crate::rules::facts::{contradiction, outside_type};
 use crate::rules::observed_step::ObservedStep;
 use crate::rules::{Builtin, RuleId};
 use crate::state_graph::{InFlightCommand, StateGraph, Witness, WorldId};
@@ -62,13 +62,14 @@ impl Evaluator<'_> {
         }
     }
 
-    /// Evaluates a new world: the facts of its rows, its views, and the declared rules over worlds.
+    /// Evaluates a new world: the types and facts of its rows, its views, and the declared rules over worlds.
     pub(crate) fn world(&mut self, id: WorldId, rows: World, views: &[Option<ViewRows>]) {
         let witness = Witness { world: id, act: None };
         let system = self.system;
         for (entity, row) in rows.all_rows() {
             self.graph.states.insert((entity.0, row.state));
-            let contradiction = contradiction(system.entity(entity), row);
+            let entity = system.entity(entity);
+            let contradiction = outside_type(system, entity, row).or_else(|| contradiction(entity, row));
             self.check(Builtin::FactsHold, witness, contradiction.is_none(), || contradiction.unwrap_or_default());
         }
         for (view, found) in system.views.iter().zip(views) {

@@ -1,7 +1,16 @@
-//! Checks rows against the facts that the static analysis proved for their state.
+//! Checks rows against their types, and against the facts that the static analysis proved for their state.
 
-use selvedge_spec::interpret::{Row, Value};
-use selvedge_spec::ir::{Entity, Fact, Known, Presence};
+use selvedge_spec::interpret::{Row, Value, admits};
+use selvedge_spec::ir::{Entity, Fact, Known, Presence, System};
+
+/// Describes the key or the first field that is outside the range of its type; `None` if there is none.
+#[must_use]
+pub fn outside_type(system: &System, entity: &Entity, row: &Row) -> Option<String> {
+    let fields = entity.fields.iter().zip(&row.fields).filter_map(|(field, value)| Some((field, value.as_ref()?)));
+    let mut values = std::iter::once((&entity.key, &row.key)).chain(fields);
+    let (field, _) = values.find(|(field, value)| !admits(system, &field.ty, value))?;
+    Some(format!("`{}.{}` is outside the range of its type", entity.name, field.name))
+}
 
 /// Describes the first field that contradicts the facts of the row's state; `None` if all facts hold.
 #[must_use]

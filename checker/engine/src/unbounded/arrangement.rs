@@ -1,6 +1,7 @@
 //! Arrangements: one world stands for all whose values relate in the same way to each other and to the constants.
 
 use super::classes::{ValueClasses, insert_sorted};
+use super::place_id::PlaceId;
 use super::places::{FlatValues, PRESENT};
 use super::usage::ValueUse;
 use selvedge_spec::interpret::{Value, World};
@@ -54,21 +55,21 @@ impl ValueClasses<'_> {
     }
 
     /// Calls `visit` for each value that is present, with its place.
-    pub(super) fn visit(&self, rows: &[FlatRow], visit: &mut dyn FnMut(usize, &Value)) {
+    pub(super) fn visit(&self, rows: &[FlatRow], visit: &mut dyn FnMut(PlaceId, &Value)) {
         for row in rows {
             for (offset, value) in row.values.iter().enumerate() {
                 if let Some(value) = value {
-                    visit(self.places.key(row.entity) + offset, value);
+                    visit(self.places.key(row.entity).plus(offset), value);
                 }
             }
         }
     }
 
     /// Replaces each value that is present.
-    fn rewrite(&self, rows: &mut [FlatRow], new: &mut dyn FnMut(usize, Value) -> Option<Value>) {
+    fn rewrite(&self, rows: &mut [FlatRow], new: &mut dyn FnMut(PlaceId, Value) -> Option<Value>) {
         for row in rows {
             for (offset, value) in row.values.iter_mut().enumerate() {
-                *value = value.take().and_then(|old| new(self.places.key(row.entity) + offset, old));
+                *value = value.take().and_then(|old| new(self.places.key(row.entity).plus(offset), old));
             }
         }
     }
@@ -85,13 +86,16 @@ impl ValueClasses<'_> {
     }
 
     /// Replaces the values of some rows by those of their representative.
+    ///
+    /// The renaming keeps constants, exact values, equality and order within each class. Those are all that
+    /// [`PlaceUsage`](super::usage::PlaceUsage) found the declaration to read, so no guard or rule changes its value.
     pub(super) fn normalise(&self, rows: &mut [FlatRow]) -> Vec<RenamedValue> {
         let mut renamed = self.spread(rows);
         self.sort_rows(rows);
         self.rewrite(rows, &mut |place, old| {
             let (index, class) = (self.index[place], self.of(place));
             if class.usage == ValueUse::Copied {
-                return Some(self.places.example(place, place));
+                return Some(self.places.example(place, place.seed()));
             }
             if !class.is_symbolic(&old) {
                 return Some(old);

@@ -1,12 +1,12 @@
 //! Classes of places, and the inputs that stand for all values of a class.
 
 use super::arrangement::FlatRow;
+use super::place_id::{PerPlace, PlaceId, PlaceRange};
 use super::places::{FlatValues, PRESENT, ValuePlaces, ValueSort, is_within, number};
 use super::plan::SearchPlan;
 use super::usage::{PlaceUsage, ValueUse};
 use selvedge_spec::interpret::{Value, World};
 use selvedge_spec::ir::{CommandId, EntityId, Rule};
-use std::ops::Range;
 
 /// The most inputs that the search tries for one command in one arrangement.
 const MAX_INPUTS: usize = 50_000;
@@ -25,7 +25,7 @@ pub(super) type ValueGap = (i128, i128);
 
 /// Places between which the declaration compares or copies.
 pub(super) struct ValueClass {
-    members: Vec<usize>,
+    members: Vec<PlaceId>,
     pub(super) usage: ValueUse,
     pub(super) sort: ValueSort,
     range: (i128, i128),
@@ -68,8 +68,8 @@ impl ValueClass {
         }
     }
 
-    fn count_in(&self, places: &Range<usize>) -> usize {
-        self.members.iter().filter(|place| places.contains(place)).count()
+    fn count_in(&self, places: PlaceRange) -> usize {
+        self.members.iter().filter(|place| places.contains(**place)).count()
     }
 }
 
@@ -84,25 +84,28 @@ pub(super) fn insert_sorted(values: &mut Vec<Value>, value: Value) {
 pub(super) struct ValueClasses<'a> {
     pub(super) places: &'a ValuePlaces<'a>,
     /// For each place, the index of its class.
-    pub(super) index: Vec<usize>,
+    pub(super) index: PerPlace<usize>,
     pub(super) all: Vec<ValueClass>,
     /// The inputs of which the search tries only samples.
-    sampled: Vec<usize>,
+    sampled: Vec<PlaceId>,
 }
 
 impl<'a> ValueClasses<'a> {
     pub(super) fn new(places: &'a ValuePlaces<'a>, plan: &SearchPlan, rules: &[Rule], first: &[World]) -> Self {
-        let mut usage = PlaceUsage::new(places, rules, plan.builtin);
+        let mut usage = PlaceUsage::new(places, rules, plan);
+        // Renaming keeps constants. As constants, the values of first rows therefore stay what the bound says.
         for world in first {
             for (entity, row) in world.all_rows() {
                 for (offset, value) in places.flatten(entity, row).iter().enumerate() {
-                    usage.constants[places.key(entity) + offset].extend_from_slice(value.as_slice());
+                    usage.constants[places.key(entity).plus(offset)].extend_from_slice(value.as_slice());
                 }
             }
         }
-        let mut classes = Self { places, index: Vec::new(), all: Vec::new(), sampled: Vec::new() };
-        for (at, place) in places.all.iter().enumerate() {
-            let index = classes.index.get(usage.leader(at)).copied().unwrap_or(classes.all.len());
+        let mut classes = Self { places, index: PerPlace::new(), all: Vec::new(), sampled: Vec::new() };
+        for at in places.all.ids().iter() {
+            let place = &places.all[at];
+            let leader = usage.leader(at);
+            let index = if leader == at { classes.all.len() } else { classes.index[leader] };
             classes.index.push(index);
             if index == classes.all.len() {
                 classes.all.push(ValueClass {
@@ -130,16 +133,17 @@ impl<'a> ValueClasses<'a> {
         classes
     }
 
-    pub(super) fn of(&self, place: usize) -> &ValueClass {
+    pub(super) fn of(&self, place: PlaceId) -> &ValueClass {
         &self.all[self.index[place]]
     }
 
     /// Adds the distinctions that follow from types and from the built-in rules.
     fn settle_usage(&mut self, index: usize, builtin: bool) {
-        let (places, class) = (self.places, &mut self.all[index]);
+        let places = self.places;
+        let class = &mut self.all[index];
         let mut examples = Vec::new();
         for &member in &class.members {
-            insert_sorted(&mut examples, places.example(member, member));
+            insert_sorted(&mut examples, places.example(member, member.seed()));
             // A conversion joins different ranges. The ends of the narrower one then separate values like constants.
             let range = places.all[member].range;
             if range != class.range {
@@ -161,13 +165,14 @@ impl<'a> ValueClasses<'a> {
     }
 
     fn choose_values(&mut self, index: usize, plan: &SearchPlan) {
-        let (places, class) = (self.places, &mut self.all[index]);
+        let places = self.places;
+        let class = &mut self.all[index];
         let mut stored = 0;
         for (entity, fields) in places.entities.iter().enumerate() {
-            stored += class.count_in(fields) * (plan.rows[entity] + usize::from(plan.basis == Some(EntityId(entity))));
+            stored += class.count_in(*fields) * (plan.rows[entity] + usize::from(plan.basis == Some(EntityId(entity))));
         }
         for inputs in &places.commands {
-            class.inputs = class.inputs.max(class.count_in(inputs));
+            class.inputs = class.inputs.max(class.count_in(*inputs));
         }
         match class.usage {
             ValueUse::Equated => {
@@ -182,6 +187,7 @@ impl<'a> ValueClasses<'a> {
                     }
                 }
             }
+            // The search assumes room between any two values. Where a gap is too narrow for that, it tries each integer.
             ValueUse::Ordered => {
                 let constants = class.constants.clone();
                 for index in 0..=constants.len() {
@@ -199,12 +205,13 @@ impl<'a> ValueClasses<'a> {
     /// Chooses samples if an input of a computed class has too many values. Small numbers come first, so that
     /// counterexamples use them.
     fn choose_samples(&mut self, index: usize, plan: &SearchPlan) {
-        let (places, class) = (self.places, &mut self.all[index]);
+        let places = self.places;
+        let class = &mut self.all[index];
         let widest = if plan.has_cutoff { PROOF_RANGE } else { TRIAL_RANGE };
         let before = self.sampled.len();
         for &member in &class.members {
             let (low, high) = places.all[member].range;
-            if high - low >= widest && places.commands.iter().any(|inputs| inputs.contains(&member)) {
+            if high - low >= widest && places.commands.iter().any(|inputs| inputs.contains(member)) {
                 self.sampled.push(member);
             }
         }
@@ -226,22 +233,22 @@ impl<'a> ValueClasses<'a> {
     }
 
     /// Returns true if the search tries only samples of a place's class.
-    pub(super) fn is_sampled(&self, place: usize) -> bool {
+    pub(super) fn is_sampled(&self, place: PlaceId) -> bool {
         self.of(place).usage == ValueUse::Exact && !self.of(place).pool.is_empty()
     }
 
     /// Lists an input for each way in which a command's values can relate to each other, to the stored values and to
     /// the constants; `None` if there are too many.
     pub(super) fn inputs(&self, command: CommandId, rows: &[FlatRow]) -> Option<Vec<FlatValues>> {
-        let places = self.places.commands[command.0].clone();
+        let places = self.places.commands[command.0];
         let stored = self.symbolic_values(rows);
         let mut inputs: Vec<FlatValues> = vec![Vec::new()];
-        for place in places.clone() {
+        for place in places.iter() {
             if self.of(place).usage == ValueUse::Ordered && self.of(place).inputs > MAX_ORDERED {
                 return None;
             }
             for earlier in &std::mem::take(&mut inputs) {
-                for value in self.choices(place, earlier, &stored[self.index[place]]) {
+                for value in self.choices(place, places.start, earlier, &stored[self.index[place]]) {
                     inputs.push([earlier.as_slice(), &[value]].concat());
                 }
                 if inputs.len() > MAX_INPUTS {
@@ -251,9 +258,9 @@ impl<'a> ValueClasses<'a> {
         }
         for index in 0..inputs.len() {
             let mut sparse = inputs[index].clone();
-            for place in places.clone() {
+            for place in places.iter() {
                 if self.places.all[place].optional && self.of(place).ignores_presence {
-                    sparse[place - places.start] = None;
+                    sparse[place.offset_from(places.start)] = None;
                 }
             }
             if sparse != inputs[index] {
@@ -263,23 +270,27 @@ impl<'a> ValueClasses<'a> {
         Some(inputs)
     }
 
-    /// Lists the values to try at a place, given the `earlier` values of the same command.
-    fn choices(&self, at: usize, earlier: &[Option<Value>], stored: &[Value]) -> FlatValues {
-        let (place, class, first) = (&self.places.all[at], self.of(at), at - earlier.len());
-        if place.parent.is_some_and(|record| earlier[record - first] != Some(PRESENT)) {
+    /// Lists the values to try at a place, given the `earlier` values of the same command, which begin at `first`.
+    ///
+    /// Any real input equals a constant, a stored value or an earlier input, or lies in a gap between them. One choice
+    /// for each of these cases therefore reaches every arrangement that some input reaches.
+    fn choices(&self, at: PlaceId, first: PlaceId, earlier: &[Option<Value>], stored: &[Value]) -> FlatValues {
+        let place = &self.places.all[at];
+        let class = self.of(at);
+        if place.parent.is_some_and(|record| earlier[record.offset_from(first)] != Some(PRESENT)) {
             return vec![None];
         }
         let mut values = class.constants.clone();
         stored.iter().for_each(|value| insert_sorted(&mut values, value.clone()));
         for (offset, value) in earlier.iter().enumerate() {
             if let Some(value) = value
-                && self.index[first + offset] == self.index[at]
+                && self.index[first.plus(offset)] == self.index[at]
             {
                 insert_sorted(&mut values, value.clone());
             }
         }
         match class.usage {
-            ValueUse::Copied => values = vec![self.places.example(at, at)],
+            ValueUse::Copied => values = vec![self.places.example(at, at.seed())],
             ValueUse::Equated => values.extend(class.pool.iter().find(|value| !values.contains(value)).cloned()),
             ValueUse::Ordered => {
                 let known = values.len();

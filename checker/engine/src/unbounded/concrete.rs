@@ -50,7 +50,7 @@ impl<'a> ConcretePath<'a> {
         let (classes, mut input) = (self.classes, input.clone());
         for (offset, value) in input.iter_mut().enumerate() {
             let Some(value) = value else { continue };
-            let place = classes.places.commands[command.0].start + offset;
+            let place = classes.places.commands[command.0].start.plus(offset);
             if classes.of(place).usage == ValueUse::Copied {
                 self.copied += 1;
                 *value = classes.places.example(place, self.copied);

@@ -80,10 +80,12 @@ impl<'a> RowCutoffs<'a> {
         let mut cutoffs = Self { places, references: vec![Vec::new(); first.len()], first };
         for (id, command) in places.system.commands.iter().enumerate() {
             for (index, outcome) in command.outcomes.iter().enumerate() {
+                // A step that changes nothing can be dropped from a run, so its guard needs no support.
                 if matches!(outcome.effect, Effect::Keep | Effect::Reject { .. }) {
                     continue;
                 }
                 let fail = |reason| blame(command, outcome, reason);
+                // Dropping the command to another key would also drop what its `also` does to a row that stays.
                 if !outcome.also.is_empty() {
                     return Err(fail("changes several rows"));
                 }
@@ -95,6 +97,7 @@ impl<'a> RowCutoffs<'a> {
                         cutoffs.references[command.entity.0].push(reference);
                     }
                 }
+                // A run has any number of steps, so rows that each step chooses anew have no limit.
                 support.for_all().map_err(|_| fail("needs other rows to exist"))?;
             }
         }
@@ -154,6 +157,8 @@ impl<'a> RowCutoffs<'a> {
             (Root::Input, _) => outcome.sets.iter().find(|set| set.value == ValueExpr::Path(lookup.key.clone()))?.field,
             _ => return None,
         };
+        // The field names one row for the whole run only if nothing writes it later. After a deletion, a new row with
+        // the same key could name another.
         for change in self.places.system.changes() {
             let replaces = match change.effect {
                 Effect::Create => false,
@@ -223,12 +228,14 @@ impl<'a> RowCutoffs<'a> {
             }
             Expr::Quantified { all, entity, body } => {
                 let body = self.condition(body, value, &roots.bind(*entity))?;
+                // A claim about all rows stays true for fewer rows. A claim about some row needs its witness.
                 if *all == value { body.for_all() } else { Ok(body.for_some(*entity, 1)) }
             }
             Expr::Unique(path, rows) => {
                 let each = self.selection(rows, !value, roots)?.with(&self.root(&path.root, true)?, true);
                 if value { each.for_all() } else { Ok(each.for_some(rows.entity, 2)) }
             }
+            // A dropped row is absent, and in no state. Only the opposite needs the row.
             Expr::In(root, _) => self.root(root, value),
             Expr::Exists(root, exists) => self.root(root, *exists == value),
             Expr::Is(path, _) => self.root(&path.root, true),
@@ -261,6 +268,7 @@ impl<'a> RowCutoffs<'a> {
                 self.selection(rows, false, roots)?.for_all()?
             }
             (Expr::Count(rows), Eq | Ne | Gt | Ge, Expr::Literal(Literal::Int(limit))) => {
+                // The count must not grow either, so rows that are not counted have to stay uncounted.
                 if matches!(comparison, Eq | Ne) {
                     self.selection(rows, false, roots)?.for_all()?;
                 }

@@ -2,6 +2,7 @@
 
 use super::UnboundedCheck;
 use super::classes::{ValueClasses, insert_sorted};
+use super::place_id::{PlaceId, PlaceRange};
 use super::places::ValueSort;
 use super::plan::SearchPlan;
 use super::search::{ArrangementSearch, ReachedArrangement, SearchBreak};
@@ -112,19 +113,19 @@ impl UnboundedCheck<'_> {
 
 impl ValueClasses<'_> {
     /// Lists the names of some places.
-    pub(super) fn names(&self, is_listed: &dyn Fn(usize) -> bool) -> String {
+    pub(super) fn names(&self, is_listed: &dyn Fn(PlaceId) -> bool) -> String {
         let mut names = Vec::new();
-        for (index, place) in self.places.all.iter().enumerate() {
-            if is_listed(index) {
-                names.push(format!("`{}`", place.name));
+        for place in self.places.all.ids().iter() {
+            if is_listed(place) {
+                names.push(format!("`{}`", self.places.all[place].name));
             }
         }
         names.join(", ")
     }
 
     /// Returns true for the places of the entities that have rows in a search, and of the commands on them.
-    fn takes_part(&self, plan: &SearchPlan, place: usize) -> bool {
-        let owner = |owners: &[std::ops::Range<usize>]| owners.iter().position(|places| places.contains(&place));
+    fn takes_part(&self, plan: &SearchPlan, place: PlaceId) -> bool {
+        let owner = |owners: &[PlaceRange]| owners.iter().position(|places| places.contains(place));
         let addressed = owner(&self.places.commands).map(|command| self.places.system.commands[command].entity.0);
         owner(&self.places.entities).or(addressed).is_some_and(|entity| plan.rows[entity] > 0)
     }
@@ -152,11 +153,11 @@ impl ValueClasses<'_> {
 
     /// Names the fields that take the most values.
     fn causes(&self, reached: &[ReachedArrangement]) -> String {
-        let mut values = vec![Vec::new(); self.index.len()];
+        let mut values = self.index.with_each(|_| Vec::new());
         for arrangement in &reached[reached.len().saturating_sub(10_000)..] {
             self.visit(&arrangement.rows, &mut |place, value| insert_sorted(&mut values[place], value.clone()));
         }
-        let most = values.iter().map(Vec::len).max().unwrap_or(0);
+        let most = values.values().map(Vec::len).max().unwrap_or(0);
         let names = self.names(&|place| values[place].len() > (most / 4).max(1));
         if names.is_empty() { names } else { format!("; the arrangements differ most in {names}") }
     }

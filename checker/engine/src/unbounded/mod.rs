@@ -6,7 +6,7 @@
 //! | modules | job |
 //! |---|---|
 //! | `lists` | refuse declarations that look into lists |
-//! | `places`, `usage`, `classes` | find the distinctions between values that the declaration makes |
+//! | `places`, `place_id`, `usage`, `classes` | find the distinctions between values that the declaration makes |
 //! | `cutoff`, `plan` | find the number of rows that each rule needs |
 //! | `arrangement`, `search`, `evidence` | explore one representative of each arrangement |
 //! | `concrete`, `replay` | turn a path into a real one, and execute it |
@@ -19,6 +19,7 @@ mod concrete;
 mod cutoff;
 mod evidence;
 mod lists;
+mod place_id;
 mod places;
 mod plan;
 mod replay;

@@ -1,10 +1,10 @@
 //! The places at which values occur: keys, fields, inputs and payloads, with records taken apart.
 
 use super::lists::NEEDS_A_BOUND;
+use super::place_id::{PerPlace, PlaceId, PlaceRange};
 use jiff::Timestamp;
 use selvedge_spec::interpret::{Row, Value};
 use selvedge_spec::ir::{CommandId, EntityId, Field, FieldId, Path, Root, Slot, StateId, Step, System, Type, TypeKind};
-use std::ops::Range;
 
 /// The most places that a declaration may have. Nested records can double their number with each level.
 pub(super) const MAX_PLACES: usize = 10_000;
@@ -46,18 +46,18 @@ pub(super) struct ValuePlace {
     pub(super) range: (i128, i128),
     pub(super) optional: bool,
     /// The record of which this is a field.
-    pub(super) parent: Option<usize>,
-    /// The index after this place and all its fields.
-    pub(super) end: usize,
+    pub(super) parent: Option<PlaceId>,
+    /// The place after this one and all its fields.
+    pub(super) end: PlaceId,
 }
 
 /// All places of a system. The fields of a record follow it, and the key of an entity precedes its fields.
 pub(super) struct ValuePlaces<'a> {
     pub(super) system: &'a System,
-    pub(super) all: Vec<ValuePlace>,
-    pub(super) entities: Vec<Range<usize>>,
-    pub(super) commands: Vec<Range<usize>>,
-    pub(super) events: Vec<Range<usize>>,
+    pub(super) all: PerPlace<ValuePlace>,
+    pub(super) entities: Vec<PlaceRange>,
+    pub(super) commands: Vec<PlaceRange>,
+    pub(super) events: Vec<PlaceRange>,
 }
 
 /// The meaning of the roots of paths. A checked condition uses only those that its position gives it.
@@ -95,11 +95,11 @@ impl<'a> ValuePlaces<'a> {
     /// Lists the places; `None` if there are more than [`MAX_PLACES`].
     pub(super) fn new(system: &'a System) -> Option<Self> {
         let mut places =
-            Self { system, all: Vec::new(), entities: Vec::new(), commands: Vec::new(), events: Vec::new() };
+            Self { system, all: PerPlace::new(), entities: Vec::new(), commands: Vec::new(), events: Vec::new() };
         for entity in &system.entities {
             let key = places.add(entity.name.as_str(), std::slice::from_ref(&entity.key), None)?;
             let fields = places.add(entity.name.as_str(), &entity.fields, None)?;
-            places.entities.push(key.start..fields.end);
+            places.entities.push(PlaceRange { start: key.start, end: fields.end });
         }
         for command in &system.commands {
             let inputs = places.add(command.name.as_str(), &command.inputs, None)?;
@@ -112,50 +112,56 @@ impl<'a> ValuePlaces<'a> {
         Some(places)
     }
 
-    fn add(&mut self, owner: &str, fields: &[Field], parent: Option<usize>) -> Option<Range<usize>> {
-        let start = self.all.len();
+    fn add(&mut self, owner: &str, fields: &[Field], parent: Option<PlaceId>) -> Option<PlaceRange> {
+        let start = self.all.ids().end;
         for Field { name, ty, optional, .. } in fields {
-            let (index, name) = (self.all.len(), format!("{owner}.{name}"));
-            if index == MAX_PLACES {
+            let id = self.all.ids().end;
+            let name = format!("{owner}.{name}");
+            if self.all.ids().len() == MAX_PLACES {
                 return None;
             }
             let (sort, range) = sort_of(self.system, ty);
             let optional = *optional;
-            self.all.push(ValuePlace { name: name.clone(), ty: ty.clone(), sort, range, optional, parent, end: 0 });
+            self.all.push(ValuePlace { name: name.clone(), ty: ty.clone(), sort, range, optional, parent, end: id });
             if let Some(TypeKind::Record(inner)) = self.system.underlying_kind(ty) {
-                self.add(&name, inner, Some(index))?;
+                self.add(&name, inner, Some(id))?;
             }
-            self.all[index].end = self.all.len();
+            self.all[id].end = self.all.ids().end;
         }
-        Some(start..self.all.len())
+        Some(PlaceRange { start, end: self.all.ids().end })
     }
 
     /// Returns the place of the field that is `index` fields after the one at `first`.
-    pub(super) fn sibling(&self, first: usize, index: usize) -> usize {
+    pub(super) fn sibling(&self, first: PlaceId, index: usize) -> PlaceId {
         (0..index).fold(first, |place, _| self.all[place].end)
     }
 
-    /// Returns a place together with those of its fields.
-    pub(super) fn with_fields(&self, place: usize) -> Range<usize> {
-        place..self.all[place].end
+    /// Returns the place of a field of the record at a place.
+    pub(super) fn record_field(&self, record: PlaceId, index: usize) -> PlaceId {
+        self.sibling(record.plus(1), index)
     }
 
-    pub(super) fn key(&self, entity: EntityId) -> usize {
+    /// Returns a place together with those of its fields.
+    pub(super) fn with_fields(&self, place: PlaceId) -> PlaceRange {
+        PlaceRange { start: place, end: self.all[place].end }
+    }
+
+    pub(super) fn key(&self, entity: EntityId) -> PlaceId {
         self.entities[entity.0].start
     }
 
-    pub(super) fn field(&self, entity: EntityId, field: FieldId) -> usize {
+    pub(super) fn field(&self, entity: EntityId, field: FieldId) -> PlaceId {
         self.sibling(self.key(entity), field.0 + 1)
     }
 
-    pub(super) fn input(&self, command: CommandId, index: usize) -> usize {
+    pub(super) fn input(&self, command: CommandId, index: usize) -> PlaceId {
         self.sibling(self.commands[command.0].start, index)
     }
 
     /// Returns the place at which a path ends; `None` for the state of a row.
-    pub(super) fn of_path(&self, path: &Path, roots: &PathRoots) -> Option<usize> {
+    pub(super) fn of_path(&self, path: &Path, roots: &PathRoots) -> Option<PlaceId> {
         let entity = roots.entity_of(&path.root);
-        let mut place = 0;
+        let mut place = self.key(entity);
         for step in &path.steps {
             place = match *step {
                 Step::Slot(Slot::State) => return None,
@@ -163,7 +169,7 @@ impl<'a> ValuePlaces<'a> {
                 Step::Slot(Slot::Field(field)) => self.field(entity, field),
                 Step::Element => unreachable!("{NEEDS_A_BOUND}"),
                 Step::Input(index) => self.input(roots.command, index),
-                Step::Field(index) => self.sibling(place + 1, index),
+                Step::Field(index) => self.record_field(place, index),
             };
         }
         Some(place)
@@ -177,7 +183,7 @@ impl<'a> ValuePlaces<'a> {
         flat
     }
 
-    fn append(&self, first: usize, values: &[Option<Value>], flat: &mut FlatValues) {
+    fn append(&self, first: PlaceId, values: &[Option<Value>], flat: &mut FlatValues) {
         for value in values {
             match value {
                 Some(Value::Record(fields)) => {
@@ -185,23 +191,25 @@ impl<'a> ValuePlaces<'a> {
                     self.append(first, fields, flat);
                 }
                 Some(_) => flat.push(value.clone()),
-                None => flat.resize(self.all[first + flat.len()].end - first, None),
+                None => flat.resize(self.all[first.plus(flat.len())].end.offset_from(first), None),
             }
         }
     }
 
     /// Puts the records together again. `first` is the place of the first value.
-    pub(super) fn nest(&self, first: usize, flat: &[Option<Value>]) -> Vec<Option<Value>> {
-        let (mut values, mut at) = (Vec::new(), 0);
+    pub(super) fn nest(&self, first: PlaceId, flat: &[Option<Value>]) -> Vec<Option<Value>> {
+        let mut values = Vec::new();
+        let mut at = 0;
         while at < flat.len() {
-            let place = &self.all[first + at];
+            let place = &self.all[first.plus(at)];
+            let end = place.end.offset_from(first);
             values.push(match &flat[at] {
                 Some(_) if place.sort == ValueSort::Record => {
-                    Some(Value::Record(self.nest(first + at + 1, &flat[at + 1..place.end - first]).into()))
+                    Some(Value::Record(self.nest(first.plus(at + 1), &flat[at + 1..end]).into()))
                 }
                 value => value.clone(),
             });
-            at = place.end - first;
+            at = end;
         }
         values
     }
@@ -213,7 +221,7 @@ impl<'a> ValuePlaces<'a> {
     }
 
     /// Returns a simple value for a place. Different seeds give different values while the type has enough of them.
-    pub(super) fn example(&self, place: usize, seed: usize) -> Value {
+    pub(super) fn example(&self, place: PlaceId, seed: usize) -> Value {
         example(self.system, &self.all[place].ty, seed, false)
     }
 }

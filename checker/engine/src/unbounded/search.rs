@@ -124,9 +124,9 @@ impl<'s> ArrangementSearch<'s, '_> {
                 continue;
             }
             let Some(inputs) = self.classes.inputs(CommandId(index), rows) else {
-                let places = &self.classes.places.commands[index];
+                let places = self.classes.places.commands[index];
                 let names =
-                    self.classes.names(&|place| places.contains(&place) && !self.classes.of(place).ignores_presence);
+                    self.classes.names(&|place| places.contains(place) && !self.classes.of(place).ignores_presence);
                 return Err(SearchBreak::Failed(format!("there are too many combinations of {names}")));
             };
             for input in inputs {

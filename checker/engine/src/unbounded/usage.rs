@@ -2,9 +2,13 @@
 //!
 //! Two places belong to one class if the declaration compares them or copies between them. The search distinguishes
 //! only what this analysis reports, so every operation of the interpreter has to appear here.
+//!
+//! Joining too many places, or marking a use as too demanding, only makes the search larger. Missing one is unsound.
 
 use super::lists::NEEDS_A_BOUND;
+use super::place_id::{PerPlace, PlaceId};
 use super::places::{PathRoots, ValuePlaces};
+use super::plan::SearchPlan;
 use crate::rules::Builtin;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{
@@ -25,30 +29,30 @@ pub(super) enum ValueUse {
 /// The operations on each place, and the classes as a union-find structure.
 pub(super) struct PlaceUsage<'a> {
     places: &'a ValuePlaces<'a>,
-    leaders: Vec<usize>,
-    pub(super) uses: Vec<ValueUse>,
-    pub(super) constants: Vec<Vec<Value>>,
+    leaders: PerPlace<PlaceId>,
+    pub(super) uses: PerPlace<ValueUse>,
+    pub(super) constants: PerPlace<Vec<Value>>,
     /// For each place, true if anything depends on its presence.
-    pub(super) tests_presence: Vec<bool>,
+    pub(super) tests_presence: PerPlace<bool>,
 }
 
 /// The places and constants that meet in one comparison or assignment.
 struct Operands {
-    places: Vec<usize>,
+    places: Vec<PlaceId>,
     constants: Vec<Value>,
     usage: ValueUse,
 }
 
 impl<'a> PlaceUsage<'a> {
-    /// Analyses the commands, the views and these rules, and the built-in rules if `builtin` is true.
-    pub(super) fn new(places: &'a ValuePlaces<'a>, rules: &[Rule], builtin: bool) -> Self {
-        let (system, count) = (places.system, places.all.len());
+    /// Analyses the commands, the views and these rules, and the built-in rules if the plan has them.
+    pub(super) fn new(places: &'a ValuePlaces<'a>, rules: &[Rule], plan: &SearchPlan) -> Self {
+        let system = places.system;
         let mut usage = Self {
             places,
-            leaders: (0..count).collect(),
-            uses: vec![ValueUse::Copied; count],
-            constants: vec![Vec::new(); count],
-            tests_presence: vec![false; count],
+            leaders: places.all.with_each(|place| place),
+            uses: places.all.with_each(|_| ValueUse::Copied),
+            constants: places.all.with_each(|_| Vec::new()),
+            tests_presence: places.all.with_each(|_| false),
         };
         for (index, command) in system.commands.iter().enumerate() {
             usage.join(places.key(command.entity), places.input(CommandId(index), command.key_input));
@@ -72,8 +76,9 @@ impl<'a> PlaceUsage<'a> {
         }
         for (index, entity) in system.entities.iter().enumerate() {
             let key = places.key(EntityId(index));
+            // Finding a row compares keys, although no guard says so.
             usage.mark(key, ValueUse::Equated);
-            if builtin {
+            if plan.builtin {
                 for facts in entity.facts.iter().flatten() {
                     usage.facts(places.sibling(key, 1), &facts.fields);
                 }
@@ -84,7 +89,7 @@ impl<'a> PlaceUsage<'a> {
     }
 
     /// Returns the first place of a place's class.
-    pub(super) fn leader(&self, mut place: usize) -> usize {
+    pub(super) fn leader(&self, mut place: PlaceId) -> PlaceId {
         while self.leaders[place] != place {
             place = self.leaders[place];
         }
@@ -92,15 +97,16 @@ impl<'a> PlaceUsage<'a> {
     }
 
     /// Unites the classes of two places, and those of their fields.
-    fn join(&mut self, one: usize, other: usize) {
+    fn join(&mut self, one: PlaceId, other: PlaceId) {
         for offset in 0..self.places.with_fields(one).len() {
-            let (one, other) = (self.leader(one + offset), self.leader(other + offset));
+            let one = self.leader(one.plus(offset));
+            let other = self.leader(other.plus(offset));
             self.leaders[one.max(other)] = one.min(other);
         }
     }
 
-    fn mark(&mut self, place: usize, usage: ValueUse) {
-        for place in self.places.with_fields(place) {
+    fn mark(&mut self, place: PlaceId, usage: ValueUse) {
+        for place in self.places.with_fields(place).iter() {
             self.uses[place] = self.uses[place].max(usage);
         }
     }
@@ -137,13 +143,13 @@ impl<'a> PlaceUsage<'a> {
         }
     }
 
-    fn copy(&mut self, target: Option<usize>, source: &ValueExpr, roots: &PathRoots) {
+    fn copy(&mut self, target: Option<PlaceId>, source: &ValueExpr, roots: &PathRoots) {
         let operand = match source {
             ValueExpr::List(..) => unreachable!("{NEEDS_A_BOUND}"),
             ValueExpr::Absent => return,
             ValueExpr::Record(_, fields) => {
                 for (index, field) in fields.iter().enumerate() {
-                    self.copy(target.map(|record| self.places.sibling(record + 1, index)), field, roots);
+                    self.copy(target.map(|record| self.places.record_field(record, index)), field, roots);
                 }
                 return;
             }
@@ -191,7 +197,7 @@ impl<'a> PlaceUsage<'a> {
     }
 
     /// Puts a place and everything that some operands read into one class.
-    fn relate(&mut self, place: Option<usize>, operands: &[&Expr], usage: ValueUse, roots: &PathRoots) {
+    fn relate(&mut self, place: Option<PlaceId>, operands: &[&Expr], usage: ValueUse, roots: &PathRoots) {
         let mut found = Operands { places: place.as_slice().to_vec(), constants: Vec::new(), usage };
         for operand in operands {
             self.operand(operand, roots, &mut found);
@@ -212,12 +218,14 @@ impl<'a> PlaceUsage<'a> {
             }
             Expr::Path(path) => found.places.extend(self.path(path, roots)),
             Expr::Arithmetic(operator, left, right) => {
+                // A minimum is one of its operands, and their order decides which. Other results are new numbers.
                 let selects = matches!(operator, Arithmetic::Min | Arithmetic::Max);
                 found.usage = found.usage.max(if selects { ValueUse::Ordered } else { ValueUse::Exact });
                 self.operand(left, roots, found);
                 self.operand(right, roots, found);
             }
             Expr::Count(rows) | Expr::Sum(_, rows) => {
+                // The result is a new number, and renaming values does not rename it.
                 found.usage = ValueUse::Exact;
                 self.condition(&rows.condition, &roots.bind(rows.entity));
                 if let Expr::Sum(path, _) = operand {
@@ -228,7 +236,7 @@ impl<'a> PlaceUsage<'a> {
         }
     }
 
-    fn path(&mut self, path: &Path, roots: &PathRoots) -> Option<usize> {
+    fn path(&mut self, path: &Path, roots: &PathRoots) -> Option<PlaceId> {
         self.root(&path.root, roots);
         self.places.of_path(path, roots)
     }
@@ -241,12 +249,12 @@ impl<'a> PlaceUsage<'a> {
     }
 
     /// Records the presence that `facts_hold` tests. Facts about values follow from constants that are recorded anyway.
-    fn facts(&mut self, first: usize, facts: &[Fact]) {
+    fn facts(&mut self, first: PlaceId, facts: &[Fact]) {
         for (index, fact) in facts.iter().enumerate() {
             let place = self.places.sibling(first, index);
             self.tests_presence[place] |= self.places.all[place].optional && fact.presence != Presence::Either;
             if let Known::Record(fields) = &fact.value {
-                self.facts(place + 1, fields);
+                self.facts(place.plus(1), fields);
             }
         }
     }

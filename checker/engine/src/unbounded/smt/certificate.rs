@@ -1,6 +1,6 @@
 //! Writes the arrangements of one row as an inductive invariant, with the questions that confirm it.
 
-use super::formula::TermScope;
+use super::formula::{Moment, TermScope};
 use super::script::{RowFunction, SmtScript};
 use super::{and, has_value, integer, question};
 use crate::unbounded::UnboundedCheck;
@@ -44,17 +44,17 @@ impl UnboundedCheck<'_> {
 
     fn ask_questions(&self, script: &mut SmtScript<'_>, entity: EntityId, rules: &[&Rule], with_facts: bool) {
         let (system, key) = (self.places.system, script.named[entity.0][0].clone());
-        let invariant = script.invariant(entity, false);
-        let absent = has_value(script.read(entity, RowFunction::Exists, &key, false), false);
+        let invariant = script.invariant(entity, Moment::Before);
+        let absent = has_value(script.read(entity, RowFunction::Exists, &key, Moment::Before), false);
         script.refute(&and(&[absent, has_value(invariant.clone(), false)]), "the first world is outside the invariant");
         script.assert(&invariant);
         if with_facts {
-            let broken = script.facts(entity, false, false);
+            let broken = script.facts(entity, false, Moment::Before);
             script.refute(&broken, "a world of the invariant breaks facts_hold");
         }
         for rule in rules {
             if let RuleBody::World(body) = &rule.body {
-                let broken = script.condition(body, rule.kind != RuleKind::Always, &TermScope::world(false));
+                let broken = script.condition(body, rule.kind != RuleKind::Always, &TermScope::world(Moment::Before));
                 script.refute(&broken, &format!("a world of the invariant breaks {}", rule.name));
             }
         }
@@ -68,8 +68,13 @@ impl UnboundedCheck<'_> {
                 if self.is_reached((id, outcome)) && !system.relates_rows() {
                     step.text += &question("sat", &format!("{name} answers"));
                 }
-                let leaves = has_value(step.invariant(entity, true), false);
+                let leaves = has_value(step.invariant(entity, Moment::After), false);
                 step.refute(&leaves, &format!("{name} leaves the invariant"));
+                // The script assumes the types, and only a computed number could leave them.
+                if system.computes_numbers() {
+                    let broken = step.breaks_types(entity);
+                    step.refute(&broken, &format!("{name} leaves the types"));
+                }
                 for rule in rules {
                     if let Some(broken) = step.breaks(rule, outcome, &scope) {
                         step.refute(&broken, &format!("{name} breaks {}", rule.name));
@@ -98,9 +103,9 @@ impl SmtScript<'_> {
     }
 
     /// Applies the invariant to the only row.
-    fn invariant(&mut self, entity: EntityId, after: bool) -> String {
+    fn invariant(&mut self, entity: EntityId, moment: Moment) -> String {
         let key = self.named[entity.0][0].clone();
-        let arguments: Vec<_> = self.parameters(entity).iter().map(|it| self.read(entity, *it, &key, after)).collect();
+        let arguments: Vec<_> = self.parameters(entity).iter().map(|it| self.read(entity, *it, &key, moment)).collect();
         format!("(invariant {})", arguments.join(" "))
     }
 
@@ -125,11 +130,11 @@ impl SmtScript<'_> {
         let (entity, first) = (row.entity, self.places.key(row.entity));
         let mut parts = vec![format!("(= {} {})", self.parameter(entity, RowFunction::State), row.state.0)];
         let mut earlier: Vec<(usize, &Value, String)> = Vec::new();
-        for (at, value) in (first..).zip(&row.values) {
+        for (at, value) in first.onwards().zip(&row.values) {
             let (place, class) = (&self.places.all[at], classes.of(at));
             if place.optional
                 && !class.ignores_presence
-                && place.parent.is_none_or(|record| row.values[record - first].is_some())
+                && place.parent.is_none_or(|record| row.values[record.offset_from(first)].is_some())
             {
                 parts.push(has_value(self.parameter(entity, RowFunction::Has(at)), value.is_some()));
             }

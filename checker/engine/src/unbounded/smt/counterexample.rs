@@ -1,12 +1,14 @@
 //! Finds a small world from which one step breaks a rule: a counterexample to induction.
 
 use super::apply;
+use super::formula::Moment;
 use super::induction::{FailedInduction, InductiveClaim};
 use super::script::{RowFunction, SmtScript};
 use super::solver::SmtSolver;
 use crate::report::{FirstRowReport, describe_path, first_rows_text};
 use crate::state_graph::{Action, Delivery, PathStep};
 use crate::unbounded::UnboundedCheck;
+use crate::unbounded::place_id::PlaceId;
 use crate::unbounded::places::{FlatValues, PRESENT, ValuePlaces, ValueSort};
 use selvedge_spec::interpret::{Input, Value, World};
 use selvedge_spec::ir::{CommandId, EntityId, OutcomeId, StateId};
@@ -31,7 +33,10 @@ impl<'a> UnboundedCheck<'a> {
         let mut counted = Vec::new();
         for (entity, keys) in script.named.clone().iter().enumerate() {
             for key in keys {
-                counted.push(format!("(ite {} 1 0)", script.read(EntityId(entity), RowFunction::Exists, key, false)));
+                counted.push(format!(
+                    "(ite {} 1 0)",
+                    script.read(EntityId(entity), RowFunction::Exists, key, Moment::Before)
+                ));
             }
         }
         let mut smallest = None;
@@ -92,12 +97,11 @@ impl SolverModel<'_, '_, '_> {
         for (index, keys) in self.script.named.clone().iter().enumerate() {
             let entity = EntityId(index);
             for key in keys {
-                let mut read = |function| self.script.read(entity, function, key, false);
+                let mut read = |function| self.script.read(entity, function, key, Moment::Before);
                 if self.solver.evaluate(&read(RowFunction::Exists))? == 1 {
                     let state = StateId(self.solver.evaluate(&read(RowFunction::State))?.try_into().ok()?);
-                    let terms = places.entities[index]
-                        .clone()
-                        .map(|at| (read(RowFunction::Has(at)), read(RowFunction::At(at))));
+                    let terms =
+                        places.entities[index].iter().map(|at| (read(RowFunction::Has(at)), read(RowFunction::At(at))));
                     let terms: Vec<_> = terms.collect();
                     world.put(entity, places.row(entity, state, &self.values(places.key(entity), &terms)?));
                 }
@@ -108,22 +112,22 @@ impl SolverModel<'_, '_, '_> {
 
     fn input(&mut self, command: CommandId) -> Option<Input> {
         let places = self.script.places;
-        let inputs = &places.commands[command.0];
-        let terms: Vec<_> = inputs.clone().map(|place| self.script.input(place)).collect();
+        let inputs = places.commands[command.0];
+        let terms: Vec<_> = inputs.iter().map(|place| self.script.input(place)).collect();
         Some(Input(places.nest(inputs.start, &self.values(inputs.start, &terms)?)))
     }
 
     /// Evaluates the presence and the value of consecutive places.
-    fn values(&mut self, first: usize, terms: &[(String, String)]) -> Option<FlatValues> {
+    fn values(&mut self, first: PlaceId, terms: &[(String, String)]) -> Option<FlatValues> {
         let mut values = Vec::new();
-        for (place, (has, value)) in (first..).zip(terms) {
+        for (place, (has, value)) in first.onwards().zip(terms) {
             let number = self.solver.evaluate(value)?;
             values.push(if self.solver.evaluate(has)? == 1 { Some(self.value(place, number)?) } else { None });
         }
         Some(values)
     }
 
-    fn value(&mut self, place: usize, number: i128) -> Option<Value> {
+    fn value(&mut self, place: PlaceId, number: i128) -> Option<Value> {
         let (places, strings) = (self.script.places, &self.script.strings);
         match places.all[place].sort {
             ValueSort::Record => Some(PRESENT),

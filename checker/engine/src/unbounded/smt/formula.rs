@@ -4,9 +4,32 @@
 //! is a proof. The converse fails only for counts and sums over any number of rows.
 
 use super::script::{RowFunction, SmtScript, is_among};
-use super::{and, apply, between, has_value, integer, or};
+use super::{and, apply, has_value, integer, or};
 use crate::unbounded::places::PathRoots;
-use selvedge_spec::ir::{Arithmetic, Comparison, EntityId, Expr, Fact, Known, Path, Presence, Root, Rows};
+use selvedge_spec::ir::{Arithmetic, Comparison, EntityId, Expr, Path, Root, Rows};
+
+/// One of the two worlds of a step.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Moment {
+    Before,
+    After,
+}
+
+/// The rows of which a formula is claimed.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Quantifier {
+    All,
+    /// All rows whose keys the script has named so far. That follows from [`Quantifier::All`], and needs no variable.
+    AllNamed,
+    Some,
+}
+
+impl Quantifier {
+    /// Returns the quantifier with which to state that a claim about all rows has a value.
+    pub(super) fn of_universal(value: bool) -> Self {
+        if value { Self::All } else { Self::Some }
+    }
+}
 
 /// The terms for the rows that a condition can read.
 #[derive(Clone)]
@@ -16,13 +39,13 @@ pub(super) struct TermScope {
     pub(super) key: String,
     /// The keys of the bound rows.
     pub(super) keys: Vec<String>,
-    /// True if the condition reads the world after the step.
-    pub(super) after: bool,
+    /// The world that the condition reads.
+    pub(super) moment: Moment,
 }
 
 impl TermScope {
-    pub(super) fn world(after: bool) -> Self {
-        Self { roots: PathRoots::new(None, None), key: String::new(), keys: Vec::new(), after }
+    pub(super) fn world(moment: Moment) -> Self {
+        Self { roots: PathRoots::new(None, None), key: String::new(), keys: Vec::new(), moment }
     }
 
     pub(super) fn bind(&self, entity: EntityId, key: &str) -> Self {
@@ -33,7 +56,11 @@ impl TermScope {
 }
 
 impl SmtScript<'_> {
-    /// States that a condition has a value. Outside the scope of a variable, the result must not be negated.
+    /// States that a condition has a value.
+    ///
+    /// Negations are pushed down to the atoms, so each quantifier stands under none. Only there is it sound to weaken
+    /// it, or to replace its variable by a constant. Outside the scope of a variable, the result must therefore not be
+    /// negated.
     pub(super) fn condition(&mut self, condition: &Expr, value: bool, scope: &TermScope) -> String {
         let combine = |both, parts: &[String]| if both { and(parts) } else { or(parts) };
         match condition {
@@ -48,23 +75,31 @@ impl SmtScript<'_> {
             Expr::Quantified { all, entity, body } => {
                 let mut has_sum = false;
                 body.visit(&mut |part| has_sum |= matches!(part, Expr::Count(_) | Expr::Sum(..)));
-                self.quantify(*entity, *all == value, scope.after, has_sum, &|script, key| {
+                let quantifier = match Quantifier::of_universal(*all == value) {
+                    // A sum is a constant of the script, so it cannot depend on a variable.
+                    Quantifier::All if has_sum && self.depth == 0 => Quantifier::AllNamed,
+                    quantifier => quantifier,
+                };
+                self.quantify(*entity, quantifier, scope.moment, &|script, key| {
                     script.condition(body, value, &scope.bind(*entity, key))
                 })
             }
-            Expr::Unique(path, rows) => self.quantify(rows.entity, value, scope.after, false, &|script, one| {
-                script.quantify(rows.entity, value, scope.after, false, &|script, other| {
-                    let (first, second) = (scope.bind(rows.entity, one), scope.bind(rows.entity, other));
-                    let equal = format!("(= {} {})", script.scalar(path, &first), script.scalar(path, &second));
-                    let parts = [
-                        has_value(format!("(= {one} {other})"), value),
-                        script.condition(&rows.condition, !value, &first),
-                        script.condition(&rows.condition, !value, &second),
-                        has_value(equal, !value),
-                    ];
-                    combine(!value, &parts)
+            Expr::Unique(path, rows) => {
+                self.quantify(rows.entity, Quantifier::of_universal(value), scope.moment, &|script, one| {
+                    script.quantify(rows.entity, Quantifier::of_universal(value), scope.moment, &|script, other| {
+                        let first = scope.bind(rows.entity, one);
+                        let second = scope.bind(rows.entity, other);
+                        let equal = format!("(= {} {})", script.scalar(path, &first), script.scalar(path, &second));
+                        let parts = [
+                            has_value(format!("(= {one} {other})"), value),
+                            script.condition(&rows.condition, !value, &first),
+                            script.condition(&rows.condition, !value, &second),
+                            has_value(equal, !value),
+                        ];
+                        combine(!value, &parts)
+                    })
                 })
-            }),
+            }
             atom => has_value(self.atom(atom, scope), value),
         }
     }
@@ -96,25 +131,26 @@ impl SmtScript<'_> {
         String::new()
     }
 
-    /// States that `all` rows, or some row, satisfy a formula. A sum cannot depend on a variable, so a formula that
-    /// `has_sum` is stated only for the named keys, which is weaker.
+    /// States that all rows of an entity, or some row, satisfy a formula about their key.
     pub(super) fn quantify(
         &mut self,
         entity: EntityId,
-        all: bool,
-        after: bool,
-        has_sum: bool,
+        quantifier: Quantifier,
+        moment: Moment,
         body: &dyn Fn(&mut Self, &str) -> String,
     ) -> String {
+        let all = quantifier != Quantifier::Some;
         let instance = |script: &mut Self, key: &str| {
-            let exists = script.read(entity, RowFunction::Exists, key, after);
+            let exists = script.read(entity, RowFunction::Exists, key, moment);
             format!("({} {exists} {})", if all { "=>" } else { "and" }, body(script, key))
         };
-        if self.is_finite || all && has_sum && self.depth == 0 {
-            self.reads_changes |= after;
+        if self.is_finite || quantifier == Quantifier::AllNamed {
+            // There may be no instance that would note the reading.
+            self.reads_changes |= moment == Moment::After;
             let parts: Vec<_> = self.named[entity.0].clone().iter().map(|key| instance(self, key)).collect();
             return if all { and(&parts) } else { or(&parts) };
         }
+        // Outside all variables, the witness depends on nothing, so a new constant can name it (Skolemisation).
         if !all && self.depth == 0 {
             let key = self.constant();
             self.name_key(entity, &key);
@@ -138,6 +174,7 @@ impl SmtScript<'_> {
                 match operator {
                     Arithmetic::Min => select("<", left, right),
                     Arithmetic::Max => select(">", left, right),
+                    // Divisors are positive constants, for which SMT-LIB rounds down as the interpreter does.
                     Arithmetic::Div => format!("(div {left} {right})"),
                     Arithmetic::Rem => format!("(mod {left} {right})"),
                     Arithmetic::Add | Arithmetic::Sub | Arithmetic::Mul => {
@@ -163,27 +200,27 @@ impl SmtScript<'_> {
 
     /// Returns the presence and the value at the place that is `offset` places after the end of a path.
     pub(super) fn path(&mut self, path: &Path, offset: usize, scope: &TermScope) -> (String, String) {
-        match (&path.root, self.places.of_path(path, &scope.roots).map(|place| place + offset)) {
+        match (&path.root, self.places.of_path(path, &scope.roots).map(|place| place.plus(offset))) {
             (Root::Key(_, key), _) => (and(&[]), self.operand(key, scope)),
             (root, None) => (and(&[]), self.at_root(root, RowFunction::State, scope)),
             (Root::Input, Some(place)) => self.input(place),
             (root, Some(place)) => {
-                let (entity, key, after) = self.row(root, scope);
+                let (entity, key, moment) = self.row(root, scope);
                 (
-                    self.read(entity, RowFunction::Has(place), &key, after),
-                    self.read(entity, RowFunction::At(place), &key, after),
+                    self.read(entity, RowFunction::Has(place), &key, moment),
+                    self.read(entity, RowFunction::At(place), &key, moment),
                 )
             }
         }
     }
 
     fn at_root(&mut self, root: &Root, function: RowFunction, scope: &TermScope) -> String {
-        let (entity, key, after) = self.row(root, scope);
-        self.read(entity, function, &key, after)
+        let (entity, key, moment) = self.row(root, scope);
+        self.read(entity, function, &key, moment)
     }
 
-    /// Returns the entity and the key of a row, and true if it is read after the step.
-    fn row(&mut self, root: &Root, scope: &TermScope) -> (EntityId, String, bool) {
+    /// Returns the entity and the key of a row, and the world in which it is read.
+    fn row(&mut self, root: &Root, scope: &TermScope) -> (EntityId, String, Moment) {
         let entity = scope.roots.entity_of(root);
         let key = match root {
             Root::Basis => self.refuse("`basis`"),
@@ -194,7 +231,7 @@ impl SmtScript<'_> {
             }
         };
         self.name_key(entity, &key);
-        (entity, key, scope.after && *root != Root::Before)
+        (entity, key, if *root == Root::Before { Moment::Before } else { scope.moment })
     }
 
     /// Encodes a sum, or a count if there is no path. Over any number of rows it is a constant, which
@@ -203,7 +240,7 @@ impl SmtScript<'_> {
         let term = |script: &mut Self, key: &str| {
             let inner = scope.bind(rows.entity, key);
             script.depth += 1;
-            let exists = script.read(rows.entity, RowFunction::Exists, key, scope.after);
+            let exists = script.read(rows.entity, RowFunction::Exists, key, scope.moment);
             let counts = and(&[exists, script.condition(&rows.condition, true, &inner)]);
             let value = path.map_or_else(|| integer(1), |path| script.scalar(path, &inner));
             script.depth -= 1;
@@ -221,6 +258,10 @@ impl SmtScript<'_> {
         if index == self.sums.len() {
             self.text += &format!("(define-fun term{index} ((k0 Int)) Int {})\n", sum.1);
             self.text += &format!("(declare-const sum{index} Int)\n(declare-const rest{index} Int)\n");
+            if path.is_none() {
+                // No real world has more rows.
+                self.assert(&format!("(<= sum{index} {})", i64::MAX));
+            }
             self.sums.push(sum);
         }
         format!("sum{index}")
@@ -228,11 +269,15 @@ impl SmtScript<'_> {
 
     /// Asserts laws of finite sums. Each sum is the terms of the named keys plus a rest. One rest exceeds another, or
     /// differs from zero, only if the term of some other key does. Without negative terms, no term exceeds its rest.
+    ///
+    /// Each law is true of any world with finitely many rows, so it excludes no real one. The laws do not determine a
+    /// sum, so a model may be no real world.
     pub(super) fn relate_sums(&mut self) {
         let entities: Vec<EntityId> = self.sums.iter().map(|sum| sum.0).collect();
         for (one, entity) in entities.iter().enumerate() {
             let named = self.named[entity.0].clone();
             let mut terms = vec![format!("rest{one}")];
+            // Two terms can name the same key, whose row counts once.
             for (index, key) in named.iter().enumerate() {
                 terms.push(format!("(ite {} 0 (term{one} {key}))", is_among(key, &named[..index])));
             }
@@ -250,48 +295,5 @@ impl SmtScript<'_> {
                 });
             }
         }
-    }
-
-    /// States that all rows of an entity satisfy the facts of their states, or that one does not.
-    pub(super) fn facts(&mut self, entity: EntityId, value: bool, after: bool) -> String {
-        let first = self.places.sibling(self.places.key(entity), 1);
-        self.quantify(entity, value, after, false, &|script, key| {
-            let (state, mut cases) = (script.read(entity, RowFunction::State, key, after), Vec::new());
-            for (index, facts) in script.places.system.entity(entity).facts.iter().enumerate() {
-                if let Some(facts) = facts {
-                    cases.push(and(&[
-                        format!("(= {state} {index})"),
-                        script.fields((entity, key, after), first, &facts.fields),
-                    ]));
-                }
-            }
-            has_value(or(&cases), value)
-        })
-    }
-
-    fn fields(&mut self, row @ (entity, key, after): (EntityId, &str, bool), first: usize, facts: &[Fact]) -> String {
-        let mut parts = Vec::new();
-        for (index, fact) in facts.iter().enumerate() {
-            let place = self.places.sibling(first, index);
-            let has = self.read(entity, RowFunction::Has(place), key, after);
-            let value = self.read(entity, RowFunction::At(place), key, after);
-            let known = match &fact.value {
-                Known::Any => and(&[]),
-                Known::Bool(known) => format!("(= {value} {})", u8::from(*known)),
-                Known::Int(set) => or(&set
-                    .ranges
-                    .iter()
-                    .map(|&(low, high)| between(&value, (low.into(), high.into())))
-                    .collect::<Vec<_>>()),
-                Known::Enum(variants) => is_among(&value, &variants.iter().map(usize::to_string).collect::<Vec<_>>()),
-                Known::Record(fields) => self.fields(row, place + 1, fields),
-            };
-            parts.push(match fact.presence {
-                Presence::Absent => has_value(has, false),
-                Presence::Present => and(&[has, known]),
-                Presence::Either => format!("(=> {has} {known})"),
-            });
-        }
-        and(&parts)
     }
 }

@@ -1,14 +1,16 @@
 //! Proves safety rules by induction: they hold in the first worlds, and no step from a world in which they all hold
 //! breaks one.
 //!
-//! A claim that fails is dropped, and the others are proved again without it (the Houdini algorithm).
+//! A claim that fails is dropped, and the others are proved again without it (the Houdini algorithm). Nothing is
+//! assumed of a world but the claims: even that rows have their types is one of them. So a gap in the static analysis
+//! can cost a proof, but cannot produce one.
 
-use super::formula::TermScope;
+use super::formula::{Moment, TermScope};
 use super::question;
 use super::script::SmtScript;
 use super::solver::SmtSolver;
 use crate::rules::RuleId;
-use crate::rules::facts::contradiction;
+use crate::rules::facts::{contradiction, outside_type};
 use crate::unbounded::UnboundedCheck;
 use crate::unbounded::evidence::RuleEvidence;
 use selvedge_spec::interpret::{Scope, World};
@@ -28,19 +30,22 @@ pub(super) struct InductiveClaim<'a> {
 enum ClaimBody<'a> {
     /// The condition has this value in every world.
     World(Expr, bool),
+    /// The keys and values of an entity are within their types.
+    Types(EntityId),
     /// The facts of the static analysis hold for an entity.
     Facts(EntityId),
     Step(&'a Rule),
 }
 
 impl InductiveClaim<'_> {
-    /// States that the claim has a value in a world; `None` for a claim about steps.
-    fn encode(&self, script: &mut SmtScript<'_>, holds: bool, after: bool) -> Option<String> {
+    /// States that the claim holds before the step; `None` for a claim about steps.
+    fn assumption(&self, script: &mut SmtScript<'_>) -> Option<String> {
         match &self.body {
             ClaimBody::World(condition, value) => {
-                Some(script.condition(condition, *value == holds, &TermScope::world(after)))
+                Some(script.condition(condition, *value, &TermScope::world(Moment::Before)))
             }
-            ClaimBody::Facts(entity) => Some(script.facts(*entity, holds, after)),
+            ClaimBody::Types(entity) => Some(script.types(*entity)),
+            ClaimBody::Facts(entity) => Some(script.facts(*entity, true, Moment::Before)),
             ClaimBody::Step(_) => None,
         }
     }
@@ -50,6 +55,9 @@ impl InductiveClaim<'_> {
             ClaimBody::World(condition, value) => Scope::world(system, world).holds(condition).ok() == Some(*value),
             ClaimBody::Facts(entity) => {
                 world.rows(*entity).all(|row| contradiction(system.entity(*entity), row).is_none())
+            }
+            ClaimBody::Types(entity) => {
+                world.rows(*entity).all(|row| outside_type(system, system.entity(*entity), row).is_none())
             }
             ClaimBody::Step(_) => true,
         }
@@ -64,18 +72,23 @@ impl InductiveClaim<'_> {
         all: &[Self],
     ) -> Option<SmtScript<'s>> {
         let scope = script.step(step);
-        let broken = match self.body {
+        let broken = match &self.body {
+            ClaimBody::World(condition, value) => script.condition(condition, !value, &TermScope::world(Moment::After)),
+            ClaimBody::Types(entity) => script.breaks_types(*entity),
+            ClaimBody::Facts(entity) => script.facts(*entity, false, Moment::After),
             ClaimBody::Step(rule) => script.breaks(rule, step.1, &scope)?,
-            _ => self
-                .encode(&mut script, false, true)
-                .filter(|_| script.reads_changes || script.unsupported.is_some())?,
         };
+        // A claim about worlds holds before the step, and so after it if it reads nothing that the step writes.
+        if !matches!(self.body, ClaimBody::Step(_)) && !script.reads_changes && script.unsupported.is_none() {
+            return None;
+        }
         script.assert(&broken);
         script.assert_answers(step.1, &scope);
-        // Assumptions come last, because they are instantiated with the keys named so far.
+        // Assumptions come last, because they are instantiated with the keys named so far. Leaving out one
+        // that cannot be expressed only admits more worlds.
         for claim in all {
             let mut assuming = script.clone();
-            if let Some(formula) = claim.encode(&mut assuming, true, false).filter(|_| assuming.unsupported.is_none()) {
+            if let Some(formula) = claim.assumption(&mut assuming).filter(|_| assuming.unsupported.is_none()) {
                 assuming.assert(&formula);
                 script = assuming;
             }
@@ -114,6 +127,7 @@ impl<'a> UnboundedCheck<'a> {
                 }
                 Err(FailedInduction { reason, numbers }) => {
                     let claim = claims.remove(next);
+                    // The proofs so far assumed this claim, unless it is about steps.
                     if !matches!(claim.body, ClaimBody::Step(_)) {
                         proofs.clear();
                     }
@@ -139,9 +153,15 @@ impl<'a> UnboundedCheck<'a> {
         Ok(())
     }
 
-    /// Lists the claims that hold in the first worlds: the rules, the facts, and that each reference leads to a row.
+    /// Lists the claims that hold in the first worlds: the types, that each reference leads to a row, the rules, and
+    /// the facts.
     fn claims(&self) -> Vec<InductiveClaim<'a>> {
-        let (system, mut claims) = (self.places.system, Vec::new());
+        let system = self.places.system;
+        let mut claims = Vec::new();
+        for (index, entity) in system.entities.iter().enumerate() {
+            let name = format!("the types of {}", entity.name);
+            claims.push(InductiveClaim { name, rule: None, body: ClaimBody::Types(EntityId(index)) });
+        }
         for (index, entity) in system.entities.iter().enumerate() {
             for (field, declared) in entity.fields.iter().enumerate() {
                 let Type::Ref(target) = declared.ty else { continue };
@@ -168,6 +188,7 @@ impl<'a> UnboundedCheck<'a> {
             let name = format!("the facts of {}", entity.name);
             claims.push(InductiveClaim { name, rule: None, body: ClaimBody::Facts(EntityId(index)) });
         }
+        // The base case of the induction.
         claims.retain(|claim| self.first.iter().all(|world| claim.holds_in(system, world)));
         claims
     }
@@ -182,7 +203,8 @@ impl<'a> UnboundedCheck<'a> {
         if claim.rule.is_some_and(|rule| !self.is_open(rule)) {
             return Ok(Ok(format!("; The induction assumes {}, which a search proved.\n", claim.name)));
         }
-        let (world, mut proof) = (SmtScript::new(self.places, None), String::new());
+        let world = SmtScript::untyped(self.places, None);
+        let mut proof = String::new();
         let fail = |reason| FailedInduction { reason, numbers: Vec::new() };
         for (index, command) in self.places.system.commands.iter().enumerate() {
             for outcome in command.outcome_ids() {
@@ -192,6 +214,7 @@ impl<'a> UnboundedCheck<'a> {
                 if let Some(construct) = script.unsupported {
                     return Ok(Err(fail(format!("induction does not cover {construct}"))));
                 }
+                // Only `unsat` is a proof; `unknown` is none.
                 if solver.is_satisfiable(&script.text)? != Some(false) {
                     let shown =
                         if claim.rule.is_some() { self.counterexample(solver, claim, step, all)? } else { None };

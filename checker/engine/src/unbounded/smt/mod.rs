@@ -8,6 +8,7 @@ mod counterexample;
 mod formula;
 mod hints;
 mod induction;
+mod rows;
 mod script;
 mod solver;
 

@@ -1,8 +1,9 @@
 //! Encodes a world, and one step from it.
 
-use super::formula::TermScope;
+use super::formula::{Moment, Quantifier, TermScope};
 use super::{and, between, integer, or};
 use crate::unbounded::lists::NEEDS_A_BOUND;
+use crate::unbounded::place_id::PlaceId;
 use crate::unbounded::places::{PathRoots, ValuePlaces, ValueSort, number};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{Change, CommandId, Effect, EntityId, OutcomeId, Rule, RuleBody, RuleKind, Target, ValueExpr};
@@ -13,9 +14,9 @@ pub(super) enum RowFunction {
     Exists,
     State,
     /// The presence of the value at a place.
-    Has(usize),
+    Has(PlaceId),
     /// The value at a place. It is arbitrary if the value is absent.
-    At(usize),
+    At(PlaceId),
 }
 
 impl RowFunction {
@@ -59,8 +60,18 @@ pub(super) struct SmtScript<'a> {
 }
 
 impl<'a> SmtScript<'a> {
-    /// Declares a world: any, or one with at most these numbers of rows.
+    /// Declares a world whose rows have their types: any, or one with at most these numbers of rows.
     pub(super) fn new(places: &'a ValuePlaces<'a>, rows: Option<&[usize]>) -> Self {
+        let mut script = Self::untyped(places, rows);
+        for entity in (0..places.entities.len()).map(EntityId) {
+            let typed = script.types(entity);
+            script.assert(&typed);
+        }
+        script
+    }
+
+    /// Declares a world without any assumption about the values of its rows.
+    pub(super) fn untyped(places: &'a ValuePlaces<'a>, rows: Option<&[usize]>) -> Self {
         let mut script = Self {
             places,
             text: "(set-logic ALL)\n".to_owned(),
@@ -87,21 +98,12 @@ impl<'a> SmtScript<'a> {
                 script.assert(&format!("(not {})", is_among(&key, &script.named[entity.0])));
                 script.named[entity.0].push(key);
             }
-            let typed = script.quantify(entity, true, false, false, &|script, key| {
-                let states = places.system.entity(entity).states.len() as i128;
-                let mut parts = vec![between(&script.read(entity, RowFunction::State, key, false), (0, states - 1))];
-                for place in places.entities[entity.0].clone() {
-                    let value = script.read(entity, RowFunction::At(place), key, false);
-                    parts.push(script.typed(place, &value));
-                }
-                and(&parts)
-            });
-            script.assert(&typed);
         }
         script
     }
 
-    fn typed(&self, place: usize, term: &str) -> String {
+    /// States that a term is in the range of a place.
+    pub(super) fn typed(&self, place: PlaceId, term: &str) -> String {
         let place = &self.places.all[place];
         if matches!(place.sort, ValueSort::Unordered | ValueSort::Record) {
             and(&[])
@@ -135,7 +137,7 @@ impl<'a> SmtScript<'a> {
     /// Lists the functions that describe the rows of an entity.
     pub(super) fn functions(&self, entity: EntityId) -> Vec<RowFunction> {
         let mut functions = vec![RowFunction::Exists, RowFunction::State];
-        for place in self.places.entities[entity.0].clone().skip(1) {
+        for place in self.places.entities[entity.0].iter().skip(1) {
             functions.extend(self.places.all[place].optional.then_some(RowFunction::Has(place)));
             functions.push(RowFunction::At(place));
         }
@@ -152,14 +154,14 @@ impl<'a> SmtScript<'a> {
     }
 
     /// Applies a function to a key, before or after the step.
-    pub(super) fn read(&mut self, entity: EntityId, function: RowFunction, key: &str, after: bool) -> String {
+    pub(super) fn read(&mut self, entity: EntityId, function: RowFunction, key: &str, moment: Moment) -> String {
         let writes =
             |change: &EncodedChange| change.entity == entity && change.writes.iter().any(|write| write.0 == function);
         let name = self.name(entity, function);
         match function {
             RowFunction::At(place) if place == self.places.key(entity) => key.to_owned(),
             RowFunction::Has(place) if !self.places.all[place].optional => and(&[]),
-            _ if after && self.changes.iter().any(writes) => {
+            _ if moment == Moment::After && self.changes.iter().any(writes) => {
                 self.reads_changes = true;
                 format!("(|{name} after| {key})")
             }
@@ -171,7 +173,7 @@ impl<'a> SmtScript<'a> {
     }
 
     /// Returns the presence and the value of an input.
-    pub(super) fn input(&self, place: usize) -> (String, String) {
+    pub(super) fn input(&self, place: PlaceId) -> (String, String) {
         let place = &self.places.all[place];
         let has = if place.optional { format!("|input {} is some|", place.name) } else { and(&[]) };
         (has, format!("|input {}|", place.name))
@@ -186,17 +188,23 @@ impl<'a> SmtScript<'a> {
 
     /// Declares the inputs of a command and defines the world after an outcome. Returns the scope of the guards.
     pub(super) fn step(&mut self, (id, outcome): (CommandId, OutcomeId)) -> TermScope {
-        let (places, command) = (self.places, self.places.system.command(id));
-        for place in places.commands[id.0].clone() {
+        let places = self.places;
+        let command = places.system.command(id);
+        for place in places.commands[id.0].iter() {
             let (has, value) = self.input(place);
             if places.all[place].optional {
                 self.text += &format!("(declare-const {has} Bool)\n");
             }
             self.text += &format!("(declare-const {value} Int)\n");
+            // The decoder and the interpreter refuse any other input.
             self.assert(&self.typed(place, &value));
         }
         let key = self.input(places.input(id, command.key_input)).1;
-        let scope = TermScope { roots: PathRoots::new(Some(command.entity), Some(id)), key, ..TermScope::world(false) };
+        let scope = TermScope {
+            roots: PathRoots::new(Some(command.entity), Some(id)),
+            key,
+            ..TermScope::world(Moment::Before)
+        };
         let outcome = command.outcome(outcome);
         let own =
             Change { entity: command.entity, effect: &outcome.effect, sets: &outcome.sets, clears: &outcome.clears };
@@ -210,7 +218,7 @@ impl<'a> SmtScript<'a> {
                 Target::Each { entity, condition } => {
                     let inner = scope.bind(*entity, KEY);
                     self.depth += 1;
-                    let exists = self.read(*entity, RowFunction::Exists, KEY, false);
+                    let exists = self.read(*entity, RowFunction::Exists, KEY, Moment::Before);
                     let selects = and(&[exists, self.condition(condition, true, &inner)]);
                     self.change(also.change(), selects, &inner);
                     self.depth -= 1;
@@ -230,13 +238,14 @@ impl<'a> SmtScript<'a> {
     }
 
     fn change(&mut self, change: Change<'_>, selects: String, scope: &TermScope) {
-        let (places, entity) = (self.places, change.entity);
+        let places = self.places;
+        let entity = change.entity;
         let declared = places.system.entity(entity);
         let mut writes = Vec::new();
         match change.effect {
             Effect::Create => {
                 writes.extend([(RowFunction::Exists, and(&[])), (RowFunction::State, declared.initial.0.to_string())]);
-                writes.extend(places.entities[entity.0].clone().map(|place| (RowFunction::Has(place), or(&[]))));
+                writes.extend(places.entities[entity.0].iter().map(|place| (RowFunction::Has(place), or(&[]))));
             }
             Effect::Move(id) => writes.push((RowFunction::State, declared.move_(*id).to.0.to_string())),
             Effect::Delete => writes.push((RowFunction::Exists, or(&[]))),
@@ -251,7 +260,13 @@ impl<'a> SmtScript<'a> {
         self.changes.push(EncodedChange { entity, selects, writes });
     }
 
-    fn write(&mut self, place: usize, source: &ValueExpr, scope: &TermScope, writes: &mut Vec<(RowFunction, String)>) {
+    fn write(
+        &mut self,
+        place: PlaceId,
+        source: &ValueExpr,
+        scope: &TermScope,
+        writes: &mut Vec<(RowFunction, String)>,
+    ) {
         writes.push((RowFunction::Has(place), (*source != ValueExpr::Absent).to_string()));
         match source {
             ValueExpr::List(..) => unreachable!("{NEEDS_A_BOUND}"),
@@ -259,23 +274,26 @@ impl<'a> SmtScript<'a> {
             ValueExpr::Literal(literal) => writes.push((RowFunction::At(place), self.literal(&literal.into()))),
             ValueExpr::Number(number) => writes.push((RowFunction::At(place), self.operand(number, scope))),
             ValueExpr::Path(path) => {
-                for inner in self.places.with_fields(place) {
-                    let (has, value) = self.path(path, inner - place, scope);
+                for inner in self.places.with_fields(place).iter() {
+                    let (has, value) = self.path(path, inner.offset_from(place), scope);
                     writes.extend([(RowFunction::Has(inner), has), (RowFunction::At(inner), value)]);
                 }
             }
             ValueExpr::Record(_, fields) => {
                 for (index, field) in fields.iter().enumerate() {
-                    self.write(self.places.sibling(place + 1, index), field, scope, writes);
+                    self.write(self.places.record_field(place, index), field, scope, writes);
                 }
             }
         }
     }
 
     /// Defines the functions that the step changes. The last write of a change counts.
+    ///
+    /// The order of the changes does not matter: the static analysis lets no step change a row twice, and the
+    /// interpreter refuses such a step.
     fn define_after(&mut self, entity: EntityId) {
         for function in self.functions(entity) {
-            let before = self.read(entity, function, KEY, false);
+            let before = self.read(entity, function, KEY, Moment::Before);
             let mut after = before.clone();
             for change in self.changes.iter().filter(|change| change.entity == entity) {
                 if let Some((_, value)) = change.writes.iter().rfind(|write| write.0 == function) {
@@ -314,12 +332,12 @@ impl<'a> SmtScript<'a> {
         if selects.is_empty() {
             return None;
         }
-        Some(self.quantify(body.entity, false, true, false, &|script, key| {
+        Some(self.quantify(body.entity, Quantifier::Some, Moment::After, &|script, key| {
             let roots = PathRoots::new(Some(body.entity), body.command);
-            let scope = TermScope { roots, key: key.to_owned(), ..TermScope::world(true) };
+            let scope = TermScope { roots, key: key.to_owned(), ..TermScope::world(Moment::After) };
             and(&[
                 format!("(let (({KEY} {key})) {})", or(&selects)),
-                script.read(body.entity, RowFunction::Exists, key, false),
+                script.read(body.entity, RowFunction::Exists, key, Moment::Before),
                 script.condition(&body.condition, rule.kind != RuleKind::Always, &scope),
             ])
         }))
