@@ -2,29 +2,53 @@
 
 use crate::backend::driver::Dialect;
 use crate::backend::{Backend, Cells, fetch};
-use crate::locks::Locks;
-use crate::read::{Query, REQUEST, VERSION, tag_index};
+use crate::filter::{Filter, is_indexed};
+use crate::locks::{self, LockCall, Locks};
+use crate::read::{Query, REQUEST, RowLock, VERSION, tag_index};
 use crate::statement::MOST_PARTS;
+use crate::transaction::{Guard, Owner};
 use crate::write::Writes;
-use crate::{Error, cell, schema};
-use selvedge::storage::{Execution, Footprint, Isolation, Persistent, RowChange, Selection};
+use crate::{Error, cell, error, schema};
+use selvedge::storage::{Execution, Footprint, Isolation, Persistent, RowChange, Selection, Table};
 use selvedge::wire::{self, Decode};
 use serde_json::Value;
-use sqlx::{AssertSqlSafe, Connection, Transaction};
 
 const ENCODES: &str = "generated types always encode";
 const MOST_KEY_BYTES: usize = 1000;
+/// An entry of an index of `PostgreSQL` has at most 2,704 bytes, so a value of this size fits with its state.
+const INDEXABLE_BYTES: usize = 2000;
+
+/// The use of the table `selvedge_history`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum History {
+    Off,
+    Recorded,
+}
 
 /// A command with the options of its call.
 pub(crate) struct Request<'a, S: Persistent> {
     pub(crate) command: S::Command,
     /// The idempotency key.
     pub(crate) key: Option<&'a str>,
-    pub(crate) keeps_history: bool,
+    pub(crate) history: History,
+    pub(crate) owner: Owner,
+}
+
+/// The reason for which an attempt ends without a reply.
+enum Stop {
+    /// A lock that the attempt must not wait for was not free.
+    LockTaken,
+    Failed(Error),
+}
+
+impl<E: Into<Error>> From<E> for Stop {
+    fn from(error: E) -> Self {
+        Self::Failed(error.into())
+    }
 }
 
 impl<S: Persistent<Reply: Decode>> Request<'_, S> {
-    /// Executes the command in a new transaction, or under a savepoint if the connection is in one.
+    /// Executes the command in a new transaction, or under a savepoint of the caller's.
     pub(crate) async fn execute<B: Backend>(&self, connection: &mut B::Connection) -> Result<S::Reply, Error> {
         if self.key.is_some_and(|key| key.is_empty() || key.len() > MOST_KEY_BYTES || key.contains('\0')) {
             return Err(Error::Value {
@@ -32,48 +56,46 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
                 problem: "an idempotency key has 1 to 1000 bytes and no U+0000",
             });
         }
-        let is_nested = connection.is_in_transaction();
-        let mut locks = Locks::new(S::SYSTEM, S::LAYOUT, self.key);
+        let mut locks = Locks::new(B::DIALECT, S::SYSTEM, S::LAYOUT, self.key);
         loop {
             let mut execution = Execution::<S>::new(self.command.clone());
             let selections = execution.next_selections().expect("every command reads its row");
             locks.start();
             locks.want_reads(&selections);
-            // An error or a cancelled call drops the transaction, which rolls it back.
-            let mut transaction = begin::<B>(connection, &mut locks).await?;
-            let Some(reply) = self.attempt::<B>(&mut transaction, &mut locks, execution, selections).await? else {
-                transaction.rollback().await?;
-                continue;
-            };
-            return match transaction.commit().await {
-                Ok(()) => Ok(reply),
-                Err(error) if is_nested || is_refusal(&error) => Err(error.into()),
-                Err(error) => Err(Error::CommitUnknown(error)),
-            };
+            // The attempt holds no locks yet, so it may wait for all of these, and their results need no test.
+            let first_locks = locks::statement(&locks.take_missing());
+            // Every exit but the commit drops the guard. That rolls back, and frees the locks of the attempt.
+            let mut guard = Guard::<B>::begin(connection, self.owner, &first_locks).await?;
+            match self.attempt::<B>(guard.connection(), &mut locks, execution, selections).await {
+                Ok(reply) => return guard.commit().await.map(|()| reply),
+                Err(Stop::Failed(error)) => return Err(error),
+                Err(Stop::LockTaken) => {}
+            }
         }
     }
 
-    /// Returns `None` if a lock was not free.
+    /// Continues an attempt that holds the locks of its first selections.
     async fn attempt<B: Backend>(
         &self,
         connection: &mut B::Connection,
         locks: &mut Locks,
         mut execution: Execution<S>,
         mut selections: Vec<Selection>,
-    ) -> Result<Option<S::Reply>, Error> {
+    ) -> Result<S::Reply, Stop> {
         let addressed = selections[0].clone();
         let mut is_first = true;
         loop {
-            // The locks need an earlier statement than the reads: a statement sees the rows as they were at its start.
-            if !take_locks::<B>(connection, locks).await? {
-                return Ok(None);
-            }
             for chunk in selections.chunks(MOST_PARTS) {
-                let rows = fetch::<B>(connection, self.query(B::DIALECT, chunk, is_first)?.statement).await?;
+                let mut query = Query::new(B::DIALECT, S::LAYOUT);
+                if is_first {
+                    query.versions(S::SYSTEM, self.owner);
+                    self.key.inspect(|key| query.request(S::SYSTEM, key));
+                }
+                let rows = fetch::<B>(connection, Self::select(query, chunk)?.statement).await?;
                 if std::mem::take(&mut is_first) {
                     self.check_transaction(execution.footprint(), &rows)?;
                     if let Some(stored) = tagged(&rows, REQUEST).next() {
-                        return self.stored_reply(stored).map(Some);
+                        return Ok(self.stored_reply(stored)?);
                     }
                 }
                 for cells in rows.into_iter().filter(|cells| cells[0].as_deref() != Some(VERSION)) {
@@ -83,38 +105,46 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
                 }
             }
             let Some(next) = execution.next_selections() else { break };
+            // A statement sees the rows as they were at its start. Only if the locks have an earlier statement than
+            // the reads do these see the writes of everyone who held the locks before.
             locks.want_reads(&next);
+            take::<B>(connection, &locks.take_missing()).await?;
             selections = next;
         }
         let (reply, changes) = execution.finish();
+        let writes = self.writes(B::DIALECT, &addressed, &reply, &changes)?;
         locks.want_writes(&changes);
-        if !take_locks::<B>(connection, locks).await? {
-            return Ok(None);
+        let mut last_locks = locks.take_missing();
+        // The order of the history is a serial order only if a command draws its number while it holds all its locks.
+        if self.history == History::Recorded || !last_locks.iter().all(LockCall::may_accompany_writes) {
+            take::<B>(connection, &std::mem::take(&mut last_locks)).await?;
         }
-        self.write::<B>(connection, &addressed, &reply, &changes).await?;
-        Ok(Some(reply))
+        let written = writes.execute::<B>(connection, &last_locks).await;
+        written.map_err(|error| Self::explain(error, &addressed, &changes))?;
+        Ok(reply)
     }
 
-    fn query(&self, dialect: Dialect, selections: &[Selection], is_first: bool) -> Result<Query, Error> {
-        let mut query = Query::new(dialect, S::LAYOUT);
-        if is_first {
-            query.versions(S::SYSTEM);
-            self.key.inspect(|key| query.request(S::SYSTEM, key));
-        }
-        for (tag, Selection { read, equal, .. }) in selections.iter().enumerate() {
-            // The row lock keeps out hand-written statements, and detects a snapshot that is too old.
-            let for_update = read.may_change && matches!(equal, Some((0, _)));
-            query.rows(tag, &S::LAYOUT.tables[read.table], equal.as_ref(), read.states, for_update)?;
+    fn select(mut query: Query, selections: &[Selection]) -> Result<Query, Error> {
+        for (tag, selection) in selections.iter().enumerate() {
+            let read = selection.read;
+            let table = &S::LAYOUT.tables[read.table];
+            let filter = Filter::of(table, selection);
+            // The row lock also detects a snapshot that is older than the row.
+            let is_target = read.may_change && matches!(filter, Filter::Key(_));
+            query.rows(tag, table, filter, read.states, if is_target { RowLock::ForUpdate } else { RowLock::None })?;
         }
         Ok(query)
     }
 
     /// Checks the version of the schema and the isolation level.
+    ///
+    /// A snapshot can be older than the locks. For the addressed row that is safe: if it has changed since, its row lock
+    /// fails, and if it has appeared since, its primary key refuses the insertion. Nothing protects other rows so.
     fn check_transaction(&self, footprint: &Footprint, rows: &[Cells]) -> Result<(), Error> {
         schema::check_version::<S>(tagged(rows, VERSION).map(|(version, _)| version))?;
         match tagged(rows, VERSION).next() {
             Some((_, level @ ("repeatable read" | "serializable")))
-                if footprint.isolation > Isolation::Row || self.keeps_history =>
+                if footprint.isolation > Isolation::Row || self.history == History::Recorded =>
             {
                 Err(Error::Isolation { command: footprint.command, level: level.to_owned() })
             }
@@ -138,44 +168,91 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
         cell::canonical(&wire::to_value(&self.command).expect(ENCODES))
     }
 
-    async fn write<B: Backend>(
+    /// The statements that store a result. Fails if a part of it could not be read back.
+    fn writes(
         &self,
-        connection: &mut B::Connection,
+        dialect: Dialect,
         addressed: &Selection,
         reply: &S::Reply,
         changes: &[RowChange],
-    ) -> Result<(), Error> {
-        let table = &S::LAYOUT.tables[addressed.read.table];
-        let key = addressed.equal.as_ref().map_or(&Value::Null, |(_, key)| key);
-        let mut writes = Writes::new(B::DIALECT);
+    ) -> Result<Writes, Error> {
+        let (table, key) = Self::row(addressed);
+        let mut writes = Writes::new(dialect);
         for change in changes {
-            writes.change(&S::LAYOUT.tables[change.table], change)?;
+            let table = &S::LAYOUT.tables[change.table];
+            if let Some(row) = &change.after {
+                cell::check_nulls(table.name, row, |row| S::default().load(table.entity, row))?;
+            }
+            writes.change(table, change)?;
         }
         let reply = wire::to_value(reply).expect(ENCODES);
+        let is_reply_stored = self.history == History::Recorded || self.key.is_some();
+        if is_reply_stored || events(&reply).next().is_some() {
+            cell::check_nulls("reply", &reply, wire::from_value::<S::Reply>)?;
+        }
         for (index, (row, event)) in events(&reply).enumerate() {
             if index > 0 || row.is_some() {
                 writes.end_statement();
             }
+            cell::check_depth("event", event)?;
             let (entity, key) = row.unwrap_or((table.entity, key));
             let values = [S::SYSTEM, entity, &key.to_string(), &event.to_string()];
             writes.record("selvedge_outbox (system, entity, key, event)", &values);
         }
-        if self.keeps_history || self.key.is_some() {
-            let (command, reply) = (self.command_text(), reply.to_string());
-            if self.keeps_history {
-                writes.record("selvedge_history (system, command, reply)", &[S::SYSTEM, &command, &reply]);
-            }
-            if let Some(key) = self.key {
-                writes.record("selvedge_requests (system, key, command, reply)", &[S::SYSTEM, key, &command, &reply]);
-            }
+        if !is_reply_stored {
+            return Ok(writes);
         }
-        writes.execute::<B>(connection).await.map_err(|error| match error.as_database_error() {
-            Some(refusal) if refusal.is_check_violation() => {
-                let problem = format!("a constraint refuses the result of the command: {}", refusal.message());
-                Error::Row { table: table.name, key: key.to_string(), problem }
-            }
-            _ => error.into(),
-        })
+        cell::check_depth("reply", &reply)?;
+        let command = self.command_text();
+        let reply = reply.to_string();
+        if self.history == History::Recorded {
+            cell::check_depth("command", &wire::to_value(&self.command).expect(ENCODES))?;
+            let values = [S::SYSTEM, &command, &reply];
+            writes.record_with_time("selvedge_history (system, command, reply, created_at)", &values);
+        }
+        if let Some(key) = self.key {
+            let values = [S::SYSTEM, key, &command, &reply];
+            writes.record_with_time("selvedge_requests (system, key, command, reply, created_at)", &values);
+        }
+        Ok(writes)
+    }
+
+    /// The table and the key of the addressed row.
+    fn row(addressed: &Selection) -> (&'static Table, &Value) {
+        (&S::LAYOUT.tables[addressed.read.table], addressed.equal.as_ref().map_or(&Value::Null, |(_, key)| key))
+    }
+
+    /// Classifies the failure of a write.
+    fn explain(error: sqlx::Error, addressed: &Selection, changes: &[RowChange]) -> Error {
+        let Some(refusal) = error.as_database_error() else { return error.into() };
+        if refusal.is_check_violation() {
+            let (table, key) = Self::row(addressed);
+            let problem = format!("a constraint refuses the result of the command: {}", refusal.message());
+            return Error::Row { table: table.name, key: key.to_string(), problem };
+        }
+        // A row or an idempotency key has appeared that the command did not see. The next attempt will see it.
+        let is_read = |name| name == "selvedge_requests" || S::LAYOUT.tables.iter().any(|table| table.name == name);
+        if refusal.is_unique_violation()
+            && refusal.constraint().is_some_and(|name| name.ends_with("_pkey"))
+            && refusal.table().is_some_and(is_read)
+        {
+            return Error::Conflict(error);
+        }
+        // The code stands for any limit of the server, and does not name the column.
+        if error::code(&error).as_deref() == Some("54000")
+            && let Some(column) = changes.iter().find_map(Self::long_indexed_column)
+        {
+            return Error::Value { column, problem: "it is too long for an index: use at most 2000 bytes" };
+        }
+        error.into()
+    }
+
+    fn long_indexed_column(change: &RowChange) -> Option<&'static str> {
+        let row = change.after.as_ref()?;
+        let columns = S::LAYOUT.tables[change.table].columns.iter().enumerate();
+        let indexed = columns.filter(|(index, _)| is_indexed(S::LAYOUT, change.table, *index));
+        let sizes = indexed.filter_map(|(_, column)| Some((row.get(column.wire)?.to_string().len(), column.name)));
+        sizes.max().filter(|(size, _)| *size > INDEXABLE_BYTES).map(|(_, name)| name)
     }
 }
 
@@ -185,40 +262,13 @@ fn tagged<'a>(rows: &'a [Cells], tag: &'a str) -> impl Iterator<Item = (&'a str,
     rows.map(|cells| (cells[1].as_deref().unwrap_or_default(), cells[2].as_deref().unwrap_or_default()))
 }
 
-async fn begin<'c, B: Backend>(
-    connection: &'c mut B::Connection,
-    locks: &mut Locks,
-) -> sqlx::Result<Transaction<'c, B>> {
-    match (B::DIALECT, connection.is_in_transaction()) {
-        // One message starts the transaction and takes the first locks.
-        (Dialect::Postgres, false) => {
-            let text = format!("{}; {}", B::DIALECT.begin().as_str(), locks.take_missing().unwrap_or_default());
-            connection.begin_with(AssertSqlSafe(text)).await
-        }
-        (Dialect::Postgres, true) => connection.begin().await,
-        (Dialect::Sqlite, false) => connection.begin_with(B::DIALECT.begin()).await,
-        // A deferred transaction waits for the write lock only if it writes before it reads.
-        (Dialect::Sqlite, true) => {
-            B::fetch(connection, "DELETE FROM selvedge_schema WHERE 0".into(), Vec::new()).await?;
-            connection.begin().await
-        }
+/// Takes locks in a statement of their own.
+async fn take<B: Backend>(connection: &mut B::Connection, calls: &[LockCall]) -> Result<(), Stop> {
+    if calls.is_empty() {
+        return Ok(());
     }
-}
-
-/// Returns `false` if a lock was not free.
-async fn take_locks<B: Backend>(connection: &mut B::Connection, locks: &mut Locks) -> sqlx::Result<bool> {
-    if B::DIALECT == Dialect::Sqlite {
-        return Ok(true);
-    }
-    let Some(text) = locks.take_missing() else { return Ok(true) };
-    Ok(B::fetch(connection, text, Vec::new()).await?.iter().flatten().all(|cell| cell.as_deref() != Some("f")))
-}
-
-/// Returns true if the error of a commit proves that nothing was committed.
-fn is_refusal(error: &sqlx::Error) -> bool {
-    let code = error.as_database_error().and_then(sqlx::error::DatabaseError::code).unwrap_or_default();
-    // PostgreSQL: a deferred constraint or a rollback. SQLite: busy, full, a deferred foreign key.
-    (code.len() == 5 && matches!(code.get(..2), Some("23" | "40"))) || matches!(&*code, "5" | "13" | "787")
+    let results = B::fetch(connection, locks::statement(calls), Vec::new()).await?;
+    if results.iter().flatten().any(|cell| cell.as_deref() == Some("f")) { Err(Stop::LockTaken) } else { Ok(()) }
 }
 
 /// The events of an encoded reply in order, each with the entity and the key of its row unless that is the addressed one.

@@ -19,7 +19,7 @@ pub(crate) mod driver {
         Sqlite,
     }
 
-    pub trait Driver: sqlx::Database {
+    pub trait Driver: sqlx::Database + sqlx::database::HasStatementCache {
         const DIALECT: Dialect;
 
         /// Executes a statement whose result columns are text. Without parameters, it can be a script.

@@ -4,8 +4,13 @@ use crate::Error;
 use crate::backend::driver::Dialect;
 use selvedge::Timestamp;
 use selvedge::storage::{Column, ColumnType, Table};
+use serde_core::Serialize;
 use serde_json::{Map, Value};
+use std::io;
 use std::time::{SystemTime, UNIX_EPOCH};
+
+/// The number of nested arrays and objects that `serde_json` parses.
+const MOST_LEVELS: usize = 127;
 
 /// The current time in whole microseconds, which both databases store exactly.
 ///
@@ -31,14 +36,67 @@ pub(crate) fn type_name(dialect: Dialect, ty: ColumnType) -> &'static str {
 
 /// JSON text that is equal for equal values.
 pub(crate) fn canonical(value: &Value) -> String {
+    if !value.is_object() && !value.is_array() {
+        return value.to_string();
+    }
     let mut sorted = value.clone();
     sorted.sort_all_objects();
     sorted.to_string()
 }
 
+/// Refuses a value whose JSON text could be written but not parsed.
+pub(crate) fn check_depth(column: &'static str, value: &Value) -> Result<(), Error> {
+    fn fits(value: &Value, levels: usize) -> bool {
+        match value {
+            Value::Array(items) => levels > 0 && items.iter().all(|item| fits(item, levels - 1)),
+            Value::Object(fields) => levels > 0 && fields.values().all(|field| fits(field, levels - 1)),
+            _ => true,
+        }
+    }
+    let problem = "JSON with more than 127 levels could not be read back: nest the value less deeply";
+    if fits(value, MOST_LEVELS) { Ok(()) } else { Err(Error::Value { column, problem }) }
+}
+
+/// Refuses a row or a message that its decoder would refuse. Rust code can make only one such value: `Json(Null)` in an
+/// optional field. So the decoder runs only if there is a `null`.
+pub(crate) fn check_nulls<T>(
+    column: &'static str,
+    value: &Value,
+    decode: impl FnOnce(&Value) -> Result<T, selvedge::wire::WireError>,
+) -> Result<(), Error> {
+    fn has_null(value: &Value) -> bool {
+        match value {
+            Value::Array(items) => items.iter().any(has_null),
+            Value::Object(fields) => fields.values().any(has_null),
+            other => other.is_null(),
+        }
+    }
+    if has_null(value) && decode(value).is_err() {
+        return Err(Error::Value { column, problem: "`null` in an optional field could not be read back: use `None`" });
+    }
+    Ok(())
+}
+
+/// Writes every float with a decimal point. `jsonb` keeps that, whereas it turns `1e17` into an integer.
+struct DecimalPoints;
+
+impl serde_json::ser::Formatter for DecimalPoints {
+    fn write_f64<W: ?Sized + io::Write>(&mut self, writer: &mut W, number: f64) -> io::Result<()> {
+        write!(writer, "{number}{}", if number.fract() == 0.0 { ".0" } else { "" })
+    }
+}
+
+fn jsonb_text(value: &Value) -> String {
+    let mut serializer = serde_json::Serializer::with_formatter(Vec::new(), DecimalPoints);
+    value.serialize(&mut serializer).expect("a vector accepts any JSON");
+    String::from_utf8(serializer.into_inner()).expect("JSON is UTF-8")
+}
+
+/// The text of a parameter. Refuses a value that would not read back equal.
 pub(crate) fn encode(dialect: Dialect, column: &Column, value: &Value) -> Result<String, Error> {
     let refuse = |problem| Err(Error::Value { column: column.name, problem });
     let is_postgres = dialect == Dialect::Postgres;
+    check_depth(column.name, value)?;
     match (column.ty, value) {
         _ if is_postgres && contains_nul(value) => refuse("PostgreSQL stores no U+0000: remove this character"),
         (ColumnType::Bool, Value::Bool(value)) => Ok(u8::from(*value).to_string()),
@@ -52,6 +110,7 @@ pub(crate) fn encode(dialect: Dialect, column: &Column, value: &Value) -> Result
             // With a fixed width, the order of the texts is that of the instants.
             Ok(format!("{seconds}.{fraction:0<9}Z"))
         }
+        (ColumnType::Json, _) if is_postgres => Ok(jsonb_text(value)),
         (ColumnType::Json, _) => Ok(canonical(value)),
         (ColumnType::Int, Value::Number(number)) => Ok(number.to_string()),
         _ => refuse("the column has another type"),

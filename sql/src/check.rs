@@ -1,9 +1,10 @@
 //! The SQL store as a [`Store`], so that the model checker explores it like any other.
 
 use crate::Error;
-use crate::attempt::{Request, events};
+use crate::attempt::{History, Request, events};
 use crate::backend::driver::{Dialect, Driver};
 use crate::read::all_rows;
+use crate::transaction::Owner;
 use crate::write::Writes;
 use selvedge::Store;
 use selvedge::storage::Persistent;
@@ -55,8 +56,8 @@ impl<T: Schema> InSqlite<T> {
             let table = T::Store::LAYOUT.tables.iter().find(|table| table.entity == entity);
             writes.insert(table.expect("every entity has a table"), &row)?;
         }
-        writes.execute::<Sqlite>(&mut transaction).await?;
-        let request = Request::<T::Store> { command, key: None, keeps_history: false };
+        writes.execute::<Sqlite>(&mut transaction, &[]).await?;
+        let request = Request::<T::Store> { command, key: None, history: History::Off, owner: Owner::Caller };
         let reply = request.execute::<Sqlite>(&mut transaction).await?;
         self.0 = all_rows::<T::Store, Sqlite>(&mut transaction).await?;
         let outbox: Vec<String> =

@@ -1,9 +1,11 @@
 //! The calls that execute commands and read rows.
 
-use crate::attempt::Request;
+use crate::attempt::{History, Request};
 use crate::backend::{Backend, fetch};
-use crate::read::{self, Query};
-use crate::{Error, cell, schema};
+use crate::filter::Filter;
+use crate::read::{self, Query, RowLock};
+use crate::transaction::{Guard, Owner};
+use crate::{Error, cell, schema, search_path};
 use selvedge::storage::Persistent;
 use selvedge::wire::{self, Decode};
 use serde_json::Value;
@@ -14,10 +16,13 @@ use std::marker::PhantomData;
 const RETRIES: usize = 8;
 
 /// The rows of the generated store `S` in a database. Clones share the pool.
+///
+/// Every call may be dropped, for example by a timeout. Its command is then stored wholly or not at all, and the
+/// earlier writes of your transaction stay.
 #[derive(Debug)]
 pub struct Database<S, B: Backend> {
     pool: Pool<B>,
-    keeps_history: bool,
+    history: History,
     store: PhantomData<fn() -> S>,
 }
 
@@ -33,16 +38,17 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
     /// # Errors
     /// If the schema is missing, has another version, or lacks a declared column.
     pub async fn open(pool: Pool<B>) -> Result<Self, Error> {
-        schema::verify::<S, B>(&mut *pool.acquire().await?).await?;
-        Ok(Self { pool, keeps_history: false, store: PhantomData })
+        Self::verify(&mut *pool.acquire().await?).await?;
+        Ok(Self { pool, history: History::Off, store: PhantomData })
     }
 
     /// Opens a database. If it has no schema of this system, this first runs `schema`, the output of
     /// `selvedge export sql`.
     ///
     /// # Errors
-    /// As [`open`](Self::open), and if the script fails.
+    /// As [`open`](Self::open), [`Error::SearchPath`], and if the script fails.
     pub async fn open_or_create(pool: Pool<B>, schema: &str) -> Result<Self, Error> {
+        search_path::check::<B>(&mut *pool.acquire().await?, S::SYSTEM).await?;
         schema::create::<S, B>(&pool, schema).await?;
         Self::open(pool).await
     }
@@ -50,7 +56,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
     /// Records every command with its reply in the table `selvedge_history`.
     #[must_use]
     pub fn with_history(self) -> Self {
-        Self { keeps_history: true, ..self }
+        Self { history: History::Recorded, ..self }
     }
 
     /// The pool, for your own statements.
@@ -72,7 +78,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
     /// # Errors
     /// See [`Error`]. A rejection is a reply.
     pub async fn run(&self, command: impl Into<S::Command>) -> Result<S::Reply, Error> {
-        self.run_alone(self.request(None, command.into())).await
+        self.run_alone(self.request(Owner::Call, None, command.into())).await
     }
 
     /// Like [`run`](Self::run), but returns the stored reply if the command has run with this idempotency key.
@@ -80,20 +86,20 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
     /// # Errors
     /// As [`run`](Self::run), and [`Error::KeyReused`].
     pub async fn run_once(&self, key: &str, command: impl Into<S::Command>) -> Result<S::Reply, Error> {
-        self.run_alone(self.request(Some(key), command.into())).await
+        self.run_alone(self.request(Owner::Call, Some(key), command.into())).await
     }
 
     /// Executes a command in your transaction. Its locks last until that ends.
     ///
     /// # Errors
-    /// As [`run`](Self::run), and [`Error::Isolation`]. After [`Error::Conflict`] or [`Error::Database`], roll the
-    /// transaction back; after other errors it is as before the call.
+    /// As [`run`](Self::run), [`Error::Isolation`] and [`Error::NoTransaction`]. After [`Error::Conflict`] or
+    /// [`Error::Database`], roll the transaction back; after other errors it is as before the call.
     pub async fn run_in(
         &self,
         transaction: &mut Transaction<'_, B>,
         command: impl Into<S::Command>,
     ) -> Result<S::Reply, Error> {
-        Self::run_on(transaction, &self.request(None, command.into())).await
+        Self::run_on(transaction, &self.request(Owner::Caller, None, command.into())).await
     }
 
     /// Like [`run_in`](Self::run_in), with an idempotency key. The key does not cover your own statements.
@@ -106,7 +112,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
         key: &str,
         command: impl Into<S::Command>,
     ) -> Result<S::Reply, Error> {
-        Self::run_on(transaction, &self.request(Some(key), command.into())).await
+        Self::run_on(transaction, &self.request(Owner::Caller, Some(key), command.into())).await
     }
 
     /// Reads a row without a lock, as a type such as `AnyPayment`. The key has its wire format.
@@ -117,8 +123,10 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
         let table = S::LAYOUT.tables.iter().find(|table| table.entity == entity);
         let table = table.ok_or_else(|| Error::UnknownEntity(entity.to_owned()))?;
         let mut query = Query::new(B::DIALECT, S::LAYOUT);
-        query.rows(0, table, Some(&(0, key.into())), &[], false)?;
-        let found = fetch::<B>(&mut *self.pool.acquire().await?, query.statement).await?.pop();
+        query.rows(0, table, Filter::Key(&key.into()), &[], RowLock::None)?;
+        let mut connection = self.pool.acquire().await?;
+        let mut guard = Guard::<B>::for_reading(&mut connection).await?;
+        let found = fetch::<B>(guard.connection(), query.statement).await?.pop();
         found.map(|cells| cell::load_row(table, cells.into_iter().skip(1), |row| wire::from_value(&row))).transpose()
     }
 
@@ -127,11 +135,18 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
     /// # Errors
     /// If a row is illegal, or the database fails.
     pub async fn snapshot(&self) -> Result<S, Error> {
-        read::all_rows::<S, B>(&mut *self.pool.acquire().await?).await
+        let mut connection = self.pool.acquire().await?;
+        let mut guard = Guard::<B>::for_reading(&mut connection).await?;
+        read::all_rows::<S, B>(guard.connection()).await
     }
 
-    fn request<'a>(&self, key: Option<&'a str>, command: S::Command) -> Request<'a, S> {
-        Request { command, key, keeps_history: self.keeps_history }
+    async fn verify(connection: &mut B::Connection) -> Result<(), Error> {
+        let mut guard = Guard::<B>::for_reading(connection).await?;
+        schema::verify::<S, B>(guard.connection()).await
+    }
+
+    fn request<'a>(&self, owner: Owner, key: Option<&'a str>, command: S::Command) -> Request<'a, S> {
+        Request { command, key, history: self.history, owner }
     }
 
     async fn run_alone(&self, request: Request<'_, S>) -> Result<S::Reply, Error> {
@@ -147,8 +162,8 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
     async fn run_on(connection: &mut B::Connection, request: &Request<'_, S>) -> Result<S::Reply, Error> {
         let result = request.execute::<B>(connection).await;
         // A changed schema explains a failed statement better than the statement's own error.
-        if matches!(result, Err(Error::Database(sqlx::Error::Database(_))))
-            && let Err(cause @ (Error::Version { .. } | Error::Table { .. })) = schema::verify::<S, B>(connection).await
+        if matches!(result, Err(Error::Database(sqlx::Error::Database(_)) | Error::Refused(_)))
+            && let Err(cause @ (Error::Version { .. } | Error::Table { .. })) = Self::verify(connection).await
         {
             return Err(cause);
         }

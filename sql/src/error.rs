@@ -1,12 +1,13 @@
 //! The failures of a call. A rejected command is a reply and no failure.
 
+use std::borrow::Cow;
 use std::fmt;
 
 /// A failure. The command has written nothing, except possibly after [`Error::CommitUnknown`].
 #[derive(Debug)]
 #[non_exhaustive]
 pub enum Error {
-    /// The database or the connection failed.
+    /// The database or the connection failed in a way that can pass.
     Database(sqlx::Error),
     /// The connection failed during the commit: the command has either written everything or nothing.
     CommitUnknown(sqlx::Error),
@@ -57,25 +58,96 @@ pub enum Error {
     UnknownEntity(String),
     /// The receiver of an outbox message failed. The message stays in the outbox.
     Delivery(Box<dyn std::error::Error + Send + Sync>),
+    /// The database refuses the call, and will do so again: a missing privilege, or a constraint or trigger of your own.
+    Refused(sqlx::Error),
+    /// The caller's transaction has already ended.
+    NoTransaction,
+    /// The first schema of the `search_path` is empty, and a later one has the tables of the system.
+    SearchPath {
+        /// The name of the system.
+        system: &'static str,
+        /// The empty schema.
+        first: String,
+        /// The schema that has the tables.
+        found: String,
+    },
+}
+
+impl Error {
+    /// Returns true if the same call can succeed later, without a change to the command, the schema or the settings.
+    #[must_use]
+    pub fn is_transient(&self) -> bool {
+        matches!(self, Self::Database(_) | Self::CommitUnknown(_) | Self::Conflict(_) | Self::Delivery(_))
+    }
+
+    /// Classifies the failure of a `COMMIT`. Only some answers of the database prove that it has rolled back.
+    pub(crate) fn of_commit(error: sqlx::Error) -> Self {
+        let is_rolled_back = code(&error).is_some_and(|code| class(&code) != Class::Transient || code == SQLITE_FULL);
+        if is_rolled_back { error.into() } else { Self::CommitUnknown(error) }
+    }
+}
+
+const SQLITE_FULL: &str = "13";
+
+#[derive(PartialEq, Eq)]
+enum Class {
+    Conflict,
+    Permanent,
+    Transient,
+}
+
+/// The code of an error that the database reported.
+pub(crate) fn code(error: &sqlx::Error) -> Option<Cow<'_, str>> {
+    error.as_database_error()?.code()
+}
+
+/// Classifies an SQLSTATE of `PostgreSQL`, which has five characters, or a result code of `SQLite`, which has fewer.
+fn class(code: &str) -> Class {
+    if code.len() < 5 {
+        // The low byte of an extended code is the primary code.
+        return match code.parse::<u16>().map(|code| code & 0xff) {
+            // BUSY
+            Ok(5) => Class::Conflict,
+            // ERROR, PERM, READONLY, CORRUPT, TOOBIG, CONSTRAINT, MISMATCH, AUTH, NOTADB
+            Ok(1 | 3 | 8 | 11 | 18 | 19 | 20 | 23 | 26) => Class::Permanent,
+            _ => Class::Transient,
+        };
+    }
+    match code.get(..2).unwrap_or_default() {
+        // A serialization failure, a deadlock.
+        _ if matches!(code, "40001" | "40P01") => Class::Conflict,
+        // A missing feature, bad data, constraints, login, an unknown database or schema, bad statements and missing
+        // privileges, the check option of a view, limits of the server, and errors that a trigger raises.
+        "0A" | "21" | "22" | "23" | "28" | "3D" | "3F" | "42" | "44" | "54" | "P0" => Class::Permanent,
+        _ => Class::Transient,
+    }
 }
 
 impl From<sqlx::Error> for Error {
     fn from(error: sqlx::Error) -> Self {
-        let is_conflict = error.as_database_error().is_some_and(|error| match error.code().as_deref() {
-            // PostgreSQL: serialization failure, deadlock. SQLite: the kinds of SQLITE_BUSY.
-            Some("40001" | "40P01" | "5" | "261" | "517") => true,
-            // A row appeared that the snapshot of the transaction does not contain.
-            Some("23505") => error.constraint().is_some_and(|name| name.ends_with("_pkey")),
-            _ => false,
-        });
-        if is_conflict { Self::Conflict(error) } else { Self::Database(error) }
+        let class = match &error {
+            sqlx::Error::Database(_) => code(&error).map_or(Class::Transient, |code| class(&code)),
+            sqlx::Error::Configuration(_) | sqlx::Error::Tls(_) | sqlx::Error::ColumnDecode { .. } => Class::Permanent,
+            _ => Class::Transient,
+        };
+        match class {
+            Class::Conflict => Self::Conflict(error),
+            Class::Permanent => Self::Refused(error),
+            Class::Transient => Self::Database(error),
+        }
     }
 }
 
 impl fmt::Display for Error {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Database(error) => error.fmt(f),
+            // A prepared statement exists twice, or not at all.
+            Self::Database(error) | Self::Refused(error)
+                if matches!(code(error).as_deref(), Some("42P05" | "26000")) =>
+            {
+                write!(f, "{error}: behind a pooler such as PgBouncer, add `statement-cache-capacity=0` to the URL")
+            }
+            Self::Database(error) | Self::Refused(error) => error.fmt(f),
             Self::CommitUnknown(error) => {
                 write!(f, "the result of the commit is unknown ({error}): repeat the command with its idempotency key")
             }
@@ -102,8 +174,24 @@ impl fmt::Display for Error {
             Self::KeyReused(key) => write!(f, "the idempotency key {key:?} belongs to another command: use a new key"),
             Self::UnknownEntity(name) => write!(f, "the declaration has no entity `{name}`"),
             Self::Delivery(error) => write!(f, "cannot deliver a message: {error}"),
+            Self::NoTransaction => f.write_str("the transaction has already ended: start a new one"),
+            Self::SearchPath { system, first, found } => write!(
+                f,
+                "the schema `{first}` is empty, and the `search_path` finds `{system}` in `{found}`: remove `{found}` \
+                 from the path to create separate tables, or call `open` to share those"
+            ),
         }
     }
 }
 
-impl std::error::Error for Error {}
+impl std::error::Error for Error {
+    fn source(&self) -> Option<&(dyn std::error::Error + 'static)> {
+        match self {
+            Self::Database(error) | Self::CommitUnknown(error) | Self::Conflict(error) | Self::Refused(error) => {
+                Some(error)
+            }
+            Self::Delivery(error) => Some(&**error),
+            _ => None,
+        }
+    }
+}

@@ -8,6 +8,7 @@
 //! |---|---|
 //! | `postgres` | the [`Backend`] `sqlx::Postgres` |
 //! | `sqlite` | the [`Backend`] `sqlx::Sqlite`, compiled into the program |
+//! | `tls` | encrypted connections to `PostgreSQL`, through `rustls` |
 //! | `check` | the module `check`: the SQL store for the model checker |
 #![cfg_attr(not(all(feature = "postgres", feature = "sqlite")), allow(dead_code, reason = "only one backend uses it"))]
 
@@ -18,11 +19,14 @@ mod cell;
 pub mod check;
 mod database;
 mod error;
+mod filter;
 mod locks;
 mod outbox;
 mod read;
 mod schema;
+mod search_path;
 mod statement;
+mod transaction;
 mod write;
 
 pub use backend::Backend;

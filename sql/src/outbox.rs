@@ -27,7 +27,7 @@ pub struct Message {
 impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
     /// Passes up to `limit` messages to `send`, oldest first, and deletes those that it accepted. Returns their number.
     ///
-    /// After a crash, messages are passed again. On `PostgreSQL` the call keeps one connection, and returns 0 while
+    /// After a crash or a dropped call, messages are passed again. On `PostgreSQL` the call keeps one connection, and returns 0 while
     /// another call is delivering.
     ///
     /// # Errors
@@ -44,8 +44,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
         // On SQLite a transaction would block all commands while `send` runs.
         let (rows, transaction) = if B::DIALECT == Dialect::Postgres {
             let mut transaction = self.begin().await?;
-            let lock = format!("SELECT WHERE pg_try_advisory_xact_lock({})", lock_number(&["outbox", S::SYSTEM]));
-            if B::fetch(&mut transaction, lock, Vec::new()).await?.is_empty() {
+            if B::fetch(&mut transaction, claim(S::SYSTEM), Vec::new()).await?.is_empty() {
                 return Ok(0);
             }
             (B::fetch(&mut transaction, select, system).await?, Some(transaction))
@@ -75,6 +74,20 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
         transaction.commit().await?;
         result
     }
+}
+
+/// The statements that return a row if no other call delivers from this outbox, and keep others out.
+///
+/// Advisory locks belong to the whole database, so the exclusive one contains the identity of the table: outboxes in
+/// other schemas stay free. The first release takes the plain number exclusively, and the shared lock excludes it.
+/// The transaction is idle while `send` runs, which must not end the session.
+fn claim(system: &str) -> String {
+    let number = lock_number(&["outbox", system]);
+    format!(
+        "SET LOCAL idle_in_transaction_session_timeout = 0; \
+         SELECT WHERE pg_try_advisory_xact_lock_shared({number}) \
+         AND pg_try_advisory_xact_lock({number} # 'selvedge_outbox'::regclass::oid::bigint)"
+    )
 }
 
 fn decode(cells: &Cells) -> Result<Message, Error> {

@@ -2,15 +2,24 @@
 
 use crate::backend::driver::Dialect;
 use crate::backend::{Backend, fetch};
+use crate::filter::Filter;
 use crate::statement::Statement;
+use crate::transaction::Owner;
 use crate::{Error, cell};
 use selvedge::storage::{ColumnType, Persistent, StorageLayout, Table};
-use serde_json::Value;
 
 /// The tag of a row with an accepted version and the isolation level.
 pub(crate) const VERSION: &str = "version";
 /// The tag of a row with the command and the reply of an idempotency key.
 pub(crate) const REQUEST: &str = "request";
+
+/// The effect of a read on hand-written statements, which take no advisory locks.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum RowLock {
+    None,
+    /// They cannot change the row until the commit.
+    ForUpdate,
+}
 
 pub(crate) struct Query {
     pub(crate) statement: Statement,
@@ -32,10 +41,10 @@ impl Query {
         (columns..self.width).fold(&mut self.statement, |statement, _| statement.push(", NULL"))
     }
 
-    pub(crate) fn versions(&mut self, system: &str) {
-        let level = match self.statement.dialect {
-            Dialect::Postgres => "current_setting('transaction_isolation')",
-            Dialect::Sqlite => "NULL",
+    pub(crate) fn versions(&mut self, system: &str, owner: Owner) {
+        let level = match (self.statement.dialect, owner) {
+            (Dialect::Postgres, Owner::Caller) => "current_setting('transaction_isolation')",
+            _ => "NULL",
         };
         self.select().push(VERSION).push("', version, ").push(level);
         self.pad(2).push(" FROM selvedge_schema WHERE system = ").bind(system);
@@ -50,9 +59,9 @@ impl Query {
         &mut self,
         tag: usize,
         table: &Table,
-        equal: Option<&(usize, Value)>,
+        filter: Filter<'_>,
         states: &[&str],
-        for_update: bool,
+        lock: RowLock,
     ) -> Result<(), Error> {
         let is_postgres = self.statement.dialect == Dialect::Postgres;
         let sql = self.select().number(tag).push("'");
@@ -65,15 +74,15 @@ impl Query {
             }
         }
         let sql = self.pad(table.columns.len()).push(" FROM (SELECT * FROM ").name(table.name).push(" r");
+        let equal = filter.equality(table);
         if let Some((column, value)) = equal {
-            let column = &table.columns[*column];
             sql.push(" WHERE r.").name(column.name).push(" = ").value(column, Some(value))?;
         }
         if !states.is_empty() {
             sql.push(if equal.is_some() { " AND" } else { " WHERE" });
             sql.push(" r.state IN ('").push(&states.join("', '")).push("')");
         }
-        sql.push(if for_update && is_postgres { " FOR NO KEY UPDATE) t" } else { ") t" });
+        sql.push(if lock == RowLock::ForUpdate && is_postgres { " FOR NO KEY UPDATE) t" } else { ") t" });
         Ok(())
     }
 }
@@ -87,7 +96,7 @@ pub(crate) fn tag_index(tag: Option<&str>) -> usize {
 pub(crate) async fn all_rows<S: Persistent, B: Backend>(connection: &mut B::Connection) -> Result<S, Error> {
     let mut query = Query::new(B::DIALECT, S::LAYOUT);
     for (index, table) in S::LAYOUT.tables.iter().enumerate() {
-        query.rows(index, table, None, &[], false)?;
+        query.rows(index, table, Filter::All, &[], RowLock::None)?;
     }
     let mut store = S::default();
     for cells in fetch::<B>(connection, query.statement).await? {

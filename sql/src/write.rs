@@ -3,6 +3,8 @@
 use crate::Error;
 use crate::backend::driver::Dialect;
 use crate::backend::{Backend, fetch};
+use crate::filter::key_column;
+use crate::locks::LockCall;
 use crate::statement::{MOST_PARTS, Statement};
 use selvedge::storage::{RowChange, Table};
 use serde_json::Value;
@@ -63,24 +65,47 @@ impl Writes {
                 sql
             }
         };
-        let key = &table.columns[0];
+        let key = key_column(table);
         sql.push(" WHERE ").name(key.name).push(" = ").value(key, Some(&change.key))?;
         Ok(())
     }
 
     /// Inserts texts into one of Selvedge's own tables. `target` is its name with a list of columns.
     pub(crate) fn record(&mut self, target: &'static str, values: &[&str]) {
+        self.open_values(target, values).push(")");
+    }
+
+    /// Like [`record`](Self::record), for a `target` whose last column is `created_at`. The default of that column has
+    /// another format than all other timestamps in `SQLite` files of the first release.
+    pub(crate) fn record_with_time(&mut self, target: &'static str, values: &[&str]) {
+        let now = match self.dialect {
+            Dialect::Postgres => ", DEFAULT)",
+            Dialect::Sqlite => ", strftime('%Y-%m-%dT%H:%M:%f000000Z'))",
+        };
+        self.open_values(target, values).push(now);
+    }
+
+    fn open_values(&mut self, target: &'static str, values: &[&str]) -> &mut Statement {
         let sql = self.next().push("INSERT INTO ").push(target);
         for (index, value) in values.iter().enumerate() {
             sql.push(if index == 0 { " VALUES (" } else { ", " }).bind(*value);
         }
-        sql.push(")");
+        sql
     }
 
-    pub(crate) async fn execute<B: Backend>(self, connection: &mut B::Connection) -> sqlx::Result<()> {
+    /// Executes the statements. The first also takes the locks, which saves a round trip.
+    pub(crate) async fn execute<B: Backend>(
+        self,
+        connection: &mut B::Connection,
+        mut locks: &[LockCall],
+    ) -> sqlx::Result<()> {
         for mut statement in self.statements {
             if self.dialect == Dialect::Postgres {
                 statement.push(") SELECT");
+                for (index, call) in std::mem::take(&mut locks).iter().enumerate() {
+                    statement.push(if index == 0 { " " } else { ", " }).push(call.function());
+                    statement.push("(").bind(call.number().to_string()).push("::bigint)");
+                }
             }
             fetch::<B>(connection, statement).await?;
         }

@@ -49,6 +49,9 @@ impl IntoResponse for Failure {
             return (StatusCode::UNPROCESSABLE_ENTITY, self.0.to_string()).into_response();
         }
         eprintln!("error: {}", self.0);
+        if !self.0.is_transient() {
+            return StatusCode::INTERNAL_SERVER_ERROR.into_response();
+        }
         (StatusCode::SERVICE_UNAVAILABLE, "repeat the request with the same idempotency key").into_response()
     }
 }

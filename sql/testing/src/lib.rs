@@ -3,9 +3,11 @@
 
 pub mod kills;
 pub mod load;
+mod pgbouncer;
 mod server;
 pub mod throughput;
 
+pub use pgbouncer::PgBouncer;
 pub use server::Server;
 
 /// The system of all runs.

@@ -10,6 +10,7 @@ use tempfile::TempDir;
 
 /// The user `nobody`: `PostgreSQL` refuses to run as root.
 const NOBODY: u32 = 65534;
+const DATA: [&str; 2] = ["-D", "data"];
 /// Killed processes lose no data without `fsync`; only a failing machine would.
 const SETTINGS: [&str; 5] =
     ["--listen_addresses=", "--port=5432", "--fsync=off", "--shared_buffers=32MB", "--dynamic_shared_memory_type=mmap"];
@@ -20,6 +21,8 @@ pub struct Server {
     programs: PathBuf,
     folder: TempDir,
     process: Child,
+    /// These override [`SETTINGS`].
+    more_settings: Vec<String>,
 }
 
 impl Server {
@@ -38,9 +41,10 @@ impl Server {
             std::os::unix::fs::chown(&folder, Some(NOBODY), Some(NOBODY)).expect("root can give the folder away");
         }
         let options = ["--username=test", "--auth=trust", "--no-sync", "--no-locale", "--encoding=UTF8"];
-        let status = command(&programs.join("initdb"), folder.path()).args(options).status().expect("initdb runs");
+        let status =
+            command(&programs.join("initdb"), folder.path()).args(DATA).args(options).status().expect("initdb runs");
         assert!(status.success(), "{}", log(folder.path()));
-        Some(Self { process: launch(&programs, folder.path()), programs, folder })
+        Some(Self { process: launch(&programs, folder.path(), &[]), programs, folder, more_settings: Vec::new() })
     }
 
     /// The address of the database.
@@ -73,7 +77,33 @@ impl Server {
             }
         }
         self.process.kill().and_then(|()| self.process.wait()).expect("the server ends");
-        self.process = launch(&self.programs, self.folder.path());
+        self.process = launch(&self.programs, self.folder.path(), &self.more_settings);
+    }
+
+    /// Restarts the server with a new certificate on a port of the loopback interface. Returns its new address, which
+    /// verifies the certificate. Without `openssl`, this skips the test and returns `None`.
+    #[must_use]
+    pub fn restart_with_tls(&mut self) -> Option<String> {
+        if !selvedge_tests::is_installed("/usr/bin/openssl", "openssl") {
+            return None;
+        }
+        let request = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=test \
+            -addext subjectAltName=IP:127.0.0.1 -addext basicConstraints=critical,CA:FALSE \
+            -keyout data/server.key -out data/server.crt";
+        let status = command(Path::new("/usr/bin/openssl"), self.folder()).args(request.split(' ')).status();
+        assert!(status.expect("openssl runs").success(), "{}", self.log());
+        let port = std::net::TcpListener::bind("127.0.0.1:0").and_then(|it| it.local_addr()).expect("a port").port();
+        self.more_settings = vec!["--ssl=on".into(), "--listen_addresses=127.0.0.1".into(), format!("--port={port}")];
+        self.kill_and_restart();
+        let certificate = self.data().join("server.crt");
+        Some(format!(
+            "postgres://test@127.0.0.1:{port}/postgres?sslmode=verify-full&sslrootcert={}",
+            certificate.display()
+        ))
+    }
+
+    pub(crate) fn folder(&self) -> &Path {
+        self.folder.path()
     }
 }
 
@@ -88,10 +118,10 @@ fn log(folder: &Path) -> String {
     fs::read_to_string(folder.join("log")).expect("the server has a log")
 }
 
-fn command(program: &Path, folder: &Path) -> Command {
+pub(crate) fn command(program: &Path, folder: &Path) -> Command {
     let log = || fs::File::options().create(true).append(true).open(folder.join("log")).expect("a file");
     let mut command = Command::new(program);
-    command.args(["-D", "data"]).current_dir(folder).env_clear().stdout(log()).stderr(log());
+    command.current_dir(folder).env_clear().stdout(log()).stderr(log());
     if geteuid().is_root() {
         command.uid(NOBODY).gid(NOBODY);
     }
@@ -99,9 +129,10 @@ fn command(program: &Path, folder: &Path) -> Command {
 }
 
 /// Starts the server and waits until it is ready. It exits at once while processes of a killed server still exist.
-fn launch(programs: &Path, folder: &Path) -> Child {
+fn launch(programs: &Path, folder: &Path, more_settings: &[String]) -> Child {
     let spawn = || {
-        command(&programs.join("postgres"), folder).args(SETTINGS).arg("-k").arg(folder).spawn().expect("postgres runs")
+        let mut postgres = command(&programs.join("postgres"), folder);
+        postgres.args(DATA).args(SETTINGS).args(more_settings).arg("-k").arg(folder).spawn().expect("postgres runs")
     };
     let (mut process, started) = (spawn(), Instant::now());
     loop {

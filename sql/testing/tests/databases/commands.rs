@@ -8,6 +8,7 @@ use sqlx::Pool;
 on_both!(
     transactions,
     keys,
+    old_keys_are_found_by_their_time,
     failed_delivery,
     events_of_several_rows,
     many_rows_in_one_step,
@@ -50,6 +51,15 @@ async fn keys<B: Backend>(pool: Pool<B>) {
         fails(database.run_once(key, reserve(2)).await, "1 to 1000 bytes");
     }
     assert_eq!(outbox(&database).await.len(), 3);
+}
+
+async fn old_keys_are_found_by_their_time<B: Backend>(pool: Pool<B>) {
+    let database = listed(&pool, 1).await.with_history();
+    let today = format!("{}T00:00:00.000000000Z", &selvedge_sql::now().to_string()[..10]);
+    let _ = database.run_once("k", reserve(1)).await.unwrap();
+    let since = |table| format!("SELECT command FROM {table} WHERE created_at >= '{today}'");
+    let query = format!("{} UNION ALL {}", since("selvedge_requests"), since("selvedge_history"));
+    assert_eq!(B::fetch(&mut pool.acquire().await.unwrap(), query, Vec::new()).await.unwrap().len(), 2);
 }
 
 async fn failed_delivery<B: Backend>(pool: Pool<B>) {

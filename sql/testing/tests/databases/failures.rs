@@ -6,18 +6,20 @@ use selvedge_sql_testing::Server;
 use selvedge_sql_testing::stock::Outcome;
 use sqlx::PgPool;
 
+/// The statements that run `body` for each new event, at once or at the commit.
+pub(crate) fn fault(time: &str, body: &str) -> String {
+    format!(
+            "DROP FUNCTION IF EXISTS fault CASCADE; CREATE SEQUENCE IF NOT EXISTS tries;
+         CREATE FUNCTION fault() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN {body}; RETURN NULL; END $$;
+         CREATE CONSTRAINT TRIGGER fault AFTER INSERT ON selvedge_outbox INITIALLY {time} FOR EACH ROW EXECUTE FUNCTION fault()"
+        )
+}
+
 #[tokio::test]
 async fn conflicts_are_repeated_and_lost_connections_reported() {
     let Some(server) = Server::start() else { return };
     let pool = PgPool::connect(&server.url()).await.unwrap();
     let database = listed(&pool, 1).await;
-    let fault = |time: &str, body: &str| {
-        format!(
-            "DROP FUNCTION IF EXISTS fault CASCADE; CREATE SEQUENCE IF NOT EXISTS tries;
-             CREATE FUNCTION fault() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN {body}; RETURN NULL; END $$;
-             CREATE CONSTRAINT TRIGGER fault AFTER INSERT ON selvedge_outbox INITIALLY {time} FOR EACH ROW EXECUTE FUNCTION fault()"
-        )
-    };
     let disconnect = "PERFORM pg_terminate_backend(pg_backend_pid()), pg_sleep(60)";
     for (time, body, words) in [
         ("IMMEDIATE", disconnect, "terminating connection"),

@@ -1,10 +1,14 @@
 //! `selvedge-sql` and its schemas on `SQLite` and on a real `PostgreSQL`.
 
+mod cancellation;
 mod columns;
 mod commands;
 mod concurrency;
+mod deployments;
+mod errors;
 mod explored;
 mod failures;
 mod footprints;
 mod support;
 mod upgrades;
+mod values;

@@ -1,0 +1,59 @@
+//! `PgBouncer` in transaction mode, in front of a temporary server. It listens only on a socket in that server's folder.
+
+use crate::Server;
+use crate::server::command;
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Child;
+use std::time::{Duration, Instant};
+
+const PROGRAM: &str = "/usr/sbin/pgbouncer";
+
+/// A running pooler with two server connections, which it uses in turn. Dropping it stops the pooler.
+#[derive(Debug)]
+pub struct PgBouncer {
+    folder: PathBuf,
+    process: Child,
+}
+
+impl Server {
+    /// Starts a pooler. Without Debian's `pgbouncer`, this skips the test and returns `None`.
+    #[must_use]
+    pub fn start_pgbouncer(&self) -> Option<PgBouncer> {
+        if !selvedge_tests::is_installed(PROGRAM, "pgbouncer") {
+            return None;
+        }
+        let folder = self.folder().to_owned();
+        let settings = format!(
+            "[databases]\npostgres = host={0} port=5432 user=test\n\
+             [pgbouncer]\nunix_socket_dir = {0}\nlisten_port = 6432\nauth_type = any\n\
+             pool_mode = transaction\ndefault_pool_size = 2\nserver_round_robin = 1\n\
+             ignore_startup_parameters = extra_float_digits\n",
+            folder.display()
+        );
+        fs::write(folder.join("pgbouncer.ini"), settings).expect("a file");
+        let process = command(Path::new(PROGRAM), &folder).arg("pgbouncer.ini").spawn().expect("pgbouncer runs");
+        let bouncer = PgBouncer { folder, process };
+        let started = Instant::now();
+        while !self.log().contains("process up") {
+            assert!(started.elapsed() < Duration::from_mins(3), "{}", self.log());
+            std::thread::sleep(Duration::from_millis(10));
+        }
+        Some(bouncer)
+    }
+}
+
+impl PgBouncer {
+    /// The address of the database behind the pooler.
+    #[must_use]
+    pub fn url(&self) -> String {
+        format!("postgres:///postgres?user=test&port=6432&sslmode=disable&host={}", self.folder.display())
+    }
+}
+
+impl Drop for PgBouncer {
+    fn drop(&mut self) {
+        let _ = self.process.kill();
+        let _ = self.process.wait();
+    }
+}
