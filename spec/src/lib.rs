@@ -58,7 +58,7 @@ pub use earlier_names::*;
 pub use name_map::NameSet;
 pub use references::References;
 #[cfg(feature = "tools")]
-pub use search_condition::parse_search_condition;
+pub use search_condition::{parse_row_condition, parse_search_condition};
 
 use proc_macro2::TokenStream;
 

@@ -1,4 +1,4 @@
-//! Conditions outside a declaration. The browser front end uses them to search for worlds.
+//! Conditions outside a declaration. The browser front end searches for worlds with them, and migrations select rows.
 
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
@@ -12,12 +12,47 @@ use proc_macro2::{Group, Ident, Punct, Spacing, Span, TokenStream, TokenTree};
 /// # Errors
 /// Returns the problems of the condition.
 pub fn parse_search_condition(declaration: TokenStream, text: &str) -> Result<Expr, Vec<Diagnostic>> {
-    let wrong = |message: &str| vec![Diagnostic::new(Code::Syntax, SpanId::default(), message)];
-    let condition = source::tokens(text).map_err(|error| wrong(&error.message))?;
+    resolve(declaration, source::tokens(text).map_err(|error| wrong(&error.message))?)
+}
+
+/// Parses a condition on a row of an entity, which it calls `self`, and resolves its names in a valid declaration. The
+/// result reads the row as [`Root::Bound`](crate::ir::Root::Bound) of depth 0.
+///
+/// # Errors
+/// Returns the problems of the condition.
+pub fn parse_row_condition(declaration: TokenStream, entity: &str, text: &str) -> Result<Expr, Vec<Diagnostic>> {
+    let lex = |text: &str| source::tokens(text).map_err(|error| wrong(&error.message));
+    let row = unused_name(&lex(text)?);
+    let mut rule = lex(&format!("all {row} in r#{entity}:"))?;
+    rule.extend(with_self_as(&row, lex(text)?));
+    let in_users_words = |mut problem: Diagnostic| {
+        problem.message = problem.message.replace(&row, "self");
+        problem
+    };
+    match resolve(declaration, rule).map_err(|problems| problems.into_iter().map(in_users_words).collect::<Vec<_>>())? {
+        Expr::Quantified { body, .. } => Ok(*body),
+        _ => Err(wrong("expected one condition")),
+    }
+}
+
+fn with_self_as(name: &str, tokens: TokenStream) -> TokenStream {
+    let each = tokens.into_iter().map(|token| match token {
+        TokenTree::Ident(word) if word == "self" => TokenTree::Ident(Ident::new(name, word.span())),
+        TokenTree::Group(group) => Group::new(group.delimiter(), with_self_as(name, group.stream())).into(),
+        other => other,
+    });
+    each.collect()
+}
+
+fn wrong(message: &str) -> Vec<Diagnostic> {
+    vec![Diagnostic::new(Code::Syntax, SpanId::default(), message)]
+}
+
+fn resolve(declaration: TokenStream, condition: TokenStream) -> Result<Expr, Vec<Diagnostic>> {
     if condition.clone().into_iter().any(|token| matches!(token, TokenTree::Punct(punct) if punct.as_char() == ';')) {
         return Err(wrong("a search takes one condition, without a `;`"));
     }
-    let declared = crate::declare(with_rule(declaration, condition));
+    let declared = crate::declare_model(with_rule(declaration, condition));
     let (system, _) = declared.into_valid().map_err(|declared| declared.diagnostics)?;
     match system.rules.into_iter().next_back().map(|rule| rule.body) {
         Some(RuleBody::World(condition)) => Ok(condition),

@@ -6,7 +6,7 @@ use super::target::Targets;
 use clap::{Args, ValueEnum};
 use selvedge_engine::declaration::CommandError;
 use selvedge_engine::verdict::Exit;
-use selvedge_sql_schema::{Dialect, Migration, MigrationOptions, Problem, ProblemKind, migration};
+use selvedge_sql_schema::{Dialect, Migration, MigrationOptions, Problem, ProblemKind, migration_from_text};
 use std::path::{Path, PathBuf};
 
 #[derive(Debug, Args)]
@@ -58,7 +58,7 @@ pub(super) fn migrate(args: MigrateArgs, targets: Targets<'_>) -> Result<Exit, C
     let (old, new) = (read_declaration(&args.old, targets)?, read_declaration(&args.new, targets)?);
     let options =
         MigrationOptions { renames: args.rename, defaults: args.default, drops: args.drop, offline: args.offline };
-    let planned = migration(&old.system, &new.system, &options, args.dialect.into())?;
+    let planned = migration_from_text((&old.system, &old.text), &new.system, &options, args.dialect.into())?;
     let (exit, verdict) = verdict(&planned.problems, args.offline, args.unproved);
     let mut text = format!("{}: {verdict}\n", new.system.name);
     // Problems of the overlap mostly repeat those of the rows, so they wait until these are solved.
@@ -87,7 +87,9 @@ fn verdict(problems: &[Problem], offline: bool, unproved: bool) -> (Exit, &'stat
         _ if has(ProblemKind::IllegalRow) => {
             (Exit::Violated, "refused: old rows can be illegal; see `--default`, `--rename` and `--unproved`")
         }
-        _ if has(ProblemKind::Undecided) => (Exit::Inconclusive, "undecided: see `--unproved`"),
+        _ if has(ProblemKind::Undecided) || has(ProblemKind::Overflow) => {
+            (Exit::Inconclusive, "undecided: see `--unproved`")
+        }
         _ => (Exit::Violated, "refused: old and new code cannot run at once; pass `--offline`"),
     }
 }

@@ -41,7 +41,7 @@ impl Operand {
         Self::Constant(StoredType::Int, number.into())
     }
 
-    fn substitute(&self, by: Substitution<'_>) -> Option<Self> {
+    pub(crate) fn substitute(&self, by: Substitution<'_>) -> Option<Self> {
         match self {
             Self::Place(place) => by(place),
             Self::Constant(..) => Some(self.clone()),
@@ -147,6 +147,16 @@ impl Condition {
                 _ => Self::FALSE,
             },
             Self::HasForm(..) => Self::TRUE,
+        }
+    }
+
+    /// Replaces each part that is no chain and no negation.
+    pub(crate) fn map_atoms(&self, by: &dyn Fn(&Self) -> Self) -> Self {
+        match self {
+            Self::All(parts) => Self::all(parts.iter().map(|part| part.map_atoms(by))),
+            Self::Any(parts) => Self::any(parts.iter().map(|part| part.map_atoms(by))),
+            Self::Not(inner) => inner.map_atoms(by).negated(),
+            atom => by(atom),
         }
     }
 

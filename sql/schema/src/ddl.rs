@@ -89,8 +89,8 @@ pub(crate) fn create_index(table: &Table<'_>, column: &str) -> String {
     format!("CREATE INDEX {} ON {} ({}{state});\n", index_name(table, column), name(&table.name), name(column))
 }
 
-/// Adds the constraints. Both databases test the existing rows.
-pub(crate) fn add_checks(table: &Table<'_>, dialect: Dialect) -> String {
+/// The quoted name and the definition of each constraint.
+pub(crate) fn checks(table: &Table<'_>, dialect: Dialect) -> Vec<(String, String)> {
     let is_not_null = |part: &Condition| {
         dialect == Dialect::Postgres
             && matches!(part, Condition::Present(place) if place.path.is_empty() && table.field(&place.column).is_some_and(|it| !it.optional))
@@ -98,8 +98,15 @@ pub(crate) fn add_checks(table: &Table<'_>, dialect: Dialect) -> String {
     let checks = table.requirements().into_iter().filter_map(|it| {
         let condition = Condition::all(it.condition.conjuncts().into_iter().filter(|part| !is_not_null(part)));
         // `CHECK` alone accepts NULL.
-        Some(format!("CONSTRAINT {} CHECK (({}) IS TRUE)", name(&it.name), dialect.condition(&condition)?))
+        let sql = format!("CONSTRAINT {} CHECK (({}) IS TRUE)", name(&it.name), dialect.condition(&condition)?);
+        Some((name(&it.name), sql))
     });
+    checks.collect()
+}
+
+/// Adds the constraints. Both databases test the existing rows.
+pub(crate) fn add_checks(table: &Table<'_>, dialect: Dialect) -> String {
+    let checks = checks(table, dialect).into_iter().map(|(_, sql)| sql);
     let (checks, table) = (checks.collect::<Vec<_>>(), name(&table.name));
     match dialect {
         Dialect::Postgres => format!("ALTER TABLE {table}\n    ADD {};\n", checks.join(",\n    ADD ")),

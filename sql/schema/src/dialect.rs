@@ -94,7 +94,7 @@ impl Dialect {
     }
 
     /// A column, or a part of it as JSON.
-    fn json(self, place: &Place) -> String {
+    pub(crate) fn json(self, place: &Place) -> String {
         let column = name(&place.column);
         match self {
             _ if place.path.is_empty() => column,
@@ -104,7 +104,7 @@ impl Dialect {
     }
 
     /// A column, or a part of it as a value of SQL.
-    fn value(self, place: &Place) -> String {
+    pub(crate) fn value(self, place: &Place) -> String {
         let column = name(&place.column);
         match (self, place.ty) {
             _ if place.path.is_empty() => column,
@@ -117,11 +117,14 @@ impl Dialect {
     }
 
     fn operand(self, operand: &Operand) -> String {
-        let (operation, a, b) = match operand {
-            Operand::Place(place) => return self.value(place),
-            Operand::Constant(ty, value) => return self.constant(*ty, value),
-            Operand::Computed(operation, a, b) => (operation, self.operand(a), self.operand(b)),
-        };
+        match operand {
+            Operand::Place(place) => self.value(place),
+            Operand::Constant(ty, value) => self.constant(*ty, value),
+            Operand::Computed(operation, a, b) => self.arithmetic(*operation, self.operand(a), &self.operand(b)),
+        }
+    }
+
+    pub(crate) fn arithmetic(self, operation: Arithmetic, a: String, b: &str) -> String {
         let a = self.choose(format!("CAST({a} AS numeric)"), a);
         // SQL rounds towards zero, and the language rounds down.
         let remainder = || format!("(({a} % {b} + {b}) % {b})");

@@ -12,4 +12,7 @@ mod table;
 
 pub use ddl::schema;
 pub use dialect::Dialect;
-pub use migration::{Migration, MigrationOptions, Problem, ProblemKind, migration};
+pub use migration::{
+    DefaultValue, FieldDefault, Migration, MigrationOptions, Problem, ProblemKind, RowConversion, StateSplit,
+    migration, migration_from_text,
+};

@@ -200,7 +200,7 @@ impl<'a> Table<'a> {
         }
     }
 
-    fn condition(&self, expr: &Expr) -> Option<Condition> {
+    pub(crate) fn condition(&self, expr: &Expr) -> Option<Condition> {
         let each = |parts: &[Expr]| parts.iter().map(|part| self.condition(part)).collect::<Option<Vec<_>>>();
         Some(match expr {
             Expr::Compare(comparison, a, b) => Condition::Compare(*comparison, self.operand(a)?, self.operand(b)?),
@@ -218,7 +218,7 @@ impl<'a> Table<'a> {
         })
     }
 
-    fn operand(&self, expr: &Expr) -> Option<Operand> {
+    pub(crate) fn operand(&self, expr: &Expr) -> Option<Operand> {
         match expr {
             Expr::Literal(literal) => self.literal(literal),
             // SQL cannot compare the instants inside JSON exactly.

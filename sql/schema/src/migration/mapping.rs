@@ -1,11 +1,13 @@
 //! Matches the tables, columns and states of two declarations, by their names and by the options.
 
 use super::MigrationOptions;
-use crate::condition::Place;
+use super::option_values::OptionReader;
+use super::rows::{FieldDefault, RowConversion, StateSplit};
+use crate::dialect::Dialect;
 use crate::table::Table;
 use selvedge_spec::export::Unexportable;
-use selvedge_spec::interpret::wire::{decode_value, encode_value};
-use selvedge_spec::ir::Field;
+use selvedge_spec::interpret::wire::encode_value;
+use selvedge_spec::ir::{Field, FieldId, StateId};
 use selvedge_spec::storage::column_name;
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -23,8 +25,9 @@ pub(super) struct TableMapping<'a> {
     pub(super) renamed_columns: BTreeMap<String, String>,
     /// The new name of each renamed state, by its old name.
     pub(super) renamed_states: BTreeMap<&'a str, &'a str>,
-    /// The defaults of new columns, for one new state or for all.
-    pub(super) defaults: BTreeMap<(Place, Option<&'a str>), Value>,
+    pub(super) splits: Vec<StateSplit>,
+    /// The defaults in the order in which they are tried: those for one state first, and constants last.
+    pub(super) defaults: Vec<FieldDefault>,
 }
 
 impl<'a> Mapping<'a> {
@@ -32,6 +35,8 @@ impl<'a> Mapping<'a> {
         old: &'a [Table<'a>],
         new: &'a [Table<'a>],
         options: &MigrationOptions,
+        old_text: Option<&'a str>,
+        dialect: Dialect,
     ) -> Result<Self, Unexportable> {
         let find = |tables: &'a [Table<'a>], table: &Table<'_>| tables.iter().find(|it| it.name == table.name);
         let mut mapping = Self {
@@ -40,13 +45,15 @@ impl<'a> Mapping<'a> {
             removed: old.iter().filter(|table| find(new, table).is_none()).collect(),
         };
         let wrong = |option: &str, text: &str, words| Unexportable { place: format!("--{option} {text}"), words };
+        let reader = |table: &TableMapping<'a>| OptionReader { old: table.old, new: table.new, old_text, dialect };
         for text in &options.renames {
-            let result = mapping.parse(text, "Entity.old=new").and_then(|(table, from, to)| table.rename(from, to));
+            let parts = mapping.parse(text, "Entity.old=new");
+            let result = parts.and_then(|(table, from, to)| table.rename(from, to, &reader(table)));
             result.map_err(|words| wrong("rename", text, words))?;
         }
         for text in &options.defaults {
-            let result =
-                mapping.parse(text, "Entity.field=VALUE").and_then(|(table, field, value)| table.fill(field, value));
+            let parts = mapping.parse(text, "Entity.field=VALUE");
+            let result = parts.and_then(|(table, field, value)| table.fill(field, value, &reader(table)));
             result.map_err(|words| wrong("default", text, words))?;
         }
         match options.drops.iter().find(|text| !mapping.lost().iter().any(|(name, ..)| name == *text)) {
@@ -76,12 +83,18 @@ impl<'a> Mapping<'a> {
 
 impl<'a> TableMapping<'a> {
     pub(super) fn by_name(old: &'a Table<'a>, new: &'a Table<'a>) -> Self {
-        Self { old, new, renamed_columns: BTreeMap::new(), renamed_states: BTreeMap::new(), defaults: BTreeMap::new() }
+        let (renamed_columns, renamed_states) = Default::default();
+        Self { old, new, renamed_columns, renamed_states, splits: Vec::new(), defaults: Vec::new() }
     }
 
-    fn rename(&mut self, from: &str, to: &str) -> Result<(), String> {
-        if let Some(from) = self.old.states().find(|state| *state == from) {
-            let to = new_state(self.new, to)?;
+    fn rename(&mut self, from: &str, to: &str, reader: &OptionReader<'_>) -> Result<(), String> {
+        if let Some((index, from)) = self.old.states().enumerate().find(|(_, state)| *state == from) {
+            let (to, condition) = to.split_once(" if ").map_or((to, None), |(to, it)| (to.trim(), Some(it)));
+            let (id, to) = new_state(self.new, to)?;
+            if let Some(condition) = condition {
+                self.splits.push(StateSplit { from: StateId(index), condition: reader.condition(condition)?, to: id });
+                return Ok(());
+            }
             return self.renamed_states.insert(from, to).map_or(Ok(()), |_| Err(format!("`{from}` is renamed twice")));
         }
         let old = self.removed().find(|field| field.name.text == from);
@@ -92,20 +105,42 @@ impl<'a> TableMapping<'a> {
         Ok(())
     }
 
-    fn fill(&mut self, member: &str, text: &str) -> Result<(), String> {
+    fn fill(&mut self, member: &str, text: &str, reader: &OptionReader<'_>) -> Result<(), String> {
         let (state, name) = match member.split_once('.') {
-            Some((state, name)) => (Some(new_state(self.new, state)?), name),
+            Some((state, name)) => (Some(new_state(self.new, state)?.0), name),
             None => (None, member),
         };
-        let field = self.new.entity.fields.iter().find(|field| field.name.text == name);
+        let field = self.new.entity.fields.iter().position(|field| field.name.text == name).map(FieldId);
         let field = field.ok_or_else(|| format!("the new declaration has no field `{name}`"))?;
-        let decode = |json: &Value| decode_value(self.new.system, &field.ty, json).map_err(|error| error.to_string());
-        // A string needs no quotes.
-        let json = text.parse().unwrap_or_else(|_| Value::from(text));
-        let value = decode(&json).or_else(|error| decode(&text.into()).map_err(|_| error))?;
-        let earlier =
-            self.defaults.insert((self.new.place(field), state), encode_value(self.new.system, &field.ty, &value));
-        earlier.map_or(Ok(()), |_| Err(format!("`{member}` has two defaults")))
+        let (value, condition) = reader.default(self.new.entity.field(field), text)?;
+        let is_rival = |other: &FieldDefault| (other.field, other.state) == (field, state) && other.condition.is_none();
+        if condition.is_none() && self.defaults.iter().any(is_rival) {
+            return Err(format!("`{member}` has two defaults"));
+        }
+        self.defaults.push(FieldDefault { field, state, condition, value });
+        self.defaults.sort_by_key(|it| (it.state.is_none(), it.condition.is_none()));
+        Ok(())
+    }
+
+    /// Returns true if the step reads old rows to convert them.
+    pub(super) fn computes(&self) -> bool {
+        !self.splits.is_empty() || self.defaults.iter().any(|it| it.constant().is_none())
+    }
+
+    pub(super) fn conversion(&self, is_proved_legal: bool) -> RowConversion {
+        let source = |field: &Field| {
+            let source = self.source(&column_name(field))?;
+            self.old.entity.fields.iter().position(|old| std::ptr::eq(old, source)).map(FieldId)
+        };
+        RowConversion {
+            old: self.old.id,
+            new: self.new.id,
+            sources: self.new.entity.fields.iter().map(source).collect(),
+            states: self.old.states().map(|old| Some(new_state(self.new, self.state(old)).ok()?.0)).collect(),
+            splits: self.splits.clone(),
+            defaults: self.defaults.clone(),
+            is_proved_legal,
+        }
     }
 
     /// The old field that has the data of a new column.
@@ -117,9 +152,20 @@ impl<'a> TableMapping<'a> {
         self.renamed_states.get(old).copied().unwrap_or(old)
     }
 
-    /// The default of a new column in a new state.
-    pub(super) fn default(&self, column: &Place, state: Option<&'a str>) -> Option<&Value> {
-        [state, None].into_iter().find_map(|state| self.defaults.get(&(column.clone(), state)))
+    /// The new field of a default.
+    pub(super) fn filled(&self, default: &FieldDefault) -> &'a Field {
+        self.new.entity.field(default.field)
+    }
+
+    /// The name of a new state.
+    pub(super) fn state_name(&self, id: StateId) -> &'a str {
+        self.new.states().nth(id.0).unwrap_or_default()
+    }
+
+    /// The value that the schema gives a new column in rows that old code creates.
+    pub(super) fn column_default(&self, field: &Field) -> Option<Value> {
+        let mut defaults = self.defaults.iter().filter(|it| std::ptr::eq(self.filled(it), field) && it.state.is_none());
+        Some(encode_value(self.new.system, &field.ty, defaults.find_map(FieldDefault::constant)?))
     }
 
     pub(super) fn added(&self) -> impl Iterator<Item = &'a Field> {
@@ -133,6 +179,7 @@ impl<'a> TableMapping<'a> {
     }
 }
 
-fn new_state<'a>(table: &Table<'a>, name: &str) -> Result<&'a str, String> {
-    table.states().find(|state| *state == name).ok_or_else(|| format!("the new declaration has no state `{name}`"))
+fn new_state<'a>(table: &Table<'a>, name: &str) -> Result<(StateId, &'a str), String> {
+    let found = table.entity.state_ids().zip(table.states()).find(|(_, state)| *state == name);
+    found.ok_or_else(|| format!("the new declaration has no state `{name}`"))
 }

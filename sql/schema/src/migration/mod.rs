@@ -1,9 +1,15 @@
 //! The migration from one declaration to the next.
 
+mod converted;
+mod data;
 mod mapping;
+mod option_values;
 mod proof;
+mod rows;
 mod steps;
 mod values;
+
+pub use rows::{DefaultValue, FieldDefault, RowConversion, StateSplit};
 
 use crate::ddl::version;
 use crate::dialect::Dialect;
@@ -18,9 +24,10 @@ use std::fmt;
 /// The intentions that two declarations do not show. They have the syntax of `selvedge migrate`.
 #[derive(Clone, Debug, Default)]
 pub struct MigrationOptions {
-    /// `Entity.old=new`, for a field or a state.
+    /// `Entity.old=new`, for a field or a state; `Entity.Old=New if CONDITION` for some rows in a state.
     pub renames: Vec<String>,
-    /// `Entity.field=VALUE` or `Entity.State.field=VALUE`, with the new names: the value for rows that have none.
+    /// `Entity.field=VALUE` or `Entity.State.field=VALUE`, with the new names: the value for rows that have none. It
+    /// can be computed from the old rows, and be followed by `if CONDITION`.
     pub defaults: Vec<String>,
     /// `Entity` or `Entity.field`: data to delete.
     pub drops: Vec<String>,
@@ -35,9 +42,14 @@ pub struct Migration {
     pub before: String,
     /// The script to run after the old code has stopped. An offline migration has none.
     pub after: Option<String>,
+    /// The script that takes `before` back, as long as `after` has not run. An offline migration has none.
+    pub undo: Option<String>,
+    /// The conversion of the rows of each entity that both declarations have.
+    pub conversions: Vec<RowConversion>,
     /// The problems. Without any, every row that the old schema allows is proved legal after the migration.
     pub problems: Vec<Problem>,
-    /// The names of new or changed rules that no constraint enforces. The proof does not cover them.
+    /// The names of new or changed rules that no constraint enforces. The proof about single rows does not cover
+    /// them; `selvedge migrate` judges every rule.
     pub uncovered_rules: Vec<String>,
 }
 
@@ -63,6 +75,8 @@ pub enum ProblemKind {
     Data,
     /// Old and new code may not run at once.
     Overlap,
+    /// `SQLite` may compute a new constraint inexactly for a legal row. The first script fails if that refuses a row.
+    Overflow,
 }
 
 impl fmt::Display for Problem {
@@ -72,12 +86,35 @@ impl fmt::Display for Problem {
     }
 }
 
-/// Writes the steps from one declaration to the next, and tries to prove them safe.
+/// Writes the steps from one declaration to the next, and tries to prove that each row stays legal. Options with
+/// conditions or computed values need [`migration_from_text`].
 ///
 /// # Errors
 /// If the declarations are not two versions of one system, or an option does not fit them.
 pub fn migration(
     old: &System,
+    new: &System,
+    options: &MigrationOptions,
+    dialect: Dialect,
+) -> Result<Migration, Unexportable> {
+    plan((old, None), new, options, dialect)
+}
+
+/// Does the same as [`migration`]. The text of the old declaration resolves the expressions in the options.
+///
+/// # Errors
+/// As [`migration`].
+pub fn migration_from_text(
+    (old, old_text): (&System, &str),
+    new: &System,
+    options: &MigrationOptions,
+    dialect: Dialect,
+) -> Result<Migration, Unexportable> {
+    plan((old, Some(old_text)), new, options, dialect)
+}
+
+fn plan(
+    (old, old_text): (&System, Option<&str>),
     new: &System,
     options: &MigrationOptions,
     dialect: Dialect,
@@ -93,12 +130,14 @@ pub fn migration(
         ));
     }
     let (old_tables, new_tables) = (tables(old)?, tables(new)?);
-    let mapping = Mapping::new(&old_tables, &new_tables, options)?;
-    let (before, after) = steps::scripts([old, new], &mapping, options.offline, dialect);
+    let mapping = Mapping::new(&old_tables, &new_tables, options, old_text, dialect)?;
+    let steps::Scripts { before, after, undo } = steps::scripts([old, new], &mapping, options.offline, dialect)?;
     let meaning = |system, rule: &Rule| (rule.kind, Printer::new(system).rule(&rule.body));
     let uncovered = unenforced(new, &new_tables)
         .into_iter()
         .filter(|rule| old.rules.iter().all(|it| meaning(old, it) != meaning(new, rule)));
     let uncovered_rules = uncovered.map(|rule| rule.name.to_string()).collect();
-    Ok(Migration { before, after, problems: proof::problems(&mapping, options), uncovered_rules })
+    let (problems, proved) = proof::problems(&mapping, options, dialect);
+    let conversions = mapping.kept.iter().map(|table| table.conversion(proved.contains(&table.new.id))).collect();
+    Ok(Migration { before, after, undo, conversions, problems, uncovered_rules })
 }

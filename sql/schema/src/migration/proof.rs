@@ -4,19 +4,27 @@
 //! legal for both: so the reverse must hold too, and a step of one version must keep a row legal for the other,
 //! although it leaves the other's columns as they are.
 
+use super::converted::reads_other_rows;
 use super::mapping::{Mapping, TableMapping};
 use super::values::{misfit, row, simple};
 use super::{MigrationOptions, Problem, ProblemKind};
 use crate::condition::{Condition, Operand, Place};
+use crate::dialect::Dialect;
 use crate::solver::{Answer, Model, solve};
 use crate::table::Table;
-use selvedge_spec::ir::{Effect, Field};
+use selvedge_spec::ir::{Arithmetic, Comparison, Effect, EntityId, Field};
 use selvedge_spec::storage::{StoredType, column_name};
 use serde_json::Value;
 use std::collections::BTreeSet;
 
-pub(super) fn problems(mapping: &Mapping<'_>, options: &MigrationOptions) -> Vec<Problem> {
+/// Returns the problems, and the new entities whose converted rows are proved legal.
+pub(super) fn problems(
+    mapping: &Mapping<'_>,
+    options: &MigrationOptions,
+    dialect: Dialect,
+) -> (Vec<Problem>, BTreeSet<EntityId>) {
     let mut problems = Vec::new();
+    let mut proved = BTreeSet::new();
     for (name, table, field) in mapping.lost().into_iter().filter(|(name, ..)| !options.drops.contains(name)) {
         let rename = if field.is_some() { format!("`--rename {name}=NEW` or ") } else { String::new() };
         let message = format!("the data of `{name}` would be lost: pass {rename}`--drop {name}`");
@@ -29,11 +37,18 @@ pub(super) fn problems(mapping: &Mapping<'_>, options: &MigrationOptions) -> Vec
     problems.extend(mapping.kept.iter().flat_map(|table| type_problems(table, "new")));
     // The conditions of the two versions are comparable only if their columns are.
     if problems.is_empty() {
-        problems.extend(mapping.kept.iter().flat_map(|table| illegal_rows(table, ["old", "new"])));
+        for table in &mapping.kept {
+            let illegal = illegal_rows(table, ["old", "new"]);
+            if illegal.is_empty() {
+                proved.insert(table.new.id);
+                problems.extend(overflow(table).filter(|_| dialect == Dialect::Sqlite));
+            }
+            problems.extend(illegal);
+        }
         let overlap = mapping.kept.iter().filter(|_| !options.offline).flat_map(overlap_problems);
         problems.extend(overlap.map(|problem| Problem { kind: ProblemKind::Overlap, ..problem }));
     }
-    problems
+    (problems, proved)
 }
 
 /// A legal row in which a field is present, with this value if one is given.
@@ -76,25 +91,6 @@ fn type_problems(mapping: &TableMapping<'_>, version: &str) -> Vec<Problem> {
     each.collect()
 }
 
-/// Converts a condition on a new row in a state to one on the old row from which it comes.
-fn on_old_row<'a>(mapping: &TableMapping<'a>, condition: &Condition, state: &'a str) -> Condition {
-    let mut condition = condition.in_state(state);
-    for place in mapping.new.fields().map(|field| mapping.new.place(field)) {
-        let Some(value) = mapping.default(&place, Some(state)) else { continue };
-        let filled = condition.given(&place.column, value);
-        condition = if filled == condition || mapping.source(&place.column).is_none() {
-            filled
-        } else {
-            let present = Condition::Present(place);
-            Condition::all([present.clone().implies(condition), Condition::any([present, filled])])
-        };
-    }
-    condition.substitute(&|place| {
-        let old = Place { column: column_name(mapping.source(&place.column)?), ..place.clone() };
-        mapping.old.has(&old).then_some(Operand::Place(old))
-    })
-}
-
 /// Finds the first requirement of a table that can be false although the premise holds. `goal` converts its condition.
 fn violation(
     table: &Table<'_>,
@@ -111,8 +107,10 @@ fn violation(
             conditions.insert(0, part.negated());
             match solve(&conditions) {
                 Answer::Impossible => {}
-                Answer::Example(model) => return Some((requirement.words, Some(model))),
-                Answer::Unknown => undecided = Some((requirement.words.clone(), None)),
+                Answer::Example(model) if !reads_other_rows(&conditions[0]) => {
+                    return Some((requirement.words, Some(model)));
+                }
+                _ => undecided = Some((requirement.words.clone(), None)),
             }
         }
     }
@@ -130,12 +128,54 @@ fn row_problem(subject: &str, requirement: &str, version: &str, row: Option<Valu
 fn illegal_rows(mapping: &TableMapping<'_>, [writer, reader]: [&str; 2]) -> Vec<Problem> {
     let TableMapping { old, new, .. } = mapping;
     let legal = old.legal();
-    let each = old.states().filter_map(|state| {
-        let (words, model) = violation(new, legal.in_state(state), |it| on_old_row(mapping, it, mapping.state(state)))?;
+    let each = old.entity.state_ids().zip(old.states()).filter_map(|(id, state)| {
+        let (words, model) = violation(new, legal.in_state(state), |it| mapping.on_old_row(it, id, state))?;
         let subject = format!("{} in `{state}`, as {writer} code writes it,", old.entity.name);
         Some(row_problem(&subject, &words, reader, model.map(|model| row(old, state, &model))))
     });
     each.collect()
+}
+
+/// Finds a row for which a new constraint needs more than 64 bits. `SQLite` goes on with floating point there.
+fn overflow(mapping: &TableMapping<'_>) -> Option<Problem> {
+    let TableMapping { old, new, .. } = mapping;
+    let passed = old.legal().conjuncts();
+    // No comparison is negated, so a constraint holds if it does with every inexact comparison taken for false.
+    let exact = |part: Condition| {
+        if passed.contains(&part) && !mapping.computes() && mapping.renamed_states.is_empty() {
+            return Condition::TRUE;
+        }
+        part.map_atoms(&|atom| match atom {
+            Condition::Compare(_, a, b) => Condition::all([fits(a), fits(b), atom.clone()]),
+            other => other.clone(),
+        })
+    };
+    old.entity.state_ids().zip(old.states()).find_map(|(id, state)| {
+        let goal = |it: &Condition| {
+            let with_limits = Condition::all(it.clone().conjuncts().into_iter().map(exact));
+            if with_limits == *it { Condition::TRUE } else { mapping.on_old_row(&with_limits, id, state) }
+        };
+        let (words, model) = violation(new, old.legal().in_state(state), goal)?;
+        let name = &old.entity.name;
+        let message = format!("{name} in `{state}`: SQLite computes {words} with 64 bits, which may not be enough");
+        Some(Problem { kind: ProblemKind::Overflow, message, row: model.map(|model| row(old, state, &model)) })
+    })
+}
+
+/// The condition that every intermediate result of an operand has 64 bits.
+fn fits(operand: &Operand) -> Condition {
+    let Operand::Computed(operation, a, b) = operand else { return Condition::TRUE };
+    let result = match operation {
+        // SQL subtracts the remainder before it divides.
+        Arithmetic::Div => {
+            let remainder = Operand::Computed(Arithmetic::Rem, a.clone(), b.clone());
+            Operand::Computed(Arithmetic::Sub, a.clone(), remainder.into())
+        }
+        _ => operand.clone(),
+    };
+    let limits = [(Comparison::Ge, i64::MIN), (Comparison::Le, i64::MAX)];
+    let within = limits.map(|(comparison, limit)| Condition::Compare(comparison, result.clone(), Operand::int(limit)));
+    Condition::all([fits(a), fits(b)].into_iter().chain(within))
 }
 
 /// Finds steps of `mapping.old` after which the columns that only `mapping.new` has no longer fit the row.
@@ -174,9 +214,15 @@ fn overlap_problems(mapping: &TableMapping<'_>) -> Vec<Problem> {
     let mut reasons = Vec::new();
     reasons.extend(mapping.renamed_columns.values().map(|column| format!("old code needs the column `{column}`")));
     reasons.extend(mapping.renamed_states.keys().map(|state| format!("old code needs the state `{state}`")));
-    let filled =
-        mapping.defaults.keys().filter(|(place, state)| state.is_some() || mapping.source(&place.column).is_some());
-    reasons.extend(filled.map(|(place, _)| format!("old code does not write the default of `{}`", place.column)));
+    let split: BTreeSet<_> = mapping.splits.iter().map(|split| old.entity.state(split.from).name.as_str()).collect();
+    reasons.extend(split.iter().map(|state| format!("old code does not split the state `{state}`")));
+    for default in &mapping.defaults {
+        let column = column_name(mapping.filled(default));
+        if default.state.is_some() || default.constant().is_none() || mapping.source(&column).is_some() {
+            reasons.push(format!("old code does not write the default of `{column}`"));
+        }
+    }
+    reasons.dedup();
     for column in old.set_columns().symmetric_difference(&new.set_columns()) {
         reasons.push(format!("only one version reads and locks sets of rows by `{column}`"));
     }

@@ -1,0 +1,123 @@
+//! Turns a condition on a converted row into one on the old row from which it comes.
+
+use super::mapping::TableMapping;
+use super::rows::{DefaultValue, FieldDefault};
+use crate::condition::{Condition, Operand, Place};
+use selvedge_spec::interpret::wire::encode_value;
+use selvedge_spec::ir::{Expr, StateId};
+use selvedge_spec::storage::{StoredType, column_name};
+
+/// The start of the names of places that stand for something that other rows decide. No column has such a name.
+const UNKNOWN: &str = "? ";
+
+/// The start of the name of an old column while new columns are still being replaced.
+const OLD: &str = "old ";
+
+/// Returns true if a condition depends on other rows. A row for which it is false then need not be a counterexample.
+pub(super) fn reads_other_rows(condition: &Condition) -> bool {
+    condition.columns().iter().any(|column| column.starts_with(UNKNOWN))
+}
+
+impl<'a> TableMapping<'a> {
+    /// Returns a condition on an old row in a state that is true if the converted row satisfies `condition`.
+    pub(super) fn on_old_row(&self, condition: &Condition, from: StateId, name: &'a str) -> Condition {
+        let mut converted = self.with_defaults(condition, self.state(name));
+        for (index, split) in self.splits.iter().enumerate().rev().filter(|(_, split)| split.from == from) {
+            let then = self.with_defaults(condition, self.state_name(split.to));
+            converted = choice(self.old_condition(&split.condition, &format!("split {index}")), then, converted);
+        }
+        let converted = converted.substitute(&|place| {
+            let column = match place.column.strip_prefix(OLD) {
+                _ if place.column.starts_with(UNKNOWN) => return Some(Operand::Place(place.clone())),
+                Some("state") => return Some(Operand::Constant(StoredType::Text, name.into())),
+                Some(column) => column.to_owned(),
+                None => column_name(self.source(&place.column)?),
+            };
+            let old = Place { column, ..place.clone() };
+            self.old.has(&old).then_some(Operand::Place(old))
+        });
+        // A field of a record can change its type, and is still present in the same rows.
+        converted.map_atoms(&|atom| match atom {
+            Condition::Present(place) => Condition::Present(self.with_old_type(place)),
+            other => other.clone(),
+        })
+    }
+
+    fn with_old_type(&self, place: &Place) -> Place {
+        let Some(mut field) = self.old.field(&place.column) else { return place.clone() };
+        let mut old = self.old.place(field);
+        for name in &place.path {
+            let fields = selvedge_spec::storage::record_fields(self.old.system, &field.ty);
+            let Some(inner) = fields.iter().find(|it| it.wire == *name) else { return place.clone() };
+            old = self.old.inner(&old, inner);
+            field = inner;
+        }
+        old
+    }
+
+    /// The condition for a row that ends in a new state, after the defaults have filled its fields.
+    fn with_defaults(&self, condition: &Condition, state: &str) -> Condition {
+        let mut condition = condition.in_state(state);
+        for field in &self.new.entity.fields {
+            let place = self.new.place(field);
+            let applies = |default: &FieldDefault| {
+                std::ptr::eq(self.filled(default), field) && default.state.is_none_or(|it| self.state_name(it) == state)
+            };
+            let mut filled = condition.clone();
+            for (index, default) in self.defaults.iter().enumerate().rev().filter(|(_, it)| applies(it)) {
+                let name = format!("default {index}");
+                let applies = default.condition.as_ref().map_or(Condition::TRUE, |it| self.old_condition(it, &name));
+                filled = choice(applies, self.with_value(&condition, &place, default, &name), filled);
+            }
+            let has_value = self.source(&place.column).map_or(Condition::FALSE, |_| Condition::Present(place.clone()));
+            condition = choice(has_value, condition, filled);
+        }
+        condition
+    }
+
+    fn with_value(&self, condition: &Condition, column: &Place, default: &FieldDefault, name: &str) -> Condition {
+        let value = match &default.value {
+            DefaultValue::Constant(value) => {
+                return condition
+                    .given(&column.column, &encode_value(self.new.system, &self.filled(default).ty, value));
+            }
+            DefaultValue::Computed(value, _) => self.old.operand(value).and_then(|it| it.substitute(&as_old)),
+        };
+        let value = value.unwrap_or_else(|| Operand::Place(unknown(&format!("value of {name}"), column.ty)));
+        // The condition of the default has established that its value is present.
+        let condition = condition.map_atoms(&|atom| match atom {
+            Condition::Present(place) if place == column => Condition::TRUE,
+            other => other.clone(),
+        });
+        condition.substitute(&|place| match &value {
+            _ if place.column != column.column => Some(Operand::Place(place.clone())),
+            Operand::Place(source) => {
+                let path = [&source.path[..], &place.path].concat();
+                Some(Operand::Place(Place { column: source.column.clone(), path, ty: place.ty }))
+            }
+            number => Some(number.clone()),
+        })
+    }
+
+    /// A condition of an option. One that reads other rows can have either value.
+    fn old_condition(&self, condition: &Expr, name: &str) -> Condition {
+        let local = self.old.condition(condition).map(|it| it.substitute(&as_old));
+        local.unwrap_or_else(|| Condition::Present(unknown(name, StoredType::Bool)))
+    }
+}
+
+#[expect(clippy::unnecessary_wraps, reason = "the signature of a substitution")]
+fn as_old(place: &Place) -> Option<Operand> {
+    Some(Operand::Place(Place { column: format!("{OLD}{}", place.column), ..place.clone() }))
+}
+
+fn unknown(name: &str, ty: StoredType) -> Place {
+    Place { column: format!("{UNKNOWN}{name}"), ty, ..Place::state() }
+}
+
+fn choice(condition: Condition, then: Condition, otherwise: Condition) -> Condition {
+    if then == otherwise {
+        return then;
+    }
+    Condition::all([condition.clone().implies(then), Condition::any([condition, otherwise])])
+}
