@@ -1,6 +1,6 @@
 //! Compares the documents of `LoomAgent` with committed files, and tests documents for names with special characters.
 //!
-//! `SELVEDGE_BLESS=1 cargo test --workspace --test documents` updates the files.
+//! `SELVEDGE_BLESS=1 cargo test --workspace --test language documents::` updates the files.
 
 use selvedge_spec::docgen::{self, AnyState, Diagram, Edge, Node, NodeKind, Taker};
 use selvedge_spec::ir::{EntityId, System};

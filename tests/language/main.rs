@@ -16,3 +16,4 @@ mod robust;
 mod rows;
 mod tla;
 mod uses;
+mod walk;

@@ -1,7 +1,7 @@
 //! Rewrites of conditions that change one part.
 
 use selvedge_spec::ir::{
-    Arithmetic, Comparison, Elements, Entity, EntityId, Expr, ListQuery, Literal, Root, Rows, StateId, System, TypeKind,
+    Arithmetic, Comparison, Elements, Entity, EntityId, Expr, ListQuery, Literal, Root, StateId, System, TypeKind,
 };
 use std::collections::BTreeSet;
 
@@ -33,9 +33,9 @@ struct ConditionScope<'a> {
 }
 
 impl<'a> ConditionScope<'a> {
-    /// The scope inside a quantifier, which binds one more row.
-    fn with(&self, entity: EntityId) -> Self {
-        let bound = self.bound.iter().copied().chain([entity]).collect();
+    /// The scope inside an expression that may bind one more row.
+    fn with(&self, entity: Option<EntityId>) -> Self {
+        let bound = self.bound.iter().copied().chain(entity).collect();
         Self { system: self.system, entity: self.entity, bound }
     }
 
@@ -49,32 +49,20 @@ impl<'a> ConditionScope<'a> {
     }
 
     fn within(&self, condition: &Expr) -> Vec<Rewrite> {
-        let mut all = self.here(condition);
-        let mut beneath = |place: &Self, inner: &Expr, wrap: &dyn Fn(Box<Expr>) -> Expr| {
-            let inner = place.within(inner).into_iter();
-            all.extend(inner.map(|(kind, words, inner)| (kind, words, wrap(Box::new(inner)))));
-        };
-        if let Expr::Quantified { all, entity, body } = condition {
-            let wrap = |body| Expr::Quantified { all: *all, entity: *entity, body };
-            beneath(&self.with(*entity), body, &wrap);
-        }
-        if let Some((Rows { entity, condition }, wrap)) = ranged(condition) {
-            beneath(&self.with(*entity), condition, &*wrap);
-        }
-        let mut below = |inner: &Expr, wrap: &dyn Fn(Box<Expr>) -> Expr| beneath(self, inner, wrap);
-        match condition {
-            Expr::Elements(over) => {
-                below(&over.condition, &|inner| Elements { condition: *inner, ..(**over).clone() }.into());
-            }
-            Expr::Not(inner) => below(inner, &Expr::Not),
-            Expr::Implies(premise, conclusion) => {
-                below(premise, &|inner| Expr::Implies(inner, conclusion.clone()));
-                below(conclusion, &|inner| Expr::Implies(premise.clone(), inner));
-            }
-            Expr::All(parts) => each(parts, Expr::All, below),
-            Expr::Any(parts) => each(parts, Expr::Any, below),
-            _ => {}
-        }
+        [self.here(condition), self.below(condition)].concat()
+    }
+
+    /// Rewrites of the conditions inside an expression.
+    fn below(&self, expr: &Expr) -> Vec<Rewrite> {
+        let mut all = Vec::new();
+        expr.for_each_child(|child, role| {
+            let scope = self.with(role.bound);
+            let rewrites = if role.is_condition { scope.within(child) } else { scope.below(child) };
+            all.extend(rewrites.into_iter().map(|(kind, words, changed)| {
+                let replace = |other: &Expr, _| if std::ptr::eq(other, child) { &changed } else { other }.clone();
+                (kind, words, expr.map_children(replace))
+            }));
+        });
         all
     }
 
@@ -173,39 +161,6 @@ pub(super) fn numbers(number: &Expr) -> Vec<(String, Expr)> {
             near.map(|near| (near.to_string(), Expr::Literal(Literal::Int(near)))).collect()
         }
         _ => Vec::new(),
-    }
-}
-
-/// Puts a rewritten operand back into its condition.
-type Wrap<'e> = Box<dyn Fn(Box<Expr>) -> Expr + 'e>;
-
-/// The rows that a condition aggregates, and a function that puts a rewritten condition on them back.
-fn ranged(condition: &Expr) -> Option<(&Rows, Wrap<'_>)> {
-    let with = |rows: &Rows, condition| Rows { entity: rows.entity, condition };
-    Some(match condition {
-        Expr::Unique(path, rows) => (rows, Box::new(move |inner| Expr::Unique(path.clone(), with(rows, inner)))),
-        Expr::Count(rows) => (rows, Box::new(move |inner| Expr::Count(with(rows, inner)))),
-        Expr::Sum(path, rows) => (rows, Box::new(move |inner| Expr::Sum(path.clone(), with(rows, inner)))),
-        Expr::Compare(comparison, left, right) => match (ranged(left), ranged(right)) {
-            (Some((rows, wrap)), _) => {
-                (rows, Box::new(move |inner| Expr::Compare(*comparison, Box::new(wrap(inner)), right.clone())))
-            }
-            (None, Some((rows, wrap))) => {
-                (rows, Box::new(move |inner| Expr::Compare(*comparison, left.clone(), Box::new(wrap(inner)))))
-            }
-            (None, None) => return None,
-        },
-        _ => return None,
-    })
-}
-
-fn each(parts: &[Expr], wrap: fn(Vec<Expr>) -> Expr, mut below: impl FnMut(&Expr, &dyn Fn(Box<Expr>) -> Expr)) {
-    for (index, part) in parts.iter().enumerate() {
-        below(part, &|inner| {
-            let mut parts = parts.to_vec();
-            parts[index] = *inner;
-            wrap(parts)
-        });
     }
 }
 

@@ -1,6 +1,6 @@
 //! `selvedge export`: its committed output for `LoomAgent`, and the systems that it rejects.
 //!
-//! `SELVEDGE_BLESS=1 cargo test --workspace --test witnesses` updates the committed files.
+//! `SELVEDGE_BLESS=1 cargo test --workspace --test checker witnesses:: -- --include-ignored` updates the committed files.
 
 use std::path::Path;
 use std::process::{Command, Output};

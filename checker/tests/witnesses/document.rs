@@ -1,6 +1,6 @@
 //! Compares the table in `docs/other-checkers.md` with the current results of the other checkers.
 //!
-//! `SELVEDGE_BLESS=1 cargo test --workspace --test witnesses` updates the table.
+//! `SELVEDGE_BLESS=1 cargo test --workspace --test checker witnesses:: -- --include-ignored` updates the table.
 
 use super::systems::{Line, lines};
 use super::tools::{Found, Witnesses};

@@ -6,6 +6,7 @@ use crate::wire::WireError;
 use alloc::string::ToString;
 use alloc::vec;
 use alloc::vec::Vec;
+use selvedge_arithmetic::Arithmetic;
 use serde_json::Value;
 
 /// Rows that an [`Execution`] asks for.
@@ -141,18 +142,9 @@ impl PendingReads {
         let Term::Computed(operation, left, right) = *term else {
             return Some(self.values(term)?.iter().filter_map(Value::as_i64).map(i128::from).collect());
         };
-        let apply = match operation {
-            "+" => i128::saturating_add,
-            "-" => i128::saturating_sub,
-            "*" => i128::saturating_mul,
-            "/" => i128::div_euclid,
-            "%" => i128::rem_euclid,
-            "min" => i128::min,
-            "max" => i128::max,
-            _ => unreachable!("the language has no operation `{operation}`"),
-        };
+        let operation = Arithmetic::from_symbol(operation).expect("the macro writes the symbol of an operation");
         let (left, right) = (self.numbers(left)?, self.numbers(right)?);
-        Some(left.iter().flat_map(|left| right.iter().map(move |right| apply(*left, *right))).collect())
+        Some(left.iter().flat_map(|left| right.iter().filter_map(move |right| operation.apply(*left, *right))).collect())
     }
 }
 

@@ -1,6 +1,6 @@
 //! Collects all constants of a bounded system.
 
-use crate::ir::{Bound, Expr, Literal, Outcome, Path, Root, RuleBody, System, Target, ValueExpr};
+use crate::ir::{Bound, Expr, Literal, Outcome, Path, RuleBody, System, Target, ValueExpr};
 
 /// Calls `found` for each constant of a bounded system. Newtypes are unwrapped.
 pub(super) fn visit(system: &System, bound: &Bound, found: &mut impl FnMut(&Literal)) {
@@ -70,30 +70,16 @@ fn source(value: &ValueExpr, found: &mut impl FnMut(&Literal)) {
 }
 
 fn expr(condition: &Expr, found: &mut impl FnMut(&Literal)) {
-    condition.visit_paths(&mut |path| key(path, found));
-    parts(condition, found);
-}
-
-/// Visits a constant key, such as that of `Room[1]`.
-fn key(path: &Path, found: &mut impl FnMut(&Literal)) {
-    match &path.root {
-        Root::Other(lookup) => key(&lookup.key, found),
-        Root::Key(_, value) => parts(value, found),
-        _ => {}
-    }
-}
-
-fn parts(condition: &Expr, found: &mut impl FnMut(&Literal)) {
-    match condition {
-        Expr::Literal(literal) => found(base(literal)),
-        Expr::Compare(_, left, right) | Expr::Implies(left, right) | Expr::Arithmetic(_, left, right) => {
-            parts(left, found);
-            parts(right, found);
+    condition.visit(&mut |part| {
+        if let Expr::Literal(literal) = part {
+            found(base(literal));
         }
-        Expr::Not(inner) | Expr::Quantified { body: inner, .. } | Expr::Convert(_, inner) => parts(inner, found),
-        Expr::All(all) | Expr::Any(all) => all.iter().for_each(|part| parts(part, found)),
-        Expr::Elements(elements) => parts(&elements.condition, found),
-        Expr::Count(rows) | Expr::Sum(_, rows) | Expr::Unique(_, rows) => parts(&rows.condition, found),
-        Expr::Path(_) | Expr::Is(..) | Expr::In(..) | Expr::Exists(..) | Expr::Gone => {}
+    });
+}
+
+/// Visits the constants in a path's key, such as that of `Room[1]`.
+fn key(path: &Path, found: &mut impl FnMut(&Literal)) {
+    if let Some(key) = path.root.computed_key() {
+        expr(key, found);
     }
 }

@@ -1,6 +1,6 @@
 //! Conditions of guards, view filters and rules.
 
-use super::{Elements, EntityId, Slot, StateId, Type, TypeId};
+use super::{Arithmetic, Elements, EntityId, Slot, StateId, Type, TypeId};
 use std::collections::BTreeSet;
 
 /// A condition, or an operand of one.
@@ -50,41 +50,6 @@ pub enum Expr {
     Convert(Option<TypeId>, Box<Expr>),
     /// `all x in list: condition`, `value in list`, `len(list)`, ...
     Elements(Box<Elements>),
-}
-
-/// An operation on two integers.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
-pub enum Arithmetic {
-    /// `a + b`
-    Add,
-    /// `a - b`
-    Sub,
-    /// `a * b`
-    Mul,
-    /// `a / 3`, rounded down. The divisor is a positive constant.
-    Div,
-    /// `a % 3`: the remainder of that division, never negative.
-    Rem,
-    /// `min(a, b)`
-    Min,
-    /// `max(a, b)`
-    Max,
-}
-
-impl Arithmetic {
-    /// The operator or the function's name as written.
-    #[must_use]
-    pub fn symbol(self) -> &'static str {
-        match self {
-            Self::Add => "+",
-            Self::Sub => "-",
-            Self::Mul => "*",
-            Self::Div => "/",
-            Self::Rem => "%",
-            Self::Min => "min",
-            Self::Max => "max",
-        }
-    }
 }
 
 /// The rows of an entity that satisfy a condition.

@@ -14,19 +14,22 @@ mod reads;
 mod rule;
 mod start;
 mod types;
+mod walk;
 
 pub use command::{
     Actor, Answers, Assignment, Change, Command, Effect, Emission, Outcome, RelatedChange, Target, ValueExpr,
 };
-pub use expr::{Arithmetic, Comparison, Expr, Literal, Lookup, Path, Root, Rows, Step};
+pub use expr::{Comparison, Expr, Literal, Lookup, Path, Root, Rows, Step};
 pub use lifecycle::{Entity, Fact, Facts, IntSet, Known, Move, Presence, Slot, State, StateGroup};
 pub use list::{Elements, ListEdit, ListQuery};
 pub use rule::{
     ALLOWABLE_RULES, BUILTIN_RULES, Bound, ExemptPart, Exemption, Fairness, Freshness, NestedPremise, Rule, RuleBody,
     RuleKind, RunBody, StepBody, View, ViewField,
 };
+pub use selvedge_arithmetic::Arithmetic;
 pub use start::{FirstRow, Start};
 pub use types::{Field, IntRange, Payload, Type, TypeDef, TypeKind};
+pub use walk::ChildRole;
 
 /// Names of earlier releases, which stay valid.
 #[doc(hidden)]

@@ -1,34 +1,8 @@
-//! Visitors for the paths that conditions and outcomes read, and tests for dependencies between rows.
+//! The data that conditions and outcomes read, and the dependencies between rows that follow.
 
-use super::{Expr, ListQuery, Outcome, Path, Root, RuleBody, System, ValueExpr};
+use super::{Expr, ListQuery, Outcome, Root, RuleBody, System, ValueExpr};
 
 impl Expr {
-    /// Calls `visit` for the condition and all of its parts, outer parts first.
-    pub fn visit(&self, visit: &mut impl FnMut(&Self)) {
-        visit(self);
-        match self {
-            Self::Compare(_, left, right) | Self::Implies(left, right) | Self::Arithmetic(_, left, right) => {
-                left.visit(visit);
-                right.visit(visit);
-            }
-            Self::Not(inner) | Self::Quantified { body: inner, .. } | Self::Convert(_, inner) => inner.visit(visit),
-            Self::All(parts) | Self::Any(parts) => parts.iter().for_each(|part| part.visit(visit)),
-            Self::Count(rows) | Self::Sum(_, rows) | Self::Unique(_, rows) => rows.condition.visit(visit),
-            Self::Elements(elements) => elements.condition.visit(visit),
-            Self::Literal(_) | Self::Path(_) | Self::Is(..) | Self::In(..) | Self::Exists(..) | Self::Gone => {}
-        }
-    }
-
-    /// Calls `visit` for every path, including the keys of other rows.
-    pub fn visit_paths(&self, visit: &mut impl FnMut(&Path)) {
-        self.visit(&mut |part| match part {
-            Self::Path(path) | Self::Is(path, _) | Self::Sum(path, _) | Self::Unique(path, _) => path.visit(visit),
-            Self::In(root, _) | Self::Exists(root, _) => root.visit_paths(visit),
-            Self::Elements(elements) => elements.paths().for_each(|path| path.visit(visit)),
-            _ => {}
-        });
-    }
-
     /// Returns true for a number of rows or elements, which is never negative.
     pub(crate) fn is_count(&self) -> bool {
         matches!(self, Self::Count(_)) || matches!(self, Self::Elements(elements) if elements.query == ListQuery::Count)
@@ -37,10 +11,7 @@ impl Expr {
     /// Returns true if the condition reads `basis`.
     #[must_use]
     pub fn reads_basis(&self) -> bool {
-        let mut reads = false;
-        self.visit(&mut |part| {
-            reads |= matches!(part, Self::Gone | Self::In(Root::Basis, _) | Self::Exists(Root::Basis, _));
-        });
+        let mut reads = self.contains(|part| matches!(part, Self::Gone | Self::In(Root::Basis, _) | Self::Exists(Root::Basis, _)));
         self.visit_paths(&mut |path| reads |= path.root == Root::Basis);
         reads
     }
@@ -48,37 +19,23 @@ impl Expr {
     /// Returns true if the condition reads rows other than those in its scope.
     #[must_use]
     pub fn relates_rows(&self) -> bool {
-        let mut relates = false;
-        self.visit(&mut |part| {
-            relates |= match part {
+        self.contains(|part| match part {
                 Self::Quantified { .. } | Self::Count(_) | Self::Sum(..) | Self::Unique(..) => true,
                 Self::In(root, _) | Self::Exists(root, _) => root.is_other(),
                 Self::Path(path) | Self::Is(path, _) => path.root.is_other(),
                 Self::Elements(elements) => elements.paths().any(|path| path.root.is_other()),
                 _ => false,
-            };
-        });
-        relates
+            })
     }
 
     /// Returns true if the condition reads the elements of a list or a set.
     #[must_use]
     pub fn reads_elements(&self) -> bool {
-        let is_elements = |part: &Self| matches!(part, Self::Elements(_));
-        let mut reads = false;
-        self.visit(&mut |part| reads |= is_elements(part));
-        self.visit_paths(&mut |path| {
-            if let Root::Key(_, key) = &path.root {
-                key.visit(&mut |part| reads |= is_elements(part));
-            }
-        });
-        reads
+        self.contains(|part| matches!(part, Self::Elements(_)))
     }
 
     fn computes_numbers(&self) -> bool {
-        let mut computes = false;
-        self.visit(&mut |part| computes |= matches!(part, Self::Arithmetic(..) | Self::Elements(_)));
-        computes
+        self.contains(|part| matches!(part, Self::Arithmetic(..) | Self::Elements(_)))
     }
 }
 
@@ -87,23 +44,6 @@ impl Root {
     #[must_use]
     pub fn is_other(&self) -> bool {
         matches!(self, Self::Other(_))
-    }
-
-    /// Calls `visit` for the paths in the row's key.
-    fn visit_paths(&self, visit: &mut impl FnMut(&Path)) {
-        match self {
-            Self::Other(lookup) => lookup.key.visit(visit),
-            Self::Key(_, key) => key.visit_paths(visit),
-            _ => {}
-        }
-    }
-}
-
-impl Path {
-    /// Calls `visit` for the path and for the paths in its row's key.
-    fn visit(&self, visit: &mut impl FnMut(&Self)) {
-        visit(self);
-        self.root.visit_paths(visit);
     }
 }
 
@@ -204,6 +144,7 @@ mod tests {
             ("before.width < 3 || basis.width == after.width", true),
             ("some d in Door: d.width == basis.width", true),
             ("Door[basis.number] is some", true),
+            ("Door[count(d in Door: basis is gone)] is some", true),
             ("before in {Shut} && after.width == 3", false),
             ("Door[before.number] is some", false),
         ] {

@@ -1,7 +1,7 @@
 //! The formatter changes only white space, and formatting twice changes nothing more.
 
 mod blanks;
-mod declarations;
+pub(crate) mod declarations;
 mod style;
 
 use blanks::{Pieces, Random};

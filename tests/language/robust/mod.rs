@@ -1,6 +1,6 @@
 //! Invalid text causes errors and never a panic, neither in the parser nor in any later stage.
 //!
-//! The random edits have fixed seeds. `SELVEDGE_CASES=1000000 cargo test --workspace --test robust` tries more of them.
+//! The random edits have fixed seeds. `SELVEDGE_CASES=1000000 cargo test --workspace --test language robust::` tries more of them.
 
 mod edits;
 mod gaps;

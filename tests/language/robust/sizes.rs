@@ -1,6 +1,6 @@
 //! The result for many items is the same as for one.
 //!
-//! `SELVEDGE_SIZE=10000 cargo test --release --workspace --test robust sizes` sets the number of items.
+//! `SELVEDGE_SIZE=10000 cargo test --release --workspace --test language robust::sizes` sets the number of items.
 
 use crate::robust::many::FORMS;
 use crate::robust::survive::survive;

@@ -185,17 +185,9 @@ impl Term {
     }
 
     pub(super) fn compute(operator: Arithmetic, left: Self, right: Self) -> Self {
-        use Arithmetic::{Add, Div, Max, Min, Mul, Rem, Sub};
+        use Arithmetic::{Add, Mul, Sub};
         match (operator, left, right) {
-            (_, Self::Int(left), Self::Int(right)) => Self::Int(match operator {
-                Add => left.saturating_add(right),
-                Sub => left.saturating_sub(right),
-                Mul => left.saturating_mul(right),
-                Div => left.div_euclid(right),
-                Rem => left.rem_euclid(right),
-                Min => left.min(right),
-                Max => left.max(right),
-            }),
+            (_, Self::Int(left), Self::Int(right)) => operator.apply(left, right).map_or(Self::Unknown, Self::Int),
             (_, Self::Unknown | Self::Absent, _) | (_, _, Self::Unknown | Self::Absent) => Self::Unknown,
             (Add | Mul, left @ Self::Int(_), right) => Self::compute(operator, right, left),
             (Sub, left, Self::Int(right)) => Self::compute(Add, left, Self::Int(right.saturating_neg())),

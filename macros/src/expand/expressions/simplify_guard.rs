@@ -3,7 +3,7 @@
 //! The expansion of a guard runs where the row's state is already known: in a method of one state, or where the row is
 //! absent. `simplify` replaces the parts of the guard that this knowledge decides.
 
-use selvedge_spec::ir::{Elements, Expr, Literal, Root, Rows, StateId};
+use selvedge_spec::ir::{Expr, Literal, Root, StateId};
 
 /// The state of the row, as far as it is known where a guard is evaluated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -44,42 +44,16 @@ pub(crate) fn simplify(expr: &Expr, known: KnownState) -> Expr {
         (Expr::Not(inner), _) => negate(simplify(inner, known)),
         (Expr::All(parts), _) => join(parts, known, true),
         (Expr::Any(parts), _) => join(parts, known, false),
-        (Expr::Quantified { all, entity, body }, _) => {
-            Expr::Quantified { all: *all, entity: *entity, body: Box::new(simplify(body, known)) }
-        }
-        (Expr::Elements(_), _) => simplify_operand(expr, known),
-        (Expr::Unique(path, rows), _) => Expr::Unique(path.clone(), simplify_rows(rows, known)),
-        (Expr::Compare(comparison, left, right), _) => {
-            let left = simplify_operand(left, known);
-            let right = simplify_operand(right, known);
-            Expr::Compare(*comparison, Box::new(left), Box::new(right))
-        }
         (Expr::Implies(premise, conclusion), _) => {
             join(&[Expr::Not(premise.clone()), (**conclusion).clone()], known, false)
         }
-        _ => expr.clone(),
+        _ => simplify_operand(expr, known),
     }
 }
 
 /// Simplifies the conditions within a number.
 pub(crate) fn simplify_operand(operand: &Expr, known: KnownState) -> Expr {
-    match operand {
-        Expr::Elements(elements) => {
-            Elements { condition: simplify(&elements.condition, known), ..(**elements).clone() }.into()
-        }
-        Expr::Count(rows) => Expr::Count(simplify_rows(rows, known)),
-        Expr::Sum(path, rows) => Expr::Sum(path.clone(), simplify_rows(rows, known)),
-        Expr::Arithmetic(operator, left, right) => {
-            let [left, right] = [left, right].map(|side| Box::new(simplify_operand(side, known)));
-            Expr::Arithmetic(*operator, left, right)
-        }
-        Expr::Convert(ty, inner) => Expr::Convert(*ty, Box::new(simplify_operand(inner, known))),
-        other => other.clone(),
-    }
-}
-
-fn simplify_rows(rows: &Rows, known: KnownState) -> Rows {
-    Rows { entity: rows.entity, condition: Box::new(simplify(&rows.condition, known)) }
+    operand.map_children(|child, role| if role.is_condition { simplify(child, known) } else { simplify_operand(child, known) })
 }
 
 /// Simplifies a conjunction (`all`) or a disjunction: drops neutral parts, stops at a deciding one, and flattens nested

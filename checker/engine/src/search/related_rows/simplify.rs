@@ -161,7 +161,7 @@ impl Terms {
                 Term::truth(comparison.holds(self.as_constant(*left)?.cmp(self.as_constant(*right)?)))
             }
             (Operator::Arithmetic(operation), [left, right]) => {
-                self.number(compute(operation, self.as_number(*left)?, self.as_number(*right)?)?)
+                self.number(operation.apply(self.as_number(*left)?, self.as_number(*right)?)?)
             }
             (Operator::Field(index), [record]) => {
                 let Constant::Value(Value::Record(fields)) = self.as_constant(*record)? else { return None };
@@ -178,17 +178,5 @@ impl Terms {
             }
             _ => return None,
         })
-    }
-}
-
-fn compute(operation: Arithmetic, left: i128, right: i128) -> Option<i128> {
-    match operation {
-        Arithmetic::Add => left.checked_add(right),
-        Arithmetic::Sub => left.checked_sub(right),
-        Arithmetic::Mul => left.checked_mul(right),
-        Arithmetic::Div => left.checked_div_euclid(right),
-        Arithmetic::Rem => left.checked_rem_euclid(right),
-        Arithmetic::Min => Some(left.min(right)),
-        Arithmetic::Max => Some(left.max(right)),
     }
 }
