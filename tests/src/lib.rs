@@ -1,7 +1,9 @@
 //! Fixtures that the tests of several crates share.
 
 mod programs;
+mod released;
 pub mod schedules;
 pub mod systems;
 
 pub use programs::{is_installed, skip};
+pub use released::assert_takes_released_options;

@@ -1,21 +1,31 @@
-//! Reports that earlier releases wrote: every path in them can still be replayed.
+//! The reports and the options of earlier releases still work.
 
 use crate::commands::support::{Ran, TESTS, run_in};
 use std::path::Path;
 
 #[test]
 fn every_path_of_a_released_report_is_replayed() {
+    assert_eq!(replayed("released/0068c49/report.json"), 8);
+    assert_eq!(replayed("released/30538c1/report.json"), 1);
+}
+
+/// Replays every path of a report, and returns their number.
+fn replayed(file: &str) -> usize {
     let root = Path::new(TESTS).join("../..");
-    let file = "released/0068c49/report.json";
     let text = std::fs::read_to_string(root.join(file)).expect("the report is in the repository");
     let report: serde_json::Value = serde_json::from_str(&text).expect("it is JSON");
     let systems = report["systems"].as_array().expect("systems");
     let rules = systems.iter().flat_map(|system| system["rules"].as_array().expect("rules"));
     let with_path: Vec<&str> =
         rules.filter(|rule| rule["path"].is_array()).map(|rule| rule["name"].as_str().expect("a name")).collect();
-    assert_eq!(with_path.len(), 8, "{with_path:?}");
-    for rule in with_path {
+    for rule in &with_path {
         let Ran { exit, out, err } = run_in(&root, &["replay", file, "--rule", rule]);
         assert_eq!((exit, err.as_str()), (0, ""), "{rule}: {out}");
     }
+    with_path.len()
+}
+
+#[test]
+fn every_released_option_is_accepted() {
+    selvedge_tests::assert_takes_released_options("selvedge", env!("CARGO_BIN_EXE_selvedge"));
 }
