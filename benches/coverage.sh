@@ -28,15 +28,21 @@ LLVM_PROFILE_FILE="$(dirname "$0")/$CARGO_PKG_NAME/%m.profraw" exec "$@"
 SCRIPT
 chmod +x "$place/compile" "$place/run"
 
-# testers PACKAGE: the packages whose tests count for it. Most tests of the engine are in the checker, because they need its example systems.
-testers() { if [[ $1 == selvedge-engine ]]; then echo "$1" selvedge-checker; else echo "$1"; fi; }
+# testers PACKAGE: the packages whose tests count for it
+testers() {
+    case $1 in
+    selvedge-engine) echo "$1" selvedge-checker ;;
+    selvedge | selvedge-spec) echo "$1" selvedge-tests ;;
+    *) echo "$1" ;;
+    esac
+}
 
 options=(--tests --config "target.'cfg(all())'.runner = ['$place/run']")
 for package; do for tester in $(testers "$package"); do options+=(--package "$tester"); done; done
 export RUSTC_WORKSPACE_WRAPPER=$place/compile CARGO_INCREMENTAL=0
 cargo test "${options[@]}" --no-run --message-format=json-render-diagnostics >"$place/programs.json"
 status=0
-cargo test "${options[@]}" --no-fail-fast >&2 || status=$?
+cargo test "${options[@]}" --no-fail-fast -- --include-ignored >&2 || status=$?
 
 manifest() { jq -r --arg name "$1" '.packages[] | select(.name == $name) | .manifest_path' <<<"$metadata"; }
 

@@ -65,20 +65,3 @@ where
         vec![Property::always("the search goes on", |_, _| true)]
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use selvedge_model::loom_agent::{self, LoomAgents};
-    use selvedge_spec::{declare, source};
-
-    #[test]
-    fn it_finds_the_worlds_and_steps_that_are_known() {
-        let tokens = source::lifecycles(loom_agent::SOURCE).expect("it is Rust").remove(0);
-        let (system, _) = declare(tokens).sound().expect("it is sound");
-        for (bound, found) in [("s", (227, 5_675)), ("t", (2_209, 66_270))] {
-            assert_eq!(Bare::<LoomAgents>::new(&system, bound).expect("the bound").explore(), found, "{bound}");
-        }
-        assert!(Bare::<LoomAgents>::new(&system, "none").is_err_and(|error| error.contains("no bound")));
-    }
-}

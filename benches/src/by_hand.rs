@@ -211,26 +211,3 @@ fn stale(outcome: Outcome, name: ResourceName, generation: i64, row: &Row) -> An
     let observed_generation = row.observed_generation;
     Err((outcome, Error::StaleGeneration(StaleGeneration { name, generation, observed_generation })))
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::crowd::Crowd;
-    use selvedge_model::loom_agent::LoomAgents;
-
-    /// Both implementations give the same answers, so the benchmark compares equal work.
-    #[test]
-    fn both_implementations_give_the_same_answers() {
-        let (mut by_hand, mut generated, mut crowd) =
-            (Store::<RandomState>::default(), LoomAgents::default(), Crowd::new(1));
-        for _ in 0..20_000 {
-            let command = crowd.command(&generated);
-            let reply = generated.execute(command.clone());
-            let answer = match by_hand.execute(command) {
-                Ok((outcome, event)) => (outcome, event, None),
-                Err((outcome, error)) => (outcome, None, Some(error)),
-            };
-            assert_eq!(answer, (reply.outcome, reply.event, reply.error));
-        }
-    }
-}

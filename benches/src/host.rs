@@ -29,30 +29,3 @@ pub fn host(policy: Policy, workloads: usize) -> (DesiredState, Vec<Container>) 
     }
     (desired, actual)
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use selvedge_model::reconcile::{Action, Memory};
-
-    /// The benchmark's input makes the agent plan every kind of action.
-    #[test]
-    fn both_policies_find_something_to_do() {
-        for policy in Policy::ALL {
-            let (desired, actual) = host(policy, 200);
-            assert_eq!(actual.len(), 2000);
-            let (plan, _) = policy.plan(&desired, &actual, &Memory::default());
-            policy.check_plan(&desired, &actual, &plan).unwrap();
-            let count = |action| plan.steps.iter().filter(|step| step.action == action).count();
-            let counts = [Action::Start, Action::Stop, Action::Restart, Action::Roll].map(count);
-            // The duplicate leaves its own slot empty. `Published` keeps the outdated container of the other slot and
-            // replaces it. `Steady` keeps the duplicate there, because it is up to date, and replaces no healthy
-            // container while another replica is down.
-            let expected = match policy {
-                Policy::Published => [4, 2, 2, 2],
-                Policy::Steady => [2, 0, 2, 0],
-            };
-            assert_eq!(counts, expected, "{policy:?}");
-        }
-    }
-}

@@ -2,7 +2,8 @@
 //! by a script or names the missing command.
 
 fn page() -> String {
-    std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/performance.md")).expect("the page is there")
+    std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/performance.md"))
+        .expect("the page is there")
 }
 
 /// The cells of a table's row.

@@ -144,7 +144,9 @@ impl PendingReads {
         };
         let operation = Arithmetic::from_symbol(operation).expect("the macro writes the symbol of an operation");
         let (left, right) = (self.numbers(left)?, self.numbers(right)?);
-        Some(left.iter().flat_map(|left| right.iter().filter_map(move |right| operation.apply(*left, *right))).collect())
+        Some(
+            left.iter().flat_map(|left| right.iter().filter_map(move |right| operation.apply(*left, *right))).collect(),
+        )
     }
 }
 

@@ -11,7 +11,8 @@ impl Expr {
     /// Returns true if the condition reads `basis`.
     #[must_use]
     pub fn reads_basis(&self) -> bool {
-        let mut reads = self.contains(|part| matches!(part, Self::Gone | Self::In(Root::Basis, _) | Self::Exists(Root::Basis, _)));
+        let mut reads =
+            self.contains(|part| matches!(part, Self::Gone | Self::In(Root::Basis, _) | Self::Exists(Root::Basis, _)));
         self.visit_paths(&mut |path| reads |= path.root == Root::Basis);
         reads
     }
@@ -20,12 +21,12 @@ impl Expr {
     #[must_use]
     pub fn relates_rows(&self) -> bool {
         self.contains(|part| match part {
-                Self::Quantified { .. } | Self::Count(_) | Self::Sum(..) | Self::Unique(..) => true,
-                Self::In(root, _) | Self::Exists(root, _) => root.is_other(),
-                Self::Path(path) | Self::Is(path, _) => path.root.is_other(),
-                Self::Elements(elements) => elements.paths().any(|path| path.root.is_other()),
-                _ => false,
-            })
+            Self::Quantified { .. } | Self::Count(_) | Self::Sum(..) | Self::Unique(..) => true,
+            Self::In(root, _) | Self::Exists(root, _) => root.is_other(),
+            Self::Path(path) | Self::Is(path, _) => path.root.is_other(),
+            Self::Elements(elements) => elements.paths().any(|path| path.root.is_other()),
+            _ => false,
+        })
     }
 
     /// Returns true if the condition reads the elements of a list or a set.

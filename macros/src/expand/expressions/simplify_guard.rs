@@ -53,7 +53,9 @@ pub(crate) fn simplify(expr: &Expr, known: KnownState) -> Expr {
 
 /// Simplifies the conditions within a number.
 pub(crate) fn simplify_operand(operand: &Expr, known: KnownState) -> Expr {
-    operand.map_children(|child, role| if role.is_condition { simplify(child, known) } else { simplify_operand(child, known) })
+    operand.map_children(
+        |child, role| if role.is_condition { simplify(child, known) } else { simplify_operand(child, known) },
+    )
 }
 
 /// Simplifies a conjunction (`all`) or a disjunction: drops neutral parts, stops at a deciding one, and flattens nested

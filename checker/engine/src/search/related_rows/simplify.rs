@@ -5,7 +5,6 @@
 use crate::search::related_rows::terms::{Combiner, Constant, Operator, Term, Terms};
 use crate::support::fast_map::Map;
 use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::Arithmetic;
 
 impl Terms {
     /// Applies an operator to its operands.
