@@ -71,6 +71,8 @@ for name in "${asked[@]}"; do
         variable=SELVEDGE_LOGS
         found=$(tried 100000 selvedge-checker checker random::logs::) || { echo "$found"; exit 1; }
         row "random logs: \`selvedge trace\`, brute force" "100,000" "0 differences ($(grep -o 'right: [^}]*[0-9]' <<<"$found"))" "from 0"
+        row "random logs with rules, under every combination of options: \`selvedge trace\`, interpreter, brute force" "100,000" \
+            "0 differences ($(sed -n 's/.*rules: Counts { \(.*\) }$/\1/p' <<<"$found"))" "from 0"
         ;;
     unbounded)
         variable=SELVEDGE_DECLARATIONS

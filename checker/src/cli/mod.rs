@@ -9,6 +9,7 @@ mod explore;
 mod export;
 mod fmt;
 mod init;
+mod interruptible;
 mod lsp;
 mod migrate;
 mod mutants;

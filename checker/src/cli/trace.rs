@@ -1,5 +1,6 @@
 //! `selvedge trace`.
 
+use super::interruptible::Interruptible;
 use super::output::{self, OutputFormat};
 use super::target::Targets;
 use crate::controller::reconcile;
@@ -10,7 +11,7 @@ use selvedge_engine::progress::Watch;
 use selvedge_engine::verdict::Exit;
 use signal_hook::consts::{SIGINT, SIGTERM};
 use signal_hook::flag::{register, register_conditional_default};
-use std::fs::File;
+use std::fs::{self, File};
 use std::io::{self, BufReader, Read};
 use std::sync::Arc;
 
@@ -52,8 +53,8 @@ pub(super) fn trace(args: &TraceArgs, targets: Targets<'_>) -> Result<Exit, Comm
             "`--follow` does not apply to the trace of a controller: leave it out".to_owned(),
         ));
     }
-    let log = open(args).map_err(cannot)?;
     if target.is_loop() {
+        let log = open(&args.log).map_err(cannot)?;
         let traced = reconcile::trace(BufReader::new(log), &[])?;
         let render = match args.format {
             OutputFormat::Text => reconcile::AgentTrace::text,
@@ -65,35 +66,47 @@ pub(super) fn trace(args: &TraceArgs, targets: Targets<'_>) -> Result<Exit, Comm
     let declaration = target.declaration;
     let options =
         TraceOptions { coalesced: args.coalesced, gaps: args.gaps, midway: args.midway, reordered: args.reordered };
+    let (log, watch) = open_watched(args).map_err(cannot)?;
     let mut log = BufReader::with_capacity(BUFFER, log);
     let mut notify = |finding: &_| {
         if args.follow {
             logs::finding(finding).lines().for_each(output::complain);
         }
     };
-    let traced = logs::trace_live(&declaration.system, &mut log, options, &mut notify).map_err(cannot)?;
+    let traced = logs::trace_live(&declaration.system, &mut log, options, &watch, &mut notify).map_err(cannot)?;
     let render = match args.format {
         OutputFormat::Text => logs::text,
         OutputFormat::Json => logs::json,
     };
     output::print(&render(&traced, &declaration.system.name.text, &args.log))?;
-    Ok(if traced.is_of_another_system() { Exit::Usage } else { traced.verdict().exit() })
+    Ok(match traced.checklist.exit() {
+        _ if watch.is_interrupted() => Exit::Interrupted,
+        _ if traced.is_of_another_system() => Exit::Usage,
+        exit => exit,
+    })
 }
 
-fn open(args: &TraceArgs) -> io::Result<Box<dyn Read>> {
-    if args.log == "-" {
-        return Ok(Box::new(io::stdin().lock()));
-    }
-    let file = File::open(&args.log)?;
-    // A pipe waits for its writer anyway.
-    if !args.follow || !file.metadata()?.is_file() {
-        return Ok(Box::new(file));
-    }
+fn open(log: &str) -> io::Result<Box<dyn Read + Send>> {
+    Ok(if log == "-" { Box::new(io::stdin()) } else { Box::new(File::open(log)?) })
+}
+
+/// Opens the log. The watch is interrupted if a signal ends the reading before the end of the log.
+fn open_watched(args: &TraceArgs) -> io::Result<(Box<dyn Read>, Arc<Watch>)> {
+    // Opening a named pipe waits for its writer, and a signal has to end that.
+    let log = open(&args.log)?;
     let interrupted = Arc::default();
     // A second Ctrl-C ends the process at once. A second SIGTERM does not, because `timeout` sends two.
     register_conditional_default(SIGINT, Arc::clone(&interrupted))?;
     for signal in [SIGINT, SIGTERM] {
         register(signal, Arc::clone(&interrupted))?;
     }
-    Ok(Box::new(Follower { path: args.log.clone().into(), file, watch: Watch::until(interrupted) }))
+    let watch = Watch::until(interrupted);
+    // A pipe waits for its writer anyway.
+    if args.follow && args.log != "-" && fs::metadata(&args.log)?.is_file() {
+        // The signal is the regular end here: the follower first reads all that is written.
+        let follower = Follower { path: args.log.clone().into(), file: File::open(&args.log)?, watch };
+        return Ok((Box::new(follower), Arc::default()));
+    }
+    let watch = Arc::new(watch);
+    Ok((Box::new(Interruptible::new(log, Arc::clone(&watch), !args.follow)?), watch))
 }

@@ -1,5 +1,6 @@
 //! Searches for steps that lead a single row to its observed content.
 
+use super::index::Plans;
 use super::knowledge::Knowledge;
 use super::line::Observation;
 use super::symbolic::{Evaluator, Possibility, RowRef, Satisfiable, Solver, Term, Variables};
@@ -18,6 +19,8 @@ pub(super) struct Explainer<'a> {
     causes: Vec<Vec<Cause<'a>>>,
     /// For each command, true if it reads or changes rows that it does not address.
     pub(super) relates: Vec<bool>,
+    /// For each command, true if its guards use indexes and it changes only the addressed row.
+    pub(super) is_indexed: Vec<bool>,
     /// True if some step changes several rows.
     pub(super) has_also: bool,
 }
@@ -32,7 +35,8 @@ pub(super) struct Cause<'a> {
 }
 
 impl<'a> Explainer<'a> {
-    pub(super) fn new(system: &'a System) -> Self {
+    /// Creates an explainer, and adds the indexes of the guards to `plans`.
+    pub(super) fn new(system: &'a System, plans: &mut Plans<'a>) -> Self {
         let mut causes: Vec<Vec<Cause>> = system.entities.iter().map(|_| Vec::new()).collect();
         for command in &system.commands {
             for (id, outcome) in command.outcome_ids().zip(&command.outcomes) {
@@ -46,7 +50,12 @@ impl<'a> Explainer<'a> {
         }
         let relates = system.commands.iter().map(|command| command.outcomes.iter().any(Outcome::relates_rows));
         let has_also = causes.iter().flatten().any(|cause| cause.also.is_some());
-        Self { system, causes, relates: relates.collect(), has_also }
+        let is_indexed = system.commands.iter().map(|command| {
+            let guards = command.outcomes.iter().filter_map(|outcome| outcome.guard.as_ref());
+            let indexes: usize = guards.map(|guard| plans.add(guard, false).len()).sum();
+            indexes > 0 && command.outcomes.iter().all(|outcome| outcome.also.is_empty())
+        });
+        Self { system, causes, relates: relates.collect(), is_indexed: is_indexed.collect(), has_also }
     }
 
     pub(super) fn causes(&self, entity: EntityId) -> &[Cause<'a>] {

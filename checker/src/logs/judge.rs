@@ -1,126 +1,225 @@
-//! Evaluates the declared rules along a log. A rule counts as broken only if no unknown value could save it.
+//! Evaluates the declared rules along a log. A rule is broken only if no unknown value could save it, and kept only if
+//! none could break it.
 
-use super::Broken;
+use super::index::{Meter, Plans, Reads};
 use super::knowledge::Knowledge;
+use super::standing::{Doubt, Standings};
 use super::symbolic::{Evaluator, RowRef, Term};
 use selvedge_spec::interpret::Input;
-use selvedge_spec::ir::{CommandId, EntityId, Expr, OutcomeId, RuleBody, RuleKind, StepBody, System};
+use selvedge_spec::ir::{Change, CommandId, EntityId, Expr, OutcomeId, Rule, RuleBody, RuleKind, StepBody, System};
 use std::cell::Cell;
+use std::ops::Range;
 
-/// The number of rows that rules over several rows may read in advance.
+/// The number of rows that a rule may read in advance.
 const BUDGET: usize = 20_000_000;
 
-/// The number of rows that each step adds to the budget.
+/// The number of rows that each step adds to a rule's budget.
 const BUDGET_PER_STEP: usize = 1_000;
 
-/// The rules that a log can break, each with its index in the declaration.
+/// The number of rows that a rule may read after the last line.
+const LAST_BUDGET: usize = 100_000_000;
+
+/// The part of a log on which a rule is evaluated.
+#[derive(Clone, Copy)]
+pub(super) enum Subject<'a> {
+    /// Each row of an entity alone, with the body of the rule's quantifier.
+    Row(EntityId, &'a Expr),
+    Step(&'a StepBody),
+    World(&'a Expr),
+}
+
+impl<'a> Subject<'a> {
+    /// `None` if no log can break the rule.
+    pub(super) fn of(rule: &'a Rule) -> Option<Self> {
+        match &rule.body {
+            _ if matches!(rule.kind, RuleKind::Reach | RuleKind::Eventually) => None,
+            RuleBody::World(Expr::Quantified { all, entity, body })
+                if *all == (rule.kind == RuleKind::Always) && !Reads::of(body, &[*entity]).has_other_rows() =>
+            {
+                Some(Self::Row(*entity, body))
+            }
+            RuleBody::World(body) => Some(Self::World(body)),
+            // A log does not show the row on which a command was issued.
+            RuleBody::Step(body) if !body.reads_basis() => Some(Self::Step(body)),
+            _ => None,
+        }
+    }
+}
+
+/// A rule or a hazard that a log can break or meet.
+pub(super) struct Watched<'a> {
+    /// The position in the declaration.
+    pub(super) id: usize,
+    pub(super) subject: Subject<'a>,
+    pub(super) is_hazard: bool,
+    /// True if it reads several rows.
+    pub(super) relates: bool,
+    /// The value of the condition that breaks it.
+    bad: bool,
+    reads: Reads,
+    indexes: Range<usize>,
+    budget: Cell<usize>,
+    /// True while a budget that ran out fills up again.
+    is_paused: Cell<bool>,
+}
+
+impl Watched<'_> {
+    /// Returns true if a declared change of some row can decide whether the rule is broken.
+    pub(super) fn may_notice(&self, change: Change) -> bool {
+        self.reads.may_notice(change)
+    }
+}
+
+/// The rules that an evaluation did not find kept, each with true if it is broken, and false if it is unknown.
+pub(super) type Failures<'a> = Vec<(&'a Watched<'a>, bool)>;
+
 pub(super) struct Judge<'a> {
     system: &'a System,
-    /// Rules that ask the same of each row alone, with the body of their quantifier.
-    of_rows: Vec<(usize, EntityId, &'a Expr)>,
-    of_steps: Vec<(usize, &'a StepBody)>,
-    of_worlds: Vec<(usize, &'a Expr)>,
-    /// True if a rule over steps reads other rows.
-    pub(super) steps_relate_rows: bool,
-    reported: Vec<Cell<bool>>,
-    budget: Cell<usize>,
-    /// The number of steps in which rules over worlds are skipped, while the budget recovers.
-    pause: Cell<usize>,
-    /// True if rules over worlds were not evaluated after each step.
-    pub(super) skipped_worlds: Cell<bool>,
+    pub(super) rules: Vec<Watched<'a>>,
+    pub(super) standings: Standings<'a>,
 }
 
 impl<'a> Judge<'a> {
-    pub(super) fn new(system: &'a System) -> Self {
-        let (mut of_rows, mut of_steps, mut of_worlds) = (Vec::new(), Vec::new(), Vec::new());
-        for (index, rule) in system.rules.iter().enumerate() {
-            match &rule.body {
-                _ if matches!(rule.kind, RuleKind::Reach | RuleKind::Eventually) => {}
-                RuleBody::World(Expr::Quantified { all, entity, body })
-                    if *all == (rule.kind == RuleKind::Always) && !body.relates_rows() =>
-                {
-                    of_rows.push((index, *entity, &**body));
+    /// Creates a judge, and adds the indexes of its rules to `plans`.
+    pub(super) fn new(system: &'a System, plans: &mut Plans<'a>) -> Self {
+        let watch = |(id, rule): (usize, &'a Rule)| {
+            let subject = Subject::of(rule)?;
+            let (reads, indexes) = match subject {
+                Subject::Row(..) => (Reads::default(), 0..0),
+                Subject::Step(StepBody { condition, .. }) | Subject::World(condition) => {
+                    (Reads::of(condition, &[]), plans.add(condition, true))
                 }
-                RuleBody::World(body) => of_worlds.push((index, body)),
-                // A log does not show the row on which a command was issued.
-                RuleBody::Step(body) if !body.reads_basis() => of_steps.push((index, body)),
+            };
+            Some(Watched {
+                id,
+                subject,
+                is_hazard: rule.kind == RuleKind::Hazard,
+                relates: matches!(subject, Subject::World(_)) || reads.has_other_rows(),
+                bad: rule.kind != RuleKind::Always,
+                reads,
+                indexes,
+                budget: BUDGET.into(),
+                is_paused: false.into(),
+            })
+        };
+        let rules = system.rules.iter().enumerate().filter_map(watch).collect();
+        Self { system, rules, standings: Standings::new(system) }
+    }
+
+    /// The rules that read several rows.
+    pub(super) fn relating(&self) -> impl Iterator<Item = &Watched<'a>> {
+        self.rules.iter().filter(|rule| rule.relates)
+    }
+
+    pub(super) fn has_step_rules(&self, entity: EntityId) -> bool {
+        self.rules.iter().any(|rule| matches!(rule.subject, Subject::Step(body) if body.entity == entity))
+    }
+
+    /// Brings the indexes of the rules up to date after a step.
+    pub(super) fn prepare(&self, knowledge: &mut Knowledge, line: u64) {
+        for rule in self.relating() {
+            if self.standings.is_broken(rule.id) {
+                knowledge.indexes.drop_range(rule.indexes.clone());
+                continue;
+            }
+            if rule.budget.get() < BUDGET {
+                rule.budget.update(|rows| rows + BUDGET_PER_STEP);
+            } else {
+                rule.is_paused.set(false);
+            }
+            self.metered(rule, line, |meter| knowledge.refresh(self.system, rule.indexes.clone(), meter));
+        }
+    }
+
+    /// Lets each rule that ran out of its budget be evaluated once more.
+    pub(super) fn grant_last_budget(&self) {
+        self.relating().for_each(|rule| rule.budget.set(LAST_BUDGET));
+    }
+
+    /// Does work within the budget of a rule. If that is not enough, the rule is in doubt and there is no result.
+    fn metered<T>(&self, rule: &Watched, line: u64, work: impl FnOnce(&Meter) -> T) -> Option<T> {
+        if rule.is_paused.get() {
+            return None;
+        }
+        let meter = Meter::new(rule.budget.get());
+        let result = work(&meter);
+        rule.budget.set(meter.left().unwrap_or(0));
+        if meter.left().is_none() {
+            rule.is_paused.set(true);
+            self.standings.doubt(rule.id, line, Doubt::Cost);
+        }
+        meter.left().map(|_| result)
+    }
+
+    fn evaluate(&'a self, rule: &'a Watched, line: u64, on: &Evaluator, condition: &Expr, failures: &mut Failures<'a>) {
+        if self.standings.is_broken(rule.id) {
+            return;
+        }
+        let value = if rule.relates {
+            self.metered(rule, line, |meter| on.with_meter(meter).holds(condition))
+        } else {
+            Some(on.holds(condition))
+        };
+        failures.extend(value.filter(|value| !value.is(!rule.bad)).map(|value| (rule, value.is(rule.bad))));
+    }
+
+    /// Evaluates the rules about each row alone.
+    pub(super) fn row(&'a self, line: u64, entity: EntityId, row: RowRef, failures: &mut Failures<'a>) {
+        if matches!(row, RowRef::Absent) {
+            return;
+        }
+        let outside = Evaluator::new(self.system, None, &[], RowRef::Unknown);
+        for rule in &self.rules {
+            match rule.subject {
+                Subject::Row(own, _) if own == entity && row.state().is_none() => failures.push((rule, false)),
+                Subject::Row(own, body) if own == entity => {
+                    self.evaluate(rule, line, &outside.with_bound(row), body, failures);
+                }
                 _ => {}
             }
         }
-        let reported = vec![Cell::new(false); system.rules.len()];
-        let (budget, pause, skipped_worlds) = (BUDGET.into(), 0.into(), false.into());
-        let steps_relate_rows = of_steps.iter().any(|(_, body)| body.condition.relates_rows());
-        Self { system, of_rows, of_steps, of_worlds, steps_relate_rows, reported, budget, pause, skipped_worlds }
     }
 
-    /// Describes a broken rule, unless it was reported before.
-    pub(super) fn report(&self, index: usize, line: u64) -> Option<Broken> {
-        let rule = &self.system.rules[index];
-        let is_new = !self.reported[index].replace(true);
-        is_new.then(|| Broken { line, rule: rule.name.text.clone(), is_hazard: rule.kind == RuleKind::Hazard })
-    }
-
-    fn breaks(&self, index: usize, value: impl FnOnce() -> Term) -> bool {
-        !self.reported[index].get() && value().is(self.system.rules[index].kind != RuleKind::Always)
-    }
-
-    /// Adds the rules that a row breaks on its own.
-    pub(super) fn row(&self, entity: EntityId, row: RowRef, broken: &mut Vec<usize>) {
-        let outside = Evaluator::new(self.system, None, &[], RowRef::Unknown);
-        let evaluator = outside.with_bound(row);
-        for (index, own, body) in &self.of_rows {
-            if *own == entity && row.state().is_some() && self.breaks(*index, || evaluator.holds(body)) {
-                broken.push(*index);
-            }
-        }
-    }
-
-    /// Adds the rules that a step of a row breaks. `command` is given for the addressed row, if the log shows it.
+    /// Evaluates the rules about a step of a row. `knowledge` is the world after the step. `command` is given for the
+    /// addressed row, if the log shows it.
     pub(super) fn step(
-        &self,
-        others: Option<&Knowledge>,
+        &'a self,
+        (line, knowledge): (u64, &Knowledge),
         (entity, before, after): (EntityId, RowRef, RowRef),
         command: Option<(CommandId, OutcomeId, &Input)>,
-        broken: &mut Vec<usize>,
+        failures: &mut Failures<'a>,
     ) {
-        if before.state().is_none() || after.state().is_none() {
+        if matches!(before, RowRef::Absent) || matches!(after, RowRef::Absent) {
             return;
         }
-        for (index, body) in self.of_steps.iter().filter(|(_, body)| body.entity == entity) {
-            let input = match (body.command, command) {
-                (None, _) => &[][..],
+        for rule in &self.rules {
+            let Subject::Step(body) = rule.subject else { continue };
+            let input: Vec<Term> = match (body.command, command) {
+                _ if body.entity != entity => continue,
+                (None, _) => Vec::new(),
                 (Some(wanted), Some((id, outcome, input)))
                     if wanted == id && body.outcome.is_none_or(|own| own == outcome) =>
                 {
-                    &input.0
+                    input.0.iter().map(Term::from).collect()
                 }
                 _ => continue,
             };
-            let value = || {
-                let input: Vec<Term> = input.iter().map(Term::from).collect();
-                Evaluator::new(self.system, others, &input, before).with_after(after).holds(&body.condition)
-            };
-            if self.breaks(*index, value) {
-                broken.push(*index);
+            if before.state().is_none() || after.state().is_none() {
+                failures.push((rule, false));
+                continue;
             }
+            let step = Evaluator::new(self.system, Some(knowledge), &input, before).with_after(after);
+            self.evaluate(rule, line, &step, &body.condition, failures);
         }
     }
 
-    /// Adds the rules over several rows that the world breaks.
-    pub(super) fn world(&self, knowledge: Option<&Knowledge>, broken: &mut Vec<usize>) {
-        if self.of_worlds.is_empty() {
-            return;
-        }
-        self.budget.set(BUDGET.min(self.budget.get() + BUDGET_PER_STEP));
-        if knowledge.is_none() || self.pause.replace(self.pause.get().saturating_sub(1)) > 0 {
-            return self.skipped_worlds.set(true);
-        }
-        let evaluator = Evaluator::new(self.system, knowledge, &[], RowRef::Unknown).with_budget(&self.budget);
-        let rules = self.of_worlds.iter().filter(|(index, body)| self.breaks(*index, || evaluator.holds(body)));
-        broken.extend(rules.map(|(index, _)| index));
-        if self.budget.get() == 0 {
-            self.skipped_worlds.set(true);
-            self.pause.set(BUDGET / BUDGET_PER_STEP / 10);
+    /// Evaluates the rules over several rows.
+    pub(super) fn world(&'a self, line: u64, knowledge: &Knowledge, failures: &mut Failures<'a>) {
+        let world = Evaluator::new(self.system, Some(knowledge), &[], RowRef::Unknown);
+        for rule in &self.rules {
+            if let Subject::World(body) = rule.subject {
+                self.evaluate(rule, line, &world, body, failures);
+            }
         }
     }
 }

@@ -1,9 +1,11 @@
 //! The rows of a system, as far as its log has shown them: known, partly known, or unknown.
 
-use super::symbolic::{Possibility, RowRef, Variables};
+use super::index::{Indexes, Meter, Plans};
+use super::symbolic::{Evaluator, Possibility, RowRef, Variables};
 use selvedge_spec::interpret::{Row, Value, World};
 use selvedge_spec::ir::{EntityId, System};
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 use std::rc::Rc;
 
 /// The greatest number of possible contents of a row. With more, the row is unknown.
@@ -12,11 +14,19 @@ const MOST_POSSIBILITIES: usize = 64;
 /// The greatest number of keys of an entity that are remembered as absent where other keys are unknown.
 const MOST_ABSENT: usize = 100_000;
 
-#[derive(Clone, PartialEq, Eq)]
-pub(super) struct Knowledge {
+#[derive(Clone)]
+pub(super) struct Knowledge<'a> {
     /// The rows whose whole content is known.
     pub(super) world: World,
     entities: Vec<EntityKnowledge>,
+    pub(super) indexes: Indexes<'a>,
+}
+
+/// The indexes follow from the rows.
+impl PartialEq for Knowledge<'_> {
+    fn eq(&self, other: &Self) -> bool {
+        self.world == other.world && self.entities == other.entities
+    }
 }
 
 #[derive(Clone, Default, PartialEq, Eq)]
@@ -29,14 +39,46 @@ struct EntityKnowledge {
     uids: BTreeMap<Value, Rc<str>>,
 }
 
-impl Knowledge {
-    /// The knowledge before the first line. Rows that no command creates can only exist from the start.
-    pub(super) fn new(system: &System, midway: bool) -> Self {
-        let entities = system.entities.iter().enumerate().map(|(index, entity)| {
-            let exists = !system.creates_rows(EntityId(index)) && entity.facts.iter().any(Option::is_some);
-            EntityKnowledge { is_open: midway || exists, ..EntityKnowledge::default() }
+impl EntityKnowledge {
+    /// `known` is the row with this key among those whose whole content is known.
+    fn row<'r>(&'r self, key: &Value, known: Option<&'r Row>) -> RowRef<'r> {
+        match (known, self.partial.get(key)) {
+            (Some(row), _) => RowRef::Known(row),
+            (_, Some(possibilities)) => only(possibilities),
+            _ if self.is_open && !self.absent.contains(key) => RowRef::Unknown,
+            _ => RowRef::Absent,
+        }
+    }
+}
+
+impl<'a> Knowledge<'a> {
+    /// The knowledge before the first line.
+    pub(super) fn new(system: &System, plans: &'a Plans<'a>, midway: bool) -> Self {
+        let entities = (0..system.entities.len()).map(|index| EntityKnowledge {
+            is_open: midway || has_first_rows(system, EntityId(index)),
+            ..EntityKnowledge::default()
         });
-        Self { world: World::empty(system), entities: entities.collect() }
+        Self { world: World::empty(system), entities: entities.collect(), indexes: Indexes::new(plans) }
+    }
+
+    /// Returns true if rows of the entity may exist that are listed nowhere.
+    pub(super) fn is_open(&self, entity: EntityId) -> bool {
+        self.entities[entity.0].is_open
+    }
+
+    /// Computes the stale rows of these indexes again, as far as the meter allows. Inner indexes come first, so each row
+    /// reads only indexes that are up to date.
+    pub(super) fn refresh(&mut self, system: &System, positions: Range<usize>, meter: &Meter) {
+        for position in positions {
+            while let Some((plan, entity, key)) = self.indexes.next_stale(position) {
+                let outside = Evaluator::new(system, Some(self), &[], RowRef::Unknown).with_meter(meter);
+                let place = outside.place(plan, self.row(entity, &key));
+                if !meter.pay(1) {
+                    return;
+                }
+                self.indexes.put(position, &key, place, meter.take_sources());
+            }
+        }
     }
 
     /// Returns true if every row of the entity is known.
@@ -54,13 +96,7 @@ impl Knowledge {
     }
 
     pub(super) fn row(&self, entity: EntityId, key: &Value) -> RowRef<'_> {
-        let own = &self.entities[entity.0];
-        match (self.world.row(entity, key), own.partial.get(key)) {
-            (Some(row), _) => RowRef::Known(row),
-            (_, Some(possibilities)) => only(possibilities),
-            _ if own.is_open && !own.absent.contains(key) => RowRef::Unknown,
-            _ => RowRef::Absent,
-        }
+        self.entities[entity.0].row(key, self.world.row(entity, key))
     }
 
     /// The rows of an entity. One unknown row stands for all that are listed nowhere.
@@ -105,6 +141,7 @@ impl Knowledge {
     }
 
     pub(super) fn put(&mut self, entity: EntityId, key: &Value, row: Option<Row>) {
+        self.note_change(entity, key, row.as_ref().into());
         let own = &mut self.entities[entity.0];
         own.partial.remove(key);
         if let Some(row) = row {
@@ -140,17 +177,34 @@ impl Knowledge {
 
     /// Records that rows with unknown keys may have been created.
     pub(super) fn open(&mut self, entity: EntityId) {
-        self.entities[entity.0].is_open = true;
-        self.entities[entity.0].absent.clear();
+        let own = &mut self.entities[entity.0];
+        if !own.is_open || !own.absent.is_empty() {
+            self.indexes.change_all();
+        }
+        own.is_open = true;
+        own.absent.clear();
+    }
+
+    fn note_change(&mut self, entity: EntityId, key: &Value, after: RowRef) {
+        if !self.indexes.is_empty() {
+            let before = self.entities[entity.0].row(key, self.world.row(entity, key));
+            self.indexes.change(entity, key, before, after);
+        }
     }
 
     fn put_partial(&mut self, entity: EntityId, key: &Value, possibilities: Rc<[Possibility]>) {
+        self.note_change(entity, key, only(&possibilities));
         let own = &mut self.entities[entity.0];
         self.world.remove(entity, key);
         own.absent.remove(key);
         own.uids.remove(key);
         own.partial.insert(key.clone(), possibilities);
     }
+}
+
+/// Returns true if rows of the entity exist although no command creates them. They exist from the start.
+pub(super) fn has_first_rows(system: &System, entity: EntityId) -> bool {
+    !system.creates_rows(entity) && system.entity(entity).facts.iter().any(Option::is_some)
 }
 
 /// The possibilities of an unknown row.

@@ -1,30 +1,64 @@
 //! Brings JSON as other languages write it into the strict wire format, and notes what it passes over.
 
+use super::spelling::{self, is_same_name, is_slip};
 use selvedge_spec::ir::{Entity, Field, Payload, System, Type, TypeKind};
 use serde::Serialize;
-use serde_json::Value as Json;
-use std::collections::BTreeSet;
+use serde_json::{Map, Value as Json};
+use std::collections::{BTreeMap, BTreeSet};
 
-/// The greatest number of unknown keys that a report names.
-const MOST_KEYS: usize = 20;
-
-/// 2 to the power of 53. From here on, a floating-point number stands for several integers.
-const INEXACT: f64 = 9_007_199_254_740_992.0;
+/// The greatest number of unknown keys, and of other spellings, that are remembered.
+pub(super) const MOST_KEYS: usize = 1_000;
 
 /// The deviations from the wire format that the check has passed over.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct PassedOver {
-    /// The first keys that the declaration does not know.
+    /// The first 1,000 keys that the declaration does not know.
     pub keys: BTreeSet<String>,
     /// True if `null` stood for an absent value.
     pub nulls: bool,
     /// True if an integer was written like `1.0`.
     pub floats: bool,
+    /// Keys and names in another spelling, each with the declared one as which it was read.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub spellings: BTreeMap<String, String>,
+    /// Other forms of values that were read, in words.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub forms: BTreeSet<&'static str>,
 }
+
+/// A key that an object may have.
+#[derive(Clone, Copy)]
+struct Key<'a> {
+    wire: &'a str,
+    /// The name in the declaration, which differs from `wire` after `as`.
+    name: &'a str,
+    is_optional: bool,
+}
+
+impl<'a> Key<'a> {
+    fn of(field: &'a Field) -> Self {
+        Self { wire: &field.wire, name: field.name.as_str(), is_optional: field.optional }
+    }
+
+    fn required(wire: &'a str) -> Self {
+        Self { wire, name: wire, is_optional: false }
+    }
+
+    fn optional(wire: &'a str) -> Self {
+        Self { is_optional: true, ..Self::required(wire) }
+    }
+
+    fn is_spelled(self, found: &str) -> bool {
+        is_same_name(found, self.wire) || (self.name != self.wire && is_same_name(found, self.name))
+    }
+}
+
+/// An error is a key or a value that is ambiguous or cannot be read, in words.
+type Converted = Result<(), String>;
 
 impl PassedOver {
     pub(super) fn is_empty(&self) -> bool {
-        self.keys.is_empty() && !self.nulls && !self.floats
+        *self == Self::default()
     }
 
     pub(super) fn key(&mut self, key: &str) {
@@ -33,73 +67,97 @@ impl PassedOver {
         }
     }
 
+    pub(super) fn spelling(&mut self, found: &str, declared: &str) {
+        if self.spellings.len() < MOST_KEYS && !self.spellings.contains_key(found) {
+            self.spellings.insert(found.chars().take(80).collect(), declared.to_owned());
+        }
+    }
+
     pub(super) fn add(&mut self, other: &Self) {
         other.keys.iter().for_each(|key| self.key(key));
+        other.spellings.iter().for_each(|(found, declared)| self.spelling(found, declared));
+        self.forms.extend(&other.forms);
         self.nulls |= other.nulls;
         self.floats |= other.floats;
     }
 
-    pub(super) fn row(&mut self, system: &System, entity: &Entity, json: &mut Json) {
-        self.object(system, &entity.fields.iter().chain([&entity.key]), Some("state"), json);
+    pub(super) fn row(&mut self, system: &System, entity: &Entity, json: &mut Json) -> Converted {
+        self.object(system, &entity.fields.iter().chain([&entity.key]), Some("state"), json)?;
+        self.name(json.get_mut("state"), entity.states.iter().map(|state| state.name.as_str()));
+        Ok(())
     }
 
-    pub(super) fn command(&mut self, system: &System, json: &mut Json) {
-        self.named(system, &system.commands.iter().map(|own| (own.name.as_str(), &own.inputs[..])), json);
+    pub(super) fn command(&mut self, system: &System, json: &mut Json) -> Converted {
+        self.named(system, &system.commands.iter().map(|own| (own.name.as_str(), &own.inputs[..])), json)
     }
 
-    pub(super) fn reply(&mut self, system: &System, json: &mut Json) {
-        let Json::Object(object) = json else { return };
-        object.retain(|key, value| {
-            let payloads: &[Payload] = match key.as_str() {
-                "command" | "outcome" => return true,
-                "event" => &system.events,
-                "error" => &system.errors,
-                "more_events" if system.has_more_events() => {
-                    let events = value.as_array_mut().into_iter().flatten().filter_map(Json::as_object_mut);
-                    events.for_each(|more| more.retain(|key, value| self.row_event_member(system, key, value)));
-                    return self.is_present(value);
-                }
-                _ => return self.drop_key(key),
-            };
-            self.named(system, &payloads.iter().map(|own| (own.name.as_str(), &own.fields[..])), value);
-            self.is_present(value)
-        });
-    }
-
-    /// Returns true if a member of an element of `more_events` stays.
-    fn row_event_member(&mut self, system: &System, key: &str, json: &mut Json) -> bool {
-        match key {
-            "event" => self.named(system, &system.events.iter().map(|own| (own.name.as_str(), &own.fields[..])), json),
-            "row" => {
-                for entity in &system.entities {
-                    json.get_mut(entity.name.as_str())
-                        .into_iter()
-                        .for_each(|key| self.value(system, &entity.key.ty, key));
-                }
-            }
-            _ => return self.drop_key(key),
+    pub(super) fn reply(&mut self, system: &System, json: &mut Json) -> Converted {
+        let Json::Object(object) = json else { return Ok(()) };
+        let optional = ["event", "error"].into_iter().chain(system.has_more_events().then_some("more_events"));
+        self.keys(object, &["command", "outcome"].map(Key::required).into_iter().chain(optional.map(Key::optional)))?;
+        self.name(object.get_mut("command"), system.commands.iter().map(|command| command.name.as_str()));
+        if let Some(command) = system.commands.iter().find(|own| json["command"] == own.name.as_str()) {
+            self.name(json.get_mut("outcome"), command.outcomes.iter().map(|outcome| outcome.wire.as_str()));
         }
-        self.is_present(json)
+        self.payload(system, &system.events, json.get_mut("event"))?;
+        self.payload(system, &system.errors, json.get_mut("error"))?;
+        let more = json.get_mut("more_events").and_then(Json::as_array_mut).into_iter().flatten();
+        more.filter_map(Json::as_object_mut).try_for_each(|more| self.row_event(system, more))
     }
 
-    pub(super) fn value(&mut self, system: &System, ty: &Type, json: &mut Json) {
+    /// An element of `more_events`.
+    fn row_event(&mut self, system: &System, object: &mut Map<String, Json>) -> Converted {
+        self.keys(object, &[Key::required("event"), Key::optional("row")].into_iter())?;
+        self.payload(system, &system.events, object.get_mut("event"))?;
+        system.entities.iter().try_for_each(|entity| {
+            let key = object.get_mut("row").and_then(|row| row.get_mut(entity.name.as_str()));
+            key.map_or(Ok(()), |key| self.value(system, &entity.key.ty, key))
+        })
+    }
+
+    fn payload(&mut self, system: &System, all: &[Payload], json: Option<&mut Json>) -> Converted {
+        let all = all.iter().map(|own| (own.name.as_str(), &own.fields[..]));
+        json.map_or(Ok(()), |json| self.named(system, &all, json))
+    }
+
+    pub(super) fn value(&mut self, system: &System, ty: &Type, json: &mut Json) -> Converted {
         match ty {
-            Type::Int if json.is_f64() => {
-                let exact = json.as_f64().filter(|number| number.abs() < INEXACT);
-                if let Some(number) = exact.and_then(|number| number.to_string().parse::<i64>().ok()) {
-                    (*json, self.floats) = (number.into(), true);
-                }
+            Type::Int if json.is_f64() || json.is_string() => {
+                let number = spelling::integer(json)
+                    .ok_or_else(|| format!("{:.60} is not an exact integer", json.to_string()))?;
+                self.floats |= json.is_f64();
+                self.forms.extend(json.is_string().then_some("integers written as text"));
+                *json = number.into();
+            }
+            Type::Timestamp if !json.is_null() => {
+                let canonical = Json::from(spelling::instant(json)?.to_string());
+                self.forms.extend((canonical != *json).then_some("instants in other forms"));
+                *json = canonical;
             }
             Type::List(ty) | Type::Set(ty) => {
-                json.as_array_mut().into_iter().flatten().for_each(|item| self.value(system, ty, item));
+                return json.as_array_mut().into_iter().flatten().try_for_each(|item| self.value(system, ty, item));
             }
-            Type::Ref(entity) => self.value(system, system.identity(*entity), json),
+            Type::Ref(entity) => return self.value(system, system.identity(*entity), json),
             Type::Named(id) => match &system.type_def(*id).kind {
-                TypeKind::Newtype(base, _) => self.value(system, base, json),
-                TypeKind::Record(fields) => self.object(system, &fields.iter(), None, json),
-                TypeKind::Enum(_) | TypeKind::External(_) => {}
+                TypeKind::Newtype(base, _) => return self.value(system, base, json),
+                TypeKind::Record(fields) => return self.object(system, &fields.iter(), None, json),
+                TypeKind::Enum(variants) => self.name(Some(json), variants.iter().map(|(name, _)| name.as_str())),
+                TypeKind::External(_) => {}
             },
             _ => {}
+        }
+        Ok(())
+    }
+
+    /// Gives a name its declared spelling, if only one fits. Any other name stays, for the error message.
+    fn name<'a>(&mut self, json: Option<&mut Json>, declared: impl Iterator<Item = &'a str>) {
+        let Some(Json::String(found)) = json else { return };
+        let fitting: Vec<&str> = declared.filter(|name| is_same_name(found, name)).collect();
+        if let [name] = fitting[..]
+            && name != found
+        {
+            self.spelling(found, name);
+            name.clone_into(found);
         }
     }
 
@@ -109,42 +167,75 @@ impl PassedOver {
         system: &System,
         items: &(impl Iterator<Item = (&'a str, &'a [Field])> + Clone),
         json: &mut Json,
-    ) {
-        let Json::Object(object) = json else { return };
-        if items.clone().any(|(name, _)| object.contains_key(name)) {
-            object.retain(|key, value| {
-                let Some((_, fields)) = items.clone().find(|(name, _)| name == key) else { return self.drop_key(key) };
-                self.object(system, &fields.iter(), None, value);
-                self.is_present(value)
-            });
+    ) -> Converted {
+        let Json::Object(object) = json else { return Ok(()) };
+        if !items.clone().any(|(name, _)| object.keys().any(|key| is_same_name(key, name))) {
+            return Ok(());
         }
+        self.keys(object, &items.clone().map(|(name, _)| Key::required(name)))?;
+        self.nulls |= object.values().any(Json::is_null);
+        object.retain(|_, value| !value.is_null());
+        items.clone().try_for_each(|(name, fields)| {
+            object.get_mut(name).map_or(Ok(()), |value| self.object(system, &fields.iter(), None, value))
+        })
     }
 
     fn object<'a>(
         &mut self,
         system: &System,
         fields: &(impl Iterator<Item = &'a Field> + Clone),
-        kept: Option<&str>,
+        kept: Option<&'a str>,
         json: &mut Json,
-    ) {
-        let Json::Object(object) = json else { return };
-        object.retain(|key, value| match fields.clone().find(|field| field.wire == *key) {
-            Some(field) => {
-                self.value(system, &field.ty, value);
-                !field.optional || self.is_present(value)
+    ) -> Converted {
+        let Json::Object(object) = json else { return Ok(()) };
+        self.keys(object, &fields.clone().map(Key::of).chain(kept.map(Key::required)))?;
+        fields.clone().try_for_each(|field| {
+            let converted = object.get_mut(&field.wire).map_or(Ok(()), |value| self.value(system, &field.ty, value));
+            converted.map_err(|problem| format!("{}: {problem}", field.wire))
+        })
+    }
+
+    /// Gives the keys of an object their declared spelling, and removes unknown keys and absent values.
+    fn keys<'a>(
+        &mut self,
+        object: &mut Map<String, Json>,
+        known: &(impl Iterator<Item = Key<'a>> + Clone),
+    ) -> Converted {
+        let others: Vec<_> =
+            object.keys().filter(|found| known.clone().all(|key| key.wire != *found)).cloned().collect();
+        let mut unknown = Vec::new();
+        for found in others {
+            let value = object.remove(&found).unwrap_or_default();
+            let mut fitting = known.clone().filter(|key| key.is_spelled(&found)).map(|key| key.wire);
+            match (fitting.next(), fitting.next()) {
+                (Some(one), Some(other)) => return Err(format!("the key `{found}` may be `{one}` or `{other}`")),
+                // A leading `_` marks a key of the database, such as `_id`, if the declared one is there too.
+                (Some(wire), _) if !(found.starts_with('_') && object.contains_key(wire)) => {
+                    if *object.entry(wire).or_insert_with(|| value.clone()) != value {
+                        return Err(format!("the key `{wire}` occurs again as `{found}`, with another value"));
+                    }
+                    self.spelling(&found, wire);
+                }
+                _ => {
+                    self.key(&found);
+                    unknown.extend((!value.is_null()).then_some(found));
+                }
             }
-            None => kept == Some(key) || self.drop_key(key),
-        });
-    }
-
-    /// Notes an unknown key, and returns false for `retain`.
-    fn drop_key(&mut self, key: &str) -> bool {
-        self.key(key);
-        false
-    }
-
-    fn is_present(&mut self, json: &Json) -> bool {
-        self.nulls |= json.is_null();
-        !json.is_null()
+        }
+        // A misspelt key that is required is missed anyway. An optional one would silently count as absent.
+        for key in known.clone().filter(|key| key.is_optional) {
+            match object.get(key.wire) {
+                Some(Json::Null) => {
+                    object.remove(key.wire);
+                    self.nulls = true;
+                }
+                None if let Some(found) = unknown.iter().find(|found| is_slip(found, key.wire)) => {
+                    let wire = key.wire;
+                    return Err(format!("`{found}` is unknown: did you mean `{wire}`? If not, add `\"{wire}\": null`"));
+                }
+                _ => {}
+            }
+        }
+        Ok(())
     }
 }

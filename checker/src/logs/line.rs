@@ -1,6 +1,7 @@
 //! Parses a line of a log: a command with its reply, an observed row, or a deletion.
 
 use super::lenient::PassedOver;
+use super::spelling::{self, is_same_name};
 use selvedge_engine::rules::facts::contradiction;
 use selvedge_spec::interpret::wire::{self, Reply, WireError};
 use selvedge_spec::interpret::{Input, Row, Value};
@@ -11,6 +12,7 @@ use serde::de::{DeserializeSeed, Deserializer, Error, IgnoredAny, MapAccess, Vis
 use serde_json::Value as Json;
 use serde_json::value::RawValue;
 use std::borrow::Cow;
+use std::collections::BTreeMap;
 use std::fmt;
 use std::rc::Rc;
 
@@ -28,6 +30,19 @@ pub(super) struct LogLine {
 pub(super) enum LogRecord {
     Command(Exchange),
     Row(Observation),
+    /// A line that could not be read, with the row that it is about, if that much is clear.
+    Unreadable(Option<(EntityId, Value)>),
+}
+
+impl LogRecord {
+    /// The row that the line shows or addresses.
+    pub(super) fn row(&self, system: &System) -> Option<(EntityId, &Value)> {
+        match self {
+            Self::Command(exchange) => Some((exchange.entity, exchange.key(system))),
+            Self::Row(seen) => Some((seen.entity, &seen.key)),
+            Self::Unreadable(row) => row.as_ref().map(|(entity, key)| (*entity, key)),
+        }
+    }
 }
 
 /// A command, and its reply if the log contains it.
@@ -80,7 +95,7 @@ enum LinePart {
 /// A line while it is parsed.
 #[derive(Default)]
 struct LineParts<'a> {
-    at: Option<LineText<'a>>,
+    at: Option<Json>,
     uid: Option<LineText<'a>>,
     entity: Option<LineText<'a>>,
     effect: Option<LineText<'a>>,
@@ -117,11 +132,52 @@ pub(super) fn read(
             parts.decode_leniently(system, part, raw).map_err(|problem| parts.with_unknown_keys(&problem))?;
         }
     }
+    if parts.command.is_some()
+        && parts.reply.is_none()
+        && let Some((key, reply)) = misplaced_reply(text)
+    {
+        parts.passed_over.keys.remove(&key);
+        parts.passed_over.spelling(&key, "reply");
+        parts.decode_leniently(system, LinePart::Reply, reply).map_err(|problem| format!("`{key}`: {problem}"))?;
+    }
     let record = parts.record(system)?;
-    let at =
-        parts.at.map(|LineText(text)| text.parse().map_err(|_| format!("`at`: `{text}` is not an RFC 3339 timestamp")));
+    let at = parts.at.as_ref().map(spelling::instant).transpose().map_err(|problem| format!("`at`: {problem}"))?;
     passed_over.add(&parts.passed_over);
-    Ok(LogLine { number, record, at: at.transpose()? })
+    Ok(LogLine { number, record, at })
+}
+
+/// The first member of a line that is an object with an outcome, such as `response`.
+fn misplaced_reply(text: &str) -> Option<(String, &RawValue)> {
+    if !text.as_bytes().windows("outcome".len()).any(|word| word.eq_ignore_ascii_case(b"outcome")) {
+        return None;
+    }
+    let members: BTreeMap<String, &RawValue> = serde_json::from_str(text).ok()?;
+    let has_outcome = |value: &RawValue| {
+        let keys = serde_json::from_str::<BTreeMap<String, IgnoredAny>>(value.get()).unwrap_or_default();
+        keys.keys().any(|key| is_same_name(key, "outcome"))
+    };
+    members.into_iter().find(|(key, value)| !is_same_name(key, "command") && has_outcome(value))
+}
+
+/// The row that an invalid line is about, if it has one record whose key is valid and spelled as declared.
+pub(super) fn row_of(system: &System, bytes: &[u8]) -> Option<(EntityId, Value)> {
+    let raw: &RawValue = serde_json::from_slice(bytes).ok()?;
+    // As a value of any type, a line is refused only for a key that occurs twice.
+    wire::decode_value(system, &Type::Json, raw).ok()?;
+    let line: Json = serde_json::from_str(raw.get()).ok()?;
+    let is_record = |key: &str| ["command", "row", "deleted"].iter().any(|own| is_same_name(key, own));
+    let mut records = line.as_object()?.iter().filter(|(key, value)| is_record(key) && !value.is_null());
+    let (name, record) = records.next().filter(|_| records.next().is_none())?;
+    let (id, object, key) = if name == "command" {
+        let (name, input) = record.as_object().filter(|object| object.len() == 1)?.iter().next()?;
+        let command = system.commands.iter().find(|command| command.name.text == *name)?;
+        (command.entity, input, &command.inputs[command.key_input])
+    } else {
+        let id = entity(system, line["entity"].as_str()).ok().filter(|_| name == "row")?;
+        (id, record, &system.entity(id).key)
+    };
+    let is_alone = object.as_object()?.keys().filter(|own| is_same_name(own, &key.wire)).count() == 1;
+    Some((id, wire::decode_value(system, &key.ty, object.get(&key.wire).filter(|_| is_alone)?).ok()?))
 }
 
 impl<'a> LineParts<'a> {
@@ -163,15 +219,15 @@ impl<'a> LineParts<'a> {
         let entity = self.entity_of(system, part)?;
         // As a value of any type, the part is refused only for a key that occurs twice.
         let decoded = self.decode(system, part, entity, raw).or_else(|strict| {
-            wire::decode_value(system, &Type::Json, raw)?;
-            let mut json: Json = serde_json::from_str(raw.get()).map_err(|_| strict)?;
+            wire::decode_value(system, &Type::Json, raw).map_err(|error| error.to_string())?;
+            let mut json: Json = serde_json::from_str(raw.get()).map_err(|_| strict.to_string())?;
             match part {
                 LinePart::Command => self.passed_over.command(system, &mut json),
                 LinePart::Reply => self.passed_over.reply(system, &mut json),
                 LinePart::Row => self.passed_over.row(system, system.entity(entity), &mut json),
                 LinePart::Deleted => self.passed_over.value(system, system.identity(entity), &mut json),
-            }
-            self.decode(system, part, entity, &json)
+            }?;
+            self.decode(system, part, entity, &json).map_err(|error| error.to_string())
         });
         decoded.map_err(|error| match part {
             LinePart::Command => {
@@ -237,11 +293,12 @@ impl<'a> Visitor<'a> for LineVisitor<'_, 'a> {
     }
 
     fn visit_map<A: MapAccess<'a>>(self, mut map: A) -> Result<(), A::Error> {
-        const KEYS: [&str; 8] = ["command", "reply", "row", "deleted", "at", "uid", "entity", "effect"];
+        const KEYS: [&str; 8] = ["command", "reply", "row", "deleted", "uid", "entity", "effect", "at"];
         const PARTS: [LinePart; 4] = [LinePart::Command, LinePart::Reply, LinePart::Row, LinePart::Deleted];
         let (Self { system, parts, decodes }, mut seen) = (self, [false; KEYS.len()]);
         while let Some(LineText(key)) = map.next_key()? {
-            let Some(index) = KEYS.iter().position(|known| *known == key) else {
+            let exact = KEYS.iter().position(|known| *known == key);
+            let Some(index) = exact.or_else(|| KEYS.iter().position(|known| is_same_name(known, &key))) else {
                 parts.passed_over.key(&key);
                 map.next_value::<IgnoredAny>()?;
                 continue;
@@ -249,11 +306,15 @@ impl<'a> Visitor<'a> for LineVisitor<'_, 'a> {
             if std::mem::replace(&mut seen[index], true) {
                 return Err(Error::duplicate_field(KEYS[index]));
             }
+            if exact.is_none() {
+                parts.passed_over.spelling(&key, KEYS[index]);
+            }
             match PARTS.get(index) {
                 Some(part) if decodes => map.next_value_seed(PartSeed { system, parts, part: *part })?,
                 Some(part) => parts.raw.push((*part, map.next_value()?)),
+                None if KEYS[index] == "at" => parts.at = map.next_value()?,
                 None => {
-                    let texts = [&mut parts.at, &mut parts.uid, &mut parts.entity, &mut parts.effect];
+                    let texts = [&mut parts.uid, &mut parts.entity, &mut parts.effect];
                     *texts[index - PARTS.len()] = map.next_value()?;
                 }
             }

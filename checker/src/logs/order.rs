@@ -4,8 +4,10 @@
 //! leaves, and the lines that it has not explained yet.
 
 use super::LogFinding;
+use super::knowledge::Knowledge;
 use super::line::LogLine;
-use super::track::{LineResult, TraceSetup, Tracker};
+use super::standing::Doubt;
+use super::track::{LineResult, Searched, TraceSetup, Tracker};
 use std::rc::Rc;
 
 /// The greatest number of histories that are followed at the same time.
@@ -16,6 +18,9 @@ const MOST_DOUBLED: usize = 16;
 
 /// The greatest number of related rows with which more than one order is tried.
 const MOST_ROWS: usize = 1_000;
+
+/// The same for rows that only rules relate. Their lines fit in any order, so there are more histories to copy.
+const MOST_INDEPENDENT_ROWS: usize = 100;
 
 /// One way to explain the log so far.
 #[derive(Clone)]
@@ -40,7 +45,34 @@ impl<'a> Histories<'a> {
 
     /// Returns true if no line waits and no row exists.
     pub(super) fn is_empty(&self) -> bool {
-        !self.is_cut && self.all.iter().all(|own| own.waiting.is_empty() && own.tracker.knowledge.size() == 0)
+        let is_empty = |own: &History| own.waiting.is_empty() && own.tracker.knowledge.size() == 0;
+        !self.is_cut && self.all.iter().all(is_empty) && self.all.iter().any(|own| own.tracker.first_breach.is_none())
+    }
+
+    pub(super) fn is_cut(&self) -> bool {
+        self.is_cut
+    }
+
+    /// The rows, if all explanations agree on them.
+    pub(super) fn certain(&self) -> Option<&Knowledge<'a>> {
+        (self.all.len() == 1 && !self.is_cut).then(|| &self.all[0].tracker.knowledge)
+    }
+
+    /// Evaluates the rules after the last line. The log passes only if one explanation keeps all of them.
+    pub(super) fn finish(&mut self, findings: &mut Vec<LogFinding>) {
+        for history in &mut self.all {
+            history.tracker.finish();
+        }
+        self.report_common(findings);
+        let first_breaches: Option<Vec<_>> = self.all.iter().map(|history| history.tracker.first_breach).collect();
+        for (rule, line) in first_breaches.into_iter().flatten() {
+            self.setup.judge.standings.doubt(rule, line, self.doubt().unwrap_or(Doubt::OneOfSeveral));
+        }
+    }
+
+    /// The reason why the histories may lack the true one.
+    fn doubt(&self) -> Option<Doubt> {
+        self.setup.has_lost_line.get().then_some(Doubt::UnreadableLine).or(self.is_cut.then_some(Doubt::TooManyOrders))
     }
 
     /// Adds a line of a log in which no line is too early.
@@ -69,16 +101,18 @@ impl<'a> Histories<'a> {
     }
 
     /// Adds a line that may be too early.
-    pub(super) fn add_waiting(&mut self, line: LogLine) {
-        let line = Rc::new(line);
-        self.all.iter_mut().for_each(|history| history.waiting.push(Rc::clone(&line)));
+    pub(super) fn add_waiting(&mut self, line: &Rc<LogLine>) {
+        self.all.iter_mut().for_each(|history| history.waiting.push(Rc::clone(line)));
     }
 
     /// Explains the line of this number, which is the oldest that waits, after any of the other waiting lines.
     pub(super) fn explain(&mut self, number: u64, findings: &mut Vec<LogFinding>) {
         let is_done = |history: &History| history.waiting.first().is_none_or(|line| line.number > number);
-        if self.all[0].tracker.knowledge.size() > MOST_ROWS {
+        let rows = self.all[0].tracker.knowledge.size();
+        let is_for_rules = self.setup.searched == Searched::ForRules;
+        if rows > MOST_ROWS || (is_for_rules && (rows > MOST_INDEPENDENT_ROWS || self.is_cut)) {
             self.is_cut = true;
+            self.all.sort_by_key(|history| history.tracker.first_breach.is_some());
             self.all.truncate(1);
             self.all[0].explain_as_they_come();
         } else {
@@ -131,7 +165,7 @@ impl<'a> Histories<'a> {
     /// Adds a history, or merges it with an equal one.
     fn insert(&mut self, history: History<'a>) {
         if let Some(History { tracker, .. }) = self.all.iter_mut().find(|other| other.is_same(&history)) {
-            tracker.broken.retain(|rule, _| history.tracker.broken.contains_key(rule));
+            tracker.merge_breaches(&history.tracker);
             tracker.undecided = tracker.undecided.min(history.tracker.undecided);
         } else if self.all.len() < MOST_HISTORIES {
             self.all.push(history);
@@ -144,16 +178,17 @@ impl<'a> Histories<'a> {
     fn accept(&mut self, line: &LogLine, findings: &mut Vec<LogFinding>) {
         self.all.sort_by_key(|history| (history.tracker.is_within_step(), history.waiting.len()));
         self.all.truncate(1);
+        let doubt = self.doubt();
         let tracker = &mut self.all[0].tracker;
         let why = tracker.why(line);
-        tracker.broken.clear();
-        findings.push(match (tracker.accept(line), self.is_cut) {
-            (true, _) => LogFinding::Gap,
-            (_, false) => LogFinding::Unexplained(line.number, Box::new(why)),
-            (_, true) => {
-                let words = "not decided: too many orders of the lines before it are possible; lower `--reordered`";
-                LogFinding::Unchecked(line.number, words.to_owned())
-            }
+        // The histories that were dropped may have kept these rules.
+        tracker.breaches.values_mut().for_each(|breach| _ = breach.doubt.get_or_insert(Doubt::OneOfSeveral));
+        let undecided = |words: &str| LogFinding::Unchecked(line.number, format!("not decided: {words}"));
+        findings.extend(match (tracker.accept(line), doubt) {
+            (true, _) => Some(LogFinding::Gap),
+            (_, None) => why.map(|why| LogFinding::Unexplained(line.number, Box::new(why))),
+            (_, Some(Doubt::UnreadableLine)) => Some(undecided("only a line that could not be read can explain it")),
+            _ => Some(undecided("too many orders of the lines before it are possible; lower `--reordered`")),
         });
     }
 
@@ -164,24 +199,20 @@ impl<'a> Histories<'a> {
             findings.push(LogFinding::Unchecked(line, words.to_owned()));
             self.all.iter_mut().for_each(|history| history.tracker.undecided = None);
         }
-        if self.all[0].tracker.broken.is_empty() {
+        if self.all[0].tracker.breaches.is_empty() {
             return;
         }
-        for (rule, line) in self.all[0].tracker.broken.clone() {
-            if !self.all.iter().all(|history| history.tracker.broken.contains_key(&rule)) {
-                continue;
+        let judge = self.setup.judge;
+        for rule in &judge.rules {
+            let breaches = self.all.iter().map(|history| history.tracker.breaches.get(&rule.id).copied());
+            let Some(breaches) = breaches.collect::<Option<Vec<_>>>() else { continue };
+            self.all.iter_mut().for_each(|history| _ = history.tracker.breaches.remove(&rule.id));
+            let doubt = breaches.iter().find_map(|breach| breach.doubt).or(self.doubt().filter(|_| !rule.is_hazard));
+            let line = breaches.iter().map(|breach| breach.line).max().unwrap_or_default();
+            match doubt {
+                Some(doubt) => judge.standings.doubt(rule.id, line, doubt),
+                None => judge.standings.broken(rule.id, line),
             }
-            self.all.iter_mut().for_each(|history| _ = history.tracker.broken.remove(&rule));
-            findings.extend(self.setup.judge.report(rule, line).map(|broken| {
-                if !self.is_cut || broken.is_hazard {
-                    return LogFinding::Broken(broken);
-                }
-                let words = format!(
-                    "not decided: it breaks `{}` in each order that was tried, and there are more",
-                    broken.rule
-                );
-                LogFinding::Unchecked(line, words)
-            }));
         }
     }
 }

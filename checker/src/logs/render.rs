@@ -1,6 +1,8 @@
 //! The result of checking a log as text and as JSON.
 
+use super::lenient::MOST_KEYS;
 use super::{Broken, LogFinding, PassedOver, Traced, Why};
+use selvedge_engine::checklist::{Checklist, Finding};
 use selvedge_engine::support::numbers::{grouped, plural};
 use selvedge_engine::verdict::Verdict;
 use serde::Serialize;
@@ -9,33 +11,20 @@ use std::fmt::Write as _;
 /// Increased when a field changes its meaning or is removed.
 const SCHEMA_VERSION: u32 = 1;
 
+/// The greatest number of keys that a line of the text names.
+const MOST_NAMED: usize = 20;
+
 /// The result as text for people.
 #[must_use]
 pub fn text(traced: &Traced, system: &str, log: &str) -> String {
     let mut out = String::new();
     let lines = plural(traced.lines, "line");
-    let _ = match &traced.unexplained {
-        Some((number, _)) => writeln!(out, "{system}, {log}: line {number} is unexplained"),
-        None if traced.verdict() == Verdict::Violated => {
-            writeln!(out, "{system}, {log}: every line is explained, and a declared rule is broken")
-        }
-        None if traced.lines == 0 => writeln!(out, "{system}, {log}: the log is empty"),
-        None if traced.is_of_another_system() => {
-            writeln!(out, "{system}, {log}: no line is valid: is it the log of another system?")
-        }
-        None if traced.unreadable.is_empty() => writeln!(out, "{system}, {log}: every line is explained"),
-        None => {
-            writeln!(out, "{system}, {log}: undecided: some lines could not be checked, and the others are explained")
-        }
-    };
+    let _ = writeln!(out, "{system}, {log}: {}", headline(traced));
     if let Some((_, why)) = &traced.unexplained {
         explanation(&mut out, why);
     }
     for rule in &traced.broken {
         let _ = writeln!(out, "  {}", broken(rule));
-    }
-    if traced.skipped_world_rules {
-        out.push_str("  rules that relate several rows were not evaluated at every line\n");
     }
     if !traced.passed_over.is_empty() {
         let _ = writeln!(out, "  passed over: {}", passed_over(&traced.passed_over));
@@ -45,6 +34,10 @@ pub fn text(traced: &Traced, system: &str, log: &str) -> String {
     }
     if traced.further_unreadable > 0 {
         let _ = writeln!(out, "  and {} like these", plural(traced.further_unreadable, "line"));
+    }
+    open_entries(&mut out, &traced.checklist);
+    if traced.skipped_world_rules {
+        out.push_str("  rules that relate several rows were not evaluated at every line\n");
     }
     let _ = write!(out, "  {lines}, {} valid", grouped(traced.read));
     if traced.gaps > 0 {
@@ -57,6 +50,43 @@ pub fn text(traced: &Traced, system: &str, log: &str) -> String {
     out
 }
 
+fn headline(traced: &Traced) -> String {
+    let list = &traced.checklist;
+    let Some(lines) = list.entries().first().map(|entry| &entry.finding) else {
+        return "nothing was checked".to_owned();
+    };
+    let words = lines.detail();
+    let gaps = list.gaps().map_or(String::new(), |gaps| format!("; of {} checks, {gaps}", list.entries().len()));
+    match (lines, list.verdict()) {
+        (Finding::Established { .. }, Verdict::Violated) => format!("{words}, and a declared rule is broken"),
+        (Finding::NotExamined { .. }, Verdict::Violated) => "a declared rule is broken".to_owned(),
+        (Finding::Established { .. }, Verdict::Holds) => format!("{words}{gaps}"),
+        (Finding::Established { .. }, _) => format!("undecided: {words}{gaps}"),
+        (Finding::NotExamined { .. }, _) if !traced.is_of_another_system() => format!("undecided: {words}"),
+        _ => words.to_owned(),
+    }
+}
+
+/// Lists the entries besides the lines that are neither established nor refuted. Those with one cause share a line.
+fn open_entries(out: &mut String, list: &Checklist) {
+    let mut groups: Vec<(&Finding, Vec<&str>)> = Vec::new();
+    for entry in list.entries().iter().skip(1) {
+        match groups.iter_mut().find(|(finding, _)| **finding == entry.finding) {
+            Some((_, subjects)) => subjects.push(&entry.subject),
+            None => groups.push((&entry.finding, vec![&entry.subject])),
+        }
+    }
+    groups.sort_by_key(|(finding, _)| finding.verdict().is_none());
+    for (finding, subjects) in groups {
+        let label = match finding {
+            Finding::NotExamined { .. } => "not examined",
+            Finding::LeftOut { .. } => "left out",
+            _ => continue,
+        };
+        let _ = writeln!(out, "  {label}: {}: {}", subjects.join(", "), finding.detail());
+    }
+}
+
 /// A single finding as text, for a log that is still growing.
 pub(crate) fn finding(finding: &LogFinding) -> String {
     match finding {
@@ -67,6 +97,7 @@ pub(crate) fn finding(finding: &LogFinding) -> String {
         }
         LogFinding::Unchecked(number, problem) => format!("line {number}: {problem}\n"),
         LogFinding::Broken(rule) => broken(rule) + "\n",
+        LogFinding::Doubted(rule, cause) => format!("not examined: rule `{rule}`: {cause}\n"),
         LogFinding::Gap => String::new(),
     }
 }
@@ -77,17 +108,33 @@ fn broken(Broken { line, rule, is_hazard }: &Broken) -> String {
 
 fn passed_over(passed: &PassedOver) -> String {
     let keys = unknown_keys(passed);
+    let spellings =
+        passed.spellings.iter().map(|(found, declared)| format!("`{}` read as `{declared}`", found.escape_debug()));
+    let spellings = first_of(spellings);
     let parts = [
+        (!passed.spellings.is_empty(), &*spellings),
         (!passed.keys.is_empty(), &*keys),
         (passed.nulls, "`null` for absent values"),
         (passed.floats, "integers written like `1.0`"),
     ];
-    parts.into_iter().filter_map(|(occurs, words)| occurs.then_some(words)).collect::<Vec<_>>().join("; ")
+    let parts = parts.into_iter().filter_map(|(occurs, words)| occurs.then_some(words));
+    parts.chain(passed.forms.iter().copied()).collect::<Vec<_>>().join("; ")
 }
 
 pub(super) fn unknown_keys(passed: &PassedOver) -> String {
-    let keys: Vec<String> = passed.keys.iter().map(|key| format!("`{}`", key.escape_debug())).collect();
-    format!("unknown {} {}", if keys.len() == 1 { "key" } else { "keys" }, keys.join(", "))
+    let keys = first_of(passed.keys.iter().map(|key| format!("`{}`", key.escape_debug())));
+    format!("unknown {} {keys}", if passed.keys.len() == 1 { "key" } else { "keys" })
+}
+
+/// The first items, and the number of the others.
+fn first_of(items: impl ExactSizeIterator<Item = String>) -> String {
+    let count = items.len();
+    let first = items.take(MOST_NAMED).collect::<Vec<_>>().join(", ");
+    match count {
+        ..=MOST_NAMED => first,
+        MOST_KEYS => format!("{first} and at least {} more", count - MOST_NAMED),
+        _ => format!("{first} and {} more", count - MOST_NAMED),
+    }
 }
 
 fn explanation(out: &mut String, why: &Why) {
@@ -124,6 +171,7 @@ struct TraceDocument<'a> {
     skipped_world_rules: bool,
     #[serde(skip_serializing_if = "PassedOver::is_empty")]
     passed_over: &'a PassedOver,
+    checklist: &'a Checklist,
 }
 
 #[derive(Serialize)]
@@ -158,6 +206,7 @@ pub fn json(traced: &Traced, system: &str, log: &str) -> String {
         broken: &traced.broken,
         skipped_world_rules: traced.skipped_world_rules,
         passed_over: &traced.passed_over,
+        checklist: &traced.checklist,
     };
     let mut text = serde_json::to_string_pretty(&report).unwrap_or_default();
     text.push('\n');

@@ -80,7 +80,7 @@ fn addressed_rows(
 
 /// An outcome on one addressed row, with any input.
 struct AssumedStep<'a> {
-    knowledge: &'a Knowledge,
+    knowledge: &'a Knowledge<'a>,
     shown: &'a [Observation],
     cause: &'a Cause<'a>,
     evaluator: Evaluator<'a>,

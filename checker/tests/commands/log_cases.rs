@@ -40,7 +40,7 @@ const DOOR: &str = "context min.door {
 }";
 
 #[track_caller]
-fn assert_exit(declaration: &str, lines: &[&str], arguments: &[&str], exit: i32) -> String {
+pub(super) fn assert_exit(declaration: &str, lines: &[&str], arguments: &[&str], exit: i32) -> String {
     static NEXT: AtomicUsize = AtomicUsize::new(0);
     let scratch = Scratch::new(&format!("log{}", NEXT.fetch_add(1, Ordering::Relaxed)));
     let file = scratch.file("small.life", declaration);

@@ -1,24 +1,24 @@
 //! Evaluates the conditions and effects of a declaration to terms.
 
+mod aggregates;
 mod lists;
 
 use super::row::{Possibility, RowRef, SymbolicRow};
 use super::term::Term;
+use crate::logs::index::{Meter, Source};
 use crate::logs::knowledge::Knowledge;
 use selvedge_spec::interpret::{Row, Value};
 use selvedge_spec::ir::{
-    Change, Command, Effect, EntityId, Expr, FieldId, Lookup, OutcomeId, Path, RelatedChange, Root, Rows, Slot,
-    StateId, Step, System, Target, ValueExpr,
+    Change, Command, Effect, Expr, FieldId, Lookup, OutcomeId, Path, RelatedChange, Root, Slot, StateId, Step, System,
+    Target, ValueExpr,
 };
-use std::cell::Cell;
-use std::collections::BTreeSet;
 
 /// The rows and the input that a condition can read.
 #[derive(Clone, Copy)]
 pub(in crate::logs) struct Evaluator<'a> {
     system: &'a System,
     /// The other rows; `None` if all of them are unknown.
-    others: Option<&'a Knowledge>,
+    others: Option<&'a Knowledge<'a>>,
     input: &'a [Term],
     /// `self` in a command, `before` in a rule.
     row: RowRef<'a>,
@@ -29,14 +29,14 @@ pub(in crate::logs) struct Evaluator<'a> {
     elements: &'a [&'a Value],
     /// The row that `also E[key]` changes.
     target: Option<(&'a Lookup, RowRef<'a>)>,
-    /// The number of rows that quantifiers may still read. The rest are unknown.
-    budget: Option<&'a Cell<usize>>,
+    /// Rows that the meter refuses are unknown.
+    meter: Option<&'a Meter>,
 }
 
 impl<'a> Evaluator<'a> {
     pub(in crate::logs) fn new(
         system: &'a System,
-        others: Option<&'a Knowledge>,
+        others: Option<&'a Knowledge<'a>>,
         input: &'a [Term],
         row: RowRef<'a>,
     ) -> Self {
@@ -49,7 +49,7 @@ impl<'a> Evaluator<'a> {
             bound: None,
             elements: &[],
             target: None,
-            budget: None,
+            meter: None,
         }
     }
 
@@ -57,13 +57,24 @@ impl<'a> Evaluator<'a> {
         Self { after, ..self }
     }
 
-    pub(in crate::logs) fn with_budget(self, budget: &'a Cell<usize>) -> Self {
-        Self { budget: Some(budget), ..self }
+    pub(in crate::logs) fn with_meter(self, meter: &'a Meter) -> Self {
+        Self { meter: Some(meter), ..self }
     }
 
     /// Binds a row, as a quantifier does.
     pub(in crate::logs) fn with_bound(&'a self, row: RowRef<'a>) -> Self {
-        Self { bound: Some((self.bound.map_or(0, |(depth, ..)| depth + 1), row, self)), ..*self }
+        Self { bound: Some((self.depth(), row, self)), ..*self }
+    }
+
+    /// The number of bound rows.
+    fn depth(&self) -> usize {
+        self.bound.map_or(0, |(depth, ..)| depth + 1)
+    }
+
+    fn record(&self, source: impl FnOnce() -> Source) {
+        if let Some(meter) = self.meter {
+            meter.record(source());
+        }
     }
 
     /// The condition under which an outcome answers: its guard is the first that holds.
@@ -200,50 +211,10 @@ impl<'a> Evaluator<'a> {
             Expr::Implies(premise, conclusion) => {
                 self.holds(premise).and(|| self.holds(conclusion).negated()).negated()
             }
-            Expr::Quantified { all, entity, body } => {
-                Term::chain(*all, self.each(*entity).map(|row| row.map_or(Term::Unknown, |row| row.holds(body))))
-            }
-            Expr::Count(rows) => self.sum(rows, &Term::AtLeast(0), |_| Term::Int(1)),
-            Expr::Sum(path, rows) => self.sum(rows, &Term::Unknown, |row| row.path(path)),
-            Expr::Unique(path, rows) => self.unique(path, rows),
+            Expr::Quantified { .. } | Expr::Count(_) | Expr::Sum(..) | Expr::Unique(..) => self.aggregate(expr),
             Expr::Arithmetic(operator, left, right) => Term::compute(*operator, self.term(left), self.term(right)),
             Expr::Convert(_, inner) => self.term(inner),
         }
-    }
-
-    /// An evaluator for each row of an entity, and `None` for unknown rows.
-    fn each(&self, entity: EntityId) -> impl Iterator<Item = Option<Evaluator<'_>>> {
-        let cost = self.others.map_or(0, |others| others.listed(entity));
-        let is_affordable = self.budget.is_none_or(|left| left.replace(left.get().saturating_sub(cost)) >= cost);
-        let others = self.others.filter(|_| is_affordable);
-        let rows = others.into_iter().flat_map(move |others| others.rows(entity));
-        rows.map(|row| row.state().map(|_| self.with_bound(row))).chain(others.is_none().then_some(None))
-    }
-
-    fn sum(&self, rows: &Rows, unknown: &Term, value: impl Fn(&Evaluator) -> Term) -> Term {
-        Term::sum(self.each(rows.entity).map(|row| match row.map(|row| (row.holds(&rows.condition), row)) {
-            None | Some((Term::Unknown, _)) => unknown.clone(),
-            Some((counts, row)) => counts.choose(value(&row), Term::Int(0)),
-        }))
-    }
-
-    fn unique(&self, path: &Path, rows: &Rows) -> Term {
-        let (mut selected, mut seen, mut parts) = (Vec::<(Term, Value)>::new(), BTreeSet::new(), Vec::new());
-        for row in self.each(rows.entity) {
-            match row.map(|row| (row.holds(&rows.condition), row.path(path).value())) {
-                Some((Term::Bool(false), _)) => {}
-                Some((counts, Some(value))) => {
-                    if !seen.insert(value.clone()) {
-                        let equal =
-                            selected.iter().filter(|(_, other)| *other == value).map(|(other, _)| other.clone());
-                        parts.push(Term::any(equal).and(|| counts.clone()).negated());
-                    }
-                    selected.push((counts, value));
-                }
-                _ => parts.push(Term::Unknown),
-            }
-        }
-        Term::all(parts)
     }
 
     /// The value at a path in a known row, without copies of the records around it.
@@ -288,8 +259,12 @@ impl<'a> Evaluator<'a> {
         let row = match (root, self.target, self.others) {
             (Root::Other(lookup), Some((target, row)), _) if **lookup == *target => row,
             (Root::Other(lookup), _, Some(others)) => match self.path(&lookup.key) {
-                key if key.is_constant() => key.value().map_or(RowRef::Absent, |key| others.row(lookup.entity, &key)),
+                key if key.is_constant() => key.value().map_or(RowRef::Absent, |key| {
+                    self.record(|| Source::Row(lookup.entity, key.clone()));
+                    others.row(lookup.entity, &key)
+                }),
                 key if key != Term::Unknown && others.knows(lookup.entity) => {
+                    self.record(|| Source::AllRows(lookup.entity));
                     let case = |row: RowRef| (key.equals(&row.slot(Slot::Key)), read(row));
                     let cases: Vec<_> = others.rows(lookup.entity).map(case).collect();
                     let none = Term::all(cases.iter().map(|(found, _)| found.clone().negated()));

@@ -1,8 +1,10 @@
 //! Checks a line with a command: with the interpreter if all rows that it reads are known, else symbolically.
 
 use super::replies::replies;
-use super::{LineResult, Tracker};
+use super::rules::Evidence;
+use super::{LineResult, Searched, Tracker};
 use crate::logs::explain::own_change;
+use crate::logs::judge::Failures;
 use crate::logs::knowledge::anything;
 use crate::logs::line::Exchange;
 use crate::logs::symbolic::{Evaluator, Possibility, RowRef, Satisfiable, Solver, Term};
@@ -10,6 +12,7 @@ use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{self, RowChange, StepResult, Value};
 use selvedge_spec::ir::{Effect, EntityId, Outcome, OutcomeId, Target};
 use std::collections::BTreeSet;
+use std::rc::Rc;
 
 /// A way in which a command may have been answered.
 struct Execution<'p> {
@@ -19,15 +22,28 @@ struct Execution<'p> {
     after: Possibility,
 }
 
+/// A row that a command may have changed with `also`.
+struct Other {
+    entity: EntityId,
+    key: Value,
+    before: Rc<[Possibility]>,
+}
+
 impl<'a> Tracker<'a> {
     pub(super) fn exchange(&mut self, exchange: &Exchange, may_branch: bool) -> LineResult<'a> {
-        self.store_lines();
-        let system = self.setup.system;
+        if !self.sighted.is_empty() {
+            self.store_lines();
+            self.judge_observed();
+        }
+        let setup = self.setup;
+        let system = setup.system;
         // Possibilities of single rows cannot say that several rows depend on one command.
-        let branches = exchange.is_uncertain && may_branch && self.setup.explainer.relates.contains(&true);
+        let has_rules = || setup.searched != Searched::EachRow && setup.judge.relating().any(|rule| !rule.is_hazard);
+        let branches = exchange.is_uncertain && may_branch && (setup.explainer.relates.contains(&true) || has_rules());
         let without_effect = branches.then(|| Box::new(self.clone()));
         let is_optional = exchange.is_uncertain && !branches;
-        if self.knows_all_for(exchange) && !is_optional {
+        // The interpreter has no indexes.
+        if self.knows_all_for(exchange) && !is_optional && !setup.explainer.is_indexed[exchange.command.0] {
             let is_reply = |step: &StepResult, reply: &Reply| {
                 (step.outcome, &step.event, &step.error) == (reply.outcome, &reply.event, &reply.error)
                     && step.more_events == reply.more_events
@@ -70,12 +86,12 @@ impl<'a> Tracker<'a> {
 
     /// Applies a step of the interpreter, and evaluates the rules on it.
     fn apply(&mut self, step: StepResult, exchange: &Exchange) {
-        let (judge, mut broken) = (&self.setup.judge, Vec::new());
         let command = Some((exchange.command, step.outcome, &exchange.input));
         if step.change == RowChange::Unchanged && step.others.is_empty() {
+            let mut failures = self.judge_world();
             let row = self.knowledge.row(step.entity, &step.key);
-            judge.step(self.others(), (step.entity, row, row), command, &mut broken);
-            return self.conclude(broken);
+            self.setup.judge.step((self.line, &self.knowledge), (step.entity, row, row), command, &mut failures);
+            return self.record(failures, Evidence::Command);
         }
         let others = step.others.into_iter().map(|other| (other.entity, other.key, other.change, None));
         let mut changes = Vec::new();
@@ -90,20 +106,14 @@ impl<'a> Tracker<'a> {
             }
             changes.push((entity, key, before, command));
         }
+        let judge = self.setup.judge;
+        let mut failures = self.judge_world();
         for (entity, key, before, command) in changes {
             let after = self.knowledge.row(entity, &key);
-            judge.row(entity, after, &mut broken);
-            judge.step(self.others(), (entity, before.as_ref().into(), after), command, &mut broken);
+            judge.row(self.line, entity, after, &mut failures);
+            judge.step((self.line, &self.knowledge), (entity, before.as_ref().into(), after), command, &mut failures);
         }
-        self.conclude(broken);
-    }
-
-    /// Records the rules that a command breaks. If lines may be missing, the computed rows prove nothing.
-    fn conclude(&mut self, mut broken: Vec<usize>) {
-        self.setup.judge.world(self.others(), &mut broken);
-        if !self.setup.options.gaps {
-            self.record_broken(broken);
-        }
+        self.record(failures, Evidence::Command);
     }
 
     /// Executes a command on each possible content of its row. Returns false if none gives the reply.
@@ -141,29 +151,45 @@ impl<'a> Tracker<'a> {
         let unchanged = before.iter().filter(|_| is_optional);
         let after = unchanged.chain(executions.iter().map(|execution| &execution.after)).cloned().collect();
         self.knowledge.put_one_of(system, entity, key, after);
-        if !is_optional {
-            let judge = &self.setup.judge;
-            let each = executions.iter().map(|Execution { before, id, after, .. }| {
-                let (command, mut broken) = (Some((exchange.command, *id, &exchange.input)), Vec::new());
-                judge.row(entity, after.row(), &mut broken);
-                judge.step(self.others(), (entity, *before, after.row()), command, &mut broken);
-                broken
-            });
-            let common = each.reduce(|all, own| all.into_iter().filter(|rule| own.contains(rule)).collect());
-            let mut broken = common.unwrap_or_default();
-            changed.iter().for_each(|(entity, key)| judge.row(*entity, self.knowledge.row(*entity, key), &mut broken));
-            self.conclude(broken);
+        if exchange.is_uncertain || !is_optional {
+            self.judge_executions(exchange, &executions, &changed, is_optional);
         }
         true
     }
 
+    /// Evaluates the rules on a command of which one of these executions took place, or none if it is optional.
+    fn judge_executions(&mut self, exchange: &Exchange, executions: &[Execution], others: &[Other], is_optional: bool) {
+        let judge = self.setup.judge;
+        let mut failures = self.judge_world();
+        let now = (self.line, &self.knowledge);
+        for Other { entity, key, before } in others {
+            let after = self.knowledge.row(*entity, key);
+            judge.row(self.line, *entity, after, &mut failures);
+            for possibility in before.iter() {
+                // Unless the row has visibly changed, the command may not have selected it.
+                let is_step = before.len() == 1
+                    && matches!(after, RowRef::Known(row) if possibility.constant().is_some_and(|own| own != *row));
+                let mut own = Vec::new();
+                judge.step(now, (*entity, possibility.row(), after), None, &mut own);
+                failures.extend(own.into_iter().map(|(rule, is_broken)| (rule, is_broken && is_step)));
+            }
+        }
+        let each = executions.iter().map(|Execution { before, id, after, .. }| {
+            let command = Some((exchange.command, *id, &exchange.input));
+            let mut own = Vec::new();
+            judge.row(self.line, exchange.entity, after.row(), &mut own);
+            judge.step(now, (exchange.entity, *before, after.row()), command, &mut own);
+            own
+        });
+        let each: Vec<Failures> = each.collect();
+        let all_break = |id| each.iter().all(|own| own.iter().any(|(rule, is_broken)| rule.id == id && *is_broken));
+        let common = each.iter().flatten().map(|(rule, _)| (*rule, all_break(rule.id))).collect();
+        self.record(failures, Evidence::Command);
+        self.record(common, if is_optional { Evidence::UncertainCommand } else { Evidence::Command });
+    }
+
     /// Applies the `also` clauses of the possible executions. Returns the rows that they may have changed.
-    fn change_others(
-        &mut self,
-        input: &[Term],
-        executions: &[Execution],
-        is_optional: bool,
-    ) -> BTreeSet<(EntityId, Value)> {
+    fn change_others(&mut self, input: &[Term], executions: &[Execution], is_optional: bool) -> Vec<Other> {
         let system = self.setup.system;
         let (mut rows, mut opened) = (BTreeSet::new(), Vec::new());
         for execution in executions {
@@ -181,11 +207,20 @@ impl<'a> Tracker<'a> {
             }
         }
         let results = rows.iter().map(|(entity, key)| self.other_row(input, executions, (*entity, key), is_optional));
-        for ((entity, key), after) in rows.iter().zip(results.collect::<Vec<_>>()) {
-            self.knowledge.put_one_of(system, *entity, key, after);
+        let results: Vec<_> = results.collect();
+        let mut others = Vec::new();
+        for ((entity, key), after) in rows.into_iter().zip(results) {
+            let before = self.knowledge.possibilities(system, entity, &key);
+            self.knowledge.put_one_of(system, entity, &key, after);
+            others.push(Other { entity, key, before });
         }
-        opened.into_iter().for_each(|entity| self.knowledge.open(entity));
-        rows
+        for entity in opened {
+            self.knowledge.open(entity);
+            let mut failures = Vec::new();
+            self.setup.judge.row(self.line, entity, RowRef::Unknown, &mut failures);
+            self.record(failures, Evidence::Command);
+        }
+        others
     }
 
     /// The possible contents of a row that the command does not address.

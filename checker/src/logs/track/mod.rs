@@ -3,44 +3,75 @@
 mod commands;
 mod replies;
 mod rows;
+mod rules;
 
 use super::TraceOptions;
 use super::explain::Explainer;
+use super::index::{Meter, Plans};
 use super::judge::Judge;
 use super::knowledge::Knowledge;
 use super::line::{LogLine, LogRecord, Observation};
 use super::symbolic::Satisfiable;
 use super::why::{self, Why};
+use rules::Breach;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{EntityId, System};
 use std::cell::Cell;
 use std::collections::BTreeMap;
+use std::ops::Range;
 
-/// The parts of a check that all histories share.
+/// The purpose of a search for explanations.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Searched {
+    /// All lines and all rules.
+    Everything,
+    /// The lines and the rules of each row alone. Independent rows are ordered one by one, which scales.
+    EachRow,
+    /// Only the rules over several rows, which a search of each row leaves out.
+    ForRules,
+}
+
+/// The parts of a search that all histories share.
 pub(super) struct TraceSetup<'a> {
-    system: &'a System,
-    explainer: Explainer<'a>,
-    pub(super) judge: Judge<'a>,
+    pub(super) system: &'a System,
+    explainer: &'a Explainer<'a>,
+    pub(super) judge: &'a Judge<'a>,
+    plans: &'a Plans<'a>,
+    /// The indexes that guards use.
+    guard_indexes: Range<usize>,
     pub(super) options: TraceOptions,
-    /// True if each row has histories of its own.
-    pub(super) is_split: bool,
+    pub(super) searched: Searched,
     /// True if rows may have changed since their last line, or are tracked elsewhere.
     ignores_others: bool,
     /// The number of the first line with a command.
     pub(super) first_command: Cell<u64>,
+    /// True if a search of each row has met a line that could not be read and may belong to any row.
+    pub(super) has_lost_line: Cell<bool>,
 }
 
 impl<'a> TraceSetup<'a> {
-    pub(super) fn new(system: &'a System, options: TraceOptions) -> Self {
-        let explainer = Explainer::new(system);
-        let is_split = options.reordered > 0 && !explainer.relates.contains(&true);
-        let ignores_others = is_split || options.gaps || options.coalesced.is_some_and(|most| most > 1);
-        let (judge, first_command) = (Judge::new(system), u64::MAX.into());
-        Self { system, explainer, judge, options, is_split, ignores_others, first_command }
+    pub(super) fn new(
+        (explainer, judge): (&'a Explainer<'a>, &'a Judge<'a>),
+        (plans, guard_indexes): (&'a Plans<'a>, Range<usize>),
+        options: TraceOptions,
+        searched: Searched,
+    ) -> Self {
+        Self {
+            system: explainer.system,
+            explainer,
+            judge,
+            plans,
+            guard_indexes,
+            options,
+            searched,
+            ignores_others: searched == Searched::EachRow || options.hides_steps(),
+            first_command: u64::MAX.into(),
+            has_lost_line: false.into(),
+        }
     }
 
     /// The greatest number of steps that may lead to the row of this line.
-    fn most_steps(&self, line: u64) -> u32 {
+    pub(super) fn most_steps(&self, line: u64) -> u32 {
         self.options.coalesced.unwrap_or(u32::from(line < self.first_command.get()))
     }
 }
@@ -58,24 +89,34 @@ pub(super) enum LineResult<'a> {
 #[derive(Clone)]
 pub(super) struct Tracker<'a> {
     setup: &'a TraceSetup<'a>,
-    pub(super) knowledge: Knowledge,
+    pub(super) knowledge: Knowledge<'a>,
     /// The lines of a step that changes further rows. `knowledge` is the world before that step.
     shown: Vec<Observation>,
-    /// First observations since the last step. They may belong to the next step, so they are unknown before it.
-    sighted: BTreeMap<(EntityId, Value), Observation>,
+    /// First observations since the last step. They may belong to the next step, so they are unknown before it. Each
+    /// comes with the number of its line, or with 0 if the lines are not in order.
+    sighted: BTreeMap<(EntityId, Value), (u64, Observation)>,
     /// The number of the current line.
-    line: u64,
-    /// The rules that this explanation breaks and that are not reported yet, each with its line.
-    pub(super) broken: BTreeMap<usize, u64>,
+    pub(super) line: u64,
+    /// The rules that this explanation breaks and that are not reported yet.
+    pub(super) breaches: BTreeMap<usize, Breach>,
+    /// The first rule that this explanation breaks, with the line. Hazards do not count.
+    pub(super) first_breach: Option<(usize, u64)>,
     /// The first line that this explanation assumes, because the solver could not decide it.
     pub(super) undecided: Option<u64>,
 }
 
 impl<'a> Tracker<'a> {
     pub(super) fn new(setup: &'a TraceSetup<'a>) -> Self {
-        let knowledge = Knowledge::new(setup.system, setup.options.midway);
-        let (sighted, broken) = (BTreeMap::new(), BTreeMap::new());
-        Self { setup, knowledge, shown: Vec::new(), sighted, line: 0, broken, undecided: None }
+        Self {
+            setup,
+            knowledge: Knowledge::new(setup.system, setup.plans, setup.options.midway),
+            shown: Vec::new(),
+            sighted: BTreeMap::new(),
+            line: 0,
+            breaches: BTreeMap::new(),
+            first_breach: None,
+            undecided: None,
+        }
     }
 
     /// Returns true if both trackers explain the same further lines.
@@ -90,23 +131,41 @@ impl<'a> Tracker<'a> {
     /// Checks a line, and updates the rows if it is explained. With `may_branch`, a command of unknown effect is ambiguous.
     pub(super) fn check_line(&mut self, line: &LogLine, may_branch: bool) -> LineResult<'a> {
         self.line = line.number;
+        self.knowledge.refresh(self.setup.system, self.setup.guard_indexes.clone(), &Meter::new(usize::MAX));
         match &line.record {
             LogRecord::Row(seen) => self.observe(seen),
+            LogRecord::Unreadable(row) => {
+                self.lose_track(row.as_ref());
+                LineResult::Explained
+            }
             LogRecord::Command(_) if self.is_within_step() => LineResult::Unexplained,
             LogRecord::Command(exchange) => self.exchange(exchange, may_branch),
         }
     }
 
-    /// Describes why a line is unexplained.
-    pub(super) fn why(&self, line: &LogLine) -> Why {
-        let (explainer, most) = (&self.setup.explainer, self.setup.most_steps(line.number));
-        match (self.shown.first(), &line.record) {
+    /// Forgets all that an unreadable line may have changed. `row` is the row that it is about, if that could be read.
+    fn lose_track(&mut self, row: Option<&(EntityId, Value)>) {
+        let setup = self.setup;
+        if let Some((entity, key)) = row.filter(|_| !setup.explainer.has_also) {
+            self.knowledge.forget(setup.system, *entity, key);
+        } else {
+            self.knowledge = Knowledge::new(setup.system, setup.plans, true);
+            self.shown.clear();
+            self.sighted.clear();
+        }
+    }
+
+    /// Describes why a line is unexplained. A line that could not be read accuses nobody.
+    pub(super) fn why(&self, line: &LogLine) -> Option<Why> {
+        let (explainer, most) = (self.setup.explainer, self.setup.most_steps(line.number));
+        Some(match (self.shown.first(), &line.record) {
+            (_, LogRecord::Unreadable(_)) => return None,
             (Some(first), _) => why::unfinished_step(explainer, &self.knowledge, first),
             (_, LogRecord::Row(seen)) => why::no_step(explainer, &self.knowledge, seen, most),
             (_, LogRecord::Command(exchange)) => {
                 why::other_reply(explainer, &self.knowledge, exchange, self.knows_all_for(exchange))
             }
-        }
+        })
     }
 
     /// Accepts an unexplained line, so that later lines are checked against it. Returns true if missing lines explain it.
@@ -116,11 +175,15 @@ impl<'a> Tracker<'a> {
         match &line.record {
             LogRecord::Row(seen) => self.accept_row(seen),
             LogRecord::Command(exchange) => self.accept_exchange(exchange),
+            LogRecord::Unreadable(row) => {
+                self.lose_track(row.as_ref());
+                false
+            }
         }
     }
 
-    /// The rows that guards and rules read besides their own.
-    fn others(&self) -> Option<&Knowledge> {
+    /// The rows that guards read besides their own.
+    fn others(&self) -> Option<&Knowledge<'a>> {
         (!self.setup.ignores_others).then_some(&self.knowledge)
     }
 
@@ -133,12 +196,6 @@ impl<'a> Tracker<'a> {
         answer != Satisfiable::No
     }
 
-    fn record_broken(&mut self, rules: Vec<usize>) {
-        for rule in rules {
-            self.broken.entry(rule).or_insert(self.line);
-        }
-    }
-
     fn store(&mut self, seen: Observation) {
         self.knowledge.set_uid(seen.entity, &seen.key, seen.uid.as_ref());
         self.knowledge.put(seen.entity, &seen.key, seen.row);
@@ -146,7 +203,7 @@ impl<'a> Tracker<'a> {
 
     /// Stores the observations that have waited for the end of a step.
     fn store_lines(&mut self) {
-        while let Some(seen) = self.shown.pop().or_else(|| self.sighted.pop_last().map(|(_, seen)| seen)) {
+        while let Some(seen) = self.shown.pop().or_else(|| self.sighted.pop_last().map(|(_, (_, seen))| seen)) {
             self.store(seen);
         }
     }

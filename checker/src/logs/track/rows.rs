@@ -1,6 +1,8 @@
 //! Checks a line that shows a row or its absence.
 
+use super::rules::Evidence;
 use super::{LineResult, Tracker};
+use crate::logs::judge::Failures;
 use crate::logs::line::Observation;
 use crate::logs::symbolic::{Possibility, Satisfiable, Solver, Term};
 use crate::logs::whole_step;
@@ -12,10 +14,17 @@ impl<'a> Tracker<'a> {
         let is_grouped = setup.explainer.has_also && most == 1 && !setup.ignores_others;
         if is_grouped {
             let id = (entity, key.clone());
-            if self.sighted.get(&id) == Some(seen) || self.shown.contains(seen) {
+            let earlier = self.sighted.get(&id);
+            if earlier.is_some_and(|(_, earlier)| earlier == seen) || self.shown.contains(seen) {
                 return LineResult::Explained;
             }
-            self.sighted.remove(&id).into_iter().for_each(|earlier| self.store(earlier));
+            if let Some((position, earlier)) = self.sighted.remove(&id) {
+                // A step has one line for a row, so this step began after the earlier line and all lines before it.
+                let before: Vec<_> = self.sighted.extract_if(.., |_, (own, _)| *own < position).collect();
+                before.into_iter().for_each(|(_, (_, seen))| self.store(seen));
+                self.store(earlier);
+                self.judge_observed();
+            }
         }
         let is_same_life = seen.uid.as_ref().zip(self.knowledge.uid(entity, key)).map(|(new, old)| new == old);
         let is_known = self.knowledge.knows_row(entity, key) && is_same_life != Some(false);
@@ -25,41 +34,35 @@ impl<'a> Tracker<'a> {
             return self.continue_step(seen);
         }
         let mut answer = if is_unchanged { Satisfiable::Yes } else { Satisfiable::No };
-        let mut broken = Vec::new();
         if is_known && !is_unchanged && most > 0 {
             answer = setup.explainer.one_step(self.others(), before, seen);
         }
         let is_one_step = is_known && most == 1 && !setup.options.gaps;
+        let is_step = !is_unchanged && (is_one_step || answer == Satisfiable::Yes);
         if answer != Satisfiable::Yes && !is_one_step {
             answer = self.search_paths(seen, most, is_same_life);
         }
-        let before = before.filter(|_| is_one_step && !is_unchanged);
-        setup.judge.step(None, (entity, before.into(), seen.row.as_ref().into()), None, &mut broken);
-        // Rules that read other rows need the world after the step.
-        let before = before.filter(|_| setup.judge.steps_relate_rows).cloned();
+        let before = before.filter(|_| is_step && setup.judge.has_step_rules(entity)).cloned();
         if !self.assume(answer) {
             return LineResult::Unexplained;
         }
-        setup.judge.row(entity, seen.row.as_ref().into(), &mut broken);
+        self.judge_row(seen);
         if is_grouped && !is_known {
-            self.sighted.insert((entity, key.clone()), seen.clone());
+            let position = if setup.options.reordered == 0 { self.line } else { 0 };
+            self.sighted.insert((entity, key.clone()), (position, seen.clone()));
         } else {
             self.store(seen.clone());
-            setup.judge.step(
-                self.others(),
-                (entity, before.as_ref().into(), seen.row.as_ref().into()),
-                None,
-                &mut broken,
-            );
-            setup.judge.world(self.others(), &mut broken);
+            let mut failures = self.judge_world();
+            let step = (entity, before.as_ref().into(), seen.row.as_ref().into());
+            setup.judge.step((self.line, &self.knowledge), step, None, &mut failures);
+            self.record(failures, Evidence::Row);
         }
-        self.record_broken(broken);
         LineResult::Explained
     }
 
     /// Decides whether the row can have the observed content after at most `most` steps.
     fn search_paths(&self, seen: &Observation, most: u32, is_same_life: Option<bool>) -> Satisfiable {
-        let (system, explainer) = (self.setup.system, &self.setup.explainer);
+        let (system, explainer) = (self.setup.system, self.setup.explainer);
         if seen.contradiction(system).is_some() {
             return Satisfiable::No;
         }
@@ -77,7 +80,7 @@ impl<'a> Tracker<'a> {
     /// Adds a line to those of the current step. The step may end with it, or change further rows.
     fn continue_step(&mut self, seen: &Observation) -> LineResult<'a> {
         self.shown.push(seen.clone());
-        let found = whole_step::search(&self.setup.explainer, &self.knowledge, &self.shown);
+        let found = whole_step::search(self.setup.explainer, &self.knowledge, &self.shown);
         if found.complete.max(found.partial) == Satisfiable::No {
             self.shown.pop();
             return LineResult::Unexplained;
@@ -94,27 +97,29 @@ impl<'a> Tracker<'a> {
             result = LineResult::Ambiguous(unfinished);
         }
         self.assume(found.complete);
-        self.finish_step();
+        let failures = self.finish_step();
+        self.record(failures, Evidence::Row);
         result
     }
 
-    fn finish_step(&mut self) {
+    /// Stores the lines of the current step, and evaluates the rules on it.
+    pub(super) fn finish_step(&mut self) -> Failures<'a> {
         let world = &self.knowledge.world;
         let change = |seen: &Observation| (seen.entity, world.row(seen.entity, &seen.key).cloned(), seen.row.clone());
         let changes: Vec<_> = self.shown.iter().map(change).filter(|(_, before, after)| before != after).collect();
         self.store_lines();
-        let (judge, mut broken) = (&self.setup.judge, Vec::new());
+        let mut failures = self.judge_world();
         for (entity, before, after) in &changes {
-            judge.step(self.others(), (*entity, before.as_ref().into(), after.as_ref().into()), None, &mut broken);
+            let step = (*entity, before.as_ref().into(), after.as_ref().into());
+            self.setup.judge.step((self.line, &self.knowledge), step, None, &mut failures);
         }
-        judge.world(self.others(), &mut broken);
-        self.record_broken(broken);
+        failures
     }
 
     fn judge_row(&mut self, seen: &Observation) {
-        let mut broken = Vec::new();
-        self.setup.judge.row(seen.entity, seen.row.as_ref().into(), &mut broken);
-        self.record_broken(broken);
+        let mut failures = Vec::new();
+        self.setup.judge.row(self.line, seen.entity, seen.row.as_ref().into(), &mut failures);
+        self.record(failures, Evidence::Row);
     }
 
     pub(super) fn accept_row(&mut self, seen: &Observation) -> bool {
@@ -122,6 +127,7 @@ impl<'a> Tracker<'a> {
         let is_gap = self.setup.options.gaps && seen.contradiction(self.setup.system).is_none();
         if is_gap {
             self.judge_row(seen);
+            self.judge_observed();
         }
         is_gap
     }

@@ -2,6 +2,7 @@
 //! the answer of a brute-force search. `SELVEDGE_LOGS` sets the number of logs.
 
 mod brute_force;
+mod rules;
 mod run;
 
 use super::draw::Draw;
@@ -15,6 +16,11 @@ use std::collections::BTreeSet;
 
 /// The number of runs of each declaration.
 const RUNS: usize = 3;
+
+/// The number of logs of each test.
+fn wanted() -> usize {
+    std::env::var("SELVEDGE_LOGS").map_or(2_000, |asked| asked.parse().expect("a number of logs"))
+}
 
 fn traced(system: &System, lines: &[Line], options: TraceOptions) -> (Traced, String) {
     let log: String = lines.iter().map(|line| format!("{}\n", line.json(system))).collect();
@@ -33,7 +39,7 @@ struct Counts {
 
 #[test]
 fn right_logs_are_explained_and_wrong_ones_refused() {
-    let wanted = std::env::var("SELVEDGE_LOGS").map_or(2_000, |asked| asked.parse().expect("a number of logs"));
+    let wanted = wanted();
     let mut counts = Counts::default();
     for seed in 0..u64::MAX {
         let Some((text, declaration)) = sound(seed, if seed % 4 == 0 { Draw::independent } else { Draw::related })
@@ -69,7 +75,7 @@ fn right_logs_are_explained_and_wrong_ones_refused() {
                 counts.rules_found += broken.len();
 
                 run::plant_fault(system, random, &mut lines);
-                let Some(is_explainable) = brute_force.explains(&lines, options) else { continue };
+                let Some(is_explainable) = brute_force.explains_keeping(&lines, options, &[]) else { continue };
                 let planted = traced(system, &lines, options);
                 let is_refused = planted.0.unexplained.is_some();
                 let is_undecided = !is_refused && !planted.0.unreadable.is_empty();

@@ -4,7 +4,7 @@ use fastrand::Rng;
 use selvedge_checker::logs::TraceOptions;
 use selvedge_spec::interpret::wire::{self, Reply};
 use selvedge_spec::interpret::{Input, Row, Scope, StepResult, Value, World, apply, commands, step};
-use selvedge_spec::ir::{CommandId, EntityId, ErrorId, OutcomeId, RuleBody, RuleKind, StateId, System};
+use selvedge_spec::ir::{CommandId, EntityId, ErrorId, OutcomeId, Rule, RuleBody, RuleKind, StateId, System};
 use serde_json::json;
 use std::collections::BTreeMap;
 
@@ -67,6 +67,45 @@ impl Kept {
         (true, Self::Reordered),
         (true, Self::Coalesced),
     ];
+
+    /// Changes a log as this way of keeping it does, and sets the option that allows it.
+    pub(super) fn apply(self, system: &System, random: &mut Rng, lines: &mut Vec<Line>, options: &mut TraceOptions) {
+        let count = lines.len();
+        match self {
+            Self::Whole => {}
+            Self::Cut => {
+                options.midway = true;
+                lines.drain(..random.usize(..=count / 2));
+            }
+            Self::Thinned => {
+                options.gaps = true;
+                lines.retain(|_| random.u8(..3) > 0);
+            }
+            Self::Reordered => {
+                let size = random.usize(2..=3);
+                options.reordered = size as u64 - 1;
+                lines.chunks_mut(size).for_each(|chunk| random.shuffle(chunk));
+            }
+            Self::Coalesced => {
+                let (most, mut steps) = (random.u32(2..=3), BTreeMap::new());
+                options.coalesced = Some(most);
+                lines.retain(|line| {
+                    let steps = steps.entry(line.row(system)).or_insert(0);
+                    *steps = if random.bool() { 0 } else { (*steps + 1) % most };
+                    *steps == 0 || matches!(line, Line::Command(..))
+                });
+            }
+            Self::Uncertain => {
+                let at = random.usize(1..=count);
+                lines.insert(at, lines[random.usize(..count)].clone());
+                for at in [at, random.usize(..count)] {
+                    if let Line::Command(.., reply) = &mut lines[at] {
+                        *reply = None;
+                    }
+                }
+            }
+        }
+    }
 }
 
 #[derive(Default)]
@@ -100,21 +139,9 @@ impl Run {
             random.shuffle(&mut rows);
             let changed = rows.iter().filter(|(id, key)| world.row(*id, key) != after.row(*id, key));
             run.rows.extend(changed.map(|&(id, key)| Line::Row(id, key.clone(), after.row(id, key).cloned())));
-            for rule in system.rules.iter().filter(|rule| rule.kind != RuleKind::Reach) {
-                let bad = Ok(rule.kind != RuleKind::Always);
-                let breaks = match &rule.body {
-                    RuleBody::World(body) => Scope::world(system, &after).holds(body) == bad,
-                    RuleBody::Step(body) => rows.iter().any(|&(id, key)| {
-                        let (old, new) = (world.row(id, key), after.row(id, key));
-                        id == body.entity
-                            && old.and(new).is_some()
-                            && Scope::step(system, &after, id, old, new).holds(&body.condition) == bad
-                    }),
-                    _ => false,
-                };
-                if breaks {
-                    run.broken.entry(rule.name.text.clone()).or_insert(number);
-                }
+            for rule in system.rules.iter().filter(|rule| breaks(system, rule, (&world, &after), Some((&taken, input))))
+            {
+                run.broken.entry(rule.name.text.clone()).or_insert(number);
             }
             world = after;
         }
@@ -130,43 +157,41 @@ impl Run {
         kept: Kept,
     ) -> (Vec<Line>, TraceOptions) {
         let mut lines = if of_rows { self.rows.clone() } else { self.commands.clone() };
-        let (mut options, count) = (TraceOptions::default(), lines.len());
-        match kept {
-            Kept::Whole => {}
-            Kept::Cut => {
-                options.midway = true;
-                lines.drain(..random.usize(..=count / 2));
-            }
-            Kept::Thinned => {
-                options.gaps = true;
-                lines.retain(|_| random.u8(..3) > 0);
-            }
-            Kept::Reordered => {
-                let size = random.usize(2..=3);
-                options.reordered = size as u64 - 1;
-                lines.chunks_mut(size).for_each(|chunk| random.shuffle(chunk));
-            }
-            Kept::Coalesced => {
-                let (most, mut steps) = (random.u32(2..=3), BTreeMap::new());
-                options.coalesced = Some(most);
-                lines.retain(|line| {
-                    let steps = steps.entry(line.row(system)).or_insert(0);
-                    *steps = if random.bool() { 0 } else { (*steps + 1) % most };
-                    *steps == 0
-                });
-            }
-            Kept::Uncertain => {
-                let at = random.usize(1..=count);
-                lines.insert(at, lines[random.usize(..count)].clone());
-                for at in [at, random.usize(..count)] {
-                    if let Line::Command(.., reply) = &mut lines[at] {
-                        *reply = None;
-                    }
-                }
-            }
-        }
+        let mut options = TraceOptions::default();
+        kept.apply(system, random, &mut lines, &mut options);
         (lines, options)
     }
+}
+
+/// Returns true if the step from one world to the other breaks a rule. Without its command, only changed rows take a step.
+pub(super) fn breaks(
+    system: &System,
+    rule: &Rule,
+    (before, after): (&World, &World),
+    command: Option<(&StepResult, &Input)>,
+) -> bool {
+    let bad = Ok(rule.kind != RuleKind::Always);
+    let body = match &rule.body {
+        _ if rule.kind == RuleKind::Reach => return false,
+        RuleBody::World(body) => return Scope::world(system, after).holds(body) == bad,
+        RuleBody::Step(body) => body,
+        _ => return false,
+    };
+    before.rows(body.entity).any(|old| {
+        let Some(new) = after.row(body.entity, &old.key) else { return false };
+        let scope = Scope::step(system, after, body.entity, Some(old), Some(new));
+        let Some((taken, input)) = command else {
+            return body.command.is_none() && old != new && scope.holds(&body.condition) == bad;
+        };
+        let is_addressed = (taken.entity, &taken.key) == (body.entity, &old.key);
+        let is_selected = match body.command {
+            None => {
+                is_addressed || taken.others.iter().any(|other| (other.entity, &other.key) == (body.entity, &old.key))
+            }
+            Some(id) => is_addressed && id == taken.command && body.outcome.is_none_or(|own| own == taken.outcome),
+        };
+        is_selected && scope.with_command(system.command(taken.command), input).holds(&body.condition) == bad
+    })
 }
 
 pub(super) fn execute(system: &System, world: &World, command: CommandId, input: &Input) -> (StepResult, World) {

@@ -1,0 +1,125 @@
+//! Lists what the check of a log has to establish, and records a finding for each entry.
+
+use super::judge::Subject;
+use super::knowledge::has_first_rows;
+use super::standing::{Standing, Standings};
+use super::{TraceOptions, Traced};
+use selvedge_engine::checklist::{Checklist, EntryId, Finding};
+use selvedge_engine::support::numbers::{grouped, plural};
+use selvedge_spec::ir::{EntityId, Rule, RuleKind, System};
+
+/// The facts about a log that limit what it can show.
+#[derive(Default)]
+pub(super) struct Coverage {
+    pub(super) commands: u64,
+    /// The number of commands that lack a reply, without those of unknown effect.
+    pub(super) without_reply: u64,
+    /// True if a `row` or `deleted` line may stand for a step.
+    pub(super) has_steps_without_command: bool,
+    /// The last line that was read before an interruption.
+    pub(super) interrupted_after: Option<u64>,
+}
+
+/// The entries of the checklist. The first is about the lines.
+pub(super) struct Claims<'a> {
+    system: &'a System,
+    options: TraceOptions,
+    list: Checklist,
+    lines: EntryId,
+    /// The rules with their positions in the declaration. `reach` and `hazard` demand nothing of a run.
+    rules: Vec<(usize, EntryId)>,
+}
+
+impl<'a> Claims<'a> {
+    pub(super) fn new(system: &'a System, options: TraceOptions) -> Self {
+        let mut list = Checklist::default();
+        let lines = list.add("the lines");
+        let demands = |(_, rule): &(usize, &Rule)| !matches!(rule.kind, RuleKind::Reach | RuleKind::Hazard);
+        let rules = system.rules.iter().enumerate().filter(demands);
+        let rules = rules.map(|(id, rule)| (id, list.add(format!("rule `{}`", rule.name)))).collect();
+        Self { system, options, list, lines, rules }
+    }
+
+    pub(super) fn conclude(mut self, traced: &Traced, coverage: &Coverage, standings: &Standings) -> Checklist {
+        let stop = coverage.interrupted_after.map(|line| format!("interrupted after line {line}"));
+        self.list.record(self.lines, lines(traced, stop.clone()));
+        for (id, entry) in std::mem::take(&mut self.rules) {
+            let rule = &self.system.rules[id];
+            let finding = match (Subject::of(rule), standings.get(id), &stop) {
+                (None, ..) if rule.kind == RuleKind::Eventually => {
+                    left_out("a log ends, so it cannot break `eventually`")
+                }
+                (None, ..) => left_out("a log does not show `basis`"),
+                (_, Standing { broken: Some(line), .. }, _) => Finding::Refuted { example: format!("line {line}") },
+                (_, Standing { doubt: Some((line, doubt)), .. }, _) => {
+                    Finding::NotExamined { cause: doubt.words(line) }
+                }
+                (.., Some(stop)) => Finding::NotExamined { cause: stop.clone() },
+                _ if traced.read == 0 => Finding::Vacuous { cause: "the log has no valid line".to_owned() },
+                (Some(subject), standing, _) => self.unbroken(subject, standing, traced, coverage),
+            };
+            self.list.record(entry, finding);
+        }
+        if coverage.without_reply > 0 {
+            let cause = if coverage.without_reply == coverage.commands {
+                "no command has a `reply`".to_owned()
+            } else {
+                format!(
+                    "{} of {} have no `reply`",
+                    grouped(coverage.without_reply),
+                    plural(coverage.commands, "command")
+                )
+            };
+            let entry = self.list.add("the replies");
+            self.list.record(entry, Finding::LeftOut { cause });
+        }
+        self.list
+    }
+
+    /// The finding for a rule that no line breaks. Parts that the user's options or the form of the log hide are left
+    /// out; any other gap is not examined.
+    fn unbroken(&self, subject: Subject, standing: Standing, traced: &Traced, coverage: &Coverage) -> Finding {
+        let hiding = match self.options {
+            TraceOptions { gaps: true, .. } => Some("`--gaps`"),
+            TraceOptions { coalesced: Some(2..), .. } => Some("`--coalesced`"),
+            _ => None,
+        };
+        let has_first_rows = (0..self.system.entities.len()).any(|index| has_first_rows(self.system, EntityId(index)));
+        let midway = self.options.midway.then_some("`--midway`");
+        let unknown_rows = hiding.or(midway).or(has_first_rows.then_some("rows that no command creates"));
+        match (subject, hiding, standing.unknown, unknown_rows) {
+            (_, _, Some(line), None) => {
+                Finding::NotExamined { cause: format!("at line {line} it depends on rows that the log leaves unknown") }
+            }
+            (Subject::Step(body), ..) if body.command.is_some() && coverage.has_steps_without_command => {
+                left_out("`row` lines do not show the command of a step")
+            }
+            (Subject::Step(_) | Subject::World(_), Some(cause), ..) | (_, _, Some(_), Some(cause)) => {
+                left_out(&format!("evaluated only as far as the log shows the rows ({cause})"))
+            }
+            _ => {
+                let lines =
+                    if traced.unexplained.is_none() && traced.unreadable.is_empty() { "" } else { "explained " };
+                let parts = if matches!(subject, Subject::Step(_)) { "steps" } else { "rows" };
+                let order = if self.options.reordered > 0 { ", in an order that explains them" } else { "" };
+                Finding::Established { scope: format!("for the {parts} that the {lines}lines show{order}") }
+            }
+        }
+    }
+}
+
+fn lines(traced: &Traced, stop: Option<String>) -> Finding {
+    let undecided = |cause: &str| Finding::NotExamined { cause: cause.to_owned() };
+    match (&traced.unexplained, stop, traced.unreadable.first()) {
+        (Some((line, _)), ..) => Finding::Refuted { example: format!("line {line} is unexplained") },
+        (_, Some(stop), _) => undecided(&stop),
+        _ if traced.lines == 0 => Finding::Vacuous { cause: "the log is empty".to_owned() },
+        _ if traced.is_of_another_system() => undecided("no line is valid: is it the log of another system?"),
+        (.., Some(_)) => undecided("some lines could not be checked, and the others are explained"),
+        _ => Finding::Established { scope: "every line is explained".to_owned() },
+    }
+}
+
+fn left_out(cause: &str) -> Finding {
+    Finding::LeftOut { cause: cause.to_owned() }
+}

@@ -1,0 +1,236 @@
+//! Indexes that answer aggregates (`all`, `some`, `count`, `sum`, `unique`) without reading all rows.
+//!
+//! They are maintained incrementally. Each row has a [`Place`] in each index of its entity, and the index remembers the
+//! [`Source`]s from which that place was computed. A change marks the row itself and the rows that have read it as
+//! *stale*. Only those are computed again, and an index with a stale row answers nothing.
+
+mod plan;
+mod reads;
+
+pub(super) use plan::{Plan, Plans, Summary};
+pub(super) use reads::{Aggregate, Reads};
+
+use super::symbolic::RowRef;
+use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::{EntityId, Expr};
+use std::cell::{Cell, RefCell};
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
+
+/// The value that the rows of a group share; a record if there are several joins.
+pub(super) type GroupKey = Option<Value>;
+
+/// The place of a row in an index.
+#[derive(Clone, PartialEq, Eq)]
+pub(super) enum Place {
+    /// The row is absent or fails a filter.
+    Outside,
+    /// The place depends on something unknown.
+    Unknown,
+    /// The group, and the amount that the row adds to its sum.
+    In(GroupKey, i64),
+}
+
+/// Something that an evaluation has read besides its own row.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Source {
+    Row(EntityId, Value),
+    AllRows(EntityId),
+    /// A group of the index at this position.
+    Group(usize, GroupKey),
+}
+
+/// Limits and records the reads of an evaluation.
+pub(super) struct Meter {
+    /// The number of rows that may still be read; `None` after a read was refused.
+    left: Cell<Option<usize>>,
+    sources: RefCell<Vec<Source>>,
+}
+
+impl Meter {
+    pub(super) fn new(rows: usize) -> Self {
+        Self { left: Some(rows).into(), sources: RefCell::default() }
+    }
+
+    /// Returns true if this many rows may be read.
+    pub(super) fn pay(&self, rows: usize) -> bool {
+        self.left.update(|left| left?.checked_sub(rows));
+        self.left().is_some()
+    }
+
+    pub(super) fn left(&self) -> Option<usize> {
+        self.left.get()
+    }
+
+    pub(super) fn record(&self, source: Source) {
+        let mut sources = self.sources.borrow_mut();
+        if sources.last() != Some(&source) {
+            sources.push(source);
+        }
+    }
+
+    pub(super) fn take_sources(&self) -> Box<[Source]> {
+        self.sources.take().into()
+    }
+}
+
+/// The rows of an index that have the same [`GroupKey`].
+#[derive(Clone, Default)]
+pub(super) struct Group {
+    pub(super) count: i64,
+    pub(super) sum: i128,
+    /// Only for [`Summary::Keys`].
+    pub(super) keys: BTreeSet<Value>,
+}
+
+#[derive(Clone, Default)]
+pub(super) struct Index {
+    pub(super) groups: BTreeMap<GroupKey, Group>,
+    /// The number of rows whose place is unknown.
+    pub(super) unknown: i64,
+    /// The number of rows that are not the first of their group.
+    pub(super) duplicates: i64,
+    /// The place of each row with its sources. Rows that are outside and have read nothing are left out.
+    places: BTreeMap<Value, (Place, Box<[Source]>)>,
+    /// Each source with the key of a row that has read it. `None` serves only as the start of a range.
+    readers: BTreeSet<(Source, Option<Value>)>,
+    stale: BTreeSet<Value>,
+    /// True if the index is no longer maintained.
+    is_dropped: bool,
+}
+
+impl Index {
+    /// Marks rows as stale: those that have read a source from `first` on, as long as `is_changed` holds.
+    fn invalidate(&mut self, first: Source, is_changed: impl Fn(&Source) -> bool) {
+        let first = (first, None);
+        while let Some(reader) = self.readers.range(&first..).next().filter(|(source, _)| is_changed(source)).cloned() {
+            self.readers.remove(&reader);
+            self.stale.extend(reader.1);
+        }
+    }
+
+    /// Adds a row to its place (`sign` is 1) or takes it from there (-1). Returns true if that changes the summary of
+    /// its group.
+    fn tally(&mut self, summary: Summary, key: &Value, place: &Place, sign: i64) -> bool {
+        let Place::In(group_key, amount) = place else {
+            self.unknown += if *place == Place::Unknown { sign } else { 0 };
+            return false;
+        };
+        let group = self.groups.entry(group_key.clone()).or_default();
+        let had_rows = group.count > 0;
+        group.count += sign;
+        group.sum += i128::from(*amount) * i128::from(sign);
+        match summary {
+            Summary::Keys if sign > 0 => group.keys.insert(key.clone()),
+            _ => group.keys.remove(key),
+        };
+        let has_rows = group.count > 0;
+        if !has_rows {
+            self.groups.remove(group_key);
+        }
+        self.duplicates += if had_rows && has_rows { sign } else { 0 };
+        match summary {
+            Summary::Any => had_rows != has_rows,
+            Summary::Unique(_) => false,
+            Summary::Count | Summary::Sum(_) | Summary::Keys => true,
+        }
+    }
+
+    /// The facts that every reader of the index depends on.
+    fn overall(&self, summary: Summary) -> [bool; 2] {
+        [self.unknown > 0, matches!(summary, Summary::Unique(_)) && self.duplicates > 0]
+    }
+}
+
+/// An index for each plan.
+#[derive(Clone)]
+pub(super) struct Indexes<'a> {
+    plans: &'a Plans<'a>,
+    all: Vec<Index>,
+}
+
+impl<'a> Indexes<'a> {
+    pub(super) fn new(plans: &'a Plans<'a>) -> Self {
+        Self { plans, all: vec![Index::default(); plans.all.len()] }
+    }
+
+    pub(super) fn is_empty(&self) -> bool {
+        self.all.is_empty()
+    }
+
+    /// The index of an aggregate with its position and plan, if it is up to date.
+    pub(super) fn of(&self, aggregate: &Expr) -> Option<(usize, &'a Plan<'a>, &Index)> {
+        let position = self.plans.position(aggregate)?;
+        let plan = &self.plans.all[position];
+        let is_fresh = self.all[plan.inner.start..=position].iter().all(|own| own.stale.is_empty() && !own.is_dropped);
+        is_fresh.then(|| (position, plan, &self.all[position]))
+    }
+
+    /// Notes that the content of a row is replaced.
+    pub(super) fn change(&mut self, entity: EntityId, key: &Value, before: RowRef, after: RowRef) {
+        for (plan, index) in self.plans.all.iter().zip(&mut self.all) {
+            if index.is_dropped || !plan.reads.notices(entity, before, after) {
+                continue;
+            }
+            if plan.entity == entity {
+                index.stale.insert(key.clone());
+            }
+            for changed in [Source::Row(entity, key.clone()), Source::AllRows(entity)] {
+                index.invalidate(changed.clone(), |source| *source == changed);
+            }
+        }
+    }
+
+    /// Notes that rows with any key may have been created.
+    pub(super) fn change_all(&mut self) {
+        for index in &mut self.all {
+            index.stale.extend(std::mem::take(&mut index.readers).into_iter().filter_map(|(_, key)| key));
+        }
+    }
+
+    /// Frees indexes that nobody asks any more.
+    pub(super) fn drop_range(&mut self, positions: Range<usize>) {
+        self.all[positions].fill_with(|| Index { is_dropped: true, ..Index::default() });
+    }
+
+    /// A stale row of an index, with its entity and the plan.
+    pub(super) fn next_stale(&self, position: usize) -> Option<(&'a Plan<'a>, EntityId, Value)> {
+        let plan = &self.plans.all[position];
+        Some((plan, plan.entity, self.all[position].stale.first()?.clone()))
+    }
+
+    /// Moves a stale row to its place. Rows of enclosing indexes that have read a changed group become stale.
+    pub(super) fn put(&mut self, position: usize, key: &Value, place: Place, sources: Box<[Source]>) {
+        let summary = self.plans.all[position].summary;
+        let (index, later) = self.all[position..].split_first_mut().expect("the position is that of an index");
+        let overall = index.overall(summary);
+        let (old, old_sources) = index.places.remove(key).unwrap_or((Place::Outside, Box::default()));
+        index.stale.remove(key);
+        for source in old_sources {
+            index.readers.remove(&(source, Some(key.clone())));
+        }
+        index.readers.extend(sources.iter().map(|source| (source.clone(), Some(key.clone()))));
+
+        // Readers of keys read the rows too, so they notice a change that leaves the row in its group.
+        let moves = old != place || matches!(summary, Summary::Keys);
+        let changed = [(&old, -1), (&place, 1)].map(|(place, sign)| {
+            let is_changed = moves && index.tally(summary, key, place, sign);
+            if let (true, Place::In(group, _)) = (is_changed, place) { Some(group) } else { None }
+        });
+        let is_all_changed = overall != index.overall(summary);
+        let enclosing = later.iter_mut().zip(&self.plans.all[position + 1..]);
+        for (outer, _) in enclosing.filter(|(_, plan)| plan.inner.contains(&position)) {
+            for group in changed.iter().flatten() {
+                let changed = Source::Group(position, (*group).clone());
+                outer.invalidate(changed.clone(), |source| *source == changed);
+            }
+            if is_all_changed {
+                let is_own = |source: &Source| matches!(source, Source::Group(own, _) if *own == position);
+                outer.invalidate(Source::Group(position, None), is_own);
+            }
+        }
+        if place != Place::Outside || !sources.is_empty() {
+            index.places.insert(key.clone(), (place, sources));
+        }
+    }
+}

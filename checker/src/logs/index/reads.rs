@@ -1,0 +1,148 @@
+//! Finds the rows and columns that a condition reads.
+
+use crate::logs::symbolic::RowRef;
+use selvedge_spec::ir::{Change, Effect, EntityId, Expr, Path, Root, Slot, Step};
+use std::collections::BTreeSet;
+
+/// An expression over all rows of an entity: `all`, `some`, `count`, `sum` or `unique`.
+#[derive(Clone, Copy)]
+pub(in crate::logs) struct Aggregate<'a> {
+    pub(in crate::logs) entity: EntityId,
+    pub(in crate::logs) condition: &'a Expr,
+    /// The value of the condition for the rows that matter. It is false for `all`, which looks for exceptions.
+    pub(in crate::logs) wanted: bool,
+    /// The value that `sum` or `unique` reads from each row.
+    pub(in crate::logs) value: Option<&'a Path>,
+}
+
+impl<'a> Aggregate<'a> {
+    pub(in crate::logs) fn of(expr: &'a Expr) -> Option<Self> {
+        let (entity, condition, wanted, value) = match expr {
+            Expr::Quantified { all, entity, body } => (*entity, body, !all, None),
+            Expr::Count(rows) => (rows.entity, &rows.condition, true, None),
+            Expr::Sum(path, rows) | Expr::Unique(path, rows) => (rows.entity, &rows.condition, true, Some(path)),
+            _ => return None,
+        };
+        Some(Self { entity, condition, wanted, value })
+    }
+}
+
+/// The operands of an operator. Aggregates and conditions on lists bind a name, and are no operators.
+pub(super) fn operands(expr: &Expr) -> Vec<&Expr> {
+    match expr {
+        Expr::Compare(_, left, right) | Expr::Implies(left, right) | Expr::Arithmetic(_, left, right) => {
+            vec![left, right]
+        }
+        Expr::Not(inner) | Expr::Convert(_, inner) => vec![inner],
+        Expr::All(parts) | Expr::Any(parts) => parts.iter().collect(),
+        Expr::Quantified { .. } | Expr::Count(_) | Expr::Sum(..) | Expr::Unique(..) | Expr::Elements(_) => Vec::new(),
+        Expr::Literal(_) | Expr::Path(_) | Expr::Is(..) | Expr::In(..) | Expr::Exists(..) | Expr::Gone => Vec::new(),
+    }
+}
+
+/// Everything on which the value of an expression depends.
+#[derive(Default)]
+pub(in crate::logs) struct Reads {
+    /// The entities whose rows are looked up or enumerated.
+    entities: BTreeSet<EntityId>,
+    slots: BTreeSet<(EntityId, Slot)>,
+    /// The depths of the bound rows.
+    bound: BTreeSet<usize>,
+    /// True if the input or a row of the step is read.
+    has_step: bool,
+    pub(super) has_aggregate: bool,
+}
+
+impl Reads {
+    /// `scope` has the entities of the enclosing aggregates, outermost first.
+    pub(in crate::logs) fn of(expr: &Expr, scope: &[EntityId]) -> Self {
+        let mut reads = Self::default();
+        reads.add(expr, scope);
+        reads
+    }
+
+    pub(super) fn of_path(path: &Path, scope: &[EntityId]) -> Self {
+        let mut reads = Self::default();
+        reads.add_path(path, scope);
+        reads
+    }
+
+    pub(super) fn has_row(&self, depth: usize) -> bool {
+        self.bound.contains(&depth)
+    }
+
+    /// Returns true if something is read that is given outside the aggregate at this depth.
+    pub(super) fn has_outer(&self, depth: usize) -> bool {
+        self.has_step || self.bound.first().is_some_and(|outermost| *outermost < depth)
+    }
+
+    pub(in crate::logs) fn has_other_rows(&self) -> bool {
+        !self.entities.is_empty()
+    }
+
+    /// Returns true if replacing one content of a row by the other can change the value.
+    pub(super) fn notices(&self, entity: EntityId, before: RowRef, after: RowRef) -> bool {
+        match (before, after) {
+            _ if !self.entities.contains(&entity) => false,
+            (RowRef::Known(before), RowRef::Known(after)) => {
+                self.slots.iter().any(|(own, slot)| *own == entity && before.slot(*slot) != after.slot(*slot))
+            }
+            (RowRef::Absent, RowRef::Absent) => false,
+            _ => true,
+        }
+    }
+
+    /// Returns true if a declared change of a row can change the value.
+    pub(in crate::logs) fn may_notice(&self, change: Change) -> bool {
+        let is_read = |slot| self.slots.contains(&(change.entity, slot));
+        let mut fields = change.sets.iter().map(|set| set.field).chain(change.clears.iter().copied());
+        match change.effect {
+            Effect::Create | Effect::Delete => self.entities.contains(&change.entity),
+            Effect::Move(_) if is_read(Slot::State) => true,
+            _ => fields.any(|field| is_read(Slot::Field(field))),
+        }
+    }
+
+    fn add(&mut self, expr: &Expr, scope: &[EntityId]) {
+        if let Some(aggregate) = Aggregate::of(expr) {
+            let scope = [scope, &[aggregate.entity]].concat();
+            self.has_aggregate = true;
+            self.entities.insert(aggregate.entity);
+            self.add(aggregate.condition, &scope);
+            aggregate.value.into_iter().for_each(|path| self.add_path(path, &scope));
+        }
+        match expr {
+            Expr::Path(path) | Expr::Is(path, _) => self.add_path(path, scope),
+            Expr::In(root, _) => self.add_root(root, Slot::State, scope),
+            Expr::Exists(root, _) => self.add_root(root, Slot::Key, scope),
+            Expr::Gone => self.has_step = true,
+            Expr::Elements(elements) => {
+                elements.paths().for_each(|path| self.add_path(path, scope));
+                self.add(&elements.condition, scope);
+            }
+            _ => operands(expr).into_iter().for_each(|operand| self.add(operand, scope)),
+        }
+    }
+
+    fn add_path(&mut self, path: &Path, scope: &[EntityId]) {
+        let slot = if let Some(Step::Slot(slot)) = path.steps.first() { *slot } else { Slot::Key };
+        self.add_root(&path.root, slot, scope);
+    }
+
+    fn add_root(&mut self, root: &Root, slot: Slot, scope: &[EntityId]) {
+        match root {
+            Root::Input | Root::Row | Root::Before | Root::After | Root::Basis => self.has_step = true,
+            Root::Bound(depth) => {
+                self.bound.insert(*depth);
+                self.slots.insert((scope[*depth], slot));
+            }
+            Root::Other(lookup) => {
+                self.entities.insert(lookup.entity);
+                self.slots.insert((lookup.entity, slot));
+                self.add_path(&lookup.key, scope);
+            }
+            Root::Key(_, key) => self.add(key, scope),
+            Root::Element(_) => {}
+        }
+    }
+}

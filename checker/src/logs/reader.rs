@@ -1,0 +1,158 @@
+//! Reads a log to its end, hands its lines to the searches, and collects their findings.
+
+use super::claims::{Claims, Coverage};
+use super::explain::Explainer;
+use super::index::Plans;
+use super::judge::Judge;
+use super::line::{self, LogLine, LogRecord};
+use super::records::{self, LONGEST, RecordEnd};
+use super::search::Search;
+use super::standing::Doubt;
+use super::track::{Searched, TraceSetup};
+use super::{LogFinding, TraceOptions, Traced};
+use selvedge_engine::progress::Watch;
+use selvedge_spec::ir::System;
+use std::io::{self, BufRead};
+use std::rc::Rc;
+
+/// Like [`trace`](super::trace), and calls `notify` with each finding as soon as it is certain. After an interruption of
+/// `watch`, no further line is checked, and the result says so.
+pub(crate) fn trace_live(
+    system: &System,
+    log: &mut dyn BufRead,
+    options: TraceOptions,
+    watch: &Watch,
+    notify: &mut dyn FnMut(&LogFinding),
+) -> io::Result<Traced> {
+    let claims = Claims::new(system, options);
+    let no_plans = Plans::default();
+    let mut plans = Plans::default();
+    let explainer = Explainer::new(system, &mut plans);
+    let guard_indexes = 0..plans.len();
+    let judge = Judge::new(system, &mut plans);
+    let setup =
+        |plans, searched| TraceSetup::new((&explainer, &judge), (plans, guard_indexes.clone()), options, searched);
+    let is_split = options.reordered > 0 && !explainer.relates.contains(&true);
+    let main = if is_split { setup(&no_plans, Searched::EachRow) } else { setup(&plans, Searched::Everything) };
+    let for_rules = (is_split && judge.relating().next().is_some()).then(|| setup(&plans, Searched::ForRules));
+    let mut reader = LogReader {
+        setup: &main,
+        search: Search::new(&main),
+        for_rules: for_rules.as_ref().map(Search::new),
+        latest: None,
+        coverage: Coverage::default(),
+        traced: Traced::default(),
+    };
+    let mut last = 0;
+    records::read(log, &mut |bytes, end| {
+        if watch.is_interrupted() {
+            return;
+        }
+        last += 1;
+        if end == RecordEnd::TooLong || !bytes.trim_ascii().is_empty() {
+            reader.record(last, bytes, end);
+        }
+        reader.settle(last.saturating_sub(options.reordered), notify);
+    })?;
+    if watch.is_interrupted() {
+        // The lines that wait may depend on lines that were not read.
+        reader.coverage.interrupted_after = Some(last.saturating_sub(options.reordered));
+    } else {
+        reader.finish(last, notify);
+    }
+    let LogReader { traced, coverage, .. } = reader;
+    let checklist = claims.conclude(&traced, &coverage, &judge.standings);
+    let skipped_world_rules = judge.rules.iter().any(|rule| judge.standings.get(rule.id).was_skipped);
+    Ok(Traced { skipped_world_rules, checklist, ..traced })
+}
+
+/// The state of a check.
+struct LogReader<'a> {
+    setup: &'a TraceSetup<'a>,
+    search: Search<'a>,
+    /// The search for the rules over several rows, if the other one takes each row alone.
+    for_rules: Option<Search<'a>>,
+    latest: Option<jiff::Timestamp>,
+    coverage: Coverage,
+    traced: Traced,
+}
+
+impl LogReader<'_> {
+    fn record(&mut self, number: u64, bytes: &[u8], end: RecordEnd) {
+        let system = self.setup.system;
+        self.traced.lines += 1;
+        let problem = match (end, line::read(system, number, bytes, &mut self.traced.passed_over)) {
+            (RecordEnd::TooLong, _) => format!("it is longer than {LONGEST} bytes"),
+            (_, Ok(line)) => {
+                self.count(&line);
+                return self.add(line);
+            }
+            (RecordEnd::Whole, Err(problem)) => problem,
+            (RecordEnd::Cut, Err(problem)) => format!("the log ends in the middle of a line: {problem}"),
+        };
+        self.search.findings.push(LogFinding::Unchecked(number, problem));
+        self.add(LogLine { number, record: LogRecord::Unreadable(line::row_of(system, bytes)), at: None });
+    }
+
+    fn count(&mut self, line: &LogLine) {
+        self.traced.read += 1;
+        self.check_timestamp(line);
+        if let LogRecord::Command(exchange) = &line.record {
+            self.coverage.commands += 1;
+            self.coverage.without_reply += u64::from(exchange.reply.is_none() && !exchange.is_uncertain);
+        } else {
+            self.coverage.has_steps_without_command |= self.setup.most_steps(line.number) > 0;
+        }
+    }
+
+    fn add(&mut self, line: LogLine) {
+        let line = Rc::new(line);
+        self.search.add(&line);
+        self.for_rules.iter_mut().for_each(|search| search.add(&line));
+    }
+
+    /// Explains the waiting lines up to this number, and reports the findings.
+    fn settle(&mut self, last: u64, notify: &mut dyn FnMut(&LogFinding)) {
+        let judge = self.setup.judge;
+        self.search.settle(last);
+        if let Some(search) = &mut self.for_rules {
+            search.settle(last);
+            // The other search judges the lines. But an order in which a line does not fit proves nothing about rules.
+            for finding in search.findings.drain(..) {
+                let LogFinding::Unchecked(line, _) = finding else { continue };
+                judge.relating().for_each(|rule| judge.standings.doubt(rule.id, line, Doubt::TooManyOrders));
+            }
+        }
+        for finding in self.search.findings.drain(..).chain(judge.standings.take_news()) {
+            notify(&finding);
+            self.traced.add(finding);
+        }
+    }
+
+    fn finish(&mut self, last: u64, notify: &mut dyn FnMut(&LogFinding)) {
+        self.settle(last, notify);
+        self.setup.judge.grant_last_budget();
+        self.search.finish();
+        if let Some(search) = &mut self.for_rules {
+            search.finish();
+            if search.is_cut() {
+                search.judge_last_rows(&self.search, last);
+            }
+        }
+        self.settle(last, notify);
+    }
+
+    /// Reports a timestamp that is earlier than one before it.
+    fn check_timestamp(&mut self, line: &LogLine) {
+        let Some(at) = line.at.filter(|_| self.setup.options.reordered == 0) else { return };
+        match self.latest {
+            Some(latest) if at < latest => {
+                let problem = format!(
+                    "its timestamp {at} is earlier than {latest}, that of a previous line; `--reordered` allows that"
+                );
+                self.search.findings.push(LogFinding::Unchecked(line.number, problem));
+            }
+            _ => self.latest = Some(at),
+        }
+    }
+}

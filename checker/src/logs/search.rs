@@ -1,0 +1,91 @@
+//! Feeds the lines of a log to its possible explanations: to those of each row, or to those of all rows together.
+
+use super::LogFinding;
+use super::line::{LogLine, LogRecord};
+use super::order::Histories;
+use super::track::{Searched, TraceSetup, Tracker};
+use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::EntityId;
+use std::collections::{BTreeMap, VecDeque};
+use std::rc::Rc;
+
+/// The row whose lines are ordered on their own; `None` if all lines are ordered together.
+type Partition = Option<(EntityId, Value)>;
+
+pub(super) struct Search<'a> {
+    setup: &'a TraceSetup<'a>,
+    histories: BTreeMap<Partition, Histories<'a>>,
+    /// The numbers of the lines that may still be too early.
+    waiting: VecDeque<(u64, Partition)>,
+    pub(super) findings: Vec<LogFinding>,
+}
+
+impl<'a> Search<'a> {
+    pub(super) fn new(setup: &'a TraceSetup<'a>) -> Self {
+        Self { setup, histories: BTreeMap::new(), waiting: VecDeque::new(), findings: Vec::new() }
+    }
+
+    pub(super) fn add(&mut self, line: &Rc<LogLine>) {
+        let setup = self.setup;
+        if matches!(line.record, LogRecord::Command(_)) {
+            setup.first_command.update(|first| first.min(line.number));
+        }
+        let partition = match (setup.searched, line.record.row(setup.system)) {
+            (Searched::EachRow, Some((entity, key))) => Some((entity, key.clone())),
+            (Searched::EachRow, None) => return setup.has_lost_line.set(true),
+            _ => None,
+        };
+        let histories = self.histories.entry(partition.clone()).or_insert_with(|| Histories::new(setup));
+        if setup.options.reordered == 0 {
+            histories.add_in_order(line, &mut self.findings);
+        } else {
+            self.waiting.push_back((line.number, partition));
+            histories.add_waiting(line);
+        }
+    }
+
+    /// Explains the waiting lines up to this number.
+    pub(super) fn settle(&mut self, last: u64) {
+        while let Some((number, partition)) = self.waiting.pop_front_if(|(number, _)| *number <= last) {
+            let Some(histories) = self.histories.get_mut(&partition) else { continue };
+            histories.explain(number, &mut self.findings);
+            if partition.is_some() && histories.is_empty() {
+                self.histories.remove(&partition);
+            }
+        }
+    }
+
+    /// Evaluates the rules after the last line.
+    pub(super) fn finish(&mut self) {
+        self.histories.values_mut().for_each(|histories| histories.finish(&mut self.findings));
+    }
+
+    /// Evaluates the rules over several rows on the last contents that a search of each row has found. Those do not
+    /// depend on how the lines of different rows interleave, so this works for any number of rows.
+    pub(super) fn judge_last_rows(&self, of_each_row: &Self, line: u64) {
+        if of_each_row.setup.has_lost_line.get() {
+            return;
+        }
+        let mut tracker = Tracker::new(self.setup);
+        for (partition, histories) in &of_each_row.histories {
+            let Some((entity, key)) = partition else { continue };
+            match histories.certain() {
+                Some(own) if own.knows_row(*entity, key) => {
+                    tracker.knowledge.put(*entity, key, own.world.row(*entity, key).cloned());
+                }
+                _ => tracker.knowledge.forget(self.setup.system, *entity, key),
+            }
+        }
+        tracker.line = line;
+        self.setup.judge.grant_last_budget();
+        tracker.finish();
+        for (rule, _) in tracker.breaches.iter().filter(|(_, breach)| breach.doubt.is_none()) {
+            self.setup.judge.standings.broken(*rule, line);
+        }
+    }
+
+    /// Returns true if not all orders were tried.
+    pub(super) fn is_cut(&self) -> bool {
+        self.histories.values().any(Histories::is_cut)
+    }
+}

@@ -1,0 +1,101 @@
+//! The result for each declared rule so far: broken, in doubt, or dependent on something unknown.
+
+use super::{Broken, LogFinding};
+use selvedge_spec::ir::{RuleKind, System};
+use std::cell::{Cell, RefCell};
+
+/// A reason why a rule is neither kept nor broken for certain.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Doubt {
+    MissingLines,
+    UnknownEffect,
+    UnfinishedStep,
+    TooManyOrders,
+    UnreadableLine,
+    /// Each explanation of the log breaks a rule, but not all break the same.
+    OneOfSeveral,
+    Cost,
+}
+
+impl Doubt {
+    pub(super) fn words(self, line: u64) -> String {
+        let rest = match self {
+            Self::MissingLines => "breaks it, unless steps that the log leaves out have changed the rows",
+            Self::UnknownEffect => "breaks it if its command of unknown effect was executed",
+            Self::UnfinishedStep => "breaks it, unless the log ends before the other lines of that step",
+            Self::TooManyOrders => "breaks it or fits none of the orders that were tried, and there are more orders",
+            Self::UnreadableLine => "breaks it, unless a line that could not be read has changed the rows",
+            Self::OneOfSeveral => "breaks it in one explanation of the log, and every explanation breaks some rule",
+            Self::Cost => {
+                "is the first at which it was skipped, because it reads too many rows; relate its rows with `==`"
+            }
+        };
+        format!("line {line} {rest}")
+    }
+}
+
+/// The result for one rule.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Standing {
+    /// The first line that breaks it in every explanation.
+    pub(super) broken: Option<u64>,
+    pub(super) doubt: Option<(u64, Doubt)>,
+    /// The first line at which its value depended on something that the log does not show.
+    pub(super) unknown: Option<u64>,
+    /// True if it was too expensive at some line.
+    pub(super) was_skipped: bool,
+}
+
+/// The results for all rules, by their position in the declaration. All explanations of a log share them.
+pub(super) struct Standings<'a> {
+    system: &'a System,
+    all: Vec<Cell<Standing>>,
+    /// The findings that are not reported yet.
+    news: RefCell<Vec<LogFinding>>,
+}
+
+impl<'a> Standings<'a> {
+    pub(super) fn new(system: &'a System) -> Self {
+        Self { system, all: vec![Cell::default(); system.rules.len()], news: RefCell::default() }
+    }
+
+    pub(super) fn get(&self, rule: usize) -> Standing {
+        self.all[rule].get()
+    }
+
+    pub(super) fn is_broken(&self, rule: usize) -> bool {
+        self.get(rule).broken.is_some()
+    }
+
+    pub(super) fn broken(&self, rule: usize, line: u64) {
+        if !self.is_broken(rule) {
+            self.all[rule].update(|own| Standing { broken: Some(line), ..own });
+            let declared = &self.system.rules[rule];
+            let is_hazard = declared.kind == RuleKind::Hazard;
+            self.news.borrow_mut().push(LogFinding::Broken(Broken {
+                line,
+                rule: declared.name.text.clone(),
+                is_hazard,
+            }));
+        }
+    }
+
+    pub(super) fn doubt(&self, rule: usize, line: u64, doubt: Doubt) {
+        let declared = &self.system.rules[rule];
+        let mut own = self.get(rule);
+        if own.doubt.is_none() && own.broken.is_none() && declared.kind != RuleKind::Hazard {
+            own.doubt = Some((line, doubt));
+            self.news.borrow_mut().push(LogFinding::Doubted(declared.name.text.clone(), doubt.words(line)));
+        }
+        own.was_skipped |= doubt == Doubt::Cost;
+        self.all[rule].set(own);
+    }
+
+    pub(super) fn unknown(&self, rule: usize, line: u64) {
+        self.all[rule].update(|own| Standing { unknown: own.unknown.or(Some(line)), ..own });
+    }
+
+    pub(super) fn take_news(&self) -> Vec<LogFinding> {
+        self.news.take()
+    }
+}
