@@ -19,8 +19,11 @@ use std::sync::Arc;
 pub(super) struct TraceArgs {
     /// A system by name, or a file that contains a declaration
     target: String,
-    /// The log, with a JSON object on each line or one JSON array; `-` reads stdin
+    /// The log: lines with JSON objects, one JSON array, or CSV; `-` reads stdin
     log: String,
+    /// Entity of the rows whose line names none
+    #[arg(long, value_name = "NAME")]
+    entity: Option<String>,
     /// Greatest number of steps between two observed rows [default: 1, or 0 in a log that contains commands]
     #[arg(long, value_name = "STEPS")]
     coalesced: Option<u32>,
@@ -64,6 +67,11 @@ pub(super) fn trace(args: &TraceArgs, targets: Targets<'_>) -> Result<Exit, Comm
         return Ok(traced.verdict().exit());
     }
     let declaration = target.declaration;
+    let entities = || declaration.system.entities.iter().map(|entity| entity.name.as_str());
+    if let Some(name) = args.entity.as_deref().filter(|name| entities().all(|own| own != *name)) {
+        let known = entities().collect::<Vec<_>>().join(", ");
+        return Err(CommandError::usage(format!("no entity is called `{name}`: `--entity` takes one of {known}")));
+    }
     let options =
         TraceOptions { coalesced: args.coalesced, gaps: args.gaps, midway: args.midway, reordered: args.reordered };
     let (log, watch) = open_watched(args).map_err(cannot)?;
@@ -73,7 +81,9 @@ pub(super) fn trace(args: &TraceArgs, targets: Targets<'_>) -> Result<Exit, Comm
             logs::finding(finding).lines().for_each(output::complain);
         }
     };
-    let traced = logs::trace_live(&declaration.system, &mut log, options, &watch, &mut notify).map_err(cannot)?;
+    let traced =
+        logs::trace_live(&declaration.system, &mut log, (options, args.entity.as_deref()), &watch, &mut notify)
+            .map_err(cannot)?;
     let render = match args.format {
         OutputFormat::Text => logs::text,
         OutputFormat::Json => logs::json,

@@ -16,6 +16,7 @@ pub(super) struct Coverage {
     pub(super) without_reply: u64,
     /// True if a `row` or `deleted` line may stand for a step.
     pub(super) has_steps_without_command: bool,
+    pub(super) first_ordinary: Option<u64>,
     /// The last line that was read before an interruption.
     pub(super) interrupted_after: Option<u64>,
 }
@@ -73,6 +74,14 @@ impl<'a> Claims<'a> {
             let entry = self.list.add("the replies");
             self.list.record(entry, Finding::LeftOut { cause });
         }
+        if let Some(first) = coverage.first_ordinary {
+            let cause = format!(
+                "no record was found in {}, the first of which is line {first}",
+                plural(traced.ordinary, "line")
+            );
+            let entry = self.list.add("the other lines");
+            self.list.record(entry, Finding::LeftOut { cause });
+        }
         self.list
     }
 
@@ -114,7 +123,13 @@ fn lines(traced: &Traced, stop: Option<String>) -> Finding {
         (Some((line, _)), ..) => Finding::Refuted { example: format!("line {line} is unexplained") },
         (_, Some(stop), _) => undecided(&stop),
         _ if traced.lines == 0 => Finding::Vacuous { cause: "the log is empty".to_owned() },
-        _ if traced.is_of_another_system() => undecided("no line is valid: is it the log of another system?"),
+        (.., None) if traced.read == 0 => {
+            undecided("no line has a record: a record is a JSON object, and a CSV file needs a header with `state`")
+        }
+        (.., Some((_, problem))) if traced.read == 0 && problem.starts_with("it is not a ") => {
+            undecided("no line is valid: is it the log of another system?")
+        }
+        (.., Some((_, problem))) if traced.read == 0 => undecided(&format!("no line is valid: {problem}")),
         (.., Some(_)) => undecided("some lines could not be checked, and the others are explained"),
         _ => Finding::Established { scope: "every line is explained".to_owned() },
     }

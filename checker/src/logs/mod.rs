@@ -1,7 +1,7 @@
 //! Checks the log of a running system: is there a run of the declaration that explains it?
 //!
 //! ```text
-//! records -> line (a command and its reply, or an observed row)
+//! records -> csv -> envelope -> parse -> line (a command and its reply, or an observed row)
 //!         -> search, order (the possible explanations so far) -> track (knowledge of the rows)
 //!                explain, whole_step (steps that lead to a row) -> symbolic
 //!                judge (the declared rules) -> index
@@ -11,6 +11,8 @@
 //! The log is read line by line. Memory holds the current rows, not the lines.
 
 mod claims;
+mod csv;
+mod envelope;
 mod explain;
 mod follow;
 mod index;
@@ -19,6 +21,7 @@ mod knowledge;
 mod lenient;
 mod line;
 mod order;
+mod parse;
 mod reader;
 mod records;
 mod render;
@@ -75,6 +78,8 @@ pub struct Traced {
     pub lines: u64,
     /// The number of valid lines.
     pub read: u64,
+    /// The number of lines without a record.
+    pub ordinary: u64,
     /// The number of lines that only missing lines explain.
     pub gaps: u64,
     /// The first unexplained line, with its number.
@@ -152,5 +157,5 @@ impl Traced {
 /// # Errors
 /// If the log cannot be read.
 pub fn trace(system: &System, mut log: impl BufRead, options: TraceOptions) -> io::Result<Traced> {
-    trace_live(system, &mut log, options, &Watch::default(), &mut |_| {})
+    trace_live(system, &mut log, (options, None), &Watch::default(), &mut |_| {})
 }

@@ -1,10 +1,12 @@
 //! Reads a log to its end, hands its lines to the searches, and collects their findings.
 
 use super::claims::{Claims, Coverage};
+use super::csv::Header;
+use super::envelope::{self, LineReader};
 use super::explain::Explainer;
 use super::index::Plans;
 use super::judge::Judge;
-use super::line::{self, LogLine, LogRecord};
+use super::line::{LogLine, LogRecord};
 use super::records::{self, LONGEST, RecordEnd};
 use super::search::Search;
 use super::standing::Doubt;
@@ -16,11 +18,11 @@ use std::io::{self, BufRead};
 use std::rc::Rc;
 
 /// Like [`trace`](super::trace), and calls `notify` with each finding as soon as it is certain. After an interruption of
-/// `watch`, no further line is checked, and the result says so.
+/// `watch`, no further line is checked, and the result says so. `entity` is that of rows whose line names none.
 pub(crate) fn trace_live(
     system: &System,
     log: &mut dyn BufRead,
-    options: TraceOptions,
+    (options, entity): (TraceOptions, Option<&str>),
     watch: &Watch,
     notify: &mut dyn FnMut(&LogFinding),
 ) -> io::Result<Traced> {
@@ -39,6 +41,8 @@ pub(crate) fn trace_live(
         setup: &main,
         search: Search::new(&main),
         for_rules: for_rules.as_ref().map(Search::new),
+        lines: LineReader::new(system, entity),
+        header: None,
         latest: None,
         coverage: Coverage::default(),
         traced: Traced::default(),
@@ -60,10 +64,10 @@ pub(crate) fn trace_live(
     } else {
         reader.finish(last, notify);
     }
-    let LogReader { traced, coverage, .. } = reader;
+    let LogReader { traced, coverage, lines, .. } = reader;
     let checklist = claims.conclude(&traced, &coverage, &judge.standings);
     let skipped_world_rules = judge.rules.iter().any(|rule| judge.standings.get(rule.id).was_skipped);
-    Ok(Traced { skipped_world_rules, checklist, ..traced })
+    Ok(Traced { skipped_world_rules, checklist, passed_over: lines.passed_over, ..traced })
 }
 
 /// The state of a check.
@@ -72,6 +76,8 @@ struct LogReader<'a> {
     search: Search<'a>,
     /// The search for the rules over several rows, if the other one takes each row alone.
     for_rules: Option<Search<'a>>,
+    lines: LineReader<'a>,
+    header: Option<Header>,
     latest: Option<jiff::Timestamp>,
     coverage: Coverage,
     traced: Traced,
@@ -80,18 +86,36 @@ struct LogReader<'a> {
 impl LogReader<'_> {
     fn record(&mut self, number: u64, bytes: &[u8], end: RecordEnd) {
         let system = self.setup.system;
+        if end == RecordEnd::Header {
+            self.header = Header::of(bytes);
+            return;
+        }
         self.traced.lines += 1;
-        let problem = match (end, line::read(system, number, bytes, &mut self.traced.passed_over)) {
+        let problem = match (end, self.read(number, bytes)) {
             (RecordEnd::TooLong, _) => format!("it is longer than {LONGEST} bytes"),
-            (_, Ok(line)) => {
+            (_, Ok(Some(line))) => {
                 self.count(&line);
                 return self.add(line);
             }
-            (RecordEnd::Whole, Err(problem)) => problem,
+            (_, Ok(None)) => {
+                self.traced.ordinary += 1;
+                self.coverage.first_ordinary.get_or_insert(number);
+                return;
+            }
+            (RecordEnd::Whole | RecordEnd::Header, Err(problem)) => problem,
             (RecordEnd::Cut, Err(problem)) => format!("the log ends in the middle of a line: {problem}"),
         };
         self.search.findings.push(LogFinding::Unchecked(number, problem));
-        self.add(LogLine { number, record: LogRecord::Unreadable(line::row_of(system, bytes)), at: None });
+        self.add(LogLine { number, record: LogRecord::Unreadable(envelope::row_of(system, bytes)), at: None });
+    }
+
+    fn read(&mut self, number: u64, bytes: &[u8]) -> Result<Option<LogLine>, String> {
+        let text =
+            str::from_utf8(bytes).map_err(|error| format!("it is not UTF-8 after {} bytes", error.valid_up_to()))?;
+        let Some(header) = &self.header else { return self.lines.read(number, text) };
+        let object = header.object(self.lines.system, self.lines.entity, text)?;
+        let line = self.lines.read(number, &object)?;
+        line.map(Some).ok_or_else(|| "the header has no column for the key of a row".to_owned())
     }
 
     fn count(&mut self, line: &LogLine) {

@@ -1,5 +1,6 @@
 //! Splits a log into records: its lines, or the elements of one JSON array.
 
+use super::csv::Header;
 use std::io::{self, BufRead, Read};
 
 /// The greatest length of a record in bytes.
@@ -12,9 +13,11 @@ pub(super) enum RecordEnd {
     /// The log ends before the separator.
     Cut,
     TooLong,
+    /// It is no record, but the header of a CSV file.
+    Header,
 }
 
-/// Calls `each` with every record, including empty ones.
+/// Calls `each` with every record, including empty ones. An empty record stands for each further line of a record.
 pub(super) fn read(mut log: impl BufRead, each: &mut dyn FnMut(&[u8], RecordEnd)) -> io::Result<()> {
     // The first two visible characters tell an array from a line such as `[info] started`.
     let (mut start, mut visible) = (Vec::new(), Vec::new());
@@ -36,16 +39,45 @@ pub(super) fn read(mut log: impl BufRead, each: &mut dyn FnMut(&[u8], RecordEnd)
 
 fn lines(mut log: impl BufRead, each: &mut dyn FnMut(&[u8], RecordEnd)) -> io::Result<()> {
     let mut bytes = Vec::new();
-    while log.by_ref().take(LONGEST as u64).read_until(b'\n', &mut bytes)? > 0 {
-        let end = match (bytes.ends_with(b"\n"), bytes.len()) {
-            (true, _) => RecordEnd::Whole,
-            (_, LONGEST) => log.skip_until(b'\n').map(|_| RecordEnd::TooLong)?,
-            _ => RecordEnd::Cut,
-        };
-        each(&bytes, end);
+    // Unknown until the first line that is not empty.
+    let mut is_csv = None;
+    loop {
         bytes.clear();
+        let (mut end, further) = next_record(&mut log, &mut bytes, is_csv == Some(true))?;
+        if bytes.is_empty() {
+            return Ok(());
+        }
+        if is_csv.is_none() && !bytes.trim_ascii().is_empty() && *is_csv.insert(Header::of(&bytes).is_some()) {
+            end = RecordEnd::Header;
+        }
+        each(&bytes, end);
+        (0..further).for_each(|_| each(&[], RecordEnd::Whole));
     }
-    Ok(())
+}
+
+/// Reads a line, and those that continue it: in an indented object, or in a quoted cell. Returns their number too.
+fn next_record(log: &mut impl BufRead, bytes: &mut Vec<u8>, is_csv: bool) -> io::Result<(RecordEnd, usize)> {
+    let mut further = 0;
+    let mut continues = false;
+    loop {
+        let start = bytes.len();
+        log.by_ref().take((LONGEST - start) as u64).read_until(b'\n', bytes)?;
+        let line = &bytes[start..];
+        if !line.ends_with(b"\n") && bytes.len() == LONGEST {
+            return log.skip_until(b'\n').map(|_| (RecordEnd::TooLong, further));
+        } else if !line.ends_with(b"\n") {
+            return Ok((RecordEnd::Cut, further));
+        }
+        continues = match further {
+            _ if is_csv => line.iter().fold(continues, |is_quoted, byte| is_quoted ^ (*byte == b'"')),
+            0 => line.trim_ascii_end() == b"{",
+            _ => line[0].is_ascii_whitespace(),
+        };
+        if !continues {
+            return Ok((RecordEnd::Whole, further));
+        }
+        further += 1;
+    }
 }
 
 /// Reads up to the end of an array. Unlike a JSON parser, it continues after an invalid element.

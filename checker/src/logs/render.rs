@@ -26,14 +26,18 @@ pub fn text(traced: &Traced, system: &str, log: &str) -> String {
     for rule in &traced.broken {
         let _ = writeln!(out, "  {}", broken(rule));
     }
-    if !traced.passed_over.is_empty() {
-        let _ = writeln!(out, "  passed over: {}", passed_over(&traced.passed_over));
-    }
-    for (number, problem) in &traced.unreadable {
-        let _ = writeln!(out, "  line {number}: {problem}");
+    for same in traced.unreadable.chunk_by(|(_, one), (_, next)| one == next) {
+        let _ = writeln!(out, "  line {}: {}", same[0].0, same[0].1);
+        if same.len() > 1 {
+            let numbers: Vec<_> = same[1..].iter().map(|(number, _)| number.to_string()).collect();
+            let _ = writeln!(out, "    the same in line {}", numbers.join(", "));
+        }
     }
     if traced.further_unreadable > 0 {
         let _ = writeln!(out, "  and {} like these", plural(traced.further_unreadable, "line"));
+    }
+    if !traced.passed_over.is_empty() {
+        let _ = writeln!(out, "  passed over: {}", passed_over(&traced.passed_over));
     }
     open_entries(&mut out, &traced.checklist);
     if traced.skipped_world_rules {
@@ -159,6 +163,7 @@ struct TraceDocument<'a> {
     log: &'a str,
     lines: u64,
     read: u64,
+    ordinary: u64,
     gaps: u64,
     #[serde(skip_serializing_if = "Option::is_none")]
     unexplained: Option<Unexplained<'a>>,
@@ -198,6 +203,7 @@ pub fn json(traced: &Traced, system: &str, log: &str) -> String {
         log,
         lines: traced.lines,
         read: traced.read,
+        ordinary: traced.ordinary,
         gaps: traced.gaps,
         unexplained: traced.unexplained.as_ref().map(|(line, why)| Unexplained { line: *line, why }),
         further: traced.further,

@@ -8,6 +8,7 @@ mod fmt;
 mod init;
 mod live_logs;
 mod log_cases;
+mod log_forms;
 mod log_rules;
 mod migrate;
 mod no_target;

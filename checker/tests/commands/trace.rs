@@ -187,10 +187,10 @@ fn unreadable_lines_are_reported_and_skipped() {
     };
     let with = |line: &str| good.replacen('\n', &format!("\n{line}\n"), 1);
     let cases = [
-        (with("Pending"), 2, "it is not JSON"),
-        (with("[]"), 2, "it is not a line of a log"),
-        (with("{}"), 2, "it does not contain exactly one record"),
-        (with(r#"{"rows": []}"#), 2, "unknown key `rows`"),
+        (with("{Pending"), 2, "it is not JSON"),
+        (with(r#"{"deleted": "a", "uid": 1}"#), 2, "it is not a line of a log"),
+        (with(r#"{"row": null}"#), 2, "it does not contain exactly one record"),
+        (with(r#"{"rows": [{"state": "Pending"}]}"#), 2, "it seems to have a record"),
         (with(r#"{"row": {"name": "a", "state": "Paid"}}"#), 2, "it is not a row of LoomAgent"),
         (with(r#"{"row": {"number": 1}}"#), 2, "name: missing key (unknown key `number`)"),
         (with(r#"{"entity": "Door", "row": {}}"#), 2, "no entity is called `Door`: there is LoomAgent"),
@@ -212,14 +212,14 @@ fn unreadable_lines_are_reported_and_skipped() {
         assert!(problem.contains(words), "`{words}` is missing in: {problem}");
     }
     // A line that is too long counts as one line, whatever follows it.
-    let long = format!("{}\nx\n", "x".repeat((1 << 20) + 7));
+    let long = format!("{}\n{{x\n", "x".repeat((1 << 20) + 7));
     let (_, report) = traced(&[], &long.repeat(2));
     let places: Vec<_> = report["unreadable"].as_array().expect("a list").iter().map(|it| &it["line"]).collect();
     assert_eq!((report["lines"].as_u64(), places), (Some(4), vec![&1.into(), &2.into(), &3.into(), &4.into()]));
-    let Ran { out, .. } = run_with(&["trace", "loom_agent", "-"], &with("x"));
+    let Ran { out, .. } = run_with(&["trace", "loom_agent", "-"], &with("{x"));
     assert!(out.contains(": undecided: some lines could not be checked, and the others are explained\n"), "{out}");
     // A contradiction decides the exit code even if other lines are unreadable.
-    assert_eq!(traced(&[], &format!("x\n{}", log("lost_update.bad"))).1["unexplained"]["line"], 5);
+    assert_eq!(traced(&[], &format!("{{x\n{}", log("lost_update.bad"))).1["unexplained"]["line"], 5);
 }
 
 #[test]
@@ -326,9 +326,9 @@ fn the_check_continues_after_an_unexplained_row() {
 #[test]
 fn only_the_first_unreadable_lines_are_listed() {
     let good = log("lost_update.good");
-    let (exit, report) = traced(&[], &format!("{good}{}", "x\n".repeat(23)));
+    let (exit, report) = traced(&[], &format!("{good}{}", "{x\n".repeat(23)));
     let listed = report["unreadable"].as_array().expect("a list");
     assert_eq!((exit, listed.len(), &report["further_unreadable"]), (4, 20, &3.into()));
-    let Ran { out, .. } = run_with(&["trace", "loom_agent", "-"], &format!("{good}{}", "x\n".repeat(21)));
+    let Ran { out, .. } = run_with(&["trace", "loom_agent", "-"], &format!("{good}{}", "{x\n".repeat(21)));
     assert!(out.contains("  and 1 line like these"), "{out}");
 }

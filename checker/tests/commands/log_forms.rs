@@ -1,0 +1,152 @@
+//! `selvedge trace` reads logs as loggers, container runtimes and databases write them.
+
+use super::log_cases::assert_exit;
+use fastrand::Rng;
+use selvedge_checker::declaration::Declaration;
+use selvedge_checker::logs::{TraceOptions, trace};
+use selvedge_checker::verdict::Verdict;
+use serde_json::{Value, json};
+
+const PARCELS: &str = "context min.parcels {
+    entity Parcel {
+        key code: String; weight: Int; fragile: Bool; note: String?; sent_at: Timestamp?;
+        states initial Packed, final InTransit; move send: Packed -> InTransit;
+    }
+    command Pack(code: String, weight: Int, fragile: Bool, note: String?) on Parcel[code] {
+        packed when absent => create, set { weight, fragile, note }; stays otherwise => keep;
+    }
+    command Send(code: String, sent_at: Timestamp) on Parcel[code] {
+        unknown when absent => keep; sent when in Packed => move send, set { sent_at }; stays otherwise => keep;
+    }
+}";
+
+/// Two rows of one parcel. The second has this weight, which is right if it is 5.
+fn rows(note: &str, weight: i64) -> [Value; 2] {
+    let row = |state, weight| json!({ "code": "p", "weight": weight, "fragile": true, "note": note, "state": state });
+    let mut sent = row("InTransit", weight);
+    sent["sent_at"] = "2026-03-04T10:00:00Z".into();
+    [row("Packed", 5), sent]
+}
+
+/// Ways to write a row.
+const FORMS: [fn(&Value) -> String; 11] = [
+    |row| row.to_string(),
+    |row| format!("2026-03-04T09:00:00.123456789Z {}", json!({ "row": row })),
+    |row| format!("\u{1b}[36mpost-1  |\u{1b}[0m {}\r", json!({ "row": row })),
+    |row| format!("2026-03-04T09:00:00Z stdout F INFO request{{id=7}}: post: {row}"),
+    |row| json!({ "log": format!("{}\n", json!({ "row": row })), "stream": "stdout" }).to_string(),
+    |row| json!({ "level": "INFO", "fields": { "message": "changed", "row": row.to_string() } }).to_string(),
+    |row| json!({ "level": "INFO", "message": "changed", "Row": row.to_string() }).to_string(),
+    |row| json!({ "level": 30, "at": 1_798_222_723_396_i64, "row": row, "msg": "changed" }).to_string(),
+    |row| json!({ "event": json!({ "row": row }).to_string(), "level": "info" }).to_string(),
+    |row| format!("web | {}", json!({ "log": json!({ "fields": { "row": row.to_string() } }).to_string() })),
+    |row| format!("{:#}", json!({ "row": row })),
+];
+
+fn csv(row: &Value, separator: &str) -> String {
+    let note = format!("\"{}\"", row["note"].as_str().expect("a note").replace('"', "\"\""));
+    let sent_at = row["sent_at"].as_str().map_or("", |_| "2026-03-04 11:00:00+01");
+    ["p", &row["weight"].to_string(), "t", &note, sent_at, row["state"].as_str().expect("a state")].join(separator)
+}
+
+/// The log has the verdict of its clean form, and a fault is found at its line.
+#[test]
+fn every_form_gives_the_result_of_the_clean_one() {
+    let system = Declaration::parse("parcels.life", PARCELS, false).unwrap_or_else(|_| panic!("it is valid")).system;
+    for seed in 0..40 {
+        let random = &mut Rng::with_seed(seed);
+        let note: String =
+            (0..8).filter_map(|_| random.choice("\"\\,;|\t\n{}: é".chars().collect::<Vec<_>>())).collect();
+        for weight in [5, 6] {
+            let rows = rows(&note, weight);
+            let ordinary = ["server listening", r#"{"level":30,"uid":7,"msg":"sent {\"a\":1} twice","state":"up"}"#];
+            let mut logs: Vec<_> = FORMS.map(|form| [form(&rows[0]), ordinary.join("\n"), form(&rows[1])]).into();
+            logs.extend([",", ";", "\t", "|"].map(|separator| {
+                let header = ["Code", "weight", "fragile", "note", "sentAt", "STATE"].join(separator);
+                [format!("\u{feff}{header}\r"), csv(&rows[0], separator) + "\r", csv(&rows[1], separator)]
+            }));
+            for parts in logs {
+                let log = parts.join("\n") + "\n";
+                let found = trace(&system, log.as_bytes(), TraceOptions::default()).expect("it can be read");
+                let line = parts[..2].join("\n").split('\n').count() as u64 + 1;
+                let expected = if weight == 5 { (Verdict::Holds, None) } else { (Verdict::Violated, Some(line)) };
+                assert_eq!((found.verdict(), found.unexplained.as_ref().map(|own| own.0)), expected, "{log}{found:?}");
+                assert_eq!((found.read, found.unreadable.len()), (2, 0), "{log}{found:?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_line_that_may_have_a_record_is_never_ordinary() {
+    let [packed, sent] = rows("", 6);
+    let first = json!({ "row": packed }).to_string();
+    let second = json!({ "row": sent }).to_string();
+    for damaged in [
+        json!({ "parcel": sent }).to_string(),
+        json!({ "data": { "deleted": "p" } }).to_string(),
+        json!({ "cmd": { "Send": { "code": "p" } } }).to_string(),
+        json!({ "log": second[..4] }).to_string(),
+        json!({ "log": second, "msg": second }).to_string(),
+        format!("INFO {}", second.replace('"', "'")),
+        format!("INFO {}", &second[..9]),
+        format!("INFO {second} {second}"),
+        format!("received {sent}"),
+        format!("\0\0{first}"),
+        second[second.len() - 5..].to_owned(),
+    ] {
+        assert!(assert_exit(PARCELS, &[&first, &damaged], &[], 4).contains("\n  line 2: "), "{damaged}");
+    }
+    let out = assert_exit(PARCELS, &["starting", &first], &[], 0);
+    assert!(
+        out.contains(
+            "1 left out\n  left out: the other lines: no record was found in 1 line, the first of which is line 1\n"
+        ),
+        "{out}"
+    );
+    assert!(assert_exit(PARCELS, &["p,5,t,,,Packed"], &[], 2).contains("a CSV file needs a header"));
+}
+
+#[test]
+fn instants_are_read_in_their_usual_spellings_and_never_guessed() {
+    let [packed, sent] = rows("", 5).map(|row| json!({ "row": row }));
+    let exit = |instant: &Value, exit| {
+        let mut again = sent.clone();
+        again["row"]["sent_at"] = instant.clone();
+        again["at"] = instant.clone();
+        assert_exit(PARCELS, &[&packed.to_string(), &sent.to_string(), &again.to_string()], &[], exit)
+    };
+    let texts = [
+        "2026-03-04 10:00:00+00",
+        "2026-03-04T11:00:00.000+0100",
+        "2026-03-04 10:00:00 UTC",
+        "2026-03-04 05:00:00 -0500",
+    ];
+    let numbers =
+        [json!(1_772_618_400), json!(1_772_618_400.0), json!(1_772_618_400_000_i64), json!("1772618400000000")];
+    texts.map(Value::from).iter().chain(&numbers).for_each(|same| _ = exit(same, 0));
+    exit(&json!(1_772_618_400.5), 1);
+    assert!(exit(&json!("2026-03-04 10:00:00"), 4).contains("\"2026-03-04 10:00:00\" has no time zone"));
+    assert!(exit(&json!(20_260_304), 4).contains("the unit of 20260304 is unclear"));
+}
+
+#[test]
+fn ambiguous_cells_and_rows_are_reported() {
+    let header = "code,weight,fragile,note,state";
+    for (line, words) in [
+        ("p,5,t,NULL,Packed", "may be a text or an absent value"),
+        ("p,1,200,t,,Packed", "it has 6 cells"),
+        ("p,\"1,200\",t,,Packed", "\"1,200\" is not an exact integer"),
+        ("p,5,t,\"a\"b,Packed", "only partly in quotes"),
+        ("p,5,t,,", "state"),
+    ] {
+        assert!(assert_exit(PARCELS, &[header, "q,5,f,,Packed", line], &[], 4).contains(words), "{line}");
+    }
+    let two =
+        PARCELS.replace("entity Parcel", "entity Van { key code: String; states initial final Parked; } entity Parcel");
+    let two = two.replace("command Send", "command Buy(code: String) on Van[code] { bought when absent => create; stays otherwise => keep; } command Send");
+    assert!(assert_exit(&two, &[header, "q,5,f,,Packed"], &[], 2).contains("`--entity`"));
+    assert_exit(&two, &[header, "q,5,f,,Packed"], &["--entity", "Parcel"], 0);
+    assert_exit(&two, &[r#"{"row":{"code":"q","state":"Parked"},"entity":"Van"}"#], &["--entity", "Parcel"], 0);
+    assert_exit(PARCELS, &[r#"{"code":"q","weight":5,"fragile":true,"state":"Packed","deleted":"no"}"#], &[], 2);
+}
