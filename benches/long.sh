@@ -2,10 +2,10 @@
 # Long versions of tests that run briefly after every change. Prints rows for the table in docs/testing.md: subject, number of runs,
 # result, name, seed, date, commit. A run that finds a fault fails and prints it.
 #
-#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|clients|kills|operator|unbounded]...     (all of them, if none is named)
+#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|clients|values|kills|operator|unbounded]...     (all of them, if none is named)
 set -euo pipefail
 cd "$(dirname "$0")/.."
-known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs clients kills operator unbounded)
+known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs clients values kills operator unbounded)
 asked=("${@:-${known[@]}}")
 for name in "${asked[@]}"; do
     [[ " ${known[*]} " == *" $name "* ]] || { echo "error: no long run is called \`$name\`; known are ${known[*]}" >&2; exit 2; }
@@ -95,6 +95,11 @@ for name in "${asked[@]}"; do
         cargo run --quiet --release --package selvedge-sql-testing -- load 1000000 >target/clients.jsonl
         cargo run --quiet --release -- trace sql/testing/src/stock.life target/clients.jsonl >&2
         row "commands of 64 clients on PostgreSQL: store in memory, \`selvedge trace\`" "1,000,000" "0 differences, 0 rules broken, 0 deadlocks" "0 to 999,999"
+        ;;
+    values)
+        variable=SELVEDGE_SQL_VALUES
+        found=$(tried 100000 selvedge-sql-testing databases values::) || { echo "$found"; exit 1; }
+        row "random values on PostgreSQL and on SQLite: row, outbox, stored reply" "100,000" "0 differences" "from 0"
         ;;
     kills)
         found=$(cargo run --quiet --release --package selvedge-sql-testing -- kills 1000)

@@ -8,8 +8,8 @@ use core::str::FromStr;
 use selvedge_instant::Instant;
 use serde_core::{Deserialize, Deserializer, Serialize, Serializer};
 
-/// A point in time in the years 0 to 9999, with nanosecond precision. `Display` writes it as RFC 3339 in UTC:
-/// `2026-01-01T00:00:00Z`.
+/// A point in time from the year 0 to 9999-12-30T22:00:00Z, where those of `jiff` end, with nanosecond precision.
+/// `Display` writes it as RFC 3339 in UTC: `2026-01-01T00:00:00Z`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Timestamp(Instant);
 
@@ -17,7 +17,7 @@ impl Timestamp {
     /// Creates a timestamp from the seconds since the Unix epoch, plus nanoseconds.
     ///
     /// # Errors
-    /// If the year is outside 0 to 9999, because RFC 3339 has four digits for it.
+    /// If the time is outside the range of the type.
     pub fn from_unix(seconds: i64, nanoseconds: u32) -> Result<Self, NoTimestamp> {
         let nanoseconds = i128::from(seconds) * 1_000_000_000 + i128::from(nanoseconds);
         Instant::from_nanoseconds(nanoseconds).map(Self).ok_or(NoTimestamp(()))
@@ -44,7 +44,7 @@ impl TryFrom<jiff::Timestamp> for Timestamp {
 #[cfg(feature = "jiff")]
 impl From<Timestamp> for jiff::Timestamp {
     fn from(instant: Timestamp) -> Self {
-        Self::from_nanosecond(instant.0.nanoseconds()).expect("`jiff` knows all instants of the years 0 to 9999")
+        Self::from_nanosecond(instant.0.nanoseconds()).expect("`jiff` knows all our instants")
     }
 }
 
@@ -54,13 +54,15 @@ impl fmt::Display for Timestamp {
     }
 }
 
-/// The text is not an RFC 3339 timestamp, or the time is outside the years 0 to 9999.
+/// The text is not an RFC 3339 timestamp, or the time is outside the range of [`Timestamp`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NoTimestamp(());
 
 impl fmt::Display for NoTimestamp {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("expected an RFC 3339 timestamp such as `2026-01-01T00:00:00Z`")
+        f.write_str(
+            "expected an RFC 3339 timestamp such as `2026-01-01T00:00:00Z`, from the year 0 to 9999-12-30T22:00:00Z",
+        )
     }
 }
 

@@ -15,6 +15,7 @@ use selvedge_engine::search::Slicing;
 use selvedge_engine::support::numbers::plural;
 use selvedge_engine::unbounded::UnboundedOptions;
 use selvedge_engine::verdict::{Exit, Verdict};
+use selvedge_spec::storage::whole_table_notes;
 use signal_hook::consts::SIGINT;
 use signal_hook::flag::{register, register_conditional_shutdown};
 use std::io::Write;
@@ -73,6 +74,10 @@ pub(super) fn check(args: &CheckArgs, targets: Targets<'_>, output: &Output) -> 
     let written = files.iter().map(|(format, path)| output::write(path, &format.render(verdict, &reports, plain)));
     let written = written.fold(Ok(()), Result::and);
     written.and(output::print(&args.format.render(verdict, &reports, style)))?;
+    if args.format == Format::Text {
+        let notes = targets.iter().flat_map(|target| whole_table_notes(&target.declaration.system));
+        output::print(&notes.map(|note| format!("note: {note}\n")).collect::<String>())?;
+    }
     if let Some(path) = &args.certificate {
         write_certificate(path, &reports)?;
     }

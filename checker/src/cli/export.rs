@@ -128,7 +128,11 @@ fn bounded(args: &ExportArgs, target: &Target, write: Exporter) -> Result<String
 
 fn sql(args: &ExportArgs, system: &System) -> Result<String, CommandError> {
     let missing = || CommandError::usage("the format `sql` needs `--dialect postgres` or `--dialect sqlite`");
-    Ok(selvedge_sql_schema::schema(system, args.dialect.ok_or_else(missing)?.into())?)
+    let schema = selvedge_sql_schema::schema(system, args.dialect.ok_or_else(missing)?.into())?;
+    for note in selvedge_spec::storage::whole_table_notes(system) {
+        output::complain(&format!("note: {note}"));
+    }
+    Ok(schema)
 }
 
 /// Writes test vectors. They need no bound: the guards determine the inputs, and where rows are related, all bounds are

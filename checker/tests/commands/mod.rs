@@ -16,3 +16,4 @@ mod released;
 mod shell;
 mod support;
 mod trace;
+mod whole_tables;

@@ -1,6 +1,7 @@
 //! Compiles random declarations: every expansion compiles, and its code agrees with the interpreter.
 
 use super::{KINDS, sound};
+use crate::random::draw::Draw;
 use crate::random::programs::Programs;
 use std::fmt::Write;
 
@@ -13,7 +14,7 @@ const DEPENDENCIES: &str = concat!(
 #[test]
 #[ignore = "slow: compiles other crates"]
 fn compiled_declarations_answer_as_declared() {
-    let drawn = (0..).flat_map(|number| KINDS.map(|kind| (number, kind)));
+    let drawn = (0..).flat_map(|number| KINDS.into_iter().chain([Draw::keyed as _]).map(move |kind| (number, kind)));
     let declarations = drawn.filter_map(|(number, kind)| sound(number, kind).map(|(text, _)| (number, text)));
     let (count, agreeing) = Programs { name: "random", dependencies: DEPENDENCIES, source }.run(declarations, 200);
     assert_eq!(agreeing, count);

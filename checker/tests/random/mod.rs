@@ -8,6 +8,7 @@ mod cached;
 mod commands;
 mod compiled;
 pub(crate) mod draw;
+mod keyed;
 mod linked;
 mod listed;
 mod logs;
@@ -33,7 +34,7 @@ fn count() -> usize {
 }
 
 /// The declaration with this seed, if it is valid.
-fn sound(number: u64, draw: fn(&mut Draw) -> String) -> Option<(String, Declaration)> {
+pub(crate) fn sound(number: u64, draw: fn(&mut Draw) -> String) -> Option<(String, Declaration)> {
     let text = draw(&mut Draw::of(number));
     let declaration = Declaration::parse("random.life", &text, false).ok()?;
     Some((text, declaration))

@@ -56,6 +56,25 @@ fn no_bound_contradicts_a_proof() {
     assert!(counts["proofs that a whole bound confirms"] >= 50 && counts["paths"] >= 50, "{counts:?}");
 }
 
+#[test]
+#[ignore = "slow: needs Z3"]
+fn no_bound_contradicts_a_proof_about_records_as_keys() {
+    let asked = std::env::var("SELVEDGE_DECLARATIONS").map_or(8, |it| it.parse().expect("the variable is a number"));
+    let drawn = (0..).filter_map(|seed| Some((seed, crate::random::sound(seed, crate::random::draw::Draw::keyed)?)));
+    let mut decided = 0;
+    for (seed, (text, declaration)) in drawn.take(asked) {
+        let mut options = Options { limits: limits(ARRANGEMENTS), ..unbounded() };
+        options.unbounded.solver = (!has_z3() || seed % 2 == 1).then(|| "./no-solver".into());
+        let report = checked(&declaration, &options);
+        let mut count =
+            |what: &str, number| decided += if what == "paths" || what.starts_with("proofs by") { number } else { 0 };
+        if let Err(fault) = compare_with_bounds(&report, &declaration, &mut count) {
+            panic!("seed {seed}: {fault}\n{text}\n{}", shown(&report));
+        }
+    }
+    assert!(decided > 0, "no rule has a proof or a path");
+}
+
 /// Compares a report with those of every engine in every bound.
 fn compare_with_bounds(
     report: &Report,

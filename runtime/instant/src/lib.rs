@@ -18,7 +18,7 @@ use core::fmt;
 use jiff_core::tz::Offset;
 pub use text::Text;
 
-/// A point in time in the years 0 to 9999, with nanosecond precision.
+/// A point in time from the year 0 to 9999-12-30T22:00:00Z, with nanosecond precision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Instant(jiff_core::Timestamp);
 
@@ -40,7 +40,7 @@ impl Instant {
         read::instant(text.as_bytes()).and_then(Self::in_range)
     }
 
-    /// Creates an instant from the nanoseconds since the Unix epoch. Returns `None` outside the years 0 to 9999.
+    /// Creates an instant from the nanoseconds since the Unix epoch. Returns `None` outside the range of the type.
     #[must_use]
     pub fn from_nanoseconds(nanoseconds: i128) -> Option<Self> {
         jiff_core::Timestamp::from_nanosecond(nanoseconds).ok().and_then(Self::in_range)

@@ -172,7 +172,7 @@ impl ValueResolver<'_, '_> {
     }
 
     fn record_type(&self, ty: &Type) -> Option<(TypeId, &[Field])> {
-        let Type::Named(id) = ty else { return None };
+        let Type::Named(id) = self.local.system.underlying_type(ty) else { return None };
         match &self.local.system.type_def(*id).kind {
             TypeKind::Record(fields) => Some((*id, fields)),
             _ => None,

@@ -331,7 +331,7 @@ impl<'a> Scope<'a> {
     }
 
     fn describe_step(&self, root: &Root, step: Step, ty: Option<&Type>) -> (String, Option<Type>) {
-        let field = match (step, ty) {
+        let field = match (step, ty.map(|ty| self.system.underlying_type(ty))) {
             (Step::Input(index), _) => self.command.map(|(command, _)| &command.inputs[index]),
             (Step::Slot(Slot::State), _) => return ("state".to_owned(), None),
             (Step::Slot(slot), _) => self.entity_at(root).map(|entity| match slot {

@@ -11,6 +11,7 @@ mod lifecycle;
 mod list;
 mod literal;
 mod reads;
+mod records;
 mod rule;
 mod start;
 mod types;

@@ -27,6 +27,9 @@ impl Printer<'_> {
     #[must_use]
     pub fn expr(&self, expr: &Expr) -> String {
         match expr {
+            _ if let Some(records) = expr.as_record_comparison() => {
+                format!("{} {} {}", self.path(&records.left), records.comparison.symbol(), self.path(&records.right))
+            }
             Expr::Literal(literal) => self.literal(literal),
             Expr::Path(path) => self.path(path),
             Expr::Compare(comparison, left, right) => {
@@ -203,6 +206,7 @@ impl Printer<'_> {
 
     fn tightness(&self, expr: &Expr) -> Tightness {
         match expr {
+            _ if expr.as_record_comparison().is_some() => Tightness::Test,
             Expr::Elements(elements) if elements.is_number() => Tightness::Atom,
             Expr::Elements(elements) if self.sought_value(elements).is_some() => Tightness::Test,
             Expr::Quantified { .. } | Expr::Elements(_) => Tightness::Open,

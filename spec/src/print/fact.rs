@@ -61,7 +61,7 @@ impl Printer<'_> {
     }
 
     fn record(&self, ty: &Type) -> Option<&[Field]> {
-        let Type::Named(id) = ty else { return None };
+        let Type::Named(id) = self.system.underlying_type(ty) else { return None };
         match &self.system.type_def(*id).kind {
             TypeKind::Record(fields) => Some(fields),
             _ => None,

@@ -10,7 +10,7 @@ impl Printer<'_> {
         let mut inner = self.clone();
         inner.elements.push(if let Some(Type::List(ty) | Type::Set(ty)) = ty { Some(ty) } else { None });
         if let Some(value) = self.sought_value(elements) {
-            return format!("{} in {list}", inner.expr(value));
+            return format!("{} in {list}", inner.expr(&value));
         }
         let is_plain = elements.is_number() && elements.condition == Expr::All(Vec::new());
         let condition = if is_plain { String::new() } else { format!(": {}", inner.expr(&elements.condition)) };
@@ -26,15 +26,15 @@ impl Printer<'_> {
     }
 
     /// The value in `value in list`, if the condition has this form.
-    pub(super) fn sought_value<'e>(&self, elements: &'e Elements) -> Option<&'e Expr> {
-        let (ListQuery::Some, Expr::Compare(Comparison::Eq, left, value)) = (&elements.query, &elements.condition)
+    pub(super) fn sought_value(&self, elements: &Elements) -> Option<Expr> {
+        let (ListQuery::Some, (Comparison::Eq, [left, value])) = (&elements.query, elements.condition.as_comparison()?)
         else {
             return None;
         };
         let root = Root::Element(self.elements.len());
         let mut reads_element = false;
         value.visit_paths(&mut |path| reads_element |= path.root == root);
-        (**left == Expr::Path(Path { root, steps: vec![Step::Element] }) && !reads_element).then_some(value)
+        (left == Expr::Path(Path { root, steps: vec![Step::Element] }) && !reads_element).then_some(value)
     }
 
     /// `[a, b]`, `remove(self.tags, a)`

@@ -155,7 +155,7 @@ impl<'a> Printer<'a> {
             Step::Element => None,
             Step::Slot(slot) => self.column(root, slot),
             Step::Input(index) => self.command?.inputs.get(index),
-            Step::Field(index) => match here? {
+            Step::Field(index) => match self.system.underlying_type(here?) {
                 Type::Named(id) => match &self.system.type_def(*id).kind {
                     TypeKind::Record(fields) => fields.get(index),
                     _ => None,

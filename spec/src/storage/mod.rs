@@ -2,7 +2,7 @@
 
 mod reads;
 
-pub use reads::{IsolationNeed, ReadValue, RowRead, isolation, reads};
+pub use reads::{IsolationNeed, ReadValue, RowRead, isolation, reads, whole_table_notes};
 
 use crate::ir::{Entity, Field, System, Type, TypeKind};
 use crate::spelling::snake;

@@ -2,11 +2,14 @@
 //!
 //! A lookup reads a row by its key. A quantifier or an aggregate reads the rows that can influence it, narrowed by one
 //! equality and by the states that its condition requires.
+//!
+//! The reads determine the locks, and processes of two releases exclude each other only if they derive the same. So a
+//! condition that an earlier release accepted keeps its reads: records that are compared field by field narrow nothing.
 
 use super::record_fields;
 use crate::ir::{
-    Arithmetic, Command, Comparison, EntityId, Expr, Field, Literal, Lookup, Path, Root, Slot, StateId, Step, System,
-    Target, ValueExpr,
+    Arithmetic, Command, Comparison, Entity, EntityId, Expr, Field, Literal, Lookup, Path, Root, Slot, StateId, Step,
+    System, Target, ValueExpr,
 };
 
 /// Rows of one entity that a command reads.
@@ -70,6 +73,26 @@ pub fn isolation(reads: &[RowRead]) -> IsolationNeed {
         None => IsolationNeed::Tables,
     });
     needs.max().unwrap_or(IsolationNeed::Row)
+}
+
+/// One sentence for each entity of which some commands lock and load all rows, with the remedy.
+#[must_use]
+pub fn whole_table_notes(system: &System) -> Vec<String> {
+    let all: Vec<_> = system.commands.iter().map(|command| (command, reads(system, command))).collect();
+    let note = |(index, entity): (usize, &Entity)| {
+        let is_whole = |read: &RowRead| read.entity == EntityId(index) && read.filter.is_none();
+        let commands = all.iter().filter(|(_, reads)| reads.iter().any(is_whole));
+        let names: Vec<_> = commands.map(|(command, _)| format!("`{}`", command.name)).collect();
+        (!names.is_empty()).then(|| {
+            format!(
+                "in a database, all rows of `{}` are locked and searched by {}; to lock fewer, select them by `==` on a \
+                 whole field",
+                entity.name,
+                names.join(", ")
+            )
+        })
+    };
+    system.entities.iter().enumerate().filter_map(note).collect()
 }
 
 /// The reads of a command. The first is the addressed row, and each depends only on earlier ones.
@@ -178,7 +201,10 @@ impl ReadCollector<'_> {
         for part in parts {
             match part {
                 (Expr::In(root, listed), truth) if *root == row => states.retain(|it| listed.contains(it) == truth),
-                (Expr::Compare(Comparison::Eq, a, b), true) | (Expr::Compare(Comparison::Ne, a, b), false) => {
+                (test, truth)
+                    if let Some((comparison, [a, b])) = &test.as_comparison()
+                        && *comparison == if truth { Comparison::Eq } else { Comparison::Ne } =>
+                {
                     // A constant selects the same rows for every input, so any other value is preferred.
                     if matches!(filter, None | Some((Slot::Field(_), ReadValue::Constant(_)))) {
                         filter = self.equality(&row, a, b).or_else(|| self.equality(&row, b, a)).or(filter);
@@ -274,6 +300,7 @@ fn is_known_before(operand: &Expr, row: &Root) -> bool {
 /// Collects conditions with the values that they have whenever `expr` has the value `truth`.
 fn conjuncts<'a>(expr: &'a Expr, truth: bool, found: &mut Vec<(&'a Expr, bool)>) {
     match (expr, truth) {
+        _ if expr.as_record_comparison().is_some() => found.push((expr, truth)),
         (Expr::All(parts), true) | (Expr::Any(parts), false) => parts.iter().for_each(|it| conjuncts(it, truth, found)),
         (Expr::Implies(premise, conclusion), false) => {
             conjuncts(premise, true, found);

@@ -125,8 +125,17 @@ fn logs_of_written_declarations_are_explained() {
 
 #[test]
 fn logs_with_lists_and_several_events_are_explained() {
+    assert_explained(Draw::listed);
+}
+
+#[test]
+fn logs_with_records_as_keys_are_explained() {
+    assert_explained(Draw::keyed);
+}
+
+fn assert_explained(draw: fn(&mut Draw) -> String) {
     for (seed, (text, declaration)) in
-        (0..).filter_map(|seed| Some((seed, sound(seed, Draw::listed)?))).take(super::count() / 5)
+        (0..).filter_map(|seed| Some((seed, sound(seed, draw)?))).take(super::count() / 5)
     {
         let (system, random) = (&*declaration.system, &mut fastrand::Rng::with_seed(seed));
         let run = Run::draw(system, random, 10);

@@ -228,8 +228,9 @@ fn expand_with_key<'a>(
     quote!(#option.#combinator(|key| #call))
 }
 
-fn record_fields<'a>(ty: &Type, scope: &Scope<'a>) -> &'a [Field] {
-    let Type::Named(id) = ty else { unreachable!("only records have fields") };
-    let TypeKind::Record(fields) = &scope.system.type_def(*id).kind else { unreachable!("only records have fields") };
+fn record_fields<'a>(ty: &'a Type, scope: &Scope<'a>) -> &'a [Field] {
+    let Some(TypeKind::Record(fields)) = scope.system.underlying_kind(ty) else {
+        unreachable!("only records have fields")
+    };
     fields
 }

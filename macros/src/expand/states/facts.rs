@@ -111,8 +111,7 @@ impl Requirements {
                 quote!(#option.is_none_or(|value| ::core::matches!(*value, #pattern)))
             });
         }
-        let Type::Named(id) = &field.ty else { return };
-        let TypeKind::Record(fields) = &scope.system.type_def(*id).kind else { return };
+        let Some(TypeKind::Record(fields)) = scope.system.underlying_kind(&field.ty) else { return };
         for (index, inner) in fields.iter().enumerate() {
             let inside = |(state, fact): &(StateId, &'a Fact)| match &fact.value {
                 Known::Record(facts) => Some((*state, &facts[index])),

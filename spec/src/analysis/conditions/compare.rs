@@ -6,7 +6,10 @@ use crate::ast::Operand;
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
 use crate::foreign_words;
-use crate::ir::{Comparison, Expr, Name, Path, SpanId, Type, TypeDef, TypeKind};
+use crate::ir::{Comparison, Expr, Name, Path, SpanId, Step, Type, TypeDef, TypeKind};
+
+/// The most fields of two records that are compared, with those of inner records. Nesting can double them at each level.
+const MOST_FIELDS: usize = 64;
 
 /// An operand of a comparison.
 enum Side {
@@ -33,8 +36,57 @@ impl LocalScope<'_> {
             (Side::Constant, Side::Value(value, ty)) => (Expr::Literal(self.literal(left, &ty)?), value, ty),
             (Side::Constant, Side::Constant) => return self.two_constants(at, left, right),
         };
-        self.check_comparable(op, at, &ty)?;
-        Some(with_absence(op, left, right, &optional))
+        let comparison = self.compare_values(op, at, [left, right], &ty, &mut 0)?;
+        Some(with_absence(op, comparison, &optional))
+    }
+
+    /// Compares two values that are present; records field by field. `count` is the number of fields so far.
+    fn compare_values(
+        &self,
+        op: Comparison,
+        at: SpanId,
+        sides: [Expr; 2],
+        ty: &Type,
+        count: &mut usize,
+    ) -> Option<Expr> {
+        let (Some(TypeKind::Record(fields)), [Expr::Path(left), Expr::Path(right)], Comparison::Eq | Comparison::Ne) =
+            (self.system.underlying_kind(ty), &sides, op)
+        else {
+            self.check_comparable(op, at, ty)?;
+            let [left, right] = sides.map(Box::new);
+            return Some(Expr::Compare(op, left, right));
+        };
+        let mut parts = Vec::new();
+        for (index, field) in fields.iter().enumerate() {
+            *count += 1;
+            let is_record = matches!(self.system.underlying_kind(&field.ty), Some(TypeKind::Record(_)));
+            let obstacle = if *count > MOST_FIELDS {
+                format!("the comparison has more than {MOST_FIELDS} fields")
+            } else if field.optional {
+                format!("its field `{}` is optional", field.name)
+            } else if !is_record && !self.is_scalar(&field.ty) {
+                format!("its field `{}` is a `{}`", field.name, self.type_name(&field.ty))
+            } else {
+                let inner = |path: &Path| Path {
+                    root: path.root.clone(),
+                    steps: [&path.steps[..], &[Step::Field(index)]].concat(),
+                };
+                parts.push(self.compare_values(op, at, [left, right].map(inner).map(Expr::Path), &field.ty, count)?);
+                continue;
+            };
+            let message = format!("`{}` cannot be compared, because {obstacle}", self.type_name(ty));
+            return self.wrong_place(at, &message, "compare its fields one by one");
+        }
+        Some(Expr::of_field_comparisons(op, parts))
+    }
+
+    fn is_scalar(&self, ty: &Type) -> bool {
+        match ty {
+            Type::Json | Type::List(_) | Type::Set(_) => false,
+            Type::Named(id) => matches!(self.system.type_def(*id).kind, TypeKind::Newtype(..) | TypeKind::Enum(_)),
+            Type::Ref(entity) => self.is_scalar(self.system.identity(*entity)),
+            Type::Bool | Type::Int | Type::String | Type::Timestamp => true,
+        }
     }
 
     fn compare_numbers(&self, op: Comparison, at: SpanId, left: &Operand, right: &Operand) -> Option<Expr> {
@@ -115,18 +167,16 @@ impl LocalScope<'_> {
     /// ordered.
     fn check_comparable(&self, op: Comparison, at: SpanId, ty: &Type) -> Option<()> {
         let is_ordered = matches!(self.system.underlying_type(ty), Type::Int | Type::Timestamp);
-        let is_scalar = match ty {
-            Type::Json | Type::List(_) | Type::Set(_) => false,
-            Type::Named(id) => matches!(self.system.type_def(*id).kind, TypeKind::Newtype(..) | TypeKind::Enum(_)),
-            Type::Ref(entity) => return self.check_comparable(op, at, self.system.identity(*entity)),
-            _ => true,
-        };
+        if let Type::Ref(entity) = ty {
+            return self.check_comparable(op, at, self.system.identity(*entity));
+        }
+        let is_scalar = self.is_scalar(ty);
         let is_equality = matches!(op, Comparison::Eq | Comparison::Ne);
         if is_scalar && (is_equality || is_ordered) {
             return Some(());
         }
         let name = self.type_name(ty);
-        let (message, help) = if is_scalar {
+        let (message, help) = if is_scalar || matches!(self.system.underlying_kind(ty), Some(TypeKind::Record(_))) {
             (
                 format!("`{name}` has no order"),
                 "only `Int`, `Timestamp` and newtypes of them have one: use `==` or `!=`",
@@ -141,9 +191,8 @@ impl LocalScope<'_> {
     }
 }
 
-/// Builds a comparison, with tests for the operands that may be absent. An absent value equals only an absent value.
-fn with_absence(op: Comparison, left: Expr, right: Expr, optional: &[Path]) -> Expr {
-    let comparison = Expr::Compare(op, Box::new(left), Box::new(right));
+/// Extends a comparison with tests for the operands that may be absent. An absent value equals only an absent value.
+fn with_absence(op: Comparison, comparison: Expr, optional: &[Path]) -> Expr {
     // The form for `!=` is the dual of that for `==`.
     let is_equal = op == Comparison::Eq;
     let chain = |all: bool, parts| if all == is_equal { Expr::All(parts) } else { Expr::Any(parts) };

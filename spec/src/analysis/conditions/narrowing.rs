@@ -131,6 +131,11 @@ impl Narrowing {
     }
 
     fn add(&mut self, condition: &Expr, truth: bool) {
+        if let Some(records) = condition.as_record_comparison()
+            && (records.comparison == Comparison::Ne) == truth
+        {
+            self.differ.push((records.left, records.right));
+        }
         match (condition, truth) {
             (Expr::Is(path, some), _) if *some == truth => {
                 self.some.insert(path.clone());

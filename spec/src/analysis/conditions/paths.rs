@@ -256,7 +256,7 @@ impl<'a> LocalScope<'a> {
     }
 
     fn record_field(&self, ty: &Type, name: &Name) -> Option<(usize, &'a Field)> {
-        let record = match ty {
+        let record = match self.system.underlying_type(ty) {
             Type::Named(id) => match &self.system.type_def(*id).kind {
                 TypeKind::Record(fields) => Some((*id, fields)),
                 _ => None,

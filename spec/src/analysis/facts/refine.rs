@@ -206,7 +206,7 @@ fn weaken(presence: Presence) -> Presence {
 
 /// A record without any facts, expanded field by field.
 fn record_of_unknowns(system: &System, ty: &Type) -> Known {
-    let Type::Named(id) = ty else { return Known::Any };
+    let Type::Named(id) = system.underlying_type(ty) else { return Known::Any };
     match &system.type_def(*id).kind {
         TypeKind::Record(fields) => Known::Record(fields.iter().map(unknown).collect()),
         _ => Known::Any,
@@ -233,7 +233,7 @@ pub(in crate::analysis) fn path_field<'s>(
         _ => &entity.key,
     };
     for step in rest {
-        let (Step::Field(index), Type::Named(id)) = (step, &field.ty) else { break };
+        let (Step::Field(index), Type::Named(id)) = (step, system.underlying_type(&field.ty)) else { break };
         let TypeKind::Record(fields) = &system.type_def(*id).kind else { break };
         field = &fields[*index];
     }

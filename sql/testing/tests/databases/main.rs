@@ -10,5 +10,6 @@ mod explored;
 mod failures;
 mod footprints;
 mod support;
+mod tenant_keys;
 mod upgrades;
 mod values;

@@ -1,0 +1,25 @@
+//! `check` and `export sql` name the commands that lock a whole table. Keys of several parts need no such lock.
+
+use crate::commands::support::run;
+
+const STOCK: &str = "../../sql/testing/src/stock.life";
+const TICKETS: &str = "../../sql/testing/tests/databases/tickets.life";
+
+#[test]
+fn only_the_commands_without_an_equality_are_named() {
+    let note = "note: in a database, all rows of `Item` are locked and searched by `List`; to lock fewer, select them by \
+                `==` on a whole field\n";
+    assert!(run(&["check", STOCK]).out.ends_with(note));
+    assert_eq!(run(&["export", "sql", STOCK, "--dialect", "sqlite"]).err, note);
+    assert_eq!(run(&["export", "sql", TICKETS, "--dialect", "postgres"]).err, "");
+}
+
+#[test]
+fn exports_write_keys_of_several_parts_or_refuse_them_in_words() {
+    for format in ["tla", "promela", "murphi"] {
+        let ran = run(&["export", format, TICKETS]);
+        assert!(ran.exit != 0 && ran.err.contains("a key that is a record has no counterpart"), "{}", ran.err);
+    }
+    let document = run(&["doc", TICKETS]).out;
+    assert!(document.contains(".show == input.show && ") && document.contains("input.show.tenant != input.id.tenant"));
+}
