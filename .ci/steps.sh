@@ -2,8 +2,6 @@
 
 # Everything is built only once, so incremental compilation would only cost time and disk space.
 export CARGO_INCREMENTAL=0
-# Only profilers read the line tables of optimised code.
-export CARGO_PROFILE_RELEASE_DEBUG=false
 
 # step COMMAND...: runs a command, and prints its cost
 step() {
