@@ -19,15 +19,12 @@ fn assert_size(policy: Policy, bound: &str, sizes: (usize, u128, u32)) -> Report
 }
 
 /// Each hazard of the published policy: the length of the shortest path, and the outcome of its last step.
-const DANGERS: [(&str, usize, &str); 3] = [
-    ("wedged", 3, "fails, and changes nothing"),
-    ("interrupted_another_end", 3, "dies and starts anew"),
-    ("removes_the_only_healthy", 6, "plans roll w/0 (a), start w/0"),
-];
+const DANGERS: [(&str, usize, &str); 2] =
+    [("wedged", 5, "paused"), ("removes_the_only_healthy", 6, "plans roll w/0 (a), start w/0")];
 
 #[test]
 fn the_published_rules_have_known_dangers() {
-    let report = assert_size(Policy::Published, "small", (4_125, 45_575, 20));
+    let report = assert_size(Policy::Published, "small", (4_275, 47_455, 20));
     let found = report.findings.iter().map(|finding| {
         let last = finding.path.last().map_or("", |step| step.outcome.as_str());
         (finding.name.as_str(), finding.path.len(), last)
@@ -47,26 +44,23 @@ fn steady_has_none_of_them() {
 /// Exclusive resources: a port of the host, a volume and a name.
 #[test]
 fn exclusive_resources_are_handed_over() {
-    assert_size(Policy::Published, "exclusive", (24_924, 301_458, 20));
+    assert_size(Policy::Published, "exclusive", (25_368, 307_758, 20));
     assert!(assert_size(Policy::Steady, "exclusive", (3_312, 42_666, 15)).findings.is_empty());
 }
 
 /// Two replicas with a volume. The published policy stops both at once, and stops the last healthy container.
 #[test]
 fn a_workload_with_several_replicas_stays_available_under_steady() {
-    let report = assert_size(Policy::Published, "replicas", (27_330, 222_612, 29));
+    let report = assert_size(Policy::Published, "replicas", (30_603, 251_703, 29));
     let found: Vec<_> = report.findings.iter().map(|finding| (finding.name.as_str(), finding.path.len())).collect();
-    assert_eq!(
-        found,
-        [("wedged", 4), ("interrupted_another_end", 4), ("scales_in_the_last", 7), ("takes_down_two_at_once", 7)]
-    );
+    assert_eq!(found, [("wedged", 6), ("scales_in_the_last", 7), ("takes_down_two_at_once", 7)]);
     assert!(assert_size(Policy::Steady, "replicas", (18_255, 156_618, 24)).findings.is_empty());
 }
 
 /// A container may crash any number of times in a row, so an outage can last longer than any number of restarts.
 #[test]
 fn the_agent_recovers_after_an_outage_of_any_length() {
-    assert_size(Policy::Published, "outage", (665, 1_988, 231));
+    assert_size(Policy::Published, "outage", (666, 1_991, 231));
     assert!(assert_size(Policy::Steady, "outage", (668, 1_995, 231)).findings.is_empty());
 }
 
@@ -87,7 +81,7 @@ fn one_round_fewer_is_too_few() {
 /// fewer worlds than pairs of their worlds.
 #[test]
 fn two_workloads_at_once_are_known() {
-    assert_size(Policy::Published, "joint", (6_144, 44_631, 22));
+    assert_size(Policy::Published, "joint", (7_548, 55_461, 22));
     assert_size(Policy::Steady, "joint", (23_475, 172_317, 26));
 }
 
@@ -95,9 +89,9 @@ fn two_workloads_at_once_are_known() {
 #[test]
 #[cfg_attr(debug_assertions, ignore = "it is checked where the code is optimised")]
 fn larger_bounds_are_known() {
-    assert_size(Policy::Published, "stale", (26_444, 233_068, 28));
+    assert_size(Policy::Published, "stale", (42_964, 363_628, 28));
     assert_size(Policy::Steady, "stale", (228_776, 1_815_812, 33));
-    assert_size(Policy::Published, "full", (212_225, 2_447_355, 30));
+    assert_size(Policy::Published, "full", (228_160, 2_630_745, 31));
 }
 
 #[test]

@@ -83,7 +83,7 @@ fn a_path_of_the_agent_in_its_loop_is_replayed() {
     let report = report.to_str().expect("UTF-8");
     let read: serde_json::Value = serde_json::from_str(&json).expect("JSON");
     let findings = read["systems"][0]["findings"].as_array().expect("findings");
-    assert_eq!(findings.len(), 3);
+    assert_eq!(findings.len(), 2);
     for finding in findings {
         let name = finding["name"].as_str().expect("a name");
         ends(&["replay", report, "--rule", name], 0, "The results of all steps are as saved");

@@ -1,6 +1,9 @@
 //! The agent with its state between rounds.
 
-use super::{Container, DesiredState, Engine, Memory, Plan, Policy, RoundError, Version};
+use super::{
+    Action, Container, ContainerId, ContainerState, DesiredState, Engine, Memory, Plan, Policy, RoundError, Step,
+    Version, WorkloadSpec,
+};
 
 /// An agent: its policy, and its memory between rounds.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -19,6 +22,17 @@ pub struct Round<E> {
     pub plan: Plan,
     /// Success, or the errors of the round.
     pub result: Result<(), RoundError<E>>,
+}
+
+impl<E> Round<E> {
+    /// The steps of the plan that were carried out without an error.
+    pub fn done(&self) -> impl Iterator<Item = &Step> {
+        let failures = match &self.result {
+            Err(RoundError::Apply(failures)) => failures.as_slice(),
+            _ => &[],
+        };
+        self.plan.steps.iter().filter(|step| !failures.iter().any(|it| it.step == **step || it.prevents(step)))
+    }
 }
 
 impl Agent {
@@ -40,6 +54,27 @@ impl Agent {
         self.applied.as_ref()
     }
 
+    /// Returns true if the round observed the desired state.
+    #[must_use]
+    pub fn has_converged<E>(&self, desired: &DesiredState, round: &Round<E>) -> bool {
+        round.result.is_ok() && self.policy.differences(desired, &round.listed) == 0
+    }
+
+    /// Returns true if another round soon after this one, the agent's last, can get further: the round changed
+    /// something, or a desired container is still starting. A container that has failed twice does not count.
+    #[must_use]
+    pub fn is_busy<E>(&self, desired: &DesiredState, round: &Round<E>) -> bool {
+        let has_hope = |id: &ContainerId| self.memory.restarts(id).0 <= 1;
+        let is_progress = |step: &Step| step.action != Action::Restart || step.container.as_ref().is_some_and(has_hope);
+        let is_awaited = |it: &Container| {
+            let is_planned = round.plan.steps.iter().any(|step| step.container.as_ref() == Some(&it.id));
+            let is_current = |spec: &WorkloadSpec| spec.id == it.workload && !it.is_stale(&spec.image, &spec.version());
+            let is_starting = it.state == ContainerState::Starting && has_hope(&it.id);
+            !is_planned && (is_starting || self.memory.is_stuck(&it.id)) && desired.distinct().any(is_current)
+        };
+        round.done().any(is_progress) || round.listed.iter().any(is_awaited)
+    }
+
     /// Executes one round: lists the containers, plans, and carries the plan out (RC-28).
     ///
     /// A round can be interrupted at any point and repeated. If the containers cannot be listed, nothing changes.
@@ -54,7 +89,7 @@ impl Agent {
         engine: &mut E,
         show: impl FnOnce(&Plan),
     ) -> Round<E::Error> {
-        let listed = match engine.list() {
+        let listed = match engine.begin_round(desired) {
             Ok(listed) => listed,
             Err(error) => {
                 return Round { listed: Vec::new(), plan: Plan::default(), result: Err(RoundError::List(error)) };

@@ -4,7 +4,7 @@ use super::{
     Action, Call, DesiredState, Engine, Failures, Order, Others, Plan, Policy, Step, StepFailure, WorkloadId,
     WorkloadSpec,
 };
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 impl Policy {
     /// Carries out a plan: first all steps that end containers, then all others.
@@ -24,9 +24,7 @@ impl Policy {
         let specs: BTreeMap<_, _> = desired.distinct().map(|spec| (&spec.id, spec)).collect();
         let (ends, starts): (Vec<_>, Vec<_>) = plan.steps.iter().partition(|step| step.action.ends());
         let mut failures = self.make(&ends, &specs, desired, engine);
-        let kept: BTreeSet<_> = failures.iter().filter(|it| it.step.action == Action::Roll).map(slot).collect();
-        let starts: Vec<_> =
-            starts.into_iter().filter(|it| !kept.contains(&(it.workload.clone(), it.replica))).collect();
+        let starts: Vec<_> = starts.into_iter().filter(|step| !failures.iter().any(|it| it.prevents(step))).collect();
         failures.extend(self.make(&starts, &specs, desired, engine));
         Failures::join(failures)
     }
@@ -68,8 +66,4 @@ impl Policy {
             (_, None) => return None,
         })
     }
-}
-
-fn slot<E>(failure: &StepFailure<E>) -> (WorkloadId, i32) {
-    (failure.step.workload.clone(), failure.step.replica)
 }

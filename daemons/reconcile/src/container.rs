@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 /// A managed container in a listing. Containers without the agent's labels are never listed (RC-31).
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts that the engine reports")]
 pub struct Container {
     /// The engine's id of the container.
     pub id: ContainerId,
@@ -34,6 +35,10 @@ pub struct Container {
     pub paused: bool,
     /// The engine's reason for an unhealthy container: the last output of its health check, or its exit status.
     pub trouble: Option<Arc<str>>,
+    /// True if its image declares a volume. Its successor gets that volume, so both cannot run at once.
+    pub has_image_volumes: bool,
+    /// A difference from the desired settings that its version does not cover, such as its network.
+    pub drift: Option<Arc<str>>,
 }
 
 /// The state of a container.
@@ -94,6 +99,8 @@ impl Container {
             legacy: false,
             paused: false,
             trouble: None,
+            has_image_volumes: false,
+            drift: None,
         }
     }
 
@@ -101,6 +108,12 @@ impl Container {
     #[must_use]
     pub fn serves(&self) -> bool {
         self.state == ContainerState::Running && self.healthy
+    }
+
+    /// Returns true if the container runs, healthy or not.
+    #[must_use]
+    pub fn runs(&self) -> bool {
+        matches!(self.state, ContainerState::Running | ContainerState::Starting)
     }
 
     /// Returns true if a restart in place is due: the container has exited, or is unhealthy (RC-16).

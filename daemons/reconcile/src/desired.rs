@@ -1,6 +1,6 @@
 //! The desired state of a host.
 
-use super::{BlobId, EggId, HostId, ImageRef, Version, WorkloadId};
+use super::{BlobId, Container, EggId, HostId, ImageRef, Version, WorkloadId};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -47,6 +47,8 @@ pub struct WorkloadSpec {
     pub container_name: Option<Arc<str>>,
     /// The seconds that a container has to stop before it is killed. By default the image decides, or 10.
     pub stop_timeout: Option<u32>,
+    /// The seconds that a container has to pass its first health check. By default 120.
+    pub start_period: Option<u32>,
     /// An arbitrary text. Changing it replaces the containers, even if nothing else has changed.
     pub revision: Option<Arc<str>>,
 }
@@ -104,6 +106,7 @@ impl WorkloadSpec {
             volumes: Vec::new(),
             container_name: None,
             stop_timeout: None,
+            start_period: None,
             revision: None,
         }
     }
@@ -119,6 +122,11 @@ impl WorkloadSpec {
     #[must_use]
     pub fn is_exclusive(&self) -> bool {
         self.is_stateful() || self.is_single()
+    }
+
+    /// The same for a workload with these containers, whose image may declare volumes.
+    pub(crate) fn is_exclusive_with(&self, containers: &[&Container]) -> bool {
+        self.is_exclusive() || containers.iter().any(|container| container.has_image_volumes)
     }
 
     /// Returns true if only one container of the workload can run at a time, because it needs a port of the host or a

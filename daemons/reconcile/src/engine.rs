@@ -1,6 +1,6 @@
 //! The interface to a container engine.
 
-use super::{Container, ContainerId, ImageRef, Version, WorkloadSpec};
+use super::{Container, ContainerId, DesiredState, ImageRef, Version, WorkloadSpec};
 use std::error::Error;
 
 /// A container engine. The agent sees and changes only containers with its labels (RC-31).
@@ -15,6 +15,15 @@ pub trait Engine {
     /// # Errors
     /// If the engine does not answer.
     fn list(&mut self) -> Result<Vec<Container>, Self::Error>;
+
+    /// Begins a round for this state, and lists the containers. An engine that keeps containers of its own during a
+    /// replacement removes those that it no longer needs.
+    ///
+    /// # Errors
+    /// If the engine does not answer.
+    fn begin_round(&mut self, _: &DesiredState) -> Result<Vec<Container>, Self::Error> {
+        self.list()
+    }
 
     /// Makes sure that an image is available.
     ///
@@ -40,7 +49,8 @@ pub trait Engine {
     /// If the container still exists.
     fn drain(&mut self, container: &ContainerId) -> Result<(), Self::Error>;
 
-    /// Restarts a container in place. Succeeds if it does not exist (RC-26); the next round then finds its slot empty.
+    /// Restarts a container in place, or starts one that was only created. Succeeds if it does not exist (RC-26); the
+    /// next round then finds its slot empty.
     ///
     /// # Errors
     /// If the container does not start.

@@ -1,6 +1,6 @@
 //! The errors of a round.
 
-use super::Step;
+use super::{Action, Step};
 use std::error::Error;
 use std::fmt;
 
@@ -11,6 +11,15 @@ pub struct StepFailure<E> {
     pub step: Step,
     /// Why it failed.
     pub error: E,
+}
+
+impl<E> StepFailure<E> {
+    /// Returns true if the step is skipped because of this failure: a container that stays gets no successor (RD-9).
+    #[must_use]
+    pub fn prevents(&self, step: &Step) -> bool {
+        let Step { action, workload, replica, .. } = &self.step;
+        *action == Action::Roll && !step.action.ends() && (workload, replica) == (&step.workload, &step.replica)
+    }
 }
 
 impl<E: fmt::Display> fmt::Display for StepFailure<E> {

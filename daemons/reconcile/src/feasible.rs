@@ -1,6 +1,6 @@
 //! Rejects desired states that no host can run, before anything is changed.
 
-use super::{DesiredState, Policy, WorkloadSpec};
+use super::{DesiredState, WorkloadSpec};
 use selvedge::wire::WireError;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,7 +9,7 @@ impl DesiredState {
     ///
     /// # Errors
     /// The first contradictory field, with its position.
-    pub(super) fn check(&self, policy: Policy) -> Result<(), WireError> {
+    pub(super) fn check(&self) -> Result<(), WireError> {
         let (mut names, mut held) = (BTreeSet::new(), BTreeMap::new());
         for (index, spec) in self.workloads.iter().enumerate() {
             let at =
@@ -18,7 +18,7 @@ impl DesiredState {
                 let error = format!("the workload `{}` stands here twice: give each its own name", spec.id);
                 return Err(at(("id", error)));
             }
-            spec.check(policy).map_err(at)?;
+            spec.check().map_err(at)?;
             for (field, what) in spec.held() {
                 if let Some(other) = held.insert(what.clone(), &spec.id) {
                     return Err(at((
@@ -33,9 +33,19 @@ impl DesiredState {
 }
 
 impl WorkloadSpec {
-    fn check(&self, policy: Policy) -> Result<(), (&'static str, String)> {
-        if policy == Policy::Steady && self.replicas < 0 {
+    fn check(&self) -> Result<(), (&'static str, String)> {
+        if self.replicas < 0 {
             return Err(("replicas", format!("{} replicas: to run none, say 0", self.replicas)));
+        }
+        let mut names = BTreeSet::new();
+        let mut variables =
+            self.env.iter().map(|variable| variable.split_once('=').map_or(&**variable, |(name, _)| name));
+        if let Some(name) = variables.find(|name| !names.insert(*name)) {
+            return Err(("env", format!("the variable `{name}` stands here twice: keep one")));
+        }
+        // The engine would read the rest as options of the mount, and put the volume at another path.
+        if let Some(volume) = self.volumes.iter().find(|volume| volume.target.contains(':')) {
+            return Err(("volumes", format!("the target {:?} contains a colon: write only the path", volume.target)));
         }
         let single = [("publishPort", self.publish_port.is_some()), ("containerName", self.container_name.is_some())];
         match single.iter().find(|(_, given)| *given && self.replicas > 1) {

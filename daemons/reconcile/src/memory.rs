@@ -77,9 +77,15 @@ impl Memory {
         self.note(container, last, |note| note.treat(container))
     }
 
-    /// Returns true if the container has to be restarted now, for an agent that never removes stuck containers.
+    /// Returns true if the container has to be started again now, for an agent that never removes stuck containers. One
+    /// that an interrupted round created and did not start (RD-1) has never failed, so it needs no pause.
     pub(super) fn restarts_now(&mut self, container: &Container, last: &Self) -> bool {
-        self.note(container, last, |note| note.restarts_now(container))
+        container.state == ContainerState::Pending || self.note(container, last, |note| note.restarts_now(container))
+    }
+
+    /// Returns true if the container was in a state that it cannot leave by itself.
+    pub(super) fn is_stuck(&self, container: &ContainerId) -> bool {
+        self.notes.get(container).is_some_and(|note| note.stuck)
     }
 
     fn note<T>(&mut self, container: &Container, last: &Self, change: impl FnOnce(&mut Note) -> T) -> T {

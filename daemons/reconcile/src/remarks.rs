@@ -1,6 +1,8 @@
 //! Messages for operators about containers that differ from the desired state.
 
+use super::grouping::Grouping;
 use super::{Container, ContainerId, ContainerState, DesiredState, Memory, Policy, WorkloadId, WorkloadSpec};
+use std::collections::BTreeSet;
 use std::fmt;
 
 /// A problem that keeps a workload from its desired state. Each round reports it until it is solved.
@@ -56,15 +58,30 @@ impl Policy {
         remarks
     }
 
+    /// Counts the containers that are missing, surplus or not as desired. The desired state is reached if there is none.
+    #[must_use]
+    pub fn differences(self, desired: &DesiredState, listed: &[Container]) -> usize {
+        let grouping = Grouping::new(desired, listed);
+        let of_workload = |spec: &WorkloadSpec| {
+            let containers = grouping.of(&spec.id);
+            let version = self.version(desired, spec);
+            let in_slots = containers.iter().filter(|it| !it.legacy && (0..spec.replicas).contains(&it.replica));
+            let filled: BTreeSet<_> = in_slots.clone().map(|it| it.replica).collect();
+            let right =
+                in_slots.filter(|it| it.serves() && !it.is_stale(&spec.image, &version) && drift(spec, it).is_none());
+            let right: BTreeSet<_> = right.map(|it| it.replica).collect();
+            (spec.slots() - filled.len()) + (containers.len() - right.len())
+        };
+        desired.distinct().map(of_workload).sum::<usize>() + grouping.extra.len()
+    }
+
     fn remark(self, spec: &WorkloadSpec, container: &Container, is_old: bool, memory: &Memory) -> Option<String> {
         let trouble = container.trouble.as_ref().map_or(String::new(), |trouble| format!(": {trouble}"));
         if container.paused {
             return Some("is paused, and left alone until somebody resumes it".to_owned());
         }
         match container.state {
-            ContainerState::Pending if self == Self::Published && !is_old => {
-                Some("was created and never started; the policy `published` leaves it so: remove it by hand".to_owned())
-            }
+            ContainerState::Pending => Some(format!("was created and has not started{trouble}")),
             ContainerState::Starting => Some(format!("does not serve yet{trouble}")),
             _ if container.failed() => {
                 let what = if container.state == ContainerState::Running { "is unhealthy" } else { "has ended" };
@@ -78,13 +95,19 @@ impl Policy {
                 Some(format!("{what}{trouble}{next}"))
             }
             ContainerState::Running if is_old && container.serves() && self == Self::Steady => {
-                Some("is of an earlier version, and serves until it can be replaced".to_owned())
+                Some("is of an earlier version, and is to be replaced".to_owned())
             }
-            ContainerState::Running if spec.publish_port != container.published_port && !is_old => {
-                let port = spec.publish_port?;
-                Some(format!("serves, but the port {port} of the host does not lead to it: its network publishes none"))
-            }
+            ContainerState::Running if !is_old => drift(spec, container),
             _ => None,
         }
     }
+}
+
+/// Describes a difference of a running container with the desired version. No plan removes it.
+fn drift(spec: &WorkloadSpec, container: &Container) -> Option<String> {
+    if let Some(drift) = &container.drift {
+        return Some(format!("{drift}: change the workload's `revision` to replace it"));
+    }
+    let port = spec.publish_port.filter(|port| container.published_port != Some(*port))?;
+    Some(format!("serves, but the port {port} of the host does not lead to it: its network publishes none"))
 }

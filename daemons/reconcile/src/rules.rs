@@ -174,7 +174,7 @@ fn keeps_serving(spec: &WorkloadSpec, containers: &[&Container], plan: &Plan) ->
     let is_left = |id: &ContainerId| plan.steps.iter().all(|step| step.container.as_ref() != Some(id));
     let serving = containers.iter().filter(|container| container.serves());
     let left = serving.clone().filter(|container| is_left(&container.id));
-    let (before, after, may_go_down) = if spec.is_exclusive() {
+    let (before, after, may_go_down) = if spec.is_exclusive_with(containers) {
         // Of containers that exclude each other, one is healthy for each slot. One of them may go down only if all
         // slots are healthy.
         let slots = |replicas: BTreeSet<i32>| replicas.len().min(spec.slots());
@@ -191,8 +191,9 @@ fn keeps_serving(spec: &WorkloadSpec, containers: &[&Container], plan: &Plan) ->
 }
 
 fn alone_where_exclusive(spec: &WorkloadSpec, containers: &[&Container], plan: &Plan) -> Result<(), Broken> {
+    let is_exclusive = spec.is_exclusive_with(containers);
     let wrong = plan.steps.iter().filter(|step| step.workload == spec.id && !step.action.ends()).find(|step| {
-        let excludes = |other: &&&Container| spec.is_single() || (spec.is_exclusive() && other.replica == step.replica);
+        let excludes = |other: &&&Container| spec.is_single() || (is_exclusive && other.replica == step.replica);
         containers.iter().filter(excludes).any(|other| step.container.as_ref() != Some(&other.id))
     });
     wrong.map_or(Ok(()), |step| Err(Rule::OneOnVolume.broken(step)))

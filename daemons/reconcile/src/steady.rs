@@ -23,6 +23,8 @@ pub(super) fn steady(desired: &DesiredState, actual: &[Container], last: &Memory
 /// A workload and its containers.
 struct Workload<'a> {
     spec: &'a WorkloadSpec,
+    /// True if two containers of one slot cannot run at once.
+    is_exclusive: bool,
     slots: Vec<Slot<'a>>,
     /// The containers beyond the slots.
     surplus: Vec<&'a Container>,
@@ -56,6 +58,7 @@ impl<'a> Workload<'a> {
     fn new(spec: &'a WorkloadSpec, containers: &[&'a Container]) -> Self {
         // A change of another workload on the host does not affect this one (RD-4).
         let version = spec.version();
+        let is_exclusive = spec.is_exclusive_with(containers);
         let mut slots = vec![Slot::default(); spec.slots()];
         let mut surplus = Vec::new();
         for container in containers {
@@ -66,7 +69,7 @@ impl<'a> Workload<'a> {
                 || container.is_stale(&spec.image, &version)
                 || (spec.is_single() && container.replica != 0);
             match index.and_then(|index| slots.get_mut(index)) {
-                Some(slot) if container.paused => slot.is_held |= !is_old || spec.is_exclusive(),
+                Some(slot) if container.paused => slot.is_held |= !is_old || is_exclusive,
                 None if container.paused => {}
                 None => surplus.push(*container),
                 Some(slot) if is_old => slot.old.push(container),
@@ -74,7 +77,7 @@ impl<'a> Workload<'a> {
             }
         }
         let serving = containers.iter().filter(|container| container.serves()).count();
-        Self { spec, spare: serving.saturating_sub(slots.len()), slots, surplus }
+        Self { spec, is_exclusive, spare: serving.saturating_sub(slots.len()), slots, surplus }
     }
 
     fn plan(mut self, last: &Memory, next: &mut Memory, plan: &mut PlanBuilder) {
@@ -85,7 +88,7 @@ impl<'a> Workload<'a> {
             if slot.is_held {
                 continue;
             }
-            if self.spec.is_exclusive() && !slot.is_clear() {
+            if self.is_exclusive && !slot.is_clear() {
                 is_turn &= !self.clear(&slot, is_turn && down == 0, plan);
                 continue;
             }

@@ -25,6 +25,7 @@ impl WorkloadSpec {
             volumes,
             container_name,
             stop_timeout,
+            start_period,
             revision,
         } = self;
         let mut hasher = StableSipHasher128::new();
@@ -36,9 +37,20 @@ impl WorkloadSpec {
         if container_name.is_some() || stop_timeout.is_some() || revision.is_some() {
             (container_name, stop_timeout, revision).hash(&mut hasher);
         }
+        if let Some(seconds) = start_period {
+            seconds.hash(&mut hasher);
+        }
         let Hex(text) = hasher.finish();
         Version::new(text)
     }
+}
+
+/// A hash in hexadecimal digits that is the same on every machine and in every run.
+#[cfg(feature = "docker")]
+pub(crate) fn stable_hash(value: &impl Hash) -> String {
+    let mut hasher = StableSipHasher128::new();
+    value.hash(&mut hasher);
+    hasher.finish::<Hex>().0
 }
 
 struct Hex(String);

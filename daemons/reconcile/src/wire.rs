@@ -29,14 +29,14 @@ impl DesiredState {
 
     /// Reads a desired state from JSON, which may contain comments and commas after the last item.
     ///
-    /// Negative replicas are an error under `Steady`, and count as 0 under `Published` (RC-05).
+    /// Both policies accept the same files. Negative replicas are an error, although a plan counts them as 0 (RC-05).
     ///
     /// # Errors
     /// If the text is invalid JSON, such as an incomplete file, is no desired state, or is one that no host can run.
     /// The error contains the path to the wrong value.
-    pub fn from_json(text: &str, policy: Policy) -> Result<Self, WireError> {
+    pub fn from_json(text: &str, _: Policy) -> Result<Self, WireError> {
         let state: Self = wire::from_str(&relaxed(text))?;
-        state.check(policy)?;
+        state.check()?;
         Ok(state)
     }
 }
@@ -69,6 +69,7 @@ impl Decode for WorkloadSpec {
             "volumes",
             "containerName",
             "stopTimeout",
+            "startPeriod",
             "revision",
         ];
         let mut fields = Fields::read(doc, known)?;
@@ -88,12 +89,16 @@ impl Decode for WorkloadSpec {
             volumes: fields.optional("volumes")?.unwrap_or_default(),
             container_name: fields.optional::<NamePart>("containerName")?.map(Into::into),
             stop_timeout: fields.optional::<Relaxed<u32>>("stopTimeout")?.map(|seconds| seconds.0),
+            start_period: fields.optional::<Relaxed<u32>>("startPeriod")?.map(|seconds| seconds.0),
             revision: fields.optional::<Label>("revision")?.map(Into::into),
         };
         let needs_port =
             [("publishPort", spec.publish_port.is_some()), ("healthCheckPath", spec.health_check_path.is_some())];
         if let Some((field, _)) = needs_port.iter().find(|(_, given)| *given && spec.port.is_none()) {
             return Err(WireError::new("needs a `port` beside it").under(field));
+        }
+        if spec.start_period.is_some() && spec.health_check_path.is_none() {
+            return Err(WireError::new("needs a `healthCheckPath`").under("startPeriod"));
         }
         if spec.replicas > MOST_REPLICAS {
             return Err(WireError::new(format!("more than {MOST_REPLICAS} replicas")).under("replicas"));

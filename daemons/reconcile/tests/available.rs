@@ -130,7 +130,7 @@ fn an_update_that_does_not_start_is_reported_each_round() {
         told,
         [
             "a/0 (0) does not serve yet; the update waits for it, and the old container serves on",
-            "a/0 (old-0) is of an earlier version, and serves until it can be replaced",
+            "a/0 (old-0) is of an earlier version, and is to be replaced",
         ]
     );
 }

@@ -157,19 +157,17 @@ fn rc_15_an_empty_slot_is_started() {
     assert_eq!(lines(&diff(&desired(&[("a", 2)]), &[healthy("1", "a", 1)])), ["start a/0"]);
 }
 
-/// RC-16 and RC-17 define the action for each state, healthy or not.
+/// RC-16 and RC-17 define the action for each state, healthy or not. A pending container is started too, because an
+/// interrupted round would otherwise end in another state (RD-1).
 #[test]
 fn rc_16_and_17_failed_containers_are_restarted_and_starting_ones_are_awaited() {
     for state in ContainerState::ALL {
         for healthy in [false, true] {
             let kept = Container { healthy, ..container("1", "a", 0, state) };
             let restarted = match state {
-                ContainerState::Crashed | ContainerState::Stopped => true,
+                ContainerState::Crashed | ContainerState::Stopped | ContainerState::Pending => true,
                 ContainerState::Running => !healthy,
-                ContainerState::Starting
-                | ContainerState::Pending
-                | ContainerState::Building
-                | ContainerState::Unknown => false,
+                ContainerState::Starting | ContainerState::Building | ContainerState::Unknown => false,
             };
             let expected: &[&str] = if restarted { &["restart a/0 (1)"] } else { &[] };
             assert_eq!(lines(&diff(&desired(&[("a", 1)]), &[kept])), expected, "{state:?}, healthy: {healthy}");

@@ -56,7 +56,7 @@ fn rc_30_any_subset_of_steps_may_fail() {
             }
         }
     }
-    assert_eq!(runs, 13_734);
+    assert_eq!(runs, 14_634);
 }
 
 fn product() -> impl Iterator<Item = (Option<Container>, Option<Container>, Option<Container>)> {

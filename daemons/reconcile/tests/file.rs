@@ -118,9 +118,9 @@ fn each_error_has_a_position() {
     assert_eq!(read(&without_port.to_string(), Policy::Published), Err(told.to_owned()));
 }
 
-/// No policy could run two workloads with the same name. `Published` reads a negative number of replicas as 0.
+/// No policy could run two workloads with the same name.
 #[test]
-fn duplicates_are_rejected_and_negative_replicas_only_by_steady() {
+fn duplicates_negative_replicas_and_options_in_a_path_are_rejected() {
     let change = |place: &str, value: Value| {
         let mut document = full();
         *document.pointer_mut(place).expect("it is there") = value;
@@ -134,7 +134,21 @@ fn duplicates_are_rejected_and_negative_replicas_only_by_steady() {
     let negative = change("/workloads/0/replicas", json!(-2));
     let told = "at `workloads[0].replicas`: -2 replicas: to run none, say 0";
     assert_eq!(read(&negative, Policy::Steady), Err(told.to_owned()));
-    assert!(read(&negative, Policy::Published).is_ok());
+    assert_eq!(read(&negative, Policy::Published), Err(told.to_owned()));
+    for (field, expected) in [
+        (r#""env":{"A":"1","B":"2","A":"3"}"#, "at `workloads[0].env`: the variable `A` stands here twice"),
+        (r#""env":["B=1","B"]"#, "at `workloads[0].env`: the variable `B` stands here twice"),
+        (
+            r#""volumes":[{"name":"v","target":"/v:ro"}]"#,
+            "at `workloads[0].volumes`: the target \"/v:ro\" contains a colon",
+        ),
+        (r#""startPeriod":5"#, "at `workloads[0].startPeriod`: needs a `healthCheckPath`"),
+    ] {
+        let file =
+            format!(r#"{{"host":"h","version":"1","workloads":[{{"id":"a","image":"a","replicas":1,{field}}}]}}"#);
+        let message = read(&file, Policy::Published).unwrap_err();
+        assert!(message.starts_with(expected), "{message}");
+    }
 }
 
 /// The file as people write it and editors save it: with comments, a final comma and a byte order mark.

@@ -10,6 +10,7 @@ mod failures;
 mod file;
 mod in_memory;
 mod judged;
+mod promises;
 mod redaction;
 mod rules;
 mod steady;

@@ -197,6 +197,8 @@ fn listed_container(row: &ContainersRow) -> Container {
         // In this loop, only paused containers are in state `Unknown`.
         paused: row.state == container::ContainerState::Unknown,
         trouble: None,
+        has_image_volumes: false,
+        drift: None,
     }
 }
 

@@ -1,6 +1,6 @@
 //! The bounds within which the agent's loop is explored.
 
-use super::super::{Bound, Loop, Parts};
+use super::super::{Bound, Loop, Parts, Permits};
 use super::agent::{Agent, Ids, Planner};
 use super::{Policy, claims, hosts, together};
 use selvedge_model::container::{
@@ -41,7 +41,8 @@ pub fn reconcile_loop(planner: Planner, policy: Policy, bound: &str) -> Loop<Age
         wanted,
         parts,
         rounds: rounds[usize::from(policy == Policy::Steady)],
-        permits: policy.permits(),
+        // Nobody pauses a container during an outage, and both policies need their exceptions only for that.
+        permits: if bound.name == "outage" { Permits::NONE } else { policy.permits() },
         claims: claims::claims(policy, bound.name),
         bound,
     }

@@ -12,16 +12,15 @@ pub(super) fn is_well_formed(desired: &DesiredState) -> bool {
     specs.iter().enumerate().all(|(place, spec)| !specs[..place].iter().any(|earlier| earlier.id == spec.id))
 }
 
-/// Returns whether a container that `Published` never touches keeps a slot: it is pending or unknown, has the desired
+/// Returns whether a container that `Published` never touches keeps a slot: it is paused, has the desired
 /// image and version, and is listed first for its slot.
 pub(super) fn keeps_the_stuck(desired: &DesiredState, listed: &Containers) -> bool {
     let all = containers(listed);
     desired.distinct().any(|spec| {
         let kept = |slot| all.iter().find(|it| is_in(it, spec, slot));
-        (0..spec.replicas).filter_map(kept).any(|kept| {
-            matches!(kept.state, ContainerState::Pending | ContainerState::Unknown)
-                && !kept.is_stale(&spec.image, &spec.version())
-        })
+        (0..spec.replicas)
+            .filter_map(kept)
+            .any(|kept| kept.state == ContainerState::Unknown && !kept.is_stale(&spec.image, &spec.version()))
     })
 }
 

@@ -55,21 +55,15 @@ impl Policy {
 
     /// The hazards that the policy permits, and the worlds to which the rules about its goal apply.
     ///
-    /// `Published` never touches a container that was created and not started, or one that is paused. A slot with such
-    /// a container never reaches the goal, so the rules exclude these worlds; a crash between creating and starting
-    /// leads to one as well. For `Steady`, the rule about interrupted rounds excludes worlds with a paused container,
+    /// `Published` never touches a paused container. A slot with such a container never reaches the goal, so the rules
+    /// exclude these worlds. For `Steady`, the rule about interrupted rounds excludes worlds with a paused container,
     /// because the plan there depends on which containers are healthy at that moment.
     fn permits(self) -> Permits<Agent> {
         match self {
             Self::Steady => Permits { same_end_from: |_, listed| !conditions::has_paused(listed), ..Permits::NONE },
             Self::Published => Permits {
                 wedged: Some(
-                    "A container that was created and never started, or that somebody has paused, keeps its slot, and the agent \
-                     never touches it again.",
-                ),
-                another_end: Some(
-                    "Repeating an interrupted round leads to another final state: after a crash between creating and starting a \
-                     container, or where a slot had two containers before.",
+                    "A container that somebody has paused keeps its slot, and the agent never touches it again.",
                 ),
                 reaches_from: |wanted, listed| !conditions::keeps_the_stuck(wanted, listed),
                 same_end_from: |wanted, listed| !conditions::keeps_the_stuck(wanted, listed),

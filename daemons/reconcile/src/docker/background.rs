@@ -21,6 +21,8 @@ pub(super) struct Background {
 struct Begun {
     since: Instant,
     outcome: Shared<BoxFuture<'static, Outcome>>,
+    /// True if it had already ended when the current round began.
+    is_known: bool,
 }
 
 impl Background {
@@ -34,16 +36,34 @@ impl Background {
             None => begun.outcome.await,
             Some(patience) => match tokio::time::timeout(patience, begun.outcome).await {
                 Ok(outcome) => outcome,
-                Err(_) => return Err(DockerError::in_progress(what, begun.since.elapsed())),
+                Err(_) => {
+                    let seconds = begun.since.elapsed().as_secs();
+                    return Err(DockerError::in_progress(format!("{what}, for {seconds} s so far")));
+                }
             },
         };
         self.locked().remove(what);
         outcome
     }
 
-    /// Returns true if an operation has ended without a caller that waited for its end.
-    pub(super) fn has_ended(&self) -> bool {
-        self.locked().values().any(|begun| begun.outcome.peek().is_some())
+    /// Returns true if an operation has begun and not ended.
+    pub(super) fn is_running(&self, what: &str) -> bool {
+        self.locked().get(what).is_some_and(|begun| begun.outcome.peek().is_none())
+    }
+
+    /// Returns true if an operation has ended since the last round began, without a caller that waited for its end.
+    pub(super) fn has_news(&self) -> bool {
+        self.locked().values().any(|begun| !begun.is_known && begun.outcome.peek().is_some())
+    }
+
+    /// Forgets the operations that have ended, because their container may change again. An error stays for one round,
+    /// which reports it.
+    pub(super) fn begin_round(&self) {
+        self.locked().retain(|_, begun| match begun.outcome.peek() {
+            None => true,
+            Some(Ok(())) => false,
+            Some(Err(_)) => !std::mem::replace(&mut begun.is_known, true),
+        });
     }
 
     fn locked(&self) -> std::sync::MutexGuard<'_, BTreeMap<String, Begun>> {
@@ -56,6 +76,6 @@ impl Begun {
         let outcome = work.boxed().shared();
         // The operation continues even if nobody waits for it.
         tokio::spawn(outcome.clone());
-        Self { since: Instant::now(), outcome }
+        Self { since: Instant::now(), outcome, is_known: false }
     }
 }

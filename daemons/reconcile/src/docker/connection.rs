@@ -1,11 +1,13 @@
 //! The connection to the Docker Engine API.
 
 use super::DockerError;
+use axum::http::HeaderValue;
 use bollard::errors::Error as BollardError;
 use bollard::{API_DEFAULT_VERSION, Docker};
 use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+use std::time::Duration;
 use tokio::runtime::{Builder, Runtime};
 
 /// The time limit for an answer in seconds.
@@ -44,11 +46,32 @@ impl Connection {
                 .await
         });
         let docker = opened.map_err(|cause| DockerError::new(&self.socket, &cause))?;
+        let docker = docker.with_request_modifier(|mut request| {
+            if let Some(login) = request.headers_mut().get_mut("x-registry-auth") {
+                use_url_alphabet(login);
+            }
+            request
+        });
         Ok(self.client.insert(Client { socket: Arc::clone(&self.socket), docker }).clone())
     }
 }
 
+/// Converts a login from the standard alphabet of base64, which `bollard` 0.21 writes, to the alphabet for URLs. The
+/// engine reads only that one, and silently fetches the image without a login otherwise.
+fn use_url_alphabet(login: &mut HeaderValue) {
+    let converted = login.to_str().map(|text| text.replace('+', "-").replace('/', "_"));
+    if let Some(converted) = converted.ok().and_then(|text| HeaderValue::try_from(text).ok()) {
+        *login = converted;
+    }
+}
+
 impl Client {
+    /// The same connection for a call that the engine answers only after a container has had these seconds to stop.
+    pub(super) fn waiting(&self, seconds: Option<u32>) -> Self {
+        let timeout = Duration::from_secs(TIMEOUT + u64::from(seconds.unwrap_or(0)));
+        Self { docker: self.docker.clone().with_timeout(timeout), ..self.clone() }
+    }
+
     /// Converts an answer of the engine.
     pub(super) fn convert<T>(&self, answer: Result<T, BollardError>) -> Result<T, DockerError> {
         answer.map_err(|cause| DockerError::new(&self.socket, &cause))

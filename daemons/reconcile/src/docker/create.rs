@@ -1,8 +1,11 @@
 //! Builds the engine's request for a new container.
 
-use super::{DockerEngine, Labels};
+use super::settings::with_value;
+use super::{DockerEngine, Driver, Labels, Mounts};
 use crate::{HostId, Limits, Order, Volume, WorkloadSpec};
-use bollard::models::{ContainerCreateBody, EndpointSettings, HealthConfig, HostConfig, NetworkingConfig, PortBinding};
+use bollard::models::{
+    ContainerCreateBody, EndpointSettings, HealthConfig, HostConfig, Mount, MountType, NetworkingConfig, PortBinding,
+};
 use std::collections::BTreeMap;
 
 /// Nanoseconds in a second.
@@ -17,18 +20,18 @@ const SHARES: i64 = 1024;
 /// Bytes in a mebibyte.
 const MEBIBYTE: i64 = 1024 * 1024;
 
-/// The body of the request.
-pub(super) fn body(
-    order: &Order<'_>,
-    labels: &Labels,
-    network: Option<&str>,
-    host: Option<&HostId>,
-) -> ContainerCreateBody {
+/// The seconds in which failed health checks of a starting container do not count, unless its workload says otherwise.
+const START_PERIOD: u32 = 120;
+
+/// The body of the request. `mounts` are the volumes that only the image declares.
+pub(super) fn body(order: &Order<'_>, mounts: &Mounts, driver: &Driver, host: Option<&HostId>) -> ContainerCreateBody {
     let spec = order.spec;
+    let labels = &driver.labels;
+    let network = driver.network.as_deref();
     ContainerCreateBody {
         image: Some(spec.image.to_string()),
         labels: Some(labels.of(order, host)),
-        env: Some(spec.env.iter().filter_map(|variable| given(variable)).collect()),
+        env: Some(spec.env.iter().filter_map(|variable| with_value(variable)).collect()),
         stop_timeout: spec.stop_timeout.map(i64::from),
         networking_config: aliases(spec, network),
         exposed_ports: spec.port.map(|port| vec![tcp(port)]),
@@ -37,18 +40,15 @@ pub(super) fn body(
             network_mode: network.map(str::to_owned),
             port_bindings: port_bindings(spec),
             binds: Some(binds(order, labels)),
+            mounts: Some(mounts.iter().map(mount).collect()),
             ..limited(&spec.limits)
         }),
         ..ContainerCreateBody::default()
     }
 }
 
-/// Returns `NAME=value` unchanged, and adds the value from the agent's environment to `NAME`, if it has one.
-fn given(variable: &str) -> Option<String> {
-    if variable.contains('=') {
-        return Some(variable.to_owned());
-    }
-    std::env::var(variable).ok().map(|value| format!("{variable}={value}"))
+fn mount((path, volume): (&String, &String)) -> Mount {
+    Mount { typ: Some(MountType::VOLUME), source: Some(volume.clone()), target: Some(path.clone()), ..Mount::default() }
 }
 
 /// The host names of the container in its network. The engine's default networks do not support them.
@@ -66,13 +66,15 @@ fn tcp(port: u16) -> String {
 /// The health check runs inside the container, which therefore needs `wget`.
 fn health_check(spec: &WorkloadSpec) -> Option<HealthConfig> {
     let (port, path) = (spec.port?, spec.health_check_path.as_ref()?);
-    let test = ["CMD", "wget", "-q", "-O", "/dev/null", &format!("http://127.0.0.1:{port}{path}")];
+    // `-Y off` ignores the container's `http_proxy`; the `wget` of BusyBox does not read `no_proxy`.
+    let test = ["CMD", "wget", "-q", "-Y", "off", "-O", "/dev/null", &format!("http://127.0.0.1:{port}{path}")];
     Some(HealthConfig {
         test: Some(test.map(str::to_owned).to_vec()),
         interval: Some(2 * SECOND),
         // The agent restarts unhealthy containers, so a busy host must not cause a failed check.
         timeout: Some(10 * SECOND),
         retries: Some(3),
+        start_period: Some(i64::from(spec.start_period.unwrap_or(START_PERIOD)) * SECOND),
         ..HealthConfig::default()
     })
 }

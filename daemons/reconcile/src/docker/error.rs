@@ -4,7 +4,6 @@ use bollard::errors::Error as BollardError;
 use std::error::Error;
 use std::fmt::{self, Write as _};
 use std::path::Path;
-use std::time::Duration;
 
 /// The reason why the engine did not carry out a call.
 #[derive(Clone, Debug)]
@@ -21,6 +20,8 @@ enum Kind {
     BeingRemoved,
     /// The operation is still running, and takes longer than a round waits.
     InProgress,
+    /// The engine did not answer, so the result of the call is unknown.
+    Unanswered,
     Other,
 }
 
@@ -36,7 +37,7 @@ impl DockerError {
                 Self { kind, message: format!("{} (status {status_code})", message.trim_end()) }
             }
             // The engine answered first, and reported an error later.
-            BollardError::DockerStreamError { error } => Self::other(error.trim_end()),
+            BollardError::DockerStreamError { error } => Self::refused(error.trim_end()),
             cause => {
                 // The outermost error only says that the engine did not answer.
                 let mut message = format!("{}: {cause}", socket.display());
@@ -45,17 +46,41 @@ impl DockerError {
                     let _ = write!(message, ": {inner}");
                     cause = inner.source();
                 }
-                Self { kind: Kind::Other, message }
+                Self::unanswered(message)
             }
         }
     }
 
-    pub(super) fn other(message: impl Into<String>) -> Self {
+    /// The error of a call that was refused.
+    pub fn refused(message: impl Into<String>) -> Self {
         Self { kind: Kind::Other, message: message.into() }
     }
 
-    pub(super) fn in_progress(what: &str, time: Duration) -> Self {
-        Self { kind: Kind::InProgress, message: format!("{what}, for {} s so far", time.as_secs()) }
+    /// The error of a call without an answer.
+    pub fn unanswered(message: impl Into<String>) -> Self {
+        Self { kind: Kind::Unanswered, message: message.into() }
+    }
+
+    /// The error of a call that continues in the background.
+    pub fn in_progress(message: impl Into<String>) -> Self {
+        Self { kind: Kind::InProgress, message: message.into() }
+    }
+
+    /// Adds a consequence to the error.
+    pub(super) fn and(self, consequence: &str) -> Self {
+        Self { message: format!("{}; {consequence}", self.message), ..self }
+    }
+
+    /// Adds the error of a call that was to limit the damage.
+    pub(super) fn followed_by(self, later: Option<Self>) -> Self {
+        match later {
+            Some(later) => self.and(&format!("then: {later}")),
+            None => self,
+        }
+    }
+
+    pub(super) fn is_unanswered(&self) -> bool {
+        self.kind == Kind::Unanswered
     }
 
     /// Adds the subject of the call to the error.

@@ -30,7 +30,7 @@ pub(super) async fn ensure(client: &Client, name: &str, logins: Option<PathBuf>)
         Some(file) => {
             let registry = registry(name).to_owned();
             let read = tokio::task::spawn_blocking(move || login(&file, &registry)).await;
-            read.unwrap_or_else(|error| Err(error.to_string())).map_err(DockerError::other).map_err(about)?
+            read.unwrap_or_else(|error| Err(error.to_string())).map_err(DockerError::refused).map_err(about)?
         }
     };
     let options = CreateImageOptionsBuilder::new().from_image(&with_tag(name)).build();
@@ -47,6 +47,7 @@ fn with_tag(name: &str) -> String {
 /// The registry of an image, by the name that `docker login` uses.
 fn registry(name: &str) -> &str {
     match name.split_once('/') {
+        Some(("docker.io" | "index.docker.io", _)) => DOCKER_HUB,
         Some((first, _)) if first.contains(['.', ':']) || first == "localhost" => first,
         _ => DOCKER_HUB,
     }
@@ -69,7 +70,9 @@ fn login(file: &Path, registry: &str) -> Result<Option<DockerCredentials>, Strin
     if let Some(helper) = helper.filter(|helper| !helper.is_empty()) {
         return ask_helper(helper, registry).map_err(|error| fail(&error));
     }
-    let entry = &config["auths"][registry];
+    // Like the Docker command, accepts an entry under a URL of the registry.
+    let by_url = || config["auths"].as_object()?.iter().find(|(key, _)| host_name(key) == host_name(registry));
+    let Some(entry) = config["auths"].get(registry).or_else(|| Some(by_url()?.1)) else { return Ok(None) };
     let login = |username: &str, password: &str| DockerCredentials {
         username: Some(username.to_owned()),
         password: Some(password.to_owned()),
@@ -83,6 +86,12 @@ fn login(file: &Path, registry: &str) -> Result<Option<DockerCredentials>, Strin
         Some((username, password)) => Ok(Some(login(username, password))),
         None => Err(fail(&format!("the login to `{registry}` is none: run `docker login {registry}` again"))),
     }
+}
+
+/// Removes the scheme and the path from the name of a registry.
+fn host_name(registry: &str) -> &str {
+    let rest = registry.split_once("://").map_or(registry, |(_, rest)| rest);
+    rest.split_once('/').map_or(rest, |(host, _)| host)
 }
 
 /// Asks a credential helper of the Docker command.

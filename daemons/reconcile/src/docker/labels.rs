@@ -1,5 +1,7 @@
 //! The labels and the names of containers.
 
+use super::api::Inspected;
+use crate::version::stable_hash;
 use crate::{Container, ContainerId, ContainerState, HostId, ImageRef, Order, Others, Version};
 // The engine's client uses this type for labels. In JSON they are an object, whose order does not matter.
 #[expect(clippy::disallowed_types)]
@@ -33,17 +35,23 @@ impl Labels {
         format!("{}=true", self.key("managed"))
     }
 
-    /// The filters for a slot.
-    pub(super) fn of_slot(&self, order: &Order<'_>) -> Vec<String> {
-        vec![
-            format!("{}={}", self.key("workload"), order.spec.id),
-            format!("{}={}", self.key("replica"), order.replica),
-        ]
+    /// Returns true if an agent with this prefix created the container. Labels alone do not show that: an image made
+    /// from a container keeps them, and passes them on to its containers. It passes on neither name nor image.
+    pub(super) fn owns(&self, found: &Inspected) -> bool {
+        if let Some(name) = &found.labelled_name {
+            return name == found.live_name();
+        }
+        let Container { workload, replica, image, version, .. } = &found.container;
+        let plain = format!("{}-{workload}-{replica}", self.prefix);
+        let versioned = version.as_ref().map(|version| format!("{plain}-{:.12}", version.as_str()));
+        [Some(plain), versioned].iter().flatten().any(|name| name == found.live_name())
+            || image.as_ref().is_none_or(|image| image.as_str() == found.image)
     }
 
     /// The name of a container. A successor that runs together with the old container of its slot has its version in
     /// the name, because names are unique.
-    pub(super) fn name(&self, order: &Order<'_>) -> String {
+    #[must_use]
+    pub fn name(&self, order: &Order<'_>) -> String {
         if let Some(name) = &order.spec.container_name {
             return name.to_string();
         }
@@ -55,8 +63,20 @@ impl Labels {
     }
 
     /// The name of a slot's volume.
-    pub(super) fn volume(&self, order: &Order<'_>, name: &str) -> String {
+    #[must_use]
+    pub fn volume(&self, order: &Order<'_>, name: &str) -> String {
         format!("{}-{}-{}-{name}", self.prefix, order.spec.id, order.replica)
+    }
+
+    /// The name of a slot's volume for a path that only the image declares.
+    pub(super) fn image_volume(&self, order: &Order<'_>, path: &str) -> String {
+        let hash = stable_hash(&(&self.prefix, &order.spec.id, order.replica, path));
+        self.volume(order, &format!("{hash:.12}"))
+    }
+
+    /// Returns true if the agent chose the name of this volume.
+    pub(super) fn has_named(&self, volume: &str) -> bool {
+        volume.strip_prefix(&self.prefix).is_some_and(|rest| rest.starts_with('-'))
     }
 
     /// The labels of a new container.
@@ -65,6 +85,7 @@ impl Labels {
         let spec = order.spec;
         let mut labels = vec![
             ("managed", "true".to_owned()),
+            ("name", self.name(order)),
             ("workload", spec.id.to_string()),
             ("blobid", spec.blob.for_label().to_owned()),
             ("eggid", spec.egg.to_string()),
@@ -78,17 +99,17 @@ impl Labels {
         labels.into_iter().map(|(name, value)| (self.key(name), value)).collect()
     }
 
-    /// The host for which a container was created.
+    /// The value of a label.
     #[expect(clippy::disallowed_types)]
-    pub(super) fn host(&self, labels: &HashMap<String, String>) -> Option<HostId> {
-        labels.get(&self.key("host")).map(|host| HostId::new(host.as_str()))
+    pub(super) fn get<'a>(&self, labels: &'a HashMap<String, String>, name: &str) -> Option<&'a str> {
+        labels.get(&self.key(name)).map(String::as_str)
     }
 
     /// Reads the labels of a container. If the slot's label is missing or invalid, an older agent created the
     /// container.
     #[expect(clippy::disallowed_types)]
     pub(super) fn container(&self, id: String, labels: &HashMap<String, String>) -> Container {
-        let text = |name| labels.get(&self.key(name)).map_or("", String::as_str);
+        let text = |name| self.get(labels, name).unwrap_or_default();
         let filled = |name| Some(text(name)).filter(|text| !text.is_empty());
         let replica = text("replica").parse();
         Container {
@@ -106,6 +127,8 @@ impl Labels {
             legacy: replica.is_err(),
             paused: false,
             trouble: None,
+            has_image_volumes: false,
+            drift: None,
         }
     }
 }

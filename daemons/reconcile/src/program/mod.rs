@@ -11,9 +11,9 @@ mod signals;
 mod source;
 mod status;
 
-use crate::docker::{DockerEngine, Labels};
+use crate::docker::{DockerEngine, DockerError, Labels};
 use crate::trace::Traced;
-use crate::{Agent, DesiredState, Engine, Memory};
+use crate::{Action, Agent, DesiredState, Memory, Round};
 use clap::Parser;
 use lock::Lock;
 use options::Options;
@@ -31,6 +31,9 @@ use tracing::{error, info, warn};
 
 /// The interval at which the agent checks the file between two rounds.
 const WATCH: Duration = Duration::from_millis(500);
+
+/// The time between two rounds while `--once` waits for a container.
+const SOON: Duration = Duration::from_millis(700);
 
 /// The longest time that a round waits for an image or for a container to stop. The next round continues to wait.
 const PATIENCE: Duration = Duration::from_secs(3);
@@ -53,7 +56,7 @@ pub fn main() -> ExitCode {
     }
 }
 
-/// Returns true if the round completed everything.
+/// Returns true if the agent did what it was asked for.
 fn run(options: &Options) -> Result<bool, Box<dyn Error>> {
     let engine = DockerEngine::new(&options.socket, Labels::new(&options.prefix))?
         .in_network(options.network.clone())
@@ -62,14 +65,14 @@ fn run(options: &Options) -> Result<bool, Box<dyn Error>> {
     if options.dry_run {
         return show_plan(options, &source.read()?, engine);
     }
-    let mut reporter = Reporter::new(options, Status::new(options.poll));
+    let reporter = Reporter::new(options, Status::new(options.poll));
     let mut agent = Agent::new(options.policy);
     if options.once {
         let desired = source.read()?;
         let _lock = Lock::take(&options.socket, &options.prefix)?;
         let mut engine = traced(options, engine)?;
         return Ok(
-            is_meant_for(options, &desired, &mut engine) && round(&desired, &mut agent, &mut engine, &mut reporter)
+            is_meant_for(options, &desired, engine.engine()) && converge(&desired, &mut agent, &mut engine, &reporter)
         );
     }
     let _lock = Lock::take(&options.socket, &options.prefix)?;
@@ -82,11 +85,13 @@ fn run(options: &Options) -> Result<bool, Box<dyn Error>> {
     info!(desired = %options.desired.display(), policy = options.policy.name(), cost = options.policy.cost(), "started");
     let mut is_meant = false;
     loop {
+        let mut has_rolled = false;
         if let Some(desired) = source.latest().cloned() {
-            is_meant = is_meant || is_meant_for(options, &desired, &mut engine);
+            is_meant = is_meant || is_meant_for(options, &desired, engine.engine());
             if is_meant {
                 source.keep_to(&desired.host);
-                round(&desired, &mut agent, &mut engine, &mut reporter);
+                let round = round(&desired, &mut agent, &mut engine, &reporter);
+                has_rolled = round.done().any(|step| step.action == Action::Roll);
             } else {
                 reporter.status.fail("no round was possible: see the log".to_owned());
             }
@@ -97,7 +102,9 @@ fn run(options: &Options) -> Result<bool, Box<dyn Error>> {
         if let Some(error) = engine.failed() {
             warn!(%error, "the trace has a gap");
         }
-        if is_ended_before_next(options, &source, &signals, &mut engine) {
+        // A slot whose container was rolled may be empty until the next round.
+        let interval = if has_rolled { Duration::ZERO } else { options.interval() };
+        if is_ended_before_next(interval, &source, &signals, &mut engine) {
             info!("stopped");
             return Ok(true);
         }
@@ -117,9 +124,9 @@ fn traced(options: &Options, engine: DockerEngine) -> Result<TracedEngine, Strin
 }
 
 /// Returns true if the file is for this host. Without `--host`, the labels of the existing containers decide.
-fn is_meant_for(options: &Options, desired: &DesiredState, engine: &mut TracedEngine) -> bool {
+fn is_meant_for(options: &Options, desired: &DesiredState, engine: &mut DockerEngine) -> bool {
     if options.host.is_none() {
-        let hosts = match engine.engine().hosts() {
+        let hosts = match engine.hosts() {
             Ok(hosts) => hosts,
             Err(error) => {
                 error!("the containers cannot be listed: {error}");
@@ -135,22 +142,43 @@ fn is_meant_for(options: &Options, desired: &DesiredState, engine: &mut TracedEn
             return false;
         }
     }
-    engine.engine().works_for(&desired.host);
+    engine.works_for(&desired.host);
     true
 }
 
-/// Executes one round. Returns true if it completed everything.
-fn round(desired: &DesiredState, agent: &mut Agent, engine: &mut TracedEngine, reporter: &mut Reporter<'_>) -> bool {
+/// Executes rounds until they get no further. Returns true if the last one observed the desired state.
+fn converge(desired: &DesiredState, agent: &mut Agent, engine: &mut TracedEngine, reporter: &Reporter<'_>) -> bool {
+    loop {
+        let round = round(desired, agent, engine, reporter);
+        if agent.has_converged(desired, &round) {
+            return true;
+        }
+        if !agent.is_busy(desired, &round) {
+            return false;
+        }
+        if round.done().all(|step| !step.action.ends()) {
+            std::thread::sleep(SOON);
+        }
+    }
+}
+
+/// Executes one round, and reports it.
+fn round(
+    desired: &DesiredState,
+    agent: &mut Agent,
+    engine: &mut TracedEngine,
+    reporter: &Reporter<'_>,
+) -> Round<DockerError> {
     engine.wants(desired);
     let round = agent.converge_after(desired, engine, |plan| reporter.planned(plan));
-    let warnings = engine.engine().warnings();
-    reporter.ended(desired, agent, &round, &warnings)
+    reporter.ended(desired, agent, &round, &engine.engine().warnings());
+    round
 }
 
 /// Waits until the next round is due: the interval is over, the file has changed, a long operation has ended, or a
 /// signal asks for a round. Returns true if a signal asks the agent to stop.
-fn is_ended_before_next(options: &Options, source: &Source, signals: &Signals, engine: &mut TracedEngine) -> bool {
-    let due = Instant::now() + options.interval();
+fn is_ended_before_next(interval: Duration, source: &Source, signals: &Signals, engine: &mut TracedEngine) -> bool {
+    let due = Instant::now() + interval;
     loop {
         let left = due.saturating_duration_since(Instant::now());
         match signals.within(left.min(WATCH)) {
@@ -167,7 +195,10 @@ fn is_ended_before_next(options: &Options, source: &Source, signals: &Signals, e
 
 /// Prints the plan of a round without carrying it out.
 fn show_plan(options: &Options, desired: &DesiredState, mut engine: DockerEngine) -> Result<bool, Box<dyn Error>> {
-    let (plan, _) = options.policy.plan(desired, &engine.list()?, &Memory::default());
+    if !is_meant_for(options, desired, &mut engine) {
+        return Ok(false);
+    }
+    let (plan, _) = options.policy.plan(desired, &engine.preview(desired)?, &Memory::default());
     write!(io::stdout(), "{plan}")?;
     Ok(true)
 }

@@ -52,7 +52,7 @@ pub(crate) struct Options {
     /// Seconds between two rounds; up to 30 % are added at random
     #[arg(long, value_name = "SECONDS", default_value = "10", value_parser = seconds)]
     pub(crate) poll: Duration,
-    /// Execute one round and exit, with 1 if something failed
+    /// Converge once and exit: with 0 if every container is as desired, otherwise with 1
     #[arg(long)]
     pub(crate) once: bool,
     /// Print the plan of a round, one step a line, and exit

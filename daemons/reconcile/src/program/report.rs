@@ -2,7 +2,7 @@
 
 use crate::docker::DockerError;
 use crate::program::options::Options;
-use crate::program::status::{Ended, Status};
+use crate::program::status::Status;
 use crate::{Agent, DesiredState, Plan, Policy, Round, RoundError, WorkloadSpec};
 use std::collections::BTreeSet;
 use std::env;
@@ -27,53 +27,40 @@ impl<'a> Reporter<'a> {
         }
     }
 
-    /// Logs the result of a round. Returns true if the round completed everything.
+    /// Logs the result of a round.
     pub(crate) fn ended(
         &self,
         desired: &DesiredState,
         agent: &Agent,
         round: &Round<DockerError>,
         warnings: &BTreeSet<String>,
-    ) -> bool {
+    ) {
         let policy: Policy = self.options.policy;
-        warnings.iter().for_each(|warning| warn!("the engine warns: {warning}"));
+        warnings.iter().for_each(|warning| warn!("{warning}"));
         desired.distinct().for_each(|spec| self.without_effect(spec));
         let remarks = policy.remarks(desired, &round.listed, agent.memory());
         for remark in &remarks {
             if remark.is_problem { warn!("{remark}") } else { info!("{remark}") }
         }
-        let problems = remarks.iter().filter(|remark| remark.is_problem).count();
-        let (mut failures, mut failed) = (Vec::new(), BTreeSet::new());
+        let problems = policy.differences(desired, &round.listed);
+        let steps = round.plan.steps.len();
+        let applied = agent.applied().map(tracing::field::display);
         match &round.result {
-            Ok(()) => {}
-            Err(RoundError::List(_)) => {
-                let failure = round.result.as_ref().err().map(ToString::to_string).unwrap_or_default();
-                error!(error = failure, "not converged");
-                failures.push(failure);
-            }
-            Err(RoundError::Apply(steps)) => {
-                for failure in steps.as_slice() {
+            Ok(()) if agent.has_converged(desired, round) => info!(steps, applied, "converged"),
+            Ok(()) if steps == 0 => info!(steps, applied, problems, "not yet as desired"),
+            Ok(()) => info!(steps, applied, "this round did everything possible; the next one continues"),
+            Err(error @ RoundError::List(_)) => error!(%error, "not converged"),
+            Err(RoundError::Apply(failures)) => {
+                for failure in failures.as_slice() {
                     if failure.error.is_in_progress() {
                         info!("{failure}");
                     } else {
                         error!(error = %failure, "not converged");
                     }
-                    failed.extend(round.plan.steps.iter().position(|step| *step == failure.step));
                 }
             }
         }
-        let is_done = round.result.is_ok();
-        if is_done {
-            let applied = agent.applied().map(tracing::field::display);
-            let steps = round.plan.steps.len();
-            match policy.check_goal(desired, &round.listed) {
-                Ok(()) => info!(steps, applied, "converged"),
-                Err(broken) if steps == 0 => info!(steps, applied, "not yet as desired: {}", broken.at),
-                Err(_) => info!(steps, applied, "this round did everything possible; the next one continues"),
-            }
-        }
-        self.status.note(Ended { desired, listed: &round.listed, plan: &round.plan, failed, problems, failures });
-        is_done
+        self.status.note(desired, round, problems);
     }
 
     /// Warns about settings of a workload that have no effect on this host.

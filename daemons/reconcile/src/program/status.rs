@@ -1,12 +1,13 @@
 //! Serves the agent's health, and its metrics in the text format of Prometheus.
 
-use crate::{Container, DesiredState, Plan, WorkloadId};
+use crate::docker::DockerError;
+use crate::{DesiredState, Round, RoundError, WorkloadId};
 use axum::Router;
 use axum::extract::State;
 use axum::http::{StatusCode, header};
 use axum::response::IntoResponse;
 use axum::routing::get;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::net::{SocketAddr, TcpListener};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -32,17 +33,6 @@ struct AgentStatus {
     problems: usize,
 }
 
-/// The result of a round.
-pub(crate) struct Ended<'a> {
-    pub(crate) desired: &'a DesiredState,
-    pub(crate) listed: &'a [Container],
-    pub(crate) plan: &'a Plan,
-    /// The indices of the failed steps in the plan.
-    pub(crate) failed: BTreeSet<usize>,
-    pub(crate) problems: usize,
-    pub(crate) failures: Vec<String>,
-}
-
 impl Status {
     /// Creates the status of an agent that starts a round at least this often.
     pub(crate) fn new(poll: Duration) -> Self {
@@ -59,20 +49,29 @@ impl Status {
         })))
     }
 
-    /// Records the result of a round.
-    pub(crate) fn note(&self, ended: Ended<'_>) {
+    /// Records the result of a round, which found this many differences from the desired state.
+    pub(crate) fn note(&self, desired: &DesiredState, round: &Round<DockerError>, problems: usize) {
         let mut state = self.locked();
-        let is_failed = !ended.failed.is_empty() || !ended.failures.is_empty();
-        *state.rounds.entry(if is_failed { "failed" } else { "done" }).or_default() += 1;
-        for (place, step) in ended.plan.steps.iter().enumerate() {
-            let result = if ended.failed.contains(&place) { "failed" } else { "done" };
+        *state.rounds.entry(if round.result.is_ok() { "done" } else { "failed" }).or_default() += 1;
+        let (failures, unlisted) = match &round.result {
+            Ok(()) => (&[][..], None),
+            Err(RoundError::Apply(failures)) => (failures.as_slice(), None),
+            Err(error @ RoundError::List(_)) => (&[][..], Some(error.to_string())),
+        };
+        for step in &round.plan.steps {
+            let result = if failures.iter().any(|it| it.step == *step) {
+                "failed"
+            } else if failures.iter().any(|it| it.prevents(step)) {
+                "skipped"
+            } else {
+                "done"
+            };
             *state.steps.entry((step.action.name(), result)).or_default() += 1;
         }
-        let serving = |id: &WorkloadId| ended.listed.iter().filter(|it| it.workload == *id && it.serves()).count();
-        state.workloads =
-            ended.desired.distinct().map(|spec| (spec.id.clone(), spec.slots(), serving(&spec.id))).collect();
-        state.problems = ended.problems;
-        state.failures = ended.failures;
+        let serving = |id: &WorkloadId| round.listed.iter().filter(|it| it.workload == *id && it.serves()).count();
+        state.workloads = desired.distinct().map(|spec| (spec.id.clone(), spec.slots(), serving(&spec.id))).collect();
+        state.problems = problems;
+        state.failures = unlisted.into_iter().collect();
         state.last = Some((Instant::now(), SystemTime::now()));
     }
 
@@ -147,7 +146,7 @@ impl AgentStatus {
         let serving = self.workloads.iter().map(|(id, _, serving)| workload(id, *serving)).collect();
         metric("replicas_serving", "gauge", "Healthy containers of a workload in the last listing.", serving);
         let problems = vec![(String::new(), self.problems.to_string())];
-        metric("problems", "gauge", "Containers that differ from the desired state; the log names them.", problems);
+        metric("problems", "gauge", "Containers that are missing, surplus or not as desired.", problems);
         let seconds = |time: &SystemTime| time.duration_since(SystemTime::UNIX_EPOCH).map_or(0, |time| time.as_secs());
         let last = self.last.iter().map(|(_, time)| (String::new(), seconds(time).to_string())).collect();
         metric("last_round_timestamp_seconds", "gauge", "The end of the last round.", last);

@@ -114,9 +114,8 @@ impl<'a> Checker<'a> {
         self.checked.calls += 1;
         if failed && step.action == Action::Roll {
             // A container that could not be ended gets no successor.
-            let is_successor = |next: &Step| {
-                next.action == Action::Start && (&next.workload, next.replica) == (&step.workload, step.replica)
-            };
+            let is_successor =
+                |next: &Step| !next.action.ends() && (&next.workload, next.replica) == (&step.workload, step.replica);
             self.ahead.retain(|next| !is_successor(next));
         }
         let fits = match (call, step.action) {

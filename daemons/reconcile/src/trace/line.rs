@@ -117,6 +117,7 @@ fn container(container: &Container) -> Value {
         ("version", container.version.as_ref().map(|version| json!(version.as_str()))),
         ("publishedPort", container.published_port.map(|port| json!(port))),
         ("paused", container.paused.then_some(json!(true))),
+        ("imageVolumes", container.has_image_volumes.then_some(json!(true))),
         ("trouble", container.trouble.as_ref().map(|trouble| json!(**trouble))),
     ];
     for (name, value) in optional {
@@ -217,6 +218,7 @@ impl Decode for Container {
             "publishedPort",
             "legacy",
             "paused",
+            "imageVolumes",
             "trouble",
         ];
         let mut fields = Fields::read(doc, known)?;
@@ -234,6 +236,8 @@ impl Decode for Container {
             published_port: fields.optional::<Whole<u16>>("publishedPort")?.map(|port| port.0),
             legacy: fields.required("legacy")?,
             paused: fields.optional("paused")?.unwrap_or_default(),
+            has_image_volumes: fields.optional("imageVolumes")?.unwrap_or_default(),
+            drift: None,
             trouble: fields.optional::<String>("trouble")?.map(Into::into),
         })
     }

@@ -59,6 +59,18 @@ impl<E: Engine, W: Write> Traced<E, W> {
         }
     }
 
+    fn listed(&mut self, answer: Result<Vec<Container>, E::Error>) -> Result<Vec<Container>, E::Error> {
+        let line = match &answer {
+            Ok(containers) => {
+                let desired = self.desired.as_ref().map_or_else(|| Version::new(""), |desired| desired.version.clone());
+                Line::Listed { desired, containers: containers.clone() }
+            }
+            Err(error) => Line::Unlisted { error: error.to_string() },
+        };
+        self.write(&line);
+        answer
+    }
+
     fn called<T>(&mut self, call: LoggedCall, answer: Result<T, E::Error>) -> Result<T, E::Error> {
         self.write(&Line::Called(call, answer.as_ref().err().map(ToString::to_string)));
         answer
@@ -70,15 +82,12 @@ impl<E: Engine<Error: Display>, W: Write> Engine for Traced<E, W> {
 
     fn list(&mut self) -> Result<Vec<Container>, E::Error> {
         let answer = self.engine.list();
-        let line = match &answer {
-            Ok(containers) => {
-                let desired = self.desired.as_ref().map_or_else(|| Version::new(""), |desired| desired.version.clone());
-                Line::Listed { desired, containers: containers.clone() }
-            }
-            Err(error) => Line::Unlisted { error: error.to_string() },
-        };
-        self.write(&line);
-        answer
+        self.listed(answer)
+    }
+
+    fn begin_round(&mut self, desired: &DesiredState) -> Result<Vec<Container>, E::Error> {
+        let answer = self.engine.begin_round(desired);
+        self.listed(answer)
     }
 
     /// Recorded only if it fails. Otherwise the start continues with a call that is recorded.

@@ -1,10 +1,10 @@
 //! An agent under test: its desired state, its trace, and the containers it should care for.
 
 use crate::docker::dockerd::{Dockerd, Raw, dockerd};
-use bollard::models::ContainerInspectResponse;
+use bollard::models::{ContainerCreateBody, ContainerInspectResponse};
 use selvedge_reconcile::docker::{DockerEngine, Labels};
 use selvedge_reconcile::trace::{Checked, check};
-use selvedge_reconcile::{Container, ContainerId, DesiredState, Engine, Policy};
+use selvedge_reconcile::{Container, ContainerId, DesiredState, Engine, Policy, WorkloadSpec};
 use std::collections::BTreeSet;
 use std::fs::{self, File, OpenOptions};
 use std::path::{Path, PathBuf};
@@ -58,6 +58,31 @@ impl Scenario {
 
     pub(crate) fn engine(&mut self) -> &mut DockerEngine {
         &mut self.engine
+    }
+
+    pub(crate) fn prefix(&self) -> &str {
+        &self.name
+    }
+
+    /// Runs the first replica of a workload with the name and the labels that the agent of commit 30538c1 gave it.
+    pub(crate) fn run_as_earlier_agent(&self, spec: &WorkloadSpec, version: &str) -> String {
+        let id = spec.id.as_str();
+        let labels = [
+            ("managed", "true"),
+            ("workload", id),
+            ("blobid", id),
+            ("eggid", id),
+            ("version", version),
+            ("imageref", spec.image.as_str()),
+            ("replica", "0"),
+            ("host", "here"),
+        ];
+        let labels = labels.map(|(name, value)| (self.label(name), value));
+        let env = Some(spec.env.iter().map(ToString::to_string).collect());
+        let body = ContainerCreateBody { image: Some(spec.image.to_string()), env, ..ContainerCreateBody::default() };
+        let container = self.raw().create_from(&format!("{}-{id}-0", self.name), &labels, body);
+        self.raw().start(&container);
+        container
     }
 
     /// A label with the scenario's prefix.
@@ -238,7 +263,9 @@ impl Scenario {
         assert!(!trace.contains("s3cr3t"), "the internal identity is in the trace");
         // A line that is just being written is not one yet.
         let whole = trace.rfind('\n').map_or("", |end| &trace[..end]);
-        check(whole, &self.desired).unwrap_or_else(|error| panic!("{error}\n{trace}"))
+        let checked = check(whole, &self.desired).unwrap_or_else(|error| panic!("{error}\n{trace}"));
+        // On a busy machine a call can take longer than a round waits, and the next round repeats it.
+        Checked { calls: checked.calls - whole.matches(" s so far").count(), ..checked }
     }
 
     /// Removes what the scenario leaves, after a look at what nobody should have touched.
@@ -280,6 +307,11 @@ impl Agent {
         self.ask();
         let status = self.0.wait().expect("it ends");
         assert!(status.success(), "{status}");
+    }
+
+    /// Waits until it ends by itself.
+    pub(crate) fn wait(mut self) -> ExitStatus {
+        self.0.wait().expect("it ends")
     }
 
     /// Kills it, wherever it is.

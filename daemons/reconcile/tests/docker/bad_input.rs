@@ -86,8 +86,7 @@ fn a_dry_run_prints_the_plan_and_does_nothing() {
     let output = scenario.run("--once");
     assert!(output.status.success(), "{}", said(&output));
     assert_eq!(scenario.containers().len(), 2);
-    let checked = scenario.checked();
-    assert_eq!((checked.rounds, checked.calls), (1, 2));
+    assert_eq!(scenario.checked().calls, 2);
     scenario.clean();
 }
 

@@ -1,10 +1,10 @@
 //! A Docker Engine of the tests' own: with its own folder, socket and network, gone when the tests end.
 
 use bollard::exec::StartExecOptions;
-use bollard::models::{ContainerCreateBody, ExecConfig, HostConfig, NetworkCreateRequest};
+use bollard::models::{ContainerConfig, ContainerCreateBody, ExecConfig, HostConfig, NetworkCreateRequest};
 use bollard::query_parameters::{
-    CreateContainerOptionsBuilder, CreateImageOptionsBuilder, RemoveContainerOptionsBuilder,
-    UploadToContainerOptionsBuilder,
+    CommitContainerOptionsBuilder, CreateContainerOptionsBuilder, CreateImageOptionsBuilder,
+    RemoveContainerOptionsBuilder, UploadToContainerOptionsBuilder,
 };
 use bollard::{API_DEFAULT_VERSION, Docker, body_full, errors::Error};
 use futures_util::TryStreamExt;
@@ -41,6 +41,12 @@ const NEEDS: &str = "[ -e /www/needed ] || exit 1; trap 'exit 0' TERM; while :; 
 
 /// The same for a container that has to write something down before it ends.
 const SLOW: &str = "trap 'sleep 3; echo yes >/data/clean; exit 0' TERM; while :; do sleep 60 & wait $!; done";
+
+/// The same for a container that needs longer to start than three health checks take.
+const LATE: &str = "trap 'exit 0' TERM; sleep 9 & wait $!; httpd -p 8080 -h /www; while :; do sleep 60 & wait $!; done";
+
+/// The same for a container that never answers.
+const MUTE: &str = "trap 'exit 0' TERM; while :; do sleep 60 & wait $!; done";
 
 /// A network in which containers can have names and ports of the host.
 pub(crate) const NETWORK: &str = "bridged";
@@ -104,8 +110,9 @@ impl Dockerd {
         Err(format!("it does not answer: {}", fs::read_to_string(folder.join("log")).unwrap_or_default()))
     }
 
-    /// `app:1` and `app:2`; `app:crash`, which ends badly at once; `app:needs`, which does so until it finds a file; and `app:slow`, which
-    /// takes three seconds to end.
+    /// `app:1` and `app:2`; `app:crash`, which ends badly at once; `app:needs`, which does so until it finds a file;
+    /// `app:slow`, which takes three seconds to end; `app:late`, `app:mute`, and `app:empty`, whose program is missing.
+    /// `db` has the same tags, and declares the volume `/data`.
     fn load_images(&self, folder: &Path) {
         let root = folder.join("image");
         for part in ["bin", "www", "tmp"] {
@@ -123,15 +130,21 @@ impl Dockerd {
             ("2", vec!["sh", "-c", SERVE]),
             ("needs", vec!["sh", "-c", NEEDS]),
             ("slow", vec!["sh", "-c", SLOW]),
+            ("late", vec!["sh", "-c", LATE]),
+            ("mute", vec!["sh", "-c", MUTE]),
+            ("empty", vec!["/no/such/program"]),
             ("crash", vec!["false"]),
         ];
-        for (tag, command) in images {
-            let command = serde_json::to_string(&command).expect("it is JSON");
+        for (repository, (tag, command)) in
+            ["app", "db"].into_iter().flat_map(|name| images.iter().map(move |it| (name, it)))
+        {
+            let command = serde_json::to_string(command).expect("it is JSON");
+            let volume = if repository == "db" { "\nVOLUME /data" } else { "" };
             let options = CreateImageOptionsBuilder::new()
                 .from_src("-")
-                .repo("app")
+                .repo(repository)
                 .tag(tag)
-                .changes(vec![format!("CMD {command}")]);
+                .changes(vec![format!("CMD {command}{volume}")]);
             let body = body_full(tar.stdout.clone().into());
             let loaded = raw.docker.create_image(Some(options.build()), Some(body), None);
             raw.runtime.block_on(loaded.try_collect::<Vec<_>>()).expect("the image is loaded");
@@ -170,16 +183,19 @@ impl Raw {
         self.create_from(name, labels, ContainerCreateBody::default())
     }
 
-    /// The same with a volume that has no name.
-    pub(crate) fn create_with_volume(&self, name: &str, labels: &[(String, &str)]) -> String {
-        let volumes = Some(vec!["/anonymous".to_owned()]);
-        self.create_from(name, labels, ContainerCreateBody { volumes, ..ContainerCreateBody::default() })
+    /// Makes an image of a container, and runs a container of it.
+    pub(crate) fn run_copy(&self, id: &str, name: &str) {
+        let options = CommitContainerOptionsBuilder::new().container(id).repo(name).pause(false).build();
+        self.with(|docker| async move { docker.commit_container(options, ContainerConfig::default()).await });
+        let body = ContainerCreateBody { image: Some(name.to_owned()), ..ContainerCreateBody::default() };
+        self.start(&self.create_from(name, &[], body));
     }
 
-    fn create_from(&self, name: &str, labels: &[(String, &str)], body: ContainerCreateBody) -> String {
+    /// Creates a container with these settings and labels; by default of `app:1`.
+    pub(crate) fn create_from(&self, name: &str, labels: &[(String, &str)], body: ContainerCreateBody) -> String {
         let labels: BTreeMap<_, _> = labels.iter().map(|(key, value)| (key.clone(), (*value).to_owned())).collect();
         let body = ContainerCreateBody {
-            image: Some("app:1".to_owned()),
+            image: body.image.or(Some("app:1".to_owned())),
             labels: Some(labels.into_iter().collect()),
             host_config: Some(HostConfig { network_mode: Some("none".to_owned()), ..HostConfig::default() }),
             ..body

@@ -21,11 +21,10 @@ fn an_agent_that_is_killed_in_a_round_is_taken_up_by_the_next() {
     assert!(checked.broken_off > 0, "no agent was killed in a round");
 }
 
-/// RD-1, on a real engine: an agent that dies between creating a container and starting it leaves one that the source's
-/// rules never touch again.
+/// RD-1, on a real engine: an agent dies between creating a container and starting it.
 #[test]
 #[ignore = "slow: needs Docker"]
-fn a_container_that_was_created_and_not_started_is_a_wedge_under_the_published_policy_only() {
+fn a_container_that_was_created_and_not_started_is_started_or_replaced() {
     under_each_policy(|policy| {
         let Some(mut scenario) = Scenario::new("wedge", policy) else { return };
         scenario.want("app:1", 1);
@@ -44,18 +43,7 @@ fn a_container_that_was_created_and_not_started_is_a_wedge_under_the_published_p
         let wedged = scenario.raw().create(&scenario.label("wedged"), &labels);
         assert_eq!(scenario.containers()[0].state, ContainerState::Pending);
         let agent = scenario.start();
-        match policy {
-            Policy::Published => {
-                let checked = scenario.wait_for_rounds(5);
-                assert!(checked.last_plan.is_empty(), "{}", checked.last_plan);
-                assert_eq!(scenario.containers()[0].state, ContainerState::Pending);
-                agent.terminate();
-                scenario.clean();
-            }
-            Policy::Steady => {
-                let checked = scenario.end(agent);
-                assert_ne!(checked.end[0].id.as_str(), wedged);
-            }
-        }
+        let checked = scenario.end(agent);
+        assert_eq!(checked.end[0].id.as_str() == wedged, policy == Policy::Published);
     });
 }

@@ -1,5 +1,7 @@
 //! Tests the adapter against a mock engine that records requests. A real engine would need a registry for these cases.
 
+use base64::Engine as _;
+use base64::engine::general_purpose::{STANDARD, URL_SAFE};
 use selvedge_reconcile::docker::{DockerEngine, Labels};
 use selvedge_reconcile::{Call, ContainerId, Engine, ImageRef};
 use std::fs;
@@ -58,6 +60,7 @@ fn answer(stream: &UnixStream, asked: &Mutex<Vec<String>>) -> Option<()> {
     asked.lock().ok()?.push(format!("{first} {}", login.map_or("", |login| login)));
     let (status, body) = match first {
         first if first.contains("/version") => ("200 OK", r#"{"ApiVersion":"1.41"}"#),
+        first if first.contains("/containers/json") => ("200 OK", "[]"),
         first if first.contains("/images/create") && first.contains("slow") => {
             thread::sleep(Duration::from_mins(1));
             return None;
@@ -102,6 +105,33 @@ fn an_image_is_fetched_with_the_login_of_its_registry() {
     let logins: Vec<usize> =
         mock.asked("/images/create").iter().map(|line| line.split(' ').next_back().unwrap().len()).collect();
     assert!(logins[0] > 60 && logins[1] < 10, "{:?}", mock.asked("/images/create"));
+}
+
+/// The engine decodes the header with the alphabet for URLs, and ignores a login that it cannot decode.
+#[test]
+fn every_form_of_a_login_reaches_the_engine() {
+    const HUB: &str = "https://index.docker.io/v1/";
+    let places = [
+        ("acme/app", HUB),
+        ("docker.io/acme/app", HUB),
+        ("index.docker.io/acme/app", HUB),
+        ("registry.example/app", "https://registry.example"),
+        ("registry.example:5000/app", "http://registry.example:5000/v2/"),
+    ];
+    let mock = Mock::start();
+    let file = mock.folder.path().join("config.json");
+    let mut engine = mock.engine().with_logins(Some(file.clone()));
+    for (image, key) in places {
+        for password in ["~~~", "???", ">>>", "plain"] {
+            let auth = STANDARD.encode(format!("me:{password}"));
+            fs::write(&file, serde_json::json!({ "auths": { key: { "auth": auth } } }).to_string()).unwrap();
+            engine.ensure_image(&ImageRef::new(image)).unwrap();
+            let asked = mock.asked("/images/create").pop().unwrap();
+            let login = URL_SAFE.decode(asked.rsplit(' ').next().unwrap()).expect(&asked);
+            let login: serde_json::Value = serde_json::from_slice(&login).expect(&asked);
+            assert_eq!(login["password"], password, "{image}");
+        }
+    }
 }
 
 #[test]

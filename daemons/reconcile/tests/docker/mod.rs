@@ -4,7 +4,7 @@
 //! the agent's trace. Without root, `dockerd` or a static `busybox` the tests are skipped with a message; if `CI` is
 //! set, they fail.
 
-mod agent;
+pub(crate) mod agent;
 mod available;
 mod bad_input;
 mod converge;
@@ -13,5 +13,6 @@ mod interrupted;
 mod manual;
 mod mock;
 mod operator;
+mod replace;
 mod roll;
 mod single_calls;

@@ -2,8 +2,7 @@
 
 use crate::docker::agent::{Scenario, under_each_policy};
 use crate::docker::dockerd::NETWORK;
-use bollard::query_parameters::ListVolumesOptions;
-use selvedge_reconcile::{Engine, Policy};
+use selvedge_reconcile::Policy;
 use serde_json::json;
 use std::collections::BTreeSet;
 use std::io::{Read, Write};
@@ -48,6 +47,17 @@ fn health_and_metrics_are_served_where_they_are_asked_for() {
     ] {
         assert!(metrics.contains(line), "{line:?} is not in {metrics}");
     }
+    scenario.want("localhost:1/NONE:1", 3);
+    scenario.wait_for("counted", |_| {
+        let metrics = get(address, "/metrics");
+        let lines = [
+            "\nselvedge_reconcile_problems 3\n",
+            "{action=\"start\",result=\"skipped\"}",
+            "\"start\",result=\"done\"} 2\n",
+        ];
+        lines.iter().all(|line| metrics.contains(line)).then_some(())
+    });
+    scenario.want("app:1", 2);
     // A file that cannot be followed is no good health.
     let whole = std::fs::read_to_string(scenario.file("desired.json")).unwrap();
     scenario.write("{");
@@ -116,6 +126,8 @@ fn the_file_of_another_host_ends_nothing() {
     let words = "the file is for the host `there`, but the containers here were made for `here`: nothing is changed; if the host was renamed, use --host there";
     assert!(printed(&output).contains(words), "{}", printed(&output));
     assert_eq!(scenario.containers().len(), before.len());
+    let output = scenario.run("--dry-run");
+    assert!(output.status.code() == Some(1) && output.stdout.is_empty() && printed(&output).contains(words));
     let output = scenario.command().args(["--once", "--host", "there"]).output().unwrap();
     assert!(output.status.success(), "{}", printed(&output));
     assert!(scenario.containers().is_empty());
@@ -124,25 +136,18 @@ fn the_file_of_another_host_ends_nothing() {
 
 #[test]
 #[ignore = "slow: needs Docker"]
-fn volumes_without_a_name_go_with_their_container() {
-    let Some(mut scenario) = Scenario::new("anonymous", Policy::Steady) else { return };
-    let volumes = |scenario: &Scenario| {
-        let volumes =
-            scenario.raw().with(|docker| async move { docker.list_volumes(None::<ListVolumesOptions>).await }).volumes;
-        volumes.unwrap_or_default().into_iter().map(|volume| volume.name).collect::<BTreeSet<_>>()
-    };
-    let raw = scenario.raw();
-    let labels = [(scenario.label("managed"), "true"), (scenario.label("workload"), "web")];
-    let id = raw.create_with_volume(&scenario.label("old"), &labels);
-    raw.start(&id);
-    let inspected = raw.with(|docker| {
-        let id = id.clone();
-        async move { docker.inspect_container(&id, None).await }
-    });
-    let volume = inspected.mounts.unwrap_or_default().remove(0).name.expect("it has a name all the same");
-    assert!(volumes(&scenario).contains(&volume));
-    scenario.engine().stop(&id.as_str().into()).unwrap();
-    assert!(!volumes(&scenario).contains(&volume));
+fn the_volume_of_an_image_outlasts_its_containers_and_returns_with_its_slot() {
+    let Some(mut scenario) = Scenario::new("image-volume", Policy::Steady) else { return };
+    let data = |scenario: &mut Scenario| scenario.inspect().mounts.unwrap().remove(0).source.unwrap();
+    scenario.want("db:1", 1);
+    assert!(scenario.run("--once").status.success());
+    let before = data(&mut scenario);
+    scenario.want("db:1", 0);
+    let log = printed(&scenario.run("--once"));
+    assert!(log.contains("any more; it keeps the data of `/data`") && Path::new(&before).exists(), "{log}");
+    scenario.want("db:2", 1);
+    assert!(scenario.run("--once").status.success());
+    assert_eq!(data(&mut scenario), before);
     scenario.clean();
 }
 

@@ -1,0 +1,129 @@
+//! The single calls of a Docker Engine, from which a [`Driver`](super::Driver) composes the steps of a plan.
+
+use super::DockerError;
+use crate::{Container, ContainerId, HostId, ImageRef, Order};
+use std::collections::BTreeMap;
+
+/// Volumes by the path at which a container mounts them.
+pub type Mounts = BTreeMap<String, String>;
+
+/// The calls of an engine. Each is atomic, and the agent can be killed between any two.
+///
+/// No call deletes a volume. A call about a container that does not exist succeeds, except [`start`](Self::start) and
+/// [`rename`](Self::rename).
+#[expect(async_fn_in_trait, reason = "the driver awaits the calls on its own thread")]
+#[expect(clippy::missing_errors_doc, reason = "every call fails if the engine refuses it or does not answer")]
+pub trait Api {
+    /// Lists the containers that have the agent's labels, in every state.
+    async fn list(&self) -> Result<Vec<Inspected>, DockerError>;
+
+    /// Returns true if a container has this name, with or without the agent's labels.
+    async fn has_name(&self, name: &str) -> Result<bool, DockerError>;
+
+    /// Fetches an image unless it is available.
+    async fn ensure_image(&self, image: &ImageRef) -> Result<(), DockerError>;
+
+    /// Lists the paths that an available image declares as `VOLUME`.
+    async fn image_volumes(&self, image: &ImageRef) -> Result<Vec<String>, DockerError>;
+
+    /// Creates a container with the volumes of its workload and these further ones, and does not start it.
+    async fn create(&self, order: &Order<'_>, name: &str, mounts: &Mounts) -> Result<ContainerId, DockerError>;
+
+    /// Starts a container, unless it runs.
+    async fn start(&self, container: &ContainerId) -> Result<(), DockerError>;
+
+    /// Stops a container, and kills it after these seconds; by default after those that it was created with.
+    async fn stop(&self, container: &ContainerId, seconds: Option<u32>) -> Result<(), DockerError>;
+
+    /// Stops a container in the same way, and starts it again.
+    async fn restart(&self, container: &ContainerId, seconds: Option<u32>) -> Result<(), DockerError>;
+
+    /// Stops a container in the same way, and removes it.
+    async fn remove(&self, container: &ContainerId, seconds: Option<u32>) -> Result<(), DockerError>;
+
+    /// Gives a container another name.
+    async fn rename(&self, container: &ContainerId, name: &str) -> Result<(), DockerError>;
+}
+
+/// A container with the agent's labels, as the engine describes it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Inspected {
+    /// The part that plans depend on.
+    pub container: Container,
+    /// Its current name.
+    pub name: String,
+    /// The name in its labels. Agents of earlier releases wrote none.
+    pub labelled_name: Option<String>,
+    /// The host in its labels.
+    pub host: Option<HostId>,
+    /// The image that it runs. For a copy of a container, this is not the image in the labels.
+    pub image: String,
+    /// Its volumes.
+    pub mounts: Mounts,
+    /// Its environment, as `NAME=value`, in the order given at its creation.
+    pub env: Vec<String>,
+    /// The network given at its creation; `None` for the engine's default one.
+    pub network: Option<String>,
+    /// The seconds that it has to stop, if they were given at its creation.
+    pub stop_timeout: Option<u32>,
+    /// True while a call that stops it is in progress.
+    pub is_stopping: bool,
+}
+
+/// The part that a container has in the replacement of its slot's container.
+///
+/// The end of the name shows the role. A name is the only thing about a container that the engine changes atomically,
+/// so the next agent finds each replacement exactly where the last one left it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Role {
+    /// It fills the slot. Plans see no other containers.
+    Live,
+    /// A successor that the engine has accepted, and that was never started.
+    Next,
+    /// A stopped predecessor, kept until its successor is healthy.
+    Previous,
+    /// A successor that failed. While it exists, no container is stopped for the same settings again.
+    Failed,
+}
+
+impl Role {
+    /// The name of a container in this role.
+    pub(super) fn name(self, live_name: &str) -> String {
+        format!("{live_name}{}", self.suffix())
+    }
+
+    fn suffix(self) -> &'static str {
+        match self {
+            Self::Live => "",
+            Self::Next => ".selvedge-next",
+            Self::Previous => ".selvedge-previous",
+            Self::Failed => ".selvedge-failed",
+        }
+    }
+
+    /// Determines the role from a name.
+    pub(super) fn of(name: &str) -> Self {
+        let hidden = [Self::Next, Self::Previous, Self::Failed];
+        hidden.into_iter().find(|role| name.ends_with(role.suffix())).unwrap_or(Self::Live)
+    }
+}
+
+impl Inspected {
+    pub(super) fn id(&self) -> &ContainerId {
+        &self.container.id
+    }
+
+    pub(super) fn role(&self) -> Role {
+        Role::of(&self.name)
+    }
+
+    /// The name that it has while it fills its slot.
+    pub(super) fn live_name(&self) -> &str {
+        self.name.strip_suffix(self.role().suffix()).unwrap_or(&self.name)
+    }
+
+    /// Returns true if it has exactly the settings of the order.
+    pub(super) fn fulfils(&self, order: &Order<'_>) -> bool {
+        order.is_met_by(&self.container) && self.container.drift.is_none()
+    }
+}

@@ -1,0 +1,117 @@
+//! The single calls of a real engine.
+
+use super::api::{Api, Inspected, Mounts};
+use super::connection::Client;
+use super::error::{found, gone_or};
+use super::{DockerEngine, DockerError, create, images, state};
+use crate::{ContainerId, ImageRef, Order};
+use bollard::query_parameters::{
+    CreateContainerOptionsBuilder, ListContainersOptionsBuilder, RemoveContainerOptionsBuilder, RenameContainerOptions,
+    RestartContainerOptions, StopContainerOptions,
+};
+use futures_util::future::join_all;
+use std::collections::BTreeMap;
+
+/// An engine with an open connection.
+pub(super) struct Calls<'a> {
+    pub(super) engine: &'a DockerEngine,
+    pub(super) client: Client,
+}
+
+impl Api for Calls<'_> {
+    async fn list(&self) -> Result<Vec<Inspected>, DockerError> {
+        let Self { engine, client } = self;
+        let filters = BTreeMap::from([("label", vec![engine.driver.labels.managed()])]);
+        let options = ListContainersOptionsBuilder::new().all(true).filters(&filters.into_iter().collect()).build();
+        let summaries = client.convert(client.docker.list_containers(Some(options)).await)?;
+        let inspected = summaries.into_iter().filter_map(|summary| summary.id).map(async |id| {
+            // The container may have been removed since the listing.
+            let inspected = found(client.convert(client.docker.inspect_container(&id, None).await))?;
+            let id = ContainerId::new(id);
+            let is_stopping = [stopping(&id), removing(&id)].iter().any(|what| engine.background.is_running(what));
+            Ok(inspected.map(|it| Inspected { is_stopping, ..state::inspected(&engine.driver.labels, it) }))
+        });
+        join_all(inspected).await.into_iter().filter_map(Result::transpose).collect()
+    }
+
+    async fn has_name(&self, name: &str) -> Result<bool, DockerError> {
+        let inspected = found(self.client.convert(self.client.docker.inspect_container(name, None).await))?;
+        // The engine also finds a container by the start of its id.
+        Ok(inspected.and_then(|it| it.name).is_some_and(|other| other.trim_start_matches('/') == name))
+    }
+
+    async fn ensure_image(&self, image: &ImageRef) -> Result<(), DockerError> {
+        let (client, name, logins) = (self.client.clone(), image.to_string(), self.engine.logins.clone());
+        let what = format!("image `{name}` is being fetched");
+        self.engine.background.run(&what, async move { images::ensure(&client, &name, logins).await }).await
+    }
+
+    async fn image_volumes(&self, image: &ImageRef) -> Result<Vec<String>, DockerError> {
+        let inspected = self.client.convert(self.client.docker.inspect_image(image.as_str()).await)?;
+        Ok(inspected.config.and_then(|config| config.volumes).unwrap_or_default())
+    }
+
+    async fn create(&self, order: &Order<'_>, name: &str, mounts: &Mounts) -> Result<ContainerId, DockerError> {
+        let Self { engine, client } = self;
+        let options = CreateContainerOptionsBuilder::new().name(name).build();
+        let body = create::body(order, mounts, &engine.driver, engine.host.as_ref());
+        let created = client.convert(client.docker.create_container(Some(options), body).await)?;
+        for warning in created.warnings {
+            engine.driver.warn(format!("the engine warns: {}/{}: {warning}", order.spec.id, order.replica));
+        }
+        Ok(ContainerId::new(created.id))
+    }
+
+    async fn start(&self, container: &ContainerId) -> Result<(), DockerError> {
+        self.client.convert(self.client.docker.start_container(container.as_str(), None).await)
+    }
+
+    async fn stop(&self, container: &ContainerId, seconds: Option<u32>) -> Result<(), DockerError> {
+        let stop = stop(self.client.waiting(seconds), container.clone(), seconds);
+        self.engine.background.run(&stopping(container), stop).await
+    }
+
+    async fn restart(&self, container: &ContainerId, seconds: Option<u32>) -> Result<(), DockerError> {
+        let (client, id) = (self.client.waiting(seconds), container.clone());
+        let options = RestartContainerOptions { t: signed(seconds), ..RestartContainerOptions::default() };
+        let restart =
+            async move { gone_or(client.convert(client.docker.restart_container(id.as_str(), Some(options)).await)) };
+        self.engine.background.run(&format!("{:.12} is being restarted", container.as_str()), restart).await
+    }
+
+    async fn remove(&self, container: &ContainerId, seconds: Option<u32>) -> Result<(), DockerError> {
+        // A second stop would send a second SIGTERM, which many programs take as a demand to exit at once.
+        if self.engine.background.is_running(&stopping(container)) {
+            self.stop(container, seconds).await?;
+        }
+        let (client, id) = (self.client.waiting(seconds), container.clone());
+        let remove = async move {
+            stop(client.clone(), id.clone(), seconds).await?;
+            let options = RemoveContainerOptionsBuilder::new().force(true).build();
+            gone_or(client.convert(client.docker.remove_container(id.as_str(), Some(options)).await))
+        };
+        self.engine.background.run(&removing(container), remove).await
+    }
+
+    async fn rename(&self, container: &ContainerId, name: &str) -> Result<(), DockerError> {
+        let options = RenameContainerOptions { name: name.to_owned() };
+        self.client.convert(self.client.docker.rename_container(container.as_str(), options).await)
+    }
+}
+
+async fn stop(client: Client, container: ContainerId, seconds: Option<u32>) -> Result<(), DockerError> {
+    let options = StopContainerOptions { t: signed(seconds), ..StopContainerOptions::default() };
+    gone_or(client.convert(client.docker.stop_container(container.as_str(), Some(options)).await))
+}
+
+fn signed(seconds: Option<u32>) -> Option<i32> {
+    seconds.map(|seconds| i32::try_from(seconds).unwrap_or(i32::MAX))
+}
+
+fn stopping(container: &ContainerId) -> String {
+    format!("{:.12} is being stopped", container.as_str())
+}
+
+fn removing(container: &ContainerId) -> String {
+    format!("{:.12} is being stopped and removed", container.as_str())
+}

@@ -1,0 +1,198 @@
+//! Carries out the calls of a plan with the single calls of an engine.
+
+use super::api::{Api, Inspected, Role};
+use super::settings::compare;
+use super::slot::Slot;
+use super::{DockerError, Labels};
+use crate::{Call, Container, ContainerId, DesiredState, Memory, Order, Others, WorkloadId, WorkloadSpec};
+use futures_util::future::join_all;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Mutex, MutexGuard, PoisonError};
+
+/// Carries out plans on an [`Api`], so that no step destroys data or a container that works.
+///
+/// A plan only says that a container ends and another starts. The driver has the engine create the successor first,
+/// keeps the stopped predecessor until the successor is healthy, and starts it again if the successor fails.
+#[derive(Debug)]
+pub struct Driver {
+    pub(super) labels: Labels,
+    pub(super) network: Option<String>,
+    /// The desired state of the current round.
+    desired: Option<DesiredState>,
+    /// The outdated containers that have failed while they cannot be replaced: their pauses, and the number of repairs.
+    repairs: Mutex<BTreeMap<ContainerId, (Memory, u32)>>,
+    warnings: Mutex<BTreeSet<String>>,
+}
+
+/// A workload and one of its slots.
+type SlotId = (WorkloadId, i32);
+
+impl Driver {
+    /// Creates a driver for the containers with these labels, in this network or the engine's default one.
+    #[must_use]
+    pub fn new(labels: Labels, network: Option<String>) -> Self {
+        Self { labels, network, desired: None, repairs: Mutex::default(), warnings: Mutex::default() }
+    }
+
+    /// From now on, compares containers with this state, and takes the settings of successors from it.
+    pub fn wants(&mut self, desired: &DesiredState) {
+        self.desired = Some(desired.clone());
+    }
+
+    /// Lists the containers that fill slots.
+    ///
+    /// # Errors
+    /// If the engine does not answer.
+    pub async fn list(&self, api: &impl Api) -> Result<Vec<Container>, DockerError> {
+        Ok(self.live(self.inspect(api).await?))
+    }
+
+    /// The same, after removing the containers that replacements no longer need.
+    ///
+    /// # Errors
+    /// If the engine does not answer.
+    pub async fn begin_round(&self, api: &impl Api) -> Result<Vec<Container>, DockerError> {
+        let all = self.inspect(api).await?;
+        let hidden = all.iter().filter(|it| self.labels.owns(it) && it.role() != Role::Live);
+        let slots: BTreeSet<SlotId> = hidden.map(|it| slot_of(&it.container)).collect();
+        let tidied = slots.iter().map(async |slot| {
+            let order = self.order(&slot.0, slot.1, Others::Keep);
+            if let Err(error) = Slot::new(self, api, &all, slot).tidy(order.as_ref()).await {
+                self.warn(format!("{}/{}: a container that is no longer needed stays: {error}", slot.0, slot.1));
+            }
+        });
+        join_all(tidied).await;
+        locked(&self.repairs).retain(|id, (memory, _)| {
+            all.iter().any(|it| it.id() == id && (!it.container.serves() || memory.restarts(id).1 > 0))
+        });
+        Ok(self.live(all))
+    }
+
+    /// Makes calls: those of different slots concurrently, and those of one slot in order.
+    pub async fn make_all(&self, api: &impl Api, calls: &[Call<'_>]) -> Vec<Result<(), DockerError>> {
+        if calls.is_empty() {
+            return Vec::new();
+        }
+        let all = match self.inspect(api).await {
+            Ok(all) => all,
+            Err(error) => return vec![Err(error); calls.len()],
+        };
+        let ending: BTreeSet<&ContainerId> = calls.iter().filter_map(ended_by).collect();
+        let mut groups = BTreeMap::<SlotId, Vec<usize>>::new();
+        for (index, call) in calls.iter().enumerate() {
+            groups.entry(self.slot_for(call, &all)).or_default().push(index);
+        }
+        let made = groups.iter().map(async |(id, indices)| {
+            let mut slot = Slot::new(self, api, &all, id);
+            let mut results = Vec::new();
+            for index in indices {
+                results.push((*index, self.make(&mut slot, id, &calls[*index], &ending).await));
+            }
+            results
+        });
+        let results: BTreeMap<_, _> = join_all(made).await.into_iter().flatten().collect();
+        results.into_values().collect()
+    }
+
+    /// Starts the container of a slot, and returns it.
+    ///
+    /// # Errors
+    /// If it cannot be created or started.
+    pub async fn create(&self, api: &impl Api, order: &Order<'_>) -> Result<ContainerId, DockerError> {
+        let all = self.inspect(api).await?;
+        Slot::new(self, api, &all, &(order.spec.id.clone(), order.replica)).start(order).await
+    }
+
+    /// Returns the warnings since the last call.
+    pub fn warnings(&self) -> BTreeSet<String> {
+        std::mem::take(&mut locked(&self.warnings))
+    }
+
+    pub(super) fn warn(&self, warning: String) {
+        locked(&self.warnings).insert(warning);
+    }
+
+    /// Counts a round in which an outdated container was to be replaced. If it has failed and its pause is over, returns
+    /// the number of the repair that is due, from 1.
+    pub(super) fn repair_due(&self, container: &Container) -> Option<u32> {
+        let mut repairs = locked(&self.repairs);
+        let (memory, count) = repairs.entry(container.id.clone()).or_default();
+        let last = std::mem::take(memory);
+        let is_due = memory.restarts_now(container, &last);
+        *count = count.wrapping_add(is_due.into());
+        is_due.then_some(*count)
+    }
+
+    async fn make<A: Api>(
+        &self,
+        slot: &mut Slot<'_, A>,
+        (workload, replica): &SlotId,
+        call: &Call<'_>,
+        ending: &BTreeSet<&ContainerId>,
+    ) -> Result<(), DockerError> {
+        match call {
+            Call::Start(order) => slot.start(order).await.map(drop),
+            Call::Stop(container) => slot.remove(container).await,
+            Call::Restart(container) => slot.restart(container).await,
+            Call::Roll { container, image, drains } => {
+                let others = if *drains { Others::Keep } else { Others::Replace };
+                match self.order(workload, *replica, others) {
+                    Some(successor) => slot.roll(container, &successor, ending).await,
+                    None => slot.remove_if_available(container, *image).await,
+                }
+            }
+        }
+    }
+
+    /// The slot that a call changes.
+    fn slot_for(&self, call: &Call<'_>, all: &[Inspected]) -> SlotId {
+        let id = match call {
+            Call::Start(order) => return (order.spec.id.clone(), order.replica),
+            Call::Stop(id) | Call::Restart(id) | Call::Roll { container: id, .. } => *id,
+        };
+        let Some(found) = all.iter().find(|it| it.id() == id) else { return (id.as_str().into(), 0) };
+        let (workload, replica) = slot_of(&found.container);
+        // A container beyond the slots is rolled if it holds something that the first slot needs.
+        let is_beyond = matches!(call, Call::Roll { .. }) && self.order(&workload, replica, Others::Keep).is_none();
+        (workload, if is_beyond { 0 } else { replica })
+    }
+
+    pub(super) fn spec(&self, workload: &WorkloadId) -> Option<&WorkloadSpec> {
+        self.desired.as_ref()?.workloads.iter().find(|spec| spec.id == *workload)
+    }
+
+    /// The desired container of a slot; `None` if the slot is not desired.
+    fn order(&self, workload: &WorkloadId, replica: i32, others: Others) -> Option<Order<'_>> {
+        let spec = self.spec(workload).filter(|spec| (0..spec.replicas).contains(&replica))?;
+        Some(Order { spec, version: spec.version(), replica, others })
+    }
+
+    async fn inspect(&self, api: &impl Api) -> Result<Vec<Inspected>, DockerError> {
+        let mut all = api.list().await?;
+        for found in &mut all {
+            if let Some(spec) = self.spec(&found.container.workload) {
+                compare(found, spec, self.network.as_deref());
+            }
+        }
+        Ok(all)
+    }
+
+    fn live(&self, all: Vec<Inspected>) -> Vec<Container> {
+        all.into_iter().filter(|it| self.labels.owns(it) && it.role() == Role::Live).map(|it| it.container).collect()
+    }
+}
+
+pub(super) fn slot_of(container: &Container) -> SlotId {
+    (container.workload.clone(), container.replica)
+}
+
+fn ended_by<'a>(call: &Call<'a>) -> Option<&'a ContainerId> {
+    match call {
+        Call::Stop(container) | Call::Roll { container, .. } => Some(container),
+        Call::Start(_) | Call::Restart(_) => None,
+    }
+}
+
+fn locked<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
+}

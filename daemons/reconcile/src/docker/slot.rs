@@ -1,0 +1,317 @@
+//! Replaces the container of one slot.
+//!
+//! A replacement moves containers through their [roles](Role):
+//!
+//! 1. The successor is created as `Next`. So the engine has accepted its image and settings before anything stops.
+//! 2. The old container is stopped, and becomes `Previous`.
+//! 3. The successor becomes `Live`, and is started.
+//! 4. If it becomes healthy, `Previous` is removed. If it fails first, it becomes `Failed`, and `Previous` runs again.
+//!
+//! Every method continues from the roles that it finds, so it can be interrupted after any call and repeated.
+
+use super::DockerError;
+use super::api::{Api, Inspected, Mounts, Role};
+use super::driver::{Driver, slot_of};
+use crate::{Container, ContainerId, ContainerState, ImageRef, Order, Others, WorkloadId};
+use std::collections::BTreeSet;
+
+/// The seconds that the engine gives a container to stop, unless it was created with others.
+const DEFAULT_STOP_TIMEOUT: u32 = 10;
+
+/// While the old container fails as well, every third repair tries the failed successor again.
+const TURNS: u32 = 3;
+
+/// A slot with its containers.
+pub(super) struct Slot<'a, A> {
+    driver: &'a Driver,
+    api: &'a A,
+    /// All containers with the agent's labels, as listed.
+    listed: &'a [Inspected],
+    /// The agent's containers of this slot, with the changes since the listing.
+    own: Vec<Inspected>,
+}
+
+impl<'a, A: Api> Slot<'a, A> {
+    pub(super) fn new(driver: &'a Driver, api: &'a A, listed: &'a [Inspected], id: &(WorkloadId, i32)) -> Self {
+        let own = listed.iter().filter(|it| slot_of(&it.container) == *id && driver.labels.owns(it));
+        Self { driver, api, listed, own: own.cloned().collect() }
+    }
+
+    /// Removes the containers that no replacement needs any more. Without an order, the slot is not desired.
+    pub(super) async fn tidy(&mut self, order: Option<&Order<'_>>) -> Result<(), DockerError> {
+        let serving = self.find(Role::Live, |it| it.container.serves());
+        let is_done = order.is_none_or(|order| serving.as_ref().is_some_and(|it| order.is_met_by(&it.container)));
+        self.remove_all(|it| match it.role() {
+            Role::Live => false,
+            Role::Previous => order.is_none() || serving.is_some(),
+            Role::Next | Role::Failed => is_done || order.is_none_or(|order| !it.fulfils(order)),
+        })
+        .await
+    }
+
+    /// Steps 1 and 2: makes room for a successor. If that is impossible, the old container stays in service. `ending`
+    /// are the containers that the same plan ends.
+    pub(super) async fn roll(
+        &mut self,
+        id: &ContainerId,
+        order: &Order<'_>,
+        ending: &BTreeSet<&ContainerId>,
+    ) -> Result<(), DockerError> {
+        let Some(old) = self.get(id) else { return Ok(()) };
+        if self.find(Role::Live, |it| it.id() != id && it.container.serves() && !ending.contains(it.id())).is_some() {
+            return self.remove(id).await;
+        }
+        let repair = self.driver.repair_due(&old.container);
+        if let Err(error) = self.prepare_roll(order, repair, ending).await {
+            let restarted = if repair.is_some() && !old.is_stopping { self.restart(id).await } else { Ok(()) };
+            return Err(error.followed_by(restarted.err()));
+        }
+        // The slot keeps one predecessor: the last one that was seen to work.
+        if old.container.replica != order.replica || (self.has(Role::Previous) && !old.container.serves()) {
+            return self.remove(id).await;
+        }
+        self.remove_all(|it| it.role() == Role::Previous).await?;
+        self.api.stop(id, self.stop_timeout(&old)).await?;
+        self.give(&old, Role::Previous).await
+    }
+
+    /// Removes a container whose successor is unknown, except for its image.
+    pub(super) async fn remove_if_available(
+        &mut self,
+        id: &ContainerId,
+        image: Option<&ImageRef>,
+    ) -> Result<(), DockerError> {
+        if let Some(image) = image {
+            self.api.ensure_image(image).await?;
+        }
+        self.remove(id).await
+    }
+
+    /// Step 3, and step 1 if it is missing. If the container does not start, its predecessor runs again.
+    pub(super) async fn start(&mut self, order: &Order<'_>) -> Result<ContainerId, DockerError> {
+        let error = match self.launch(order).await {
+            Ok(id) => return Ok(id),
+            Err(error) => error,
+        };
+        let successor = self.successor(order);
+        // Neither says that the successor cannot work, so the next round continues with it.
+        if error.is_unanswered() || (error.is_in_progress() && successor.is_some()) {
+            return Err(error);
+        }
+        if self.has(Role::Previous) {
+            return Err(self.fall_back(successor, error).await);
+        }
+        let removed = match successor.filter(|it| it.role() == Role::Live) {
+            Some(unstarted) if unstarted.container.state == ContainerState::Pending => {
+                self.remove(unstarted.id()).await
+            }
+            _ => Ok(()),
+        };
+        Err(error.followed_by(removed.err()))
+    }
+
+    /// Starts a container again, or for the first time. For a successor that has failed, this is step 4.
+    pub(super) async fn restart(&mut self, id: &ContainerId) -> Result<(), DockerError> {
+        let Some(found) = self.get(id) else { return self.api.restart(id, None).await };
+        let is_successor = self.has(Role::Previous) && self.own.iter().any(|it| it.id() == id);
+        let error = match found.container.state {
+            ContainerState::Pending => match self.api.start(id).await {
+                Err(error) if is_successor && !error.is_unanswered() => error,
+                result => return result,
+            },
+            _ if is_successor => DockerError::refused(format!("the new container failed{}", cause(&found.container))),
+            _ => return self.api.restart(id, self.stop_timeout(&found)).await,
+        };
+        Err(self.fall_back(Some(found), error).await)
+    }
+
+    /// Stops and removes a container.
+    pub(super) async fn remove(&mut self, id: &ContainerId) -> Result<(), DockerError> {
+        let Some(found) = self.get(id) else { return self.api.remove(id, None).await };
+        self.api.remove(id, self.stop_timeout(&found)).await?;
+        self.own.retain(|it| it.id() != id);
+        if found.container.has_image_volumes && matches!(found.role(), Role::Live | Role::Previous) {
+            let is_mounted = |volume| self.own.iter().any(|it| it.mounts.values().any(|other| other == volume));
+            for (path, volume) in found.mounts.iter().filter(|(_, volume)| !is_mounted(*volume)) {
+                let Container { workload, replica, .. } = &found.container;
+                self.driver.warn(format!(
+                    "{workload}/{replica}: no container mounts the volume `{volume}` any more; it keeps the data of `{path}`"
+                ));
+            }
+        }
+        Ok(())
+    }
+
+    /// Tries everything that can fail while the old container runs.
+    async fn prepare_roll(
+        &mut self,
+        order: &Order<'_>,
+        repair: Option<u32>,
+        ending: &BTreeSet<&ContainerId>,
+    ) -> Result<(), DockerError> {
+        if repair.is_none_or(|count| count % TURNS != 0) {
+            self.has_not_failed(order)?;
+        }
+        self.prepare(order).await?;
+        self.is_free(order, ending).await
+    }
+
+    async fn launch(&mut self, order: &Order<'_>) -> Result<ContainerId, DockerError> {
+        if self.has(Role::Previous) {
+            self.has_not_failed(order)?;
+        }
+        let successor = self.prepare(order).await?;
+        if successor.role() == Role::Next {
+            self.is_free(order, &BTreeSet::new()).await?;
+            if order.others == Others::Replace {
+                self.remove_all(|it| it.role() == Role::Live).await?;
+            }
+            self.give(&successor, Role::Live).await?;
+        }
+        self.api.start(successor.id()).await?;
+        Ok(successor.container.id)
+    }
+
+    /// Step 1: returns the container of an order, and creates it if necessary.
+    async fn prepare(&mut self, order: &Order<'_>) -> Result<Inspected, DockerError> {
+        if let Some(successor) = self.successor(order) {
+            return Ok(successor);
+        }
+        self.api.ensure_image(&order.spec.image).await?;
+        let mounts = self.image_mounts(order).await?;
+        self.remove_all(|it| matches!(it.role(), Role::Next | Role::Failed)).await?;
+        let name = Role::Next.name(&self.driver.labels.name(order));
+        let id = self.api.create(order, &name, &mounts).await?;
+        let successor = Inspected {
+            container: Container::created(id, order.spec, &order.version, order.replica),
+            name,
+            labelled_name: None,
+            host: None,
+            image: order.spec.image.to_string(),
+            mounts,
+            env: Vec::new(),
+            network: None,
+            stop_timeout: order.spec.stop_timeout,
+            is_stopping: false,
+        };
+        self.own.push(successor.clone());
+        Ok(successor)
+    }
+
+    /// The volumes for the paths that only the image declares. They belong to the slot, like those of the workload. Under
+    /// earlier releases the engine chose their names, so a successor takes them over from its predecessor.
+    async fn image_mounts(&self, order: &Order<'_>) -> Result<Mounts, DockerError> {
+        let labels = &self.driver.labels;
+        let paths = self.api.image_volumes(&order.spec.image).await?;
+        let paths = paths.iter().map(|path| path.trim_end_matches('/'));
+        let is_declared = |path: &str| order.spec.volumes.iter().any(|it| it.target.trim_end_matches('/') == path);
+        let volume = |path: &str| {
+            let inherited = self.own.iter().filter_map(|it| it.mounts.get(path)).find(|name| !labels.has_named(name));
+            inherited.cloned().unwrap_or_else(|| labels.image_volume(order, path))
+        };
+        Ok(paths.filter(|path| !is_declared(path)).map(|path| (path.to_owned(), volume(path))).collect())
+    }
+
+    fn has_not_failed(&self, order: &Order<'_>) -> Result<(), DockerError> {
+        let Some(Inspected { container, name, .. }) = self.find(Role::Failed, |it| it.fulfils(order)) else {
+            return Ok(());
+        };
+        Err(DockerError::refused(format!(
+            "the update failed and was undone{}; to try it again, change the workload or run `docker rm {name}`",
+            cause(&container)
+        )))
+    }
+
+    /// Checks that no container outside the slot holds the name, the port or a volume that an order needs.
+    async fn is_free(&self, order: &Order<'_>, ending: &BTreeSet<&ContainerId>) -> Result<(), DockerError> {
+        let labels = &self.driver.labels;
+        let name = labels.name(order);
+        let volumes: Vec<_> = order.spec.volumes.iter().map(|volume| labels.volume(order, &volume.name)).collect();
+        let held_by = |other: &Inspected| {
+            let runs = other.container.runs() || other.container.paused;
+            let port = order.spec.publish_port.filter(|port| runs && other.container.published_port == Some(*port));
+            let volume = other.mounts.values().find(|volume| runs && volumes.contains(volume));
+            (other.name == name)
+                .then(|| format!("the name `{name}`"))
+                .or(port.map(|port| format!("the port {port}")))
+                .or(volume.map(|volume| format!("the volume `{volume}`")))
+        };
+        let is_outside =
+            |it: &&Inspected| !labels.owns(it) || slot_of(&it.container) != (order.spec.id.clone(), order.replica);
+        let mut others = self.listed.iter().filter(is_outside).filter(|it| !ending.contains(it.id()));
+        if let Some((other, what)) = others.find_map(|other| Some((other, held_by(other)?))) {
+            let message = format!("the container `{}` holds {what}", other.name);
+            return Err(if other.is_stopping {
+                DockerError::in_progress(message)
+            } else {
+                DockerError::refused(message)
+            });
+        }
+        if self.listed.iter().all(|it| it.name != name) && self.api.has_name(&name).await? {
+            return Err(DockerError::refused(format!("a container of somebody else has the name `{name}`")));
+        }
+        Ok(())
+    }
+
+    /// Puts the predecessor back into service. Returns the successor's error, with the result.
+    async fn fall_back(&mut self, successor: Option<Inspected>, error: DockerError) -> DockerError {
+        match self.restore(successor).await {
+            Ok(()) => error.and("the previous container runs again"),
+            Err(later) => error.followed_by(Some(later)),
+        }
+    }
+
+    async fn restore(&mut self, successor: Option<Inspected>) -> Result<(), DockerError> {
+        if let Some(successor) = successor {
+            self.api.stop(successor.id(), self.stop_timeout(&successor)).await?;
+            self.remove_all(|it| it.role() == Role::Failed).await?;
+            self.give(&successor, Role::Failed).await?;
+        }
+        let Some(previous) = self.find(Role::Previous, |_| true) else { return Ok(()) };
+        self.give(&previous, Role::Live).await?;
+        self.api.start(previous.id()).await
+    }
+
+    async fn give(&mut self, found: &Inspected, role: Role) -> Result<(), DockerError> {
+        let name = role.name(found.live_name());
+        self.api.rename(found.id(), &name).await?;
+        self.own.iter_mut().filter(|it| it.id() == found.id()).for_each(|it| it.name.clone_from(&name));
+        Ok(())
+    }
+
+    async fn remove_all(&mut self, is_such: impl Fn(&Inspected) -> bool) -> Result<(), DockerError> {
+        let ids: Vec<_> = self.own.iter().filter(|it| is_such(it)).map(|it| it.id().clone()).collect();
+        for id in ids {
+            self.remove(&id).await?;
+        }
+        Ok(())
+    }
+
+    /// The longer of the container's own time to stop and its workload's: a user raises it for the running container.
+    fn stop_timeout(&self, found: &Inspected) -> Option<u32> {
+        let wanted = self.driver.spec(&found.container.workload).and_then(|spec| spec.stop_timeout);
+        wanted.map(|wanted| wanted.max(found.stop_timeout.unwrap_or(DEFAULT_STOP_TIMEOUT))).or(found.stop_timeout)
+    }
+
+    fn successor(&self, order: &Order<'_>) -> Option<Inspected> {
+        self.find(Role::Live, |it| order.is_met_by(&it.container))
+            .or_else(|| self.find(Role::Next, |it| it.fulfils(order)))
+    }
+
+    fn get(&self, id: &ContainerId) -> Option<Inspected> {
+        self.own.iter().chain(self.listed).find(|it| it.id() == id).cloned()
+    }
+
+    fn has(&self, role: Role) -> bool {
+        self.own.iter().any(|it| it.role() == role)
+    }
+
+    fn find(&self, role: Role, is_such: impl Fn(&Inspected) -> bool) -> Option<Inspected> {
+        self.own.iter().find(|it| it.role() == role && is_such(it)).cloned()
+    }
+}
+
+/// The engine's reason for the failure of a container, as the end of a sentence.
+fn cause(container: &Container) -> String {
+    container.trouble.as_ref().map_or(String::new(), |trouble| format!(": {trouble}"))
+}

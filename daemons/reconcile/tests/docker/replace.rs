@@ -1,0 +1,163 @@
+//! Updates that go wrong, and settings that only a real engine shows.
+
+use crate::docker::agent::{Scenario, under_each_policy};
+use crate::docker::dockerd::NETWORK;
+use selvedge_reconcile::{DesiredState, Policy};
+use serde_json::json;
+use std::fs;
+use std::path::PathBuf;
+use std::process::Command;
+
+/// Runs the agent with `--once`, checks its exit code, and returns its log.
+#[track_caller]
+fn once(mut command: Command, succeeds: bool) -> String {
+    let output = command.arg("--once").output().expect("the agent runs");
+    let log = String::from_utf8_lossy(&output.stderr).into_owned();
+    assert_eq!(output.status.success(), succeeds, "{log}");
+    log
+}
+
+/// A file in the volume of the first container.
+fn in_volume(scenario: &mut Scenario, name: &str) -> PathBuf {
+    PathBuf::from(scenario.inspect().mounts.unwrap().remove(0).source.unwrap()).join(name)
+}
+
+/// The file, and the version that the agent of commit 30538c1 wrote into the labels of its container.
+const EARLIER: (&str, &str) = (
+    r#"{"host":"here","version":"1","workloads":[{"id":"db","image":"db:1","replicas":1,"port":8080,"stopTimeout":20,
+        "env":{"TZ":"UTC","A":"1"},"limits":{"pidsLimit":100}}]}"#,
+    "688b1fb4ceffeb966f736fdd626da2b9",
+);
+
+#[test]
+fn the_version_of_a_workload_is_that_of_earlier_releases() {
+    let desired = DesiredState::from_json(EARLIER.0, Policy::Published).unwrap();
+    assert_eq!(desired.workloads[0].version().as_str(), EARLIER.1);
+}
+
+#[test]
+#[ignore = "slow: needs Docker"]
+fn a_container_of_an_earlier_release_stays_until_its_workload_changes_and_passes_its_data_on() {
+    under_each_policy(|policy| {
+        let Some(mut scenario) = Scenario::new("upgrade", policy) else { return };
+        let (file, version) = EARLIER;
+        scenario.write(file);
+        // With the program of that release at hand, the test uses it instead of an imitation.
+        if let Some(program) = std::env::var_os("SELVEDGE_EARLIER_AGENT") {
+            let mut command = Command::new(program);
+            command.args(scenario.command().get_args());
+            once(command, true);
+        } else {
+            scenario.run_as_earlier_agent(&DesiredState::from_json(file, policy).unwrap().workloads[0], version);
+        }
+        let earlier = scenario.containers().remove(0);
+        assert_eq!(earlier.version, Some(version.into()));
+        let id = earlier.id.to_string();
+        let started = scenario.raw().running_since(&id);
+        fs::write(in_volume(&mut scenario, "rows"), "kept").unwrap();
+        for file in [file, &file.replace(r#""TZ":"UTC","A":"1""#, r#""A":"1","TZ":"UTC""#)] {
+            scenario.write(file);
+            once(scenario.command(), true);
+            assert_eq!(scenario.raw().running_since(&id), started);
+        }
+        scenario.write(&file.replace("db:1", "db:2"));
+        once(scenario.command(), true);
+        assert_ne!(scenario.containers()[0].id.as_str(), id);
+        assert_eq!(fs::read_to_string(in_volume(&mut scenario, "rows")).unwrap(), "kept");
+        scenario.clean();
+    });
+}
+
+#[test]
+#[ignore = "slow: needs Docker"]
+fn a_refused_or_failed_update_leaves_the_old_container_in_service_and_names_its_cause() {
+    under_each_policy(|policy| {
+        let Some(mut scenario) = Scenario::new("undone", policy) else { return };
+        scenario.want("db:1", 1);
+        once(scenario.command(), true);
+        let id = scenario.containers().remove(0).id;
+        let started = scenario.raw().running_since(id.as_str());
+        for (limits, cause) in
+            [(json!({ "cpuBurst": 4_000_000 }), "CPUs"), (json!({ "droppedCaps": ["NET_RAWW"] }), "NET_RAWW")]
+        {
+            scenario.want_with("db:2", 1, &json!({ "limits": limits }));
+            assert!(once(scenario.command(), false).contains(cause));
+            assert_eq!(scenario.raw().running_since(id.as_str()), started);
+        }
+        scenario.want("db:crash", 1);
+        let log = once(scenario.command(), false);
+        assert!(log.contains("it ended with exit code 1; the previous container runs again"), "{log}");
+        let started = scenario.raw().running_since(id.as_str());
+        let log = once(scenario.command(), false);
+        assert!(log.contains("the update failed and was undone: it ended with exit code 1"), "{log}");
+        assert!(started.is_some() && scenario.raw().running_since(id.as_str()) == started);
+        scenario.want("db:crash", 0);
+        once(scenario.command(), true);
+        scenario.clean();
+    });
+}
+
+#[test]
+#[ignore = "slow: needs Docker"]
+fn a_program_that_starts_slowly_behind_a_proxy_is_not_restarted() {
+    let Some(mut scenario) = Scenario::new("late", Policy::Published) else { return };
+    scenario.want_with(
+        "app:late",
+        1,
+        &json!({ "healthCheckPath": "/healthy", "env": ["http_proxy=http://127.0.0.1:1"] }),
+    );
+    once(scenario.command(), true);
+    assert_eq!(scenario.checked().calls, 1);
+    scenario.clean();
+}
+
+#[test]
+#[ignore = "slow: needs Docker"]
+fn another_network_or_inherited_variable_is_reported_and_replaces_nothing() {
+    let Some(mut scenario) = Scenario::new("drift", Policy::Published) else { return };
+    scenario.want_with("app:1", 1, &json!({ "env": ["INHERITED"] }));
+    once(scenario.command(), true);
+    let before = scenario.containers();
+    let mut command = scenario.command();
+    command.env("INHERITED", "a-secret");
+    let log = once(command, false);
+    assert!(log.contains("does not have the agent's value of `INHERITED`") && !log.contains("a-secret"), "{log}");
+    let mut command = scenario.command();
+    command.args(["--network", NETWORK]);
+    assert!(once(command, false).contains("is in the network `none`, not in `bridged`"));
+    assert_eq!(scenario.containers(), before);
+    scenario.clean();
+}
+
+#[test]
+#[ignore = "slow: needs Docker"]
+fn the_update_that_raises_the_time_to_stop_already_grants_it() {
+    let Some(mut scenario) = Scenario::new("raised", Policy::Published) else { return };
+    scenario.want_with("db:slow", 1, &json!({ "stopTimeout": 0 }));
+    once(scenario.command(), true);
+    scenario.want_with("db:1", 1, &json!({ "stopTimeout": 60 }));
+    once(scenario.command(), true);
+    assert!(in_volume(&mut scenario, "clean").exists(), "it was killed");
+    scenario.clean();
+}
+
+/// Replica 0 of `a` with the volume `1-data` and replica 1 of `a-0` with the volume `data` have the same volume.
+#[test]
+#[ignore = "slow: needs Docker"]
+fn a_volume_is_not_used_before_the_container_of_another_workload_has_stopped() {
+    let Some(mut scenario) = Scenario::new("shared", Policy::Steady) else { return };
+    let file = |id: &str, replicas: i32, volume: &str| {
+        let workload = json!({ "id": id, "image": "app:1", "replicas": replicas, "volumes": [{ "name": volume, "target": "/data" }] });
+        json!({ "host": "here", "version": "1", "workloads": [workload] }).to_string()
+    };
+    scenario.write(&file("a", 1, "1-data"));
+    once(scenario.command(), true);
+    // This policy does not stop a paused container, so it stands for one that stops slowly.
+    let id = scenario.containers().remove(0).id;
+    scenario.raw().pause(id.as_str());
+    scenario.write(&file("a-0", 2, "data"));
+    assert!(once(scenario.command(), false).contains("holds the volume `shared-steady-a-0-1-data`"));
+    scenario.raw().remove(id.as_str());
+    once(scenario.command(), true);
+    scenario.clean();
+}

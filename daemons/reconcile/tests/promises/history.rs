@@ -1,0 +1,168 @@
+//! Generates and executes one history.
+
+use super::oracle::Oracle;
+use super::wish::{Kind, WORKLOADS, Wish, file};
+use super::{Machine, Seen};
+use fastrand::Rng;
+use selvedge_reconcile::{DesiredState, Policy};
+
+struct History<'a, M> {
+    machine: &'a mut M,
+    rng: Rng,
+    wishes: Vec<Wish>,
+    /// The workloads before the last change.
+    earlier: Vec<Wish>,
+    oracle: Oracle,
+    log: Vec<String>,
+}
+
+/// The policy of a history.
+pub(super) fn policy(seed: u64) -> Policy {
+    if seed.is_multiple_of(2) { Policy::Published } else { Policy::Steady }
+}
+
+/// Executes this many random operations. Returns the first broken promise, with the history that led to it.
+pub(super) fn run(machine: &mut impl Machine, seed: u64, operations: u64) -> Result<(), String> {
+    let wishes: Vec<_> = WORKLOADS.map(Wish::new).into();
+    let rng = Rng::with_seed(seed);
+    let mut history =
+        History { machine, rng, earlier: wishes.clone(), wishes, oracle: Oracle::default(), log: Vec::new() };
+    let result = history.begin().and_then(|()| (0..operations).try_for_each(|_| history.step()));
+    result.map_err(|broken| {
+        let seen: Vec<_> = history.machine.look().iter().map(|seen| format!("{seen:?}")).collect();
+        format!("seed {seed}, {:?}: {broken}\n{}\n{}", policy(seed), history.log.join("\n"), seen.join("\n"))
+    })
+}
+
+impl<M: Machine> History<'_, M> {
+    fn begin(&mut self) -> Result<(), String> {
+        if self.rng.bool() {
+            self.log.push("an earlier agent ran `db`".to_owned());
+            let desired = DesiredState::from_json(&file(&self.wishes), Policy::Published).expect("it is valid");
+            self.machine.run_as_earlier_agent(&desired.workloads[1]);
+        }
+        self.once()
+    }
+
+    /// One operation of a user or one fault, and then perhaps a run of the agent.
+    fn step(&mut self) -> Result<(), String> {
+        match self.rng.u8(..12) {
+            0..=4 => self.change(Self::update),
+            5 | 6 => self.change(|history, wish| wish.replicas = history.rng.i32(0..=most_replicas(wish))),
+            7 => self.revert(),
+            8 => self.kill(),
+            9 => self.copy(),
+            10 => self.take_name(),
+            _ => self.bad_file()?,
+        }
+        match self.rng.u8(..10) {
+            0..=2 => self.interrupt(),
+            3 => self.refuse(),
+            _ => self.once(),
+        }
+    }
+
+    fn change(&mut self, change: impl FnOnce(&mut Self, &mut Wish)) {
+        let index = self.rng.usize(..self.wishes.len());
+        let mut wish = self.wishes[index].clone();
+        change(self, &mut wish);
+        self.log.push(format!("want {wish:?}"));
+        self.earlier = self.wishes.clone();
+        self.wishes[index] = wish;
+        self.oracle.wanted(&self.wishes);
+    }
+
+    fn update(&mut self, wish: &mut Wish) {
+        let index = WORKLOADS.iter().position(|id| *id == wish.id).and_then(|index| u16::try_from(index).ok());
+        wish.kind = Kind::random(&mut self.rng);
+        wish.revision = self.log.len();
+        wish.name = (self.rng.u8(..5) == 0).then(|| self.own_name(wish.id));
+        wish.port = index.filter(|_| self.rng.u8(..5) == 0 && M::HAS_PORTS).map(|index| 8000 + index);
+        wish.replicas = wish.replicas.min(most_replicas(wish));
+    }
+
+    fn revert(&mut self) {
+        std::mem::swap(&mut self.wishes, &mut self.earlier);
+        self.log.push("undo the last change".to_owned());
+        self.oracle.wanted(&self.wishes);
+    }
+
+    fn own_name(&self, workload: &str) -> String {
+        format!("{}-named-{workload}", self.machine.prefix())
+    }
+
+    /// A random running container of the agent.
+    fn pick(&mut self) -> Option<Seen> {
+        let mut seen = self.machine.look();
+        seen.retain(|it| it.running_since.is_some() && self.oracle.is_managed(it));
+        self.rng.choice(seen)
+    }
+
+    fn kill(&mut self) {
+        let Some(Seen { id, name, slot: Some((workload, _)), .. }) = self.pick() else { return };
+        self.log.push(format!("kill {name}"));
+        self.machine.kill(&id);
+        self.oracle.disturbed(&workload);
+    }
+
+    fn copy(&mut self) {
+        let Some(original) = self.pick().filter(|it| Kind::of(&it.env).is_some_and(Kind::works)) else { return };
+        let name = format!("{}-copy{}", self.machine.prefix(), self.log.len());
+        self.log.push(format!("copy {} as {name}", original.name));
+        self.machine.copy(&original.id, &name);
+        self.oracle.foreign(&name, &self.machine.look());
+    }
+
+    fn take_name(&mut self) {
+        let workload = WORKLOADS[self.rng.usize(..WORKLOADS.len())];
+        let name = self.own_name(workload);
+        if self.machine.look().iter().all(|it| !it.name.starts_with(&name)) {
+            self.log.push(format!("somebody else runs {name}"));
+            self.machine.run_foreign(&name);
+            self.oracle.foreign(&name, &self.machine.look());
+        }
+    }
+
+    fn bad_file(&mut self) -> Result<(), String> {
+        self.log.push("run on an invalid file".to_owned());
+        let before = self.machine.look();
+        let wishes: Vec<_> = self.wishes.iter().map(|wish| Wish { replicas: -2, ..wish.clone() }).collect();
+        let succeeded = self.machine.once(&file(&wishes));
+        let after = self.machine.look();
+        if succeeded || before.iter().any(|it| after.iter().all(|other| other.id != it.id)) {
+            return Err("promise 2: an invalid file was carried out".to_owned());
+        }
+        Ok(())
+    }
+
+    fn interrupt(&mut self) -> Result<(), String> {
+        let when = self.rng.usize(..=30);
+        self.log.push(format!("kill the agent at {when}"));
+        let before = self.machine.look();
+        self.machine.interrupt(&file(&self.wishes), when);
+        self.oracle.always(self.machine, &self.wishes, &before).map(drop)
+    }
+
+    fn refuse(&mut self) -> Result<(), String> {
+        let call = self.rng.usize(..20);
+        let before = self.machine.look();
+        let Some(succeeded) = self.machine.once_with_refusal(&file(&self.wishes), call) else { return self.once() };
+        self.log.push(format!("run while the engine refuses call {call}: {succeeded}"));
+        WORKLOADS.iter().for_each(|workload| self.oracle.disturbed(workload));
+        let after = self.oracle.always(self.machine, &self.wishes, &before)?;
+        self.oracle.status(&self.wishes, &after, succeeded)
+    }
+
+    fn once(&mut self) -> Result<(), String> {
+        let before = self.machine.look();
+        let succeeded = self.machine.once(&file(&self.wishes));
+        self.log.push(format!("run: {succeeded}"));
+        let after = self.oracle.always(self.machine, &self.wishes, &before)?;
+        self.oracle.status(&self.wishes, &after, succeeded)?;
+        self.oracle.after_whole_run(self.machine, &self.wishes, &after, succeeded)
+    }
+}
+
+fn most_replicas(wish: &Wish) -> i32 {
+    if wish.name.is_some() || wish.port.is_some() { 1 } else { 2 }
+}

@@ -1,0 +1,66 @@
+//! Random histories of updates and faults, with the four promises of the manual as the oracle after every step.
+//!
+//! The same histories run on a [simulated](simulated) engine, many thousands of times, and on a [real](real) one.
+
+mod history;
+mod oracle;
+mod real;
+mod simulated;
+mod wish;
+
+use selvedge_reconcile::WorkloadSpec;
+
+/// A host with a container engine and an agent.
+trait Machine {
+    /// True if containers can publish ports.
+    const HAS_PORTS: bool;
+
+    /// The agent's prefix.
+    fn prefix(&self) -> String;
+
+    /// Runs the agent with `--once` on this file. Returns true if it exits with 0.
+    fn once(&mut self, file: &str) -> bool;
+
+    /// The same while the engine refuses one call; `None` if this engine cannot do that.
+    fn once_with_refusal(&mut self, file: &str, call: usize) -> Option<bool>;
+
+    /// Starts the agent on this file, and kills it. The larger the number, from 0 to 30, the later.
+    fn interrupt(&mut self, file: &str, when: usize);
+
+    /// All containers of this machine, whoever made them.
+    fn look(&mut self) -> Vec<Seen>;
+
+    fn kill(&mut self, container: &str);
+
+    /// Makes an image of a container, and runs a container of it with this name.
+    fn copy(&mut self, container: &str, name: &str);
+
+    /// Runs a container without labels.
+    fn run_foreign(&mut self, name: &str);
+
+    /// Runs the first replica of a workload as release 0.1.0 did, which left the names of volumes to the engine.
+    fn run_as_earlier_agent(&mut self, spec: &WorkloadSpec);
+
+    fn write(&mut self, volume: &str, text: &str);
+
+    fn read(&mut self, volume: &str) -> Option<String>;
+}
+
+/// A container as a user sees it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Seen {
+    id: String,
+    name: String,
+    /// The workload and the replica in its labels.
+    slot: Option<(String, i32)>,
+    env: Vec<String>,
+    /// The time of its last start, if it runs.
+    running_since: Option<String>,
+    /// The volume at `/data`.
+    volume: Option<String>,
+}
+
+/// A count that an environment variable can raise.
+fn count(variable: &str, default: u64) -> u64 {
+    std::env::var(variable).map_or(default, |count| count.parse().expect("it is a number"))
+}

@@ -1,0 +1,176 @@
+//! The four promises, in terms of what a user sees. The oracle uses no code of the agent.
+
+use super::wish::{Kind, Wish};
+use super::{Machine, Seen};
+use std::collections::{BTreeMap, BTreeSet};
+
+type Slot = (String, i32);
+
+#[derive(Default)]
+pub(super) struct Oracle {
+    /// The text that was written to each volume.
+    written: BTreeMap<String, String>,
+    /// The volume with the data of each slot.
+    data: BTreeMap<Slot, String>,
+    /// The slots that worked after a whole run, and have been desired since.
+    worked: BTreeSet<Slot>,
+    /// The containers of other people, as they were started.
+    foreign: Vec<Seen>,
+    /// The workloads in which a fault may have made a good update fail, since they were last as desired.
+    disturbed: BTreeSet<String>,
+}
+
+/// Fails with a message unless a condition holds.
+macro_rules! promise {
+    ($holds:expr, $($message:tt)*) => {
+        let holds: bool = $holds;
+        if !holds {
+            return Err(format!($($message)*));
+        }
+    };
+}
+
+impl Oracle {
+    pub(super) fn is_managed(&self, seen: &Seen) -> bool {
+        seen.slot.is_some() && self.foreign.iter().all(|it| it.id != seen.id)
+    }
+
+    pub(super) fn foreign(&mut self, name: &str, seen: &[Seen]) {
+        self.foreign.push(seen.iter().find(|it| it.name == name).expect("it was started").clone());
+    }
+
+    pub(super) fn disturbed(&mut self, workload: &str) {
+        self.disturbed.insert(workload.to_owned());
+    }
+
+    /// Forgets the slots that the user has given up. Their data stays, and returns with them unless the engine chose the
+    /// name of its volume.
+    pub(super) fn wanted(&mut self, wishes: &[Wish]) {
+        self.worked.retain(|slot| wish_for(wishes, slot).is_some());
+        self.data.retain(|slot, volume| wish_for(wishes, slot).is_some() || volume.contains('-'));
+    }
+
+    /// Checks what holds at every moment, even after a killed agent. Returns the containers.
+    pub(super) fn always(
+        &self,
+        machine: &mut impl Machine,
+        wishes: &[Wish],
+        before: &[Seen],
+    ) -> Result<Vec<Seen>, String> {
+        let after = machine.look();
+        for (volume, text) in &self.written {
+            promise!(machine.read(volume).as_ref() == Some(text), "promise 1: the data in {volume} is gone");
+        }
+        let mut in_use = BTreeSet::new();
+        for (seen, slot) in self.running(&after) {
+            let Some(volume) = &seen.volume else { continue };
+            promise!(in_use.insert(volume), "promise 1: two running containers share {volume}");
+            promise!(self.data.get(slot).is_none_or(|data| data == volume), "promise 1: {} lost its data", seen.name);
+            let is_own = self.written.get(volume).is_none_or(|text| *text == text_of(slot));
+            promise!(is_own, "promise 4: {} has the data of another slot", seen.name);
+        }
+        for (seen, slot) in self.running(before).filter(|(seen, _)| works(seen)) {
+            let is_alone = self.in_slot(before, slot).count() == 1;
+            let Some(wish) = wish_for(wishes, slot).filter(|_| is_alone) else { continue };
+            if seen.env.contains(&wish.mark()) {
+                promise!(
+                    after.contains(seen),
+                    "promise 4: {} was touched, and its workload has not changed",
+                    seen.name
+                );
+            } else if self.is_refused(wish) {
+                promise!(after.contains(seen), "promise 2: {} was touched for a refused update", seen.name);
+            }
+        }
+        for foreign in &self.foreign {
+            promise!(after.contains(foreign), "promise 4: the foreign container {} was touched", foreign.name);
+        }
+        Ok(after)
+    }
+
+    /// Checks an exit code.
+    pub(super) fn status(&self, wishes: &[Wish], after: &[Seen], succeeded: bool) -> Result<(), String> {
+        for wish in wishes {
+            promise!(!succeeded || self.is_met(wish, after), "promise 3: success, and {} is not as desired", wish.id);
+        }
+        Ok(())
+    }
+
+    /// Checks what holds after a run that nothing interrupted, and writes data into new volumes.
+    pub(super) fn after_whole_run(
+        &mut self,
+        machine: &mut impl Machine,
+        wishes: &[Wish],
+        after: &[Seen],
+        succeeded: bool,
+    ) -> Result<(), String> {
+        let working = self.running(after).filter(|(seen, slot)| works(seen) && wish_for(wishes, slot).is_some());
+        let working: BTreeMap<Slot, &Seen> = working.map(|(seen, slot)| (slot.clone(), seen)).collect();
+        for slot in &self.worked {
+            promise!(working.contains_key(slot), "promise 2: {slot:?} worked, and is down");
+        }
+        for wish in wishes {
+            if self.is_met(wish, after) {
+                self.disturbed.remove(wish.id);
+                continue;
+            }
+            let was_undone = self.of_workload(after, wish.id).any(|it| it.name.ends_with(".selvedge-failed"));
+            let is_excused =
+                !wish.kind.works() || self.is_refused(wish) || (was_undone && self.disturbed.contains(wish.id));
+            promise!(is_excused && wish.replicas > 0, "promise 2: {} can work, and is not as desired", wish.id);
+        }
+        promise!(
+            succeeded || !wishes.iter().all(|wish| self.is_met(wish, after)),
+            "promise 3: failure without a cause"
+        );
+        for (slot, seen) in working {
+            if let Some(volume) = &seen.volume {
+                machine.write(volume, &text_of(&slot));
+                self.written.insert(volume.clone(), text_of(&slot));
+                self.data.insert(slot.clone(), volume.clone());
+            }
+            self.worked.insert(slot);
+        }
+        Ok(())
+    }
+
+    /// Returns true if exactly the desired containers of a workload run, and work.
+    fn is_met(&self, wish: &Wish, seen: &[Seen]) -> bool {
+        let running: Vec<_> = self.running(seen).filter(|(_, slot)| slot.0 == wish.id).collect();
+        let mut replicas: Vec<i32> = running.iter().map(|(_, slot)| slot.1).collect();
+        replicas.sort_unstable();
+        replicas.into_iter().eq(0..wish.replicas)
+            && running.iter().all(|(it, _)| works(it) && it.env.contains(&wish.mark()))
+    }
+
+    /// Returns true if the failure of a version can be known before anything stops.
+    fn is_refused(&self, wish: &Wish) -> bool {
+        matches!(wish.kind, Kind::MissingImage | Kind::RefusedSetting)
+            || self.foreign.iter().any(|it| Some(&it.name) == wish.name.as_ref())
+    }
+
+    fn running<'a>(&self, seen: &'a [Seen]) -> impl Iterator<Item = (&'a Seen, &'a Slot)> {
+        let running = seen.iter().filter(|it| it.running_since.is_some() && self.is_managed(it));
+        running.filter_map(|it| Some((it, it.slot.as_ref()?)))
+    }
+
+    fn of_workload<'a>(&self, seen: &'a [Seen], workload: &str) -> impl Iterator<Item = &'a Seen> {
+        seen.iter().filter(move |it| self.is_managed(it) && it.slot.as_ref().is_some_and(|slot| slot.0 == workload))
+    }
+
+    fn in_slot<'a>(&self, seen: &'a [Seen], slot: &Slot) -> impl Iterator<Item = &'a Seen> {
+        self.of_workload(seen, &slot.0).filter(move |it| it.slot.as_ref() == Some(slot))
+    }
+}
+
+fn works(seen: &Seen) -> bool {
+    Kind::of(&seen.env).is_some_and(Kind::works)
+}
+
+fn wish_for<'a>(wishes: &'a [Wish], (workload, replica): &Slot) -> Option<&'a Wish> {
+    wishes.iter().find(|wish| wish.id == workload && *replica < wish.replicas)
+}
+
+fn text_of((workload, replica): &Slot) -> String {
+    format!("the data of {workload}/{replica}")
+}

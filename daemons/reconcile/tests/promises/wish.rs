@@ -1,0 +1,112 @@
+//! The workloads of a history, good and bad.
+
+use fastrand::Rng;
+use serde_json::{Value, json};
+
+/// The workloads: a stateless one, one whose image declares a volume, and one that declares a volume itself.
+pub(super) const WORKLOADS: [&str; 3] = ["web", "db", "store"];
+
+/// The behaviour of a version.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Kind {
+    Fine,
+    StartsSlowly,
+    StopsSlowly,
+    MissingImage,
+    RefusedSetting,
+    /// The engine creates the container, and cannot start it.
+    MissingProgram,
+    Crashes,
+    NeverHealthy,
+}
+
+impl Kind {
+    const GOOD: [Self; 5] = [Self::Fine, Self::Fine, Self::Fine, Self::StartsSlowly, Self::StopsSlowly];
+    const BAD: [Self; 5] =
+        [Self::MissingImage, Self::RefusedSetting, Self::MissingProgram, Self::Crashes, Self::NeverHealthy];
+
+    pub(super) fn random(rng: &mut Rng) -> Self {
+        let kinds = if rng.bool() { Self::GOOD } else { Self::BAD };
+        kinds[rng.usize(..kinds.len())]
+    }
+
+    /// Reads the kind from the environment of a container.
+    pub(super) fn of(env: &[String]) -> Option<Self> {
+        let name = env.iter().find_map(|variable| variable.strip_prefix("KIND="))?;
+        Self::GOOD.into_iter().chain(Self::BAD).find(|kind| kind.tag() == name)
+    }
+
+    pub(super) fn works(self) -> bool {
+        Self::GOOD.contains(&self)
+    }
+
+    fn tag(self) -> &'static str {
+        match self {
+            Self::Fine => "1",
+            Self::StartsSlowly => "late",
+            Self::StopsSlowly => "slow",
+            Self::MissingImage => "missing",
+            Self::RefusedSetting => "2",
+            Self::MissingProgram => "empty",
+            Self::Crashes => "crash",
+            Self::NeverHealthy => "mute",
+        }
+    }
+}
+
+/// A workload as the user wants it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Wish {
+    pub(super) id: &'static str,
+    pub(super) replicas: i32,
+    pub(super) kind: Kind,
+    /// Differs between all versions of a history.
+    pub(super) revision: usize,
+    pub(super) name: Option<String>,
+    pub(super) port: Option<u16>,
+}
+
+impl Wish {
+    pub(super) fn new(id: &'static str) -> Self {
+        Self { id, replicas: 1, kind: Kind::Fine, revision: 0, name: None, port: None }
+    }
+
+    /// The variable that identifies the containers of this version.
+    pub(super) fn mark(&self) -> String {
+        format!("REVISION={}", self.revision)
+    }
+
+    pub(super) fn to_json(&self) -> Value {
+        let repository = match self.id {
+            // The engine refuses capital letters before it asks a registry.
+            _ if self.kind == Kind::MissingImage => "localhost:1/NONE",
+            "db" => "db",
+            _ => "app",
+        };
+        let mut fields = json!({
+            "id": self.id, "image": format!("{repository}:{}", self.kind.tag()), "replicas": self.replicas, "port": 8080,
+            "env": [self.mark(), format!("KIND={}", self.kind.tag())],
+        });
+        let has_check = matches!(self.kind, Kind::StartsSlowly | Kind::NeverHealthy);
+        let optional = [
+            ("volumes", (self.id == "store").then(|| json!([{ "name": "data", "target": "/data" }]))),
+            ("limits", (self.kind == Kind::RefusedSetting).then(|| json!({ "memoryMb": 4 }))),
+            ("healthCheckPath", has_check.then(|| json!("/healthy"))),
+            ("startPeriod", (self.kind == Kind::NeverHealthy).then(|| json!(1))),
+            ("containerName", self.name.as_ref().map(|name| json!(name))),
+            ("publishPort", self.port.map(|port| json!(port))),
+        ];
+        for (name, value) in optional {
+            if let Some(value) = value {
+                fields[name] = value;
+            }
+        }
+        fields
+    }
+}
+
+/// The file with these workloads.
+pub(super) fn file(wishes: &[Wish]) -> String {
+    json!({ "host": "here", "version": "1", "workloads": wishes.iter().map(Wish::to_json).collect::<Vec<_>>() })
+        .to_string()
+}
