@@ -2,10 +2,10 @@
 # Long versions of tests that run briefly after every change. Prints rows for the table in docs/testing.md: subject, number of runs,
 # result, name, seed, date, commit. A run that finds a fault fails and prints it.
 #
-#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|clients|values|kills|operator|unbounded]...     (all of them, if none is named)
+#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|clients|values|kills|operator|agent|host|unbounded]...     (all of them, if none is named)
 set -euo pipefail
 cd "$(dirname "$0")/.."
-known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs clients values kills operator unbounded)
+known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs clients values kills operator agent host unbounded)
 asked=("${@:-${known[@]}}")
 for name in "${asked[@]}"; do
     [[ " ${known[*]} " == *" $name "* ]] || { echo "error: no long run is called \`$name\`; known are ${known[*]}" >&2; exit 2; }
@@ -118,6 +118,13 @@ for name in "${asked[@]}"; do
         cargo build --quiet --package selvedge-checker
         found=$(CI=1 cargo test --quiet --package selvedge-operator --test cluster chaos -- --include-ignored --nocapture 2>&1) || { echo "$found"; exit 1; }
         row "random operations on agents in Kubernetes, with two operators" "$SELVEDGE_OPERATIONS" "all settled; $(grep -o '[0-9]* kills.*' <<<"$found")" 1
+        ;;
+    agent | host)
+        [[ $name == agent ]] && binary=reconcile || binary=host
+        export SELVEDGE_HISTORIES=${SELVEDGE_HISTORIES:-100000} SELVEDGE_OPERATIONS=${SELVEDGE_OPERATIONS:-1000}
+        found=$(CI=1 tests "selvedge-$binary" "$binary" promises::) || { echo "$found"; exit 1; }
+        row "random histories of the decisions of \`selvedge-$binary\`" "$SELVEDGE_HISTORIES" "0 promises broken" "from 0"
+        row "random operations on the real \`selvedge-$binary\`" "$SELVEDGE_OPERATIONS" "0 promises broken" "from 0"
         ;;
     crashes)
         # The number of simulated lives of the host. Each is stopped at a write, restarted, and continued to its end.

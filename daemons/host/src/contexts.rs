@@ -90,27 +90,31 @@ impl<J: Journal, C: Clock> Host<J, C> {
         Ok(Started { context, version })
     }
 
-    /// Checks all running contexts: records those that have ended, asks those to stop whose time is over, and kills
-    /// those that do not stop.
+    /// Checks all running contexts: records those that have ended, asks those to stop whose time is over or whose
+    /// client has left, and kills those that do not stop.
     ///
     /// # Errors
     /// If a change cannot be stored. Then no context is asked to stop.
     pub fn sweep(&mut self, runtime: &mut impl Runtime) -> Result<(), Unwritten> {
         self.usable()?;
         let now = self.clock.now();
-        let alive: Vec<Uid> = self.store.running().map(|row| row.context).collect();
+        let alive: Vec<Uid> = self.store.running().map(|row| row.context).chain(self.strays.keys().cloned()).collect();
+        let mut due = Vec::new();
         for (context, presence) in alive.iter().zip(runtime.ask_all(&alive)) {
-            match presence {
-                Presence::Gone => self.retire(context),
-                Presence::Running | Presence::Unknown => self.expire(context, now),
+            if presence == Presence::Gone {
+                self.retire(context);
+                continue;
+            }
+            self.expire(context, now);
+            if runtime.is_abandoned(context)
+                || self.is(context, ContextState::Cancelled)
+                || self.is_stray_due(context, now)
+            {
+                due.push(context.clone());
             }
         }
         self.commit()?;
-        for context in alive {
-            if self.is(&context, ContextState::Cancelled) {
-                self.stop(context, now, runtime);
-            }
-        }
+        self.stop(due, now, runtime);
         Ok(())
     }
 
@@ -121,6 +125,7 @@ impl<J: Journal, C: Clock> Host<J, C> {
             self.note(Record::Deadline(context.clone(), None));
         }
         self.stop_requested.remove(context);
+        self.strays.remove(context);
     }
 
     /// Cancels a context whose Version lost its weight more than 15 minutes ago (WD-52).
@@ -134,15 +139,13 @@ impl<J: Journal, C: Clock> Host<J, C> {
         self.store.get_context(context).is_some_and(|row| row.state() == state)
     }
 
-    /// Asks a context to stop, and later kills it (WD-57). Neither proves that it has ended (WD-59).
-    fn stop(&mut self, context: Uid, now: Moment, runtime: &mut impl Runtime) {
-        match self.stop_requested.get(&context) {
-            None => {
-                runtime.cancel(&context);
-                self.stop_requested.insert(context, now);
-            }
-            Some(since) if now >= since.plus(GRACE) => runtime.kill(&context),
-            Some(_) => {}
-        }
+    /// Asks contexts to stop, and later kills them (WD-57). Neither proves that they have ended (WD-59).
+    fn stop(&mut self, contexts: Vec<Uid>, now: Moment, runtime: &mut impl Runtime) {
+        let (mut asked, new): (Vec<_>, Vec<_>) =
+            contexts.into_iter().partition(|it| self.stop_requested.contains_key(it));
+        runtime.cancel_all(&new);
+        self.stop_requested.extend(new.into_iter().map(|context| (context, now)));
+        asked.retain(|context| now >= self.stop_requested[context].plus(GRACE));
+        runtime.kill_all(&asked);
     }
 }

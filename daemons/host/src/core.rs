@@ -1,11 +1,13 @@
 //! The host's state: rows, records and the journal, which change together or not at all.
 
+use super::attachments::Attachment;
 use super::changes::Changes;
 use super::clock::{Clock, Moment};
 use super::journal::{Entry, Journal, Snapshot, Unwritten};
 use super::records::{Record, Records};
 use super::refusal::{Code, Refusal};
 use super::selection::Selection;
+use super::strays::Stray;
 use crate::worker_deployment::{Command, LoseReply, OperationState, Reply, ShareState, Uid, WorkerDeploymentStore};
 use fastrand::Rng;
 use selvedge::Store;
@@ -41,6 +43,10 @@ pub struct Host<J, C> {
     pub(super) stop_requested: BTreeMap<Uid, Moment>,
     /// The reasons why Versions are not ready, as reported by the runtime.
     pub(super) unready: BTreeMap<Uid, String>,
+    /// The running contexts that the store does not know.
+    pub(super) strays: BTreeMap<Uid, Stray>,
+    /// The attachments that are wanted, and cannot be attached yet.
+    pub(super) waiting: Vec<Attachment>,
     /// The time of the next search for expired records.
     pub(super) forgets_at: Moment,
 }
@@ -73,6 +79,8 @@ impl<J: Journal, C: Clock> Host<J, C> {
             dispatched: BTreeSet::new(),
             stop_requested: BTreeMap::new(),
             unready: BTreeMap::new(),
+            strays: BTreeMap::new(),
+            waiting: Vec::new(),
             forgets_at: Moment(i64::MIN),
         };
         host.left = host.entries_until_snapshot().saturating_sub(entries).max(1);
@@ -119,11 +127,24 @@ impl<J: Journal, C: Clock> Host<J, C> {
     /// If the snapshot cannot be written.
     pub fn checkpoint(&mut self) -> Result<(), Unwritten> {
         self.usable()?;
-        let rows: Vec<_> = self.store.rows().into_iter().map(|(entity, row)| (entity.to_owned(), row)).collect();
         self.left = self.entries_until_snapshot();
-        let written = self.journal.checkpoint(&Snapshot { rows, records: self.records.all() });
+        let written = self.journal.checkpoint(&self.snapshot());
         self.sealed = written.clone().err();
         written
+    }
+
+    /// A host in memory with the same stored state, on which a change can be tried.
+    #[cfg(feature = "http")]
+    pub(super) fn copy(&self) -> Result<Host<super::MemoryJournal, super::WallClock>, Unwritten> {
+        self.usable()?;
+        let mut journal = super::MemoryJournal::default();
+        journal.append(&self.snapshot().into_entry())?;
+        Host::open(journal, super::WallClock::new())
+    }
+
+    fn snapshot(&self) -> Snapshot {
+        let rows = self.store.rows().into_iter().map(|(entity, row)| (entity.to_owned(), row)).collect();
+        Snapshot { rows, records: self.records.all() }
     }
 
     /// Marks the Operations that were running when the host ended: their effect is unknown (WD-65).

@@ -134,7 +134,8 @@ impl<J: Journal, C: Clock> Host<J, C> {
     /// # Errors
     /// If the Version does not exist, or if the change cannot be stored.
     pub fn verify_version(&mut self, version: &Uid) -> Result<(), Refusal> {
-        self.run_single(VerifyVersion { version: version.clone() })
+        self.run_single(VerifyVersion { version: version.clone() })?;
+        Ok(self.attach_waiting()?)
     }
 
     /// Marks a Version as ready if the runtime can start it, and as not ready otherwise (WD-23, WD-36). Returns the
@@ -231,7 +232,7 @@ impl<J: Journal, C: Clock> Host<J, C> {
     fn is_new(&self, uid: &Uid) -> Result<(), Refusal> {
         self.usable()?;
         if self.records.spaces.contains_key(uid) || self.records.deployments.contains_key(uid) {
-            return Err(Refusal::new(Code::NameConflict, format!("`{uid}` was used already")));
+            return Err(Refusal::new(Code::NameConflict, format!("`{uid}` was used already: choose another uid")));
         }
         Ok(())
     }

@@ -14,7 +14,7 @@ use redb::{Builder, ConcurrencyMode, Database, ReadableDatabase, StorageBackend,
 use std::fmt::Display;
 use std::fs::{self, File, Permissions};
 use std::os::unix::fs::{MetadataExt, OpenOptionsExt, PermissionsExt};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 /// The maximum size of the cache in bytes.
 const CACHE: usize = 16 * 1024 * 1024;
@@ -193,11 +193,17 @@ fn builder() -> Builder {
 
 /// Creates a file under another name, and then renames it.
 fn replace(path: &Path, make: impl FnOnce(File) -> Result<(), Unwritten>) -> Result<(), Unwritten> {
-    let mut new = path.as_os_str().to_owned();
-    new.push(".new");
+    let new = new_name(path);
     let file = File::options().read(true).write(true).create(true).truncate(true).mode(0o600).open(&new);
     make(file.map_err(unwritten)?)?;
     fs::rename(&new, path).and_then(|()| File::open(directory(path))?.sync_all()).map_err(unwritten)
+}
+
+/// The name of a file while it is being created.
+fn new_name(path: &Path) -> PathBuf {
+    let mut new = path.as_os_str().to_owned();
+    new.push(".new");
+    new.into()
 }
 
 fn drop_journal(journal: Result<Redb, Unwritten>) -> Result<(), Unwritten> {

@@ -10,8 +10,10 @@
 //! (`http`).
 
 mod accept;
+mod attachments;
 mod backend;
 mod canonical;
+mod capacity;
 mod changes;
 mod clock;
 mod contexts;
@@ -40,11 +42,14 @@ mod runtime;
 mod selection;
 mod spec;
 mod status;
+mod strays;
 pub mod worker_deployment;
 
 pub use self::core::Host;
 pub use accept::Accepted;
+pub use attachments::Attachment;
 pub use backend::{Answer, Backend, InPlace, Work};
+pub use capacity::MOST_CONTEXTS;
 pub use clock::{Clock, Moment, WallClock};
 pub use contexts::{GRACE, RETIREMENT, Started};
 #[cfg(feature = "durable")]

@@ -24,7 +24,8 @@ impl<J: Journal, C: Clock> Host<J, C> {
         self.usable()?;
         let unfinished = self.store.iter_operation().filter(|row| !is_final(row.state()));
         let unfinished: Vec<Uid> = unfinished.map(|row| row.operation().clone()).collect();
-        unfinished.iter().try_for_each(|operation| self.carry_out(operation, backend))
+        unfinished.iter().try_for_each(|operation| self.carry_out(operation, backend))?;
+        if unfinished.is_empty() { Ok(()) } else { self.attach_waiting() }
     }
 
     fn carry_out(&mut self, operation: &Uid, backend: &mut impl Backend) -> Result<(), Unwritten> {
@@ -44,6 +45,9 @@ impl<J: Journal, C: Clock> Host<J, C> {
         let Some(work) = self.work(operation) else { return Ok(()) };
         if self.dispatched.insert(operation.clone()) {
             backend.dispatch(&work);
+        }
+        if work.action == Action::Delete && self.has_strays(&work.deployment) {
+            return Ok(());
         }
         let answer = backend.ask(&work);
         self.learn(&work, answer)

@@ -44,7 +44,8 @@ impl Principal {
 
 impl<J: Journal, C: Clock> Host<J, C> {
     /// Checks that a principal may read a Deployment, an Operation, a Worker or a Version (WD-11). For an unknown UID
-    /// the check succeeds, so that the caller can report that nothing has this UID.
+    /// the check succeeds, so that the caller can report that nothing has this UID. If an Operation and a Worker
+    /// have the same UID, the Operation counts; [`admit`](Self::admit) checks new work.
     ///
     /// # Errors
     /// If it belongs to a Space that the principal may not use.

@@ -32,6 +32,21 @@ pub trait Runtime {
     /// Kills a context.
     fn kill(&mut self, context: &Uid);
 
+    /// Asks several contexts to stop.
+    fn cancel_all(&mut self, contexts: &[Uid]) {
+        contexts.iter().for_each(|context| self.cancel(context));
+    }
+
+    /// Kills several contexts.
+    fn kill_all(&mut self, contexts: &[Uid]) {
+        contexts.iter().for_each(|context| self.kill(context));
+    }
+
+    /// Returns true if the client of a running context has left without its response. The host asks regularly.
+    fn is_abandoned(&mut self, _: &Uid) -> bool {
+        false
+    }
+
     /// Returns the state of a context.
     fn ask(&mut self, context: &Uid) -> Presence;
 

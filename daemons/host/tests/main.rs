@@ -7,6 +7,7 @@ mod growth;
 mod http;
 mod manual;
 mod processes;
+mod promises;
 mod requests;
 mod restart;
 mod rules;

@@ -1,6 +1,7 @@
 //! Converts HTTP requests and responses to the Common Gateway Interface 1.1 (RFC 3875).
 
 use super::output::{Failure, Written};
+use crate::{Code, Refusal};
 use axum::http::header::{AUTHORIZATION, CONTENT_LENGTH, CONTENT_TYPE, PROXY_AUTHORIZATION};
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, HeaderName, HeaderValue, StatusCode};
@@ -19,17 +20,25 @@ pub(super) fn split(path: &str) -> Option<(String, &str)> {
 }
 
 /// Builds the environment of the program. It does not contain the client's token.
-pub(super) fn environment(parts: &Parts, worker: &str, path: &str, length: usize) -> Vec<(String, String)> {
-    let header = |name| parts.headers.get(name).and_then(|value: &HeaderValue| value.to_str().ok()).unwrap_or_default();
+pub(super) fn environment(
+    parts: &Parts,
+    worker: &str,
+    path: &str,
+    length: usize,
+) -> Result<Vec<(String, String)>, Refusal> {
+    let path = percent_decode_str(path).decode_utf8_lossy();
+    if path.contains('\0') {
+        return Err(Refusal::new(Code::InvalidRequest, "the path contains %00, which no program can receive"));
+    }
     let mut variables: Vec<(String, String)> = [
         ("GATEWAY_INTERFACE", "CGI/1.1"),
         ("SERVER_PROTOCOL", "HTTP/1.1"),
         ("SERVER_SOFTWARE", concat!("selvedge-host/", env!("CARGO_PKG_VERSION"))),
         ("REQUEST_METHOD", parts.method.as_str()),
         ("SCRIPT_NAME", &format!("/work/{worker}/http")),
-        ("PATH_INFO", &percent_decode_str(path).decode_utf8_lossy()),
+        ("PATH_INFO", &path),
         ("QUERY_STRING", parts.uri.query().unwrap_or_default()),
-        ("CONTENT_TYPE", header(CONTENT_TYPE)),
+        ("CONTENT_TYPE", &parts.headers.get(CONTENT_TYPE).map(text).unwrap_or_default()),
         ("CONTENT_LENGTH", &length.to_string()),
     ]
     .map(|(name, value)| (name.to_owned(), value.to_owned()))
@@ -37,11 +46,22 @@ pub(super) fn environment(parts: &Parts, worker: &str, path: &str, length: usize
     let kept = parts.headers.keys();
     let kept = kept.filter(|name| ![AUTHORIZATION, PROXY_AUTHORIZATION, CONTENT_TYPE, CONTENT_LENGTH].contains(name));
     // Programs would interpret `HTTP_PROXY` as a setting.
-    for name in kept.filter(|name| name.as_str() != "proxy") {
-        let values: Vec<&str> = parts.headers.get_all(name).iter().filter_map(|value| value.to_str().ok()).collect();
-        variables.push((format!("HTTP_{}", name.as_str().to_uppercase().replace('-', "_")), values.join(", ")));
+    let mut names: Vec<_> = kept.filter(|name| name.as_str() != "proxy").collect();
+    // `X_User` and `X-User` are the same variable. The usual spelling has precedence, since a proxy may vouch for it.
+    names.sort_by_key(|name| name.as_str().contains('_'));
+    for name in names {
+        let variable = format!("HTTP_{}", name.as_str().to_uppercase().replace('-', "_"));
+        if variables.iter().all(|(other, _)| *other != variable) {
+            variables.push((variable, parts.headers.get_all(name).iter().map(text).collect::<Vec<_>>().join(", ")));
+        }
     }
-    variables
+    Ok(variables)
+}
+
+/// Decodes the value of a header: as UTF-8, or else as ISO-8859-1, which HTTP once prescribed.
+fn text(value: &HeaderValue) -> String {
+    let bytes = value.as_bytes();
+    std::str::from_utf8(bytes).map_or_else(|_| bytes.iter().copied().map(char::from).collect(), str::to_owned)
 }
 
 /// Reads the headers at the start of an output, and returns a response with them and the rest of the output.
@@ -55,6 +75,11 @@ pub(super) async fn answer(mut written: Written) -> Result<Response, Failure> {
         }
     };
     written.read().drain(..length);
+    let declared = headers.get(CONTENT_LENGTH).and_then(|value| value.to_str().ok()?.parse().ok());
+    let has_no_body = matches!(status, StatusCode::NO_CONTENT | StatusCode::NOT_MODIFIED);
+    if let Some(length) = if has_no_body { Some(0) } else { declared } {
+        written.ends_after(length);
+    }
     let mut response = written.into_response();
     *response.status_mut() = status;
     response.headers_mut().extend(headers);

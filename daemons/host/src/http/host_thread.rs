@@ -7,10 +7,12 @@ use super::super::core::Host;
 use super::super::journal::{Journal, Unwritten};
 use super::super::operations::is_final;
 use super::super::principal::Principal;
-use super::super::process::{Output, Processes};
+use super::super::process::{Output, Processes, directory};
 use super::super::refusal::{Code, Refusal};
 use super::super::runtime::NotStarted;
 use super::metrics::Metrics;
+use super::output::Awaited;
+use crate::Attachment;
 use crate::worker_deployment::{ContextKind, Uid};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc::{Receiver, RecvTimeoutError, SyncSender, TrySendError, sync_channel};
@@ -29,9 +31,6 @@ const CHECK: Duration = Duration::from_secs(2);
 /// The largest number of requests that may wait at once; one more is asked to come again.
 pub const MOST_WAITING: usize = 2_048;
 
-/// The largest number of contexts that may run at once; work beyond that is asked to come again.
-pub const MOST_CONTEXTS: usize = 256;
-
 /// A host with whatever journal and clock.
 pub type SharedHost = Host<Box<dyn Journal + Send>, Box<dyn Clock + Send>>;
 
@@ -45,6 +44,10 @@ pub struct HostThread {
     metrics: Metrics,
     /// The Versions whose programs are looked at: those that a file names.
     watched: Vec<Uid>,
+    /// The newest UIDs in the directory of the events.
+    newest: Vec<Uid>,
+    /// The attachments that the log has reported as waiting.
+    waiting: Vec<Attachment>,
 }
 
 /// New work for a Worker.
@@ -58,20 +61,22 @@ pub(super) struct NewWork {
 
 impl HostThread {
     /// Accepts new work for a Worker, and gives what it writes.
-    pub(super) fn begin(&mut self, principal: &Principal, work: &NewWork) -> Result<(Started, Output), Refusal> {
-        self.host.permits(principal, &work.worker)?;
-        if self.processes.count() >= MOST_CONTEXTS {
-            let detail = format!("{MOST_CONTEXTS} contexts run already: send it again later");
-            return Err(Refusal::new(Code::TooManyRequests, detail));
-        }
-        let drawn = self.host.draw(&Uid::new(work.worker.as_str()))?;
+    pub(super) fn begin(
+        &mut self,
+        principal: &Principal,
+        work: &NewWork,
+    ) -> Result<(Started, Output, Awaited), Refusal> {
+        let worker = Uid::new(work.worker.as_str());
+        self.host.admit(principal, &worker)?;
+        let drawn = self.host.draw(&worker)?;
         self.handles(&drawn.version, work.kind)?;
         let started = self.host.start(drawn, work.kind, &mut self.processes, |processes, context, version| {
             processes.start_in(context, version, &work.event, &work.environment)
         })?;
         let output = self.processes.output(&started.context);
         let output = output.ok_or_else(|| Refusal::new(Code::Internal, "what it writes cannot be read"))?;
-        Ok((started, output))
+        let awaited = Awaited::new(&output);
+        Ok((started, output, awaited))
     }
 
     /// Refuses work for which a Version declares no handler, if it is known what it declares (WD-20).
@@ -105,14 +110,41 @@ impl HostThread {
         for row in rows.filter(|row| is_final(row.state())) {
             let (operation, deployment) = (row.operation(), row.deployment());
             info!(%operation, %deployment, action = ?row.action(), effect = ?row.effect(), "settled {:?}", row.state());
-            self.metrics.settled(row.action(), row.state());
+            let space = self.host.records.deployments.get(deployment).map_or("", |record| &record.space);
+            self.metrics.settled(space, row.action(), row.state());
         }
+        self.keep_newest();
+        self.log_attachments();
         Ok(())
     }
 
-    /// Counts what is there now.
-    pub(super) fn look(&self) {
-        self.metrics.look(self);
+    /// Writes the newest UIDs to the directory of the events, so that a host on a restored store counts on from them.
+    fn keep_newest(&mut self) {
+        let newest = self.host.newest();
+        if newest != self.newest {
+            if let Err(error) = directory::write_newest(&self.processes.directories()[0], &newest) {
+                warn!(%error, "the newest UIDs are only in the store: a restore would issue them again");
+            }
+            self.newest = newest;
+        }
+    }
+
+    fn log_attachments(&mut self) {
+        let waiting = self.host.waiting_attachments();
+        for Attachment { uid, worker, need, .. } in waiting.iter().filter(|it| !self.waiting.contains(it)) {
+            warn!(attachment = %uid, %worker, need, "not attached yet: a Version with weight does not provide it, or is not ready");
+        }
+        for Attachment { uid, worker, need, .. } in
+            self.waiting.iter().filter(|it| self.host.store().get_demand(&it.uid).is_some())
+        {
+            info!(attachment = %uid, %worker, need, "attached");
+        }
+        self.waiting = waiting.to_vec();
+    }
+
+    /// The metrics that a principal may see, as text.
+    pub(super) fn metrics_for(&self, principal: &Principal) -> Result<String, std::fmt::Error> {
+        self.metrics.to_text(&self.host, principal)
     }
 
     /// From now on looks at the programs of these Versions: one that cannot be started gets no work.
@@ -185,7 +217,15 @@ impl Served {
     ) -> (Self, JoinHandle<Result<(), Unwritten>>) {
         let (jobs, taken) = sync_channel(MOST_WAITING);
         let (metrics, unwritten) = (Metrics::new(), Arc::new(OnceLock::new()));
-        let thread = HostThread { host, processes, backend, metrics: metrics.clone(), watched: Vec::new() };
+        let thread = HostThread {
+            host,
+            processes,
+            backend,
+            metrics: metrics.clone(),
+            watched: Vec::new(),
+            newest: Vec::new(),
+            waiting: Vec::new(),
+        };
         let served = Self { jobs, metrics, unwritten: Arc::clone(&unwritten) };
         let serve = move || {
             let ended = thread.serve(&taken);

@@ -1,15 +1,18 @@
 //! The metrics of a host, in the text format of Prometheus.
 
-use super::host_thread::HostThread;
-use crate::worker_deployment::{Action, OperationState, VersionState};
+use super::host_thread::SharedHost;
+use crate::Principal;
+use crate::operations::is_final;
+use crate::worker_deployment::{Action, OperationState, Uid, VersionState};
 use prometheus_client::encoding::text::encode;
 use prometheus_client::metrics::counter::Counter;
 use prometheus_client::metrics::family::Family;
 use prometheus_client::metrics::gauge::Gauge;
 use prometheus_client::metrics::histogram::Histogram;
 use prometheus_client::registry::{Registry, Unit};
+use std::collections::BTreeMap;
 use std::fmt;
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 /// Labels with their values.
@@ -21,35 +24,25 @@ const BOUNDS: [f64; 10] = [0.001, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 1.0, 5.0,
 /// All counters.
 #[derive(Clone, Debug)]
 pub struct Metrics {
-    registry: Arc<Registry>,
     requests: Family<MetricLabels<3>, Counter>,
     times: Family<MetricLabels<1>, Histogram>,
-    work: Family<MetricLabels<2>, Counter>,
-    operations: Family<MetricLabels<2>, Counter>,
     reloads: Family<MetricLabels<1>, Counter>,
-    running: Gauge,
-    unfinished: Gauge,
-    ready: Family<MetricLabels<2>, Gauge>,
+    tenants: Arc<Mutex<TenantCounts>>,
+}
+
+/// The counters that belong to a Space.
+#[derive(Debug, Default)]
+struct TenantCounts {
+    /// By Version and result.
+    work: BTreeMap<(Uid, String), u64>,
+    /// By Space and labels.
+    operations: BTreeMap<(String, MetricLabels<2>), u64>,
 }
 
 impl Metrics {
     pub(super) fn new() -> Self {
-        let mut registry = Registry::with_prefix("selvedge_host");
-        let (requests, work, operations) = (Family::default(), Family::default(), Family::default());
-        let (reloads, running, unfinished, ready) =
-            (Family::default(), Gauge::default(), Gauge::default(), Family::default());
         let times = Family::new_with_constructor((|| Histogram::new(BOUNDS)) as fn() -> Histogram);
-        registry.register("http_requests", "Requests by method, route and status of the answer", requests.clone());
-        let help = "Time until an answer begins, by route";
-        registry.register_with_unit("http_request_duration", help, Unit::Seconds, times.clone());
-        registry.register("work", "New work that a Version was started for, by how it ended", work.clone());
-        registry.register("operations", "Settled Operations by action and status", operations.clone());
-        registry.register("reloads", "Reloads of the files by result", reloads.clone());
-        registry.register("contexts_running", "Contexts that are not known to be gone", running.clone());
-        registry.register("operations_unfinished", "Accepted Operations that are not settled", unfinished.clone());
-        registry.register("version_ready", "1 for each Version that can be started, 0 for any other", ready.clone());
-        let registry = Arc::new(registry);
-        Self { registry, requests, times, work, operations, reloads, running, unfinished, ready }
+        Self { requests: Family::default(), times, reloads: Family::default(), tenants: Arc::default() }
     }
 
     /// Counts a response.
@@ -67,14 +60,15 @@ impl Metrics {
 
     /// Counts finished work: `succeeded`, `failed` or `cancelled`.
     pub(super) fn worked(&self, version: &str, result: &str) {
-        self.work.get_or_create(&[("version", version.to_owned()), ("result", result.to_owned())]).inc();
+        *self.tenants().work.entry((Uid::new(version), result.to_owned())).or_default() += 1;
     }
 
     /// Counts a settled Operation.
-    pub(super) fn settled(&self, action: Action, state: OperationState) {
+    pub(super) fn settled(&self, space: &str, action: Action, state: OperationState) {
         let status = if state == OperationState::Succeeded { "succeeded" } else { "failed" };
         let action = format!("{action:?}").to_lowercase();
-        self.operations.get_or_create(&[("action", action), ("status", status.to_owned())]).inc();
+        let labels = [("action", action), ("status", status.to_owned())];
+        *self.tenants().operations.entry((space.to_owned(), labels)).or_default() += 1;
     }
 
     /// Counts a reload of the files.
@@ -83,24 +77,69 @@ impl Metrics {
         self.reloads.get_or_create(&[("result", result.to_owned())]).inc();
     }
 
-    /// Updates the metrics about the current state.
-    pub(super) fn look(&self, thread: &HostThread) {
-        let store = thread.host.store();
-        let amount = |count: usize| i64::try_from(count).unwrap_or(i64::MAX);
-        self.running.set(amount(store.running().count()));
-        let settled = [OperationState::Succeeded, OperationState::FailedOperation];
-        self.unfinished.set(amount(store.iter_operation().filter(|row| !settled.contains(&row.state())).count()));
-        self.ready.clear();
-        for row in store.iter_version().filter(|row| row.state() != VersionState::VersionDeleted) {
-            let labels = [("worker", row.worker().to_string()), ("version", row.version().to_string())];
-            self.ready.get_or_create(&labels).set(i64::from(row.state() == VersionState::Ready));
+    /// The metrics of a principal's Spaces as text. The counts of HTTP requests cover all Spaces, so only a principal
+    /// with all of them gets those.
+    pub(super) fn to_text(&self, host: &SharedHost, principal: &Principal) -> Result<String, fmt::Error> {
+        let store = host.store();
+        let sees = |uid: &Uid| host.space(uid).is_some_and(|space| principal.may_use(space));
+        let sees_deployment = |uid: &Uid| store.get_deployment(uid).is_some_and(|row| sees(row.worker()));
+        let mut registry = Registry::with_prefix("selvedge_host");
+        if store.iter_worker().all(|row| sees(row.worker())) {
+            registry.register(
+                "http_requests",
+                "Requests by method, route and status of the answer",
+                self.requests.clone(),
+            );
+            let help = "Time until an answer begins, by route";
+            registry.register_with_unit("http_request_duration", help, Unit::Seconds, self.times.clone());
         }
-    }
-
-    /// All metrics as text.
-    pub(super) fn to_text(&self) -> Result<String, fmt::Error> {
+        let work = Family::<MetricLabels<2>, Counter>::default();
+        for ((version, result), count) in self.tenants().work.iter().filter(|((version, _), _)| sees(version)) {
+            work.get_or_create(&[("version", version.to_string()), ("result", result.clone())]).inc_by(*count);
+        }
+        registry.register("work", "New work that a Version was started for, by how it ended", work);
+        let operations = Family::<MetricLabels<2>, Counter>::default();
+        for ((_, labels), count) in self.tenants().operations.iter().filter(|((space, _), _)| principal.may_use(space))
+        {
+            operations.get_or_create(labels).inc_by(*count);
+        }
+        registry.register("operations", "Settled Operations by action and status", operations);
+        registry.register("reloads", "Reloads of the files by result", self.reloads.clone());
+        let strays = host.strays.values().filter(|stray| host.worker_of(stray).is_some_and(sees)).count();
+        let running = store.running().filter(|row| sees_deployment(&row.deployment)).count() + strays;
+        registry.register("contexts_running", "Contexts that are not known to be gone", gauge(running));
+        let unfinished =
+            store.iter_operation().filter(|row| !is_final(row.state()) && sees_deployment(row.deployment()));
+        registry.register(
+            "operations_unfinished",
+            "Accepted Operations that are not settled",
+            gauge(unfinished.count()),
+        );
+        let waiting = host.waiting_attachments().iter().filter(|it| sees(&it.worker));
+        registry.register(
+            "attachments_waiting",
+            "Attachments that a Version with weight cannot serve",
+            gauge(waiting.count()),
+        );
+        let ready = Family::<MetricLabels<2>, Gauge>::default();
+        for row in store.iter_version().filter(|row| row.state() != VersionState::VersionDeleted && sees(row.worker()))
+        {
+            let labels = [("worker", row.worker().to_string()), ("version", row.version().to_string())];
+            ready.get_or_create(&labels).set(i64::from(row.state() == VersionState::Ready));
+        }
+        registry.register("version_ready", "1 for each Version that can be started, 0 for any other", ready);
         let mut text = String::new();
-        encode(&mut text, &self.registry)?;
+        encode(&mut text, &registry)?;
         Ok(text)
     }
+
+    fn tenants(&self) -> MutexGuard<'_, TenantCounts> {
+        self.tenants.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+fn gauge(count: usize) -> Gauge {
+    let gauge = Gauge::default();
+    gauge.set(i64::try_from(count).unwrap_or(i64::MAX));
+    gauge
 }

@@ -21,9 +21,10 @@ mod routes;
 mod tokens;
 mod work;
 
+pub use crate::capacity::MOST_CONTEXTS;
 #[doc(hidden)]
 pub use host_thread::HostThread as Keeper;
-pub use host_thread::{HostThread, MOST_CONTEXTS, MOST_WAITING, Served, SharedHost};
+pub use host_thread::{HostThread, MOST_WAITING, Served, SharedHost};
 pub use listen::{listen, serve};
 pub use metrics::Metrics;
 pub use monitor::OPENAPI;

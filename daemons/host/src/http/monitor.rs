@@ -4,6 +4,8 @@ use super::super::refusal::{Code, Refusal};
 use super::answer::json_of;
 use super::host_thread::Served;
 use super::read;
+use crate::Principal;
+use axum::Extension;
 use axum::extract::{MatchedPath, RawQuery, Request, State};
 use axum::http::header::{CONTENT_TYPE, HOST};
 use axum::http::{HeaderValue, Version};
@@ -11,6 +13,7 @@ use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use serde_json::{Value, json};
 use std::future::{Ready, ready};
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 use tracing::debug;
 
@@ -30,16 +33,13 @@ pub(super) async fn health(State(served): State<Served>) -> Result<Response, Ref
     }
 }
 
-/// Returns the metrics.
-pub(super) async fn metrics(State(served): State<Served>) -> Result<Response, Refusal> {
-    let metrics = served.metrics().clone();
-    served
-        .ask(|thread| {
-            thread.look();
-            Ok(())
-        })
-        .await?;
-    let text = metrics.to_text().map_err(|_| Refusal::new(Code::Internal, "the metrics cannot be written"))?;
+/// Returns the metrics of the principal's Spaces.
+pub(super) async fn metrics(
+    State(served): State<Served>,
+    Extension(principal): Extension<Arc<Principal>>,
+) -> Result<Response, Refusal> {
+    let text = served.ask(move |thread| Ok(thread.metrics_for(&principal))).await?;
+    let text = text.map_err(|_| Refusal::new(Code::Internal, "the metrics cannot be written"))?;
     let kind = HeaderValue::from_static("application/openmetrics-text; version=1.0.0; charset=utf-8");
     Ok(([(CONTENT_TYPE, kind)], text).into_response())
 }

@@ -1,7 +1,7 @@
 //! The output of a context, from its first byte to the end of its process.
 
 use super::super::contexts::Started;
-use super::super::process::{Output, Process};
+use super::super::process::{Client, Output, Process};
 use super::metrics::Metrics;
 use axum::body::Body;
 use axum::response::{IntoResponse, Response};
@@ -14,8 +14,8 @@ use tokio::net::unix::pipe::Receiver;
 use tokio::sync::watch;
 use tracing::warn;
 
-/// The time for which a process may continue after it has closed its output. After that it counts as successful.
-const PATIENCE: Duration = Duration::from_secs(5);
+/// The longest time between two checks whether a process without output has ended.
+const LONGEST_PAUSE: Duration = Duration::from_millis(100);
 
 /// The reason why an output is incomplete.
 #[derive(Debug)]
@@ -41,11 +41,30 @@ impl fmt::Display for Failure {
     }
 }
 
+/// A client's interest in a context. It is dropped with the request, and then reports whether the client left early.
+pub(super) struct Awaited {
+    process: Process,
+    /// The number of bytes that complete the response; `None` if only the end of the output does.
+    missing: Option<usize>,
+}
+
+impl Awaited {
+    pub(super) fn new(output: &Output) -> Self {
+        Self { process: output.process.clone(), missing: None }
+    }
+}
+
+impl Drop for Awaited {
+    fn drop(&mut self) {
+        self.process.set_client(if self.missing == Some(0) { Client::Answered } else { Client::Left });
+    }
+}
+
 /// The output of a context.
 pub(super) struct Written {
     stream: Receiver,
     closed: watch::Receiver<bool>,
-    process: Process,
+    awaited: Awaited,
     /// Bytes that were read and not yet sent to the client.
     read: Vec<u8>,
     result: Counted,
@@ -53,11 +72,11 @@ pub(super) struct Written {
 }
 
 impl Written {
-    pub(super) fn new(output: Output, metrics: Metrics, started: &Started) -> io::Result<Self> {
-        let Output { stream, closed, process, .. } = output;
+    pub(super) fn new(output: Output, awaited: Awaited, metrics: Metrics, started: &Started) -> io::Result<Self> {
+        let Output { stream, closed, .. } = output;
         let result = Counted { metrics, version: started.version.to_string(), result: "abandoned" };
         let stream = Receiver::from_owned_fd(stream.into())?;
-        Ok(Self { stream, closed, process, read: Vec::new(), result, context: started.context.to_string() })
+        Ok(Self { stream, closed, awaited, read: Vec::new(), result, context: started.context.to_string() })
     }
 
     /// Waits for the first output, or for the successful end of a process without output.
@@ -88,6 +107,11 @@ impl Written {
         ended
     }
 
+    /// Notes that the response is complete after at most this many bytes. The server then drops it without reading on.
+    pub(super) fn ends_after(&mut self, length: usize) {
+        self.awaited.missing = Some(self.awaited.missing.map_or(length, |missing| missing.min(length)));
+    }
+
     /// The bytes read so far.
     pub(super) fn read(&mut self) -> &mut Vec<u8> {
         &mut self.read
@@ -95,17 +119,18 @@ impl Written {
 
     /// At the end of the output, waits for the process to learn whether it succeeded.
     async fn end(&mut self) -> Result<(), Failure> {
+        // The program has said everything, so it may finish even if the client does not wait for that.
+        self.ends_after(0);
         let mut pause = Duration::from_micros(100);
-        while pause < PATIENCE {
-            match self.process.ended().map_err(Failure::Unreadable)? {
+        loop {
+            match self.awaited.process.ended().map_err(Failure::Unreadable)? {
                 Some(status) if status.success() => return Ok(()),
-                Some(_) if *self.closed.borrow() => return Err(Failure::Stopped),
+                _ if *self.closed.borrow() => return Err(Failure::Stopped),
                 Some(status) => return Err(Failure::Ended(status)),
                 None => tokio::time::sleep(pause).await,
             }
-            pause *= 2;
+            pause = LONGEST_PAUSE.min(pause * 2);
         }
-        Ok(())
     }
 }
 
@@ -126,6 +151,7 @@ impl IntoResponse for Written {
                 }
             }
             let part = std::mem::take(&mut written.read);
+            written.awaited.missing = written.awaited.missing.map(|missing| missing.saturating_sub(part.len()));
             Ok(Some((part, written)))
         }))
         .into_response()

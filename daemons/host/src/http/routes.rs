@@ -48,6 +48,8 @@ pub fn paths() -> Vec<String> {
 pub fn router(served: Served, tokens: Tokens) -> Router {
     let router = routes().into_iter().fold(Router::new(), |router, (path, methods)| router.route(&path, methods));
     router
+        // A `{*path}` does not match an empty path.
+        .route("/work/{worker}/http/", any(work::http))
         .fallback(async || Refusal::new(Code::NotFound, "there is nothing at this path"))
         .method_not_allowed_fallback(async || Refusal::new(Code::MethodNotAllowed, "this cannot be done at this path"))
         .layer(from_fn_with_state(tokens, known))

@@ -11,7 +11,7 @@ use crate::worker_deployment::ContextKind;
 use axum::Extension;
 use axum::body::Body;
 use axum::extract::{RawQuery, Request, State};
-use axum::http::HeaderValue;
+use axum::http::{HeaderValue, Method};
 use axum::response::{IntoResponse, Response};
 use std::sync::Arc;
 use tracing::{debug, warn};
@@ -39,7 +39,7 @@ pub(super) async fn event(
         return Err(Refusal::new(Code::NotFound, format!("there is no such work: expected one of {kinds}")));
     };
     let event = read::bytes(event).await?.into();
-    begin(&served, principal, NewWork { worker, kind, event, environment: Vec::new() }).await
+    begin(&served, principal, NewWork { worker, kind, event, environment: Vec::new() }, false).await
 }
 
 /// Starts a context for an HTTP request. Its method, path, query and headers are in the environment of the program, as
@@ -53,22 +53,32 @@ pub(super) async fn http(
     let (worker, path) = cgi::split(parts.uri.path())
         .ok_or_else(|| Refusal::new(Code::NotFound, "the name of the Worker cannot be read"))?;
     let event: Vec<u8> = read::bytes(body).await?.into();
-    let environment = cgi::environment(&parts, &worker, path, event.len());
-    begin(&served, principal, NewWork { worker, kind: ContextKind::Http, event, environment }).await
+    let environment = cgi::environment(&parts, &worker, path, event.len())?;
+    begin(
+        &served,
+        principal,
+        NewWork { worker, kind: ContextKind::Http, event, environment },
+        parts.method == Method::HEAD,
+    )
+    .await
 }
 
 /// Starts a context. The response starts with the first output and ends with the last, and its headers name the context
 /// and the Version. If the Version fails before its first output, the status is 502. If it fails later, or is asked to
 /// stop, the connection is closed before the response is complete.
-async fn begin(served: &Served, principal: Arc<Principal>, work: NewWork) -> Result<Response, Refusal> {
+async fn begin(served: &Served, principal: Arc<Principal>, work: NewWork, is_head: bool) -> Result<Response, Refusal> {
     let (worker, kind) = (work.worker.clone(), work.kind);
-    let (started, output) = served.ask(move |thread| thread.begin(&principal, &work)).await?;
+    let (started, output, awaited) = served.ask(move |thread| thread.begin(&principal, &work)).await?;
     debug!(worker, ?kind, context = %started.context, version = %started.version, "started");
     let is_cgi = output.cgi;
     let lost =
         |error| Refusal::new(Code::Internal, format!("what `{}` writes cannot be read: {error}", started.context));
-    let mut written = Written::new(output, served.metrics().clone(), &started).map_err(lost)?;
-    let answer = match written.first().await {
+    let mut written = Written::new(output, awaited, served.metrics().clone(), &started).map_err(lost)?;
+    let first = written.first().await;
+    if is_head {
+        written.ends_after(0);
+    }
+    let answer = match first {
         Err(failure) => Err(failure),
         Ok(()) if is_cgi => cgi::answer(written).await,
         Ok(()) => Ok(written.into_response()),

@@ -3,31 +3,35 @@
 //! A context is a process group whose standard input is a locked file with its event. The context has ended if all of
 //! these are true: its first process has ended; no process holds the lock, which the kernel releases with the last
 //! process that inherited it; the process group is empty; and no process of this machine has the event in its
-//! environment, even if it closed its input and left the group. The kernel may list a process for a moment after it has
+//! environment or writes to its output, even if it closed its input and left the group. The kernel may list a process for a moment after it has
 //! released its memory.
 //!
-//! Only the first and the third condition need information of the host that started the context. So the host can be
+//! Only the first condition needs information that is not in the [`directory`] of the events. So the host can be
 //! killed at any time, and the next one finds the contexts. The store contains the directories of the events, so they
 //! are found even after the store has moved.
 
+pub(crate) mod directory;
 mod members;
+mod output;
 mod program;
 
 use super::runtime::{NotStarted, Presence, Runtime};
 use crate::worker_deployment::Uid;
-use members::EVENT;
+use members::{EVENT, Group};
+pub(crate) use output::Client;
+pub use output::{Output, Process};
 pub use program::Program;
 use program::{FileState, is_its_fault};
 use rustix::io::Errno;
 use rustix::process::{Pid, Signal, getpgid, kill_process, kill_process_group, test_kill_process_group};
 use std::collections::BTreeMap;
-use std::fs::{self, DirBuilder, File, TryLockError};
+use std::fs::{DirBuilder, File, TryLockError};
 use std::io::{self, Seek, Write};
+use std::os::fd::OwnedFd;
 use std::os::unix::fs::{DirBuilderExt, OpenOptionsExt};
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
-use std::process::{Child, ChildStdout, Command, ExitStatus, Stdio};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 use tokio::sync::watch;
 
@@ -58,33 +62,6 @@ struct Running {
     output: Option<Output>,
     /// Becomes true once the streams are closed.
     closed: watch::Sender<bool>,
-}
-
-/// The first process of a context.
-#[derive(Clone, Debug)]
-pub struct Process(Arc<Mutex<Child>>);
-
-impl Process {
-    /// Returns the exit status; `None` while the process runs.
-    ///
-    /// # Errors
-    /// If the kernel does not report it.
-    pub fn ended(&self) -> io::Result<Option<ExitStatus>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner).try_wait()
-    }
-}
-
-/// The output of a context.
-#[derive(Debug)]
-pub struct Output {
-    /// Its standard output.
-    pub stream: ChildStdout,
-    /// Becomes true once the context was asked to stop. From then on, its output is discarded (WD-57).
-    pub closed: watch::Receiver<bool>,
-    /// The first process, whose exit status decides whether the context failed.
-    pub process: Process,
-    /// True if the output starts with headers, as CGI defines.
-    pub cgi: bool,
 }
 
 impl Processes {
@@ -131,11 +108,13 @@ impl Processes {
         &self.directories
     }
 
-    /// From now on, starts these programs. Running contexts are not affected, and programs that could not be started
-    /// are tried again.
+    /// From now on, starts these programs. Running contexts are not affected. A program that could not be started is
+    /// tried again only if it or its file has changed.
     pub fn replace_programs(&mut self, programs: BTreeMap<Uid, Program>) {
+        self.failed.retain(|version, _| {
+            programs.get(version).is_none_or(|new| self.programs.get(version).is_none_or(|old| old == new))
+        });
         self.programs = programs;
-        self.failed.clear();
     }
 
     /// The program of a Version.
@@ -179,6 +158,11 @@ impl Processes {
         let mut file = File::options().read(true).write(true).create_new(true).mode(0o600).open(&path)?;
         file.try_lock()?;
         file.write_all(event).and_then(|()| file.rewind())?;
+        let (written, read) = match directory::create_output(&path) {
+            Ok((written, read)) => (Stdio::from(written), Some(OwnedFd::from(read).into())),
+            // Some file systems have no named pipes. A program then ends if it writes while no host runs.
+            Err(_) => (Stdio::piped(), None),
+        };
         let spawned = Command::new(program)
             .args(arguments)
             .envs(more.iter().map(|(name, value)| (name, value)))
@@ -186,7 +170,7 @@ impl Processes {
             .env("SELVEDGE_VERSION", version.as_str())
             .env(EVENT, &path)
             .stdin(Stdio::from(file))
-            .stdout(Stdio::piped())
+            .stdout(written)
             .process_group(0)
             .spawn();
         let mut child = match spawned {
@@ -199,8 +183,12 @@ impl Processes {
                 return Err(io::Error::new(error.kind(), reason));
             }
         };
-        let (group, stream, closed) = (Pid::from_child(&child), child.stdout.take(), watch::Sender::new(false));
-        let process = Process(Arc::new(Mutex::new(child)));
+        let group = Pid::from_child(&child);
+        // The program already runs. Without this file, a later host finds it by its other marks.
+        let _ = directory::write_origin(&path, version, Group::of(group));
+        let stream = read.or(child.stdout.take());
+        let closed = watch::Sender::new(false);
+        let process = Process::new(child);
         let output = stream.map(|stream| Output {
             stream,
             closed: closed.subscribe(),
@@ -213,12 +201,18 @@ impl Processes {
 
     /// The file with the event of a context. It is locked while any process has it as standard input.
     fn event(&self, context: &Uid) -> PathBuf {
-        self.directories[0].join(format!("{context}.event"))
+        directory::event(&self.directories[0], context)
     }
 
     /// The possible paths of that file, in the directories of all hosts of this store.
     fn events(&self, context: &Uid) -> impl Iterator<Item = PathBuf> {
-        self.directories.iter().map(move |directory| directory.join(format!("{context}.event")))
+        self.directories.iter().map(move |directory| directory::event(directory, context))
+    }
+
+    /// Scans all processes for those of these contexts.
+    fn members(&self, contexts: &[Uid]) -> io::Result<BTreeMap<PathBuf, Vec<Pid>>> {
+        let inherited = contexts.iter().filter(|context| !self.children.contains_key(context));
+        members::of_events(&self.directories, &inherited.flat_map(|context| self.events(context)).collect::<Vec<_>>())
     }
 
     /// Returns true if a process holds the event of a context, or remains in its process group.
@@ -257,7 +251,7 @@ impl Processes {
         }
         self.looked = Some(Instant::now());
         // The scan comes last, because a process without the lock cannot start another one that the scan would miss.
-        let Ok(members) = members::of_events(&self.directories) else {
+        let Ok(members) = self.members(contexts) else {
             return seen.into_iter().map(|seen| seen.unwrap_or(Presence::Unknown)).collect();
         };
         let presence = |(context, seen): (&Uid, Option<Presence>)| {
@@ -268,29 +262,29 @@ impl Processes {
                 return Presence::Running;
             }
             self.children.remove(context);
-            for event in self.events(context).collect::<Vec<_>>() {
-                // The file only shows that the context was started, so an error does not matter.
-                let _ = fs::remove_file(event);
-            }
+            self.events(context).for_each(|event| directory::remove(&event));
             Presence::Gone
         };
         contexts.iter().zip(seen).map(presence).collect()
     }
 
-    /// Sends a signal to all remaining processes of a context. A failure proves nothing, because the state is checked
-    /// later.
-    fn signal(&mut self, context: &Uid, signal: Signal) {
-        let group = self.children.get(context).map(|running| running.group);
-        if let Some(group) = group {
-            let _ = kill_process_group(group, signal);
+    /// Sends a signal to all remaining processes of these contexts, with one scan. A failure proves nothing, because the
+    /// state is checked later.
+    fn signal(&self, contexts: &[Uid], signal: Signal) {
+        if contexts.is_empty() {
+            return;
         }
-        let mut members = members::of_events(&self.directories).unwrap_or_default();
-        let members = self.events(context).filter_map(|event| members.remove(&event)).flatten().collect::<Vec<_>>();
-        for process in members {
-            // The group of a context of an earlier host is unknown. Processes that have left their group are found only
-            // in this way.
-            if group.is_none() || getpgid(Some(process)).ok() != group {
-                let _ = kill_process(process, signal);
+        let mut members = self.members(contexts).unwrap_or_default();
+        for context in contexts {
+            let group = self.children.get(context).map(|running| running.group);
+            if let Some(group) = group {
+                let _ = kill_process_group(group, signal);
+            }
+            // Only the scan finds processes that have left their group, and those of an earlier host.
+            for process in self.events(context).filter_map(|event| members.remove(&event)).flatten() {
+                if group.is_none() || getpgid(Some(process)).ok() != group {
+                    let _ = kill_process(process, signal);
+                }
             }
         }
     }
@@ -302,15 +296,38 @@ impl Runtime for Processes {
     }
 
     fn cancel(&mut self, context: &Uid) {
-        if let Some(running) = self.children.get_mut(context) {
-            running.output = None;
-            running.closed.send_replace(true);
-        }
-        self.signal(context, Signal::TERM);
+        self.cancel_all(std::slice::from_ref(context));
     }
 
     fn kill(&mut self, context: &Uid) {
-        self.signal(context, Signal::KILL);
+        self.kill_all(std::slice::from_ref(context));
+    }
+
+    fn cancel_all(&mut self, contexts: &[Uid]) {
+        for context in contexts {
+            if let Some(running) = self.children.get_mut(context) {
+                running.output = None;
+                running.closed.send_replace(true);
+            }
+        }
+        self.signal(contexts, Signal::TERM);
+    }
+
+    fn kill_all(&mut self, contexts: &[Uid]) {
+        self.signal(contexts, Signal::KILL);
+    }
+
+    /// Also discards the output of a context that has no client any more. The client of an earlier host has not left:
+    /// the host has, so its context runs to its end.
+    fn is_abandoned(&mut self, context: &Uid) -> bool {
+        let process = self.children.get(context).map(|running| &running.process);
+        let client = process.map(Process::client);
+        let has_written =
+            client != Some(Client::Waiting) && self.events(context).any(|event| directory::discard_output(&event));
+        if let (Some(process), true) = (process, has_written) {
+            process.set_client(Client::Left);
+        }
+        process.is_some_and(|process| process.client() == Client::Left)
     }
 
     fn ask(&mut self, context: &Uid) -> Presence {

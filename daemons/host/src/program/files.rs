@@ -8,9 +8,14 @@ use std::fs;
 use std::os::unix::fs::MetadataExt;
 use std::path::Path;
 
-/// Reads the file with tokens and the file with Workers.
-pub(crate) fn read_all(options: &Options) -> Result<(Tokens, Workers), String> {
-    Ok((tokens(options.token_file())?, read(options.workers(), Workers::from_json)?))
+/// Reads the file with Workers.
+pub(crate) fn workers(options: &Options) -> Result<Workers, String> {
+    read(options.workers(), Workers::from_json)
+}
+
+/// An error in the file with Workers.
+pub(crate) fn at_workers(options: &Options, detail: &str) -> String {
+    format!("{}: {detail}", options.workers().display())
 }
 
 /// Reads a file and parses it. Skips the byte order mark with which some editors begin a file.
@@ -23,6 +28,7 @@ fn read<T, E: Error>(path: &Path, from_json: impl FnOnce(&str) -> Result<T, E>) 
         let hint = match serde_json::from_str::<serde_json::Value>(text) {
             Ok(_) => "",
             Err(error) if error.is_eof() => " (the file is empty or cut off; `--help` shows an example)",
+            Err(_) if text.contains(['“', '”', '„']) => " (JSON needs straight quotes: replace “ and ” by \")",
             Err(_) => " (JSON has no comments, and no comma behind the last item)",
         };
         format!("{}: {error}{hint}", path.display())
@@ -30,7 +36,8 @@ fn read<T, E: Error>(path: &Path, from_json: impl FnOnce(&str) -> Result<T, E>) 
 }
 
 /// Reads the token file, and checks that only its owner can read it.
-fn tokens(path: &Path) -> Result<Tokens, String> {
+pub(crate) fn tokens(options: &Options) -> Result<Tokens, String> {
+    let path = options.token_file();
     let mode = fs::metadata(path).map_err(|error| format!("{}: {error}", path.display()))?.mode() & 0o777;
     if mode & 0o077 != 0 {
         return Err(format!("{} can be read by others (mode {mode:03o}): chmod 600 it", path.display()));

@@ -5,14 +5,18 @@
 //! `docs/host.md` is the manual.
 
 mod apply;
+mod check;
 mod files;
 mod options;
 mod store;
 mod workers;
 
+pub use workers::Workers;
+
 use crate::http::{self, PATIENCE, ROOT, Served, Tokens, listen, router};
 use crate::{InPlace, Redb, Unwritten};
 use clap::Parser;
+use files::at_workers;
 use options::Options;
 use std::error::Error;
 use std::io::{self, Write};
@@ -45,10 +49,11 @@ fn run(options: &Options) -> Result<(), Box<dyn Error>> {
             .map_err(|error| format!("{}: {error}", options.store.display()).into());
     }
     options.check()?;
-    let (tokens, workers) = files::read_all(options)?;
     if options.check_files {
-        return Ok(());
+        return Ok(check::check(options)?);
     }
+    let tokens = files::tokens(options)?;
+    let workers = files::workers(options)?;
     let runtime = Runtime::new()?;
     let listener = runtime.block_on(async { listen(options.listen) });
     let listener = listener.map_err(|error| format!("{}: {error}", options.listen))?;
@@ -56,13 +61,13 @@ fn run(options: &Options) -> Result<(), Box<dyn Error>> {
     let (served, thread) = Served::start(host, processes, Box::new(InPlace));
     let result = runtime.block_on(async {
         served
-            .ask(move |thread| workers.apply(thread))
+            .ask(move |thread| workers.serve(thread))
             .await
             .map_err(|refusal| at_workers(options, &refusal.detail))?;
         serve(options, listener, served, tokens, thread).await
     });
-    // Responses that are still open are dropped here, so they do not delay the exit.
-    runtime.shutdown_background();
+    // Dropping the open responses would count as a disconnect of their clients, and stop their programs.
+    std::mem::forget(runtime);
     result
 }
 
@@ -97,25 +102,24 @@ async fn serve(
     Ok(())
 }
 
-/// Reads the files again. If a file has an error, nothing changes.
+/// Reads the files again. A file with an error changes nothing, and does not hold up the other one: a token has to be
+/// revocable whatever the state of the Workers is.
 async fn reload(options: &Options, served: &Served, tokens: &Tokens) {
-    let read = files::read_all(options);
-    let result = match read {
-        Ok((others, workers)) => {
-            let applied = served.ask(move |thread| workers.apply(thread)).await;
-            applied.map(|()| tokens.replace(&others)).map_err(|refusal| at_workers(options, &refusal.detail))
+    let replaced = files::tokens(options).map(|others| tokens.replace(&others));
+    let applied = match files::workers(options) {
+        Ok(workers) => {
+            served.ask(move |thread| workers.serve(thread)).await.map_err(|it| at_workers(options, &it.detail))
         }
         Err(error) => Err(error),
     };
-    served.metrics().reloaded(result.is_ok());
-    match result {
-        Ok(()) => info!("the files were read again"),
-        Err(error) => error!(error, "the files were read again; nothing changed"),
+    let errors: Vec<String> = [replaced, applied].into_iter().filter_map(Result::err).collect();
+    served.metrics().reloaded(errors.is_empty());
+    if errors.is_empty() {
+        info!("the files were read again");
     }
-}
-
-fn at_workers(options: &Options, detail: &str) -> String {
-    format!("{}: {detail}", options.workers().display())
+    for error in errors {
+        error!(error, "the files were read again; nothing changed of what this one says");
+    }
 }
 
 /// The thread that owns the host's state. Its result is the reason why it ended.

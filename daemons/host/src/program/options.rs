@@ -31,7 +31,7 @@ pub(crate) struct Options {
     /// Copy the store to FILE and exit; a host may run at the same time
     #[arg(long, value_name = "FILE")]
     pub(crate) backup: Option<PathBuf>,
-    /// Check the files, print their errors, and exit
+    /// Check the files against the store and the programs, print their errors, and exit
     #[arg(long = "check")]
     pub(crate) check_files: bool,
     /// Seconds to wait for open responses before the host exits

@@ -1,6 +1,7 @@
 //! Opens the store, and finds the processes of an earlier host.
 
 use crate::http::SharedHost;
+use crate::process::directory;
 use crate::program::options::Options;
 use crate::{Host, Processes, Redb, WallClock};
 use std::collections::BTreeMap;
@@ -10,7 +11,7 @@ use tracing::{info, warn};
 
 /// Opens the store, and takes over the processes that an earlier host left running.
 pub(crate) fn open(options: &Options) -> Result<(SharedHost, Processes), Box<dyn Error>> {
-    let named = |error: &dyn Error| format!("{}: {error}", options.store.display());
+    let named = |error: &dyn Error| named(options, error);
     let journal = Redb::open(&options.store).map_err(|error| named(&error))?;
     let host = Host::open(Box::new(journal) as _, Box::new(WallClock::new()) as _);
     let mut host: SharedHost = host.map_err(|error| named(&error))?;
@@ -23,14 +24,26 @@ pub(crate) fn open(options: &Options) -> Result<(SharedHost, Processes), Box<dyn
     }
     let running = host.store().running().count();
     let before: Vec<String> = host.event_directories().to_vec();
-    for directory in before.iter().map(Path::new).filter(|directory| running > 0 && **directory != *own) {
-        if !processes.adopt(directory)? {
-            let directory = directory.display();
+    for earlier in before.iter().map(Path::new).filter(|earlier| **earlier != *own) {
+        host.count_on_from(&directory::newest(earlier))?;
+        let may_have_work = running > 0 || !directory::contexts(earlier).is_empty();
+        if may_have_work && !processes.adopt(earlier)? {
+            let directory = earlier.display();
             warn!(%directory, "this store is a copy of one whose host is running: its processes are left alone");
         }
+    }
+    // A restored store knows less than the directories.
+    host.count_on_from(&directory::newest(&own))?;
+    for (context, version) in processes.directories().iter().flat_map(|path| directory::contexts(path)) {
+        host.adopt(&context, version);
     }
     let directories = processes.directories().iter().map(|directory| directory.display().to_string());
     host.keep_event_directories(directories.collect())?;
     info!(store = %options.store.display(), running, "opened");
     Ok((host, processes))
+}
+
+/// An error of the store.
+pub(crate) fn named(options: &Options, error: &dyn Error) -> String {
+    format!("{}: {error}", options.store.display())
 }

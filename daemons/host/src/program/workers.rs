@@ -6,16 +6,16 @@ use selvedge::wire::{self, Decode, Doc, Fields, WireError};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
-/// The content of the file.
+/// The content of the file with Workers.
 #[derive(Debug)]
-pub(crate) struct Workers(pub(crate) Vec<Worker>);
+pub struct Workers(pub(crate) Vec<Worker>);
 
 #[derive(Debug)]
 pub(crate) struct Worker {
     pub(crate) uid: Uid,
     pub(crate) space: String,
     pub(crate) versions: Vec<Version>,
-    pub(crate) attachments: Vec<Attachment>,
+    attachments: Vec<Attachment>,
 }
 
 #[derive(Debug)]
@@ -29,10 +29,10 @@ pub(crate) struct Version {
 
 /// Something that sends work to a Worker, and therefore needs a handler of each of its Versions.
 #[derive(Debug)]
-pub(crate) struct Attachment {
-    pub(crate) uid: Uid,
-    pub(crate) kind: DemandKind,
-    pub(crate) need: String,
+struct Attachment {
+    uid: Uid,
+    kind: DemandKind,
+    need: String,
 }
 
 /// The kinds of attachments and the handlers that they need. If a handler ends with a space, the name of a class
@@ -47,10 +47,30 @@ const KINDS: [(&str, DemandKind, &str); 7] = [
     ("durable-workflow", DemandKind::DurableWorkflow, "workflow "),
 ];
 
+/// Returns true if an attachment can need a handler with this name.
+pub(super) fn is_handler(name: &str) -> bool {
+    KINDS.iter().any(|(.., need)| name.strip_prefix(need).is_some_and(|class| class.is_empty() != need.ends_with(' ')))
+}
+
 impl Workers {
     /// Parses the file.
-    pub(crate) fn from_json(text: &str) -> Result<Self, WireError> {
+    ///
+    /// # Errors
+    /// If the text is invalid, with the path to the wrong value.
+    pub fn from_json(text: &str) -> Result<Self, WireError> {
         wire::from_str(text)
+    }
+
+    /// The attachments of all Workers.
+    pub(super) fn attachments(&self) -> Vec<crate::Attachment> {
+        let all = self.0.iter().flat_map(|worker| worker.attachments.iter().map(move |one| (worker, one)));
+        let wanted = |(worker, Attachment { uid, kind, need }): (&Worker, &Attachment)| crate::Attachment {
+            uid: uid.clone(),
+            worker: worker.uid.clone(),
+            kind: *kind,
+            need: need.clone(),
+        };
+        all.map(wanted).collect()
     }
 
     /// The program of each Version.

@@ -68,7 +68,7 @@ fn wd_23_a_version_is_ready_only_if_its_program_starts() {
     let path = program.display().to_string();
     place
         .write_workers(&[version("v1", "echo fine", ""), named("typo", "/no/such/program"), named("later", &path)], "");
-    let (_host, client) = place.start();
+    let (host, client) = place.start();
     for missing in ["typo", "later"] {
         let refused = client.create("create", &create_body("main", &spec(&[("v1", 1), (missing, 9_999)])));
         assert_eq!(refused.refusal(), (409, "dependency_conflict"), "one is not there, the other may not be executed");
@@ -82,11 +82,14 @@ fn wd_23_a_version_is_ready_only_if_its_program_starts() {
     fs::remove_file(&program).unwrap();
     until("it is seen", || (client.get("/resources/wd-1").value["observed"]["ready"] == false).then_some(()));
     assert_eq!(work(&client).refusal(), (503, "unavailable"));
-    // The program's interpreter does not exist, which shows only when a start fails.
-    fs::write(&program, "#!/no/such/interpreter\n").unwrap();
+    // The kernel cannot execute the file, which shows only when a start fails.
+    fs::write(&program, "\x7fELF\0").unwrap();
     fs::set_permissions(&program, std::os::unix::fs::PermissionsExt::from_mode(0o755)).unwrap();
     until("it is tried again", || (client.get("/resources/wd-1").value["observed"]["ready"] == true).then_some(()));
     assert_eq!(work(&client).refusal(), (503, "unavailable"));
+    assert_eq!(client.get("/resources/wd-1").value["observed"]["ready"], false);
+    host.signal(Signal::HUP);
+    until("the files are read", || place.log().contains("read again").then_some(()));
     assert_eq!(client.get("/resources/wd-1").value["observed"]["ready"], false);
 }
 
@@ -145,6 +148,8 @@ fn wd_26_an_attachment_needs_a_handler_in_each_version() {
     let (_host, client) = place.start();
     assert!(place.log().matches("not attached").count() >= 2, "`plain` has weight: {}", place.log());
     assert_eq!(client.update("wd-1", "to-timed", 2, &update_body(&[("timed", 10_000)])).status, 200);
+    // That rollout has attached the cron.
+    assert_eq!(client.update("wd-1", "plain-again", 3, &update_body(&[("plain", 10_000)])).refusal().0, 409);
 }
 
 #[test]
@@ -219,8 +224,8 @@ fn events_of_workers_are_private_to_the_user() {
     created(&client);
     let (_, _answer) = process(&client);
     let events: Vec<_> = fs::read_dir(place.path("store.events")).unwrap().map(|event| event.unwrap().path()).collect();
-    assert_eq!(events.len(), 1);
-    for path in [place.path("store"), place.path("store.events"), events[0].clone()] {
+    assert_eq!(events.len(), 4, "{events:?}");
+    for path in [place.path("store"), place.path("store.events")].into_iter().chain(events) {
         let mode = fs::metadata(&path).unwrap().mode();
         assert_eq!(mode & 0o077, 0, "{}: {mode:o}", path.display());
     }

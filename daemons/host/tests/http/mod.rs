@@ -1,6 +1,6 @@
 //! The host over HTTP, on a real server of this machine.
 
-mod client;
+pub(crate) mod client;
 mod command;
 mod concurrent;
 mod connections;
@@ -8,7 +8,8 @@ mod daemon;
 mod lists;
 mod load;
 mod long;
-mod place;
+mod mishaps;
+pub(crate) mod place;
 mod refusals;
 mod released;
 mod requests;

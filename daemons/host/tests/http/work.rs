@@ -31,7 +31,8 @@ fn wd_17_the_answer_is_what_the_drawn_version_writes_about_the_event() {
         assert_eq!(answer.header("takoform-version"), "v1");
     }
     until("all of it has retired", || (live(&server) == 0).then_some(()));
-    assert!(std::fs::read_dir(server.directory.path().join("events")).unwrap().next().is_none(), "no event is left");
+    let left = std::fs::read_dir(server.directory.path().join("events")).unwrap().map(|file| file.unwrap().file_name());
+    assert_eq!(left.collect::<Vec<_>>(), ["newest"], "no file of a context is left");
     assert_eq!(server.client.send("POST", "/work/w/mail", &[], "").refusal(), (404, "not_found"));
 }
 

@@ -1,0 +1,90 @@
+//! The files in a directory of events. They outlast the host, and are no part of a backup.
+//!
+//! | file | content |
+//! | ---- | ------- |
+//! | `CONTEXT.event` | the event: the standard input of the context |
+//! | `CONTEXT.output` | a named pipe: its standard output |
+//! | `CONTEXT.origin` | its Version and its process group |
+//! | `newest` | the newest UIDs that the host has issued |
+
+use super::members::Group;
+use crate::worker_deployment::Uid;
+use rustix::fs::{CWD, FileType, Mode, OFlags, mknodat, open};
+use std::collections::BTreeMap;
+use std::fs::{self, File};
+use std::io::{self, Read, Write};
+use std::os::unix::fs::OpenOptionsExt;
+use std::path::{Path, PathBuf};
+
+pub(super) const EVENT: &str = "event";
+pub(super) const OUTPUT: &str = "output";
+const ORIGIN: &str = "origin";
+const NEWEST: &str = "newest";
+
+/// The path of a context's event. Its other files differ in the extension.
+pub(super) fn event(directory: &Path, context: &Uid) -> PathBuf {
+    directory.join(format!("{context}.{EVENT}"))
+}
+
+/// Creates the output of a context. Returns the end for the program, and the end for the host.
+///
+/// The program's end is open for reading too, which Linux permits. So the pipe has a reader while no host runs, and a
+/// write does not end the program with SIGPIPE.
+pub(super) fn create_output(event: &Path) -> io::Result<(File, File)> {
+    let path = event.with_extension(OUTPUT);
+    mknodat(CWD, &path, FileType::Fifo, Mode::RUSR | Mode::WUSR, 0)?;
+    Ok((File::options().read(true).write(true).open(&path)?, File::open(&path)?))
+}
+
+/// Discards the output of a context without a client, so that its writes do not block. Returns true if there was any.
+pub(super) fn discard_output(event: &Path) -> bool {
+    /// The default capacity of a pipe.
+    const CAPACITY: u64 = 64 * 1024;
+    let flags = OFlags::RDONLY | OFlags::NONBLOCK | OFlags::CLOEXEC;
+    let Ok(pipe) = open(event.with_extension(OUTPUT), flags, Mode::empty()) else { return false };
+    let mut bytes = Vec::new();
+    // An empty pipe ends the reading with an error.
+    let _ = File::from(pipe).take(CAPACITY).read_to_end(&mut bytes);
+    !bytes.is_empty()
+}
+
+pub(super) fn write_origin(event: &Path, version: &Uid, group: Option<Group>) -> io::Result<()> {
+    let group = group.map_or(String::new(), |group| group.to_string());
+    write(&event.with_extension(ORIGIN), &format!("{version}\n{group}\n"))
+}
+
+/// Reads the Version and the process group of a context. Release 0.1.0 stored neither.
+pub(super) fn origin(event: &Path) -> (Option<Uid>, Option<Group>) {
+    let text = fs::read_to_string(event.with_extension(ORIGIN)).unwrap_or_default();
+    let mut lines = text.lines();
+    (lines.next().map(Uid::new), lines.next().and_then(Group::parse))
+}
+
+/// Removes the files of a context, its event last. They only show that it was started, so an error does not matter.
+pub(super) fn remove(event: &Path) {
+    for extension in [OUTPUT, ORIGIN, EVENT] {
+        let _ = fs::remove_file(event.with_extension(extension));
+    }
+}
+
+/// The contexts that have files in a directory, with their Versions.
+pub(crate) fn contexts(directory: &Path) -> BTreeMap<Uid, Option<Uid>> {
+    let paths = fs::read_dir(directory).into_iter().flatten().flatten().map(|entry| entry.path());
+    let events = paths.filter(|path| path.extension().is_some_and(|extension| extension == EVENT));
+    events.filter_map(|event| Some((Uid::new(event.file_stem()?.to_str()?), origin(&event).0))).collect()
+}
+
+pub(crate) fn newest(directory: &Path) -> Vec<Uid> {
+    fs::read_to_string(directory.join(NEWEST)).unwrap_or_default().split_whitespace().map(Uid::new).collect()
+}
+
+pub(crate) fn write_newest(directory: &Path, newest: &[Uid]) -> io::Result<()> {
+    let path = directory.join(NEWEST);
+    let new = path.with_extension("new");
+    write(&new, &newest.iter().map(Uid::as_str).collect::<Vec<_>>().join(" "))?;
+    fs::rename(new, path)
+}
+
+fn write(path: &Path, text: &str) -> io::Result<()> {
+    File::options().write(true).create(true).truncate(true).mode(0o600).open(path)?.write_all(text.as_bytes())
+}
