@@ -2,10 +2,10 @@
 # Long versions of tests that run briefly after every change. Prints rows for the table in docs/testing.md: subject, number of runs,
 # result, name, seed, date, commit. A run that finds a fault fails and prints it.
 #
-#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|clients|values|kills|operator|agent|host|unbounded]...     (all of them, if none is named)
+#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|clients|values|kills|operator|operator-histories|agent|host|unbounded]...     (all of them, if none is named)
 set -euo pipefail
 cd "$(dirname "$0")/.."
-known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs clients values kills operator agent host unbounded)
+known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs clients values kills operator operator-histories agent host unbounded)
 asked=("${@:-${known[@]}}")
 for name in "${asked[@]}"; do
     [[ " ${known[*]} " == *" $name "* ]] || { echo "error: no long run is called \`$name\`; known are ${known[*]}" >&2; exit 2; }
@@ -118,6 +118,12 @@ for name in "${asked[@]}"; do
         cargo build --quiet --package selvedge-checker
         found=$(CI=1 cargo test --quiet --package selvedge-operator --test cluster chaos -- --include-ignored --nocapture 2>&1) || { echo "$found"; exit 1; }
         row "random operations on agents in Kubernetes, with two operators" "$SELVEDGE_OPERATIONS" "all settled; $(grep -o '[0-9]* kills.*' <<<"$found")" 1
+        row "random operations and faults in Kubernetes: the operator's promises" "$SELVEDGE_OPERATIONS" "0 promises broken" "from 0"
+        ;;
+    operator-histories)
+        variable=SELVEDGE_HISTORIES
+        found=$(tried "${SELVEDGE_HISTORIES:-100000}" selvedge-operator cluster promises::no_history) || { echo "$found"; exit 1; }
+        row "random histories of 20 operations in a simulated cluster: the operator's promises" "${SELVEDGE_HISTORIES:-100000}" "0 promises broken" "from 0"
         ;;
     agent | host)
         [[ $name == agent ]] && binary=reconcile || binary=host

@@ -5,7 +5,7 @@
 #   cluster.sh run [--controllers] COMMAND...  runs COMMAND with KUBECONFIG and PATH set, then removes the cluster
 #   cluster.sh restart                         within COMMAND: kills the API server and starts it again
 #
-# --controllers also runs the garbage collector and the controllers of Deployments, Jobs and CronJobs.
+# --controllers also runs the garbage collector and the controllers of Deployments, Jobs, CronJobs, quotas and roles.
 # The exit code is that of COMMAND, or 69 if a program is missing.
 set -euo pipefail
 prefix=$(cd "$(dirname "$0")/../.." && pwd)/target/kubernetes
@@ -111,7 +111,7 @@ run)
     if [[ ${1:-} == --controllers ]]; then
         shift
         start kube-controller-manager --kubeconfig "$KUBECONFIG" --secure-port 0 --leader-elect=false \
-            --controllers cronjob,deployment,garbagecollector,job,replicaset,serviceaccount
+            --controllers clusterrole-aggregation,cronjob,deployment,garbagecollector,job,replicaset,resourcequota,serviceaccount
         await /api/v1/namespaces/default/serviceaccounts/default
     fi
     popd >/dev/null

@@ -28,6 +28,8 @@ pub(crate) struct AgentMetadata {
     pub(crate) generation: i64,
     pub(crate) resource_version: String,
     pub(crate) deletion_timestamp: Option<String>,
+    #[serde(default)]
+    pub(crate) annotations: BTreeMap<String, String>,
 }
 
 /// The reason why a spec or a status cannot be decoded.

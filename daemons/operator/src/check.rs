@@ -1,8 +1,9 @@
 //! The part of the spec check that needs no cluster. The API server checks the rest when it validates the children.
 
 use crate::api::Kind;
-use crate::pod::CONFIG_DIRECTORY;
+use crate::pod::{CONFIG_DIRECTORY, Upstream, upstreams};
 use selvedge_model::loom_agent::LoomAgentSpec;
+use serde_json::json;
 use std::collections::BTreeSet;
 use std::path::Path;
 
@@ -45,8 +46,17 @@ pub(crate) fn check(spec: &LoomAgentSpec) -> Result<(), String> {
     if spec.image.as_ref().is_some_and(|image| !is_word(&image.repository) || !is_word(&image.tag)) {
         return Err("image: set `repository` and `tag`, both without spaces".to_owned());
     }
+    if let Some(image) = spec.image.as_ref().filter(|image| !is_tag(&image.tag)) {
+        return Err(format!("image.tag: `{}` is no tag: use at most 128 letters, digits, `_`, `.` and `-`", image.tag));
+    }
+    if spec.agent.as_ref().is_some_and(|agent| !json!(agent).is_object()) {
+        return Err("agent: it is no object: write the fields of an AgentSpec".to_owned());
+    }
+    if let Some(Upstream { name, .. }) = upstreams(spec).find(|upstream| !is_word(upstream.address)) {
+        return Err(format!("boundary.{name}.upstream: it is empty or has spaces: write the address of the upstream"));
+    }
     // A token without an audience would be one for the API server.
-    if let Some((name, _)) = crate::pod::audiences(spec).find(|(_, audience)| audience.is_empty()) {
+    if let Some(Upstream { name, .. }) = upstreams(spec).find(|upstream| upstream.audience.is_empty()) {
         return Err(format!("boundary.{name}.audience: it is empty: name the audience that the upstream expects"));
     }
     let input = spec.schedule.as_ref().and_then(|schedule| schedule.input.as_ref());
@@ -91,6 +101,15 @@ pub(crate) fn is_object_name(name: &str) -> bool {
             && label.chars().all(|c| is_alphanumeric(c) || c == '-')
     };
     name.len() <= 253 && name.split('.').all(is_label)
+}
+
+/// Returns true for the tag of an image, which a digest may follow.
+fn is_tag(text: &str) -> bool {
+    let (tag, digest) = text.split_once('@').map_or((text, None), |(tag, digest)| (tag, Some(digest)));
+    let is_digest = |digest: &str| {
+        digest.split_once(':').is_some_and(|(algorithm, hash)| is_file_name(algorithm) && is_file_name(hash))
+    };
+    tag.len() <= 128 && is_file_name(tag) && !tag.starts_with(['.', '-']) && digest.is_none_or(is_digest)
 }
 
 fn is_file_name(name: &str) -> bool {

@@ -3,7 +3,9 @@
 use crate::NAME;
 use crate::agent::Agent;
 use crate::api::{Kind, items};
+use crate::options::PodOptions;
 use crate::pod;
+use crate::succession::Stop;
 use selvedge_model::loom_agent::LoomAgentSpec;
 use serde_json::{Value, json};
 
@@ -16,6 +18,15 @@ pub const GENERATION: &str = "loom.beyond10x.dev/generation";
 /// The annotation on a Job of a schedule whose end is recorded.
 pub const RECORDED: &str = "loom.beyond10x.dev/recorded";
 
+/// The annotation on a workload that an operator has stopped.
+pub(crate) const STOPPED: &str = "loom.beyond10x.dev/stopped";
+/// The annotation with the reason why an operator has given up a workload.
+pub(crate) const CAUSE: &str = "loom.beyond10x.dev/cause";
+
+/// The time for which a server must be ready before it counts as available, unless an option sets another.
+const MIN_READY_SECONDS: u32 = 10;
+/// The time that Kubernetes gives a Deployment to become ready.
+pub(crate) const PROGRESS_SECONDS: u32 = 600;
 /// The longest name of a `CronJob`.
 const NAME_LENGTH: usize = 52;
 
@@ -36,6 +47,36 @@ pub(crate) fn is_controlled_by(child: &Value, uid: &str) -> bool {
     items(&child["metadata"]["ownerReferences"]).any(|owner| owner["controller"] == true && owner["uid"] == uid)
 }
 
+pub(crate) fn name_of(object: &Value) -> &str {
+    object["metadata"]["name"].as_str().unwrap_or_default()
+}
+
+pub(crate) fn uid_of(object: &Value) -> &str {
+    object["metadata"]["uid"].as_str().unwrap_or_default()
+}
+
+/// The value of the annotation [`STOPPED`].
+pub(crate) fn stop_text(stop: Stop) -> &'static str {
+    match stop {
+        Stop::Paused => "paused",
+        Stop::Retired => "retired",
+    }
+}
+
+pub(crate) fn stop_of(workload: &Value) -> Option<Stop> {
+    let text = &workload["metadata"]["annotations"][STOPPED];
+    [Stop::Paused, Stop::Retired].into_iter().find(|stop| text == stop_text(*stop))
+}
+
+/// The template of the pods of a Deployment, a Job or a `CronJob`.
+pub(crate) fn pod_template(workload: &Value) -> &Value {
+    &workload["spec"].get("jobTemplate").unwrap_or(workload)["spec"]["template"]
+}
+
+pub(crate) fn is_suspended(spec: &LoomAgentSpec) -> bool {
+    spec.schedule.as_ref().is_some_and(|schedule| schedule.suspend == Some(true))
+}
+
 /// The kind of workload that runs a spec.
 pub(crate) fn workload_kind(spec: &LoomAgentSpec) -> Kind {
     match (&spec.schedule, &spec.command) {
@@ -48,17 +89,36 @@ pub(crate) fn workload_kind(spec: &LoomAgentSpec) -> Kind {
 impl Agent {
     /// The name of the children of the current generation.
     pub(crate) fn child_name(&self) -> String {
-        name(&self.metadata.name, &self.metadata.uid, self.metadata.generation)
+        self.child_name_of(self.metadata.generation)
+    }
+
+    pub(crate) fn child_name_of(&self, generation: i64) -> String {
+        name(&self.metadata.name, &self.metadata.uid, generation)
+    }
+
+    /// The generation for which an operator created this child; `None` if it is no child of the agent.
+    pub(crate) fn generation_of(&self, child: &Value) -> Option<i64> {
+        let generation = child["metadata"]["annotations"][GENERATION].as_str()?.parse().ok()?;
+        let is_child = name_of(child) == self.child_name_of(generation) && is_controlled_by(child, &self.metadata.uid);
+        is_child.then_some(generation)
+    }
+
+    /// A pod as this workload would create it, for a dry run.
+    pub(crate) fn trial_pod(&self, workload: &Value) -> Value {
+        json!({ "metadata": self.child_metadata(), "spec": pod_template(workload)["spec"] })
     }
 
     pub(crate) fn config_map(&self, spec: &LoomAgentSpec) -> Value {
         json!({ "metadata": self.child_metadata(), "immutable": true, "data": pod::config(spec) })
     }
 
-    pub(crate) fn workload(&self, spec: &LoomAgentSpec, image: &str) -> Value {
-        let template = |restart_policy| json!({ "metadata": self.template_metadata(), "spec": pod::pod(spec, image, &self.child_name(), restart_policy) });
+    pub(crate) fn workload(&self, spec: &LoomAgentSpec, options: &PodOptions, image: &str) -> Value {
+        let pod = pod::pod(spec, options, image, &self.child_name());
+        let template = json!({ "metadata": self.template_metadata(), "spec": pod });
         // A run is one attempt, so that it has one exit code.
-        let job = || json!({ "backoffLimit": 0, "template": template("Never") });
+        let job =
+            || json!({ "backoffLimit": 0, "activeDeadlineSeconds": options.deadline_seconds, "template": template });
+        let min_ready = options.min_ready_seconds.unwrap_or(MIN_READY_SECONDS);
         let workload = match (&spec.schedule, &spec.command) {
             (Some(schedule), _) => json!({
                 "schedule": schedule.cron,
@@ -73,7 +133,9 @@ impl Agent {
             (None, Some(_)) => job(),
             (None, None) => json!({
                 "selector": { "matchLabels": { UID: self.metadata.uid, GENERATION: self.metadata.generation.to_string() } },
-                "template": template("Always"),
+                "template": template,
+                "minReadySeconds": min_ready,
+                "progressDeadlineSeconds": min_ready + PROGRESS_SECONDS,
             }),
         };
         json!({ "metadata": self.child_metadata(), "spec": workload })

@@ -1,10 +1,13 @@
 //! The HTTP endpoints for probes and for Prometheus.
 
+use crate::api::Kind;
 use crate::operator::Operator;
+use crate::watch::watched;
 use axum::extract::State;
 use axum::response::IntoResponse;
 use axum::routing::get;
 use http::{StatusCode, header};
+use kube::api::ListParams;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::net::TcpListener;
@@ -19,13 +22,19 @@ pub(crate) async fn serve(listener: TcpListener, operator: Arc<Operator>) {
     }
 }
 
-async fn readiness(State(operator): State<Arc<Operator>>) -> (StatusCode, &'static str) {
-    let version = tokio::time::timeout(Duration::from_secs(3), operator.client.apiserver_version()).await;
-    match version {
-        Ok(Ok(_)) if operator.caches.are_filled() => (StatusCode::OK, "ok\n"),
-        Ok(Ok(_)) => (StatusCode::SERVICE_UNAVAILABLE, "a watch has not started: are the manifests applied?\n"),
-        _ => (StatusCode::SERVICE_UNAVAILABLE, "the API server does not answer\n"),
-    }
+/// Lists an agent, because a watch that has started outlives the right to it.
+async fn readiness(State(operator): State<Arc<Operator>>) -> (StatusCode, String) {
+    let agents = watched(&operator, Kind::LoomAgent);
+    let first = ListParams::default().limit(1);
+    let problem = match tokio::time::timeout(Duration::from_secs(3), agents.list(&first)).await {
+        Ok(Ok(_)) if operator.caches.are_filled() => return (StatusCode::OK, "ok\n".to_owned()),
+        Ok(Ok(_)) => "a watch has not started: are the manifests applied?".to_owned(),
+        Ok(Err(kube::Error::Api(status))) => {
+            format!("the API server answers {} to a list of agents: are the manifests applied?", status.code)
+        }
+        _ => "the API server does not answer".to_owned(),
+    };
+    (StatusCode::SERVICE_UNAVAILABLE, problem + "\n")
 }
 
 async fn metrics(State(operator): State<Arc<Operator>>) -> impl IntoResponse {

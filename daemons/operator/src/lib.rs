@@ -1,7 +1,8 @@
 //! The Kubernetes operator of `LoomAgent`. `docs/operator.md` describes how to use it.
 //!
 //! ```text
-//! watch -> reconcile: agent (read) -> provision (check, children) -> observe -> decide -> status (write) -> events
+//! watch -> reconcile: agent (read) -> observe -> decide -> provision (check, children) -> status (write) -> events
+//!                     -> earlier (read) -> succession (plan) -> earlier (stop, resume, delete)
 //! ```
 //!
 //! Any number of operators may run at once, and each may be killed at any time. The name of a child follows from the uid
@@ -13,16 +14,20 @@ pub mod api;
 mod check;
 pub mod children;
 pub mod decide;
+mod earlier;
 mod endpoints;
 mod events;
 pub mod manifests;
 mod metrics;
 mod observe;
 mod operator;
+mod options;
 mod pod;
 mod provision;
-mod reconcile;
+pub mod reconcile;
+mod runs;
 mod status;
+mod succession;
 pub mod watch;
 
 pub use operator::{Settings, run};

@@ -4,7 +4,7 @@ use clap::builder::NonEmptyStringValueParser;
 use clap::{Args, Parser, ValueEnum};
 use kube::config::{KubeConfigOptions, Kubeconfig};
 use kube::{Client, Config};
-use selvedge_operator::manifests::manifests;
+use selvedge_operator::manifests::{manifests, shared};
 use selvedge_operator::{NAME, Settings};
 use std::error::Error;
 use std::io::{self, Write};
@@ -22,7 +22,7 @@ use tracing_subscriber::prelude::*;
 enum Command {
     /// Manage agents until SIGTERM or SIGINT
     Run(RunArgs),
-    /// Print the CRD, the operator's rights and its Deployment, for `kubectl apply`
+    /// Print the operator's rights and its Deployment, and without --namespace the CRD, for `kubectl apply`
     Manifests {
         /// The image that contains this program
         #[arg(long, value_parser = NonEmptyStringValueParser::new())]
@@ -30,6 +30,8 @@ enum Command {
         #[command(flatten)]
         settings: Settings,
     },
+    /// Print the CRD and the users' rights to agents, which all operators of a cluster share
+    Crd,
 }
 
 #[derive(Args)]
@@ -60,7 +62,13 @@ enum LogFormat {
 async fn main() -> ExitCode {
     let result = match Command::parse() {
         Command::Run(args) => run(args).await,
+        Command::Crd => writeln!(io::stdout(), "{:#}", shared()).map_err(Into::into),
         Command::Manifests { image, settings } => {
+            if settings.namespace.is_some() {
+                eprintln!("note: all namespaces share the CRD, so it is not included: `{NAME} crd` prints it");
+            } else {
+                eprintln!("note: the CRD is included: deleting it deletes every agent of the cluster");
+            }
             writeln!(io::stdout(), "{:#}", manifests(&image, &settings)).map_err(Into::into)
         }
     };

@@ -11,31 +11,57 @@ use serde_json::{Value, json};
 /// The namespace of an operator that manages the whole cluster.
 const SYSTEM_NAMESPACE: &str = "selvedge-system";
 const PORT: u16 = 8080;
+const RBAC: &str = "rbac.authorization.k8s.io";
 
-/// Lists the CRD, the operator's rights and its Deployment, for `kubectl apply`.
+/// Lists the objects that all operators of a cluster share: the CRD, and the rights of users to agents.
+#[must_use]
+pub fn shared() -> Value {
+    json!({ "apiVersion": "v1", "kind": "List", "items": shared_items() })
+}
+
+fn shared_items() -> Vec<Value> {
+    // The built-in role `admin` includes `edit`, which includes `view`.
+    let aggregated = |role: &str, verbs: &[&str]| {
+        let labels = json!({ format!("{RBAC}/aggregate-to-{role}"): "true" });
+        json!({
+            "apiVersion": format!("{RBAC}/v1"),
+            "kind": "ClusterRole",
+            "metadata": { "name": format!("loomagents-{role}"), "labels": labels },
+            "rules": [right(Kind::LoomAgent, "", verbs)],
+        })
+    };
+    vec![
+        definition(),
+        aggregated("view", &["get", "list", "watch"]),
+        aggregated("edit", &["create", "update", "patch", "delete", "deletecollection"]),
+    ]
+}
+
+/// Lists the operator's rights and its Deployment, for `kubectl apply`. An operator for the whole cluster also gets the
+/// [`shared`] objects. One for a namespace does not, because deleting the CRD would delete the agents of all others.
 #[must_use]
 pub fn manifests(image: &str, settings: &Settings) -> Value {
     let namespace = settings.namespace.as_deref().unwrap_or(SYSTEM_NAMESPACE);
     let metadata = json!({ "name": NAME, "namespace": namespace });
-    let mut items = vec![definition()];
+    let mut items = Vec::new();
     let (role, role_metadata) = if settings.namespace.is_some() {
         ("Role", metadata.clone())
     } else {
+        items = shared_items();
         let labels = json!({ "pod-security.kubernetes.io/enforce": "restricted" });
         items.push(
             json!({ "apiVersion": "v1", "kind": "Namespace", "metadata": { "name": namespace, "labels": labels } }),
         );
         ("ClusterRole", json!({ "name": NAME }))
     };
-    let rbac = "rbac.authorization.k8s.io";
     items.extend([
         json!({ "apiVersion": "v1", "kind": "ServiceAccount", "metadata": metadata }),
-        json!({ "apiVersion": format!("{rbac}/v1"), "kind": role, "metadata": role_metadata, "rules": rights() }),
+        json!({ "apiVersion": format!("{RBAC}/v1"), "kind": role, "metadata": role_metadata, "rules": rights() }),
         json!({
-            "apiVersion": format!("{rbac}/v1"),
+            "apiVersion": format!("{RBAC}/v1"),
             "kind": format!("{role}Binding"),
             "metadata": role_metadata,
-            "roleRef": { "apiGroup": rbac, "kind": role, "name": NAME },
+            "roleRef": { "apiGroup": RBAC, "kind": role, "name": NAME },
             "subjects": [{ "kind": "ServiceAccount", "name": NAME, "namespace": namespace }],
         }),
         json!({ "apiVersion": "apps/v1", "kind": "Deployment", "metadata": metadata, "spec": deployment(image, settings) }),
@@ -70,16 +96,20 @@ fn definition() -> Value {
     crd
 }
 
+fn right(kind: Kind, subresource: &str, verbs: &[&str]) -> Value {
+    let resource = kind.resource();
+    json!({ "apiGroups": [resource.group], "resources": [resource.plural + subresource], "verbs": verbs })
+}
+
 fn rights() -> Vec<Value> {
-    let right = |kind: Kind, subresource: &str, verbs: &[&str]| {
-        let resource = kind.resource();
-        json!({ "apiGroups": [resource.group], "resources": [resource.plural + subresource], "verbs": verbs })
-    };
     let mut rights = vec![
         right(Kind::LoomAgent, "", &["get", "list", "watch"]),
         right(Kind::LoomAgent, "/status", &["patch"]),
+        right(Kind::Deployment, "", &["patch"]),
         right(Kind::Job, "", &["patch"]),
-        right(Kind::Pod, "", &["list"]),
+        right(Kind::CronJob, "", &["patch"]),
+        // Pods are created only in dry runs, which have no verb of their own.
+        right(Kind::Pod, "", &["list", "create"]),
         right(Kind::Secret, "", &["get"]),
         right(Kind::PersistentVolumeClaim, "", &["get"]),
         right(Kind::Event, "", &["create"]),
@@ -92,6 +122,7 @@ fn deployment(image: &str, settings: &Settings) -> Value {
     let mut args = vec!["run".to_owned(), format!("--listen=0.0.0.0:{PORT}"), "--log-format=json".to_owned()];
     args.extend(settings.namespace.as_ref().map(|name| format!("--namespace={name}")));
     args.extend(settings.agent_image.as_ref().map(|image| format!("--agent-image={image}")));
+    args.extend(settings.agent_defaults.iter().map(|default| format!("--agent-default={default}")));
     let labels = json!({ "app.kubernetes.io/name": NAME });
     let probe = |path: &str| json!({ "httpGet": { "path": path, "port": "http" }, "timeoutSeconds": 5 });
     let container = json!({

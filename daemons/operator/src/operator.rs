@@ -2,12 +2,12 @@
 
 use crate::api::Namespace;
 use crate::metrics::Metrics;
-use crate::reconcile::{Reconciled, reconcile};
+use crate::options::PodOptions;
+use crate::reconcile::{Context, Memory, Reconciled, reconcile};
 use crate::watch::{self, Caches, Watched};
 use futures_util::{FutureExt, StreamExt, stream};
 use kube::runtime::controller::{Action, Config, applier};
 use kube::{Client, ResourceExt};
-use selvedge_model::loom_agent::LoomAgentState;
 use std::collections::BTreeMap;
 use std::convert::Infallible;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -30,6 +30,13 @@ pub struct Settings {
     /// The image for agents whose spec has none
     #[arg(long, value_name = "IMAGE", value_parser = clap::builder::NonEmptyStringValueParser::new())]
     pub agent_image: Option<String>,
+    /// An option for the pods of agents that lack the annotation of that name, such as user=1000; repeatable
+    #[arg(long = "agent-default", value_name = "KEY=VALUE", value_parser = agent_default)]
+    pub agent_defaults: Vec<String>,
+}
+
+fn agent_default(text: &str) -> Result<String, String> {
+    PodOptions::new(&[text.to_owned()], &BTreeMap::new()).map(|_| text.to_owned())
 }
 
 fn namespace(name: &str) -> Result<String, &'static str> {
@@ -44,16 +51,6 @@ pub(crate) struct Operator {
     pub(crate) caches: Caches,
     pub(crate) metrics: Metrics,
     memories: Mutex<BTreeMap<(String, String), Memory>>,
-}
-
-/// The data that one pass leaves for the next pass of the same agent. Correctness does not depend on it.
-#[derive(Clone, Copy, Default)]
-pub(crate) struct Memory {
-    /// The number of consecutive passes that did not finish.
-    attempts: u32,
-    pub(crate) state: Option<LoomAgentState>,
-    /// The fingerprint of the status that this operator computed last.
-    pub(crate) status: Option<u64>,
 }
 
 /// Runs the operator until `stop` completes. It serves health and metrics if there is a listener.
@@ -84,11 +81,13 @@ impl Operator {
     async fn pass(&self, agent: &Watched) -> Action {
         let (key, start) = ((agent.namespace().unwrap_or_default(), agent.name_any()), Instant::now());
         let (namespace, agent) = &key;
-        let mut memory = self.memories().get(&key).copied().unwrap_or_default();
+        let mut memory = self.memories().get(&key).cloned().unwrap_or_default();
         let objects = Namespace { client: self.client.clone(), name: namespace.clone() };
-        let reconciled = reconcile(self, objects, agent, &mut memory).await;
+        let cached = self.caches.related(namespace, agent);
+        let context = Context { settings: &self.settings, cached: &cached, now: jiff::Timestamp::now() };
+        let reconciled = reconcile(context, &objects, agent, &mut memory).await;
         let result = match &reconciled {
-            Ok(Reconciled::Done) => "done",
+            Ok(Reconciled::Done | Reconciled::Polling(_)) => "done",
             Ok(Reconciled::Waiting) => "waiting",
             Err(error) if error.is_conflict() => "conflict",
             Err(error) => {
@@ -96,9 +95,13 @@ impl Operator {
                 "error"
             }
         };
-        let pause = FIRST_PAUSE.saturating_mul(2_u32.saturating_pow(memory.attempts)).min(LONGEST_PAUSE);
-        let pause = (!matches!(reconciled, Ok(Reconciled::Done))).then_some(pause);
-        memory.attempts = pause.map_or(0, |_| memory.attempts.saturating_add(1));
+        let backoff = FIRST_PAUSE.saturating_mul(2_u32.saturating_pow(memory.attempts)).min(LONGEST_PAUSE);
+        let (pause, attempts) = match reconciled {
+            Ok(Reconciled::Done) => (None, 0),
+            Ok(Reconciled::Polling(pause)) => (Some(pause), 0),
+            _ => (Some(backoff), memory.attempts.saturating_add(1)),
+        };
+        memory.attempts = attempts;
         tracing::debug!(namespace, agent, result, retry_seconds = pause.map(|pause| pause.as_secs_f64()), "reconciled");
         self.metrics.reconciled(result, start.elapsed());
         if self.caches.agents.get(&watch::key(namespace, agent)).is_some() {

@@ -1,5 +1,8 @@
 //! Translates a spec to the pod that runs its program. An absent field becomes `null`, which the API server ignores.
 
+use crate::api::Kind;
+use crate::children::workload_kind;
+use crate::options::PodOptions;
 use selvedge_model::loom_agent::LoomAgentSpec;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -25,20 +28,27 @@ pub(crate) fn config(spec: &LoomAgentSpec) -> BTreeMap<String, String> {
     fixed.chain(files.map(|file| (format!("{FILE_PREFIX}{}", file.name), file.content.clone()))).collect()
 }
 
-/// Lists the name and the audience of each boundary.
-pub(crate) fn audiences(spec: &LoomAgentSpec) -> impl Iterator<Item = (&'static str, &String)> {
+/// One part of a boundary.
+pub(crate) struct Upstream<'a> {
+    pub(crate) name: &'static str,
+    pub(crate) address: &'a str,
+    pub(crate) audience: &'a str,
+}
+
+pub(crate) fn upstreams(spec: &LoomAgentSpec) -> impl Iterator<Item = Upstream<'_>> {
     let each = spec.boundary.iter().flat_map(|boundary| {
         [
-            boundary.model.as_ref().map(|model| ("model", &model.audience)),
-            boundary.connectors.as_ref().map(|connectors| ("connectors", &connectors.audience)),
-            boundary.git.as_ref().map(|git| ("git", &git.audience)),
+            boundary.model.as_ref().map(|it| ("model", &it.upstream, &it.audience)),
+            boundary.connectors.as_ref().map(|it| ("connectors", &it.upstream, &it.audience)),
+            boundary.git.as_ref().map(|it| ("git", &it.upstream, &it.audience)),
         ]
     });
-    each.flatten()
+    each.flatten().map(|(name, address, audience)| Upstream { name, address, audience })
 }
 
 /// The spec of the pod. `config_map` names the `ConfigMap` with the content of [`config`].
-pub(crate) fn pod(spec: &LoomAgentSpec, image: &str, config_map: &str, restart_policy: &str) -> Value {
+pub(crate) fn pod(spec: &LoomAgentSpec, options: &PodOptions, image: &str, config_map: &str) -> Value {
+    let is_server = workload_kind(spec) == Kind::Deployment;
     let mut volumes = vec![json!({ "name": "config", "projected": { "sources": sources(spec, config_map) } })];
     let mut mounts = vec![json!({ "name": "config", "mountPath": CONFIG_DIRECTORY, "readOnly": true })];
     if let Some(workspace) = &spec.workspace {
@@ -55,12 +65,24 @@ pub(crate) fn pod(spec: &LoomAgentSpec, image: &str, config_map: &str, restart_p
     let words = |words: &Vec<String>| words.iter().map(|word| literal(word)).collect::<Vec<_>>();
     let env = spec.env.iter().flatten().map(|it| json!({ "name": it.name, "value": literal(&it.value) }));
     let seccomp = spec.seccomp_profile.as_ref().map_or(json!({ "type": "RuntimeDefault" }), |profile| json!(profile));
+    let mut security = json!({ "seccompProfile": seccomp });
+    // Before version 1.30, the API server refuses this field even if it is `null`.
+    if let Some(profile) = &spec.app_armor_profile {
+        security["appArmorProfile"] = json!(profile);
+    }
+    if let Some(user) = options.user {
+        security["runAsNonRoot"] = true.into();
+        security["runAsUser"] = user.into();
+        // Without a group that owns the volumes, the user could not write to a claim.
+        security["fsGroup"] = user.into();
+        security["fsGroupChangePolicy"] = "OnRootMismatch".into();
+    }
     json!({
-        "restartPolicy": restart_policy,
+        "restartPolicy": if is_server { "Always" } else { "Never" },
         "serviceAccountName": "default",
         "automountServiceAccountToken": false,
         "enableServiceLinks": false,
-        "securityContext": { "seccompProfile": seccomp, "appArmorProfile": spec.app_armor_profile },
+        "securityContext": security,
         "volumes": volumes,
         "containers": [{
             "name": CONTAINER,
@@ -71,6 +93,8 @@ pub(crate) fn pod(spec: &LoomAgentSpec, image: &str, config_map: &str, restart_p
             "envFrom": spec.secret_ref.as_ref().map(|secret| json!([{ "secretRef": { "name": secret.name } }])),
             "workingDir": spec.workspace.as_ref().map(|workspace| &workspace.mount_path),
             "volumeMounts": mounts,
+            "resources": { "requests": options.requests, "limits": options.limits },
+            "readinessProbe": options.readiness_probe.as_ref().filter(|_| is_server),
             "securityContext": { "allowPrivilegeEscalation": false, "capabilities": { "drop": ["ALL"] } },
         }],
     })
@@ -84,7 +108,7 @@ fn sources(spec: &LoomAgentSpec, config_map: &str) -> Vec<Value> {
     if let Some(input) = spec.schedule.as_ref().and_then(|it| it.input.as_ref()?.config_map_key_ref.as_ref()) {
         sources.push(json!({ "configMap": { "name": input.name, "items": [{ "key": input.key, "path": "input" }] } }));
     }
-    for (name, audience) in audiences(spec) {
+    for Upstream { name, audience, .. } in upstreams(spec) {
         sources.push(json!({ "serviceAccountToken": { "audience": audience, "path": format!("tokens/{name}") } }));
     }
     sources

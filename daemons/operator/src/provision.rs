@@ -1,14 +1,16 @@
-//! Creates the children of the current generation, and deletes those of earlier ones.
+//! Creates the children of the current generation. Everything that can fail is tried before anything is stopped.
 
-use crate::api::{ApiError, Kind};
-use crate::check::{Reference, check, references};
-use crate::children::{self, GENERATION, is_controlled_by, workload_kind};
+use crate::api::{ApiError, Kind, Request, Server};
+use crate::check::{Reference, check, is_object_name, references};
+use crate::children::{self, is_controlled_by, workload_kind};
+use crate::options::{self, PodOptions};
+use crate::pod;
 use crate::reconcile::Pass;
 use crate::status::Notice;
-use crate::watch::Watched;
+use crate::succession::Successor;
 use kube::ResourceExt;
-use selvedge_model::loom_agent::{DeploymentAvailability, LoomAgentSpec};
-use serde_json::Value;
+use selvedge_model::loom_agent::LoomAgentSpec;
+use serde_json::{Value, json};
 
 /// The reason why children were not created.
 pub(crate) enum ProvisionError {
@@ -21,63 +23,153 @@ pub(crate) enum ProvisionError {
 
 impl From<ApiError> for ProvisionError {
     fn from(error: ApiError) -> Self {
+        // These fields come from annotations, which can be corrected within a generation.
+        let is_of_spec = |field: &String| !field.contains(".resources") && !field.contains(".readinessProbe");
         match error.code {
-            Some(413 | 422) => Self::Invalid(error.message),
-            // A quota, a missing right, or an admission webhook.
-            Some(400 | 403 | 500) => obstacle("CreateFailed", error.message),
+            Some(413) => Self::Invalid(error.message),
+            Some(422) if error.fields.iter().any(is_of_spec) => Self::Invalid(error.message),
+            _ if error.is_denial() => creation_failed(&error.message),
             _ => Self::Api(error),
         }
     }
+}
+
+/// The words with which the API server refuses an object for which a quota has no room.
+const FULL_QUOTA: &str = "exceeded quota";
+
+fn creation_failed(refusal: &str) -> ProvisionError {
+    let prefix = options::PREFIX;
+    let remedy = match refusal {
+        _ if refusal.contains("runAsNonRoot") => format!(": set the annotation `{prefix}user`"),
+        _ if refusal.contains("failed quota") => format!(": set the annotation `{prefix}requests` or `{prefix}limits`"),
+        _ if refusal.contains(FULL_QUOTA) => ": raise the quota, or delete an earlier workload".to_owned(),
+        _ => String::new(),
+    };
+    obstacle("CreateFailed", format!("{refusal}{remedy}"))
 }
 
 fn obstacle(reason: &str, message: impl Into<String>) -> ProvisionError {
     ProvisionError::Obstacle(Notice::new(reason, message))
 }
 
-impl Pass<'_> {
-    /// Creates the missing children. `workload` is the object that has the kind and the name of the workload.
-    pub(crate) async fn provision(&self, spec: &LoomAgentSpec, workload: Option<&Value>) -> Result<(), ProvisionError> {
-        let (kind, name) = (workload_kind(spec), self.agent.child_name());
-        let config_map = self.namespace.metadata(Kind::ConfigMap, &name).await?;
-        for (kind, child) in [(Kind::ConfigMap, config_map.as_ref()), (kind, workload)] {
-            if child.is_some_and(|child| !is_controlled_by(child, &self.agent.metadata.uid)) {
-                return Err(obstacle(
-                    "ForeignChild",
-                    format!("the {kind} `{name}` belongs to somebody else: delete it"),
-                ));
-            }
-        }
-        let mut missing = Vec::new();
-        if config_map.is_none() {
-            missing.push((Kind::ConfigMap, self.agent.config_map(spec)));
-        }
-        if workload.is_none() {
-            check(spec).map_err(ProvisionError::Invalid)?;
-            let workload = self.agent.workload(spec, &self.image(spec)?);
-            self.namespace.validate(kind, &workload).await?;
-            self.find_references(spec).await?;
-            missing.push((kind, workload));
-        }
-        for (kind, child) in missing {
-            self.namespace.create(kind, &child).await?;
+fn foreign(kind: Kind, name: &str) -> ProvisionError {
+    obstacle("ForeignChild", format!("the {kind} `{name}` belongs to somebody else: delete it"))
+}
+
+impl<S: Server> Pass<'_, S> {
+    /// Creates the missing children. `found` is the object that has the kind and the name of the workload.
+    pub(crate) async fn provision(
+        &mut self,
+        spec: &LoomAgentSpec,
+        found: Option<&Value>,
+    ) -> Result<(), ProvisionError> {
+        let mut created = Vec::new();
+        let result = self.create_missing(spec, found, &mut created).await;
+        if !created.is_empty() {
+            let children = format!("the {} `{}`", created.join(" and the "), self.agent.child_name());
             let notice = if self.progress.is_provisioned {
-                Notice::new("ChildReplaced", format!("the {kind} `{name}` was deleted: created it again"))
+                Notice::new("ChildReplaced", format!("{children} had been deleted: created again"))
             } else {
-                Notice::new("ChildCreated", format!("created the {kind} `{name}`"))
+                Notice::new("ChildCreated", format!("created {children}"))
             };
             self.publish(&notice, self.progress.is_provisioned, &self.agent.metadata.resource_version).await;
         }
+        if matches!(&result, Err(ProvisionError::Obstacle(notice)) if notice.message.contains(FULL_QUOTA))
+            && found.is_none()
+        {
+            self.successor = Successor::NeedsRoom;
+        }
+        result
+    }
+
+    async fn create_missing(
+        &mut self,
+        spec: &LoomAgentSpec,
+        found: Option<&Value>,
+        created: &mut Vec<String>,
+    ) -> Result<(), ProvisionError> {
+        let kind = workload_kind(spec);
+        if found.is_some() && self.workload.is_none() {
+            return Err(foreign(kind, &self.agent.child_name()));
+        }
+        let has_config = (found.is_some() && self.is_config_unchanged()) || self.find_config(spec).await?;
+        let workload = match found {
+            Some(_) => None,
+            None => Some(self.admitted_workload(spec).await?),
+        };
+        if !has_config {
+            let config: Value =
+                self.namespace.send(Kind::ConfigMap, Request::Create(&self.agent.config_map(spec))).await?;
+            self.remember_config(&config);
+            created.push(Kind::ConfigMap.to_string());
+        }
+        let Some(workload) = workload else { return Ok(()) };
+        if let Some(wait) = self.make_way(spec).await? {
+            self.successor = Successor::Starting;
+            return Err(ProvisionError::Obstacle(wait));
+        }
+        self.workload = Some((kind, self.namespace.send(kind, Request::Create(&workload)).await?));
+        self.successor = if kind == Kind::CronJob { Successor::Working } else { Successor::Starting };
+        self.is_starting |= kind != Kind::CronJob;
+        created.push(kind.to_string());
         Ok(())
+    }
+
+    /// Returns true if the cache has the version of the `ConfigMap` whose content was compared last.
+    fn is_config_unchanged(&self) -> bool {
+        let name = self.agent.child_name();
+        let mut cached =
+            self.context.cached.iter().filter(|(kind, it)| *kind == Kind::ConfigMap && it.name_any() == name);
+        cached
+            .any(|(_, it)| it.metadata.resource_version.is_some() && it.metadata.resource_version == self.memory.config)
+    }
+
+    fn remember_config(&mut self, config: &Value) {
+        self.memory.config = config["metadata"]["resourceVersion"].as_str().map(str::to_owned);
+    }
+
+    /// Returns true if the `ConfigMap` exists. Anybody who may create one can name the agent as its owner, so its
+    /// content decides whether it is the agent's.
+    async fn find_config(&mut self, spec: &LoomAgentSpec) -> Result<bool, ProvisionError> {
+        let name = self.agent.child_name();
+        let Some(config) = self.namespace.get::<Value>(Kind::ConfigMap, &name).await? else { return Ok(false) };
+        let is_genuine = config["immutable"] == true && config["data"] == json!(pod::config(spec));
+        if !is_genuine || !is_controlled_by(&config, &self.agent.metadata.uid) {
+            return Err(foreign(Kind::ConfigMap, &name));
+        }
+        self.remember_config(&config);
+        Ok(true)
+    }
+
+    /// Returns the workload if the API server would create it and its pod, and the objects that they need exist.
+    async fn admitted_workload(&self, spec: &LoomAgentSpec) -> Result<Value, ProvisionError> {
+        check(spec).map_err(ProvisionError::Invalid)?;
+        let options = PodOptions::new(&self.context.settings.agent_defaults, &self.agent.metadata.annotations);
+        let options = options.map_err(|error| obstacle("InvalidAnnotation", error))?;
+        let workload = self.agent.workload(spec, &options, &self.image(spec)?);
+        self.namespace.validate(workload_kind(spec), &workload).await?;
+        // A suspended schedule starts no pod, and nothing that a pod lacks may keep it from taking effect.
+        if !children::is_suspended(spec) {
+            if let Some(missing) = self.missing_reference(spec).await? {
+                return Err(ProvisionError::Obstacle(missing));
+            }
+            if let Some(refusal) = self.refusal_of_pod(&workload).await? {
+                return Err(creation_failed(&refusal));
+            }
+        }
+        Ok(workload)
     }
 
     fn image(&self, spec: &LoomAgentSpec) -> Result<String, ProvisionError> {
         let own = spec.image.as_ref().map(|image| format!("{}:{}", image.repository, image.tag));
         let remedy = "image: it is absent: set it, or start the operator with `--agent-image`";
-        own.or_else(|| self.operator.settings.agent_image.clone()).ok_or_else(|| obstacle("NoImage", remedy))
+        own.or_else(|| self.context.settings.agent_image.clone()).ok_or_else(|| obstacle("NoImage", remedy))
     }
 
-    async fn find_references(&self, spec: &LoomAgentSpec) -> Result<(), ProvisionError> {
-        for Reference { field, kind, name, key } in references(spec) {
+    /// Finds an object that the pod needs and that does not exist.
+    pub(crate) async fn missing_reference(&self, spec: &LoomAgentSpec) -> Result<Option<Notice>, ApiError> {
+        // The name becomes part of a URL, and somebody else may have made the workload of an unchecked spec.
+        for Reference { field, kind, name, key } in references(spec).filter(|it| is_object_name(it.name)) {
             let found = match key {
                 Some(_) => self.namespace.get(kind, name).await?,
                 None => self.namespace.metadata(kind, name).await?,
@@ -89,57 +181,8 @@ impl Pass<'_> {
                 }
                 _ => continue,
             };
-            return Err(obstacle(&format!("Missing{kind}"), format!("{field}: the {kind} `{name}` {problem}")));
+            return Ok(Some(Notice::new(&format!("Missing{kind}"), format!("{field}: the {kind} `{name}` {problem}"))));
         }
-        Ok(())
-    }
-
-    /// Deletes the children of earlier generations, and reports workloads that only look like children.
-    pub(crate) async fn clean_up(&self, spec: Option<&LoomAgentSpec>) -> Result<(), ApiError> {
-        let mut earlier = Vec::new();
-        for (kind, child) in self.operator.caches.related(&self.namespace.name, &self.agent.metadata.name) {
-            let name = child.name_any();
-            match self.generation_of(&child) {
-                _ if child.metadata.deletion_timestamp.is_some() => {}
-                // A later generation is possible: another operator may have read the agent after this one.
-                Some(generation) if generation < self.agent.metadata.generation => {
-                    earlier.push((kind, name, generation));
-                }
-                None if name == self.agent.metadata.name || child.is_owned_by(&self.agent.metadata.uid) => {
-                    self.warn(
-                        "ForeignChild",
-                        format!("the operator did not create the {kind} `{name}`, and ignores it"),
-                    )
-                    .await;
-                }
-                _ => {}
-            }
-        }
-        // An available Deployment ends all earlier ones, so only the oldest that is left can have been available.
-        let servers = earlier.iter().filter(|(kind, ..)| *kind == Kind::Deployment);
-        let kept = servers.map(|(.., generation)| *generation).min().filter(|_| self.needs_earlier_server(spec));
-        for (kind, name, generation) in earlier {
-            if Some(generation) != kept {
-                self.namespace.delete(kind, &name).await?;
-            }
-        }
-        Ok(())
-    }
-
-    /// The generation for which an operator created this child; `None` if it is no child of the agent.
-    fn generation_of(&self, child: &Watched) -> Option<i64> {
-        let agent = &self.agent.metadata;
-        let generation = child.annotations().get(GENERATION)?.parse().ok()?;
-        let has_the_name = child.name_any() == children::name(&agent.name, &agent.uid, generation);
-        (has_the_name && child.is_owned_by(&agent.uid)).then_some(generation)
-    }
-
-    /// Returns true until the current generation replaces the server of an earlier one.
-    fn needs_earlier_server(&self, spec: Option<&LoomAgentSpec>) -> bool {
-        let Some(spec) = spec.filter(|_| self.progress.is_provisioned) else { return true };
-        let serves = self.row.row().deployment().is_some_and(|it| it.availability == DeploymentAvailability::Available);
-        // The new pod may be unable to mount the claim while the old one has it.
-        let has_claim = spec.workspace.as_ref().is_some_and(|workspace| workspace.claim_name.is_some());
-        workload_kind(spec) == Kind::Deployment && !serves && !has_claim
+        Ok(None)
     }
 }

@@ -1,48 +1,99 @@
 //! Reconciles one agent. A pass executes at most three commands (apply, check, one observation) and stores the result.
 
 use crate::agent::{Agent, Unreadable};
-use crate::api::{ApiError, Kind, Namespace, condition};
-use crate::children::{RECORDED, is_controlled_by, workload_kind};
+use crate::api::{ApiError, Kind, Namespace, Server, condition};
+use crate::check::references;
+use crate::children::{self, CAUSE, is_controlled_by, workload_kind};
 use crate::decide::{self, Observed};
 use crate::events::fingerprint;
-use crate::observe::{availability, run_end};
-use crate::operator::{Memory, Operator};
+use crate::observe::{availability, run_end, serves};
+use crate::operator::Settings;
 use crate::provision::ProvisionError;
 use crate::status::{self, Notice, Progress};
-use kube::ResourceExt;
+use crate::succession::Successor;
+use crate::watch::Watched;
+use jiff::Timestamp;
 use selvedge_model::loom_agent::{
     AnyLoomAgent, DeploymentAvailability, LastRun, LoomAgentSpec, LoomAgentState, ObserveRun, ResourceName, RunPhase,
 };
-use serde::de::IgnoredAny;
 use serde_json::{Value, json};
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
 
 /// The reason of a run whose Job was deleted before it ended.
 const JOB_DELETED: &str = "JobDeleted";
+/// The shortest and the longest pause between two looks at a pod that is starting.
+const STARTING_SECONDS: (u64, u64) = (20, 120);
+/// The pause between two looks at the Secrets and other objects that a workload needs.
+const REFERENCE_PAUSE: Duration = Duration::from_mins(5);
 
 /// The result of a pass.
-pub(crate) enum Reconciled {
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Reconciled {
     /// Nothing is left to do until a watch reports a change.
     Done,
     /// The agent waits for something that no watch reports.
     Waiting,
+    /// Nothing is wrong, but no watch would report it if that changed. The next pass is due after this time.
+    Polling(Duration),
+}
+
+/// Everything that a pass knows without asking the API server.
+#[derive(Clone, Copy)]
+pub struct Context<'a> {
+    /// The options of the operator.
+    pub settings: &'a Settings,
+    /// The objects that may belong to the agent, as the watches have reported them.
+    pub cached: &'a [(Kind, Arc<Watched>)],
+    /// The time at which the pass began.
+    pub now: Timestamp,
+}
+
+/// The data that one pass leaves for the next pass of the same agent. No decision depends on it.
+#[derive(Clone, Default)]
+pub struct Memory {
+    /// The number of consecutive passes that did not finish.
+    pub(crate) attempts: u32,
+    pub(crate) state: Option<LoomAgentState>,
+    /// The fingerprint of the status that this operator computed last.
+    status: Option<u64>,
+    /// The identity of the event about the obstacle, once it is known to exist.
+    pub(crate) announced: Option<u64>,
+    /// The uid of the agent.
+    uid: String,
+    /// The time since which a pod is starting.
+    starting_since: Option<Timestamp>,
+    /// The resource version of the `ConfigMap` whose content was compared last.
+    pub(crate) config: Option<String>,
+    /// The uid and the name of each scheduled run whose end is not recorded.
+    pub(crate) runs: BTreeMap<String, String>,
 }
 
 /// One reconciliation of one agent.
-pub(crate) struct Pass<'a> {
-    pub(crate) operator: &'a Operator,
-    pub(crate) namespace: Namespace,
+pub(crate) struct Pass<'a, S> {
+    pub(crate) context: Context<'a>,
+    pub(crate) namespace: &'a Namespace<S>,
     pub(crate) agent: Agent,
     pub(crate) row: AnyLoomAgent,
     pub(crate) progress: Progress,
-    memory: &'a mut Memory,
-    /// The name and the end of the schedule's Job that this pass records.
-    scheduled_run: Option<(String, LastRun)>,
+    pub(crate) memory: &'a mut Memory,
+    /// The workload of the current generation.
+    pub(crate) workload: Option<(Kind, Value)>,
+    pub(crate) successor: Successor,
+    /// True if a pod has not started yet, and no cause is known.
+    pub(crate) is_starting: bool,
+    /// The Job of the schedule that this pass records, and its end.
+    pub(crate) scheduled_run: Option<(Value, LastRun)>,
 }
 
 /// Reads an agent and its children from the API server, and brings both up to date.
-pub(crate) async fn reconcile(
-    operator: &Operator,
-    namespace: Namespace,
+///
+/// # Errors
+/// Returns the first request that failed. The next pass continues from whatever this one has changed.
+pub async fn reconcile<S: Server>(
+    context: Context<'_>,
+    namespace: &Namespace<S>,
     name: &str,
     memory: &mut Memory,
 ) -> Result<Reconciled, ApiError> {
@@ -52,14 +103,29 @@ pub(crate) async fn reconcile(
         return Ok(Reconciled::Done);
     };
     let progress = Progress { is_provisioned: status::is_provisioned(&agent), ..Progress::default() };
-    Pass { operator, namespace, row: pending(&agent), agent, progress, memory, scheduled_run: None }.run().await
+    if memory.uid != agent.metadata.uid {
+        *memory = Memory { uid: agent.metadata.uid.clone(), ..Memory::default() };
+    }
+    let pass = Pass {
+        context,
+        namespace,
+        row: pending(&agent),
+        agent,
+        progress,
+        memory,
+        workload: None,
+        successor: Successor::Absent,
+        is_starting: false,
+        scheduled_run: None,
+    };
+    pass.run().await
 }
 
 fn pending(agent: &Agent) -> AnyLoomAgent {
     decide::applied(None, &ResourceName::new(agent.metadata.name.as_str()), agent.metadata.generation)
 }
 
-impl Pass<'_> {
+impl<S: Server> Pass<'_, S> {
     async fn run(mut self) -> Result<Reconciled, ApiError> {
         let (observed, generation) = (self.agent.observed_generation(), self.agent.metadata.generation);
         if observed > generation {
@@ -88,9 +154,63 @@ impl Pass<'_> {
             Err(error) => self.refuse(error),
         }
         self.store().await?;
-        self.mark_scheduled_run().await?;
+        if let Some((job, end)) = &self.scheduled_run {
+            self.mark_scheduled_run(job, end).await?;
+        }
+        self.report_deleted_runs().await?;
         self.clean_up(spec.as_ref().ok()).await?;
-        Ok(if self.progress.obstacle.is_some() { Reconciled::Waiting } else { Reconciled::Done })
+        Ok(self.next_pass(spec.as_ref().ok()))
+    }
+
+    fn next_pass(&mut self, spec: Option<&LoomAgentSpec>) -> Reconciled {
+        let now = self.context.now;
+        self.memory.starting_since = self.is_starting.then(|| self.memory.starting_since.unwrap_or(now));
+        match self.memory.starting_since {
+            _ if self.progress.obstacle.is_some() => Reconciled::Waiting,
+            // Each pause is as long as the start has taken so far.
+            Some(since) => {
+                let seconds = now.duration_since(since).unsigned_abs().as_secs();
+                Reconciled::Polling(Duration::from_secs(seconds.clamp(STARTING_SECONDS.0, STARTING_SECONDS.1)))
+            }
+            None if spec.is_some_and(|spec| self.needs_references(spec)) => Reconciled::Polling(REFERENCE_PAUSE),
+            None => Reconciled::Done,
+        }
+    }
+
+    /// Returns true if the workload will start further pods that need other objects.
+    fn needs_references(&self, spec: &LoomAgentSpec) -> bool {
+        let starts_pods = self.workload.as_ref().is_some_and(|(kind, _)| *kind != Kind::Job);
+        starts_pods && !children::is_suspended(spec) && references(spec).next().is_some()
+    }
+
+    /// Reports an object that was deleted after the workload was created. A server keeps serving without it.
+    async fn recheck_references(&mut self, spec: &LoomAgentSpec) -> Result<(), ApiError> {
+        if self.progress.obstacle.is_none() && self.needs_references(spec) {
+            match self.missing_reference(spec).await {
+                Ok(Some(missing)) if workload_kind(spec) == Kind::Deployment => self.publish(&missing, true, "").await,
+                missing => self.progress.obstacle = missing?,
+            }
+        }
+        Ok(())
+    }
+
+    /// Finds out how far the workload of the current generation has come.
+    async fn assess(&mut self, kind: Kind, workload: &Value) -> Result<Successor, ApiError> {
+        if let Some(cause) = workload["metadata"]["annotations"][CAUSE].as_str() {
+            let message = format!("stopped the {kind} to let the earlier workload run again: {cause}: change the spec");
+            self.progress.obstacle = Some(Notice::new("RolledBack", message));
+            return Ok(Successor::Absent);
+        }
+        let works = match self.row.row().run() {
+            _ if kind == Kind::CronJob || serves(workload) => true,
+            // Without an exit code, a failed Job may have reached its deadline before its program started.
+            Some(run) if run.exit_code.is_none() && matches!(self.row, AnyLoomAgent::Failed(_)) => {
+                return Ok(Successor::Absent);
+            }
+            Some(_) => true,
+            None => self.watch_start(kind, workload).await?,
+        };
+        Ok(if works { Successor::Working } else { Successor::Starting })
     }
 
     /// Reports an agent without refusing it, because a refusal would bind a newer operator too.
@@ -126,6 +246,11 @@ impl Pass<'_> {
             if let Some(observed) = observed {
                 self.row = decide::observed(self.row.clone(), &observed);
             }
+        }
+        if let Some(workload) = workload {
+            self.workload = Some((kind, workload.clone()));
+            self.successor = self.assess(kind, workload).await?;
+            self.recheck_references(spec).await?;
         }
         if matches!(self.row, AnyLoomAgent::Refused(_) | AnyLoomAgent::Completed(_) | AnyLoomAgent::Failed(_)) {
             return Ok(());
@@ -169,7 +294,7 @@ impl Pass<'_> {
             }
             (Kind::Deployment, None) => Some(Observed::Deployment(DeploymentAvailability::Unavailable)),
             (Kind::Job, Some(job)) => {
-                let end = run_end(&self.namespace, job).await?;
+                let end = run_end(self.namespace, job).await?;
                 if self.contradicts(end.as_ref()) {
                     self.discard_row("its run contradicts the Job").await;
                 }
@@ -180,7 +305,7 @@ impl Pass<'_> {
                 let (finished_at, reason) = (status::now().parse().ok(), Some(JOB_DELETED.to_owned()));
                 Some(run(LastRun { phase: RunPhase::Failed, exit_code: None, finished_at, reason }))
             }
-            (_, Some(cron_job)) => self.next_scheduled_run(cron_job).await?.map(Observed::ScheduledRun),
+            (_, Some(cron_job)) => self.observe_schedule(cron_job).await?.map(Observed::ScheduledRun),
             (_, None) => None,
         })
     }
@@ -196,43 +321,6 @@ impl Pass<'_> {
         })
     }
 
-    /// Finds the earliest end that is not recorded yet. Marking its Job causes the pass for the next one.
-    async fn next_scheduled_run(&mut self, cron_job: &Value) -> Result<Option<LastRun>, ApiError> {
-        let uid = cron_job["metadata"]["uid"].as_str().unwrap_or_default();
-        let last = self.row.row().last_run().cloned();
-        let (mut recorded, mut unrecorded) = (Vec::new(), Vec::new());
-        for (kind, cached) in self.operator.caches.related(&self.namespace.name, &self.agent.metadata.name) {
-            // A rebuilt row needs the recorded runs again.
-            let is_needed = last.is_none() || !cached.annotations().contains_key(RECORDED);
-            if kind == Kind::Job
-                && is_needed
-                && cached.is_owned_by(uid)
-                && let Some(job) = self.namespace.get::<Value>(kind, &cached.name_any()).await?
-                && let Some(end) = run_end(&self.namespace, &job).await?
-            {
-                match job["metadata"]["annotations"].get(RECORDED) {
-                    Some(_) => recorded.push(end),
-                    None => unrecorded.push((cached.name_any(), end)),
-                }
-            }
-        }
-        self.scheduled_run = unrecorded.into_iter().min_by_key(|(name, end)| (end.finished_at, name.clone()));
-        let last = last.or_else(|| recorded.into_iter().max_by_key(|end| end.finished_at));
-        let next = self.scheduled_run.as_ref().map(|(_, end)| end.clone());
-        // A run that is reported late gets its event, but does not replace a later one.
-        Ok(last.into_iter().chain(next).max_by_key(|end| end.finished_at))
-    }
-
-    async fn mark_scheduled_run(&self) -> Result<(), ApiError> {
-        let Some((job, end)) = &self.scheduled_run else { return Ok(()) };
-        let has_failed = end.phase == RunPhase::Failed;
-        let reason = if has_failed { "ScheduledRunFailed" } else { "ScheduledRunSucceeded" };
-        let code = end.exit_code.map_or("an unknown exit code".to_owned(), |code| format!("exit code {code}"));
-        self.publish(&Notice::new(reason, format!("the Job `{job}` ended with {code}")), has_failed, "").await;
-        let mark = json!({ "metadata": { "annotations": { RECORDED: "true" } } });
-        self.namespace.patch::<IgnoredAny>(Kind::Job, job, &mark).await.map(drop)
-    }
-
     /// Writes the status if it has changed, and publishes a change of the condition `Ready`.
     async fn store(&mut self) -> Result<(), ApiError> {
         let (before, state) = (&self.agent.status, self.row.row().state());
@@ -245,14 +333,14 @@ impl Pass<'_> {
         if *before != after && !is_reworded {
             let is_news = condition(before, "Ready") != condition(&after, "Ready");
             self.patch_status(json!({ "op": "add", "path": "/status", "value": after })).await?;
-            if is_news {
-                let is_waiting = self.progress.obstacle.is_some();
-                let is_warning = is_waiting || !matches!(state, LoomAgentState::Running | LoomAgentState::Completed);
-                let occasion = if is_waiting { "" } else { &self.agent.metadata.resource_version };
-                self.publish(&status::summary(self.row.row(), &self.progress).0, is_warning, occasion).await;
+            if is_news && self.progress.obstacle.is_none() {
+                let is_warning = !matches!(state, LoomAgentState::Running | LoomAgentState::Completed);
+                let notice = status::summary(self.row.row(), &self.progress).0;
+                self.publish(&notice, is_warning, &self.agent.metadata.resource_version).await;
             }
         }
         self.memory.status = written;
+        self.announce_obstacle().await;
         Ok(())
     }
 
@@ -263,7 +351,7 @@ impl Pass<'_> {
             json!({ "op": "replace", "path": "/metadata/resourceVersion", "value": metadata.resource_version });
         let (name, patch) = (format!("{}/status", metadata.name), json!([version, operation]));
         let stored = self.namespace.patch::<Agent>(Kind::LoomAgent, &name, &patch).await;
-        if let Err(ApiError { code: Some(403 | 422), message }) = &stored {
+        if let Err(ApiError { code: Some(403 | 422), message, .. }) = &stored {
             self.warn("StatusRefused", format!("apply the manifests of this operator: {message}")).await;
         }
         self.agent.metadata.resource_version = stored?.metadata.resource_version;

@@ -36,6 +36,7 @@ fn identifying_metadata<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Ob
     struct Fields {
         name: Option<String>,
         namespace: Option<String>,
+        uid: Option<String>,
         resource_version: Option<String>,
         deletion_timestamp: Option<Time>,
         owner_references: Option<Vec<OwnerReference>>,
@@ -47,6 +48,7 @@ fn identifying_metadata<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Ob
     Ok(ObjectMeta {
         name: fields.name,
         namespace: fields.namespace,
+        uid: fields.uid,
         resource_version: fields.resource_version,
         deletion_timestamp: fields.deletion_timestamp,
         owner_references: fields.owner_references,
@@ -155,16 +157,21 @@ pub(crate) fn key(namespace: &str, name: &str) -> ObjectRef<Watched> {
     ObjectRef::new_with(name, Kind::LoomAgent.resource()).within(namespace)
 }
 
+/// The objects of a kind that an operator watches.
+pub(crate) fn watched(operator: &Operator, kind: Kind) -> Api<Watched> {
+    match &operator.settings.namespace {
+        Some(namespace) => Api::namespaced_with(operator.client.clone(), namespace, &kind.resource()),
+        None => Api::all_with(operator.client.clone(), &kind.resource()),
+    }
+}
+
 /// Keeps the cache of a kind up to date, and yields the agents that need a pass.
 pub(crate) fn triggers(
     operator: Arc<Operator>,
     kind: Kind,
     mut cache: Writer<Watched>,
 ) -> BoxStream<'static, ObjectRef<Watched>> {
-    let api = match &operator.settings.namespace {
-        Some(namespace) => Api::namespaced_with(operator.client.clone(), namespace, &kind.resource()),
-        None => Api::all_with(operator.client.clone(), &kind.resource()),
-    };
+    let api = watched(&operator, kind);
     // The timeout also limits the time for which a connection can be dead without an error.
     let config = watcher::Config::default().timeout(60);
     let config = if kind == Kind::ConfigMap { config.labels(UID) } else { config };

@@ -20,6 +20,12 @@ fn a_spec_that_cannot_run_is_refused_with_the_cause() {
         (json!({ "env": [{ "name": "A=B", "value": "" }] }), "env[0].name"),
         (json!({ "image": { "repository": "a", "tag": "" } }), "image: set"),
         (json!({ "boundary": { "model": { "upstream": "u", "audience": "" } } }), "boundary.model.audience"),
+        (json!({ "image": { "repository": "a", "tag": "a:b/c" } }), "image.tag: `a:b/c` is no tag"),
+        (json!({ "image": { "repository": "a", "tag": "-1" } }), "is no tag"),
+        (json!({ "image": { "repository": "a", "tag": "1@sha256" } }), "is no tag"),
+        (json!({ "agent": 42 }), "agent: it is no object"),
+        (json!({ "agent": ["a"] }), "agent: it is no object"),
+        (json!({ "boundary": { "model": { "upstream": "", "audience": "a" } } }), "boundary.model.upstream"),
         (json!({ "connectorsConfig": "a".repeat(1_100_000) }), "Too long"),
     ];
     for (index, (spec, words)) in cases.into_iter().enumerate() {
@@ -29,6 +35,9 @@ fn a_spec_that_cannot_run_is_refused_with_the_cause() {
         tenant.event(&format!("a{index}"), "CheckFailed");
     }
     tenant.has_children(ConfigMap, &[]);
+    let image =
+        json!({ "repository": "registry.example:5000/a", "tag": format!("v1.0_a-b@sha256:{}", "0".repeat(64)) });
+    tenant.agent("pinned", json!({ "image": image }), "Running Starting");
 }
 
 #[test]
@@ -128,4 +137,19 @@ fn the_jobs_of_others_are_reported_and_end_no_run() {
     tenant.delete(Job, &next);
     assert_eq!(child_name(&tenant.reaches("a", "Running RunActive")), next);
     assert!(tenant.get(Job, "a").is_object() && tenant.get(Job, "owned").is_object());
+}
+
+#[test]
+#[ignore = "slow: needs Kubernetes"]
+fn a_configuration_is_adopted_only_if_it_has_the_content_of_the_spec() {
+    let Some((tenant, _operator)) = operated("forged") else { return };
+    let agent = tenant.agent("a", json!({}), "Running Starting");
+    for (generation, routes, is_immutable) in [(2, "0", true), (3, "3", false), (4, "4", true)] {
+        let name = children::name("a", text(&agent["metadata"]["uid"]), generation);
+        let metadata = json!({ "name": name, "ownerReferences": owned_by(LoomAgent, &agent) });
+        let data = json!({ "routes.json": routes });
+        tenant.create(ConfigMap, &json!({ "metadata": metadata, "immutable": is_immutable, "data": data }));
+        tenant.change("a", &json!({ "routes": generation }));
+        tenant.reaches("a", if generation == 4 { "Running Starting" } else { "Pending ForeignChild" });
+    }
 }

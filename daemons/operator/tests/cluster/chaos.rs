@@ -1,13 +1,15 @@
-//! Two operators are killed and cut off while random operations change agents and their children.
+//! Random operations on a real API server: judged by the four promises after each step, and with two processes of the
+//! operator that are killed and cut off.
 
-use crate::cluster::{Cluster, ROOT, await_text, eventually};
+use crate::cluster::{Cluster, ROOT, await_text, client, eventually};
 use crate::process::Process;
+use crate::promises::{self, Real};
 use crate::relay::Relay;
-use crate::tenant::{MANIFESTS, Tenant, child_name, name, text};
+use crate::tenant::{MANIFESTS, Tenant, child_name, name, operated, text};
 use fastrand::Rng;
 use selvedge_operator::api::Kind::{self, ConfigMap, CronJob, Deployment, Job, LoomAgent};
 use selvedge_operator::api::condition;
-use selvedge_operator::children::UID;
+use selvedge_operator::children::{GENERATION, UID};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::fs;
@@ -18,11 +20,28 @@ use std::time::Duration;
 const AGENTS: u32 = 12;
 const OPERATIONS_PER_KILL: u32 = 50;
 
+fn operations() -> u32 {
+    std::env::var("SELVEDGE_OPERATIONS").map_or(150, |count| count.parse().expect("a number"))
+}
+
+/// It also shows that the simulated server is faithful, and that the rights of the manifests are enough.
+#[test]
+#[ignore = "slow: needs Kubernetes"]
+fn no_history_on_a_real_server_breaks_a_promise() {
+    let Some((Tenant { api, config, .. }, _)) = operated("promises") else { return };
+    let real = Real { namespace: api.name, administrator: api.client, operator: client(&config) };
+    let histories = u64::from(operations()).div_ceil(promises::OPERATIONS);
+    for seed in 0..histories {
+        promises::history(seed, Some(&real)).unwrap_or_else(|report| panic!("{report}"));
+    }
+    println!("{} operations, no promise broken", histories * promises::OPERATIONS);
+}
+
 #[test]
 #[ignore = "slow: needs Kubernetes"]
 fn every_agent_settles_and_the_declaration_explains_the_watch() {
     let Some(cluster) = Cluster::start(&[]) else { return };
-    let operations = std::env::var("SELVEDGE_OPERATIONS").map_or(150, |count| count.parse().expect("a number"));
+    let operations = operations();
     cluster.install(MANIFESTS);
     let tenant = Tenant::new(&cluster, "default");
     // The function records the watch, and lets the test end it.
@@ -134,7 +153,8 @@ fn operate(tenant: &Tenant, random: &mut Rng, number: u32) -> bool {
     true
 }
 
-/// Succeeds if the agent is at its generation, its state agrees with its workload, and no earlier Job or schedule is left.
+/// Succeeds if the agent is at its generation, its state agrees with its workload, and no earlier Job or schedule
+/// outlives a successor that is ready.
 fn settled(tenant: &Tenant, agent: &Value) -> Result<(), String> {
     let (kind, status) = (workload_kind(agent), &agent["status"]);
     let child = tenant.get(kind, &child_name(agent));
@@ -151,12 +171,15 @@ fn settled(tenant: &Tenant, agent: &Value) -> Result<(), String> {
         _ if child.is_null() => false,
         Deployment => has("Available") == (condition(status, "Ready")["status"] == "True"),
         _ => {
+            let generation = |object: &Value| object["metadata"]["annotations"][GENERATION].clone();
             let runs = workloads.iter().filter(|job| owner(job) == child["metadata"]["uid"]);
+            let runs = runs.filter(|job| generation(job) == generation(&child));
             let latest = runs.max_by_key(|job| text(&job["status"]["conditions"][0]["lastTransitionTime"]));
             status["state"] == "Running" && latest.is_none_or(|job| status["lastRun"]["reason"] == name(job))
         }
     };
     let is_clean = workloads.iter().all(|it| owner(it) != agent["metadata"]["uid"] || name(it) == child_name(agent));
+    let is_clean = is_clean || child.is_null() || condition(status, "Ready")["status"] != "True";
     let is_current = status["observedGeneration"] == agent["metadata"]["generation"];
     if agrees && is_clean && is_current { Ok(()) } else { Err(format!("{agent}\n{}", child["status"])) }
 }

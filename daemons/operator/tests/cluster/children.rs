@@ -172,3 +172,38 @@ fn every_field_of_the_spec_reaches_the_pod() {
         assert_eq!(pod.pointer(path), Some(&json!(expected)), "{path}");
     }
 }
+
+#[test]
+#[ignore = "slow: needs Kubernetes"]
+fn a_changed_schedule_lets_its_run_finish_and_keeps_its_history() {
+    let Some((tenant, _operator)) = operated("suspended") else { return };
+    let first =
+        tenant.child(CronJob, &tenant.agent("a", json!({ "schedule": { "cron": "@daily" } }), "Running Scheduled"));
+    tenant.finish(&tenant.start_scheduled_run(&first, "failed"), 1, 10);
+    let active = tenant.start_scheduled_run(&first, "active");
+    tenant.set_status(Job, "active", &json!({ "startTime": time(0), "active": 1, "ready": 1 }));
+    tenant.change("a", &json!({ "schedule": { "timeZone": "Europe/Berlim" } }));
+    tenant.reaches("a", "Refused CheckFailed");
+    assert_eq!(tenant.get(CronJob, name(&first))["spec"], first["spec"]);
+    tenant.change("a", &json!({ "schedule": { "timeZone": null, "suspend": true } }));
+    tenant.reaches("a", "Running Scheduled");
+    await_text("true", || tenant.get(CronJob, name(&first))["spec"]["suspend"].to_string());
+    tenant.change("a", &json!({ "schedule": { "suspend": false } }));
+    tenant.reaches("a", "Pending EarlierRunActive");
+    tenant.finish(&active, 2, 20);
+    tenant.event("a", "ScheduledRunFailed: the Job `active` ended with exit code 2");
+    let agent = tenant.reaches("a", "Running Scheduled");
+    tenant.has_children(CronJob, &[&agent]);
+    for job in ["failed", "active"] {
+        assert_eq!(tenant.get(Job, job)["metadata"]["ownerReferences"][0]["name"], child_name(&agent));
+    }
+    assert!(tenant.get(LoomAgent, "a")["status"]["lastRun"].is_null(), "an earlier generation changes no status");
+
+    let last = tenant.child(CronJob, &agent);
+    tenant.start_scheduled_run(&last, "deleted");
+    // The operator has seen the Job once it reports a later one.
+    tenant.finish(&tenant.start_scheduled_run(&last, "later"), 0, 30);
+    tenant.event("a", "ScheduledRunSucceeded: the Job `later`");
+    tenant.delete(Job, "deleted");
+    tenant.event("a", "ScheduledRunDeleted: the Job `deleted`");
+}

@@ -36,6 +36,15 @@ pub(crate) fn await_text(words: &str, mut read: impl FnMut() -> String) -> Strin
     })
 }
 
+pub(crate) fn client(kubeconfig: &Value) -> Client {
+    let file = Kubeconfig::from_yaml(&kubeconfig.to_string()).expect("a kubeconfig");
+    RUNTIME.block_on(async {
+        let mut config = Config::from_custom_kubeconfig(file, &KubeConfigOptions::default()).await.expect("a cluster");
+        config.proxy_url = None;
+        Client::try_from(config).expect("a client")
+    })
+}
+
 pub(crate) struct Cluster {
     /// The script removes the cluster when its input ends, also if the tests are killed.
     script: Child,
@@ -63,16 +72,6 @@ impl Cluster {
     pub(crate) fn install(&self, command: &str) {
         self.run(&format!("{command} | kubectl apply --warnings-as-errors -f -"));
         eventually(|| self.attempt("kubectl get loomagents"));
-    }
-
-    pub(crate) fn client(&self) -> Client {
-        let file = Kubeconfig::read_from(&self.kubeconfig).expect("a kubeconfig");
-        RUNTIME.block_on(async {
-            let mut config =
-                Config::from_custom_kubeconfig(file, &KubeConfigOptions::default()).await.expect("a cluster");
-            config.proxy_url = None;
-            Client::try_from(config).expect("a client")
-        })
     }
 
     pub(crate) fn config(&self) -> Value {

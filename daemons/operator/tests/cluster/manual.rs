@@ -1,6 +1,6 @@
 //! Runs the operator's page of the manual on an empty cluster, with the built-in controllers of Kubernetes.
 
-use crate::cluster::{Cluster, PROGRAM, await_text};
+use crate::cluster::{Cluster, PROGRAM, await_text, eventually};
 use std::process::Command;
 
 const PAGE: &str = include_str!("../../../../docs/operator.md");
@@ -14,7 +14,7 @@ pub(crate) fn blocks(page: &str) -> impl Iterator<Item = (&str, &str)> {
 #[ignore = "slow: needs Kubernetes"]
 fn the_commands_print_what_the_page_shows() {
     let Some(cluster) = Cluster::start(&["--controllers"]) else { return };
-    let mut script = "ln -s \"$PWD/operator\" ~; cd; trap 'kill $(jobs -p)' EXIT\n".to_owned();
+    let mut script = "ln -s \"$PWD/daemons\" ~; cd; trap 'kill $(jobs -p)' EXIT\n".to_owned();
     let mut expected = String::new();
     for (head, content) in blocks(PAGE) {
         if let Some((_, file)) = head.split_once("file=") {
@@ -31,6 +31,16 @@ fn the_commands_print_what_the_page_shows() {
     assert_eq!(cluster.run(&script), expected);
     // The operator's own pod meets the restricted Pod Security Standard of its namespace.
     await_text("selvedge-operator", || cluster.run("kubectl get pods --namespace selvedge-system"));
+    let may = |role: &str, verb: &str| {
+        cluster.attempt(&format!(
+            "kubectl create rolebinding {role} --clusterrole {role} --user {role} >&2 || true
+             kubectl auth can-i {verb} loomagents --as {role}"
+        ))
+    };
+    for (role, verb) in [("view", "list"), ("edit", "create"), ("admin", "delete")] {
+        eventually(|| may(role, verb));
+    }
+    assert!(may("view", "create").is_err());
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use crate::cluster::{PROGRAM, await_text};
 use crate::process::Process;
 use crate::relay::Relay;
-use crate::tenant::{operated, text};
+use crate::tenant::{MANIFESTS, operated, text};
 use selvedge_operator::api::{Kind, items};
 use serde_json::json;
 use std::process::Command;
@@ -15,6 +15,8 @@ fn wrong_options_are_reported_with_a_remedy() {
         (&["run", "--kubeconfig", "Cargo.toml"], "pass a valid `--kubeconfig`"),
         (&["manifests", "--image", "a", "--namespace", "A/b"], "small letters"),
         (&["manifests"], "--image"),
+        (&["manifests", "--image", "a", "--agent-default", "user"], "write `KEY=VALUE`"),
+        (&["run", "--agent-default", "user=root"], "write a whole number"),
     ] {
         let output = Command::new(PROGRAM).args(arguments).env_clear().output().expect("it runs");
         let error = String::from_utf8_lossy(&output.stderr);
@@ -49,4 +51,27 @@ fn it_serves_health_and_metrics_and_stops_on_a_signal() {
         let script = format!("kubectl auth can-i {action} --as system:serviceaccount:program:selvedge-operator");
         assert!(tenant.cluster.attempt(&script).is_err_and(|answer| answer.starts_with("no")), "{action}");
     }
+}
+
+#[test]
+fn the_manifests_of_a_namespace_stay_within_it() {
+    let arguments = ["manifests", "--image", "a", "--namespace", "mine", "--agent-default", "limits=cpu=1,memory=1Gi"];
+    let output = Command::new(PROGRAM).args(arguments).output().expect("it runs").stdout;
+    let list: serde_json::Value = serde_json::from_slice(&output).expect("JSON");
+    assert!(items(&list["items"]).all(|object| object["metadata"]["namespace"] == "mine"), "{list}");
+    assert!(list.to_string().contains("\"--agent-default=limits=cpu=1,memory=1Gi\""));
+}
+
+#[test]
+#[ignore = "slow: needs Kubernetes"]
+fn removing_an_operator_leaves_all_agents_and_ends_its_readiness() {
+    let Some((leaving, operator)) = operated("leaving") else { return };
+    let Some((staying, _operator)) = operated("staying") else { return };
+    let agents = [&leaving, &staying].map(|tenant| tenant.agent("a", json!({}), "Running Starting"));
+    await_text("200 OK", || operator.get("/readyz"));
+    leaving.cluster.run("kubectl delete rolebinding selvedge-operator --namespace leaving");
+    await_text("answers 403", || operator.get("/readyz"));
+    leaving.cluster.run(&format!("{MANIFESTS} --namespace leaving | kubectl delete --ignore-not-found -f -"));
+    assert_eq!([&leaving, &staying].map(|tenant| tenant.get(Kind::LoomAgent, "a")), agents);
+    staying.agent("b", json!({}), "Running Starting");
 }

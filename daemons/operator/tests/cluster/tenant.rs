@@ -1,7 +1,7 @@
 //! The namespace of one test. The test acts as the user, and in place of the kubelet and the built-in controllers. No
 //! garbage collector runs, as if it were late.
 
-use crate::cluster::{Cluster, RUNTIME, await_text, eventually};
+use crate::cluster::{Cluster, RUNTIME, await_text, client, eventually};
 use crate::process::Process;
 use selvedge_operator::api::{ApiError, Kind, Namespace, condition};
 use selvedge_operator::children;
@@ -52,16 +52,16 @@ pub(crate) fn time(second: u32) -> String {
 }
 
 impl<'a> Tenant<'a> {
-    /// Installs the manifests in a namespace, except the CRD.
+    /// Installs the manifests in a namespace.
     pub(crate) fn new(cluster: &'a Cluster, namespace: &str) -> Self {
         let token = cluster.run(&format!(
             "[ {namespace} = default ] || kubectl create namespace {namespace} >&2
-             {MANIFESTS} --namespace {namespace} | jq 'del(.items[0])' | kubectl create --validate=false -f - >&2
+             {MANIFESTS} --namespace {namespace} | kubectl create --validate=false -f - >&2
              kubectl create token selvedge-operator --namespace {namespace}"
         ));
         let mut config = cluster.config();
         config["users"][0]["user"]["token"] = token.trim().into();
-        Self { cluster, api: Namespace { client: cluster.client(), name: namespace.to_owned() }, config }
+        Self { cluster, api: Namespace { client: client(&cluster.config()), name: namespace.to_owned() }, config }
     }
 
     pub(crate) fn operator(&self) -> Process {
@@ -195,7 +195,7 @@ impl<'a> Tenant<'a> {
         let end = time(second + 1);
         let conditions =
             types.map(|name| json!({ "type": name, "status": "True", "reason": "OfJob", "lastTransitionTime": end }));
-        let status = json!({ "startTime": time(0), "completionTime": (exit_code == 0).then_some(end), "conditions": conditions });
+        let status = json!({ "startTime": time(0), "active": 0, "ready": 0, "completionTime": (exit_code == 0).then_some(end), "conditions": conditions });
         self.set_status(Kind::Job, name(job), &status);
     }
 }

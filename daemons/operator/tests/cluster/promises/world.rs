@@ -1,0 +1,363 @@
+//! Everybody but the operator: users, admission control, the built-in controllers and the kubelet.
+
+use super::oracle::Ledger;
+use super::store::{Store, refusal};
+use crate::tenant::{name, owned_by, text, time};
+use fastrand::Rng;
+use selvedge_operator::api::Kind::{self, ConfigMap, CronJob, Deployment, Job, LoomAgent, Pod, Secret};
+use selvedge_operator::api::{ApiError, Request, condition};
+use selvedge_operator::children::{self, GENERATION, UID};
+use serde_json::{Value, json};
+use std::collections::BTreeSet;
+
+/// The name of each object begins with the name of the agent that it concerns.
+pub(super) const AGENTS: [&str; 2] = ["a", "b"];
+pub(super) const WORKLOADS: [Kind; 3] = [Deployment, Job, CronJob];
+/// The name of the Secret and of the claim.
+pub(super) const SHARED: &str = "shared";
+
+pub(super) struct World {
+    pub(super) store: Store,
+    pub(super) random: Rng,
+    pub(super) ledger: Ledger,
+    /// The agents for which a watch would have reported a change.
+    pub(super) changed: BTreeSet<&'static str>,
+    /// The operations and the operator's changes so far, for the report of a failure.
+    pub(super) log: Vec<String>,
+    /// An admission policy denies new workloads.
+    pub(super) is_frozen: bool,
+    is_quota_full: bool,
+    is_restricted: bool,
+    /// Each history prefers one kind of workload, and has its own share of claims, so that rare sequences occur.
+    favourite: Kind,
+    claims_in_four: u8,
+}
+
+pub(super) fn uid(object: &Value) -> &str {
+    text(&object["metadata"]["uid"])
+}
+
+pub(super) fn owner(object: &Value) -> &Value {
+    &object["metadata"]["ownerReferences"][0]
+}
+
+pub(super) fn holds(object: &Value, name: &str) -> bool {
+    condition(&object["status"], name)["status"] == "True"
+}
+
+pub(super) fn is_idle(workload: &Value) -> bool {
+    workload["spec"]["replicas"] == 0 || workload["spec"]["suspend"] == true
+}
+
+pub(super) fn has_ended(job: &Value) -> bool {
+    holds(job, "Complete") || holds(job, "Failed")
+}
+
+pub(super) fn pod_spec(workload: &Value) -> &Value {
+    &workload["spec"].get("jobTemplate").unwrap_or(workload)["spec"]["template"]["spec"]
+}
+
+impl World {
+    pub(super) fn new(store: Store, mut random: Rng) -> Self {
+        let mut world = Self {
+            store,
+            ledger: Ledger::default(),
+            changed: BTreeSet::new(),
+            log: Vec::new(),
+            is_frozen: false,
+            is_quota_full: false,
+            is_restricted: random.u8(..4) == 0,
+            favourite: WORKLOADS[random.usize(..3)],
+            claims_in_four: [0, 0, 2, 4][random.usize(..4)],
+            random,
+        };
+        let claim = json!({ "accessModes": ["ReadWriteOnce"], "resources": { "requests": { "storage": "1" } } });
+        // A real server still has the claim of the previous history, because no controller removes its finalizer.
+        let claim = json!({ "metadata": { "name": SHARED }, "spec": claim });
+        let created = world.send(false, Kind::PersistentVolumeClaim, Request::Create(&claim));
+        assert!(created.is_ok() || created.is_err_and(|error| error.is_conflict()));
+        world
+    }
+
+    pub(super) fn one_in(&mut self, count: u8) -> bool {
+        self.random.u8(..count) == 0
+    }
+
+    /// Sends a request, and lets the watches and the garbage collector react.
+    pub(super) fn send(&mut self, is_operator: bool, kind: Kind, request: Request<'_>) -> Result<Value, ApiError> {
+        let (target, deleted) = match request {
+            Request::Create(object) => (name(object), None),
+            Request::Patch(name, _) => (name, None),
+            Request::Delete(name, _) => (name, self.store.get(kind, name).map(|it| uid(it).to_owned())),
+            _ => return self.store.send(is_operator, kind, request),
+        };
+        let answer = self.store.send(is_operator, kind, request)?;
+        if matches!(kind, LoomAgent | Deployment | Job | CronJob | ConfigMap) {
+            self.changed.extend(AGENTS.into_iter().filter(|agent| target.starts_with(agent)));
+        }
+        if let Some(deleted) = deleted {
+            for kind in [Deployment, CronJob, Job, ConfigMap, Pod] {
+                let dependents = self.store.all(kind).filter(|it| owner(it)["uid"] == deleted);
+                for dependent in dependents.map(|it| name(it).to_owned()).collect::<Vec<_>>() {
+                    self.delete(kind, &dependent);
+                }
+            }
+        }
+        if matches!((kind, request), (Deployment | Job, Request::Patch(_, patch)) if patch.get("spec").is_some()) {
+            self.follow_scale(kind, &answer);
+        }
+        Ok(answer)
+    }
+
+    fn create(&mut self, kind: Kind, object: &Value) -> Value {
+        self.send(false, kind, Request::Create(object)).expect("a valid object")
+    }
+
+    pub(super) fn delete(&mut self, kind: Kind, name: &str) {
+        self.send(false, kind, Request::Delete(name, None)).expect("it exists");
+    }
+
+    fn set_status(&mut self, kind: Kind, object: &Value, status: &Value) {
+        let path = format!("{}/status", name(object));
+        self.send(false, kind, Request::Patch(&path, &json!({ "status": status }))).expect("a valid status");
+    }
+
+    /// The refusal of an object by admission control.
+    pub(super) fn denial(&self, kind: Kind, object: &Value) -> Option<ApiError> {
+        match kind {
+            Deployment | Job | CronJob if self.is_frozen => Some(refusal(422, "denied request: no releases today")),
+            Pod => self.pod_denial(object["spec"]["securityContext"]["runAsNonRoot"] == true),
+            _ => None,
+        }
+    }
+
+    pub(super) fn pod_denial(&self, has_user: bool) -> Option<ApiError> {
+        match () {
+            () if self.is_restricted && !has_user => Some(refusal(403, "forbidden: violates PodSecurity")),
+            () if self.is_quota_full => Some(refusal(403, "forbidden: exceeded quota")),
+            () => None,
+        }
+    }
+
+    /// Executes one random operation.
+    pub(super) fn operate(&mut self) {
+        let agent = AGENTS[usize::from(self.one_in(10))];
+        let operation = loop {
+            let stored = self.store.get(LoomAgent, agent).cloned();
+            let done = match (self.random.u8(..100), stored) {
+                (0..26, stored) | (_, stored @ None) => Some(self.apply(agent, stored.as_ref())),
+                (26..67, _) => self.pick(agent, &[Deployment, Job]).and_then(|(kind, it)| self.advance(kind, &it)),
+                (67..82, _) => self.pick(agent, &[CronJob]).and_then(|(_, cron_job)| self.tick(&cron_job)),
+                (82..86, Some(stored)) => self.toggle_suspension(&stored),
+                (86..93, _) => Some(self.change_surroundings()),
+                (93..96, Some(stored)) => self.forge(&stored),
+                (96..99, _) => self.pick(agent, &[Deployment, Job, CronJob, ConfigMap]).map(|(kind, child)| {
+                    self.ledger.deleted_by_user(&self.store, kind, &child);
+                    self.delete(kind, name(&child));
+                    format!("delete the {kind} {}", name(&child))
+                }),
+                _ => {
+                    self.delete(LoomAgent, agent);
+                    Some(format!("delete {agent}"))
+                }
+            };
+            if let Some(operation) = done {
+                break operation;
+            }
+        };
+        self.log.push(operation);
+        self.note_facts();
+    }
+
+    fn pick(&mut self, agent: &str, kinds: &[Kind]) -> Option<(Kind, Value)> {
+        let all = kinds.iter().flat_map(|kind| self.store.all(*kind).map(|object| (*kind, object)));
+        let all: Vec<_> = all.filter(|(_, object)| name(object).starts_with(agent)).collect();
+        self.random.choice(all).map(|(kind, object)| (kind, object.clone()))
+    }
+
+    /// Creates an agent or gives it a new spec, which is good, invalid, has a bad image or needs the Secret.
+    fn apply(&mut self, agent: &str, stored: Option<&Value>) -> String {
+        let kind = if self.one_in(5) { WORKLOADS[self.random.usize(..3)] } else { self.favourite };
+        let flaw = self.random.u8(..12);
+        let schedule = json!({ "cron": "@daily", "timeZone": (flaw == 0).then_some("Mars/Base"), "suspend": false });
+        let has_claim = self.random.u8(..4) < self.claims_in_four;
+        let spec = json!({
+            "routes": self.log.len(),
+            "command": (kind == Job).then(|| json!({})),
+            "schedule": (kind == CronJob).then_some(schedule),
+            "image": { "repository": "agent", "tag": match flaw { 1 => "a b", 2 | 3 => "missing", _ => "1" } },
+            "secretRef": matches!(flaw, 4 | 5).then(|| json!({ "name": SHARED })),
+            "workspace": has_claim.then(|| json!({ "mountPath": "/w", "claimName": SHARED })),
+        });
+        let annotations = json!({ "pod.loom.beyond10x.dev/user": if self.one_in(5) { "" } else { "1000" } });
+        let mut object = json!({ "metadata": { "name": agent, "annotations": annotations }, "spec": spec });
+        if stored.is_some() {
+            self.send(false, LoomAgent, Request::Patch(agent, &object)).expect("a valid agent");
+        } else {
+            object["apiVersion"] = LoomAgent.resource().api_version.into();
+            object["kind"] = "LoomAgent".into();
+            self.create(LoomAgent, &object);
+        }
+        let generation = &self.store.get(LoomAgent, agent).expect("it exists")["metadata"]["generation"];
+        format!("apply generation {generation} of {agent}: {kind}, flaw {flaw}, claim {has_claim}")
+    }
+
+    fn toggle_suspension(&mut self, agent: &Value) -> Option<String> {
+        let suspend = !agent["spec"]["schedule"]["suspend"].as_bool()?;
+        let patch = json!({ "spec": { "schedule": { "suspend": suspend } } });
+        self.send(false, LoomAgent, Request::Patch(name(agent), &patch)).expect("a valid agent");
+        Some(format!("suspend {}: {suspend}", name(agent)))
+    }
+
+    fn change_surroundings(&mut self) -> String {
+        match self.random.u8(..4) {
+            _ if self.is_frozen || self.is_quota_full => (self.is_frozen, self.is_quota_full) = (false, false),
+            0 => self.is_frozen = true,
+            1 => self.is_quota_full = true,
+            _ if self.has_secret() => self.delete(Secret, SHARED),
+            _ => drop(self.create(Secret, &json!({ "metadata": { "name": SHARED } }))),
+        }
+        format!("frozen {}, quota full {}, Secret {}", self.is_frozen, self.is_quota_full, self.has_secret())
+    }
+
+    pub(super) fn has_secret(&self) -> bool {
+        self.store.get(Secret, SHARED).is_some()
+    }
+
+    /// Creates somebody else's object under the name of the next generation's children, or of the agent.
+    fn forge(&mut self, agent: &Value) -> Option<String> {
+        let next = agent["metadata"]["generation"].as_i64()? + 1;
+        let child = children::name(name(agent), uid(agent), next);
+        let pod = json!({ "spec": { "restartPolicy": "Never", "containers": [{ "name": "other", "image": "a" }] } });
+        let (kind, mut object) = match self.random.u8(..3) {
+            0 => {
+                let (labels, owners) = (json!({ UID: uid(agent) }), owned_by(LoomAgent, agent));
+                let metadata = json!({ "name": child, "labels": labels, "ownerReferences": owners });
+                (ConfigMap, json!({ "metadata": metadata, "immutable": true, "data": { "routes.json": "0.5" } }))
+            }
+            1 => (Job, json!({ "metadata": { "name": child }, "spec": { "template": pod } })),
+            _ => (Job, json!({ "metadata": { "name": name(agent) }, "spec": { "template": pod } })),
+        };
+        object["metadata"]["labels"]["foreign"] = "true".into();
+        self.send(false, kind, Request::Create(&object)).ok()?;
+        Some(format!("forge the {kind} {}", name(&object)))
+    }
+
+    /// Starts a run as the controller of `CronJob`s does.
+    fn tick(&mut self, cron_job: &Value) -> Option<String> {
+        if is_idle(cron_job) || self.store.all(Job).any(|job| owner(job)["uid"] == uid(cron_job) && !has_ended(job)) {
+            return None;
+        }
+        let mut job = cron_job["spec"]["jobTemplate"].clone();
+        job["metadata"]["name"] = format!("{}-run{}", name(cron_job), self.log.len()).into();
+        job["metadata"]["ownerReferences"] = owned_by(CronJob, cron_job);
+        Some(format!("start the Job {}", name(&self.create(Job, &job))))
+    }
+
+    pub(super) fn pod_of(&self, workload: &Value) -> Option<&Value> {
+        self.store.get(Pod, uid(workload))
+    }
+
+    /// Takes the pod of a workload one stage further: it is refused, pending, unable to start, runs, crashes or ends.
+    fn advance(&mut self, kind: Kind, workload: &Value) -> Option<String> {
+        if is_idle(workload) || has_ended(workload) || workload["metadata"]["annotations"][GENERATION].is_null() {
+            return None;
+        }
+        let stage = self.next_stage(kind, workload)?;
+        Some(format!("the pod of {} {stage}", name(workload)))
+    }
+
+    pub(super) fn next_stage(&mut self, kind: Kind, workload: &Value) -> Option<&'static str> {
+        let mut pod = workload["spec"]["template"].clone();
+        pod["metadata"]["name"] = uid(workload).into();
+        if self.pod_of(workload).is_none() {
+            if let Some(denial) = self.denial(Pod, &pod) {
+                (kind == Deployment).then(|| self.set_deployment(workload, false, Some(&denial.message)))?;
+                return Some("is refused");
+            }
+            pod["metadata"]["ownerReferences"] = owned_by(kind, workload);
+            if kind == Job {
+                pod["metadata"]["labels"]["batch.kubernetes.io/controller-uid"] = uid(workload).into();
+            }
+            self.create(Pod, &pod);
+            self.set_status(Pod, &pod, &json!({ "phase": "Pending" }));
+            if kind == Deployment {
+                self.set_deployment(workload, false, None);
+            }
+            if self.one_in(5) {
+                return Some("is slow");
+            }
+        }
+        let container = &pod["spec"]["containers"][0];
+        let is_running = self.pod_of(workload)?["status"]["containerStatuses"][0]["state"]["running"].is_object();
+        let waiting = |reason: &str| json!({ "waiting": { "reason": reason } });
+        let (stage, phase, state) = match kind {
+            Deployment if is_running => self.one_in(5).then(|| ("crashes", "Running", waiting("CrashLoopBackOff")))?,
+            _ if is_running => return Some(self.finish(workload, &pod)),
+            _ if container["image"] == "agent:missing" => ("has no image", "Pending", waiting("ImagePullBackOff")),
+            _ if container["envFrom"].is_array() && !self.has_secret() => {
+                ("has no Secret", "Pending", waiting("CreateContainerConfigError"))
+            }
+            _ => ("runs", "Running", json!({ "running": {} })),
+        };
+        self.set_container(&pod, phase, &state);
+        match kind {
+            Deployment if is_running || stage == "runs" => self.set_deployment(workload, !is_running, None),
+            Job if stage == "runs" => {
+                self.set_status(Job, workload, &json!({ "startTime": time(0), "active": 1, "ready": 1 }));
+            }
+            _ => {}
+        }
+        Some(stage)
+    }
+
+    fn set_container(&mut self, pod: &Value, phase: &str, state: &Value) {
+        self.set_status(
+            Pod,
+            pod,
+            &json!({ "phase": phase, "containerStatuses": [{ "name": "agent", "state": state }] }),
+        );
+    }
+
+    fn finish(&mut self, job: &Value, pod: &Value) -> &'static str {
+        let succeeds = self.random.bool();
+        let end = time(u32::try_from(self.log.len()).expect("a short history"));
+        let state = json!({ "terminated": { "exitCode": u8::from(!succeeds), "finishedAt": end } });
+        self.set_container(pod, if succeeds { "Succeeded" } else { "Failed" }, &state);
+        let types = if succeeds { ["SuccessCriteriaMet", "Complete"] } else { ["FailureTarget", "Failed"] };
+        let conditions = types.map(|name| json!({ "type": name, "status": "True", "lastTransitionTime": end }));
+        let status =
+            json!({ "active": 0, "ready": 0, "completionTime": succeeds.then_some(&end), "conditions": conditions });
+        self.set_status(Job, job, &status);
+        if succeeds { "succeeds" } else { "fails" }
+    }
+
+    /// Removes the pod of a workload that was stopped.
+    fn follow_scale(&mut self, kind: Kind, workload: &Value) {
+        if is_idle(workload) && self.pod_of(workload).is_some() {
+            self.delete(Pod, uid(workload));
+        }
+        if kind == Deployment {
+            self.set_deployment(workload, false, None);
+        }
+    }
+
+    fn set_deployment(&mut self, deployment: &Value, serves: bool, refusal: Option<&str>) {
+        // Kubernetes calls a Deployment without replicas available and complete.
+        let is_available = serves || is_idle(deployment);
+        let complete = "NewReplicaSetAvailable";
+        let is_complete = is_available || condition(&deployment["status"], "Progressing")["reason"] == complete;
+        let mut conditions = vec![
+            json!({ "type": "Available", "status": if is_available { "True" } else { "False" } }),
+            json!({ "type": "Progressing", "status": "True", "reason": if is_complete { complete } else { "Updated" } }),
+        ];
+        conditions.extend(refusal.map(|text| json!({ "type": "ReplicaFailure", "status": "True", "message": text })));
+        let count = u8::from(serves);
+        let status = json!({
+            "observedGeneration": deployment["metadata"]["generation"],
+            "replicas": count, "readyReplicas": count, "availableReplicas": count,
+            "conditions": conditions,
+        });
+        self.set_status(Deployment, deployment, &status);
+    }
+}
