@@ -2,10 +2,10 @@
 # Long versions of tests that run briefly after every change. Prints rows for the table in docs/testing.md: subject, number of runs,
 # result, name, seed, date, commit. A run that finds a fault fails and prints it.
 #
-#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|clients|values|kills|operator|operator-histories|agent|host|unbounded]...     (all of them, if none is named)
+#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|diff|clients|values|kills|operator|operator-histories|agent|host|unbounded]...     (all of them, if none is named)
 set -euo pipefail
 cd "$(dirname "$0")/.."
-known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs clients values kills operator operator-histories agent host unbounded)
+known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs diff clients values kills operator operator-histories agent host unbounded)
 asked=("${@:-${known[@]}}")
 for name in "${asked[@]}"; do
     [[ " ${known[*]} " == *" $name "* ]] || { echo "error: no long run is called \`$name\`; known are ${known[*]}" >&2; exit 2; }
@@ -73,6 +73,12 @@ for name in "${asked[@]}"; do
         row "random logs: \`selvedge trace\`, brute force" "100,000" "0 differences ($(grep -o 'right: [^}]*[0-9]' <<<"$found"))" "from 0"
         row "random logs with rules, under every combination of options: \`selvedge trace\`, interpreter, brute force" "100,000" \
             "0 differences ($(sed -n 's/.*rules: Counts { \(.*\) }$/\1/p' <<<"$found"))" "from 0"
+        ;;
+    diff)
+        variable=SELVEDGE_PAIRS
+        found=$(tried 10000 selvedge-checker checker diff::random::) || { echo "$found"; exit 1; }
+        row "random declarations and mutants: \`selvedge diff\`, brute force" "10,000" "0 wrong answers ($(sed -n 's/.*mutants: {\(.*\)}/\1/p' <<<"$found"))" "from 0"
+        row "the same with harmless edits, without Z3" "9,999" "$(grep -o '[a-z]*: [0-9]* of [0-9]* undecided' <<<"$found" | paste -sd ';')" "from 0"
         ;;
     unbounded)
         variable=SELVEDGE_DECLARATIONS

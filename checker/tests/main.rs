@@ -2,6 +2,7 @@
 //! also runs optimised.
 
 mod commands;
+mod diff;
 mod engine;
 mod explorer;
 mod known_answers;

@@ -48,6 +48,8 @@ pub mod source;
 pub mod spelling;
 pub mod storage;
 
+#[cfg(feature = "tools")]
+pub use analysis::guard_may_hold;
 pub use code::Code;
 pub use diagnostics::{Diagnostic, Sink, Spans, render_plain, render_plain_lex_error};
 #[cfg(feature = "render")]

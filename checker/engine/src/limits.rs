@@ -31,7 +31,8 @@ impl Limits {
     }
 
     /// Returns the reason to end the search at once, if there is one: an interruption or the time limit.
-    pub(crate) fn over(self, started: Instant, watch: &Watch) -> Option<Stop> {
+    #[must_use]
+    pub fn over(self, started: Instant, watch: &Watch) -> Option<Stop> {
         let interrupted = watch.is_interrupted().then_some(Stop::Interrupted);
         let is_late = self.time.is_some_and(|limit| started.elapsed() >= limit);
         interrupted.or_else(|| is_late.then_some(Stop::Time))

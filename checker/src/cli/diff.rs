@@ -1,13 +1,18 @@
 //! `selvedge diff`.
 
 use super::output::{self, OutputFormat};
+use super::signals::CaughtSignals;
 use super::target::Targets;
 use crate::diff;
 use clap::Args;
+use selvedge_engine::check::Options;
 use selvedge_engine::declaration::{CommandError, Declaration};
+use selvedge_engine::limits::Limits;
+use selvedge_engine::unbounded::UnboundedOptions;
 use selvedge_engine::verdict::Exit;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::time::Duration;
 
 #[derive(Debug, Args)]
 pub(super) struct DiffArgs {
@@ -19,19 +24,36 @@ pub(super) struct DiffArgs {
     /// Output format
     #[arg(long, value_enum, default_value_t = OutputFormat::Text)]
     format: OutputFormat,
+    /// The program Z3, for proofs that changed guards and effects mean the same [default: z3]
+    #[arg(long, value_name = "PROGRAM")]
+    solver: Option<PathBuf>,
+    /// Search this many worlds for an example of each suspected change [default: 100000]
+    #[arg(long, value_name = "WORLDS")]
+    max_worlds: Option<usize>,
+    /// End proofs and searches after this time, and report what is left as undecided
+    #[arg(long, value_name = "SECONDS")]
+    timeout: Option<u64>,
 }
 
 /// Compares two declarations.
 pub(super) fn diff(args: &DiffArgs, targets: Targets<'_>) -> Result<Exit, CommandError> {
     let old = read_declaration(&args.old, targets)?;
     let new = read_declaration(&args.new, targets)?;
-    let compared = diff::compare(&old.system, &new.system);
+    let signals = CaughtSignals::new()?;
+    let options = Options {
+        limits: Limits { worlds: args.max_worlds, time: args.timeout.map(Duration::from_secs), ..Limits::default() },
+        watch: signals.watch(),
+        unbounded: UnboundedOptions { solver: args.solver.clone(), ..UnboundedOptions::default() },
+        ..Options::default()
+    };
+    let compared = diff::compare_with(&old.system, &new.system, &options);
+    drop(signals);
     let render = match args.format {
         OutputFormat::Text => diff::text,
         OutputFormat::Json => diff::json,
     };
     output::print(&render(&compared, &args.old, &args.new))?;
-    Ok(compared.exit())
+    Ok(if options.watch.is_interrupted() { Exit::Interrupted } else { compared.exit() })
 }
 
 pub(super) fn read_declaration(name: &str, targets: Targets<'_>) -> Result<Declaration, CommandError> {

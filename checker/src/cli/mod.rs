@@ -17,6 +17,7 @@ mod output;
 mod progress;
 mod replay;
 mod shell;
+mod signals;
 mod target;
 mod trace;
 mod watch;

@@ -1,33 +1,57 @@
 //! Compares two declarations of one system, and shows an example for each change that clients notice.
 //!
-//! ```text
-//! old, new -> wire (does each decode the other?), behaviour (test vectors of both, executed with both), promises
-//! ```
+//! The comparison first lists its *claims*, each of the form "this part of the new declaration breaks no client of the
+//! old one". A claim counts as not examined until it is established or refuted.
 //!
-//! Decoders are strict on both sides, so clients of the old declaration must be able to decode everything that the new
-//! one encodes.
+//! | modules | job |
+//! |---|---|
+//! | `claims` | list the claims, and record what is found for each |
+//! | `wire`, `samples` | decide whether each side decodes all that the other encodes |
+//! | `promises`, `rules`, `bounds` | compare actors, lifecycles, views, rules and first rows |
+//! | `behaviour` | compare commands and the rows of views: by a proof, or else by an example |
+//! | `logic`, `translate`, `outcomes` | write both declarations in one normal form, and state when they differ |
+//! | `proof` | show that they never do, by the analysis of guards or by Z3 |
+//! | `walk`, `draw`, `observe` | search for a run after which they do, on the interpreter |
+//! | `render` | text and JSON |
+//!
+//! Structs of the declaration are destructured without `..`, so a new field does not compile until it is compared.
 
 mod behaviour;
+mod bounds;
+mod claims;
+mod draw;
+mod logic;
+mod observe;
+mod outcomes;
 mod promises;
+mod proof;
 mod render;
+mod rules;
 mod samples;
+mod translate;
+mod walk;
 mod wire;
 
 pub use render::{json, text};
 
+use proof::Prover;
+use selvedge_engine::check::Options;
+use selvedge_engine::checklist::{Checklist, Finding};
+use selvedge_engine::limits::Stop;
 use selvedge_engine::verdict::Exit;
 use selvedge_spec::ir::System;
 use serde::Serialize;
+use std::time::Instant;
 
 /// The subject of a change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Concern {
-    /// The wire format of commands, replies, rows and views.
+    /// The wire format of commands, replies and rows.
     Wire,
     /// The effects of commands.
     Behaviour,
-    /// Views and rules.
+    /// Actors, lifecycles, views, rules and first rows.
     Promise,
 }
 
@@ -40,7 +64,7 @@ pub struct Change {
     pub concern: Concern,
     /// A description of the change.
     pub what: String,
-    /// An example: a message, or a step with both results.
+    /// An example: a message, or a step with both results and the path to it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub witness: Option<String>,
 }
@@ -50,64 +74,100 @@ pub struct Change {
 pub struct Compared {
     /// Every change, the breaking ones first.
     pub changes: Vec<Change>,
-    /// Cells that could not be compared: their commands differ, and they have no test vector.
+    /// The claims that were neither established nor refuted, each with the cause.
     pub undecided: Vec<String>,
-}
-
-/// Compares two declarations.
-#[must_use]
-pub fn compare(old: &System, new: &System) -> Compared {
-    let mut changes = Changes::default();
-    wire::compare(old, new, &mut changes);
-    let undecided = behaviour::compare(old, new, &mut changes);
-    promises::compare(old, new, &mut changes);
-    let mut all = changes.0;
-    all.sort_by_key(|change| (!change.breaking, change.concern));
-    Compared { changes: all, undecided }
+    /// All claims with their findings.
+    pub checklist: Checklist,
+    /// The concern of each entry of the checklist.
+    pub concerns: Vec<Concern>,
 }
 
 impl Compared {
     /// The exit code: a breaking change counts as a violation.
     #[must_use]
     pub fn exit(&self) -> Exit {
-        match (self.changes.iter().any(|change| change.breaking), self.undecided.is_empty()) {
-            (true, _) => Exit::Violated,
-            (false, false) => Exit::Inconclusive,
-            (false, true) => Exit::Holds,
-        }
+        self.checklist.exit()
     }
 }
 
-/// The changes found so far, without duplicates.
-#[derive(Default)]
-struct Changes(Vec<Change>);
+/// Compares two declarations, with Z3 if it is on the `PATH`.
+#[must_use]
+pub fn compare(old: &System, new: &System) -> Compared {
+    compare_with(old, new, &Options::default())
+}
 
-impl Changes {
-    fn breaks(&mut self, concern: Concern, what: String, witness: Option<String>) {
-        self.add(Change { breaking: true, concern, what, witness });
+/// Compares two declarations. Of the options it uses the solver, the watch, the time limit, and the limit of worlds,
+/// which applies to each search for an example.
+#[must_use]
+pub fn compare_with(old: &System, new: &System, options: &Options) -> Compared {
+    let versions = Versions { old, new };
+    let deadline = Deadline { options, started: Instant::now() };
+    let claims = claims::list(versions);
+    let mut checklist = Checklist::default();
+    let entries: Vec<_> = claims.iter().map(|claim| checklist.add(claim.subject())).collect();
+
+    let mut comparison = Comparison { versions, deadline, prover: Prover::new(versions, deadline) };
+    let mut changes = Vec::new();
+    for (claim, entry) in claims.iter().zip(entries) {
+        let notes = claim.examine(&mut comparison);
+        checklist.record(entry, notes.finding());
+        changes.extend(notes.changes);
     }
+    changes.sort_by_key(|change| (!change.breaking, change.concern));
 
-    fn fits(&mut self, concern: Concern, what: String, witness: Option<String>) {
-        self.add(Change { breaking: false, concern, what, witness });
-    }
+    let open = checklist.entries().iter().filter(|entry| matches!(entry.finding, Finding::NotExamined { .. }));
+    let undecided = open.map(|entry| format!("{}: {}", entry.subject, entry.finding.detail())).collect();
+    Compared { changes, undecided, checklist, concerns: claims.iter().map(claims::Claim::concern).collect() }
+}
 
-    fn add(&mut self, change: Change) {
-        if !self.0.iter().any(|other| other.what == change.what) {
-            self.0.push(change);
-        }
+/// The two declarations.
+#[derive(Clone, Copy)]
+struct Versions<'a> {
+    old: &'a System,
+    new: &'a System,
+}
+
+/// The limits of a comparison. They end proofs and searches; what can be read off the declarations is always compared.
+#[derive(Clone, Copy)]
+struct Deadline<'a> {
+    options: &'a Options,
+    started: Instant,
+}
+
+impl Deadline<'_> {
+    fn stop(self) -> Option<Stop> {
+        self.options.limits.over(self.started, &self.options.watch)
     }
 }
 
-/// Pairs of items with the same name, then the items that only the old list contains, then those that only the new one
-/// contains.
-fn paired<'a, T>(
-    old: &'a [T],
-    new: &'a [T],
-    name: impl Fn(&T) -> &str,
-) -> (Vec<(&'a T, &'a T)>, Vec<&'a T>, Vec<&'a T>) {
+/// A comparison in progress.
+struct Comparison<'a> {
+    versions: Versions<'a>,
+    deadline: Deadline<'a>,
+    prover: Prover<'a>,
+}
+
+/// An item of the old declaration, of the new one, or of both.
+enum Paired<'a, T> {
+    Both(&'a T, &'a T),
+    Removed(&'a T),
+    Added(&'a T),
+}
+
+impl<'a, T> Paired<'a, T> {
+    fn item(&self) -> &'a T {
+        let (Self::Both(item, _) | Self::Removed(item) | Self::Added(item)) = self;
+        item
+    }
+
+    fn both(self) -> Option<(&'a T, &'a T)> {
+        if let Self::Both(old, new) = self { Some((old, new)) } else { None }
+    }
+}
+
+/// Pairs the items with the same name: first the old ones in their order, then the added ones.
+fn paired<'a, T>(old: &'a [T], new: &'a [T], name: impl Fn(&T) -> &str) -> Vec<Paired<'a, T>> {
     let find = |all: &'a [T], sought: &T| all.iter().find(|other| name(other) == name(sought));
-    let both = old.iter().filter_map(|one| Some((one, find(new, one)?))).collect();
-    let removed = old.iter().filter(|one| find(new, one).is_none()).collect();
-    let added = new.iter().filter(|one| find(old, one).is_none()).collect();
-    (both, removed, added)
+    let kept = old.iter().map(|one| find(new, one).map_or(Paired::Removed(one), |other| Paired::Both(one, other)));
+    kept.chain(new.iter().filter(|one| find(old, one).is_none()).map(Paired::Added)).collect()
 }

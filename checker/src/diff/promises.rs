@@ -1,75 +1,116 @@
-//! Compares views and rules.
+//! Compares actors, lifecycles, the columns and the freshness of views, and exemptions from built-in rules.
 
-use super::{Changes, Concern, paired};
-use selvedge_spec::ir::{Freshness, RuleKind, System, View};
-use selvedge_spec::print::Printer;
+use super::claims::Notes;
+use super::{Paired, Versions, paired};
+use selvedge_spec::ir::{
+    ALLOWABLE_RULES, Actor, Command, CommandId, Entity, Freshness, Move, State, System, View, ViewField,
+};
+use std::collections::BTreeSet;
 
-/// Compares views and rules.
-pub(super) fn compare(old: &System, new: &System, changes: &mut Changes) {
-    views(old, new, changes);
-    let (both, removed, added) = paired(&old.rules, &new.rules, |rule| rule.name.as_str());
-    for rule in removed {
-        let what = format!("the rule `{}` is removed", rule.name);
-        if rule.kind == RuleKind::Hazard {
-            changes.fits(Concern::Promise, format!("the hazard `{}` is removed", rule.name), None);
-        } else {
-            changes.breaks(Concern::Promise, what, Some(Printer::new(old).rule(&rule.body)));
-        }
-    }
-    for rule in added {
-        let noun = if rule.kind == RuleKind::Hazard { "hazard" } else { "rule" };
-        let witness = Some(Printer::new(new).rule(&rule.body));
-        changes.fits(Concern::Promise, format!("the {noun} `{}` is new", rule.name), witness);
-    }
-    for (before, after) in both {
-        let (first, second) = (Printer::new(old).rule(&before.body), Printer::new(new).rule(&after.body));
-        if first != second || before.kind != after.kind {
-            let what = format!("the rule `{}` has changed", before.name);
-            changes.breaks(Concern::Promise, what, Some(format!("{first} -> {second}")));
-        }
+pub(super) fn actor(Versions { old, new }: Versions<'_>, before: &Command, after: &Command, notes: &mut Notes) {
+    let describe = |actor: Option<&Actor>| match actor {
+        Some(Actor { name, docs: _ }) => format!("`{name}`"),
+        None => "any actor".to_owned(),
+    };
+    let (first, second) = (describe(old.actor_of(before)), describe(new.actor_of(after)));
+    if first != second {
+        let what = format!("`{}` was issued by {first} and is now issued by {second}", before.name);
+        notes.add(after.actor.is_some(), what, None);
     }
 }
 
-fn views(old: &System, new: &System, changes: &mut Changes) {
-    let (both, removed, added) = paired(&old.views, &new.views, |view| view.name.as_str());
-    removed
-        .iter()
-        .for_each(|view| changes.breaks(Concern::Promise, format!("the view `{}` is removed", view.name), None));
-    added.iter().for_each(|view| changes.fits(Concern::Promise, format!("the view `{}` is new", view.name), None));
-    for (before, after) in both {
-        if before.freshness != after.freshness {
-            let what = format!("the view `{}` is {}", before.name, describe(after.freshness));
-            match after.freshness {
-                Freshness::ReadYourWrites => changes.fits(Concern::Promise, what, None),
-                Freshness::Eventual => changes.breaks(Concern::Promise, what, None),
+pub(super) fn lifecycle(before: &Entity, after: &Entity, notes: &mut Notes) {
+    // `wire` compares key and fields. Groups are only names, and the facts follow from the commands.
+    let Entity { name, states, initial, is_resettable, moves: _, key: _, fields: _, groups: _, facts: _, docs: _ } =
+        before;
+    let (first, second) = (&before.state(*initial).name, &after.state(after.initial).name);
+    if first.text != second.text {
+        notes.breaks(format!("the initial state of `{name}` was `{first}` and is now `{second}`"), None);
+    }
+    match (is_resettable, after.is_resettable) {
+        (true, false) => notes.breaks(format!("`{name}` is no longer resettable"), None),
+        (false, true) => notes.fits(format!("`{name}` is now resettable"), None),
+        _ => {}
+    }
+    for (old, new) in paired(states, &after.states, |state| state.name.as_str()).into_iter().filter_map(Paired::both) {
+        let State { name: state, is_final, docs: _ } = old;
+        match (is_final, new.is_final) {
+            (true, false) => notes.breaks(format!("the state `{state}` of `{name}` is no longer final"), None),
+            (false, true) => notes.fits(format!("the state `{state}` of `{name}` is now final"), None),
+            _ => {}
+        }
+    }
+    // A client makes a transition only by a command, and those are compared on their own.
+    let (old, new) = (transitions(before), transitions(after));
+    for (from, to) in old.difference(&new) {
+        notes.fits(format!("`{name}` no longer has a move from `{from}` to `{to}`"), None);
+    }
+    for (from, to) in new.difference(&old) {
+        notes.fits(format!("`{name}` has a new move from `{from}` to `{to}`"), None);
+    }
+}
+
+/// The pairs of states that moves connect. No reply or row contains the name of a move.
+fn transitions(entity: &Entity) -> BTreeSet<(&str, &str)> {
+    let name = |state| entity.state(state).name.as_str();
+    let mut pairs = BTreeSet::new();
+    for Move { from, to, name: _, wire: _, docs: _ } in &entity.moves {
+        pairs.extend(from.iter().map(|from| (name(*from), name(*to))));
+    }
+    pairs
+}
+
+pub(super) fn view(view: &Paired<'_, View>, notes: &mut Notes) {
+    // `behaviour` compares the rows, and the source of each column.
+    let View { name, fields, freshness, entity: _, filter: _, docs: _ } = view.item();
+    let after = match view {
+        Paired::Removed(_) => return notes.breaks(format!("the view `{name}` is removed"), None),
+        Paired::Added(_) => return notes.fits(format!("the view `{name}` is new"), None),
+        Paired::Both(_, after) => after,
+    };
+    match (freshness, after.freshness) {
+        (Freshness::Eventual, Freshness::ReadYourWrites) => {
+            notes.fits(format!("the view `{name}` is now current as soon as a command returns"), None);
+        }
+        (Freshness::ReadYourWrites, Freshness::Eventual) => {
+            let what = "eventually consistent, no longer current as soon as a command returns";
+            notes.breaks(format!("the view `{name}` is {what}"), None);
+        }
+        (Freshness::Eventual, Freshness::Eventual) | (Freshness::ReadYourWrites, Freshness::ReadYourWrites) => {}
+    }
+    for column in paired(fields, &after.fields, |field| field.wire.as_str()) {
+        let ViewField { wire, slot: _ } = column.item();
+        match column {
+            Paired::Both(..) => {}
+            Paired::Removed(_) => notes.breaks(format!("the view `{name}` no longer shows `{wire}`"), None),
+            Paired::Added(_) => {
+                notes.breaks(format!("the view `{name}` shows `{wire}`, which its readers do not know"), None);
             }
         }
-        let (first, second) = (rows(old, before), rows(new, after));
-        if first != second {
-            let what = format!("the view `{}` has another filter", before.name);
-            changes.breaks(Concern::Promise, what, Some(format!("{first} -> {second}")));
+    }
+}
+
+/// Compares the outcomes to which the built-in rules apply.
+pub(super) fn exemptions(Versions { old, new }: Versions<'_>, notes: &mut Notes) {
+    for rule in ALLOWABLE_RULES {
+        // No client relies on an outcome being reached within a bound.
+        let is_promise = rule != "every_outcome_reached";
+        let (covered, exempt) = (outcomes(old, rule, false), outcomes(old, rule, true));
+        for (command, outcome) in covered.intersection(&outcomes(new, rule, true)) {
+            notes.add(is_promise, format!("the rule `{rule}` no longer applies to `{command}.{outcome}`"), None);
         }
-        let (_, removed, added) = paired(&before.fields, &after.fields, |field| field.wire.as_str());
-        for field in removed {
-            let what = format!("the view `{}` no longer shows `{}`", before.name, field.wire);
-            changes.breaks(Concern::Promise, what, None);
-        }
-        for field in added {
-            let what = format!("the view `{}` shows `{}`, which its readers do not know", after.name, field.wire);
-            changes.breaks(Concern::Promise, what, None);
+        for (command, outcome) in exempt.intersection(&outcomes(new, rule, false)) {
+            notes.fits(format!("the rule `{rule}` now applies to `{command}.{outcome}`"), None);
         }
     }
 }
 
-/// The filter of a view as declared.
-fn rows(system: &System, view: &View) -> String {
-    let printer = Printer::new(system).on(view.entity);
-    view.filter.as_ref().map_or("all".to_owned(), |filter| printer.expr(filter))
-}
-
-fn describe(freshness: Freshness) -> &'static str {
-    match freshness {
-        Freshness::ReadYourWrites => "now current as soon as a command returns",
-        Freshness::Eventual => "eventually consistent, no longer current as soon as a command returns",
+/// The outcomes that are exempt from a built-in rule, or those that are not, each with its command.
+fn outcomes<'a>(system: &'a System, rule: &str, exempt: bool) -> BTreeSet<(&'a str, &'a str)> {
+    let mut found = BTreeSet::new();
+    for (index, command) in system.commands.iter().enumerate() {
+        let ids = command.outcome_ids().filter(|id| system.is_exempt(rule, CommandId(index), *id) == exempt);
+        found.extend(ids.map(|id| (command.name.as_str(), command.outcome(id).wire.as_str())));
     }
+    found
 }

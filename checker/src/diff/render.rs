@@ -1,6 +1,8 @@
 //! The result of a comparison as text and as JSON.
 
 use super::{Change, Compared, Concern};
+use selvedge_engine::checklist::{Checklist, Finding};
+use selvedge_engine::verdict::Verdict;
 use serde::Serialize;
 use std::fmt::Write as _;
 
@@ -10,14 +12,17 @@ const SCHEMA_VERSION: u32 = 1;
 /// The result as text for people.
 #[must_use]
 pub fn text(compared: &Compared, old: &str, new: &str) -> String {
-    let Compared { changes, undecided } = compared;
+    let Compared { changes, undecided, checklist, concerns } = compared;
     let breaking = changes.iter().filter(|change| change.breaking).count();
+    let gaps = checklist.gaps().unwrap_or_default();
     let mut out = format!("{old} -> {new}: ");
-    let _ = match (breaking, changes.len()) {
-        (_, 0) if !undecided.is_empty() => writeln!(out, "no change found, but not everything could be compared"),
-        (_, 0) => writeln!(out, "no change for clients"),
-        (0, count) => writeln!(out, "compatible ({count} changes)"),
-        (breaking, count) => writeln!(out, "breaking ({breaking} of {count} changes)"),
+    let _ = match (checklist.verdict(), changes.len()) {
+        (Verdict::Holds, 0) => writeln!(out, "no change for clients"),
+        (Verdict::Holds, count) => writeln!(out, "compatible ({count} changes)"),
+        (Verdict::Violated, count) if gaps.is_empty() => writeln!(out, "breaking ({breaking} of {count} changes)"),
+        (Verdict::Violated, count) => writeln!(out, "breaking ({breaking} of {count} changes), {gaps}"),
+        (_, 0) => writeln!(out, "no change found, but not everything could be compared"),
+        (_, count) => writeln!(out, "undecided ({count} compatible changes), {gaps}"),
     };
     for change in changes {
         let kind = if change.breaking { "breaking" } else { "compatible" };
@@ -26,8 +31,10 @@ pub fn text(compared: &Compared, old: &str, new: &str) -> String {
             let _ = writeln!(out, "  {:<23}{witness}", "");
         }
     }
-    for cell in undecided {
-        let _ = writeln!(out, "  {:<10}  {:<9}  {cell}", "undecided", concern_name(Concern::Behaviour));
+    let entries = checklist.entries().iter().zip(concerns);
+    let open = entries.filter(|(entry, _)| matches!(entry.finding, Finding::NotExamined { .. }));
+    for ((_, concern), claim) in open.zip(undecided) {
+        let _ = writeln!(out, "  {:<10}  {:<9}  {claim}", "undecided", concern_name(*concern));
     }
     out
 }
@@ -45,18 +52,22 @@ struct DiffDocument<'a> {
     schema_version: u32,
     old: &'a str,
     new: &'a str,
+    verdict: Verdict,
     breaking: bool,
     changes: &'a [Change],
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     undecided: &'a [String],
+    checklist: &'a Checklist,
 }
 
 /// The result as one JSON object.
 #[must_use]
 pub fn json(compared: &Compared, old: &str, new: &str) -> String {
-    let Compared { changes, undecided } = compared;
-    let breaking = changes.iter().any(|change| change.breaking);
-    let report = DiffDocument { schema_version: SCHEMA_VERSION, old, new, breaking, changes, undecided };
+    let Compared { changes, undecided, checklist, concerns: _ } = compared;
+    let verdict = checklist.verdict();
+    let breaking = verdict == Verdict::Violated;
+    let report =
+        DiffDocument { schema_version: SCHEMA_VERSION, old, new, verdict, breaking, changes, undecided, checklist };
     let mut text = serde_json::to_string_pretty(&report).unwrap_or_default();
     text.push('\n');
     text

@@ -1,17 +1,30 @@
-//! Sample values that cover the encoding of a type: every variant, and records with each optional field absent in turn.
+//! Sample values that stand for all values of a type, as far as a decoder can tell them apart.
 
 use crate::inputs::sample;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{Step, System, Type, TypeKind};
+use serde_json::json;
 
-/// Sample values of a type. If a decoder does not accept the type, it rejects at least one of them.
-pub(super) fn samples(system: &System, ty: &Type) -> Vec<Value> {
+/// Sample values of a type. A decoder of any type that refuses some value of this one refuses one of the samples:
+///
+/// - Decoders accept intervals of integers, so both ends decide.
+/// - The sample string is neither an instant nor the name of a variant.
+/// - Only the decoder of any JSON accepts a fraction.
+/// - Records and lists are decoded part by part, so it is enough to vary one part at a time.
+pub(super) fn samples(system: &System, ty: &Type, optional: bool) -> Vec<Value> {
     match ty {
+        Type::Bool | Type::String | Type::Timestamp => vec![sample(system, ty, &[])],
+        Type::Int => vec![sample(system, ty, &[]), Value::Int(i64::MIN), Value::Int(i64::MAX)],
+        Type::Json => {
+            // An optional field cannot be `null`.
+            let null = (!optional).then(|| Value::json(&json!(null)));
+            [sample(system, ty, &[]), Value::json(&json!(0.5))].into_iter().chain(null).collect()
+        }
         Type::Named(id) => match &system.type_def(*id).kind {
             TypeKind::Newtype(_, Some(range)) => vec![Value::Int(range.low), Value::Int(range.high)],
-            TypeKind::Newtype(base, None) => samples(system, base),
+            TypeKind::Newtype(base, None) => samples(system, base, optional),
             TypeKind::Enum(variants) => (0..variants.len()).map(Value::Variant).collect(),
-            TypeKind::External(_) => vec![sample(system, ty, &[])],
+            TypeKind::External(_) => samples(system, &Type::Json, optional),
             TypeKind::Record(fields) => {
                 let whole = |index: usize| Some(sample(system, &fields[index].ty, &[Step::Field(index)]));
                 let all: Vec<Option<Value>> = (0..fields.len()).map(whole).collect();
@@ -22,20 +35,20 @@ pub(super) fn samples(system: &System, ty: &Type) -> Vec<Value> {
                 };
                 let others = fields.iter().enumerate().flat_map(|(index, field)| {
                     let absent = field.optional.then_some(None);
-                    samples(system, &field.ty).into_iter().map(Some).chain(absent).map(move |value| (index, value))
+                    let present = samples(system, &field.ty, field.optional).into_iter().map(Some);
+                    present.chain(absent).map(move |value| (index, value))
                 });
                 let others = others.map(|(index, value)| with(index, value));
                 std::iter::once(Value::Record(all.clone().into())).chain(others).collect()
             }
         },
-        Type::Ref(entity) => samples(system, system.identity(*entity)),
-        Type::Set(item) => samples(system, item).into_iter().map(|item| Value::List([item].into())).collect(),
+        Type::Ref(entity) => samples(system, system.identity(*entity), optional),
+        Type::Set(item) => samples(system, item, false).into_iter().map(|item| Value::List([item].into())).collect(),
         Type::List(item) => {
-            let items = samples(system, item);
+            let items = samples(system, item, false);
             // A set refuses this one.
             let twice = items.first().map(|item| Value::List([item.clone(), item.clone()].into()));
             items.into_iter().map(|item| Value::List([item].into())).chain(twice).collect()
         }
-        ty => vec![sample(system, ty, &[])],
     }
 }

@@ -1,137 +1,164 @@
 //! Compares wire formats: samples that one declaration encodes are decoded by the other.
+//!
+//! Decoders are strict. The new system must decode the commands of old clients and the rows that the old system has
+//! stored. Old clients must decode the replies, events, errors and rows of the new system.
 
+use super::claims::Notes;
 use super::samples::samples;
-use super::{Changes, Concern, paired};
+use super::{Paired, Versions, paired};
 use selvedge_spec::interpret::wire;
-use selvedge_spec::ir::{Command, Entity, Field, Payload, System};
-use serde_json::json;
+use selvedge_spec::ir::{Command, Entity, Field, Payload, System, Type, TypeKind};
+use serde_json::{Value as Json, json};
 
-/// Compares commands from old clients to the new system, replies, events, errors and rows from the new system to old
-/// clients, and rows that the old system has stored.
-pub(super) fn compare(old: &System, new: &System, changes: &mut Changes) {
+pub(super) fn context(Versions { old, new }: Versions<'_>, notes: &mut Notes) {
     if old.name.text != new.name.text {
-        let what = format!("the context `{}` is renamed to `{}`", old.name, new.name);
-        changes.breaks(Concern::Wire, what, None);
-    }
-    let (commands, removed, added) = paired(&old.commands, &new.commands, |command| command.name.as_str());
-    removed
-        .iter()
-        .for_each(|command| changes.breaks(Concern::Wire, format!("the command `{}` is removed", command.name), None));
-    added
-        .iter()
-        .for_each(|command| changes.fits(Concern::Wire, format!("the command `{}` is new", command.name), None));
-    for (before, after) in commands {
-        let subject = format!("the input of `{}`", before.name);
-        read(changes, &subject, (old, &before.inputs), (new, &after.inputs));
-        outcomes(changes, before, after);
+        notes.breaks(format!("the context `{}` is renamed to `{}`", old.name, new.name), None);
     }
     if new.has_more_events() && !old.has_more_events() {
-        changes.breaks(
-            Concern::Wire,
-            "replies can have the key `more_events`, which clients do not know".to_owned(),
-            None,
-        );
-    }
-    payloads(changes, "event", (old, &old.events), (new, &new.events));
-    payloads(changes, "error", (old, &old.errors), (new, &new.errors));
-    let (entities, removed, added) = paired(&old.entities, &new.entities, |entity| entity.name.as_str());
-    removed
-        .iter()
-        .for_each(|entity| changes.breaks(Concern::Wire, format!("the entity `{}` is removed", entity.name), None));
-    added.iter().for_each(|entity| changes.fits(Concern::Wire, format!("the entity `{}` is new", entity.name), None));
-    for (before, after) in entities {
-        rows(changes, (old, before), (new, after));
+        notes.breaks("replies can have the key `more_events`, which clients do not know".to_owned(), None);
     }
 }
 
-/// Compares outcomes. They are part of the reply, so a new one breaks old clients.
-fn outcomes(changes: &mut Changes, old: &Command, new: &Command) {
-    let (_, removed, added) = paired(&old.outcomes, &new.outcomes, |outcome| outcome.wire.as_str());
-    for outcome in removed {
-        changes.fits(Concern::Wire, format!("`{}` no longer has the outcome `{}`", old.name, outcome.wire), None);
-    }
-    for outcome in added {
-        let reply = json!({ "command": new.name.text, "outcome": outcome.wire });
-        let what = format!("`{}` has the new outcome `{}`, which its clients do not know", new.name, outcome.wire);
-        changes.breaks(Concern::Wire, what, Some(reply.to_string()));
-    }
-}
-
-fn payloads(
-    changes: &mut Changes,
-    noun: &str,
-    (old, before): (&System, &[Payload]),
-    (new, after): (&System, &[Payload]),
-) {
-    let (both, removed, added) = paired(before, after, |payload| payload.name.as_str());
-    removed
-        .iter()
-        .for_each(|payload| changes.fits(Concern::Wire, format!("the {noun} `{}` is removed", payload.name), None));
-    for payload in added {
-        let what = format!("the {noun} `{}` is new, and its readers do not know it", payload.name);
-        changes.breaks(Concern::Wire, what, None);
-    }
-    for (before, after) in both {
-        let subject = format!("the {noun} `{}`", before.name);
-        read(changes, &subject, (new, &after.fields), (old, &before.fields));
-    }
-}
-
-/// Compares rows. The new system decodes rows that the old one stored; old clients decode rows from the new system.
-fn rows(changes: &mut Changes, (old, before): (&System, &Entity), (new, after): (&System, &Entity)) {
-    let columns =
-        |entity: &Entity| std::iter::once(entity.key.clone()).chain(entity.fields.iter().cloned()).collect::<Vec<_>>();
-    let (first, second) = (columns(before), columns(after));
-    read(changes, &format!("a stored row of `{}`", before.name), (old, &first), (new, &second));
-    read(changes, &format!("a row of `{}`, as its clients read it,", before.name), (new, &second), (old, &first));
-    let (_, removed, added) = paired(&before.states, &after.states, |state| state.name.as_str());
-    for state in removed {
-        let what = format!("`{}` no longer has the state `{}`, and stored rows may be in it", before.name, state.name);
-        changes.breaks(Concern::Wire, what, Some(json!({ "state": state.name.text }).to_string()));
-    }
-    for state in added {
-        let what = format!("`{}` has the new state `{}`, which its readers do not know", after.name, state.name);
-        changes.breaks(Concern::Wire, what, Some(json!({ "state": state.name.text }).to_string()));
-    }
-}
-
-/// Decodes sample values of a writer's fields with a reader's fields.
-fn read(
-    changes: &mut Changes,
-    subject: &str,
-    (writer, written): (&System, &[Field]),
-    (reader, read): (&System, &[Field]),
-) {
-    let (both, unread, unwritten) = paired(written, read, |field| field.wire.as_str());
-    for field in unread {
-        let value = samples(writer, &field.ty).first().map(|value| wire::encode_value(writer, &field.ty, value));
-        let what = format!("{subject} contains `{}`, which its reader does not know", field.wire);
-        changes.breaks(Concern::Wire, what, Some(json!({ &field.wire: value }).to_string()));
-    }
-    for field in unwritten {
-        if field.optional {
-            changes.fits(Concern::Wire, format!("{subject} may omit `{}`", field.wire), None);
-        } else {
-            changes.breaks(
-                Concern::Wire,
-                format!("{subject} lacks `{}`, which its reader requires", field.wire),
-                Some("{}".to_owned()),
-            );
-        }
-    }
-    for (written, read) in both {
-        if written.optional && !read.optional {
-            let what = format!("{subject} may lack `{}`, which its reader requires", read.wire);
-            changes.breaks(Concern::Wire, what, Some("{}".to_owned()));
-        } else if read.optional && !written.optional {
-            changes.fits(Concern::Wire, format!("{subject} may omit `{}`", read.wire), None);
-        }
-        for value in samples(writer, &written.ty) {
-            let json = wire::encode_value(writer, &written.ty, &value);
-            if let Err(error) = wire::decode_value(reader, &read.ty, &json) {
-                let what = format!("{subject} has an incompatible `{}`: {error}", written.wire);
-                changes.breaks(Concern::Wire, what, Some(json!({ &written.wire: json }).to_string()));
+/// Compares the input of a command, and the names of its outcomes. These are part of the reply, so a new one breaks
+/// old clients.
+pub(super) fn messages(Versions { old, new }: Versions<'_>, command: &Paired<'_, Command>, notes: &mut Notes) {
+    // `behaviour` compares the addressed row, and `promises` the actor. The answers follow from the guards.
+    let Command { name, inputs, outcomes, entity: _, key_input: _, actor: _, answers: _, docs: _ } = command.item();
+    let after = match command {
+        Paired::Removed(_) => return notes.breaks(format!("the command `{name}` is removed"), None),
+        Paired::Added(_) => return notes.fits(format!("the command `{name}` is new"), None),
+        Paired::Both(_, after) => after,
+    };
+    read(notes, &format!("the input of `{name}`"), (old, inputs), (new, &after.inputs));
+    wider(notes, &format!("the input of `{name}` accepts more"), (old, inputs), (new, &after.inputs));
+    for outcome in paired(outcomes, &after.outcomes, |outcome| outcome.wire.as_str()) {
+        let wire = &outcome.item().wire;
+        match outcome {
+            Paired::Both(..) => {}
+            Paired::Removed(_) => notes.fits(format!("`{name}` no longer has the outcome `{wire}`"), None),
+            Paired::Added(_) => {
+                let what = format!("`{name}` has the new outcome `{wire}`, which its clients do not know");
+                notes.breaks(what, Some(json!({ "command": name.text, "outcome": wire }).to_string()));
             }
         }
+    }
+}
+
+pub(super) fn payload(Versions { old, new }: Versions<'_>, noun: &str, item: &Paired<'_, Payload>, notes: &mut Notes) {
+    let Payload { name, fields, docs: _ } = item.item();
+    let subject = format!("the {noun} `{name}`");
+    match item {
+        Paired::Removed(_) => notes.fits(format!("{subject} is removed"), None),
+        Paired::Added(_) => notes.breaks(format!("{subject} is new, and its readers do not know it"), None),
+        Paired::Both(_, after) => {
+            read(notes, &subject, (new, &after.fields), (old, fields));
+            wider(notes, &format!("{subject} has fewer"), (new, &after.fields), (old, fields));
+        }
+    }
+}
+
+pub(super) fn rows(Versions { old, new }: Versions<'_>, entity: &Paired<'_, Entity>, notes: &mut Notes) {
+    let name = &entity.item().name;
+    let (before, after) = match entity {
+        Paired::Removed(_) => return notes.breaks(format!("the entity `{name}` is removed"), None),
+        Paired::Added(_) => return notes.fits(format!("the entity `{name}` is new"), None),
+        Paired::Both(before, after) => (before, after),
+    };
+    if before.key.wire != after.key.wire {
+        notes.breaks(format!("the key of `{name}` was `{}` and is now `{}`", before.key.wire, after.key.wire), None);
+    }
+    let columns = |entity: &Entity| [std::slice::from_ref(&entity.key), &entity.fields].concat();
+    let (first, second) = (columns(before), columns(after));
+    read(notes, &format!("a stored row of `{name}`"), (old, &first), (new, &second));
+    read(notes, &format!("a row of `{name}`, as its clients read it,"), (new, &second), (old, &first));
+    for state in paired(&before.states, &after.states, |state| state.name.as_str()) {
+        let text = &state.item().name.text;
+        let what = match state {
+            Paired::Both(..) => continue,
+            Paired::Removed(_) => format!("`{name}` no longer has the state `{text}`, and stored rows may be in it"),
+            Paired::Added(_) => format!("`{name}` has the new state `{text}`, which its readers do not know"),
+        };
+        notes.breaks(what, Some(json!({ "state": text }).to_string()));
+    }
+}
+
+/// Decodes the samples of a writer's fields with a reader's fields.
+fn read(notes: &mut Notes, subject: &str, (writer, written): (&System, &[Field]), (reader, read): (&System, &[Field])) {
+    notes.scope = "for every value";
+    for field in paired(written, read, |field| field.wire.as_str()) {
+        // The declared name is visible only in Rust.
+        let Field { wire, ty, optional, name: _, docs: _ } = field.item();
+        let witness = |json: &Json| Some(json!({ wire: json }).to_string());
+        let read = match field {
+            Paired::Both(_, read) => read,
+            Paired::Removed(_) => {
+                let value = samples(writer, ty, *optional).first().map(|value| wire::encode_value(writer, ty, value));
+                let what = format!("{subject} contains `{wire}`, which its reader does not know");
+                notes.breaks(what, witness(&value.unwrap_or_default()));
+                continue;
+            }
+            Paired::Added(_) if *optional => {
+                notes.fits(format!("{subject} may omit `{wire}`"), None);
+                continue;
+            }
+            Paired::Added(_) => {
+                notes.breaks(format!("{subject} lacks `{wire}`, which its reader requires"), Some("{}".to_owned()));
+                continue;
+            }
+        };
+        if *optional && !read.optional {
+            notes.breaks(format!("{subject} may lack `{wire}`, which its reader requires"), Some("{}".to_owned()));
+        } else if read.optional && !optional {
+            notes.fits(format!("{subject} may omit `{wire}`"), None);
+        }
+        for (json, error) in refused((writer, field.item()), (reader, read)) {
+            notes.breaks(format!("{subject} has an incompatible `{wire}`: {error}"), witness(&json));
+        }
+        if let Some((one, other)) = exchanged_external((writer, ty), (reader, &read.ty)) {
+            notes.gap =
+                Some(format!("`{wire}` is written as `{one}` and read as `{other}`; compare these external types"));
+        }
+    }
+}
+
+/// Notes the fields of which a reader accepts all values of the writer, and more.
+fn wider(notes: &mut Notes, words: &str, (writer, written): (&System, &[Field]), (reader, read): (&System, &[Field])) {
+    for (written, read) in paired(written, read, |field| field.wire.as_str()).into_iter().filter_map(Paired::both) {
+        if refused((writer, written), (reader, read)).is_empty()
+            && let Some((json, _)) = refused((reader, read), (writer, written)).first()
+        {
+            notes.fits(format!("{words} values of `{}`", read.wire), Some(json!({ &read.wire: json }).to_string()));
+        }
+    }
+}
+
+/// Lists the samples of a written field that a reader refuses, each with the error.
+fn refused((writer, written): (&System, &Field), (reader, read): (&System, &Field)) -> Vec<(Json, String)> {
+    let decode = |json: Json| match wire::decode_value(reader, &read.ty, &json) {
+        Err(error) => Some((json, error.to_string())),
+        Ok(_) if read.optional && json.is_null() => Some((json, "an optional field cannot be `null`".to_owned())),
+        Ok(_) => None,
+    };
+    let samples = samples(writer, &written.ty, written.optional);
+    samples.iter().map(|value| wire::encode_value(writer, &written.ty, value)).filter_map(decode).collect()
+}
+
+/// Finds a place at which two types name different external types. Their values are declared in other contexts.
+fn exchanged_external<'a>(
+    (one, first): (&'a System, &'a Type),
+    (other, second): (&'a System, &'a Type),
+) -> Option<(&'a str, &'a str)> {
+    if let (Type::List(first) | Type::Set(first), Type::List(second) | Type::Set(second)) =
+        (one.underlying_type(first), other.underlying_type(second))
+    {
+        return exchanged_external((one, first), (other, second));
+    }
+    match (one.underlying_kind(first)?, other.underlying_kind(second)?) {
+        (TypeKind::External(first), TypeKind::External(second)) if first != second => Some((first, second)),
+        (TypeKind::Record(first), TypeKind::Record(second)) => {
+            let mut fields = paired(first, second, |field| field.wire.as_str()).into_iter().filter_map(Paired::both);
+            fields.find_map(|(first, second)| exchanged_external((one, &first.ty), (other, &second.ty)))
+        }
+        _ => None,
     }
 }

@@ -129,7 +129,7 @@ const OPENED: [&str; 2] = [
     "opened  when absent && Version[input.version] in {Active, Retired}",
 ];
 
-/// If rows are related, the command compares the worlds of the bounds, and the example shows all rows.
+/// If rows are related, the example shows all rows.
 #[test]
 fn commands_on_related_rows_are_compared() {
     let roll = fs::read_to_string(format!("{TESTS}/engine/roll.life")).expect("the rollout");
@@ -140,39 +140,60 @@ fn commands_on_related_rows_are_compared() {
     let Ran { exit, out, .. } = run_in(scratch.directory(), &["diff", "old.life", "new.life"]);
     assert_eq!(exit, 0, "{out}");
     assert!(out.contains("`Open` where absent: the outcome was \"refused\" and is now \"opened\""), "{out}");
-    assert!(out.contains(r#"{"entity":"Version","row":{"state":"Retired","version":"b"}}"#), "{out}");
+    assert!(out.contains(r#"{"entity":"Version","row":{"state":"Retired","#), "{out}");
 
     // If a step changes another row differently, the example shows that row separately.
     scratch.file("new.life", roll.replace("{ move retire, clear { weight } }", "{ move retire }"));
     let Ran { exit, out, .. } = run_in(scratch.directory(), &["diff", "old.life", "new.life"]);
     assert_eq!(exit, 1, "{out}");
     assert!(out.contains("`Switch` in Fresh: \"switched\" changes other rows differently"), "{out}");
-    for (side, weight) in [("old", ""), ("new", r#","weight":10000"#)] {
-        let others = format!(r#""{side}":[{{"entity":"Version","row":{{"state":"Retired","version":"b"{weight}}}}},"#);
-        assert!(out.contains(&others), "{others} is missing in {out}");
+    let witness: Json = serde_json::from_str(out.lines().last().expect("an example")).expect("an object");
+    for (side, has_weight) in [("old", false), ("new", true)] {
+        let mut others = witness[side].as_array().expect("the changed rows").iter();
+        let retired = others.find(|other| other["row"]["state"] == "Retired").expect("a retired version");
+        assert_eq!(retired["row"].get("weight").is_some(), has_weight, "{out}");
     }
 }
 
-/// A command that is declared differently, and has no vector that shows a difference, is reported as undecided. Without
-/// a bound, there are no worlds of related rows to compare.
+/// The options reach the comparison, and a command without a proof or an example is undecided in both formats.
 #[test]
 fn undecided_differences_are_reported() {
     let roll = fs::read_to_string(format!("{TESTS}/engine/roll.life")).expect("the rollout");
-    let roll: String =
-        roll.lines().filter(|line| !line.trim_start().starts_with("bound ")).map(|line| format!("{line}\n")).collect();
     let scratch = Scratch::new("diff-undecided");
     scratch.file("old.life", &roll);
-    scratch.file("new.life", roll.replace(OPENED[0], OPENED[1]));
-    let Ran { exit, out, .. } = run_in(scratch.directory(), &["diff", "old.life", "new.life"]);
+    scratch.file("new.life", roll.replace("c in Live && c.version", "!(c in Cancelled) && c in Live && c.version"));
+    let run = |options: &[&str]| run_in(scratch.directory(), &[&["diff", "old.life", "new.life"], options].concat());
+    let Ran { exit, out, .. } = run(&["--solver", "missing", "--max-worlds", "50"]);
     assert_eq!(exit, 4, "{out}");
     assert!(out.contains("no change found, but not everything could be compared"), "{out}");
-    assert!(out.contains("undecided   behaviour  Open.opened where absent: no row was found for it"), "{out}");
-    let Ran { out, .. } = run_in(scratch.directory(), &["diff", "old.life", "new.life", "--format", "json"]);
+    let line =
+        "undecided   behaviour  the behaviour of `Switch`: no example was found in 50 worlds; cannot run `missing`";
+    assert!(out.contains(line), "{out}");
+    let Ran { exit, out, .. } = run(&["--timeout", "0", "--format", "json"]);
     let report: Json = serde_json::from_str(&out).expect("one object");
-    // The outcome can now answer before later ones, so those are undecided too.
-    assert_eq!(report["undecided"].as_array().map(Vec::len), Some(3), "{report}");
-    let Ran { exit, .. } = run_in(scratch.directory(), &["diff", "old.life", "old.life"]);
-    assert_eq!(exit, 0, "the same text is the same, whatever vectors show");
+    assert_eq!((exit, &report["undecided"]), (4, &["the behaviour of `Switch`: the time limit was reached"].into()));
+}
+
+/// A signal ends a search that would not end otherwise, and the report has what was found until then.
+#[test]
+fn a_signal_ends_in_a_partial_answer() {
+    let door = fs::read_to_string(format!("{TESTS}/engine/door.life")).expect("the door");
+    let scratch = Scratch::new("diff-signal");
+    scratch.file("old.life", &door);
+    scratch.file(
+        "new.life",
+        door.replace("self.width >= 1", "self.width + 1 >= 2").replace("eventual", "read_your_writes"),
+    );
+    for signal in ["INT", "TERM"] {
+        // `selvedge` starts its solver after it has begun to listen for signals.
+        let solver = scratch.file(signal, format!("#!/bin/sh\nkill -{signal} $PPID\n"));
+        assert!(Command::new("chmod").arg("+x").arg(&solver).status().expect("chmod runs").success());
+        let (solver, endless) = (format!("./{signal}"), u64::MAX.to_string());
+        let arguments = ["diff", "old.life", "new.life", "--solver", &solver, "--max-worlds", &endless];
+        let Ran { exit, out, .. } = run_in(scratch.directory(), &arguments);
+        assert_eq!(exit, 130, "{out}");
+        assert!(out.contains("is now current") && out.contains("the rows of the view `Walls`: interrupted"), "{out}");
+    }
 }
 
 #[test]

@@ -113,7 +113,7 @@ fn engines_agree_on_declarations_with_lists_and_several_events() {
 }
 
 /// All kinds of declarations. Tests draw equally many of each.
-const KINDS: [fn(&mut Draw) -> String; 5] =
+pub(crate) const KINDS: [fn(&mut Draw) -> String; 5] =
     [Draw::independent, Draw::related, Draw::started, Draw::linked, Draw::listed];
 
 /// Rare constructs would hardly be tested.

@@ -27,6 +27,8 @@ mod views;
 mod wire_names;
 
 #[cfg(feature = "tools")]
+pub use exhaustiveness::guard_may_hold;
+#[cfg(feature = "tools")]
 pub(crate) use overflow::{longest_list, stored_numbers};
 #[cfg(feature = "tools")]
 pub(crate) use ranges::Range;

@@ -42,6 +42,26 @@ impl Command {
         &self.outcomes[id.0]
     }
 
+    /// A command with the same inputs and one outcome, which has this guard and changes nothing. It turns a condition
+    /// into a question for the tools that analyse guards.
+    #[must_use]
+    pub fn with_only_guard(&self, guard: Expr) -> Self {
+        let outcome = Outcome {
+            name: self.name.clone(),
+            docs: String::new(),
+            wire: String::new(),
+            guard: Some(guard),
+            guard_at: self.name.at,
+            effect: Effect::Keep,
+            sets: Vec::new(),
+            clears: Vec::new(),
+            also: Vec::new(),
+            emits: None,
+            more_emits: Vec::new(),
+        };
+        Self { outcomes: vec![outcome], ..self.clone() }
+    }
+
     /// All outcome ids, in declared order.
     pub fn outcome_ids(&self) -> impl Iterator<Item = OutcomeId> + use<> {
         (0..self.outcomes.len()).map(OutcomeId)

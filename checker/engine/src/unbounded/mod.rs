@@ -30,6 +30,8 @@ mod usage;
 mod verdicts;
 
 pub use crate::options::UnboundedOptions;
+#[cfg(feature = "solver")]
+pub use smt::{ConditionSolver, Satisfiability};
 
 use crate::declaration::{CommandError, Declaration};
 use crate::options::Options;

@@ -10,11 +10,15 @@
 //! occur. An outcome that answers none of them still never answers, but a case without an outcome may be impossible.
 
 mod guard;
+#[cfg(feature = "tools")]
+mod question;
 mod reads;
 mod values;
 mod witness;
 
 use crate::sort::sort_by;
+#[cfg(feature = "tools")]
+pub use question::guard_may_hold;
 pub(super) use reads::GuardReads;
 use reads::{ComparisonGroup, Read};
 use values::Boundaries;

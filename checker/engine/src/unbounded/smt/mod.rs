@@ -4,6 +4,7 @@
 //! interpreter, so a solver that confirms a certificate confirms the search independently.
 
 mod certificate;
+mod condition;
 mod counterexample;
 mod formula;
 mod hints;
@@ -11,6 +12,8 @@ mod induction;
 mod rows;
 mod script;
 mod solver;
+
+pub use condition::{ConditionSolver, Satisfiability};
 
 fn and(parts: &[String]) -> String {
     apply("and", "true", parts)

@@ -1,0 +1,126 @@
+//! Asks whether a condition can hold in any world, reachable or not.
+
+use super::formula::Moment;
+use super::script::{RowFunction, SmtScript};
+use super::solver::SmtSolver;
+use crate::options::Options;
+use crate::unbounded::place_id::PlaceId;
+use crate::unbounded::places::{MAX_PLACES, ValuePlaces, ValueSort};
+use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::{Command, CommandId, EntityId, Expr, Field, OutcomeId, Path, Root, Step, System, Type};
+use std::time::Instant;
+
+/// The most rows of each entity in a world from which values are read.
+const MAX_ROWS: usize = 3;
+
+/// The answer of Z3 about a condition.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Satisfiability {
+    /// The condition holds for no input in any world whose rows have their types and the facts of their states.
+    Never,
+    /// It may hold. If it does in a small world, these are the values there, each with the name of its field.
+    Possible(Vec<(String, Value)>),
+}
+
+/// Z3, for questions about conditions.
+pub struct ConditionSolver<'a>(SmtSolver<'a>);
+
+impl<'a> ConditionSolver<'a> {
+    /// Starts Z3 for work that began at `started`.
+    ///
+    /// # Errors
+    /// If the program cannot be run, or a limit is reached.
+    pub fn start(options: &'a Options, started: Instant) -> Result<Self, String> {
+        SmtSolver::start(options, started).map(Self)
+    }
+
+    /// Decides a condition in the scope of a command's guards.
+    ///
+    /// # Errors
+    /// If the encoding does not cover the condition, Z3 gives up, or a limit is reached.
+    pub fn satisfiability(
+        &mut self,
+        system: &System,
+        command: &Command,
+        condition: &Expr,
+    ) -> Result<Satisfiability, String> {
+        let mut command = command.clone();
+        let condition = without_lists(condition, &mut command, &mut Vec::new());
+        let system = System { commands: vec![command.with_only_guard(condition)], ..system.clone() };
+        let places = ValuePlaces::new(&system).ok_or(format!("Z3 is not asked about more than {MAX_PLACES} fields"))?;
+        let any = encode(&places, None);
+        if let Some(construct) = any.unsupported {
+            return Err(format!("the encoding for Z3 does not cover {construct}"));
+        }
+        let answer = self.0.is_satisfiable(&any.text)?;
+        if answer == Some(false) {
+            return Ok(Satisfiability::Never);
+        }
+        let mut small = encode(&places, Some(&vec![MAX_ROWS; system.entities.len()]));
+        if self.0.is_satisfiable(&small.text)? == Some(true) {
+            return Ok(Satisfiability::Possible(self.values(&mut small)));
+        }
+        answer.map(|_| Satisfiability::Possible(Vec::new())).ok_or_else(|| "Z3 gave up".to_owned())
+    }
+
+    /// Reads the values of the rows, and then those of the input. Strings have only codes in the script.
+    fn values(&mut self, script: &mut SmtScript<'_>) -> Vec<(String, Value)> {
+        let places = script.places;
+        let mut terms: Vec<(PlaceId, String)> = Vec::new();
+        for (index, keys) in script.named.clone().iter().enumerate() {
+            for key in keys {
+                let mut read = |function| script.read(EntityId(index), function, key, Moment::Before);
+                if self.0.evaluate(&read(RowFunction::Exists)) == Some(1) {
+                    terms.extend(places.entities[index].iter().map(|place| (place, read(RowFunction::At(place)))));
+                }
+            }
+        }
+        terms.extend(places.commands[0].iter().map(|place| (place, script.input(place).1)));
+        let value = |(place, term): (PlaceId, String)| {
+            let place = &places.all[place];
+            let has_number = !matches!(place.sort, ValueSort::Record | ValueSort::Unordered);
+            let number = has_number.then(|| self.0.evaluate(&term))??;
+            let is_typed = (place.range.0..=place.range.1).contains(&number);
+            Some((place.name.rsplit('.').next()?.to_owned(), is_typed.then(|| place.sort.value(number))?))
+        };
+        terms.into_iter().filter_map(value).collect()
+    }
+}
+
+/// States that the only outcome of the only command answers, in a world that satisfies the facts.
+fn encode<'a>(places: &'a ValuePlaces<'a>, rows: Option<&[usize]>) -> SmtScript<'a> {
+    let mut script = SmtScript::new(places, rows);
+    // Keys that are records do no harm to a step that writes nothing. Number all records: then the place of a record
+    // holds its number, and each real world satisfies the script.
+    script.unsupported = None;
+    let scope = script.step((CommandId(0), OutcomeId(0)));
+    script.assert_answers(OutcomeId(0), &scope);
+    for entity in (0..places.entities.len()).map(EntityId) {
+        let facts = script.facts(entity, true, Moment::Before);
+        script.assert(&facts);
+    }
+    script.relate_sums();
+    script
+}
+
+/// Replaces each atom that looks into a list by a new Boolean input. The input can take the value of the atom, so the
+/// result is satisfiable if the condition is.
+fn without_lists<'e>(condition: &'e Expr, command: &mut Command, replaced: &mut Vec<&'e Expr>) -> Expr {
+    let mut inner = |part: &'e Expr| without_lists(part, command, replaced);
+    match condition {
+        Expr::Not(part) => Expr::Not(Box::new(inner(part))),
+        Expr::All(parts) => Expr::All(parts.iter().map(inner).collect()),
+        Expr::Any(parts) => Expr::Any(parts.iter().map(inner).collect()),
+        atom if atom.reads_elements() => {
+            if !replaced.contains(&atom) {
+                let mut input = Field { ty: Type::Bool, optional: false, ..command.inputs[0].clone() };
+                input.name.text = format!("atom {}", replaced.len());
+                command.inputs.push(input);
+                replaced.push(atom);
+            }
+            let later = replaced.iter().rev().take_while(|other| **other != atom).count();
+            Expr::Path(Path { root: Root::Input, steps: vec![Step::Input(command.inputs.len() - 1 - later)] })
+        }
+        atom => atom.clone(),
+    }
+}

@@ -1,0 +1,98 @@
+//! Compares bounds, by the JSON of their values.
+
+use super::Versions;
+use super::claims::Notes;
+use super::observe::{row_json, with_entity};
+use selvedge_spec::interpret::{self, Value, wire};
+use selvedge_spec::ir::{Bound, FirstRow, Literal, Start, System, Type};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// Compares the rows with which the bounds start. Where no command creates rows, they are the only rows there are.
+pub(super) fn first_rows(versions: Versions<'_>, notes: &mut Notes) {
+    let [old, new] = [versions.old, versions.new].map(|system| {
+        let starts = system.bounds.iter().flat_map(|bound| &bound.start);
+        // Every store can begin without rows.
+        let empty = FirstWorlds(Vec::new());
+        starts.map(|start| FirstWorlds::new(versions, system, start)).chain([empty]).collect::<Vec<_>>()
+    });
+    if let Some(world) = world_outside(&old, &new) {
+        notes.breaks("no bound starts with these rows any more".to_owned(), Some(world));
+    } else if let Some(world) = world_outside(&new, &old) {
+        notes.fits("a bound now starts with these rows".to_owned(), Some(world));
+    }
+}
+
+/// The worlds of one `start`: for each row, the JSON of its forms. Entities that only one declaration has are left out.
+struct FirstWorlds(Vec<BTreeSet<String>>);
+
+impl FirstWorlds {
+    fn new(versions: Versions<'_>, system: &System, Start { rows, at: _ }: &Start) -> Self {
+        let forms = |first: &FirstRow| {
+            let json = |row| with_entity(system, first.entity, row_json(versions, system, first.entity, &row));
+            interpret::first_rows(first).into_iter().map(|row| json(row).to_string()).collect()
+        };
+        Self(rows.iter().filter(|row| versions.share(system.entity(row.entity))).map(forms).collect())
+    }
+
+    /// Returns true if all worlds of another `start` are among these. Rows have different keys, so no two of them
+    /// match the same row.
+    fn includes(&self, other: &Self) -> bool {
+        self.0.len() == other.0.len() && other.0.iter().all(|forms| self.0.iter().any(|own| own.is_superset(forms)))
+    }
+
+    /// Each world on its own.
+    fn each(&self) -> impl Iterator<Item = Self> {
+        (0..self.0.iter().map(BTreeSet::len).product()).map(|mut number: usize| {
+            let form = |forms: &BTreeSet<String>| {
+                let index = number % forms.len();
+                number /= forms.len();
+                forms.iter().nth(index).into_iter().cloned().collect()
+            };
+            Self(self.0.iter().map(form).collect())
+        })
+    }
+}
+
+/// Finds a world of some starts that the others lack, as JSON.
+fn world_outside(starts: &[FirstWorlds], others: &[FirstWorlds]) -> Option<String> {
+    let is_outside = |worlds: &FirstWorlds| !others.iter().any(|other| other.includes(worlds));
+    let world = starts.iter().filter(|start| is_outside(start)).flat_map(FirstWorlds::each).find(is_outside)?;
+    Some(format!("[{}]", world.0.into_iter().flatten().collect::<Vec<_>>().join(",")))
+}
+
+/// Everything that a bound allows.
+pub(super) struct Extent {
+    starts: Vec<FirstWorlds>,
+    /// The values of each dimension, such as the keys of an entity or an input of a command.
+    values: BTreeMap<String, BTreeSet<String>>,
+}
+
+impl Extent {
+    pub(super) fn new(versions: Versions<'_>, system: &System, bound: &Bound) -> Self {
+        let Bound { keys, inputs, late, start, name: _, docs: _ } = bound;
+        let text = |ty: &Type, value: Option<&Literal>| {
+            value.map_or(String::new(), |value| wire::encode_value(system, ty, &Value::from(value)).to_string())
+        };
+        let mut extent = BTreeMap::new();
+        for ((entity, keys), late) in system.entities.iter().zip(keys).zip(late) {
+            let keys = keys.iter().map(|key| text(&entity.key.ty, Some(key)));
+            extent.insert(format!("{} keys", entity.name), keys.collect());
+            extent.insert(format!("{} late", entity.name), (0..=*late).map(|count| count.to_string()).collect());
+        }
+        for (command, inputs) in system.commands.iter().zip(inputs) {
+            for (field, values) in command.inputs.iter().zip(inputs) {
+                let values = values.iter().map(|value| text(&field.ty, value.as_ref()));
+                extent.insert(format!("{}.{}", command.name, field.wire), values.collect());
+            }
+        }
+        let mut starts: Vec<_> = start.iter().map(|start| FirstWorlds::new(versions, system, start)).collect();
+        starts.extend(start.is_empty().then(|| FirstWorlds(Vec::new())));
+        Self { starts, values: extent }
+    }
+
+    /// Returns true if this bound allows all that another does, in the dimensions that both have.
+    pub(super) fn covers(&self, other: &Self) -> bool {
+        let has = |(name, values)| self.values.get::<String>(name).is_none_or(|own| own.is_superset(values));
+        other.values.iter().all(has) && world_outside(&other.starts, &self.starts).is_none()
+    }
+}

@@ -1,0 +1,152 @@
+//! The claims of a comparison, and the notes that the examination of one claim leaves.
+
+use super::{Change, Comparison, Concern, Paired, Versions, behaviour, bounds, paired, promises, rules, wire};
+use selvedge_engine::checklist::Finding;
+use selvedge_spec::ir::{Command, Entity, Payload, Rule, System, View};
+
+/// A part of the declarations of which it has to be shown that it breaks no client.
+pub(super) enum Claim<'a> {
+    Context,
+    Messages(Paired<'a, Command>),
+    /// An event or an error, with the word for it.
+    Payload(&'static str, Paired<'a, Payload>),
+    Rows(Paired<'a, Entity>),
+    Behaviour(&'a Command, &'a Command),
+    Actor(&'a Command, &'a Command),
+    Lifecycle(&'a Entity, &'a Entity),
+    View(Paired<'a, View>),
+    ViewRows(&'a View, &'a View),
+    Rule(Paired<'a, Rule>),
+    Exemptions,
+    FirstRows,
+}
+
+/// Lists the claims.
+pub(super) fn list(Versions { old, new }: Versions<'_>) -> Vec<Claim<'_>> {
+    let System {
+        entities,
+        errors,
+        events,
+        commands,
+        views,
+        rules,
+        // `Claim::Context`, `Claim::FirstRows` and `Claim::Exemptions` compare these. Other parts of a bound matter
+        // only to a rule with `within`.
+        name: _,
+        bounds: _,
+        exemptions: _,
+        // Clients meet a type only in a field, and an actor only at a command. They are compared there.
+        types: _,
+        actors: _,
+        // These are in no message.
+        version: _,
+        docs: _,
+    } = old;
+    let commands = || paired(commands, &new.commands, |command| command.name.as_str()).into_iter();
+    let entities = || paired(entities, &new.entities, |entity| entity.name.as_str()).into_iter();
+    let views = || paired(views, &new.views, |view| view.name.as_str()).into_iter();
+
+    let mut claims = vec![Claim::Context];
+    claims.extend(commands().map(Claim::Messages));
+    for (noun, old, new) in [("event", events, &new.events), ("error", errors, &new.errors)] {
+        let payloads = paired(old, new, |payload| payload.name.as_str());
+        claims.extend(payloads.into_iter().map(|payload| Claim::Payload(noun, payload)));
+    }
+    claims.extend(entities().map(Claim::Rows));
+    claims.extend(commands().filter_map(Paired::both).map(|(old, new)| Claim::Behaviour(old, new)));
+    claims.extend(commands().filter_map(Paired::both).map(|(old, new)| Claim::Actor(old, new)));
+    claims.extend(entities().filter_map(Paired::both).map(|(old, new)| Claim::Lifecycle(old, new)));
+    claims.extend(views().map(Claim::View));
+    claims.extend(views().filter_map(Paired::both).map(|(old, new)| Claim::ViewRows(old, new)));
+    claims.extend(paired(rules, &new.rules, |rule| rule.name.as_str()).into_iter().map(Claim::Rule));
+    claims.extend([Claim::Exemptions, Claim::FirstRows]);
+    claims
+}
+
+impl<'a> Claim<'a> {
+    pub(super) fn subject(&self) -> String {
+        match self {
+            Self::Context => "the context".to_owned(),
+            Self::Messages(command) => format!("the input and the outcomes of `{}`", command.item().name),
+            Self::Payload(noun, payload) => format!("the {noun} `{}`", payload.item().name),
+            Self::Rows(entity) => format!("the rows of `{}`", entity.item().name),
+            Self::Behaviour(command, _) => format!("the behaviour of `{}`", command.name),
+            Self::Actor(command, _) => format!("the actor of `{}`", command.name),
+            Self::Lifecycle(entity, _) => format!("the lifecycle of `{}`", entity.name),
+            Self::View(view) => format!("the view `{}`", view.item().name),
+            Self::ViewRows(view, _) => format!("the rows of the view `{}`", view.name),
+            Self::Rule(rule) => format!("the rule `{}`", rule.item().name),
+            Self::Exemptions => "the built-in rules".to_owned(),
+            Self::FirstRows => "the first rows".to_owned(),
+        }
+    }
+
+    pub(super) fn concern(&self) -> Concern {
+        match self {
+            Self::Context | Self::Messages(_) | Self::Payload(..) | Self::Rows(_) => Concern::Wire,
+            Self::Behaviour(..) => Concern::Behaviour,
+            Self::Actor(..)
+            | Self::Lifecycle(..)
+            | Self::View(_)
+            | Self::ViewRows(..)
+            | Self::Rule(_)
+            | Self::Exemptions
+            | Self::FirstRows => Concern::Promise,
+        }
+    }
+
+    pub(super) fn examine(&self, comparison: &mut Comparison<'a>) -> Notes {
+        let versions = comparison.versions;
+        let mut notes = Notes { concern: self.concern(), changes: Vec::new(), gap: None, scope: "as declared" };
+        match self {
+            Self::Context => wire::context(versions, &mut notes),
+            Self::Messages(command) => wire::messages(versions, command, &mut notes),
+            Self::Payload(noun, payload) => wire::payload(versions, noun, payload, &mut notes),
+            Self::Rows(entity) => wire::rows(versions, entity, &mut notes),
+            Self::Behaviour(old, new) => behaviour::command(comparison, old, new, &mut notes),
+            Self::Actor(old, new) => promises::actor(versions, old, new, &mut notes),
+            Self::Lifecycle(old, new) => promises::lifecycle(old, new, &mut notes),
+            Self::View(view) => promises::view(view, &mut notes),
+            Self::ViewRows(old, new) => behaviour::view_rows(comparison, old, new, &mut notes),
+            Self::Rule(rule) => rules::compare(comparison, rule, &mut notes),
+            Self::Exemptions => promises::exemptions(versions, &mut notes),
+            Self::FirstRows => bounds::first_rows(versions, &mut notes),
+        }
+        notes
+    }
+}
+
+/// The results of examining one claim.
+pub(super) struct Notes {
+    concern: Concern,
+    pub(super) changes: Vec<Change>,
+    /// The reason why a breaking change cannot be excluded.
+    pub(super) gap: Option<String>,
+    /// The grounds for the claim, if it has no gap and no breaking change.
+    pub(super) scope: &'static str,
+}
+
+impl Notes {
+    pub(super) fn breaks(&mut self, what: String, witness: Option<String>) {
+        self.add(true, what, witness);
+    }
+
+    pub(super) fn fits(&mut self, what: String, witness: Option<String>) {
+        self.add(false, what, witness);
+    }
+
+    /// Adds a change. Of several with one description the first stays.
+    pub(super) fn add(&mut self, breaking: bool, what: String, witness: Option<String>) {
+        if !self.changes.iter().any(|other| other.what == what) {
+            self.changes.push(Change { breaking, concern: self.concern, what, witness });
+        }
+    }
+
+    pub(super) fn finding(&self) -> Finding {
+        match (self.changes.iter().find(|change| change.breaking), &self.gap) {
+            (Some(change), _) => Finding::Refuted { example: change.what.clone() },
+            (None, Some(cause)) => Finding::NotExamined { cause: cause.clone() },
+            (None, None) => Finding::Established { scope: self.scope.to_owned() },
+        }
+    }
+}

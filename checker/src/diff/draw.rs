@@ -1,0 +1,252 @@
+//! Draws the inputs of a random walk.
+//!
+//! Each walk has its own habits (swarm testing): few keys or many, fresh values or always the same. A limit of ten
+//! bookings for each customer shows only in a walk with many keys and one customer.
+
+use super::Versions;
+use crate::inputs::Candidates;
+use fastrand::Rng;
+use selvedge_spec::interpret::{Input, Value, World};
+use selvedge_spec::ir::{
+    Bound, CommandId, EntityId, Expr, Field, Outcome, Root, System, Target, Type, TypeKind, ValueExpr,
+};
+use std::collections::BTreeMap;
+
+/// The values that both declarations mention, with their neighbours.
+pub(super) fn constants(Versions { old, new }: Versions<'_>) -> Candidates {
+    fn add_value(value: &ValueExpr, add: &mut impl FnMut(&Expr)) {
+        match value {
+            ValueExpr::Literal(literal) => add(&Expr::Literal(literal.clone())),
+            ValueExpr::Number(number) => add(number),
+            other => other.parts().into_iter().for_each(|part| add_value(part, add)),
+        }
+    }
+    let mut found = Candidates::default();
+    let mut add = |condition: &Expr| {
+        let mut add_literal = |part: &Expr| {
+            if let Expr::Literal(literal) = part {
+                found.add(&Value::from(literal));
+            }
+        };
+        condition.visit(&mut add_literal);
+        condition.visit_paths(&mut |path| {
+            if let Root::Key(_, key) = &path.root {
+                key.visit(&mut add_literal);
+            }
+        });
+    };
+    for system in [old, new] {
+        let outcomes = || system.commands.iter().flat_map(|command| &command.outcomes);
+        outcomes().filter_map(|outcome| outcome.guard.as_ref()).for_each(&mut add);
+        outcomes().flat_map(Outcome::sources).for_each(|value| add_value(value, &mut add));
+        for also in outcomes().flat_map(|outcome| &outcome.also) {
+            if let Target::Each { condition, .. } = &also.target {
+                add(condition);
+            }
+        }
+        system.views.iter().filter_map(|view| view.filter.as_ref()).for_each(&mut add);
+    }
+    found.with_neighbours(1)
+}
+
+/// The habits of one walk.
+pub(super) struct Habits<'a> {
+    pub(super) random: Rng,
+    /// The number of steps.
+    pub(super) length: u32,
+    /// The commands that the walk uses.
+    commands: Vec<CommandId>,
+    /// The chance in 64 that a command is sent again after it has changed a row.
+    insists: u8,
+    constants: &'a Candidates,
+    /// Values of fields with which Z3 satisfies the condition for a difference.
+    hints: &'a [(String, Value)],
+    /// The number of different keys.
+    keys: u32,
+    /// The chance in 16 that a field has the value that it had last.
+    repeats: u8,
+    /// The last value of each field, by its name.
+    last: BTreeMap<&'a str, Option<Value>>,
+}
+
+impl<'a> Habits<'a> {
+    pub(super) fn new(
+        mut random: Rng,
+        leader: &System,
+        constants: &'a Candidates,
+        hints: &'a [(String, Value)],
+        length: u32,
+    ) -> Self {
+        let keys = [1, 1, 2, 2, 3, 4, length / 4, length * 4][random.usize(..8)].max(1);
+        let repeats = [0, 0, 8, 14, 16][random.usize(..5)];
+        let last = hints.iter().map(|(name, value)| (name.as_str(), Some(value.clone()))).collect();
+        let insists = [0, 0, 48, 63][random.usize(..4)];
+        let share = [16, 16, 8, 4][random.usize(..4)];
+        let ids = (0..leader.commands.len()).map(CommandId);
+        let mut commands: Vec<_> = ids.clone().filter(|_| random.u8(..16) < share).collect();
+        commands.extend(random.choice(ids));
+        Self { random, length, commands, insists, constants, hints, keys, repeats, last }
+    }
+
+    fn chance(&mut self, in_sixteen: u8) -> bool {
+        self.random.u8(..16) < in_sixteen
+    }
+
+    /// Draws the next command of the walk; `None` if there are no commands. `last` is the command before it, if that
+    /// changed a row.
+    pub(super) fn command(
+        &mut self,
+        system: &'a System,
+        bound: Option<&Bound>,
+        last: Option<&(CommandId, Input)>,
+        world: &World,
+    ) -> Option<(CommandId, Input)> {
+        if let Some(last) = last.filter(|_| self.random.u8(..64) < self.insists) {
+            return Some(last.clone());
+        }
+        let id = *self.random.choice(&self.commands)?;
+        Some((id, self.input(system, bound, id, world)))
+    }
+
+    /// Draws an input. The values of a bound are likely to pass the guards, so they lead far into a lifecycle.
+    fn input(&mut self, system: &'a System, bound: Option<&Bound>, id: CommandId, world: &World) -> Input {
+        let command = system.command(id);
+        let value = |(index, field): (usize, &'a Field)| {
+            let values = bound.map(|bound| &bound.inputs[id.0][index]).filter(|_| self.chance(15));
+            match values.and_then(|values| self.random.choice(values)) {
+                Some(value) => value.as_ref().map(Value::from),
+                None if index == command.key_input => Some(self.key(system, command.entity, world)),
+                None => self.field(system, field, world),
+            }
+        };
+        Input(command.inputs.iter().enumerate().map(value).collect())
+    }
+
+    /// Draws an input that leaves the habits unchanged, and keeps to them only loosely.
+    pub(super) fn probe(&mut self, system: &'a System, bound: Option<&Bound>, id: CommandId, world: &World) -> Input {
+        let habits = (self.repeats, self.last.clone());
+        self.repeats = [0, 8, 14][self.random.usize(..3)];
+        let bound = bound.filter(|_| self.chance(8));
+        let input = self.input(system, bound, id, world);
+        (self.repeats, self.last) = habits;
+        input
+    }
+
+    fn field(&mut self, system: &'a System, field: &'a Field, world: &World) -> Option<Value> {
+        let name = field.name.as_str();
+        if self.chance(self.repeats)
+            && let Some(last) = self.last.get(name)
+            && last.as_ref().map_or(field.optional, |value| is_scalar_of(system, &field.ty, value))
+        {
+            return last.clone();
+        }
+        let value = (!field.optional || self.chance(11)).then(|| self.value(system, &field.ty, world));
+        self.last.insert(name, value.clone());
+        value
+    }
+
+    fn key(&mut self, system: &'a System, entity: EntityId, world: &World) -> Value {
+        let ty = system.identity(entity);
+        match self.random.choice(world.rows(entity)) {
+            Some(row) if self.chance(4) => row.key.clone(),
+            _ if self.chance(13) => numbered(system, ty, self.random.u32(..self.keys)),
+            _ => self.value(system, ty, world),
+        }
+    }
+
+    fn value(&mut self, system: &'a System, ty: &'a Type, world: &World) -> Value {
+        if let Type::Ref(entity) = ty {
+            return self.key(system, *entity, world);
+        }
+        match (system.underlying_type(ty), system.underlying_kind(ty)) {
+            (_, Some(TypeKind::Record(fields))) => {
+                Value::Record(fields.iter().map(|field| self.field(system, field, world)).collect())
+            }
+            (list @ (Type::List(item) | Type::Set(item)), _) => {
+                let length = if self.chance(15) { self.random.usize(..4) } else { self.random.usize(..40) };
+                let mut items: Vec<Value> = (0..length).map(|_| self.value(system, item, world)).collect();
+                if matches!(list, Type::Set(_)) {
+                    items.sort();
+                    items.dedup();
+                }
+                Value::List(items.into())
+            }
+            (Type::Int | Type::String | Type::Timestamp, _) => {
+                let value = self.scalar(system, ty, world).filter(|value| is_scalar_of(system, ty, value));
+                value.unwrap_or_else(|| numbered(system, ty, self.random.u32(..self.keys.max(2))))
+            }
+            _ => numbered(system, ty, self.random.u32(..)),
+        }
+    }
+
+    /// Draws a number, a string or an instant. It may be outside the type.
+    fn scalar(&mut self, system: &System, ty: &Type, world: &World) -> Option<Value> {
+        let mut near = Candidates::default();
+        let candidates = match self.random.u8(..8) {
+            0..=2 => self.constants.values(system, ty),
+            3 | 4 => {
+                let rows = world.all_rows().count();
+                near.add_row(world.all_rows().nth(self.random.usize(..rows.max(1)))?.1);
+                near.with_neighbours(self.random.u32(..2)).values(system, ty)
+            }
+            5 => self.hints.iter().map(|(_, value)| value.clone()).collect(),
+            6 => {
+                let (low, high) = range(system, ty);
+                let any = self.random.i64(low..=high);
+                let small = self.random.i64(0..200);
+                [low, high, any, small, small].map(Value::Int).into()
+            }
+            _ => Vec::new(),
+        };
+        self.random.choice(candidates)
+    }
+}
+
+/// The smallest and the largest integer of a type.
+fn range(system: &System, ty: &Type) -> (i64, i64) {
+    match ty {
+        Type::Ref(entity) => range(system, system.identity(*entity)),
+        Type::Named(id) => match &system.type_def(*id).kind {
+            TypeKind::Newtype(_, Some(range)) => (range.low, range.high),
+            TypeKind::Newtype(base, None) => range(system, base),
+            _ => (i64::MIN, i64::MAX),
+        },
+        _ => (i64::MIN, i64::MAX),
+    }
+}
+
+fn is_scalar_of(system: &System, ty: &Type, value: &Value) -> bool {
+    let (low, high) = range(system, ty);
+    match (system.underlying_type(ty), system.underlying_kind(ty), value) {
+        (Type::Int, _, Value::Int(number)) => (low..=high).contains(number),
+        (_, Some(TypeKind::Enum(variants)), Value::Variant(index)) => *index < variants.len(),
+        (Type::Bool, _, Value::Bool(_))
+        | (Type::String, _, Value::Text(_))
+        | (Type::Timestamp, _, Value::Timestamp(_)) => true,
+        _ => false,
+    }
+}
+
+/// A simple value. Different numbers give different values while the type has enough of them.
+fn numbered(system: &System, ty: &Type, number: u32) -> Value {
+    match (system.underlying_type(ty), system.underlying_kind(ty)) {
+        (_, Some(TypeKind::Enum(variants))) => Value::Variant(number as usize % variants.len().max(1)),
+        (_, Some(TypeKind::Record(fields))) => {
+            Value::Record(fields.iter().map(|field| Some(numbered(system, &field.ty, number))).collect())
+        }
+        (Type::Bool, _) => Value::Bool(number % 2 == 1),
+        (Type::Int, _) => {
+            let (low, high) = range(system, ty);
+            let from_one = 1.clamp(low, high).saturating_add(number.into());
+            let wrapped = i64::from(number) % high.saturating_sub(low).saturating_add(1);
+            Value::Int(if from_one <= high { from_one } else { high - wrapped })
+        }
+        (Type::String, _) => match char::from_digit(number.saturating_add(10), 36) {
+            Some(letter) => Value::text(&letter.to_string()),
+            None => Value::text(&format!("a{number}")),
+        },
+        (Type::Timestamp, _) => Value::Timestamp(jiff::Timestamp::from_second(number.into()).unwrap_or_default()),
+        (Type::List(item) | Type::Set(item), _) => Value::List([numbered(system, item, number)].into()),
+        _ => Value::json(&(number % 3).into()),
+    }
+}

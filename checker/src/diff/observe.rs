@@ -1,0 +1,225 @@
+//! Executes a command, or reads a view, under both declarations, and describes the difference.
+
+use super::Versions;
+use selvedge_spec::interpret::wire::{self, Reply};
+use selvedge_spec::interpret::{self, Input, Row, RowChange, StepResult, Value, World};
+use selvedge_spec::ir::{CommandId, Entity, EntityId, Field, StateId, System, View};
+use serde_json::{Value as Json, json};
+
+/// The item that is compared, in the old and in the new declaration.
+#[derive(Clone, Copy)]
+pub(super) enum Subject<'a> {
+    Command(CommandId, CommandId),
+    View(&'a View, &'a View),
+}
+
+/// The same rows, as each declaration holds them.
+#[derive(Clone)]
+pub(super) struct Worlds {
+    pub(super) old: World,
+    pub(super) new: World,
+}
+
+/// A difference that the interpreter has shown.
+pub(super) struct Observation {
+    pub(super) breaking: bool,
+    pub(super) what: String,
+    /// A JSON object with both results, and with the command and its row if there is one.
+    pub(super) witness: Json,
+}
+
+impl Versions<'_> {
+    /// Returns true if both declarations have an entity of this name.
+    pub(super) fn share(self, entity: &Entity) -> bool {
+        [self.old, self.new].iter().all(|system| entity_named(system, entity.name.as_str()).is_some())
+    }
+}
+
+pub(super) fn entity_named(system: &System, name: &str) -> Option<EntityId> {
+    system.entities.iter().position(|entity| entity.name.text == name).map(EntityId)
+}
+
+/// Converts a value to that of a field of another declaration, as the wire does.
+pub(super) fn convert_value((from, field): (&System, &Field), value: &Value, to: (&System, &Field)) -> Option<Value> {
+    wire::decode_value(to.0, &to.1.ty, &wire::encode_value(from, &field.ty, value)).ok()
+}
+
+/// Converts the values of some fields, and drops those that the other declaration lacks. `None` if it refuses one.
+fn convert(from: (&System, &[Field]), values: &[Option<Value>], to: (&System, &[Field])) -> Option<Vec<Option<Value>>> {
+    let value = |field: &Field| {
+        let source = from.1.iter().zip(values).find(|(source, _)| source.wire == field.wire);
+        match source {
+            Some((source, Some(value))) => convert_value((from.0, source), value, (to.0, field)).map(Some),
+            _ => field.optional.then_some(None),
+        }
+    };
+    to.1.iter().map(value).collect()
+}
+
+pub(super) fn convert_row(
+    (from, source): (&System, &Entity),
+    row: &Row,
+    (to, entity): (&System, &Entity),
+) -> Option<Row> {
+    let state = entity.states.iter().position(|state| state.name.text == source.state(row.state).name.text)?;
+    let key = convert_value((from, &source.key), &row.key, (to, &entity.key))?;
+    let fields = convert((from, &source.fields), &row.fields, (to, &entity.fields))?;
+    Some(Row { key, state: StateId(state), fields })
+}
+
+/// A row of either declaration as JSON, in a form that can be compared: without the fields that only one declaration
+/// has, and with sets in the order of the old one.
+pub(super) fn row_json(Versions { old, new }: Versions<'_>, system: &System, id: EntityId, row: &Row) -> Json {
+    let entity = system.entity(id);
+    let (Some(in_old), Some(in_new)) = (entity_named(old, &entity.name.text), entity_named(new, &entity.name.text))
+    else {
+        return wire::encode_row(system, id, row);
+    };
+    let converted = convert_row((system, entity), row, (old, old.entity(in_old)));
+    let mut json =
+        converted.map_or_else(|| wire::encode_row(system, id, row), |row| wire::encode_row(old, in_old, &row));
+    let fields = super::paired(&old.entity(in_old).fields, &new.entity(in_new).fields, |field| field.wire.as_str());
+    for field in fields.iter().filter(|field| !matches!(field, super::Paired::Both(..))) {
+        json.as_object_mut().map(|object| object.remove(&field.item().wire));
+    }
+    json
+}
+
+pub(super) fn with_entity(system: &System, entity: EntityId, row: Json) -> Json {
+    Json::from_iter([("entity", system.entity(entity).name.text.clone().into()), ("row", row)])
+}
+
+pub(super) fn rows_json(system: &System, world: &World) -> Json {
+    world.all_rows().map(|(id, row)| with_entity(system, id, wire::encode_row(system, id, row))).collect()
+}
+
+/// The entities and keys of the rows that a step changes.
+pub(super) fn changed_rows(step: &StepResult) -> impl Iterator<Item = (EntityId, &Value, &RowChange)> {
+    let others = step.others.iter().map(|other| (other.entity, &other.key, &other.change));
+    std::iter::once((step.entity, &step.key, &step.change)).chain(others).filter(|row| *row.2 != RowChange::Unchanged)
+}
+
+impl Subject<'_> {
+    /// Compares the results. `input` is that of the old command; a view has none.
+    pub(super) fn observe(self, versions: Versions<'_>, worlds: &Worlds, input: &Input) -> Option<Observation> {
+        match self {
+            Self::Command(before, after) => observe_step(versions, (before, after), worlds, input),
+            Self::View(before, after) => observe_view(versions, (before, after), worlds),
+        }
+    }
+}
+
+/// The visible results of a step.
+struct Visible {
+    rejects: bool,
+    reply: Json,
+    row: Json,
+    /// The other rows that differ after the step, in a fixed order. A deleted one has only its key.
+    others: Json,
+}
+
+impl Visible {
+    fn new(versions: Versions<'_>, system: &System, world: &World, step: &StepResult) -> Self {
+        let json = |entity, row: Option<&Row>| row.map_or(Json::Null, |row| row_json(versions, system, entity, row));
+        let after = |entity, key, change: &RowChange| match change {
+            RowChange::Created(row) | RowChange::Replaced(row) => json(entity, Some(row)),
+            RowChange::Unchanged => json(entity, world.row(entity, key)),
+            RowChange::Deleted => Json::Null,
+        };
+        let mut others = Vec::new();
+        for other in &step.others {
+            let entity = system.entity(other.entity);
+            match after(other.entity, &other.key, &other.change) {
+                row if row == json(other.entity, world.row(other.entity, &other.key)) => {}
+                Json::Null => {
+                    let key = wire::encode_value(system, &entity.key.ty, &other.key);
+                    others.push(json!({ "entity": entity.name.text, "deleted": key }));
+                }
+                row => others.push(with_entity(system, other.entity, row)),
+            }
+        }
+        others.sort_by_cached_key(Json::to_string);
+        let reply = wire::encode_reply(system, &Reply::from_step(step.command, step));
+        // Decoding sorts the sets of the reply as the old declaration does.
+        let decoded = wire::decode_reply(versions.old, &reply);
+        let reply = decoded.map_or(reply, |reply| wire::encode_reply(versions.old, &reply));
+        Self {
+            rejects: step.error.is_some(),
+            reply,
+            row: after(step.entity, &step.key, &step.change),
+            others: others.into(),
+        }
+    }
+}
+
+fn observe_step(
+    versions @ Versions { old, new }: Versions<'_>,
+    (before, after): (CommandId, CommandId),
+    worlds: &Worlds,
+    input: &Input,
+) -> Option<Observation> {
+    let command = old.command(before);
+    let converted = Input(convert((old, &command.inputs), &input.0, (new, &new.command(after).inputs))?);
+    let step = interpret::step(old, &worlds.old, before, input).ok()?;
+    let one = Visible::new(versions, old, &worlds.old, &step);
+    let other = interpret::step(new, &worlds.new, after, &converted);
+    let other = other.map(|step| Visible::new(versions, new, &worlds.new, &step));
+
+    let outcome = &one.reply["outcome"];
+    let (breaking, what, first, second) = match other {
+        Err(error) => (true, format!("{outcome} has become an error"), one.reply, error.to_string().into()),
+        Ok(other) if *outcome != other.reply["outcome"] => {
+            let accepts = one.rejects && !other.rejects;
+            let end = if accepts { ", which accepts what was rejected" } else { "" };
+            let what = format!("the outcome was {outcome} and is now {}{end}", other.reply["outcome"]);
+            (!accepts, what, one.reply, other.reply)
+        }
+        Ok(other) if one.reply != other.reply => (true, format!("{outcome} has another reply"), one.reply, other.reply),
+        Ok(other) if one.row != other.row => {
+            (true, format!("{outcome} leaves the row with other content"), one.row, other.row)
+        }
+        Ok(other) if one.others != other.others => {
+            (true, format!("{outcome} changes other rows differently"), one.others, other.others)
+        }
+        Ok(_) => return None,
+    };
+    let row = worlds.old.row(step.entity, &step.key);
+    let place =
+        row.map_or("where absent".to_owned(), |row| format!("in {}", old.entity(step.entity).state(row.state).name));
+    let witness = json!({
+        "row": row.map(|row| wire::encode_row(old, step.entity, row)),
+        "command": wire::encode_command(old, before, input),
+        "old": first,
+        "new": second,
+    });
+    Some(Observation { breaking, what: format!("`{}` {place}: {what}", command.name), witness })
+}
+
+/// Compares the rows of a view, in the columns that both declarations show.
+fn observe_view(
+    Versions { old, new }: Versions<'_>,
+    (before, after): (&View, &View),
+    worlds: &Worlds,
+) -> Option<Observation> {
+    let is_shared = |wire: &str| [before, after].iter().all(|view| view.fields.iter().any(|field| field.wire == wire));
+    let rows = |system: &System, view: &View, world: &World| {
+        let mut rows = Vec::new();
+        for row in interpret::view_rows(system, view, world).ok()? {
+            let json = wire::encode_view_row(system, view, &row);
+            let decoded = wire::decode_view_row(old, before, &json);
+            let mut json = decoded.map_or(json, |row| wire::encode_view_row(old, before, &row));
+            json.as_object_mut()?.retain(|wire, _| is_shared(wire));
+            rows.push(json);
+        }
+        rows.sort_by_cached_key(Json::to_string);
+        Some(rows)
+    };
+    let (first, second) = (rows(old, before, &worlds.old)?, rows(new, after, &worlds.new)?);
+    let is_same_entity = old.entity(before.entity).name.text == new.entity(after.entity).name.text;
+    let what = if is_same_entity { "has another filter" } else { "shows another entity" };
+    (first != second).then(|| Observation {
+        breaking: true,
+        what: format!("the view `{}` {what}", before.name),
+        witness: json!({ "old": first, "new": second }),
+    })
+}

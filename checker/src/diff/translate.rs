@@ -1,0 +1,342 @@
+//! Writes the conditions of either declaration in normal form, with the ids of the old one.
+//!
+//! Entities, states and variants are matched by their names, and fields by their names on the wire. Names of types and
+//! the order of declarations play no part. The result describes what the source does with rows and inputs that the old
+//! declaration can encode.
+
+use super::Versions;
+use super::logic::{FALSE, all, any, compare, compute, constant, has_value, not, some_row};
+use selvedge_spec::ir::{
+    Command, Comparison, Elements, EntityId, Expr, Field, FieldId, ListQuery, Literal, Lookup, Path, Root, Rows, Slot,
+    StateId, Step, System, Type, TypeKind,
+};
+
+/// The reason why something has no translation.
+pub(super) enum Gap {
+    /// It is an optional input that the old declaration lacks, so old clients leave it absent.
+    NotSent,
+    /// The old declaration lacks it, or has it in another form. The text names it.
+    Unknown(String),
+}
+
+impl Gap {
+    pub(super) fn cause(&self) -> String {
+        let thing = if let Self::Unknown(thing) = self { thing } else { "an input" };
+        format!("the new declaration uses {thing}, which the old one lacks or declares differently")
+    }
+}
+
+/// A type in the old declaration, and the type at the same place in the source.
+#[derive(Clone, Copy)]
+pub(super) struct Types<'a> {
+    pub(super) old: &'a Type,
+    pub(super) source: &'a Type,
+}
+
+/// A translated path.
+pub(super) struct Place<'a> {
+    pub(super) path: Path,
+    pub(super) types: Types<'a>,
+    pub(super) optional: bool,
+}
+
+/// The translation from `source`, which is one of the two versions, with the names that are in scope.
+#[derive(Clone)]
+pub(super) struct Translator<'a> {
+    pub(super) versions: Versions<'a>,
+    pub(super) source: &'a System,
+    /// The source's entity of `self`, `before`, `after` and `basis`.
+    entity: EntityId,
+    /// The command in the old declaration and in the source.
+    command: Option<(&'a Command, &'a Command)>,
+    /// The source's entities of the bound rows.
+    bound: Vec<EntityId>,
+    elements: Vec<Types<'a>>,
+}
+
+impl<'a> Translator<'a> {
+    pub(super) fn new(versions: Versions<'a>, source: &'a System) -> Self {
+        Self { versions, source, entity: EntityId(0), command: None, bound: Vec::new(), elements: Vec::new() }
+    }
+
+    pub(super) fn on(self, entity: EntityId) -> Self {
+        Self { entity, ..self }
+    }
+
+    /// Brings the input of a command into scope. Both declarations must address the same row with it.
+    pub(super) fn in_command(self, command: &'a Command) -> Result<Self, Gap> {
+        let entity = self.entity(command.entity)?;
+        let key = |command: &'a Command| &command.inputs[command.key_input];
+        let old = self.versions.old.commands.iter().find(|old| old.name.text == command.name.text);
+        let old = old.filter(|old| old.entity == entity && key(old).wire == key(command).wire);
+        let old = old.ok_or_else(|| Gap::Unknown(format!("the row that `{}` addresses", command.name)))?;
+        Ok(Self { command: Some((old, command)), ..self })
+    }
+
+    pub(super) fn bind(&self, entity: EntityId) -> Self {
+        let mut inner = self.clone();
+        inner.bound.push(entity);
+        inner
+    }
+
+    pub(super) fn entity(&self, id: EntityId) -> Result<EntityId, Gap> {
+        let name = &self.source.entity(id).name;
+        super::observe::entity_named(self.versions.old, name.as_str())
+            .ok_or_else(|| Gap::Unknown(format!("the entity `{name}`")))
+    }
+
+    pub(super) fn state(&self, entity: EntityId, id: StateId) -> Result<StateId, Gap> {
+        let name = &self.source.entity(entity).state(id).name;
+        let states = &self.versions.old.entity(self.entity(entity)?).states;
+        let index = states.iter().position(|state| state.name.text == name.text);
+        index.map(StateId).ok_or_else(|| Gap::Unknown(format!("the state `{name}`")))
+    }
+
+    pub(super) fn condition(&self, condition: &Expr) -> Result<Expr, Gap> {
+        let each = |parts: &[Expr]| parts.iter().map(|part| self.condition(part)).collect::<Result<Vec<_>, _>>();
+        Ok(match condition {
+            Expr::Not(inner) => not(self.condition(inner)?),
+            Expr::All(parts) => all(each(parts)?),
+            Expr::Any(parts) => any(each(parts)?),
+            Expr::Implies(premise, conclusion) => any([not(self.condition(premise)?), self.condition(conclusion)?]),
+            Expr::Is(path, some) => match self.place(path) {
+                Ok(Place { path, optional: true, .. }) => has_value(Expr::Is(path, true), *some),
+                Ok(_) => constant(*some),
+                Err(Gap::NotSent) => constant(!some),
+                Err(gap) => return Err(gap),
+            },
+            atom => match self.operand(atom) {
+                // A test for presence keeps the atom from being evaluated, so any constant will do.
+                Err(Gap::NotSent) => FALSE,
+                translated => translated?,
+            },
+        })
+    }
+
+    /// Translates an atom or a number.
+    pub(super) fn operand(&self, operand: &Expr) -> Result<Expr, Gap> {
+        Ok(match operand {
+            Expr::Literal(literal) => Expr::Literal(base(literal).clone()),
+            Expr::Path(path) => Expr::Path(self.value_at(path)?.path),
+            Expr::Convert(_, inner) => self.operand(inner)?,
+            Expr::Arithmetic(operator, left, right) => compute(*operator, self.operand(left)?, self.operand(right)?),
+            Expr::Compare(comparison, left, right) => self.comparison(*comparison, left, right)?,
+            Expr::In(root, states) => {
+                let (root, entity) = self.root(root)?;
+                // No row that the old declaration encodes is in a state that it lacks.
+                Expr::In(root, states.iter().filter_map(|state| self.state(entity, *state).ok()).collect())
+            }
+            Expr::Exists(root, exists) => has_value(Expr::Exists(self.root(root)?.0, true), *exists),
+            Expr::Gone => Expr::Gone,
+            Expr::Quantified { all, entity, body } => {
+                let body = has_value(self.bind(*entity).condition(body)?, !all);
+                has_value(some_row(self.entity(*entity)?, body), !all)
+            }
+            Expr::Count(rows) => Expr::Count(self.rows(rows)?),
+            Expr::Sum(path, rows) => Expr::Sum(self.bind(rows.entity).value_at(path)?.path, self.rows(rows)?),
+            Expr::Unique(path, rows) => Expr::Unique(self.bind(rows.entity).value_at(path)?.path, self.rows(rows)?),
+            Expr::Elements(elements) => self.over_elements(elements)?,
+            Expr::Not(_) | Expr::All(_) | Expr::Any(_) | Expr::Implies(..) | Expr::Is(..) => self.condition(operand)?,
+        })
+    }
+
+    fn rows(&self, Rows { entity, condition }: &Rows) -> Result<Rows, Gap> {
+        Ok(Rows { entity: self.entity(*entity)?, condition: Box::new(self.bind(*entity).condition(condition)?) })
+    }
+
+    fn comparison(&self, comparison: Comparison, left: &Expr, right: &Expr) -> Result<Expr, Gap> {
+        Ok(match (left, right) {
+            (Expr::Literal(_), Expr::Path(_)) => self.comparison(comparison.mirrored(), right, left)?,
+            (Expr::Path(path), Expr::Literal(literal)) => {
+                let place = self.value_at(path)?;
+                match self.literal(literal, place.types.old) {
+                    Ok(literal) => compare(comparison, Expr::Path(place.path), Expr::Literal(literal)),
+                    // No old value equals a variant that the old enum lacks.
+                    Err(_) => constant(comparison == Comparison::Ne),
+                }
+            }
+            (Expr::Path(left), Expr::Path(right)) => {
+                let left = self.value_at(left)?;
+                let right = self.value_for(right, left.types.old)?;
+                compare(comparison, Expr::Path(left.path), Expr::Path(right.path))
+            }
+            _ => compare(comparison, self.operand(left)?, self.operand(right)?),
+        })
+    }
+
+    fn over_elements(&self, Elements { query, list, condition }: &Elements) -> Result<Expr, Gap> {
+        let list = self.value_at(list)?;
+        let item = self.item_types(list.types)?;
+        let mut inner = self.clone();
+        inner.elements.push(item);
+        let condition = inner.condition(condition)?;
+        let over = |query, condition| Expr::from(Elements { query, list: list.path.clone(), condition });
+        Ok(match query {
+            ListQuery::All => not(over(ListQuery::Some, not(condition))),
+            ListQuery::Sum(summand) => over(ListQuery::Sum(inner.value_at(summand)?.path), condition),
+            ListQuery::First => {
+                // The first element of a set depends on the order of variants.
+                self.require(item, Likeness::Layout)?;
+                over(ListQuery::First, condition)
+            }
+            ListQuery::Some | ListQuery::Count => over(query.clone(), condition),
+        })
+    }
+
+    pub(super) fn item_types(&self, list: Types<'a>) -> Result<Types<'a>, Gap> {
+        match (self.versions.old.underlying_type(list.old), self.source.underlying_type(list.source)) {
+            (Type::List(old), Type::List(source)) | (Type::Set(old), Type::Set(source)) => Ok(Types { old, source }),
+            _ => Err(self.other_type(list.source)),
+        }
+    }
+
+    /// Translates a constant that stands for a value of an old type.
+    pub(super) fn literal(&self, literal: &Literal, old: &Type) -> Result<Literal, Gap> {
+        let Literal::Variant(id, index) = base(literal) else { return Ok(base(literal).clone()) };
+        let system = self.versions.old;
+        if let (Type::Named(old_id), Some(TypeKind::Enum(old_variants)), TypeKind::Enum(variants)) =
+            (system.underlying_type(old), system.underlying_kind(old), &self.source.type_def(*id).kind)
+            && let Some(index) = old_variants.iter().position(|(name, _)| name.text == variants[*index].0.text)
+        {
+            return Ok(Literal::Variant(*old_id, index));
+        }
+        Err(self.other_type(&Type::Named(*id)))
+    }
+
+    /// Translates a root, and returns the source's entity of its row.
+    fn root(&self, root: &Root) -> Result<(Root, EntityId), Gap> {
+        Ok(match root {
+            Root::Input | Root::Element(_) | Root::Row | Root::Before | Root::After | Root::Basis => {
+                (root.clone(), self.entity)
+            }
+            Root::Bound(depth) => (root.clone(), self.bound[*depth]),
+            Root::Other(lookup) => (Root::Other(Box::new(self.lookup(lookup)?)), lookup.entity),
+            Root::Key(entity, key) => {
+                let old = self.entity(*entity)?;
+                let key = match &**key {
+                    Expr::Literal(literal) => Expr::Literal(self.literal(literal, self.versions.old.identity(old))?),
+                    number => self.operand(number)?,
+                };
+                (Root::Key(old, Box::new(key)), *entity)
+            }
+        })
+    }
+
+    pub(super) fn lookup(&self, Lookup { entity, key }: &Lookup) -> Result<Lookup, Gap> {
+        let entity = self.entity(*entity)?;
+        Ok(Lookup { entity, key: self.value_for(key, self.versions.old.identity(entity))?.path })
+    }
+
+    /// Translates a path whose value is compared with, or written to, a place of an old type.
+    pub(super) fn value_for(&self, path: &Path, old: &Type) -> Result<Place<'a>, Gap> {
+        let place = self.value_at(path)?;
+        let system = self.versions.old;
+        let is_alike = are_alike((system, place.types.old), (system, old), Likeness::Layout);
+        if is_alike { Ok(place) } else { Err(self.other_type(place.types.source)) }
+    }
+
+    /// Translates a path whose value is read.
+    fn value_at(&self, path: &Path) -> Result<Place<'a>, Gap> {
+        let place = self.place(path)?;
+        self.require(place.types, Likeness::Meaning)?;
+        Ok(place)
+    }
+
+    fn place(&self, Path { root, steps }: &Path) -> Result<Place<'a>, Gap> {
+        let old = self.versions.old;
+        let (root, entity) = self.root(root)?;
+        let types = match root {
+            Root::Element(depth) => self.elements[depth],
+            _ => Types { old: &Type::Json, source: &Type::Json },
+        };
+        let mut place = Place { path: Path { root, steps: Vec::new() }, types, optional: false };
+        for step in steps {
+            let records = (old.underlying_kind(place.types.old), self.source.underlying_kind(place.types.source));
+            let (fields, field, step_to): (&[Field], &Field, fn(usize) -> Step) = match (*step, self.command, records) {
+                (Step::Element, ..) => {
+                    place.path.steps.push(Step::Element);
+                    continue;
+                }
+                (Step::Input(index), Some((old, source)), _) => (&old.inputs, &source.inputs[index], Step::Input),
+                (Step::Slot(Slot::Key), ..) => {
+                    let key = std::slice::from_ref(&old.entity(self.entity(entity)?).key);
+                    (key, &self.source.entity(entity).key, |_| Step::Slot(Slot::Key))
+                }
+                (Step::Slot(Slot::Field(id)), ..) => {
+                    let fields = &old.entity(self.entity(entity)?).fields;
+                    (fields, self.source.entity(entity).field(id), |index| Step::Slot(Slot::Field(FieldId(index))))
+                }
+                (Step::Field(index), _, (Some(TypeKind::Record(old)), Some(TypeKind::Record(source)))) => {
+                    (old, &source[index], Step::Field)
+                }
+                _ => return Err(self.other_type(place.types.source)),
+            };
+            let Some(index) = fields.iter().position(|old| old.wire == field.wire) else {
+                let is_not_sent = place.path.root == Root::Input && field.optional;
+                return Err(if is_not_sent {
+                    Gap::NotSent
+                } else {
+                    Gap::Unknown(format!("the field `{}`", field.wire))
+                });
+            };
+            place.path.steps.push(step_to(index));
+            place.types = Types { old: &fields[index].ty, source: &field.ty };
+            place.optional = fields[index].optional;
+        }
+        // The key of the addressed row is the input that addresses it.
+        if let (Root::Row, Step::Slot(Slot::Key), Some((command, _))) = (&place.path.root, steps[0], self.command) {
+            place.path.root = Root::Input;
+            place.path.steps[0] = Step::Input(command.key_input);
+        }
+        Ok(place)
+    }
+
+    pub(super) fn require(&self, types: Types<'_>, likeness: Likeness) -> Result<(), Gap> {
+        let is_alike = are_alike((self.versions.old, types.old), (self.source, types.source), likeness);
+        if is_alike { Ok(()) } else { Err(self.other_type(types.source)) }
+    }
+
+    pub(super) fn other_type(&self, ty: &Type) -> Gap {
+        Gap::Unknown(format!("the type `{}`", selvedge_spec::print::Printer::new(self.source).ty(ty)))
+    }
+}
+
+/// The degree to which two types agree. Ranges of integers never matter: they do not change what a value means.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Likeness {
+    /// JSON of the first type means the same as a value of the second. It is not so for a string and an instant, or for
+    /// a list and a set.
+    Meaning,
+    /// Variants and fields are also the same and in the same order, so values have the same indices and sort alike.
+    Layout,
+}
+
+fn are_alike((one, first): (&System, &Type), (other, second): (&System, &Type), likeness: Likeness) -> bool {
+    let inner = |first: &Type, second: &Type| are_alike((one, first), (other, second), likeness);
+    match (one.underlying_kind(first), other.underlying_kind(second)) {
+        _ if std::ptr::eq(one, other) && first == second => true,
+        (Some(TypeKind::Enum(first)), Some(TypeKind::Enum(second))) => {
+            let names = [first, second].map(|variants| variants.iter().map(|(name, _)| &name.text).collect::<Vec<_>>());
+            likeness == Likeness::Meaning || names[0] == names[1]
+        }
+        (Some(TypeKind::Record(first)), Some(TypeKind::Record(second))) => {
+            let shapes = [first, second].map(|all| all.iter().map(|it| (&it.wire, it.optional)).collect::<Vec<_>>());
+            let has =
+                |field: &Field| second.iter().any(|other| other.wire == field.wire && inner(&field.ty, &other.ty));
+            (likeness == Likeness::Meaning || shapes[0] == shapes[1]) && first.iter().all(has)
+        }
+        (Some(TypeKind::External(_)), Some(TypeKind::External(_))) => true,
+        (Some(TypeKind::External(_)), None) => *other.underlying_type(second) == Type::Json,
+        (None, Some(TypeKind::External(_))) => *one.underlying_type(first) == Type::Json,
+        (None, None) => match (one.underlying_type(first), other.underlying_type(second)) {
+            (Type::List(first), Type::List(second)) | (Type::Set(first), Type::Set(second)) => inner(first, second),
+            (first, second) => first == second,
+        },
+        _ => false,
+    }
+}
+
+/// Unwraps the constant of a newtype.
+fn base(literal: &Literal) -> &Literal {
+    if let Literal::Newtype(_, inner) = literal { base(inner) } else { literal }
+}

@@ -1,0 +1,209 @@
+//! Searches for a run after which the declarations differ, by random walks on the interpreter.
+//!
+//! One declaration, the *leader*, executes the commands of a walk from one of its first worlds. Each world is converted
+//! for the other declaration, and the subject is tried in both. A breadth-first search would need a bound, and a bound
+//! that suits the rules is often too small for a changed limit. The seed is fixed, so the output repeats.
+
+use super::claims::Notes;
+use super::draw::{Habits, constants};
+use super::observe::{Observation, Subject, Worlds, changed_rows, convert_row, convert_value, entity_named, rows_json};
+use super::{Comparison, Deadline, Versions};
+use fastrand::Rng;
+use selvedge_engine::support::numbers::grouped;
+use selvedge_spec::interpret::{self, Input, RowChange, Value, World, wire};
+use selvedge_spec::ir::{Bound, CommandId, EntityId, System};
+
+/// The number of worlds in which a search tries its subject, unless the options say otherwise.
+const DEFAULT_WORLDS: usize = 100_000;
+
+/// The number of worlds that a search visits after its first example, to find those of other states and outcomes.
+const FURTHER_WORLDS: usize = 1_000;
+
+/// The number of first walks that the old declaration leads. Its paths are the more convincing examples.
+const OLD_WALKS: u32 = 32;
+
+/// The number of steps that may be spent on shortening one example.
+const SHORTENING_STEPS: usize = 50_000;
+
+/// A run of the leader.
+#[derive(Clone)]
+struct Run<'a> {
+    leader: &'a System,
+    first: World,
+    /// The commands that changed a row.
+    path: Vec<(CommandId, Input)>,
+}
+
+pub(super) struct Search<'a> {
+    versions: Versions<'a>,
+    deadline: Deadline<'a>,
+    subject: Subject<'a>,
+    /// False if it is proved that only compatible changes can be found.
+    may_break: bool,
+    /// The number of worlds that the search may still visit.
+    left: usize,
+}
+
+impl<'a> Search<'a> {
+    pub(super) fn new(comparison: &Comparison<'a>, subject: Subject<'a>, may_break: bool) -> Self {
+        let &Comparison { versions, deadline, .. } = comparison;
+        Self { versions, deadline, subject, may_break, left: deadline.options.limits.worlds.unwrap_or(DEFAULT_WORLDS) }
+    }
+
+    /// Notes the differences that it finds, and returns the reason why it ended. `hints` are models of Z3.
+    pub(super) fn run(mut self, hints: &[&[(String, Value)]], notes: &mut Notes) -> String {
+        let exhausted = format!("no example was found in {} worlds", grouped(self.left as u64));
+        let constants = constants(self.versions);
+        let leaders = [self.versions.old, self.versions.new].map(|system| (system, first_worlds(system)));
+        let mut random = Rng::with_seed(0);
+        let mut walks: u32 = 0;
+        while self.left > 0 && self.deadline.stop().is_none() {
+            walks += 1;
+            // Each length gets about the same share of the worlds, up to 2,048 steps.
+            let length = 8 << walks.trailing_zeros().min(8);
+            let (leader, starts) = &leaders[usize::from(walks > OLD_WALKS && random.u8(..3) == 0)];
+            let (bound, first) = &starts[random.usize(..starts.len())];
+            let bound = bound.filter(|_| random.bool());
+            let hints = random.choice(hints).filter(|_| random.bool()).copied().unwrap_or_default();
+            let run = Run { leader, first: first[random.usize(..first.len())].clone(), path: Vec::new() };
+            self.left -= 1;
+            self.walk(run, bound, &mut Habits::new(random.fork(), leader, &constants, hints, length), notes);
+        }
+        self.deadline.stop().map_or(exhausted, |stop| stop.reason().to_owned())
+    }
+
+    /// Extends a run, and tries the subject in each of its worlds. `None` if the run ends early.
+    fn walk<'h>(
+        &mut self,
+        mut run: Run<'a>,
+        bound: Option<&Bound>,
+        habits: &mut Habits<'h>,
+        notes: &mut Notes,
+    ) -> Option<()>
+    where
+        'a: 'h,
+    {
+        let leader = run.leader;
+        let is_old = self.is_old(leader);
+        let mut worlds = self.replay(&run)?;
+        let mut has_changed = false;
+        for _ in 0..habits.length {
+            let last = run.path.last().filter(|_| has_changed);
+            let next = habits.command(leader, bound, last, if is_old { &worlds.old } else { &worlds.new });
+            let input = match (self.subject, &next) {
+                (Subject::Command(id, _), Some(next)) if is_old && id == next.0 => Some(next.1.clone()),
+                (Subject::Command(id, _), _) => {
+                    Some(habits.probe(self.versions.old, bound.filter(|_| is_old), id, &worlds.old))
+                }
+                // Reading a view takes time for each row, so in a large world it is read less often.
+                (Subject::View(..), _) => {
+                    (habits.random.usize(..=worlds.old.all_rows().count()) < 8).then(|| Input(Vec::new()))
+                }
+            };
+            if let Some(input) = input
+                && let Some(seen) = self.subject.observe(self.versions, &worlds, &input)
+                && notes.changes.iter().all(|change| change.what != seen.what)
+            {
+                if seen.breaking || !self.may_break {
+                    self.left = self.left.min(FURTHER_WORLDS);
+                }
+                self.note(run.clone(), &input, seen, notes);
+            }
+            self.left = self.left.checked_sub(1).filter(|_| self.deadline.stop().is_none())?;
+            has_changed = self.advance(leader, &mut worlds, next.as_ref()?)?;
+            run.path.extend(next.filter(|_| has_changed));
+        }
+        Some(())
+    }
+
+    fn is_old(&self, system: &System) -> bool {
+        std::ptr::eq(system, self.versions.old)
+    }
+
+    /// Notes a difference, with a run from which commands are removed as long as the difference stays.
+    fn note(&self, mut run: Run<'_>, input: &Input, mut seen: Observation, notes: &mut Notes) {
+        let mut spent = 0;
+        let mut width = run.path.len();
+        while width > 0 {
+            let length = run.path.len();
+            let mut end = length;
+            while end > 0 && spent < SHORTENING_STEPS && self.deadline.stop().is_none() {
+                let start = end.saturating_sub(width);
+                let mut shorter = run.clone();
+                shorter.path.drain(start..end);
+                spent += shorter.path.len();
+                let again =
+                    self.replay(&shorter).and_then(|worlds| self.subject.observe(self.versions, &worlds, input));
+                if let Some(again) = again.filter(|again| again.what == seen.what) {
+                    (run, seen) = (shorter, again);
+                }
+                end = start;
+            }
+            if run.path.len() == length {
+                width /= 2;
+            }
+        }
+        if let Some(Worlds { old, .. }) = self.replay(&run)
+            && old.all_rows().count() > usize::from(!seen.witness["row"].is_null())
+        {
+            seen.witness["rows"] = rows_json(self.versions.old, &old);
+        }
+        let path = run.path.iter().map(|(id, input)| wire::encode_command(run.leader, *id, input));
+        seen.witness["path"] = path.collect();
+        if run.first.all_rows().next().is_some() {
+            seen.witness["first_rows"] = rows_json(run.leader, &run.first);
+        }
+        if !self.is_old(run.leader) {
+            seen.witness["path_in"] = "new".into();
+        }
+        notes.add(seen.breaking, seen.what, Some(seen.witness.to_string()));
+    }
+
+    /// Returns the worlds at the end of a run; `None` if the other declaration cannot read a row.
+    fn replay(&self, run: &Run<'_>) -> Option<Worlds> {
+        let mut worlds = Worlds { old: World::empty(self.versions.old), new: World::empty(self.versions.new) };
+        for (entity, row) in run.first.all_rows() {
+            self.change(run.leader, &mut worlds, (entity, &row.key, &RowChange::Created(row.clone())))?;
+        }
+        for command in &run.path {
+            self.advance(run.leader, &mut worlds, command)?;
+        }
+        Some(worlds)
+    }
+
+    /// Executes a command of the leader. Returns true if it changed a row, and `None` if the run cannot go on.
+    fn advance(&self, leader: &System, worlds: &mut Worlds, (id, input): &(CommandId, Input)) -> Option<bool> {
+        let world = if self.is_old(leader) { &worlds.old } else { &worlds.new };
+        let step = interpret::step(leader, world, *id, input).ok()?;
+        changed_rows(&step).try_fold(false, |_, change| self.change(leader, worlds, change).map(|()| true))
+    }
+
+    /// Makes a change of the leader in both worlds.
+    fn change(&self, leader: &System, worlds: &mut Worlds, change: (EntityId, &Value, &RowChange)) -> Option<()> {
+        let (entity, key, change) = change;
+        let source = leader.entity(entity);
+        for (system, world) in [(self.versions.old, &mut worlds.old), (self.versions.new, &mut worlds.new)] {
+            let Some(id) = entity_named(system, source.name.as_str()) else { continue };
+            let target = system.entity(id);
+            match change {
+                RowChange::Created(row) | RowChange::Replaced(row) if std::ptr::eq(system, leader) => {
+                    world.put(id, row.clone());
+                }
+                RowChange::Created(row) | RowChange::Replaced(row) => {
+                    world.put(id, convert_row((leader, source), row, (system, target))?);
+                }
+                RowChange::Deleted => {
+                    world.remove(id, &convert_value((leader, &source.key), key, (system, &target.key))?)
+                }
+                RowChange::Unchanged => {}
+            }
+        }
+        Some(())
+    }
+}
+
+/// Each bound with its first worlds, and the world without rows, in which every store begins.
+fn first_worlds(system: &System) -> Vec<(Option<&Bound>, Vec<World>)> {
+    let bounds = system.bounds.iter().map(|bound| (Some(bound), interpret::first_worlds(system, bound)));
+    bounds.chain([(None, vec![World::empty(system)])]).collect()
+}

@@ -1,0 +1,101 @@
+//! Random pairs of declarations. `SELVEDGE_PAIRS=10000` sets their number, and `SELVEDGE_FIRST_PAIR` the first seed.
+
+use super::brute_force::{Difference, difference, replay};
+use super::{compare, edits, parse};
+use crate::random::KINDS;
+use crate::random::draw::Draw;
+use fastrand::Rng;
+use selvedge_checker::diff::{Concern, text};
+use selvedge_engine::verdict::Exit;
+use selvedge_spec::ir::System;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+/// The limit of worlds for each search. A small one makes more pairs undecided, and no answer wrong.
+const SEARCHED_WORLDS: usize = 1_000;
+
+/// Brute force tries up to about four times as many worlds.
+const TRIED_WORLDS: usize = 25;
+
+fn variable(name: &str, default: usize) -> usize {
+    std::env::var(name).map_or(default, |number| number.parse().expect("the variable is a number"))
+}
+
+/// Valid declarations of all kinds, each with its seed and its text.
+fn declarations() -> impl Iterator<Item = (usize, String, Arc<System>)> {
+    (variable("SELVEDGE_FIRST_PAIR", 0)..).filter_map(|seed| {
+        let text = KINDS[seed % KINDS.len()](&mut Draw::of(seed as u64));
+        let system = parse(&text).ok()?;
+        Some((seed, text, system))
+    })
+}
+
+#[test]
+fn verdicts_on_mutants_agree_with_brute_force() {
+    let has_z3 = selvedge_tests::is_installed("z3", "z3");
+    let pairs = declarations().flat_map(|(seed, source, old)| {
+        let mut random = Rng::with_seed(seed as u64);
+        let attempts = (0..5).filter_map(move |_| {
+            let (name, mutant) = edits::mutant(&source, &mut random)?;
+            Some((format!("seed {seed}:\n{source}\n{mutant}"), name, Arc::clone(&old), parse(&mutant).ok()?))
+        });
+        attempts.take(2)
+    });
+    let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
+    for (index, (sources, name, old, new)) in pairs.take(variable("SELVEDGE_PAIRS", 60)).enumerate() {
+        let compared = compare(&old, &new, has_z3 && index % 4 != 0, SEARCHED_WORLDS);
+        let context = format!("{sources}\n{}", text(&compared, "old", "new"));
+        for change in &compared.changes {
+            match &change.witness {
+                Some(witness) => {
+                    let expected = if change.breaking { Difference::Breaks } else { Difference::Accepts };
+                    assert_eq!(replay(&old, &new, witness), expected, "{context}");
+                }
+                None => {
+                    assert!(!change.breaking || change.concern == Concern::Wire && new.has_more_events(), "{context}")
+                }
+            }
+        }
+        let found = || difference(&old, &new, &name, TRIED_WORLDS);
+        let (answer, allowed) = match compared.exit() {
+            Exit::Holds if compared.changes.is_empty() => ("no change", Some(Difference::None)),
+            Exit::Holds => ("compatible", Some(Difference::Accepts)),
+            Exit::Violated => ("breaking", None),
+            _ if found() == Difference::Breaks => ("undecided although brute force finds a break", None),
+            _ => ("undecided", None),
+        };
+        assert!(allowed.is_none_or(|allowed| found() <= allowed), "{context}");
+        *counts.entry(answer).or_default() += 1;
+    }
+    println!("mutants: {counts:?}");
+    assert!(["compatible", "breaking"].iter().all(|answer| counts.contains_key(answer)), "{counts:?}");
+}
+
+/// This needs no Z3.
+#[test]
+fn harmless_edits_are_decided() {
+    type Edit = fn(&str, &mut Rng) -> Option<String>;
+    let edits: [(&str, Edit); 3] =
+        [("renamed", edits::renamed), ("reordered", edits::reordered), ("added", edits::with_added_command)];
+    let count = variable("SELVEDGE_PAIRS", 60) / edits.len();
+    for (kind, edit) in edits {
+        let pairs = declarations().filter_map(|(seed, source, old)| {
+            let edited = edit(&source, &mut Rng::with_seed(seed as u64)).filter(|edited| *edited != source)?;
+            let new = parse(&edited).ok().filter(|new| new.has_more_events() == old.has_more_events())?;
+            Some((format!("seed {seed}:\n{source}\n{edited}"), old, new))
+        });
+        let mut undecided = 0;
+        for (sources, old, new) in pairs.take(count) {
+            let compared = compare(&old, &new, false, SEARCHED_WORLDS);
+            let context = format!("{sources}\n{}", text(&compared, "old", "new"));
+            assert_ne!(compared.exit(), Exit::Violated, "{context}");
+            let others = compared.changes.iter().filter(|change| !change.what.starts_with("the command `Also"));
+            if compared.exit() != Exit::Holds || others.count() > 0 {
+                println!("{context}");
+                undecided += 1;
+            }
+        }
+        println!("{kind}: {undecided} of {count} undecided");
+        assert!(undecided * 50 <= count, "{kind}: {undecided} of {count} pairs are undecided");
+    }
+}
