@@ -2,10 +2,10 @@
 # Long versions of tests that run briefly after every change. Prints rows for the table in docs/testing.md: subject, number of runs,
 # result, name, seed, date, commit. A run that finds a fault fails and prints it.
 #
-#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|diff|clients|values|kills|operator|operator-histories|agent|host|unbounded]...     (all of them, if none is named)
+#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|diff|clients|values|tables|kills|operator|operator-histories|agent|host|unbounded]...     (all of them, if none is named)
 set -euo pipefail
 cd "$(dirname "$0")/.."
-known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs diff clients values kills operator operator-histories agent host unbounded)
+known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs diff clients values tables kills operator operator-histories agent host unbounded)
 asked=("${@:-${known[@]}}")
 for name in "${asked[@]}"; do
     [[ " ${known[*]} " == *" $name "* ]] || { echo "error: no long run is called \`$name\`; known are ${known[*]}" >&2; exit 2; }
@@ -106,6 +106,14 @@ for name in "${asked[@]}"; do
         variable=SELVEDGE_SQL_VALUES
         found=$(tried 100000 selvedge-sql-testing databases values::) || { echo "$found"; exit 1; }
         row "random values on PostgreSQL and on SQLite: row, outbox, stored reply" "100,000" "0 differences" "from 0"
+        ;;
+    tables)
+        variable=SELVEDGE_ROWS
+        found=$(tried 100000 selvedge-sql-testing databases existing::adoption::on_) || { echo "$found"; exit 1; }
+        row "rows in tables of Django, Rails and Prisma that are adopted" "100,000" "0 rows changed" none
+        variable=SELVEDGE_WORLDS
+        found=$(tried 5000 selvedge-sql-testing databases existing::audit::) || { echo "$found"; exit 1; }
+        row "random databases: audit on PostgreSQL and SQLite, interpreter" "20,000" "0 differences" "0 to 4,999"
         ;;
     kills)
         found=$(cargo run --quiet --release --package selvedge-sql-testing -- kills 1000)

@@ -3,12 +3,14 @@
 mod bound;
 mod condition;
 mod rule;
+mod table;
 
 pub(crate) use bound::{BoundDecl, BoundEntry, ConstantDecl, DomainDecl, FirstRowDecl, StartDecl};
 pub(crate) use condition::{
     Aggregate, AggregateDecl, ArithmeticDecl, ConditionDecl, LiteralDecl, Operand, PathDecl, Quantifier,
 };
 pub(crate) use rule::{FairDecl, RuleBodyDecl, RuleDecl, RunDecl, StepDecl};
+pub(crate) use table::{ColumnDecl, ColumnTypeDecl, SpellingDecl, TableDecl};
 
 use crate::ir::{ListEdit, Name, SpanId};
 use std::cell::Cell;
@@ -23,6 +25,7 @@ pub(crate) struct Context {
     pub(crate) actors: Vec<ActorDecl>,
     pub(crate) types: Vec<TypeDecl>,
     pub(crate) entities: Vec<EntityDecl>,
+    pub(crate) tables: Vec<TableDecl>,
     pub(crate) errors: Vec<PayloadDecl>,
     pub(crate) events: Vec<PayloadDecl>,
     pub(crate) commands: Vec<CommandDecl>,
@@ -137,6 +140,7 @@ pub(crate) struct StateDecl {
     pub(crate) name: Name,
     pub(crate) is_initial: bool,
     pub(crate) is_final: bool,
+    pub(crate) wire: Option<Name>,
 }
 
 /// `group Active: {Trial, Paid}`

@@ -50,7 +50,7 @@ codes! {
     NameCollision = "name_collision", false,
         "Two declared names, or a declared name and a generated item, result in the same Rust name. Rename the declaration.";
     WireCollision = "wire_collision", false,
-        "Two fields, outcomes or moves have the same name on the wire. Rename one, or set its wire name with `as`.";
+        "Two fields, outcomes, moves or states have the same name on the wire. Rename one, or set its wire name with `as`.";
     TypeMismatch = "type_mismatch", false,
         "The value has another type than is required here. A newtype is not interchangeable with its base type.";
     OutOfRange = "out_of_range", false,
@@ -83,6 +83,8 @@ codes! {
         "No outcome uses the move, so the transition can never happen. Use the move in an outcome, or remove it.";
     BadBound = "bad_bound", false,
         "The bound has no values for an input, an empty domain, an entry for an unknown input, or a first row that cannot exist. Give every input at least one value, and every first row what rows in its state always have.";
+    BadMapping = "bad_mapping", false,
+        "A `table` item does not fit its entity: a SQL type cannot hold the values of a field, a state or variant has no stored spelling, or two values share a column.";
     IdleFairness = "idle_fairness", false,
         "A liveness rule assumes fairness of a command or outcome that never changes a row. Such an assumption has no effect. Name the command that makes progress.";
     NoWayBack = "no_way_back", false,

@@ -1,9 +1,10 @@
 //! Converts between values of the wire format and the text of typed columns.
 
-use crate::Error;
 use crate::backend::driver::Dialect;
+use crate::filter::key_column;
+use crate::{Error, mapping};
 use selvedge::Timestamp;
-use selvedge::storage::{Column, ColumnType, Table};
+use selvedge::storage::{Column, ColumnType, Mapping, Table};
 use serde_core::Serialize;
 use serde_json::{Map, Value};
 use std::io;
@@ -20,18 +21,6 @@ const MOST_LEVELS: usize = 127;
 pub fn now() -> Timestamp {
     let time = SystemTime::now().duration_since(UNIX_EPOCH).expect("the clock is after 1970");
     Timestamp::from_unix(time.as_secs().cast_signed(), time.subsec_micros() * 1000).expect("the clock is before 10000")
-}
-
-/// The name of a column's type, as the catalog of the database spells it.
-pub(crate) fn type_name(dialect: Dialect, ty: ColumnType) -> &'static str {
-    match (dialect, ty) {
-        (Dialect::Sqlite, ColumnType::Bool | ColumnType::Int) => "integer",
-        (Dialect::Sqlite, _) | (_, ColumnType::Text) => "text",
-        (_, ColumnType::Bool) => "boolean",
-        (_, ColumnType::Int) => "bigint",
-        (_, ColumnType::Timestamp) => "timestamp with time zone",
-        (_, ColumnType::Json) => "jsonb",
-    }
 }
 
 /// JSON text that is equal for equal values.
@@ -94,6 +83,12 @@ fn jsonb_text(value: &Value) -> String {
 
 /// The text of a parameter. Refuses a value that would not read back equal.
 pub(crate) fn encode(dialect: Dialect, column: &Column, value: &Value) -> Result<String, Error> {
+    let text = encode_plain(dialect, column, value)?;
+    mapping::narrow(dialect, column, text).map_err(|problem| Error::Value { column: column.name, problem })
+}
+
+/// The text for a column without a mapping.
+pub(crate) fn encode_plain(dialect: Dialect, column: &Column, value: &Value) -> Result<String, Error> {
     let refuse = |problem| Err(Error::Value { column: column.name, problem });
     let is_postgres = dialect == Dialect::Postgres;
     check_depth(column.name, value)?;
@@ -132,16 +127,34 @@ pub(crate) fn load_row<T>(
     cells: impl Iterator<Item = Option<String>>,
     load: impl FnOnce(Value) -> Result<T, selvedge::wire::WireError>,
 ) -> Result<T, Error> {
-    let mut cells = cells.peekable();
-    let key = cells.peek().cloned().flatten().unwrap_or_default();
+    let cells: Vec<_> = cells.collect();
+    let parts = mapping::leaves(key_column(table)).len();
+    let key = cells.iter().take(parts).flatten().map(String::as_str).collect::<Vec<_>>().join(", ");
     let illegal = |problem| Error::Row { table: table.name, key: key.clone(), problem };
-    let mut row = Map::new();
-    for (column, cell) in table.columns.iter().zip(cells) {
-        let Some(text) = cell else { continue };
-        let wrong = || illegal(format!("the column `{}` contains no {:?}", column.name, column.ty));
-        row.insert(column.wire.to_owned(), decode(column.ty, text).ok_or_else(wrong)?);
-    }
+    let row = decode_object(table.columns, &mut cells.into_iter()).map_err(illegal)?;
     load(row.into()).map_err(|error| illegal(error.to_string()))
+}
+
+/// Converts the next cells to a row, or to a record that has a column for each field.
+fn decode_object(
+    columns: &[Column],
+    cells: &mut impl Iterator<Item = Option<String>>,
+) -> Result<Map<String, Value>, String> {
+    let mut object = Map::new();
+    for column in columns {
+        let name = column.name;
+        let value = if let Mapping::Parts(parts) = column.mapping {
+            Some(decode_object(parts, cells)?).filter(|record| !record.is_empty()).map(Value::from)
+        } else if let Some(text) = cells.next().flatten() {
+            let unknown = |text| format!("the column `{name}` contains `{text}`, which the mapping does not spell");
+            let text = mapping::widen(column, text).map_err(unknown)?;
+            Some(decode(column.ty, text).ok_or_else(|| format!("the column `{name}` contains no {:?}", column.ty))?)
+        } else {
+            None
+        };
+        object.extend(value.map(|value| (column.wire.to_owned(), value)));
+    }
+    Ok(object)
 }
 
 fn decode(ty: ColumnType, text: String) -> Option<Value> {

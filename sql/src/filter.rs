@@ -4,6 +4,7 @@ use selvedge::storage::{Column, RowFilter, Selection, StorageLayout, Table, Tabl
 use serde_json::Value;
 
 const KEY: usize = 0;
+const STATE: usize = 1;
 
 /// A part of a table that commands read and lock as one.
 #[derive(Clone, Copy)]
@@ -46,6 +47,10 @@ impl<'a> Filter<'a> {
 
 pub(crate) fn key_column(table: &Table) -> &Column {
     &table.columns[KEY]
+}
+
+pub(crate) fn state_column(table: &Table) -> &Column {
+    &table.columns[STATE]
 }
 
 /// The reads of a table by all commands.

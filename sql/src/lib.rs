@@ -21,6 +21,7 @@ mod database;
 mod error;
 mod filter;
 mod locks;
+mod mapping;
 mod outbox;
 mod read;
 mod schema;

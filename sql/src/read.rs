@@ -2,11 +2,11 @@
 
 use crate::backend::driver::Dialect;
 use crate::backend::{Backend, fetch};
-use crate::filter::Filter;
+use crate::filter::{Filter, state_column};
 use crate::statement::Statement;
 use crate::transaction::Owner;
-use crate::{Error, cell};
-use selvedge::storage::{ColumnType, Persistent, StorageLayout, Table};
+use crate::{Error, cell, mapping};
+use selvedge::storage::{ColumnType, Persistent, SqlType, StorageLayout, Table};
 
 /// The tag of a row with an accepted version and the isolation level.
 pub(crate) const VERSION: &str = "version";
@@ -29,7 +29,7 @@ pub(crate) struct Query {
 
 impl Query {
     pub(crate) fn new(dialect: Dialect, layout: &StorageLayout) -> Self {
-        let width = layout.tables.iter().map(|table| table.columns.len()).max().unwrap_or(2);
+        let width = layout.tables.iter().map(|table| mapping::all_leaves(table).count()).max().unwrap_or(2);
         Self { statement: Statement::new(dialect), width }
     }
 
@@ -66,21 +66,27 @@ impl Query {
         let is_postgres = self.statement.dialect == Dialect::Postgres;
         let sql = self.select().number(tag).push("'");
         // Names are qualified, because SQLite takes an unknown name in quotes for a string.
-        for column in table.columns {
+        for column in mapping::all_leaves(table) {
             if is_postgres && column.ty == ColumnType::Timestamp {
-                sql.push(", (to_json(t.").name(column.name).push(" AT TIME ZONE 'UTC') #>> '{}') || 'Z'");
+                let has_zone = !matches!(mapping::sql_type(column), Some(SqlType::Timestamp(_)));
+                sql.push(", (to_json(t.").name(column.name).push(if has_zone { " AT TIME ZONE 'UTC'" } else { "" });
+                sql.push(") #>> '{}') || 'Z'");
             } else {
                 sql.push(", CAST(t.").name(column.name).push(" AS text)");
             }
         }
-        let sql = self.pad(table.columns.len()).push(" FROM (SELECT * FROM ").name(table.name).push(" r");
+        let sql =
+            self.pad(mapping::all_leaves(table).count()).push(" FROM (SELECT * FROM ").name(table.name).push(" r");
         let equal = filter.equality(table);
         if let Some((column, value)) = equal {
-            sql.push(" WHERE r.").name(column.name).push(" = ").value(column, Some(value))?;
+            sql.push(" WHERE ").equals(column, value)?;
         }
         if !states.is_empty() {
             sql.push(if equal.is_some() { " AND" } else { " WHERE" });
-            sql.push(" r.state IN ('").push(&states.join("', '")).push("')");
+            // The language allows no quotes in a spelling.
+            let column = state_column(table);
+            let stored: Vec<&str> = states.iter().map(|state| mapping::spelled(column, state)).collect();
+            sql.push(" r.").name(column.name).push(" IN ('").push(&stored.join("', '")).push("')");
         }
         sql.push(if lock == RowLock::ForUpdate && is_postgres { " FOR NO KEY UPDATE) t" } else { ") t" });
         Ok(())

@@ -1,9 +1,11 @@
 //! Creates and migrates a schema, and compares it with the declaration.
 
+mod verify;
+
+use crate::Error;
+use crate::backend::Backend;
 use crate::backend::driver::Dialect;
-use crate::backend::{Backend, Cells};
 use crate::locks::lock_number;
-use crate::{Error, cell};
 use selvedge::storage::Persistent;
 use sqlx::{Pool, Transaction};
 
@@ -37,24 +39,11 @@ async fn begin_change<B: Backend>(pool: &Pool<B>) -> sqlx::Result<Transaction<'s
     Ok(transaction)
 }
 
-/// Checks the version, and the name and type of each declared column. Tables may have more columns.
+/// Checks the version and the tables.
 pub(crate) async fn verify<S: Persistent, B: Backend>(connection: &mut B::Connection) -> Result<(), Error> {
     let versions = versions::<B>(connection, S::SYSTEM).await?;
     check_version::<S>(versions.iter().map(String::as_str))?;
-    for table in S::LAYOUT.tables {
-        let found = columns::<B>(connection, table.name).await?;
-        for column in table.columns {
-            let (name, expected) = (column.name, cell::type_name(B::DIALECT, column.ty));
-            let problem = match found.iter().find(|it| it[0].as_deref() == Some(name)).and_then(|it| it[1].as_deref()) {
-                Some(ty) if ty == expected => continue,
-                Some(ty) => format!("has a column `{name}` of the type `{ty}` instead of `{expected}`"),
-                None if found.is_empty() => "is missing".to_owned(),
-                None => format!("has no column `{name}`"),
-            };
-            return Err(Error::Table { table: table.name, problem });
-        }
-    }
-    Ok(())
+    verify::tables::<S, B>(connection).await
 }
 
 pub(crate) fn check_version<'a, S: Persistent>(accepted: impl Iterator<Item = &'a str> + Clone) -> Result<(), Error> {
@@ -65,21 +54,9 @@ pub(crate) fn check_version<'a, S: Persistent>(accepted: impl Iterator<Item = &'
 }
 
 async fn versions<B: Backend>(connection: &mut B::Connection, system: &str) -> sqlx::Result<Vec<String>> {
-    if columns::<B>(connection, "selvedge_schema").await?.is_empty() {
+    if verify::columns::<B>(connection, "selvedge_schema").await?.is_empty() {
         return Ok(Vec::new());
     }
     let text = "SELECT version FROM selvedge_schema WHERE system = $1 ORDER BY version";
     Ok(B::fetch(connection, text.into(), vec![Some(system.into())]).await?.into_iter().flatten().flatten().collect())
-}
-
-/// The name and the type of each column of a table.
-async fn columns<B: Backend>(connection: &mut B::Connection, table: &str) -> sqlx::Result<Vec<Cells>> {
-    let text = match B::DIALECT {
-        Dialect::Postgres => {
-            "SELECT attname::text, format_type(atttypid, atttypmod) FROM pg_attribute \
-             WHERE attrelid = to_regclass(quote_ident($1)) AND attnum > 0 AND NOT attisdropped"
-        }
-        Dialect::Sqlite => "SELECT name, lower(type) FROM pragma_table_info($1)",
-    };
-    B::fetch(connection, text.into(), vec![Some(table.into())]).await
 }

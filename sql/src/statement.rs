@@ -2,8 +2,8 @@
 
 use crate::backend::Cells;
 use crate::backend::driver::Dialect;
-use crate::{Error, cell};
-use selvedge::storage::{Column, ColumnType};
+use crate::{Error, cell, mapping};
+use selvedge::storage::{Column, ColumnType, SqlType};
 use serde_json::Value;
 use std::fmt::Write;
 
@@ -46,8 +46,30 @@ impl Statement {
     pub(crate) fn value(&mut self, column: &Column, value: Option<&Value>) -> Result<&mut Self, Error> {
         self.parameter(value.map(|value| cell::encode(self.dialect, column, value)).transpose()?);
         // SQLite converts the text by the affinity of the column.
-        if self.dialect == Dialect::Postgres && column.ty != ColumnType::Text {
-            self.push("::").push(cell::type_name(Dialect::Postgres, column.ty));
+        match (self.dialect, mapping::sql_type(column), column.ty) {
+            (Dialect::Sqlite, ..) | (_, None | Some(SqlType::Text | SqlType::Varchar(_)), ColumnType::Text) => Ok(self),
+            (_, Some(SqlType::Enum(name)), _) => Ok(self.push("::").name(name)),
+            _ => Ok(self.push("::").push(&mapping::type_name(Dialect::Postgres, column))),
+        }
+    }
+
+    /// Appends the condition that the row `r` has a value. No row has one that is too wide for its column.
+    pub(crate) fn equals(&mut self, column: &Column, value: &Value) -> Result<&mut Self, Error> {
+        let dialect = self.dialect;
+        for (index, (column, value)) in mapping::split(column, Some(value)).enumerate() {
+            self.push(if index == 0 { "" } else { " AND " });
+            if let (Some(_), Some(value)) = (mapping::sql_type(column), value)
+                && mapping::narrow(dialect, column, cell::encode_plain(dialect, column, value)?).is_err()
+            {
+                self.push("0 = 1");
+            } else if mapping::has_spaced_instants(dialect, column) {
+                // Other programs write the same instant with other numbers of zeros.
+                self.push("substr(r.").name(column.name).push(", 1, 19) || rtrim(substr(r.").name(column.name);
+                self.push(", 20), '0.') = (SELECT substr(t, 1, 19) || rtrim(substr(t, 20), '0.') FROM (SELECT ");
+                self.value(column, value)?.push(" AS t))");
+            } else {
+                self.push("r.").name(column.name).push(" = ").value(column, value)?;
+            }
         }
         Ok(self)
     }

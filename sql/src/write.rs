@@ -1,11 +1,11 @@
 //! The statements that store the result of a command. `PostgreSQL` gets several writes in one statement.
 
-use crate::Error;
 use crate::backend::driver::Dialect;
 use crate::backend::{Backend, fetch};
 use crate::filter::key_column;
 use crate::locks::LockCall;
 use crate::statement::{MOST_PARTS, Statement};
+use crate::{Error, mapping};
 use selvedge::storage::{RowChange, Table};
 use serde_json::Value;
 
@@ -41,11 +41,12 @@ impl Writes {
 
     pub(crate) fn insert(&mut self, table: &Table, row: &Value) -> Result<(), Error> {
         let sql = self.next().push("INSERT INTO ").name(table.name);
-        for (index, column) in table.columns.iter().enumerate() {
+        for (index, column) in mapping::all_leaves(table).enumerate() {
             sql.push(if index == 0 { " (" } else { ", " }).name(column.name);
         }
-        for (index, column) in table.columns.iter().enumerate() {
-            sql.push(if index == 0 { ") VALUES (" } else { ", " }).value(column, row.get(column.wire))?;
+        let cells = table.columns.iter().flat_map(|column| mapping::split(column, row.get(column.wire)));
+        for (index, (column, value)) in cells.enumerate() {
+            sql.push(if index == 0 { ") VALUES (" } else { ", " }).value(column, value)?;
         }
         sql.push(")");
         Ok(())
@@ -54,19 +55,19 @@ impl Writes {
     pub(crate) fn change(&mut self, table: &Table, change: &RowChange) -> Result<(), Error> {
         let sql = match (&change.before, &change.after) {
             (None, Some(row)) => return self.insert(table, row),
-            (_, None) => self.next().push("DELETE FROM ").name(table.name),
+            (_, None) => self.next().push("DELETE FROM ").name(table.name).push(" AS r"),
             (Some(before), Some(after)) => {
-                let sql = self.next().push("UPDATE ").name(table.name);
+                let sql = self.next().push("UPDATE ").name(table.name).push(" AS r");
                 let changed = table.columns.iter().filter(|column| before.get(column.wire) != after.get(column.wire));
-                for (index, column) in changed.enumerate() {
+                let cells = changed.flat_map(|column| mapping::split(column, after.get(column.wire)));
+                for (index, (column, value)) in cells.enumerate() {
                     sql.push(if index == 0 { " SET " } else { ", " }).name(column.name).push(" = ");
-                    sql.value(column, after.get(column.wire))?;
+                    sql.value(column, value)?;
                 }
                 sql
             }
         };
-        let key = key_column(table);
-        sql.push(" WHERE ").name(key.name).push(" = ").value(key, Some(&change.key))?;
+        sql.push(" WHERE ").equals(key_column(table), &change.key)?;
         Ok(())
     }
 

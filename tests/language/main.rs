@@ -14,6 +14,7 @@ mod mistakes;
 mod print;
 mod robust;
 mod rows;
+mod tables;
 mod tla;
 mod uses;
 mod walk;

@@ -9,6 +9,7 @@ use selvedge_engine::declaration::CommandError;
 use selvedge_engine::verdict::Exit;
 use selvedge_spec::export::{self, Unexportable};
 use selvedge_spec::ir::System;
+use selvedge_sql_schema::{Dialect, Script, adoption, audit};
 use serde_json::Value;
 use std::path::PathBuf;
 
@@ -25,9 +26,12 @@ pub(super) struct ExportArgs {
     /// Omit the declared rules, to compare state spaces only (promela, murphi, tla)
     #[arg(long)]
     without_rules: bool,
-    /// The database; required (sql)
+    /// The database; required (sql, adoption, audit)
     #[arg(long, value_enum)]
     dialect: Option<DialectChoice>,
+    /// Create the table of this entity although it has a `table` item; repeatable (adoption)
+    #[arg(long, value_name = "ENTITY")]
+    create: Vec<String>,
     /// The API group of the custom resources, such as `loom.example.org`; required unless the system is compiled in
     /// with one (crd)
     #[arg(long, value_name = "GROUP")]
@@ -59,6 +63,10 @@ enum ExportFormat {
     Schema,
     /// The tables, constraints and indexes that store the system in a database
     Sql,
+    /// The SQL step that adopts existing tables without rewriting their rows
+    Adoption,
+    /// A SQL query that lists the stored rows which break a type, a fact or a rule
+    Audit,
     /// The wire format over HTTP as an `OpenAPI` 3.1 description: a path for each command and each view
     Openapi,
     /// A Kubernetes `CustomResourceDefinition` whose status is the row
@@ -68,6 +76,14 @@ enum ExportFormat {
 impl ExportFormat {
     fn is_bounded(self) -> bool {
         matches!(self, Self::Promela | Self::Murphi | Self::Tla)
+    }
+
+    fn is_sql(self) -> bool {
+        matches!(self, Self::Sql | Self::Adoption | Self::Audit)
+    }
+
+    fn name(self) -> String {
+        self.to_possible_value().map_or(String::new(), |value| value.get_name().to_owned())
     }
 }
 
@@ -89,6 +105,8 @@ pub(super) fn export(args: &ExportArgs, targets: Targets<'_>) -> Result<Exit, Co
         ExportFormat::Json => document(&export::declaration(system)),
         ExportFormat::Schema => document(&export::schema(system)),
         ExportFormat::Sql => sql(args, system)?,
+        ExportFormat::Adoption => return script(args, &adoption(system, &args.create, dialect(args)?)?),
+        ExportFormat::Audit => return script(args, &audit(system, dialect(args)?)?),
         ExportFormat::Openapi => document(&export::openapi(system)?),
         ExportFormat::Crd => document(&crd(args, &target)?),
     };
@@ -101,7 +119,8 @@ fn check_options(args: &ExportArgs) -> Result<(), CommandError> {
     let (is_bounded, is_crd) = (args.format.is_bounded(), args.format == ExportFormat::Crd);
     let given = [
         ("--bound", args.bound.is_some(), is_bounded),
-        ("--dialect", args.dialect.is_some(), args.format == ExportFormat::Sql),
+        ("--dialect", args.dialect.is_some(), args.format.is_sql()),
+        ("--create", !args.create.is_empty(), args.format == ExportFormat::Adoption),
         ("--without-rules", args.without_rules, is_bounded),
         ("--group", args.group.is_some(), is_crd),
         ("--entity", args.entity.is_some(), is_crd),
@@ -110,7 +129,7 @@ fn check_options(args: &ExportArgs) -> Result<(), CommandError> {
     match given.iter().find(|(_, is_given, is_meant)| *is_given && !is_meant) {
         None => Ok(()),
         Some((option, ..)) => {
-            let format = args.format.to_possible_value().map_or(String::new(), |value| value.get_name().to_owned());
+            let format = args.format.name();
             Err(CommandError::usage(format!("`{option}` does not apply to the format `{format}`: omit it")))
         }
     }
@@ -127,12 +146,25 @@ fn bounded(args: &ExportArgs, target: &Target, write: Exporter) -> Result<String
 }
 
 fn sql(args: &ExportArgs, system: &System) -> Result<String, CommandError> {
-    let missing = || CommandError::usage("the format `sql` needs `--dialect postgres` or `--dialect sqlite`");
-    let schema = selvedge_sql_schema::schema(system, args.dialect.ok_or_else(missing)?.into())?;
+    let schema = selvedge_sql_schema::schema(system, dialect(args)?)?;
     for note in selvedge_spec::storage::whole_table_notes(system) {
         output::complain(&format!("note: {note}"));
     }
     Ok(schema)
+}
+
+fn dialect(args: &ExportArgs) -> Result<Dialect, CommandError> {
+    let missing = format!("the format `{}` needs `--dialect postgres` or `--dialect sqlite`", args.format.name());
+    args.dialect.map(Dialect::from).ok_or_else(|| CommandError::usage(missing))
+}
+
+/// Writes a script about stored rows, and names what it cannot check.
+fn script(args: &ExportArgs, script: &Script) -> Result<Exit, CommandError> {
+    output::print_or_write(args.output.as_deref(), &script.sql)?;
+    for unchecked in &script.unchecked {
+        output::complain(&format!("not checked: {unchecked}"));
+    }
+    Ok(if script.unchecked.is_empty() { Exit::Holds } else { Exit::Inconclusive })
 }
 
 /// Writes test vectors. They need no bound: the guards determine the inputs, and where rows are related, all bounds are

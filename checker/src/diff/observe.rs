@@ -61,7 +61,7 @@ pub(super) fn convert_row(
     row: &Row,
     (to, entity): (&System, &Entity),
 ) -> Option<Row> {
-    let state = entity.states.iter().position(|state| state.name.text == source.state(row.state).name.text)?;
+    let state = entity.states.iter().position(|state| state.wire == source.state(row.state).wire)?;
     let key = convert_value((from, &source.key), &row.key, (to, &entity.key))?;
     let fields = convert((from, &source.fields), &row.fields, (to, &entity.fields))?;
     Some(Row { key, state: StateId(state), fields })

@@ -21,10 +21,22 @@ pub(super) fn actor(Versions { old, new }: Versions<'_>, before: &Command, after
 
 pub(super) fn lifecycle(before: &Entity, after: &Entity, notes: &mut Notes) {
     // `wire` compares key and fields. Groups are only names, and the facts follow from the commands.
-    let Entity { name, states, initial, is_resettable, moves: _, key: _, fields: _, groups: _, facts: _, docs: _ } =
-        before;
+    // No client sees the table.
+    let Entity {
+        name,
+        states,
+        initial,
+        is_resettable,
+        moves: _,
+        key: _,
+        fields: _,
+        groups: _,
+        facts: _,
+        table: _,
+        docs: _,
+    } = before;
     let (first, second) = (&before.state(*initial).name, &after.state(after.initial).name);
-    if first.text != second.text {
+    if before.state(*initial).wire != after.state(after.initial).wire {
         notes.breaks(format!("the initial state of `{name}` was `{first}` and is now `{second}`"), None);
     }
     match (is_resettable, after.is_resettable) {
@@ -32,8 +44,8 @@ pub(super) fn lifecycle(before: &Entity, after: &Entity, notes: &mut Notes) {
         (false, true) => notes.fits(format!("`{name}` is now resettable"), None),
         _ => {}
     }
-    for (old, new) in paired(states, &after.states, |state| state.name.as_str()).into_iter().filter_map(Paired::both) {
-        let State { name: state, is_final, docs: _ } = old;
+    for (old, new) in paired(states, &after.states, |state| state.wire.as_str()).into_iter().filter_map(Paired::both) {
+        let State { name: state, is_final, wire: _, docs: _ } = old;
         match (is_final, new.is_final) {
             (true, false) => notes.breaks(format!("the state `{state}` of `{name}` is no longer final"), None),
             (false, true) => notes.fits(format!("the state `{state}` of `{name}` is now final"), None),
@@ -52,7 +64,7 @@ pub(super) fn lifecycle(before: &Entity, after: &Entity, notes: &mut Notes) {
 
 /// The pairs of states that moves connect. No reply or row contains the name of a move.
 fn transitions(entity: &Entity) -> BTreeSet<(&str, &str)> {
-    let name = |state| entity.state(state).name.as_str();
+    let name = |state| entity.state(state).wire.as_str();
     let mut pairs = BTreeSet::new();
     for Move { from, to, name: _, wire: _, docs: _ } in &entity.moves {
         pairs.extend(from.iter().map(|from| (name(*from), name(*to))));

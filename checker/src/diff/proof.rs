@@ -140,7 +140,7 @@ fn with_new_facts(versions @ Versions { old, new }: Versions<'_>) -> System {
     for entity in &mut system.entities {
         let Some(source) = entity_named(new, entity.name.as_str()).map(|id| new.entity(id)) else { continue };
         for (state, facts) in entity.states.iter().zip(&mut entity.facts) {
-            let index = source.states.iter().position(|other| other.name.text == state.name.text);
+            let index = source.states.iter().position(|other| other.wire == state.wire);
             let known = index.and_then(|index| source.facts[index].as_ref());
             *facts =
                 known.map(|known| Facts { fields: moved(versions, &entity.fields, &source.fields, &known.fields) });

@@ -1,6 +1,6 @@
 //! Writes the conditions of either declaration in normal form, with the ids of the old one.
 //!
-//! Entities, states and variants are matched by their names, and fields by their names on the wire. Names of types and
+//! Entities and variants are matched by their names, and states and fields by their names on the wire. Names of types and
 //! the order of declarations play no part. The result describes what the source does with rows and inputs that the old
 //! declaration can encode.
 
@@ -86,9 +86,9 @@ impl<'a> Translator<'a> {
     }
 
     pub(super) fn state(&self, entity: EntityId, id: StateId) -> Result<StateId, Gap> {
-        let name = &self.source.entity(entity).state(id).name;
+        let name = &self.source.entity(entity).state(id).wire;
         let states = &self.versions.old.entity(self.entity(entity)?).states;
-        let index = states.iter().position(|state| state.name.text == name.text);
+        let index = states.iter().position(|state| state.wire == *name);
         index.map(StateId).ok_or_else(|| Gap::Unknown(format!("the state `{name}`")))
     }
 

@@ -71,8 +71,8 @@ pub(super) fn rows(Versions { old, new }: Versions<'_>, entity: &Paired<'_, Enti
     let (first, second) = (columns(before), columns(after));
     read(notes, &format!("a stored row of `{name}`"), (old, &first), (new, &second));
     read(notes, &format!("a row of `{name}`, as its clients read it,"), (new, &second), (old, &first));
-    for state in paired(&before.states, &after.states, |state| state.name.as_str()) {
-        let text = &state.item().name.text;
+    for state in paired(&before.states, &after.states, |state| state.wire.as_str()) {
+        let text = &state.item().wire;
         let what = match state {
             Paired::Both(..) => continue,
             Paired::Removed(_) => format!("`{name}` no longer has the state `{text}`, and stored rows may be in it"),
@@ -87,7 +87,7 @@ fn read(notes: &mut Notes, subject: &str, (writer, written): (&System, &[Field])
     notes.scope = "for every value";
     for field in paired(written, read, |field| field.wire.as_str()) {
         // The declared name is visible only in Rust.
-        let Field { wire, ty, optional, name: _, docs: _ } = field.item();
+        let Field { wire, ty, optional, name: _, column: _, docs: _ } = field.item();
         let witness = |json: &Json| Some(json!({ wire: json }).to_string());
         let read = match field {
             Paired::Both(_, read) => read,

@@ -132,7 +132,7 @@ fn is_suspect(system: &System, text: &str) -> bool {
             ["row", "command", "reply"].into_iter().chain(system.commands.iter().map(|own| own.name.as_str()));
         is_same_name(key, "deleted")
             || (value.starts_with('{') && records.any(|name| is_same_name(key, name)))
-            || (is_same_name(key, "state") && states.any(|state| is_same_name(word, state.name.as_str())))
+            || (is_same_name(key, "state") && states.any(|state| is_same_name(word, &state.wire)))
     };
     let has_lost_start = || {
         text.trim_end().ends_with('}')

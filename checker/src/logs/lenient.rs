@@ -83,7 +83,7 @@ impl PassedOver {
 
     pub(super) fn row(&mut self, system: &System, entity: &Entity, json: &mut Json) -> Converted {
         self.object(system, &entity.fields.iter().chain([&entity.key]), Some("state"), json)?;
-        self.name(json.get_mut("state"), entity.states.iter().map(|state| state.name.as_str()));
+        self.name(json.get_mut("state"), entity.states.iter().map(|state| state.wire.as_str()));
         Ok(())
     }
 

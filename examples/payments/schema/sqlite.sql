@@ -32,4 +32,10 @@ CREATE TABLE IF NOT EXISTS selvedge_history (
     system text NOT NULL, command text NOT NULL, reply text NOT NULL,
     created_at text NOT NULL DEFAULT CURRENT_TIMESTAMP
 );
+CREATE TABLE IF NOT EXISTS selvedge_fingerprints (
+    system text NOT NULL, version text NOT NULL, "table" text NOT NULL, fingerprint text NOT NULL,
+    PRIMARY KEY (system, version, "table")
+);
+DELETE FROM selvedge_fingerprints WHERE (system, version) = ('example.payments', '1');
+INSERT INTO selvedge_fingerprints VALUES ('example.payments', '1', 'payment', '1-226ea60437198b6e');
 INSERT INTO selvedge_schema VALUES ('example.payments', '1');

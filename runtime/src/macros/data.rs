@@ -127,7 +127,7 @@ macro_rules! __selvedge_unit_enum {
         impl $ident {
             const NAMES: &'static [(&'static ::core::primitive::str, Self)] = &[$(($name, Self::$variant)),*];
 
-            /// Returns the declared name, which is also the name on the wire.
+            /// Returns the name on the wire. That is the declared name, unless a state has a wire name.
             #[must_use]
             pub const fn name(self) -> &'static ::core::primitive::str {
                 match self { $(Self::$variant => $name,)* }

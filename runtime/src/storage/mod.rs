@@ -35,6 +35,11 @@ pub struct Table {
     pub name: &'static str,
     /// The key, the state, and then the fields.
     pub columns: &'static [Column],
+    /// The wire names of the start and the end of each move that changes the state.
+    pub moves: &'static [(&'static str, &'static str)],
+    /// A hash of the types, facts, moves and rules that the schema enforces, as `REVISION-HASH`. Hashes of different
+    /// revisions cannot be compared.
+    pub fingerprint: &'static str,
 }
 
 /// A column of a table.
@@ -46,6 +51,38 @@ pub struct Column {
     pub wire: &'static str,
     /// The type.
     pub ty: ColumnType,
+    /// The differences from the default way to store that type.
+    pub mapping: Mapping,
+}
+
+/// The way in which a `table` item stores the values of a column.
+#[derive(Clone, Copy, Debug)]
+pub enum Mapping {
+    /// In the default way.
+    Plain,
+    /// In a column of this type. The pairs are the wire name and the stored spelling of each state or variant.
+    Typed(SqlType, &'static [(&'static str, &'static str)]),
+    /// In one column for each field of a record. The record has no column itself.
+    Parts(&'static [Column]),
+}
+
+/// A declared type of a column.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SqlType {
+    /// An integer with this number of bits.
+    Integer(u32),
+    /// `text`.
+    Text,
+    /// `varchar`, with its greatest number of characters; 0 is no limit.
+    Varchar(u32),
+    /// `uuid`.
+    Uuid,
+    /// The enum of `PostgreSQL` with this name.
+    Enum(&'static str),
+    /// `timestamp`, in UTC, with this number of digits after the second.
+    Timestamp(u32),
+    /// `timestamptz`, with this number of digits after the second.
+    Timestamptz(u32),
 }
 
 /// The type of a column.
@@ -94,7 +131,7 @@ pub struct TableRead {
     pub table: usize,
     /// The condition on a column.
     pub filter: RowFilter,
-    /// The states of the rows. Empty means any state.
+    /// The wire names of the states of the rows. Empty means any state.
     pub states: &'static [&'static str],
     /// True if the command may create, change or delete the rows.
     pub may_change: bool,

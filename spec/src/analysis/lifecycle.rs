@@ -32,6 +32,7 @@ fn entity(decl: &EntityDecl, scope: &GlobalScope<'_>, styles: &WireStyles) -> En
                 name: state.name.clone(),
                 docs: state.attributes.docs.clone(),
                 is_final: state.is_final,
+                wire: state.wire.as_ref().map_or_else(|| styles.states.spell(state.name.as_str()), Name::to_string),
             })
             .collect(),
         groups,
@@ -40,12 +41,14 @@ fn entity(decl: &EntityDecl, scope: &GlobalScope<'_>, styles: &WireStyles) -> En
         moves,
         facts: vec![None; decl.states.len()],
         key,
+        table: None,
     };
     scope.check_distinct("field", &mut decl.key.iter().chain(&decl.fields).map(|field| &field.name));
     reserved_columns(&entity, scope);
     way_back(decl, &entity, scope);
     check_distinct_fields(std::iter::once(&entity.key).chain(&entity.fields), scope);
     check_distinct_wire_names(entity.moves.iter().map(|mv| (&mv.name, mv.wire.as_str())), "moves", scope);
+    check_distinct_wire_names(entity.states.iter().map(|state| (&state.name, state.wire.as_str())), "states", scope);
     entity
 }
 
@@ -98,7 +101,7 @@ fn key(decl: &EntityDecl, scope: &GlobalScope<'_>, style: WireStyle) -> Field {
     declared.unwrap_or_else(|| {
         scope.poison_entity(&decl.name);
         let name = Name { text: "key".to_owned(), at: decl.name.at };
-        Field { name, ty: Type::String, optional: false, wire: "key".to_owned(), docs: String::new() }
+        Field { name, ty: Type::String, optional: false, wire: "key".to_owned(), docs: String::new(), column: None }
     })
 }
 

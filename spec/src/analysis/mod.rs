@@ -1,6 +1,6 @@
 //! Analysis: from the syntax tree to the checked declaration.
 //!
-//! The stages run in the order of [`check`]: types, entities, commands, facts, views, bounds, rules, lints. Each stage
+//! The stages run in the order of [`check`]: types, entities, tables, commands, facts, views, bounds, rules, lints. Each stage
 //! reports all errors that it finds and passes on everything that it could resolve. Names that an error leaves
 //! unresolved are *poisoned*: later stages do not report them again.
 
@@ -21,6 +21,7 @@ mod ranges;
 mod rules;
 mod scope;
 mod state_names;
+mod tables;
 mod types;
 mod value_exprs;
 mod views;
@@ -64,6 +65,7 @@ pub(crate) fn check(context: &Context, poisoned: NameSet, sink: &Sink, is_expand
     };
     system.entities = lifecycle::entities(context, &scope, &styles);
     lifecycle::keys_without_references(&mut system, &scope);
+    tables::map(context, &mut system, &scope);
     let members = Members::new(&system);
     let (commands, sound): (Vec<_>, Vec<_>) =
         commands::commands(context, &scope, &styles, &system, &members).into_iter().unzip();

@@ -93,7 +93,7 @@ pub(super) fn field(decl: &FieldDecl, scope: &GlobalScope<'_>, style: WireStyle)
     };
     let wire = decl.wire.clone().unwrap_or_else(|| style.spell(&decl.name.text));
     let docs = decl.attributes.docs.clone();
-    Some(Field { name: decl.name.clone(), ty, optional: decl.optional, wire, docs })
+    Some(Field { name: decl.name.clone(), ty, optional: decl.optional, wire, docs, column: None })
 }
 
 /// Events or errors.

@@ -50,9 +50,10 @@ pub(super) struct WireStyles {
     pub(super) view_fields: WireStyle,
     pub(super) outcomes: WireStyle,
     pub(super) moves: WireStyle,
+    pub(super) states: WireStyle,
 }
 
-const SUBJECTS: [&str; 8] = [
+const SUBJECTS: [&str; 9] = [
     "record fields",
     "entity fields",
     "command inputs",
@@ -61,6 +62,7 @@ const SUBJECTS: [&str; 8] = [
     "view fields",
     "outcomes",
     "moves",
+    "states",
 ];
 
 impl WireStyles {
@@ -92,6 +94,7 @@ impl WireStyles {
             "view fields" => &mut self.view_fields,
             "outcomes" => &mut self.outcomes,
             "moves" => &mut self.moves,
+            "states" => &mut self.states,
             _ => return None,
         })
     }

@@ -27,6 +27,7 @@ mod machine;
 mod murphi;
 mod openapi;
 mod promela;
+mod required;
 mod rules;
 mod schema;
 mod symbolic;

@@ -3,6 +3,7 @@
 //! A declaration does not define an HTTP interface, so the mapping is fixed. `docs/exports.md` describes it.
 
 use super::Unexportable;
+use super::required::with_required_fields;
 use super::schema::{Schema, closed, documented};
 use crate::ir::{Command, Effect, Outcome, System, View};
 use serde_json::{Map, Value, json};
@@ -20,6 +21,7 @@ pub fn openapi(system: &System) -> Result<Value, Unexportable> {
         Unexportable::new(format!("context {}", system.name), words)
     })?;
     refuse_names(system)?;
+    let system = &with_required_fields(system);
     let schema = Schema { system, place: COMPONENTS };
     let mut components = schema.definitions();
     let mut paths = Map::new();

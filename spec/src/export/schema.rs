@@ -141,11 +141,7 @@ impl Schema<'_> {
             let facts = entity.facts[id.0].as_ref().map(|Facts { fields }| fields.as_slice());
             let mut object = self.object(entity.fields.iter(), facts);
             add(&mut object, &entity.key.wire, documented(self.ty(&entity.key.ty), &entity.key.docs));
-            add(
-                &mut object,
-                "state",
-                documented(json!({ "const": entity.state(id).name.text }), &entity.state(id).docs),
-            );
+            add(&mut object, "state", documented(json!({ "const": entity.state(id).wire }), &entity.state(id).docs));
             object
         });
         json!({ "anyOf": states.collect::<Vec<_>>() })
@@ -159,7 +155,7 @@ impl Schema<'_> {
                 Slot::Key => &entity.key,
                 Slot::Field(id) => entity.field(id),
                 Slot::State => {
-                    let names: Vec<&str> = entity.states.iter().map(|state| state.name.as_str()).collect();
+                    let names: Vec<&str> = entity.states.iter().map(|state| state.wire.as_str()).collect();
                     add(&mut object, &shown.wire, json!({ "enum": names }));
                     continue;
                 }

@@ -11,7 +11,7 @@ pub(super) const WIDTH: usize = 120;
 const STEP: usize = 4;
 
 /// Items whose braces always span several lines.
-const TALL: [&str; 3] = ["context", "entity", "command"];
+const TALL: [&str; 4] = ["context", "entity", "table", "command"];
 
 /// Formats a sequence of statements on indented lines. Every line ends with a line break.
 pub(super) fn block(nodes: &[SyntaxNode], indent: usize, ends: Ends) -> String {
@@ -124,7 +124,21 @@ fn member(nodes: &[SyntaxNode], indent: usize) -> String {
     if nodes.first().is_some_and(|first| first.is_word("states")) {
         return listed(nodes, indent).unwrap_or_else(|| with_comments(nodes, indent));
     }
+    if let Some(text) = spellings(nodes, indent) {
+        return text;
+    }
     if line.is_some() { wrapped(nodes, indent) } else { with_comments(nodes, indent) }
+}
+
+/// Formats a column of a table with one line for each spelling. A spelling has the form `Name = constant`.
+fn spellings(nodes: &[SyntaxNode], indent: usize) -> Option<String> {
+    let [head @ .., list, semicolon] = nodes else { return None };
+    let mut elements = list.group("{")?.iter().filter(|node| !node.leads());
+    let is_spelling = matches!(elements.next()?.kind, SyntaxKind::Word(word) if word.starts_with(char::is_uppercase))
+        && elements.next()?.is_operator("=");
+    let is_column = !head.iter().any(|node| node.is_operator("=>")) && semicolon.is_operator(";");
+    let head = inline(head).filter(|head| is_spelling && is_column && !head.is_empty())?;
+    Some(format!("{head} {};", opened(list, indent, Ends::Elements)))
 }
 
 /// Formats a keyword and its list, with one line for each element.

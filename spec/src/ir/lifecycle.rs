@@ -1,6 +1,6 @@
 //! Entities: keys, fields, states, moves, and the facts that hold in each state.
 
-use super::{Field, FieldId, MoveId, Name, StateId};
+use super::{Field, FieldId, MoveId, Name, StateId, TableMapping};
 use std::collections::BTreeSet;
 
 /// An entity.
@@ -26,6 +26,8 @@ pub struct Entity {
     pub moves: Vec<Move>,
     /// The facts that hold in each state, indexed by [`StateId`]. `None` if no row can be in the state.
     pub facts: Vec<Option<Facts>>,
+    /// The storage mapping, if a `table` item declares one.
+    pub table: Option<TableMapping>,
 }
 
 impl Entity {
@@ -68,6 +70,8 @@ pub struct State {
     pub docs: String,
     /// True if the state is declared `final`: no move leaves it.
     pub is_final: bool,
+    /// The name on the wire.
+    pub wire: String,
 }
 
 /// A name for several states. Moves and conditions contain the states themselves.

@@ -14,6 +14,7 @@ mod reads;
 mod records;
 mod rule;
 mod start;
+mod table;
 mod types;
 mod walk;
 
@@ -29,6 +30,7 @@ pub use rule::{
 };
 pub use selvedge_arithmetic::Arithmetic;
 pub use start::{FirstRow, Start};
+pub use table::{ColumnMapping, SqlType, TableMapping};
 pub use types::{Field, IntRange, Payload, Type, TypeDef, TypeKind};
 pub use walk::ChildRole;
 

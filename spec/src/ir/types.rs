@@ -1,6 +1,6 @@
 //! Types and fields.
 
-use super::{EntityId, Name, TypeId};
+use super::{ColumnMapping, EntityId, Name, TypeId};
 
 /// A declared type.
 #[derive(Clone, Debug)]
@@ -80,6 +80,8 @@ pub struct Field {
     pub wire: String,
     /// The documentation comment.
     pub docs: String,
+    /// The storage mapping of an entity's key or field, if its `table` item names it.
+    pub column: Option<Box<ColumnMapping>>,
 }
 
 /// An event or an error.

@@ -1,13 +1,13 @@
 //! Entities: key, fields, states and moves.
 
 use super::cursor::Cursor;
-use super::{Parsed, condition, types};
+use super::{Parsed, condition, table, types};
 use crate::ast::{Attributes, EntityDecl, FromStates, GroupDecl, MoveDecl, StateDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
 use crate::ir::Name;
 use crate::spelling::nearest;
-use proc_macro2::Delimiter;
+use proc_macro2::{Delimiter, TokenTree};
 
 /// `entity Name { key k: T; field: T?; states ...; move ...; resettable; }`
 pub(super) fn entity(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<EntityDecl> {
@@ -79,17 +79,23 @@ fn member(cursor: &mut Cursor<'_>, entity: &mut EntityDecl) -> Parsed<()> {
     Ok(())
 }
 
-/// `initial Pending`, `Running`, `final Gone`
+/// `initial Pending`, `Running as "running"`, `final Gone`
 fn state(cursor: &mut Cursor<'_>) -> Parsed<StateDecl> {
     let attributes = types::attributes(cursor)?;
     let mut first = cursor.name("a state")?;
     let (mut is_initial, mut is_final) = (false, false);
-    while !cursor.is_empty() && matches!(first.text.as_str(), "initial" | "final") {
+    while !cursor.is_empty() && !starts_wire_name(cursor) && matches!(first.text.as_str(), "initial" | "final") {
         is_initial |= first.text == "initial";
         is_final |= first.text == "final";
         first = cursor.name("a state")?;
     }
-    Ok(StateDecl { attributes, name: first, is_initial, is_final })
+    let wire = table::alias(cursor, "a wire name in quotes")?;
+    Ok(StateDecl { attributes, name: first, is_initial, is_final, wire })
+}
+
+/// Returns true before `as "name"`. Without a text, `as` is the name of a state.
+fn starts_wire_name(cursor: &Cursor<'_>) -> bool {
+    cursor.peek_word("as") && matches!(cursor.peek_second(), Some(TokenTree::Literal(_)))
 }
 
 /// `name: A -> B`, `name: {A, B} -> C`, `name: any -> C`

@@ -1,13 +1,13 @@
 //! The items of a context. The first word selects the production.
 
 use super::cursor::Cursor;
-use super::{Parsed, bound, command, entity, rule, types, unknown_word, view, wire};
+use super::{Parsed, bound, command, entity, rule, table, types, unknown_word, view, wire};
 use crate::ast::{ActorDecl, Attributes, Context};
 use crate::ir::RuleKind;
 use crate::spelling::nearest;
 
 /// The keywords of all items.
-pub(super) const ALL: [&str; 17] = [
+pub(super) const ALL: [&str; 18] = [
     "wire",
     "actor",
     "newtype",
@@ -15,6 +15,7 @@ pub(super) const ALL: [&str; 17] = [
     "record",
     "external",
     "entity",
+    "table",
     "error",
     "event",
     "command",
@@ -50,6 +51,7 @@ pub(super) fn item(cursor: &mut Cursor<'_>, context: &mut Context) -> Parsed<()>
         "record" => context.types.push(types::record(cursor, attributes)?),
         "external" => context.types.push(types::external(cursor, attributes)?),
         "entity" => context.entities.push(entity::entity(cursor, attributes)?),
+        "table" => context.tables.push(table::table(cursor)?),
         "error" => context.errors.push(types::error(cursor, attributes)?),
         "event" => context.events.push(types::event(cursor, attributes)?),
         "command" => context.commands.push(command::command(cursor, attributes)?),

@@ -31,6 +31,7 @@ mod items;
 mod operand;
 mod recovery;
 mod rule;
+mod table;
 mod token;
 mod types;
 mod view;
@@ -171,6 +172,7 @@ fn context(cursor: &mut Cursor<'_>) -> Parsed<Context> {
         actors: Vec::new(),
         types: Vec::new(),
         entities: Vec::new(),
+        tables: Vec::new(),
         errors: Vec::new(),
         events: Vec::new(),
         commands: Vec::new(),

@@ -50,7 +50,8 @@ impl<'a> Cursor<'a> {
             (Some(hash), Some(TokenTree::Group(_))) => is_punct(hash, '#'),
             (Some(TokenTree::Ident(word)), Some(TokenTree::Ident(name))) => {
                 let is_name = !["in", "is", "implies", "leads", "of", "on", "as"].iter().any(|word| name == word);
-                is_name && items::ALL.iter().any(|item| word == item)
+                // Earlier releases allow `table` as a name before any word.
+                is_name && word != "table" && items::ALL.iter().any(|item| word == item)
             }
             _ => false,
         }

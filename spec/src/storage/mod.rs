@@ -1,11 +1,19 @@
 //! The tables that store a system, and the rows that each command reads. The macro and the SQL schema use both.
 
+mod columns;
+mod fingerprint;
 mod reads;
 
+pub use columns::{Spelling, StoredColumn, column, columns, state_column};
+pub use fingerprint::fingerprint;
 pub use reads::{IsolationNeed, ReadValue, RowRead, isolation, reads, whole_table_notes};
 
 use crate::ir::{Entity, Field, System, Type, TypeKind};
 use crate::spelling::snake;
+use std::collections::BTreeSet;
+
+/// The length at which `PostgreSQL` cuts names.
+pub const MOST_NAME_BYTES: usize = 63;
 
 /// The type of a column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -37,13 +45,22 @@ pub fn stored_type(system: &System, ty: &Type) -> StoredType {
 /// The name of an entity's table.
 #[must_use]
 pub fn table_name(entity: &Entity) -> String {
-    snake(entity.name.as_str())
+    entity.table.as_ref().and_then(|table| table.name.clone()).unwrap_or_else(|| snake(entity.name.as_str()))
 }
 
-/// The name of a field's column. It follows the wire name, so `as` keeps the column of a renamed field.
+/// The name of a field's column. Without a mapping it follows the wire name, so `as` keeps the column of a renamed field.
 #[must_use]
 pub fn column_name(field: &Field) -> String {
-    snake(&field.wire.replace(|c: char| !c.is_alphanumeric(), "_"))
+    let mapped = field.column.as_ref().and_then(|column| column.name.clone());
+    mapped.unwrap_or_else(|| snake(&field.wire.replace(|c: char| !c.is_alphanumeric(), "_")))
+}
+
+/// The wire names of the start and the end of each move that changes the state.
+#[must_use]
+pub fn moves(entity: &Entity) -> BTreeSet<(&str, &str)> {
+    let wire = |state| entity.state(state).wire.as_str();
+    let pairs = entity.moves.iter().flat_map(|it| it.from.iter().map(move |from| (wire(*from), wire(it.to))));
+    pairs.filter(|(from, to)| from != to).collect()
 }
 
 /// The fields of a record type; none for other types.

@@ -1,9 +1,7 @@
-//! Renders names, constants and conditions as SQL.
+//! Renders names, constants and operations as SQL.
 
-use crate::condition::{Condition, Form, Operand, Place};
-use crate::table::MOST_NAME_BYTES;
-use selvedge_spec::ir::{Arithmetic, Comparison};
-use selvedge_spec::storage::StoredType;
+use selvedge_spec::ir::Arithmetic;
+use selvedge_spec::storage::{MOST_NAME_BYTES, StoredType};
 use serde_json::Value;
 
 /// A dialect of SQL.
@@ -32,8 +30,14 @@ pub(crate) fn texts(all: &[impl AsRef<str>]) -> String {
     all.iter().map(|it| text(it.as_ref())).collect::<Vec<_>>().join(", ")
 }
 
-fn sqlite_path(path: &[String]) -> String {
+pub(crate) fn sqlite_path(path: &[String]) -> String {
     text(&format!("${}", path.iter().map(|key| format!(".{}", Value::from(key.as_str()))).collect::<String>()))
+}
+
+/// An expression that makes `SQLite` fail with a message. Outside triggers it has no `RAISE`, but it quotes an invalid
+/// JSON path in its error.
+pub(crate) fn sqlite_failure(message: &str) -> String {
+    format!("json_extract('{{}}', {message})")
 }
 
 impl Dialect {
@@ -68,64 +72,9 @@ impl Dialect {
         }
     }
 
-    /// Renders a condition; `None` if the types of the columns imply it.
-    pub(crate) fn condition(self, condition: &Condition) -> Option<String> {
-        let nested = |part| {
-            let sql = self.condition(part)?;
-            Some(if matches!(part, Condition::All(_) | Condition::Any(_)) { format!("({sql})") } else { sql })
-        };
-        Some(match condition {
-            Condition::All(parts) => parts.iter().filter_map(nested).reduce(|a, b| format!("{a} AND {b}"))?,
-            Condition::Any(parts) if parts.is_empty() => "0 = 1".to_owned(),
-            Condition::Any(parts) => parts.iter().map(nested).collect::<Option<Vec<_>>>()?.join(" OR "),
-            Condition::Not(inner) if let Condition::Present(place) = &**inner => {
-                format!("{} IS NULL", self.json(place))
-            }
-            Condition::Not(inner) => format!("NOT {}", nested(inner)?),
-            Condition::Present(place) => format!("{} IS NOT NULL", self.json(place)),
-            Condition::Compare(comparison, a, b) => {
-                let symbol = if *comparison == Comparison::Eq { "=" } else { comparison.symbol() };
-                format!("{} {symbol} {}", self.operand(a), self.operand(b))
-            }
-            Condition::OneOf(_, names) if names.is_empty() => "0 = 1".to_owned(),
-            Condition::OneOf(place, names) => format!("{} IN ({})", self.value(place), texts(names)),
-            Condition::HasForm(place, form) => self.form(place, form)?,
-        })
-    }
-
-    /// A column, or a part of it as JSON.
-    pub(crate) fn json(self, place: &Place) -> String {
-        let column = name(&place.column);
-        match self {
-            _ if place.path.is_empty() => column,
-            Self::Postgres => format!("({column} #> ARRAY[{}])", texts(&place.path)),
-            Self::Sqlite => format!("({column} -> {})", sqlite_path(&place.path)),
-        }
-    }
-
-    /// A column, or a part of it as a value of SQL.
-    pub(crate) fn value(self, place: &Place) -> String {
-        let column = name(&place.column);
-        match (self, place.ty) {
-            _ if place.path.is_empty() => column,
-            (Self::Postgres, StoredType::Bool | StoredType::Int) => {
-                format!("({column} #>> ARRAY[{}])::{}", texts(&place.path), self.column_type(place.ty))
-            }
-            (Self::Postgres, _) => format!("({column} #>> ARRAY[{}])", texts(&place.path)),
-            (Self::Sqlite, _) => format!("({column} ->> {})", sqlite_path(&place.path)),
-        }
-    }
-
-    fn operand(self, operand: &Operand) -> String {
-        match operand {
-            Operand::Place(place) => self.value(place),
-            Operand::Constant(ty, value) => self.constant(*ty, value),
-            Operand::Computed(operation, a, b) => self.arithmetic(*operation, self.operand(a), &self.operand(b)),
-        }
-    }
-
-    pub(crate) fn arithmetic(self, operation: Arithmetic, a: String, b: &str) -> String {
-        let a = self.choose(format!("CAST({a} AS numeric)"), a);
+    /// An operation on two integers.
+    pub(crate) fn computed(self, operation: Arithmetic, a: &str, b: &str) -> String {
+        let a = self.choose(format!("CAST({a} AS numeric)"), a.to_owned());
         // SQL rounds towards zero, and the language rounds down.
         let remainder = || format!("(({a} % {b} + {b}) % {b})");
         match operation {
@@ -137,37 +86,11 @@ impl Dialect {
         }
     }
 
-    fn form(self, place: &Place, form: &Form) -> Option<String> {
-        let json = self.json(place);
-        let is = |kinds: &str| format!("{}({json}) IN ({kinds})", self.choose("jsonb_typeof", "json_type"));
-        match (form, place.ty) {
-            (Form::List, _) => Some(is("'array'")),
-            (Form::Record(keys), _) => {
-                let paths: String = keys.chunks(1).map(|key| format!(", {}", sqlite_path(key))).collect();
-                let rest = self
-                    .choose(format!("{json} - ARRAY[{}]::text[]", texts(keys)), format!("json_remove({json}{paths})"));
-                Some(format!("{rest} = '{{}}'"))
-            }
-            (_, ty) if place.path.is_empty() => self.column_form(&json, ty),
-            (_, StoredType::Bool) => Some(is(self.choose("'boolean'", "'true', 'false'"))),
-            (_, StoredType::Int) => {
-                Some(self.choose(format!("{json}::text = {}::text", self.value(place)), is("'integer'")))
-            }
-            (_, StoredType::Text | StoredType::Timestamp) => Some(is(self.choose("'string'", "'text'"))),
-            (_, StoredType::Json) => None,
-        }
-    }
-
-    fn column_form(self, column: &str, ty: StoredType) -> Option<String> {
-        Some(match (self, ty) {
-            (Self::Postgres, StoredType::Timestamp) => format!("{column} BETWEEN '0001-01-01Z' AND '9999-12-31Z'"),
-            (Self::Sqlite, StoredType::Timestamp) => format!(
-                "{column} GLOB strftime('%Y-%m-%dT%H:%M:%S', julianday(substr({column}, 1, 19))) || '.{}Z'",
-                "[0-9]".repeat(9)
-            ),
-            (Self::Sqlite, StoredType::Bool) => format!("{column} IN (0, 1)"),
-            (Self::Sqlite, StoredType::Json) => format!("json_valid({column})"),
-            _ => return None,
-        })
+    /// The condition that a JSON object has only these keys.
+    pub(crate) fn has_no_other_keys(self, json: &str, keys: &[String]) -> String {
+        let paths: String = keys.chunks(1).map(|key| format!(", {}", sqlite_path(key))).collect();
+        let rest =
+            self.choose(format!("{json} - ARRAY[{}]::text[]", texts(keys)), format!("json_remove({json}{paths})"));
+        format!("{rest} = '{{}}'")
     }
 }

@@ -1,15 +1,23 @@
 //! The SQL schema of a declaration ([`schema`]), and the steps from one schema to the next ([`migration()`]).
 //!
 //! Both start from the same conditions on a legal row: the schema renders them as `CHECK` constraints, and a migration
-//! proves that those of the old declaration imply those of the new one.
+//! proves that those of the old declaration imply those of the new one. For tables that exist already,
+//! [`audit()`] lists the illegal rows, and [`adoption()`] adds the constraints.
 
+mod adoption;
+mod audit;
+mod column;
 mod condition;
+mod constraint;
 mod ddl;
 mod dialect;
 mod migration;
+mod query;
 mod solver;
 mod table;
 
+pub use adoption::adoption;
+pub use audit::{Script, audit};
 pub use ddl::schema;
 pub use dialect::Dialect;
 pub use migration::{

@@ -3,23 +3,25 @@
 use crate::condition::{Condition, Form, Operand, Place};
 use selvedge_spec::export::Unexportable;
 use selvedge_spec::ir::{
-    Comparison, Entity, EntityId, Expr, Fact, Field, IntRange, Known, Literal, Path, Presence, Root, Rule, RuleBody,
-    RuleKind, Slot, Step, System, Type, TypeKind,
+    Comparison, Entity, EntityId, Expr, Fact, Field, FieldId, IntRange, Known, Literal, Path, Presence, Root, Rule,
+    RuleBody, RuleKind, Slot, Step, System, Type, TypeKind,
 };
 use selvedge_spec::print::Printer;
-use selvedge_spec::storage::{self, StoredType, column_name, record_fields, stored_type};
+use selvedge_spec::storage::{
+    self, MOST_NAME_BYTES, StoredColumn, StoredType, column_name, record_fields, stored_type,
+};
 use std::collections::BTreeSet;
 
-/// The length at which `PostgreSQL` cuts names.
-pub(crate) const MOST_NAME_BYTES: usize = 63;
-/// The state, and the columns that `PostgreSQL` adds to every table.
-const TAKEN_COLUMNS: [&str; 7] = ["state", "tableoid", "xmin", "cmin", "xmax", "cmax", "ctid"];
+/// The columns that `PostgreSQL` adds to every table.
+const TAKEN_COLUMNS: [&str; 6] = ["tableoid", "xmin", "cmin", "xmax", "cmax", "ctid"];
 
 pub(crate) struct Table<'a> {
     pub(crate) system: &'a System,
     pub(crate) id: EntityId,
     pub(crate) entity: &'a Entity,
     pub(crate) name: String,
+    /// The storage of the key, the state and the fields.
+    pub(crate) columns: Vec<StoredColumn>,
 }
 
 pub(crate) struct Requirement {
@@ -35,11 +37,19 @@ pub(crate) fn tables(system: &System) -> Result<Vec<Table<'_>>, Unexportable> {
     let mut names = BTreeSet::new();
     let mut tables = Vec::new();
     for (index, entity) in system.entities.iter().enumerate() {
-        let table = Table { system, id: EntityId(index), entity, name: storage::table_name(entity) };
+        let columns = storage::columns(system, entity);
+        let table = Table { system, id: EntityId(index), entity, name: storage::table_name(entity), columns };
         claim(&mut names, &table.name, entity.name.to_string(), "rename the entity")?;
+        let remedy = "choose another with `as \"name\"`";
         let mut columns = TAKEN_COLUMNS.map(String::from).into();
+        claim(&mut columns, &table.columns[1].name, format!("{}.state", entity.name), remedy)?;
+        // A place has the name of its field's column even if that has parts, and that of the state is always `state`.
+        let mut places = ["state".to_owned()].into();
         for field in table.fields() {
-            claim(&mut columns, &column_name(field), table.describe(field), "choose another with `as \"name\"`")?;
+            claim(&mut places, &column_name(field), table.describe(field), remedy)?;
+            for column in storage::column(system, field).leaves() {
+                claim(&mut columns, &column.name, table.describe(field), remedy)?;
+            }
         }
         tables.push(table);
     }
@@ -57,7 +67,31 @@ fn claim(taken: &mut BTreeSet<String>, name: &str, place: String, remedy: &str) 
     Err(Unexportable { place, words: format!("its SQL name `{name}` {problem}: {remedy}") })
 }
 
+/// The column of a place, or its parts. `None` for a place inside JSON.
+pub(crate) fn stored<'c>(columns: &'c [StoredColumn], place: &Place) -> Option<&'c StoredColumn> {
+    let is_state = place.column == "state";
+    let column = columns.iter().find(|it| if it.wire == "state" { is_state } else { it.name == place.column })?;
+    place.path.iter().try_fold(column, |column, wire| column.parts.iter().find(|part| part.wire == *wire))
+}
+
 impl<'a> Table<'a> {
+    /// Returns true if the entity has a `table` item. Then another program may have created the table.
+    pub(crate) fn is_mapped(&self) -> bool {
+        self.entity.table.is_some()
+    }
+
+    /// The quoted names of the columns that store the key, a field or `state`.
+    pub(crate) fn column_names(&self, column: &str) -> Vec<String> {
+        let place = Place { column: column.to_owned(), ..Place::state() };
+        let leaves = stored(&self.columns, &place).map(StoredColumn::leaves).unwrap_or_default();
+        leaves.iter().map(|leaf| crate::dialect::name(&leaf.name)).collect()
+    }
+
+    /// The key and the fields, each with its slot.
+    pub(crate) fn slots(&self) -> impl Iterator<Item = (Slot, &'a Field)> + use<'a> {
+        std::iter::once(Slot::Key).chain((0..).map(|index| Slot::Field(FieldId(index)))).zip(self.fields())
+    }
+
     /// The key and the fields.
     pub(crate) fn fields(&self) -> impl Iterator<Item = &'a Field> + use<'a> {
         std::iter::once(&self.entity.key).chain(&self.entity.fields)
@@ -223,7 +257,8 @@ impl<'a> Table<'a> {
             Expr::Literal(literal) => self.literal(literal),
             // SQL cannot compare the instants inside JSON exactly.
             Expr::Path(path) => {
-                self.path(path).filter(|it| it.ty != StoredType::Timestamp || it.path.is_empty()).map(Operand::Place)
+                let is_exact = |it: &Place| it.ty != StoredType::Timestamp || stored(&self.columns, it).is_some();
+                self.path(path).filter(is_exact).map(Operand::Place)
             }
             Expr::Convert(_, inner) => self.operand(inner),
             Expr::Arithmetic(operation, a, b) => {

@@ -59,4 +59,11 @@ CREATE TABLE IF NOT EXISTS selvedge_history (
     system text NOT NULL, command text NOT NULL, reply text NOT NULL,
     created_at timestamptz NOT NULL DEFAULT CURRENT_TIMESTAMP
 );
+CREATE TABLE IF NOT EXISTS selvedge_fingerprints (
+    system text NOT NULL, version text NOT NULL, "table" text NOT NULL, fingerprint text NOT NULL,
+    PRIMARY KEY (system, version, "table")
+);
+DELETE FROM selvedge_fingerprints WHERE (system, version) = ('shop.stock', '1');
+INSERT INTO selvedge_fingerprints VALUES ('shop.stock', '1', 'item', '1-98b3826ae1737cfc');
+INSERT INTO selvedge_fingerprints VALUES ('shop.stock', '1', 'reservation', '1-2a70e531ac9c73c1');
 INSERT INTO selvedge_schema VALUES ('shop.stock', '1');

@@ -74,7 +74,7 @@ fn types() -> Vec<TypeDef> {
 }
 
 fn ticket() -> Entity {
-    let state = |text| State { name: name(text), docs: String::new(), is_final: false };
+    let state = |text: &str| State { name: name(text), docs: String::new(), is_final: false, wire: text.to_owned() };
     let fields = vec![
         field("level", Type::Int),
         optional("note", Type::Named(TypeId(1))),
@@ -91,6 +91,7 @@ fn ticket() -> Entity {
         groups: Vec::new(),
         initial: OPEN,
         is_resettable: false,
+        table: None,
         moves: vec![move_("close", OPEN, CLOSED), move_("reopen", CLOSED, OPEN)],
         facts: Vec::new(),
     }
@@ -178,7 +179,7 @@ pub(crate) fn name(text: &str) -> Name {
 }
 
 pub(crate) fn field(text: &str, ty: Type) -> Field {
-    Field { name: name(text), ty, optional: false, wire: text.to_owned(), docs: String::new() }
+    Field { name: name(text), ty, optional: false, wire: text.to_owned(), docs: String::new(), column: None }
 }
 
 pub(crate) fn optional(text: &str, ty: Type) -> Field {

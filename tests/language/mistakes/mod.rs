@@ -64,6 +64,11 @@ const ELSEWHERE: &[(Code, &str)] = &[
          } }",
     ),
     (
+        Code::BadMapping,
+        "context a { entity Door { key plate: Int; states initial final Hung; } table Door { plate: uuid; }
+         command Hang(plate: Int) on Door[plate] { hung when absent => create; stays otherwise => keep; } }",
+    ),
+    (
         Code::DeadEndState,
         "context a { entity Door { key plate: Int; states initial Hung; }
          command Hang(plate: Int) on Door[plate] { hung when absent => create; stays otherwise => keep; } }",

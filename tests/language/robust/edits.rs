@@ -13,6 +13,7 @@ const VOCABULARY: &[&str] = &[
     "record",
     "external",
     "entity",
+    "table",
     "error",
     "event",
     "command",

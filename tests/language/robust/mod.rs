@@ -7,9 +7,9 @@ mod gaps;
 mod many;
 mod names;
 mod nesting;
-mod random;
+pub(crate) mod random;
 mod sizes;
-mod survive;
+pub(crate) mod survive;
 mod texts;
 
 use proc_macro2::{Delimiter, TokenStream, TokenTree};
@@ -27,7 +27,7 @@ fn loom_agent() -> &'static str {
 }
 
 /// The tokens of a text, including brackets.
-fn words(text: &str) -> Vec<String> {
+pub(crate) fn words(text: &str) -> Vec<String> {
     fn add(stream: TokenStream, words: &mut Vec<String>) {
         for token in stream {
             match token {
@@ -70,6 +70,6 @@ fn stride(usual: usize) -> usize {
 }
 
 /// The number of cases.
-fn cases() -> usize {
+pub(crate) fn cases() -> usize {
     std::env::var("SELVEDGE_CASES").ok().and_then(|cases| cases.parse().ok()).unwrap_or(20_000)
 }

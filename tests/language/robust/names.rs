@@ -112,6 +112,7 @@ const LANGUAGE: &[&str] = &[
     "record",
     "external",
     "entity",
+    "table",
     "error",
     "event",
     "command",

@@ -10,8 +10,7 @@ use selvedge_spec::ir::Entity;
 pub(crate) fn expand_state_enum(entity: &Entity, scope: &Scope<'_>) -> TokenStream {
     let ident = scope.state_enum(entity);
     let docs = docs("", &format!("The state of a `{}`.", entity.name));
-    let states =
-        entity.states.iter().map(|state| (scope.ident(&state.name), state.name.text.as_str(), state.docs.as_str()));
+    let states = entity.states.iter().map(|state| (scope.ident(&state.name), state.wire.as_str(), state.docs.as_str()));
     expand_unit_enum(&ident, &docs, states.collect::<Vec<_>>().as_slice(), scope)
 }
 

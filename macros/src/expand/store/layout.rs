@@ -3,14 +3,14 @@
 use crate::expand::scope::Scope;
 use proc_macro2::{Ident, TokenStream};
 use quote::{format_ident, quote};
-use selvedge_spec::ir::{Command, Entity, Field, Literal, Slot, System, TypeKind};
-use selvedge_spec::storage::{self, ReadValue, RowRead};
+use selvedge_spec::ir::{Command, EntityId, Literal, Slot, SqlType, System, TypeKind};
+use selvedge_spec::storage::{self, ReadValue, RowRead, Spelling, StoredColumn};
 
 /// `impl Persistent for LoomAgents`.
 pub(super) fn expand_layout(store: &Ident, scope: &Scope<'_>) -> TokenStream {
     let (krate, system) = (scope.krate(), scope.system);
     let version = system.version.as_deref().unwrap_or_default();
-    let tables = system.entities.iter().map(|entity| expand_table(entity, system));
+    let tables = (0..system.entities.len()).map(|index| expand_table(EntityId(index), system));
     let commands = system.commands.iter().map(|command| expand_footprint(command, system));
     quote! {
         #[automatically_derived]
@@ -23,20 +23,52 @@ pub(super) fn expand_layout(store: &Ident, scope: &Scope<'_>) -> TokenStream {
     }
 }
 
-fn expand_table(entity: &Entity, system: &System) -> TokenStream {
-    let column = |field: &Field| {
-        let (name, wire) = (storage::column_name(field), &field.wire);
-        let ty = variant(&storage::stored_type(system, &field.ty));
-        quote!(s::Column { name: #name, wire: #wire, ty: s::ColumnType::#ty })
-    };
-    let (key, fields) = (column(&entity.key), entity.fields.iter().map(column));
+fn expand_table(id: EntityId, system: &System) -> TokenStream {
+    let entity = system.entity(id);
+    let columns = storage::columns(system, entity);
+    let columns = columns.iter().map(expand_column);
+    let moves = storage::moves(entity).into_iter().map(|(from, to)| quote!((#from, #to)));
+    let fingerprint = storage::fingerprint(system, id);
     let (name, entity) = (storage::table_name(entity), entity.name.as_str());
     quote! {
         s::Table {
             entity: #entity,
             name: #name,
-            columns: &[#key, s::Column { name: "state", wire: "state", ty: s::ColumnType::Text }, #(#fields),*],
+            columns: &[#(#columns),*],
+            moves: &[#(#moves),*],
+            fingerprint: #fingerprint,
         }
+    }
+}
+
+fn expand_column(column: &StoredColumn) -> TokenStream {
+    let StoredColumn { name, wire, ty, sql_type, spellings, parts } = column;
+    let mapping = if !parts.is_empty() {
+        let parts = parts.iter().map(expand_column);
+        quote!(Parts(&[#(#parts),*]))
+    } else if sql_type.is_some() || spellings.iter().any(|it| it.stored != it.wire) {
+        let sql_type = expand_sql_type(sql_type.as_ref().unwrap_or(&SqlType::Text));
+        let spellings = spellings.iter().map(|Spelling { wire, stored, .. }| quote!((#wire, #stored)));
+        quote!(Typed(s::SqlType::#sql_type, &[#(#spellings),*]))
+    } else {
+        quote!(Plain)
+    };
+    let ty = variant(ty);
+    quote!(s::Column { name: #name, wire: #wire, ty: s::ColumnType::#ty, mapping: s::Mapping::#mapping })
+}
+
+fn expand_sql_type(ty: &SqlType) -> TokenStream {
+    match ty {
+        SqlType::Integer(bits) => quote!(Integer(#bits)),
+        SqlType::Text => quote!(Text),
+        SqlType::Varchar(length) => {
+            let length = length.unwrap_or(0);
+            quote!(Varchar(#length))
+        }
+        SqlType::Uuid => quote!(Uuid),
+        SqlType::Enum(name) => quote!(Enum(#name)),
+        SqlType::Timestamp(digits) => quote!(Timestamp(#digits)),
+        SqlType::Timestamptz(digits) => quote!(Timestamptz(#digits)),
     }
 }
 
@@ -49,7 +81,7 @@ fn expand_footprint(command: &Command, system: &System) -> TokenStream {
 
 fn expand_read(read: &RowRead, system: &System) -> TokenStream {
     let (table, may_change) = (read.entity.0, read.may_change);
-    let states = read.states.iter().map(|state| system.entity(read.entity).state(*state).name.as_str());
+    let states = read.states.iter().map(|state| system.entity(read.entity).state(*state).wire.as_str());
     let equal = read.filter.as_ref().map(|(slot, value)| {
         let column = match slot {
             Slot::Key => 0,

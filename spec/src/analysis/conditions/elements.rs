@@ -38,6 +38,7 @@ impl LocalScope<'_> {
             optional: false,
             wire: String::new(),
             docs: String::new(),
+            column: None,
         });
         Some((list, inner))
     }

@@ -42,6 +42,13 @@ fn birth_and_death(out: &mut String, system: &System, id: EntityId) {
         let states = codes(group.states.iter().map(|id| entity.state(*id).name.as_str()));
         let _ = writeln!(out, "- The group {} stands for {states}.", code(group.name.as_str()));
     }
+    let renamed = entity.states.iter().filter(|state| state.wire != state.name.text);
+    for state in renamed {
+        let _ = writeln!(out, "- The state {} is {} on the wire.", code(state.name.as_str()), code(&state.wire));
+    }
+    if entity.table.is_some() {
+        let _ = writeln!(out, "- Stored in the table {}.", code(&crate::storage::table_name(entity)));
+    }
     if entity.is_resettable {
         let _ = writeln!(out, "- Can come back to {initial} from every state that is not final.");
     }

@@ -111,7 +111,7 @@ impl StatusRow<'_> {
         let entity = self.system.entity(self.entity);
         let printer = Printer::new(self.system).on(self.entity);
         let state = |(state, facts): (&State, &Option<Facts>)| {
-            let elsewhere = format!("self.state != {}", quoted(&state.name.text));
+            let elsewhere = format!("self.state != {}", quoted(&state.wire));
             let Some(facts) = facts else {
                 return Some(validation(&elsewhere, &format!("{}: no row can be in this state", state.name)));
             };

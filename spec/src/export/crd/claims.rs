@@ -51,7 +51,7 @@ impl StatusRow<'_> {
             Expr::Is(path, false) => format!("!has({})", self.path(path)?),
             Expr::In(Root::Bound(0), states) => {
                 let entity = self.system.entity(self.entity);
-                let names = states.iter().map(|id| quoted(&entity.state(*id).name.text));
+                let names = states.iter().map(|id| quoted(&entity.state(*id).wire));
                 one_of("self.state", names, entity.states.len()).unwrap_or_else(|| "true".to_owned())
             }
             Expr::Not(inner) => format!("!({})", self.expr(inner)?),

@@ -179,7 +179,7 @@ impl<'a> Resource<'a> {
                 required.push(field.wire.clone().into());
             }
         }
-        let states: Vec<&str> = self.entity.states.iter().map(|state| state.name.as_str()).collect();
+        let states: Vec<&str> = self.entity.states.iter().map(|state| state.wire.as_str()).collect();
         properties.insert("state".to_owned(), json!({ "type": "string", "enum": states }));
         let conditions = self.conditions.as_ref().map(|(index, _)| *index);
         let rules = cel::rules(self.system, id, conditions);

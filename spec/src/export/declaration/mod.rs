@@ -91,7 +91,7 @@ impl DeclarationWriter<'_> {
 
     /// Converts a state with its facts. There are none if no row can be in the state.
     fn state(&self, entity: &Entity, id: StateId) -> JsonObject {
-        let State { name, docs, is_final } = entity.state(id);
+        let State { name, docs, is_final, wire } = entity.state(id);
         let facts = entity.facts[id.0].as_ref().map(|Facts { fields }| {
             list(entity.fields.iter().zip(fields), |(field, fact)| {
                 JsonObject::default()
@@ -100,7 +100,8 @@ impl DeclarationWriter<'_> {
                     .with("known", self.printer.known_of(field, fact))
             })
         });
-        JsonObject::named(name, docs).with("final", *is_final).with_some("facts", facts)
+        let wire = Some(wire.as_str()).filter(|wire| *wire != name.text);
+        JsonObject::named(name, docs).with("final", *is_final).with_some("wire", wire).with_some("facts", facts)
     }
 
     fn view(&self, view: &View) -> JsonObject {

@@ -111,7 +111,7 @@ pub(super) fn encode_object(system: &System, columns: ObjectShape, values: &[Opt
 fn encode_column(system: &System, column: ObjectField, value: &Value) -> Json {
     match (column.kind, value) {
         (FieldType::Of(ty), value) => encode_value(system, ty, value),
-        (FieldType::State(entity), Value::Variant(index)) => entity.states[*index].name.text.clone().into(),
+        (FieldType::State(entity), Value::Variant(index)) => entity.states[*index].wire.clone().into(),
         (FieldType::State(_), _) => panic!("a state is a variant"),
     }
 }

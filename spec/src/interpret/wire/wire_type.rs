@@ -46,8 +46,8 @@ impl<'a> WireType<'a> {
             Self::Text => "a text is expected".to_owned(),
             Self::Instant => "an instant in RFC 3339 is expected".to_owned(),
             Self::Any => "a JSON value is expected".to_owned(),
-            Self::Variant(variants) => one_of(variants.iter().map(|(name, _)| name)),
-            Self::State(states) => one_of(states.iter().map(|state| &state.name)),
+            Self::Variant(variants) => one_of(variants.iter().map(|(name, _)| name.as_str())),
+            Self::State(states) => one_of(states.iter().map(|state| state.wire.as_str())),
             Self::Record(_) => "an object is expected".to_owned(),
             Self::List(_) | Self::Set(_) => "a list is expected".to_owned(),
         }
@@ -57,12 +57,12 @@ impl<'a> WireType<'a> {
     pub(super) fn position(self, text: &str) -> Option<usize> {
         match self {
             Self::Variant(variants) => variants.iter().position(|(name, _)| name.text == text),
-            Self::State(states) => states.iter().position(|state| state.name.text == text),
+            Self::State(states) => states.iter().position(|state| state.wire == text),
             _ => None,
         }
     }
 }
 
-fn one_of<'a>(names: impl Iterator<Item = &'a Name>) -> String {
-    format!("one of {} is expected", names.map(Name::as_str).collect::<Vec<_>>().join(", "))
+fn one_of<'a>(names: impl Iterator<Item = &'a str>) -> String {
+    format!("one of {} is expected", names.collect::<Vec<_>>().join(", "))
 }

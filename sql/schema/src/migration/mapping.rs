@@ -13,6 +13,7 @@ use serde_json::Value;
 use std::collections::BTreeMap;
 
 pub(super) struct Mapping<'a> {
+    pub(super) old_tables: &'a [Table<'a>],
     pub(super) kept: Vec<TableMapping<'a>>,
     pub(super) added: Vec<&'a Table<'a>>,
     pub(super) removed: Vec<&'a Table<'a>>,
@@ -40,6 +41,7 @@ impl<'a> Mapping<'a> {
     ) -> Result<Self, Unexportable> {
         let find = |tables: &'a [Table<'a>], table: &Table<'_>| tables.iter().find(|it| it.name == table.name);
         let mut mapping = Self {
+            old_tables: old,
             kept: new.iter().filter_map(|new| Some(TableMapping::by_name(find(old, new)?, new))).collect(),
             added: new.iter().filter(|table| find(old, table).is_none()).collect(),
             removed: old.iter().filter(|table| find(new, table).is_none()).collect(),
@@ -120,6 +122,11 @@ impl<'a> TableMapping<'a> {
         self.defaults.push(FieldDefault { field, state, condition, value });
         self.defaults.sort_by_key(|it| (it.state.is_none(), it.condition.is_none()));
         Ok(())
+    }
+
+    /// Returns true if the step changes stored rows, or gives them a default.
+    pub(super) fn converts_rows(&self) -> bool {
+        !self.renamed_states.is_empty() || !self.splits.is_empty() || !self.defaults.is_empty()
     }
 
     /// Returns true if the step reads old rows to convert them.

@@ -7,6 +7,7 @@ mod option_values;
 mod proof;
 mod rows;
 mod steps;
+mod storage;
 mod values;
 
 pub use rows::{DefaultValue, FieldDefault, RowConversion, StateSplit};
@@ -131,6 +132,7 @@ fn plan(
     }
     let (old_tables, new_tables) = (tables(old)?, tables(new)?);
     let mapping = Mapping::new(&old_tables, &new_tables, options, old_text, dialect)?;
+    storage::check(&mapping, dialect)?;
     let steps::Scripts { before, after, undo } = steps::scripts([old, new], &mapping, options.offline, dialect)?;
     let meaning = |system, rule: &Rule| (rule.kind, Printer::new(system).rule(&rule.body));
     let uncovered = unenforced(new, &new_tables)

@@ -10,7 +10,7 @@ use crate::dialect::{Dialect, name, text, texts};
 use crate::table::Table;
 use selvedge_spec::export::Unexportable;
 use selvedge_spec::ir::{Field, System};
-use selvedge_spec::storage::column_name;
+use selvedge_spec::storage::{self, column_name};
 
 /// The longest wait for a lock, during which commands wait too. `PostgreSQL` cancels an autovacuum that is in the way
 /// only after a second.
@@ -29,15 +29,15 @@ pub(super) fn scripts(
     dialect: Dialect,
 ) -> Result<Scripts, Unexportable> {
     let is_changed = |it: &&TableMapping<'_>| {
-        ddl::create_table(it.old, dialect) != ddl::create_table(it.new, dialect) || converts_rows(it)
+        ddl::create_table(it.old, dialect) != ddl::create_table(it.new, dialect) || it.converts_rows()
     };
     let changed: Vec<_> = mapping.kept.iter().filter(is_changed).collect();
     let lock = wait_for_commands(new, dialect);
     let mut before = header(new, &[old], "before the new code starts", dialect) + &lock;
     for table in &changed {
-        before += &save_results(mapping, table, dialect).ok_or_else(|| Unexportable {
+        before += &save_results(mapping, table, dialect).map_err(|reason| Unexportable {
             place: format!("the options for `{}`", table.new.entity.name),
-            words: "a step cannot read `.state`, or an instant inside a record".to_owned(),
+            words: format!("a step cannot compute them, because {reason}"),
         })?;
     }
     before.extend(changed.iter().map(|table| expand(table, offline, dialect)));
@@ -55,10 +55,6 @@ pub(super) fn scripts(
     undo.extend(changed.iter().map(|table| restore(table, dialect)));
     undo += &(drop_tables(&mapping.added, dialect) + &refuse_version(new));
     Ok(Scripts { before, after: Some(after), undo: Some(undo) })
-}
-
-fn converts_rows(mapping: &TableMapping<'_>) -> bool {
-    !mapping.renamed_states.is_empty() || !mapping.splits.is_empty() || !mapping.defaults.is_empty()
 }
 
 /// Waits for other steps of the system, and fails unless the schema accepts exactly these versions.
@@ -151,12 +147,16 @@ fn expand(mapping: &TableMapping<'_>, offline: bool, dialect: Dialect) -> String
     for (to, from) in &mapping.renamed_columns {
         sql += &alter(new, &format!("RENAME COLUMN {} TO {}", name(from), name(to)));
     }
-    for field in mapping.added() {
-        let place = new.place(field);
-        let mut column = format!("{} {}", name(&place.column), dialect.column_type(place.ty));
+    if is_postgres {
+        sql += &(ddl::create_enums(new) + &ddl::new_labels(old, new));
+    }
+    let added = mapping.added().map(|field| (field, storage::column(new.system, field)));
+    for (field, stored) in added.flat_map(|(field, it)| it.leaves().to_vec().into_iter().map(move |leaf| (field, leaf)))
+    {
+        let mut column = format!("{} {}", name(&stored.name), dialect.declared_type(&stored));
         // Old code creates rows without the new columns, so it needs their defaults in the schema.
         if let Some(value) = mapping.column_default(field).filter(|_| !offline) {
-            column += &format!(" DEFAULT {}", dialect.constant(place.ty, &value));
+            column += &format!(" DEFAULT {}", dialect.stored_constant(&stored, &value));
         }
         if is_postgres && !offline && !field.optional {
             column += " NOT NULL";
@@ -192,7 +192,7 @@ fn validate(mapping: &TableMapping<'_>) -> String {
 /// Removes what only the old code needs.
 fn contract(mapping: &TableMapping<'_>, offline: bool, dialect: Dialect) -> String {
     let TableMapping { old, new, .. } = mapping;
-    let mut sql: String = mapping.removed().map(|field| drop_column(new, field)).collect();
+    let mut sql: String = mapping.removed().map(|field| drop_column(old, field)).collect();
     if !offline && dialect == Dialect::Postgres {
         for field in mapping.added().filter(|field| mapping.column_default(field).is_some()) {
             sql += &alter(new, &format!("ALTER COLUMN {} DROP DEFAULT", name(&column_name(field))));
@@ -224,5 +224,9 @@ fn restore(mapping: &TableMapping<'_>, dialect: Dialect) -> String {
 }
 
 fn drop_column(table: &Table<'_>, field: &Field) -> String {
-    alter(table, &format!("DROP COLUMN {}", name(&column_name(field))))
+    table
+        .column_names(&column_name(field))
+        .iter()
+        .map(|column| alter(table, &format!("DROP COLUMN {column}")))
+        .collect()
 }

@@ -10,7 +10,8 @@ use serde_json::{Value, json};
 /// The row in a state that has the values of a model, and simple values elsewhere.
 pub(super) fn row(table: &Table<'_>, state: &str, model: &Model) -> Value {
     let fields = table.fields().filter_map(|field| member(table, &table.place(field), field, model));
-    let mut row: Value = fields.chain([("state".to_owned(), state.into())]).collect();
+    let wire = table.entity.states.iter().find(|it| it.name.text == state).map_or(state, |it| &it.wire);
+    let mut row: Value = fields.chain([("state".to_owned(), wire.into())]).collect();
     row.sort_all_objects();
     row
 }

@@ -6,6 +6,7 @@ mod commands;
 mod concurrency;
 mod deployments;
 mod errors;
+mod existing;
 mod explored;
 mod failures;
 mod footprints;

@@ -1,0 +1,119 @@
+//! The fingerprint of a table, by which a program notices a schema that was made from another declaration.
+
+use super::{columns, moves, record_fields};
+use crate::ir::{
+    Entity, EntityId, Expr, Fact, Field, Known, Presence, RuleBody, RuleKind, Slot, Step, System, Type, TypeKind,
+};
+use crate::print::Printer;
+use std::collections::BTreeSet;
+
+/// Fingerprints are comparable only if their revisions are equal. Raise it whenever a declaration gets another
+/// fingerprint, for example because the analysis proves more facts: otherwise programs refuse existing databases.
+const REVISION: u32 = 1;
+
+/// A hash of what the constraints and the trigger of a table depend on: the types of its columns, its states, facts and
+/// moves, and the rules about one of its rows. It has the form `REVISION-HASH`.
+///
+/// It ignores what can change without a migration: documentation, the order of items, and the declared names of fields.
+#[must_use]
+pub fn fingerprint(system: &System, id: EntityId) -> String {
+    let entity = system.entity(id);
+    let mut parts = BTreeSet::new();
+    let stored = columns(system, entity);
+    for column in stored.iter().flat_map(super::StoredColumn::leaves) {
+        let sql_type = column.sql_type.as_ref().map(ToString::to_string).unwrap_or_default();
+        parts.insert(format!("column {} {sql_type}", column.name));
+        parts.extend(column.spellings.iter().map(|it| format!("spelling {} {} {}", column.name, it.wire, it.stored)));
+    }
+    for field in std::iter::once(&entity.key).chain(&entity.fields) {
+        add_type(system, field, &super::column_name(field), &mut parts);
+    }
+    add_facts(system, entity, &mut parts);
+    parts.extend(moves(entity).iter().map(|(from, to)| format!("move {from} {to}")));
+    parts.extend(rules(system, id));
+    // FNV-1a.
+    let bytes = parts.iter().flat_map(|part| part.bytes().chain([0]));
+    let hash =
+        bytes.fold(0xcbf2_9ce4_8422_2325_u64, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x100_0000_01b3));
+    format!("{REVISION}-{hash:016x}")
+}
+
+/// Constraints do not look into lists, so this does not either, and ends on recursive types.
+fn add_type(system: &System, field: &Field, path: &str, parts: &mut BTreeSet<String>) {
+    let ty = if let Type::Ref(entity) = field.ty { system.identity(entity) } else { &field.ty };
+    let kind = if let Type::Named(id) = ty { Some(&system.type_def(*id).kind) } else { None };
+    let values = match (kind, system.underlying_type(ty)) {
+        (Some(TypeKind::Newtype(_, Some(range))), _) => format!("{}..={}", range.low, range.high),
+        (Some(TypeKind::Enum(variants)), _) => sorted(variants.iter().map(|(name, _)| name.to_string())),
+        (_, Type::List(_) | Type::Set(_)) => "list".to_owned(),
+        (_, Type::Named(_)) => String::new(),
+        (_, base) => Printer::new(system).ty(base),
+    };
+    parts.insert(format!("type {path} {values} {}", field.optional));
+    for inner in record_fields(system, ty) {
+        add_type(system, inner, &format!("{path}.{}", inner.wire), parts);
+    }
+}
+
+fn add_facts(system: &System, entity: &Entity, parts: &mut BTreeSet<String>) {
+    for (state, facts) in entity.states.iter().zip(&entity.facts) {
+        parts.insert(format!("state {} {}", state.wire, facts.is_some()));
+        for (field, fact) in entity.fields.iter().zip(facts.iter().flat_map(|facts| &facts.fields)) {
+            add_fact(system, field, fact, &format!("{} {}", state.wire, super::column_name(field)), parts);
+        }
+    }
+}
+
+fn add_fact(system: &System, field: &Field, fact: &Fact, path: &str, parts: &mut BTreeSet<String>) {
+    if field.optional && fact.presence != Presence::Either {
+        parts.insert(format!("presence {path} {}", fact.presence == Presence::Present));
+    }
+    let values = match (&fact.value, system.underlying_kind(&field.ty)) {
+        (Known::Bool(value), _) => value.to_string(),
+        (Known::Int(set), _) => sorted(set.ranges.iter().map(|(low, high)| format!("{low}..={high}"))),
+        (Known::Enum(set), Some(TypeKind::Enum(variants))) => sorted(set.iter().map(|it| variants[*it].0.to_string())),
+        (Known::Record(facts), _) => {
+            for (inner, fact) in record_fields(system, &field.ty).iter().zip(facts) {
+                add_fact(system, inner, fact, &format!("{path}.{}", inner.wire), parts);
+            }
+            return;
+        }
+        _ => return,
+    };
+    parts.insert(format!("values {path} {values}"));
+}
+
+/// The operators and constants of each rule about one row of the entity. They do not depend on declared names.
+fn rules(system: &System, id: EntityId) -> impl Iterator<Item = String> {
+    system.rules.iter().filter(|rule| rule.within.is_empty()).filter_map(move |rule| {
+        let RuleBody::World(Expr::Quantified { all, entity, body }) = &rule.body else { return None };
+        let kind = if *all { RuleKind::Always } else { RuleKind::Never };
+        if rule.kind != kind || *entity != id || body.relates_rows() || body.reads_elements() {
+            return None;
+        }
+        let mut words = vec![kind.keyword().to_owned()];
+        body.visit(&mut |expr| words.push(word(system, system.entity(id), expr)));
+        Some(words.join(" "))
+    })
+}
+
+fn word(system: &System, entity: &Entity, expr: &Expr) -> String {
+    match expr {
+        Expr::Literal(literal) => Printer::new(system).literal(literal),
+        Expr::Path(path) | Expr::Is(path, _) => {
+            let Some(Step::Slot(Slot::Field(id))) = path.steps.first() else { return "key".to_owned() };
+            format!("{} {}", super::column_name(entity.field(*id)), matches!(expr, Expr::Is(_, true)))
+        }
+        Expr::Compare(comparison, ..) => comparison.symbol().to_owned(),
+        Expr::Arithmetic(operation, ..) => operation.symbol().to_owned(),
+        Expr::In(_, states) => sorted(states.iter().map(|state| entity.state(*state).wire.clone())),
+        Expr::Not(_) => "!".to_owned(),
+        Expr::All(_) => "&&".to_owned(),
+        Expr::Any(_) => "||".to_owned(),
+        _ => String::new(),
+    }
+}
+
+fn sorted(words: impl Iterator<Item = String>) -> String {
+    words.collect::<BTreeSet<_>>().into_iter().collect::<Vec<_>>().join(",")
+}

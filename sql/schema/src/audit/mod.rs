@@ -1,0 +1,139 @@
+//! The audit: a query that lists the stored rows that break a type, a fact or a rule.
+//!
+//! It runs on tables without constraints, so no stored value may make it fail. A value of the wrong type counts as
+//! `NULL` in facts and rules, which can hide a broken rule; but then the value itself is listed.
+
+mod rules;
+mod types;
+
+use crate::dialect::{Dialect, name, text};
+use crate::query::{Row, Translator};
+use crate::table::{Table, tables};
+use selvedge_spec::export::Unexportable;
+use selvedge_spec::ir::{RuleBody, RuleKind, Slot, System};
+use selvedge_spec::print::Printer;
+
+/// `SQLite` refuses a `UNION ALL` of more than 500 queries.
+const MOST_PARTS: usize = 400;
+
+/// A script about stored rows, with the requirements that it cannot check.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Script {
+    /// The SQL.
+    pub sql: String,
+    /// Each type or rule that SQL cannot express, with the reason.
+    pub unchecked: Vec<String>,
+}
+
+/// The query that lists each illegal row as `entity`, `key` and `problem`. It also lists each requirement that it cannot
+/// check, so an empty result means that all rows are legal.
+///
+/// # Errors
+/// If the name of a table or a column cannot be used in SQL.
+pub fn audit(system: &System, dialect: Dialect) -> Result<Script, Unexportable> {
+    let Checks { mut queries, unchecked } = Checks::new(system, &tables(system)?, dialect);
+    queries.extend(unchecked.iter().map(|it| select("NULL", "NULL", &text(&format!("not checked: {it}")))));
+    let mut sql = format!(
+        "-- The illegal rows of {}, written by `selvedge export audit`. An empty result means that all are legal.\n",
+        system.name
+    );
+    for rule in system.rules.iter().filter(|rule| matches!(rule.kind, RuleKind::Always | RuleKind::Never)) {
+        if !matches!(rule.body, RuleBody::World(_)) {
+            sql += &format!("-- The rule `{}` is about steps, so no stored row can break it.\n", rule.name);
+        } else if !rule.within.is_empty() {
+            sql += &format!("-- The rule `{}` is left out: `within` restricts it to a bound.\n", rule.name);
+        }
+    }
+    Ok(Script { sql: format!("{sql}{};\n", union(&queries)), unchecked })
+}
+
+/// The queries for all requirements of a system.
+#[derive(Default)]
+pub(crate) struct Checks {
+    pub(crate) queries: Vec<String>,
+    pub(crate) unchecked: Vec<String>,
+}
+
+impl Checks {
+    pub(crate) fn new(system: &System, tables: &[Table<'_>], dialect: Dialect) -> Self {
+        let mut checks = Self::default();
+        for table in tables {
+            checks.add_table(&Translator::new(system, tables, dialect), table);
+        }
+        for rule in system.rules.iter().filter(|rule| rule.within.is_empty()) {
+            let (RuleKind::Always | RuleKind::Never, RuleBody::World(condition)) = (rule.kind, &rule.body) else {
+                continue;
+            };
+            let problem = text(&format!("breaks the rule `{}`", rule.name));
+            match Translator::new(system, tables, dialect).witnesses(condition, rule.kind == RuleKind::Never, &problem)
+            {
+                Ok(queries) => checks.queries.extend(queries),
+                Err(reason) => checks.unchecked.push(format!("the rule `{}`, because {reason}", rule.name)),
+            }
+        }
+        checks
+    }
+
+    fn add_table(&mut self, translator: &Translator<'_>, table: &Table<'_>) {
+        let dialect = translator.dialect;
+        let printer = Printer::new(table.system).on(table.id);
+        let row = translator.row(table);
+        let mut list = |problem: String, among: Option<&str>, legal: &str| {
+            let among = among.map(|condition| format!("{condition} AND ")).unwrap_or_default();
+            self.queries.push(format!("{}\n    WHERE {among}({legal}) IS NOT TRUE", select_rows(&row, &problem)));
+        };
+        let state = row.value(Slot::State);
+        let states: Vec<&str> = table.states().collect();
+        let problem = format!("'has no declared state: ' || {}", state.excerpt());
+        list(problem, None, &state.is_one_of(dialect, &states));
+        for (slot, field) in table.slots() {
+            let value = row.value(slot);
+            let problem = text(&format!("breaks the type `{}`: ", printer.field(field)));
+            match translator.has_type(&value, field, &mut Vec::new()) {
+                Ok(legal) => list(format!("{problem} || {}", value.excerpt()), None, &legal),
+                Err(reason) => {
+                    self.unchecked.push(format!("the type of `{}`, because {reason}", table.describe(field)))
+                }
+            }
+        }
+        for (declared, facts) in states.iter().zip(&table.entity.facts) {
+            let among = state.is_one_of(dialect, &[declared]);
+            let words = facts.as_ref().map_or("no row reaches it".to_owned(), |facts| printer.facts(facts));
+            let legal = facts.as_ref().map_or(vec!["0 = 1".to_owned()], |facts| {
+                let fields = table.slots().skip(1).zip(&facts.fields);
+                fields.filter_map(|((slot, field), fact)| translator.has_fact(&row.value(slot), field, fact)).collect()
+            });
+            if !legal.is_empty() {
+                list(text(&format!("breaks the facts of `{declared}` ({words})")), Some(&among), &legal.join(" AND "));
+            }
+        }
+        // Only a table that Selvedge did not create can lack a primary key.
+        if table.is_mapped() {
+            let key = table.columns[0].leaves().iter().map(|column| format!("{}.{}", row.alias, name(&column.name)));
+            let key = key.collect::<Vec<_>>().join(", ");
+            let select = select_rows(&row, "'has the key of another row'");
+            self.queries.push(format!("{select}\n    GROUP BY {key} HAVING count(*) > 1"));
+        }
+    }
+}
+
+/// The start of a query that lists rows with a problem.
+fn select_rows(row: &Row<'_>, problem: &str) -> String {
+    format!("{}\n    FROM {}", select(&text(row.table.entity.name.as_str()), &row.key(), problem), row.source())
+}
+
+fn select(entity: &str, key: &str, problem: &str) -> String {
+    format!("SELECT CAST({entity} AS text) AS entity, CAST({key} AS text) AS key, {problem} AS problem")
+}
+
+/// One statement, so that all queries read the rows of one instant.
+pub(crate) fn union(queries: &[String]) -> String {
+    match queries.len() {
+        0 => format!("{} WHERE 0 = 1", select("NULL", "NULL", "''")),
+        1..=MOST_PARTS => queries.join("\nUNION ALL\n"),
+        _ => {
+            let parts = queries.chunks(MOST_PARTS).map(|part| format!("SELECT * FROM (\n{}\n) AS part", union(part)));
+            union(&parts.collect::<Vec<_>>())
+        }
+    }
+}

@@ -1,0 +1,158 @@
+//! Compares the tables of a database with the declaration.
+
+use crate::backend::driver::Dialect;
+use crate::backend::{Backend, Cells};
+use crate::{Error, mapping};
+use selvedge::storage::{Column, ColumnType, Persistent, SqlType, Table};
+use std::collections::BTreeSet;
+
+/// `PostgreSQL` cuts longer names, so the schema shortens them.
+const MOST_NAME_BYTES: usize = 63;
+
+/// Fails with all differences between the tables and the declaration. Tables may have more columns.
+pub(super) async fn tables<S: Persistent, B: Backend>(connection: &mut B::Connection) -> Result<(), Error> {
+    let fingerprints = fingerprints::<S, B>(connection).await?;
+    let mut found: Vec<(&'static str, String)> = Vec::new();
+    for table in S::LAYOUT.tables {
+        let mut problems = column_problems::<B>(connection, table).await?;
+        if problems.is_empty() {
+            let stored = fingerprints.iter().find(|it| cell(it, 0) == table.name).map(|it| cell(it, 1));
+            problems.extend(staleness::<B>(connection, table, stored).await?);
+        }
+        found.extend(problems.into_iter().map(|problem| (table.name, problem)));
+    }
+    let mut found = found.into_iter();
+    let Some((table, first)) = found.next() else { return Ok(()) };
+    let others: String = found.map(|(table, problem)| format!("; the table `{table}` {problem}")).collect();
+    Err(Error::Table { table, problem: first + &others })
+}
+
+fn cell(row: &Cells, index: usize) -> &str {
+    row[index].as_deref().unwrap_or_default()
+}
+
+async fn column_problems<B: Backend>(connection: &mut B::Connection, table: &Table) -> sqlx::Result<Vec<String>> {
+    let found = columns::<B>(connection, table.name).await?;
+    if found.is_empty() {
+        return Ok(vec!["is missing".to_owned()]);
+    }
+    let mut problems = Vec::new();
+    for column in mapping::all_leaves(table) {
+        let name = column.name;
+        match found.iter().find(|it| cell(it, 0) == name).map(|it| cell(it, 1)) {
+            None => problems.push(format!("has no column `{name}`")),
+            Some(ty) if !has_type(B::DIALECT, column, ty) => {
+                let expected = mapping::type_name(B::DIALECT, column);
+                problems.push(format!("has a column `{name}` of the type `{ty}` instead of `{expected}`"));
+            }
+            Some(_) => problems.extend(missing_labels::<B>(connection, column).await?),
+        }
+    }
+    Ok(problems)
+}
+
+fn has_type(dialect: Dialect, column: &Column, found: &str) -> bool {
+    let expected = mapping::type_name(dialect, column);
+    if dialect == Dialect::Postgres {
+        return found.replace('"', "").replace("timestamp(6)", "timestamp") == expected;
+    }
+    // Numeric affinity converts the texts that look like numbers, and only these types have none.
+    let survives =
+        expected == "integer" || column.ty == ColumnType::Timestamp || mapping::sql_type(column) == Some(SqlType::Uuid);
+    affinity(found) == expected || (survives && affinity(found) == "numeric")
+}
+
+/// The affinity that `SQLite` derives from a declared type in lower case.
+fn affinity(declared: &str) -> &'static str {
+    let rules: [(&[&str], _); 4] = [
+        (&["int"], "integer"),
+        (&["char", "clob", "text"], "text"),
+        (&["blob"], "blob"),
+        (&["real", "floa", "doub"], "real"),
+    ];
+    let found = rules.iter().find(|(parts, _)| parts.iter().any(|part| declared.contains(part)));
+    found.map_or(if declared.is_empty() { "blob" } else { "numeric" }, |(_, affinity)| affinity)
+}
+
+/// The spellings that the enum of a column lacks.
+async fn missing_labels<B: Backend>(connection: &mut B::Connection, column: &Column) -> sqlx::Result<Vec<String>> {
+    let (Dialect::Postgres, Some(SqlType::Enum(name))) = (B::DIALECT, mapping::sql_type(column)) else {
+        return Ok(Vec::new());
+    };
+    let text = "SELECT enumlabel::text FROM pg_enum WHERE enumtypid = to_regtype(quote_ident($1))";
+    let labels = B::fetch(connection, text.into(), vec![Some(name.into())]).await?;
+    let missing =
+        mapping::spellings(column).iter().filter(|(_, stored)| labels.iter().all(|it| cell(it, 0) != *stored));
+    Ok(missing.map(|(_, stored)| format!("cannot store `{stored}` in the column `{}`", column.name)).collect())
+}
+
+/// Describes a table whose constraints or trigger were made from another declaration of the same version.
+///
+/// Schemas of the first release have no fingerprint, and that of another revision says nothing. Their trigger still
+/// shows a missing move. It may allow more moves, because two versions share it during a migration.
+async fn staleness<B: Backend>(
+    connection: &mut B::Connection,
+    table: &Table,
+    fingerprint: Option<&str>,
+) -> sqlx::Result<Option<String>> {
+    const REMEDY: &str = "a changed declaration needs a new version and `selvedge migrate`";
+    let trigger = format!("selvedge_{}_moves", table.name);
+    if trigger.len() <= MOST_NAME_BYTES {
+        match definition::<B>(connection, table, &trigger).await? {
+            Some(definition) if let Some((from, to)) = missing_move(table, &definition) => {
+                return Ok(Some(format!("is stale, and refuses the move from `{from}` to `{to}` ({REMEDY})")));
+            }
+            None if fingerprint.is_some() => return Ok(Some(format!("lacks the trigger `{trigger}`"))),
+            _ => {}
+        }
+    }
+    let revision = |fingerprint: &'_ str| fingerprint.split('-').next().map(str::to_owned);
+    let differs = |stored: &&str| *stored != table.fingerprint && revision(stored) == revision(table.fingerprint);
+    Ok(fingerprint.filter(differs).map(|_| format!("is stale, and has other types, facts, moves or rules ({REMEDY})")))
+}
+
+/// The first move that a trigger refuses. The texts in its definition are the start and the end of each allowed move.
+fn missing_move(table: &Table, definition: &str) -> Option<(&'static str, &'static str)> {
+    let texts: Vec<&str> = definition.split('\'').skip(1).step_by(2).collect();
+    let allowed: BTreeSet<&[&str]> = texts.chunks_exact(2).collect();
+    let stored = |state| mapping::spelled(crate::filter::state_column(table), state);
+    table.moves.iter().copied().find(|(from, to)| !allowed.contains([stored(from), stored(to)].as_slice()))
+}
+
+async fn definition<B: Backend>(
+    connection: &mut B::Connection,
+    table: &Table,
+    trigger: &str,
+) -> sqlx::Result<Option<String>> {
+    let text = match B::DIALECT {
+        Dialect::Postgres => {
+            "SELECT pg_get_triggerdef(oid) FROM pg_trigger WHERE tgrelid = to_regclass(quote_ident($1)) AND tgname = $2"
+        }
+        Dialect::Sqlite => {
+            "SELECT sql FROM sqlite_master WHERE type = 'trigger' AND tbl_name = $1 COLLATE NOCASE AND name = $2"
+        }
+    };
+    let rows = B::fetch(connection, text.into(), vec![Some(table.name.into()), Some(trigger.into())]).await?;
+    Ok(rows.into_iter().flatten().flatten().next())
+}
+
+/// The name and the fingerprint of each table, for the version of the program.
+async fn fingerprints<S: Persistent, B: Backend>(connection: &mut B::Connection) -> sqlx::Result<Vec<Cells>> {
+    if columns::<B>(connection, "selvedge_fingerprints").await?.is_empty() {
+        return Ok(Vec::new());
+    }
+    let text = "SELECT \"table\", fingerprint FROM selvedge_fingerprints WHERE system = $1 AND version = $2";
+    B::fetch(connection, text.into(), vec![Some(S::SYSTEM.into()), Some(S::LAYOUT.version.into())]).await
+}
+
+/// The name and the type of each column of a table.
+pub(super) async fn columns<B: Backend>(connection: &mut B::Connection, table: &str) -> sqlx::Result<Vec<Cells>> {
+    let text = match B::DIALECT {
+        Dialect::Postgres => {
+            "SELECT attname::text, format_type(atttypid, atttypmod) FROM pg_attribute \
+             WHERE attrelid = to_regclass(quote_ident($1)) AND attnum > 0 AND NOT attisdropped"
+        }
+        Dialect::Sqlite => "SELECT name, lower(type) FROM pragma_table_info($1)",
+    };
+    B::fetch(connection, text.into(), vec![Some(table.into())]).await
+}
