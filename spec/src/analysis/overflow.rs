@@ -1,4 +1,4 @@
-//! Proof that every computed number that is stored or sent fits its field.
+//! Proof that every computed number that is stored or sent fits its field. That includes the keys of new rows.
 //!
 //! The types of the parts give a first range of a number. The guards narrow it: those of the outcomes above are false,
 //! and the outcome's own is true. Each comparison in them becomes a *relation*, a linear expression that is at least 0.
@@ -18,8 +18,8 @@ use super::scope::GlobalScope;
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
 use crate::ir::{
-    Command, CommandId, Effect, Expr, Field, OutcomeId, RelatedChange, SpanId, StateId, System, Target, Type, TypeKind,
-    ValueExpr,
+    Command, CommandId, Effect, Expr, Field, OutcomeId, RelatedChange, Root, SpanId, StateId, System, Target, Type,
+    TypeKind, ValueExpr,
 };
 use crate::print::Printer;
 
@@ -35,8 +35,13 @@ pub(super) fn check(system: &System, id: CommandId, scope: &GlobalScope<'_>) {
     });
 }
 
+/// Returns the values that the types of its parts permit for a number in a guard.
+pub(super) fn range_in_guard(system: &System, command: &Command, number: &Expr) -> Range {
+    Relations::new(system, command, None, None).range_of_types(number)
+}
+
 /// Calls `visit` for each computed number of a command, in each state in which its outcome can answer. `read` limits
-/// the values of all paths; numbers in events and errors are left out then.
+/// the values of all paths; keys, and numbers in events and errors, are left out then.
 fn each_number(
     system: &System,
     command: &Command,
@@ -48,6 +53,7 @@ fn each_number(
         collect_stored_numbers(system, command, outcome, &mut written);
         if read.is_none() {
             collect_sent_numbers(system, command, outcome, &mut written);
+            collect_new_keys(system, command, outcome, &mut written);
         }
     }
     if written.is_empty() {
@@ -106,6 +112,18 @@ fn collect_stored_numbers<'s>(
         collect_parts(system, (field, &field.ty), &set.value, &mut |field, ty, value| {
             written.push(WrittenNumber { outcome: id, also, field, ty, value, at: set.at });
         });
+    }
+}
+
+/// Collects the computed keys of the rows that an outcome creates. Any other row exists, so its key is in range.
+fn collect_new_keys<'s>(system: &'s System, command: &'s Command, id: OutcomeId, written: &mut Vec<WrittenNumber<'s>>) {
+    for also in &command.outcome(id).also {
+        if let (Effect::Create, Target::One(lookup)) = (&also.effect, &also.target)
+            && let Root::Key(_, value) = &lookup.key.root
+        {
+            let field = &system.entity(lookup.entity).key;
+            written.push(WrittenNumber { outcome: id, also: Some(also), field, ty: &field.ty, value, at: also.at });
+        }
     }
 }
 

@@ -4,6 +4,7 @@
 //! [`Spans`](crate::Spans) table, because spans of the compiler cannot be sent to another thread. In a valid
 //! [`System`] every id is in range and every name is resolved.
 
+mod binders;
 mod command;
 mod expr;
 mod int_set;
@@ -18,6 +19,7 @@ mod table;
 mod types;
 mod walk;
 
+pub(crate) use binders::Binder;
 pub use command::{
     Actor, Answers, Assignment, Change, Command, Effect, Emission, Outcome, RelatedChange, Target, ValueExpr,
 };

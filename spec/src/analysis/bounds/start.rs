@@ -153,6 +153,9 @@ fn is_one_of(known: &Known, value: &Literal) -> bool {
         (Known::Bool(known), Literal::Bool(value)) => known == value,
         (Known::Int(set), Literal::Int(value)) => set.contains(*value),
         (Known::Enum(set), Literal::Variant(_, index)) => set.contains(index),
+        (Known::Record(facts), Literal::Record(_, fields)) => {
+            facts.iter().zip(fields).all(|(fact, field)| holds(fact, field.as_ref()))
+        }
         _ => true,
     }
 }

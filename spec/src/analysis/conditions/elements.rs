@@ -4,7 +4,7 @@ use super::LocalScope;
 use crate::ast::{Aggregate, AggregateDecl, ConditionDecl, Operand, PathDecl, Quantifier};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
-use crate::ir::{Comparison, Elements, Expr, Field, ListQuery, Name, Path, SpanId, Type};
+use crate::ir::{Binder, Comparison, Elements, Expr, Field, ListQuery, Name, Path, SpanId, Type};
 
 impl LocalScope<'_> {
     /// Returns the depth of the bound element at which a path starts.
@@ -32,6 +32,7 @@ impl LocalScope<'_> {
         self.check_bindable(name, &mut self.bound.iter().map(|(row, _)| row))?;
         let (list, ty) = self.list(list)?;
         let mut inner = self.clone();
+        inner.known.enter(Binder::Element(self.elements.len()));
         inner.elements.push(Field {
             name: name.clone(),
             ty,

@@ -1,7 +1,7 @@
 //! Flow-sensitive facts: conclusions from the conditions that were evaluated before.
 
 use super::premises::Premises;
-use crate::ir::{Comparison, Expr, Literal, Path, Root, StateId};
+use crate::ir::{Binder, Comparison, Expr, Literal, Path, Root, StateId};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -38,6 +38,22 @@ impl Narrowing {
         let mut known = Self::default();
         known.row(&Root::Row).is_there = Some(true);
         known
+    }
+
+    /// Moves all facts into the scope of a new variable.
+    pub(super) fn enter(&mut self, binder: Binder) {
+        let moved = |mut root: Root| {
+            binder.shift_root(&mut root);
+            root
+        };
+        self.rows = std::mem::take(&mut self.rows).into_iter().map(|(root, row)| (moved(root), row)).collect();
+        let some = std::mem::take(&mut self.some).into_iter();
+        self.some = some.map(|path| Path { root: moved(path.root), steps: path.steps }).collect();
+        let compared = self.constants.iter_mut().chain(&mut self.excluded).map(|(path, _)| path);
+        for path in self.differ.iter_mut().flat_map(|(left, right)| [left, right]).chain(compared) {
+            binder.shift_root(&mut path.root);
+        }
+        self.premises.enter(binder);
     }
 
     /// Disables errors about missing facts. Call it for a condition that could not be resolved, because it may have
@@ -88,9 +104,11 @@ impl Narrowing {
     pub(in crate::analysis) fn differ(&self, left: &Path, right: &Path) -> bool {
         let constants = self.constant(left).zip(self.constant(right));
         let excludes = |path: &Path, other: &Path| {
-            self.constant(other).is_some_and(|constant| self.excluded.iter().any(|(a, b)| a == path && b == constant))
+            self.constant(other)
+                .is_some_and(|constant| self.excluded.iter().any(|(a, b)| a == path && b.compare(constant).is_eq()))
         };
-        constants.is_some_and(|(left, right)| left != right)
+        // Constants are compared by value: `1` and `K(1)` are the same key.
+        constants.is_some_and(|(left, right)| left.compare(right).is_ne())
             || excludes(left, right)
             || excludes(right, left)
             || self.differ.iter().any(|(a, b)| (a, b) == (left, right) || (b, a) == (left, right))

@@ -1,6 +1,6 @@
 //! Conclusions from several conditions together: if `a && b` is false and `a` is true, then `b` is false.
 
-use crate::ir::Expr;
+use crate::ir::{Binder, Expr};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -22,6 +22,13 @@ impl Premises {
             Some(earlier) if self.here.is_empty() => earlier.push(premise),
             _ => self.here.push(premise),
         }
+    }
+
+    /// Moves all premises into the scope of a new variable.
+    pub(super) fn enter(&mut self, binder: Binder) {
+        let all = self.earlier.iter().chain(&self.here);
+        self.here = all.map(|premise| Arc::new((binder.expr(&premise.0), premise.1))).collect();
+        self.earlier = Arc::default();
     }
 
     /// Returns the conditions whose value follows from several premises, and from none alone.

@@ -5,7 +5,7 @@ use super::paths::TypedPath;
 use crate::ast::{Aggregate, AggregateDecl, ConditionDecl, Quantifier};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
-use crate::ir::{EntityId, Expr, ListQuery, Name, Rows, SpanId};
+use crate::ir::{Binder, EntityId, Expr, ListQuery, Name, Rows, SpanId};
 
 impl LocalScope<'_> {
     pub(super) fn quantified(&self, quantifier: &Quantifier, body: &ConditionDecl) -> Option<Expr> {
@@ -34,6 +34,7 @@ impl LocalScope<'_> {
         }
         let entity = self.scope.entity(entity)?;
         let mut inner = self.clone();
+        inner.known.enter(Binder::Row(self.bound.len()));
         inner.bound.push((row.clone(), entity));
         self.scope.add_row_name(row, entity);
         Some((entity, inner))

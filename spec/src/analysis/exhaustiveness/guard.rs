@@ -1,5 +1,6 @@
 //! Guards that name the variables of a case by position, so that evaluating them in every case needs no search.
 
+use super::reads::base;
 use super::{CaseAnalysis, Datum};
 use crate::ir::{Comparison, Expr, Literal, Root, StateId};
 use std::collections::BTreeSet;
@@ -69,7 +70,11 @@ impl CaseAnalysis<'_, '_> {
         match guard {
             CaseGuard::Constant(holds) => *holds,
             CaseGuard::Compare(how, left, right) => {
-                self.value(left).zip(self.value(right)).is_some_and(|(left, right)| how.holds(left.compare(right)))
+                let order = match (self.value(left), self.value(right)) {
+                    (Some(left), Some(right)) => Some(left.compare(right)),
+                    _ => self.integer(left).zip(self.integer(right)).map(|(left, right)| left.cmp(&right)),
+                };
+                order.is_some_and(|order| how.holds(order))
             }
             CaseGuard::Present(at) => !matches!(self.variables[*at].datum(), Datum::Absent | Datum::Row(None)),
             CaseGuard::In(at, states) => {
@@ -79,6 +84,16 @@ impl CaseAnalysis<'_, '_> {
             CaseGuard::All(parts) => parts.iter().all(|part| self.holds(part)),
             CaseGuard::Any(parts) => parts.iter().any(|part| self.holds(part)),
         }
+    }
+
+    /// The value of an operand that is an integer, also beyond 64 bits.
+    fn integer(&self, operand: &CaseOperand<'_>) -> Option<i128> {
+        if let CaseOperand::Variable(Some(at)) = operand
+            && let Datum::Wide(number) = self.variables[*at].datum()
+        {
+            return Some(*number);
+        }
+        if let Literal::Int(number) = base(self.value(operand)?) { Some((*number).into()) } else { None }
     }
 
     fn value<'e>(&'e self, operand: &CaseOperand<'e>) -> Option<&'e Literal> {

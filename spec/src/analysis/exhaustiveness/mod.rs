@@ -25,6 +25,7 @@ use values::Boundaries;
 pub(super) use witness::Witness;
 
 use super::facts::path_field;
+use super::overflow::range_in_guard;
 use crate::ir::{
     Command, Fact, IntSet, Known, Literal, OutcomeId, Path, Presence, Root, Slot, StateId, Step, System, Type,
 };
@@ -40,6 +41,8 @@ const MAX_EVALUATIONS: u128 = 20_000_000;
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Datum {
     Value(Literal),
+    /// A computed number beyond 64 bits.
+    Wide(i128),
     Some,
     Absent,
     Row(Option<StateId>),
@@ -117,7 +120,12 @@ impl<'s, 'r> CaseAnalysis<'s, 'r> {
                 std::iter::once(None).chain(states).map(Datum::Row).collect()
             }
             Read::Truth(_) => [false, true].map(|value| Datum::Value(Literal::Bool(value))).to_vec(),
-            Read::Number(_) => self.values_of(read, &Type::Int),
+            Read::Number(number) => {
+                let range = range_in_guard(self.system, self.command, number);
+                let wide = self.boundaries(read).map_or_else(Vec::new, |boundaries| values::wide_integers(&boundaries));
+                let wide = wide.into_iter().filter(|value| (range.low..=range.high).contains(value));
+                self.values_of(read, &Type::Int).into_iter().chain(wide.map(Datum::Wide)).collect()
+            }
         }
     }
 

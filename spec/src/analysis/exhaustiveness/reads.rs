@@ -200,7 +200,7 @@ fn states(guard: &Expr) -> Option<&BTreeSet<StateId>> {
 }
 
 /// Unwraps the constant of a newtype.
-fn base(literal: &Literal) -> &Literal {
+pub(super) fn base(literal: &Literal) -> &Literal {
     match literal {
         Literal::Newtype(_, inner) => base(inner),
         other => other,

@@ -62,11 +62,24 @@ fn allows(known: &Known, value: bool) -> bool {
     !matches!(known, Known::Bool(only) if *only != value)
 }
 
-/// Each constant, each end, and values between them, as far as they are possible.
+/// The samples of an integer that are possible and have 64 bits.
 fn integers(boundaries: &Boundaries<'_>, known: &Known) -> Vec<Literal> {
+    let numbers = all_integers(boundaries).into_iter().filter_map(|number| i64::try_from(number).ok());
+    let possible = numbers.filter(|number| !matches!(known, Known::Int(set) if !set.contains(*number)));
+    possible.map(Literal::Int).collect()
+}
+
+/// The samples beyond 64 bits, which only a computed number can have. There are some if a boundary is close to an end
+/// of `Int`; otherwise smaller numbers are in the same order.
+pub(super) fn wide_integers(boundaries: &Boundaries<'_>) -> Vec<i128> {
+    all_integers(boundaries).into_iter().filter(|number| i64::try_from(*number).is_err()).collect()
+}
+
+/// Each constant, each end, and values between them.
+fn all_integers(boundaries: &Boundaries<'_>) -> Vec<i128> {
     let constant = |literal: &&Literal| if let Literal::Int(value) = literal { Some(i128::from(*value)) } else { None };
     let constants: Vec<i128> = boundaries.constants.iter().filter_map(constant).collect();
-    let samples = if boundaries.is_ordered || !boundaries.ends.is_empty() {
+    if boundaries.is_ordered || !boundaries.ends.is_empty() {
         samples_around(
             constants.into_iter().chain(boundaries.ends.iter().copied().map(i128::from)).collect(),
             boundaries.size,
@@ -74,10 +87,7 @@ fn integers(boundaries: &Boundaries<'_>, known: &Known) -> Vec<Literal> {
     } else {
         let fresh = (0..).filter(|number| !constants.contains(number)).take(boundaries.size);
         fresh.chain(constants.iter().copied()).collect()
-    };
-    let numbers = samples.into_iter().filter_map(|number| i64::try_from(number).ok());
-    let possible = numbers.filter(|number| !matches!(known, Known::Int(set) if !set.contains(*number)));
-    possible.map(Literal::Int).collect()
+    }
 }
 
 /// Each constant, and strings that differ from all constants.

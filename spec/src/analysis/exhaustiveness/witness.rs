@@ -47,6 +47,7 @@ impl Witness<'_, '_> {
             (Read::Truth(_), Datum::Value(Literal::Bool(true))) => write!(f, "`{name}`"),
             (Read::Truth(_), _) => write!(f, "not `{name}`"),
             (_, Datum::Value(value)) => write!(f, "{name} = {}", printer.literal(value)),
+            (_, Datum::Wide(number)) => write!(f, "{name} = {number}"),
             (_, Datum::Some) => write!(f, "{name} present"),
             (_, Datum::Absent | Datum::Row(None)) => write!(f, "{name} absent"),
             (_, Datum::Row(Some(state))) => {

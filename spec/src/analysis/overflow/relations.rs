@@ -4,7 +4,7 @@ use super::Place;
 use super::linear::{Linear, integer};
 use crate::analysis::facts::path_field;
 use crate::analysis::ranges::Range;
-use crate::ir::{Arithmetic, Command, Comparison, EntityId, Expr, Literal, OutcomeId, Root, System};
+use crate::ir::{Arithmetic, Binder, Command, Comparison, EntityId, Expr, Literal, OutcomeId, Root, System};
 use crate::sort::sort;
 
 /// The number of relations that a proof combines at most.
@@ -41,7 +41,12 @@ impl<'s> Relations<'s> {
     }
 
     /// The relations that hold for a row that `also each` binds.
-    pub(super) fn bind(self, entity: EntityId, condition: &Expr) -> Option<Self> {
+    pub(super) fn bind(mut self, entity: EntityId, condition: &Expr) -> Option<Self> {
+        let binder = Binder::Row(0);
+        for relation in &mut self.known {
+            relation.parts = relation.parts.iter().map(|(part, factor)| (binder.expr(part), *factor)).collect();
+        }
+        self.truths.iter_mut().for_each(|(known, _)| *known = binder.expr(known));
         Self { bound: Some(entity), ..self }.learn(condition, true)
     }
 
@@ -158,7 +163,7 @@ impl<'s> Relations<'s> {
     }
 
     /// The values that the types of a number's parts permit.
-    fn range_of_types(&self, number: &Expr) -> Range {
+    pub(super) fn range_of_types(&self, number: &Expr) -> Range {
         match number {
             Expr::Literal(literal) => integer(literal).map_or(Range::INT, Range::only),
             Expr::Path(path) => {
