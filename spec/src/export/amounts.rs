@@ -51,7 +51,7 @@ impl LoweringScope<'_> {
     pub(super) fn amount(&self, value: &Expr) -> Result<Term, Unexportable> {
         match value {
             Expr::Literal(literal) => match literals::base(literal) {
-                Literal::Int(amount) if amount.abs() <= MOST => Ok(Term::Amount(*amount)),
+                Literal::Int(amount) if (-MOST..=MOST).contains(amount) => Ok(Term::Amount(*amount)),
                 _ => Err(self.refuse("an amount beyond 32 bits")),
             },
             Expr::Path(path) => self.integer(path),
