@@ -8,6 +8,7 @@ const SWEEPS: usize = 24;
 /// Orders the cells of each column. Ties keep the declared order, so the result is deterministic.
 pub(super) fn arrange(sheet: &mut Sheet) {
     let links = sheet.links();
+    let by_cell = sheet.by_cell(&links);
     let mut best = sheet.columns.clone();
     let mut fewest = crossings(sheet, &links);
     for sweep in 0..SWEEPS {
@@ -19,9 +20,9 @@ pub(super) fn arrange(sheet: &mut Sheet) {
                 2 => (step, Neighbours::Both),
                 _ => (count - 1 - step, Neighbours::Both),
             };
-            sort_column(sheet, &links, column, neighbours);
+            sort_column(sheet, &by_cell, column, neighbours);
         }
-        exchange_neighbours(sheet, &links);
+        exchange_neighbours(sheet, &by_cell);
         let now = crossings(sheet, &links);
         if now < fewest {
             fewest = now;
@@ -40,10 +41,10 @@ enum Neighbours {
 }
 
 /// Sorts a column by the mean position of each cell's neighbours.
-fn sort_column(sheet: &mut Sheet, links: &[Link], column: usize, neighbours: Neighbours) {
+fn sort_column(sheet: &mut Sheet, by_cell: &[Vec<Link>], column: usize, neighbours: Neighbours) {
     let places = places(sheet);
     let mean = |cell: usize| {
-        let neighbours = links.iter().filter_map(|link| match neighbours {
+        let neighbours = by_cell[cell].iter().filter_map(|link| match neighbours {
             Neighbours::Left | Neighbours::Both if link.right == cell => Some(places[link.left]),
             Neighbours::Right | Neighbours::Both if link.left == cell => Some(places[link.right]),
             _ => None,
@@ -59,23 +60,30 @@ fn sort_column(sheet: &mut Sheet, links: &[Link], column: usize, neighbours: Nei
 }
 
 /// Swaps adjacent cells of a column as long as that removes a crossing.
-fn exchange_neighbours(sheet: &mut Sheet, links: &[Link]) {
-    let mut fewest = crossings(sheet, links);
-    loop {
-        let before = fewest;
-        for column in 0..sheet.columns.len() {
-            for upper in 1..sheet.columns[column].len() {
-                sheet.columns[column].swap(upper - 1, upper);
-                let now = crossings(sheet, links);
-                if now < fewest {
-                    fewest = now;
+fn exchange_neighbours(sheet: &mut Sheet, by_cell: &[Vec<Link>]) {
+    let mut places = places(sheet);
+    let mut is_improved = true;
+    while std::mem::take(&mut is_improved) {
+        for column in &mut sheet.columns {
+            for index in 1..column.len() {
+                let upper = column[index - 1];
+                let lower = column[index];
+                // A swap changes only whether a link of one cell crosses a link of the other.
+                let between = |places: &[f64]| -> usize {
+                    let on_same_side = |a: &Link, b: &Link| (a.left == upper) == (b.left == lower);
+                    let crossed =
+                        |a| by_cell[lower].iter().filter(|b| on_same_side(a, b) && cross(a, b, places)).count();
+                    by_cell[upper].iter().map(crossed).sum()
+                };
+                let before = between(&places);
+                places.swap(upper, lower);
+                if between(&places) < before {
+                    column.swap(index - 1, index);
+                    is_improved = true;
                 } else {
-                    sheet.columns[column].swap(upper - 1, upper);
+                    places.swap(upper, lower);
                 }
             }
-        }
-        if fewest == before {
-            return;
         }
     }
 }
@@ -83,16 +91,19 @@ fn exchange_neighbours(sheet: &mut Sheet, links: &[Link]) {
 /// The number of pairs of links that cross.
 fn crossings(sheet: &Sheet, links: &[Link]) -> usize {
     let places = places(sheet);
+    let mut gaps = vec![Vec::new(); sheet.columns.len()];
     let mut count = 0;
-    for (index, a) in links.iter().enumerate() {
-        for b in &links[index + 1..] {
-            let same_gap = sheet.cells[a.left].column == sheet.cells[b.left].column;
-            let left = places[a.left] - places[b.left];
-            let right = places[a.right] - places[b.right];
-            count += usize::from(same_gap && left * right < 0.0);
-        }
+    for link in links {
+        let gap: &mut Vec<&Link> = &mut gaps[sheet.cells[link.left].column];
+        count += gap.iter().filter(|other| cross(link, other, &places)).count();
+        gap.push(link);
     }
     count
+}
+
+/// Returns true if two links between the same columns cross.
+fn cross(a: &Link, b: &Link, places: &[f64]) -> bool {
+    (places[a.left] - places[b.left]) * (places[a.right] - places[b.right]) < 0.0
 }
 
 /// The position of each cell in its column.

@@ -24,17 +24,19 @@ pub(super) struct Frame {
 /// Computes the vertical position of every cell and the borders of every column.
 pub(super) fn place(sheet: &mut Sheet, margin: f64) -> Frame {
     let links = sheet.links();
+    let by_cell = sheet.by_cell(&links);
+    let unlinked = sheet.by_cell(&[]);
     for column in 0..sheet.columns.len() {
-        settle(sheet, &[], column, balanced);
+        settle(sheet, &unlinked, column, balanced);
     }
     for round in 0..ROUNDS {
         let count = sheet.columns.len();
         for step in 0..count {
-            settle(sheet, &links, if round % 2 == 0 { step } else { count - 1 - step }, balanced);
+            settle(sheet, &by_cell, if round % 2 == 0 { step } else { count - 1 - step }, balanced);
         }
     }
     for column in (1..sheet.columns.len()).step_by(2) {
-        settle(sheet, &links, column, straight);
+        settle(sheet, &by_cell, column, straight);
     }
     let top = sheet.cells.iter().map(|cell| cell.y - cell.up).fold(f64::INFINITY, f64::min);
     for cell in &mut sheet.cells {
@@ -47,7 +49,7 @@ pub(super) fn place(sheet: &mut Sheet, margin: f64) -> Frame {
 }
 
 /// Moves the cells of a column to the positions closest to their preferred ones that keep their order and distances.
-fn settle(sheet: &mut Sheet, links: &[Link], column: usize, wish: Wish) {
+fn settle(sheet: &mut Sheet, by_cell: &[Vec<Link>], column: usize, wish: Wish) {
     let cells = &sheet.columns[column];
     let mut shift = 0.0;
     let mut shifts = Vec::with_capacity(cells.len());
@@ -57,7 +59,7 @@ fn settle(sheet: &mut Sheet, links: &[Link], column: usize, wish: Wish) {
             shift += distance(sheet, cells[index - 1], *cell);
         }
         shifts.push(shift);
-        wishes.push(wish(sheet, links, *cell) - shift);
+        wishes.push(wish(sheet, &by_cell[*cell], *cell) - shift);
     }
     for ((cell, at), shift) in cells.clone().into_iter().zip(ascending(&wishes)).zip(shifts) {
         sheet.cells[cell].y = at + shift;

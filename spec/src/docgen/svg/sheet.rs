@@ -170,6 +170,16 @@ impl Sheet {
         self.routes.iter().flat_map(|route| self.links_of(route)).collect()
     }
 
+    /// Lists, for each cell, the links that end in it.
+    pub(super) fn by_cell(&self, links: &[Link]) -> Vec<Vec<Link>> {
+        let mut by_cell = vec![Vec::new(); self.cells.len()];
+        for link in links {
+            by_cell[link.left].push(*link);
+            by_cell[link.right].push(*link);
+        }
+        by_cell
+    }
+
     fn links_of(&self, route: &Route) -> impl Iterator<Item = Link> {
         let last = route.cells.len() - 2;
         let left_share = self.count(|other| other.cells[0] == route.cells[0]);
