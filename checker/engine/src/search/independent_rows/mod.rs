@@ -121,7 +121,7 @@ impl ProductSearch<'_> {
     /// useful.
     fn symmetry_classes(&self) -> Option<SymmetryClasses> {
         let distinguishes_keys =
-            |rule: &CrossRowRule<'_>| distinguishes_keys(rule.body) || distinguishes_keys(rule.premise);
+            |rule: &CrossRowRule<'_>| distinguishes_keys(rule.body, &[]) || distinguishes_keys(rule.premise, &[]);
         if !self.task.symmetry
             || self.has_size_limit()
             || self.exceeds_64_bits()

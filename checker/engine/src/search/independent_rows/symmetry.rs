@@ -11,7 +11,7 @@ use crate::progress::Stage;
 use crate::search::independent_rows::product::SweepLimits;
 use crate::support::sync::atomic::{AtomicU32, Ordering};
 use crate::support::sync::thread;
-use selvedge_spec::ir::{Comparison, Expr, Path, Slot, Step};
+use selvedge_spec::ir::{Comparison, EntityId, Expr, Path, Root, Slot, Step};
 
 /// The orbits of a product of row state spaces.
 pub(super) struct SymmetryClasses {
@@ -195,38 +195,43 @@ impl<V: Fn(&Orbit<'_>)> OrbitWorker<'_, V> {
     }
 }
 
-/// Returns true if a condition may distinguish identities: it uses a key for more than a comparison with another key
-/// for equality.
-pub(super) fn distinguishes_keys(condition: &Expr) -> bool {
+/// Returns true if a condition may distinguish identities. `bound` has the entities of the rows in scope.
+///
+/// A swap exchanges whole keys within one entity, and each entity separately. So it keeps only whether two rows of one
+/// entity have the same key: not whether a key equals that of another entity, nor anything about a field of a key.
+pub(super) fn distinguishes_keys(condition: &Expr, bound: &[EntityId]) -> bool {
+    let inside = |entity: EntityId, body: &Expr| distinguishes_keys(body, &[bound, &[entity]].concat());
+    // A row that is looked up by a stored value depends on that value, which may be a key.
+    let reads_key = |path: &Path| leads_to_key(path) || path.root.is_other();
     match condition {
-        Expr::Compare(comparison, left, right) => match (is_key(left), is_key(right)) {
-            (true, true) => !matches!(comparison, Comparison::Eq | Comparison::Ne),
-            (false, false) => distinguishes_keys(left) || distinguishes_keys(right),
-            _ => true,
-        },
-        Expr::Path(path) => is_key(condition) || path.root.is_other(),
-        Expr::Implies(left, right) | Expr::Arithmetic(_, left, right) => {
-            distinguishes_keys(left) || distinguishes_keys(right)
+        Expr::Compare(Comparison::Eq | Comparison::Ne, left, right)
+            if whole_key(left, bound).is_some() && whole_key(left, bound) == whole_key(right, bound) =>
+        {
+            false
         }
-        Expr::Convert(_, inner) | Expr::Not(inner) | Expr::Quantified { body: inner, .. } => distinguishes_keys(inner),
-        Expr::All(parts) | Expr::Any(parts) => parts.iter().any(distinguishes_keys),
-        Expr::Count(rows) => distinguishes_keys(&rows.condition),
-        Expr::Elements(elements) => {
-            elements.paths().any(|path| leads_to_key(path) || path.root.is_other())
-                || distinguishes_keys(&elements.condition)
+        Expr::Path(path) | Expr::Is(path, _) => reads_key(path),
+        Expr::Compare(_, left, right) | Expr::Implies(left, right) | Expr::Arithmetic(_, left, right) => {
+            distinguishes_keys(left, bound) || distinguishes_keys(right, bound)
         }
-        // A sum of keys, or a condition on distinct keys, depends on their values.
-        Expr::Sum(path, rows) | Expr::Unique(path, rows) => {
-            leads_to_key(path) || path.root.is_other() || distinguishes_keys(&rows.condition)
-        }
-        // A row that is looked up by a stored value depends on that value, which may be a key.
-        Expr::Is(Path { root, .. }, _) | Expr::In(root, _) | Expr::Exists(root, _) => root.is_other(),
+        Expr::Convert(_, inner) | Expr::Not(inner) => distinguishes_keys(inner, bound),
+        Expr::Quantified { entity, body, .. } => inside(*entity, body),
+        Expr::All(parts) | Expr::Any(parts) => parts.iter().any(|part| distinguishes_keys(part, bound)),
+        Expr::Count(rows) => inside(rows.entity, &rows.condition),
+        Expr::Elements(elements) => elements.paths().any(reads_key) || distinguishes_keys(&elements.condition, bound),
+        Expr::Sum(path, rows) | Expr::Unique(path, rows) => reads_key(path) || inside(rows.entity, &rows.condition),
+        Expr::In(root, _) | Expr::Exists(root, _) => root.is_other(),
         Expr::Literal(_) | Expr::Gone => false,
     }
 }
 
-fn is_key(value: &Expr) -> bool {
-    matches!(value, Expr::Path(path) if leads_to_key(path))
+/// Returns the entity of the bound row whose whole key a value is.
+fn whole_key(value: &Expr, bound: &[EntityId]) -> Option<EntityId> {
+    match value {
+        Expr::Path(Path { root: Root::Bound(depth), steps }) if *steps == [Step::Slot(Slot::Key)] => {
+            Some(bound[*depth])
+        }
+        _ => None,
+    }
 }
 
 fn leads_to_key(path: &Path) -> bool {
