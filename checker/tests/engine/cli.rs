@@ -58,7 +58,7 @@ static WHOLE_CHECK: LazyLock<(Ran, String)> = LazyLock::new(|| {
 fn without_arguments_every_system_is_checked() {
     let (Ran { exit, out, err }, _) = &*WHOLE_CHECK;
     assert_eq!((*exit, err.as_str()), (0, ""));
-    assert!(out.starts_with("loom.resource, bound s: holds\n"), "{out}");
+    assert!(out.starts_with("loom.resource, bound s: holds (3 left out)\n"), "{out}");
     assert!(out.contains("227 worlds · 5,675 steps · depth 5 · complete"), "{out}");
     assert!(out.contains("the generated code, the interpreter in lock-step"), "{out}");
     assert!(out.contains("outcomes 28/28 · moves 9/9 · states 6/6 · cells 67/67"), "{out}");
@@ -68,7 +68,7 @@ fn without_arguments_every_system_is_checked() {
         "reconcile, policy steady, bound small",
         "takoform.worker_deployment, bound ci",
     ] {
-        assert!(out.contains(&format!("\n{system}: holds\n")), "{system}: {out}");
+        assert!(out.contains(&format!("\n{system}: holds")), "{system}: {out}");
     }
     assert!(out.contains("\nIn all: holds\n"), "{out}");
     let alone = run(&["loom_agent"]).out;
@@ -280,7 +280,7 @@ fn narrow_columns_are_kept() {
 /// A reader may close the pipe early without an error.
 #[test]
 fn a_closed_pipe_ends_quietly() {
-    let mut child = selvedge(&["check", "loom_agent", "--format", "json"])
+    let mut child = selvedge(&["check", "loom_agent", "--format", "json", "--quiet"])
         .stdout(Stdio::piped())
         .stderr(Stdio::piped())
         .spawn()

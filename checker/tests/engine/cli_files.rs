@@ -116,7 +116,7 @@ fn reports_are_written_whole() {
     let report: Value = serde_json::from_str(&fs::read_to_string(&json).expect("a report")).expect("one object");
     assert_eq!(report["systems"][0]["worlds"], 227);
     let plain = fs::read_to_string(&text).expect("a report");
-    assert!(plain.starts_with("loom.resource, bound s: holds\n") && !plain.contains('\u{1b}'), "{plain}");
+    assert!(plain.starts_with("loom.resource, bound s: holds (3 left out)\n") && !plain.contains('\u{1b}'), "{plain}");
     assert!(out.contains('\u{1b}'));
     assert_eq!(scratch.names(), ["report.json", "report.txt"]);
 }
@@ -197,7 +197,7 @@ fn a_failed_output_does_not_affect_others() {
     let json = format!("json={}", scratch.path("report.json"));
     let Ran { exit, out, err } = run(&["check", "loom_agent", "--report", "text=/dev/full", "--report", &json]);
     assert_eq!(exit, 2);
-    assert!(out.starts_with("loom.resource, bound s: holds\n"), "{out}");
+    assert!(out.starts_with("loom.resource, bound s: holds (3 left out)\n"), "{out}");
     assert!(err.contains("cannot write `/dev/full`"), "{err}");
     assert_eq!(scratch.names(), ["report.json"]);
 }

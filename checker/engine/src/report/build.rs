@@ -3,19 +3,18 @@
 use crate::declaration::Declaration;
 use crate::memory::peak_bytes;
 use crate::options::EngineChoice;
+use crate::report::coverage::coverage_within;
 use crate::report::incomplete::incomplete_reason;
 use crate::report::permanent_rows::PermanentRows;
 use crate::report::{CellReport, Coverage, Finding, FirstRowReport, Report, RuleReport, StepReport, describe_path};
 use crate::rules::{Builtin, Kind, RuleInfo, rules_of};
 use crate::rules::{RuleId, RuleRef, Ruling};
 use crate::search::{Explored, Method};
-use crate::state_graph::Cell;
 use crate::state_graph::PathStep;
 use crate::support::numbers::grouped;
 use crate::verdict::Verdict;
 use selvedge_spec::interpret::{self, Input};
-use selvedge_spec::ir::{Bound, CommandId, MoveId, RuleBody, StateId, System};
-use std::collections::BTreeSet;
+use selvedge_spec::ir::{Bound, CommandId, RuleBody, System};
 use std::time::Duration;
 
 /// The inputs of a check, for its report.
@@ -58,10 +57,7 @@ impl CheckRun<'_> {
             rules.push(rule);
         }
         let incomplete = explored.stop.map(|stop| incomplete_reason(system, stop, &explored.contents));
-        let worst = rules.iter().map(|rule| rule.verdict).max().unwrap_or(Verdict::Vacuous);
-        let unfinished = if incomplete.is_some() { Verdict::Incomplete } else { Verdict::Holds };
-        let untried = if explored.steps == 0 { Verdict::Vacuous } else { Verdict::Holds };
-        Report {
+        let report = Report {
             declaration: self.declaration.clone(),
             system: system.name.text.clone(),
             path: self.declaration.path.clone(),
@@ -70,7 +66,7 @@ impl CheckRun<'_> {
             policy: None,
             engine: self.engine.word(),
             subject: self.subject,
-            verdict: worst.max(unfinished).max(untried),
+            verdict: Verdict::Incomplete,
             incomplete,
             method: method(&explored.method) + self.missed_symmetry(&explored.method),
             sliced: None,
@@ -91,7 +87,8 @@ impl CheckRun<'_> {
             seconds: self.took.as_secs_f64(),
             peak_bytes: peak_bytes(),
             unbounded: None,
-        }
+        };
+        report.judged()
     }
 
     /// The reason why symmetry reduction had no effect, if it was asked for.
@@ -257,67 +254,4 @@ impl RuleVerdicts<'_> {
     fn describe(&self, path: &[PathStep]) -> Vec<StepReport> {
         describe_path(self.run.declaration, self.run.commands, path)
     }
-}
-
-/// The declared items that were reached, and those that were not.
-#[must_use]
-pub fn coverage(
-    system: &System,
-    cells: &BTreeSet<Cell>,
-    moves: &BTreeSet<(usize, MoveId)>,
-    states: &BTreeSet<(usize, StateId)>,
-) -> Coverage {
-    coverage_within(system, &PermanentRows::default(), cells, moves, states)
-}
-
-/// The same, without the answers to commands whose rows exist in every world.
-fn coverage_within(
-    system: &System,
-    permanent: &PermanentRows<'_>,
-    cells: &BTreeSet<Cell>,
-    moves: &BTreeSet<(usize, MoveId)>,
-    states: &BTreeSet<(usize, StateId)>,
-) -> Coverage {
-    let answered: BTreeSet<_> = cells.iter().map(|(command, _, outcome)| (*command, *outcome)).collect();
-    let mut coverage = Coverage::default();
-    for (index, command) in system.commands.iter().enumerate() {
-        let (id, entity) = (CommandId(index), system.entity(command.entity));
-        let mut guards = command.outcomes.iter().filter_map(|outcome| outcome.guard.as_ref());
-        let relates = guards.any(|guard| guard.relates_rows() || guard.reads_elements());
-        let is_unreachable = |outcome| system.is_exempt(Builtin::EveryOutcomeReached.name(), id, outcome);
-        for outcome in command.outcome_ids() {
-            if !answered.contains(&(id, outcome)) && permanent.rule_out(index, command, command.outcome(outcome)) {
-                continue;
-            }
-            let name = || format!("{}.{}", command.name, command.outcome(outcome).wire);
-            let is_reached = answered.contains(&(id, outcome));
-            if is_reached || !is_unreachable(outcome) {
-                coverage.outcomes.count(is_reached, name);
-            }
-        }
-        for place in std::iter::once(None).chain(entity.state_ids().map(Some)) {
-            for outcome in command.answers.at(place) {
-                // Where guards read other rows, the static analysis only over-approximates the outcomes that can
-                // answer.
-                let is_reached = cells.contains(&(id, place, *outcome));
-                let is_ruled_out = place.is_none() && permanent.contain(command.entity);
-                if !is_reached && (relates || is_ruled_out || is_unreachable(*outcome)) {
-                    continue;
-                }
-                let at = place.map_or("absent", |state| entity.state(state).name.as_str());
-                let name = || format!("{}.{} in {at}", command.name, command.outcome(*outcome).wire);
-                coverage.cells.count(is_reached, name);
-            }
-        }
-    }
-    for (index, entity) in system.entities.iter().enumerate() {
-        for (id, mv) in entity.moves.iter().enumerate() {
-            coverage.moves.count(moves.contains(&(index, MoveId(id))), || mv.wire.clone());
-        }
-        for state in entity.state_ids() {
-            let name = || entity.state(state).name.text.clone();
-            coverage.states.count(states.contains(&(index, state)), name);
-        }
-    }
-    coverage
 }

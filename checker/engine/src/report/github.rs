@@ -19,7 +19,8 @@ const MAX_MESSAGE: usize = 4_096;
 pub fn github(reports: &[Report]) -> String {
     let mut lines = Vec::new();
     for report in reports {
-        let head = format!("{}, bound {}: {}; {}", report.system, report.bound, report.verdict.word(), sizes(report));
+        let verdict = format!("{}{}", report.verdict.word(), report.gaps_text());
+        let head = format!("{}, bound {}: {verdict}; {}", report.system, report.bound, sizes(report));
         lines.push(Line::Log(head));
         for rule in report.unmet() {
             lines.push(annotation(level(rule.verdict), report, rule, rule.verdict.word()));

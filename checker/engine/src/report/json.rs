@@ -1,5 +1,6 @@
 //! The report as one JSON object.
 
+use crate::checklist::Checklist;
 use crate::report::{CellReport, CellStatus, FirstRowReport, Report, RuleReport, Share, StepReport, VerdictScope};
 use crate::rules::Kind;
 use crate::verdict::Verdict;
@@ -47,6 +48,7 @@ struct SystemEntry<'a> {
     coverage: Vec<CellEntry<'a>>,
     rules: Vec<RuleEntry<'a>>,
     rules_not_applicable: &'a [String],
+    checklist: Checklist,
     findings: Vec<FindingEntry<'a>>,
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     notes: &'a [String],
@@ -148,6 +150,7 @@ fn system(report: &Report) -> SystemEntry<'_> {
             .collect(),
         rules: report.rules.iter().map(|it| rule(report, it)).collect(),
         rules_not_applicable: &report.not_applicable,
+        checklist: report.checklist(),
         findings: report.findings.iter().map(finding).collect(),
         notes: report.unbounded.as_ref().map_or(&[], |unbounded| &unbounded.notes),
         worlds_per_second: rate(report),

@@ -3,7 +3,8 @@
 //! Only rules that are not applicable within the bound are skipped. A rule that is neither proved nor refuted is an
 //! error, so that no build passes on it.
 
-use crate::report::phrases::{numbered_steps, on_one_line, reason, sizes};
+use crate::checklist::Finding;
+use crate::report::phrases::{numbered_steps, on_one_line, sizes};
 use crate::report::{Report, RuleReport};
 use crate::rules::Kind;
 use crate::verdict::Verdict;
@@ -40,7 +41,10 @@ pub fn junit(reports: &[Report]) -> String {
 }
 
 fn tally(report: &Report) -> CaseCounts {
-    let with = |verdicts: &[Verdict]| report.rules.iter().filter(|rule| verdicts.contains(&rule.verdict)).count();
+    let with = |verdicts: &[Verdict]| {
+        let failures = report.rules.iter().filter_map(|rule| CaseFailure::of(report, rule));
+        failures.filter(|failure| verdicts.contains(&failure.verdict)).count()
+    };
     let skipped = report.not_applicable.len();
     CaseCounts {
         // One more than there are rules: the exploration itself is a test case.
@@ -76,7 +80,7 @@ fn suite(out: &mut String, report: &Report) {
         unexplored(report).map(|(verdict, reason)| CaseFailure { verdict, message: reason, body: sizes(report) });
     case(out, report, "exploration", "exploration is complete", fault.as_ref());
     for rule in &report.rules {
-        let fault = (rule.verdict != Verdict::Holds).then(|| CaseFailure::new(report, rule));
+        let fault = CaseFailure::of(report, rule);
         case(out, report, &class(rule.kind), &rule.name, fault.as_ref());
     }
     for name in &report.not_applicable {
@@ -110,7 +114,9 @@ fn properties(out: &mut String, report: &Report) {
     ];
     out.push_str("    <properties>\n");
     let saturated = report.has_saturated_counts().then(|| ("counts_saturated", true.to_string()));
-    for (name, value) in all.into_iter().chain(saturated) {
+    let gaps = report.checklist().gaps().map(|gaps| ("gaps", gaps));
+    let scope = report.unbounded.as_ref().map(|_| ("scope", report.bound_says.clone()));
+    for (name, value) in all.into_iter().chain(saturated).chain(gaps).chain(scope) {
         let _ = writeln!(out, "      <property name=\"{name}\" value=\"{}\"/>", xml(&value));
     }
     out.push_str("    </properties>\n");
@@ -134,11 +140,18 @@ struct CaseFailure {
 }
 
 impl CaseFailure {
-    fn new(report: &Report, rule: &RuleReport) -> Self {
+    /// Returns `None` if the rule is established.
+    fn of(report: &Report, rule: &RuleReport) -> Option<Self> {
+        let (verdict, message) = match report.finding(rule) {
+            Finding::Established { .. } | Finding::LeftOut { .. } => return None,
+            Finding::Vacuous { cause } => (Verdict::Vacuous, cause),
+            Finding::NotExamined { cause } => (Verdict::Incomplete, cause),
+            Finding::Refuted { example } => (Verdict::Violated, example),
+        };
         let place = report.deciding_line(rule);
         let path = rule.path.as_ref().map_or_else(String::new, |path| numbered_steps(path));
         let body = format!("{}\n{}:{}\n{path}", on_one_line(&rule.says), place.path, place.line);
-        Self { verdict: rule.verdict, message: reason(report, rule), body }
+        Some(Self { verdict, message, body })
     }
 }
 

@@ -56,7 +56,7 @@ fn badge(verdict: Verdict) -> &'static str {
 
 fn system(out: &mut String, report: &Report) {
     let (name, bound) = (code(&report.system), report.bound_text(code));
-    let _ = writeln!(out, "### {name}, {bound}: {}\n", badge(report.verdict));
+    let _ = writeln!(out, "### {name}, {bound}: {}{}\n", badge(report.verdict), report.gaps_text());
     let _ = writeln!(out, "{}\n", sizes(report));
     let how = [
         ("Subject", prose(report.subject)),

@@ -2,6 +2,8 @@
 
 mod build;
 mod cells;
+mod checklist;
+mod coverage;
 mod first_row;
 mod format;
 mod github;
@@ -20,8 +22,8 @@ mod source_line;
 mod text;
 
 pub(crate) use build::CheckRun;
-pub use build::coverage;
 pub use cells::{CellReport, CellStatus};
+pub use coverage::coverage;
 pub use first_row::{FirstRowReport, first_rows_text};
 pub use format::Format;
 pub use github::github;
@@ -37,7 +39,7 @@ pub use text::{Style, text};
 
 use crate::declaration::Declaration;
 use crate::options::EngineChoice;
-use crate::rules::{Builtin, Kind};
+use crate::rules::{Builtin, Kind, rules_of};
 use crate::search::Sliced;
 use crate::verdict::Verdict;
 use selvedge_spec::ir::Bound;
@@ -61,7 +63,7 @@ pub struct Report {
     pub engine: &'static str,
     /// The subject of the check, such as "the generated code".
     pub subject: &'static str,
-    /// The verdict on the whole check.
+    /// The verdict on the whole check: that of its [checklist](Report::checklist).
     pub verdict: Verdict,
     /// The reason why the exploration is not complete, if it is not.
     pub incomplete: Option<String>,
@@ -209,17 +211,36 @@ impl Report {
             start: Vec::new(),
             loop_from: None,
         };
-        Self {
+        let reason = "the system cannot decode the commands of the bound".to_owned();
+        let report = Self::unexamined(declaration, Some(bound), engine, reason);
+        Self { subject: "the generated code", rules: vec![rule], ..report }.judged()
+    }
+
+    /// The report on a check that gave no results, for this reason. Without a bound, it was an unbounded check.
+    #[must_use]
+    pub fn unexamined(declaration: &Declaration, bound: Option<&Bound>, engine: EngineChoice, reason: String) -> Self {
+        let rules = rules_of(&declaration.system).into_iter().map(|rule| RuleReport {
+            name: rule.name,
+            kind: rule.kind,
+            says: rule.says,
+            verdict: Verdict::Incomplete,
+            worlds_exercised: 0,
+            detail: String::new(),
+            path: None,
+            start: Vec::new(),
+            loop_from: None,
+        });
+        let report = Self {
             declaration: declaration.clone(),
             system: declaration.system.name.text.clone(),
             path: declaration.path.clone(),
-            bound: bound.name.text.clone(),
-            bound_says: bound.docs.clone(),
+            bound: bound.map_or("none", |bound| bound.name.as_str()).to_owned(),
+            bound_says: bound.map_or_else(String::new, |bound| bound.docs.clone()),
             policy: None,
             engine: engine.word(),
-            subject: "the generated code",
-            verdict: Verdict::Violated,
-            incomplete: Some("the system cannot decode the commands of the bound".to_owned()),
+            subject: "nothing",
+            verdict: Verdict::Incomplete,
+            incomplete: Some(reason),
             method: "none".to_owned(),
             sliced: None,
             orbits: None,
@@ -230,12 +251,13 @@ impl Report {
             depth: 0,
             coverage: Coverage::default(),
             cells: CellReport::all(&declaration.system, |_| false),
-            rules: vec![rule],
+            rules: rules.collect(),
             not_applicable: Vec::new(),
             findings: Vec::new(),
             seconds: 0.0,
             peak_bytes: 0,
-            unbounded: None,
-        }
+            unbounded: bound.is_none().then(UnboundedReport::default),
+        };
+        report.judged()
     }
 }

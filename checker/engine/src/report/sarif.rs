@@ -1,7 +1,8 @@
 //! The report as SARIF 2.1.0, for code scanning. All systems share one run, because some readers accept only one run
 //! for each tool.
 
-use crate::report::phrases::{field_change, on_one_line, reason, step_result};
+use crate::checklist::Finding;
+use crate::report::phrases::{field_change, on_one_line, reason, sizes, step_result};
 use crate::report::repository::path_in_repository;
 use crate::report::source_line::SourceLine;
 use crate::report::{Report, RuleReport, StepReport};
@@ -40,11 +41,26 @@ pub fn sarif(verdict: Verdict, reports: &[Report]) -> String {
             }],
             "columnKind": "unicodeCodePoints",
             "results": results,
+            "properties": { "checks": reports.iter().map(check).collect::<Vec<_>>() },
         }],
     });
     let mut text = serde_json::to_string_pretty(&log).unwrap_or_default();
     text.push('\n');
     text
+}
+
+/// The verdict of one check, with all that it does not cover.
+fn check(report: &Report) -> Value {
+    let checklist = report.checklist();
+    let gaps = checklist.entries().iter();
+    let gaps = gaps.filter(|entry| matches!(entry.finding, Finding::NotExamined { .. } | Finding::LeftOut { .. }));
+    json!({
+        "system": report.system,
+        "bound": report.bound,
+        "verdict": report.verdict,
+        "scope": sizes(report),
+        "gaps": gaps.collect::<Vec<_>>(),
+    })
 }
 
 /// The list of distinct rules that SARIF requires. Results refer to a rule by its index in the list.

@@ -45,6 +45,7 @@ impl Report {
     pub(super) fn not_applicable_reason(&self, name: &str) -> String {
         let system = &self.declaration.system;
         match system.rules.iter().find(|rule| rule.name.text == name && !rule.within.is_empty()) {
+            None if self.incomplete.is_some() => "The search has found no instance of it so far.".to_owned(),
             None => "The bound has no instance of it.".to_owned(),
             Some(rule) => {
                 let names: Vec<&str> = rule.within.iter().map(|bound| system.bounds[*bound].name.as_str()).collect();

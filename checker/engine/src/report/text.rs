@@ -116,7 +116,7 @@ impl Page {
     fn head(&mut self, report: &Report) {
         let name = self.inked(Ink::Strong, &report.system);
         let verdict = self.inked(ink(report.verdict), report.verdict.word());
-        self.line(0, &format!("{name}, {}: {verdict}", report.bound_text(str::to_owned)));
+        self.line(0, &format!("{name}, {}: {verdict}{}", report.bound_text(str::to_owned), report.gaps_text()));
         if !report.bound_says.is_empty() {
             let says = self.inked(Ink::Faint, &report.bound_says.replace('\n', " "));
             self.line(2, &says);
@@ -178,7 +178,11 @@ impl Page {
                 self.rule(report, rule);
             }
             if wanted && !report.not_applicable.is_empty() {
-                let within = if report.unbounded.is_some() { "" } else { " within this bound" };
+                let within = match (&report.unbounded, &report.incomplete) {
+                    (Some(_), _) => "",
+                    (None, Some(_)) => " so far",
+                    (None, None) => " within this bound",
+                };
                 let names = format!("not applicable{within}: {}", report.not_applicable.join(", "));
                 let names = self.inked(Ink::Faint, &names);
                 self.line(INDENT, &names);
@@ -233,7 +237,7 @@ impl Page {
         let names: Vec<String> = reports.iter().map(name_and_bound).collect();
         let column = names.iter().map(|name| name.chars().count()).max().unwrap_or_default();
         for (report, name) in reports.iter().zip(&names) {
-            self.row(report.verdict, name, column, &format!("in {}", report.worlds_text()));
+            self.row(report.verdict, name, column, &format!("in {}{}", report.worlds_text(), report.gaps_text()));
             let why: Vec<String> =
                 report.unmet().into_iter().map(kind_and_name).chain(report.incomplete.clone()).collect();
             if !why.is_empty() {

@@ -87,7 +87,7 @@ pub(super) struct ValueClasses<'a> {
     pub(super) index: PerPlace<usize>,
     pub(super) all: Vec<ValueClass>,
     /// The inputs of which the search tries only samples.
-    sampled: Vec<PlaceId>,
+    pub(super) sampled: Vec<PlaceId>,
 }
 
 impl<'a> ValueClasses<'a> {
@@ -207,7 +207,7 @@ impl<'a> ValueClasses<'a> {
     fn choose_samples(&mut self, index: usize, plan: &SearchPlan) {
         let places = self.places;
         let class = &mut self.all[index];
-        let widest = if plan.has_cutoff { PROOF_RANGE } else { TRIAL_RANGE };
+        let widest = if plan.has_cutoff && !plan.prefers_samples { PROOF_RANGE } else { TRIAL_RANGE };
         let before = self.sampled.len();
         for &member in &class.members {
             let (low, high) = places.all[member].range;

@@ -9,6 +9,7 @@ use super::search::{ArrangementSearch, ReachedArrangement, SearchBreak};
 use super::usage::ValueUse;
 use crate::support::fast_map::Set;
 use crate::support::numbers::plural;
+use selvedge_spec::ir::System;
 use std::sync::Arc;
 
 /// The steps after which a proof gives up, unless the user sets a limit.
@@ -68,6 +69,11 @@ impl UnboundedCheck<'_> {
         Ok(largest.unwrap_or_default())
     }
 
+    /// Returns true if a plan tries only samples of some input of which these classes try every value.
+    fn has_fewer_inputs(&self, plan: &SearchPlan, classes: &ValueClasses<'_>, system: &System) -> bool {
+        ValueClasses::new(self.places, plan, &system.rules, self.first).sampled.len() > classes.sampled.len()
+    }
+
     fn search(&mut self, plan: &SearchPlan) -> Result<String, String> {
         let mut system = self.places.system.clone();
         system.rules = plan.rules.iter().map(|rule| system.rules[*rule].clone()).collect();
@@ -80,12 +86,14 @@ impl UnboundedCheck<'_> {
                 &format!("the declaration computes with {sampled}, so only samples of them were tried"),
             );
         }
-        let (is_proof, limits) = (plan.has_cutoff && sampled.is_empty(), self.options.limits);
+        let is_proof = plan.has_cutoff && sampled.is_empty();
+        let limits = self.options.limits;
         let max_steps = match (limits.worlds, limits.time, limits.bytes) {
             _ if !is_proof => TRIAL_STEPS,
             (None, None, None) => PROOF_STEPS,
             _ => u128::MAX,
         };
+        let sampling = SearchPlan { prefers_samples: true, ..plan.clone() };
         loop {
             let (reached, known) = (Vec::new(), Set::default());
             let mut search =
@@ -96,8 +104,14 @@ impl UnboundedCheck<'_> {
                     classes.all[narrow.class].fill(narrow.gap);
                     continue;
                 }
-                Err(SearchBreak::Limit(limit)) => Err(limit + &classes.causes(&reached)),
-                Err(SearchBreak::Failed(reason)) => Err(reason),
+                // A narrower type must not prove less than a wide one, of which the search tries samples at once.
+                Err(SearchBreak::Steps(_) | SearchBreak::Inputs(_))
+                    if self.has_fewer_inputs(&sampling, &classes, system) =>
+                {
+                    return self.search(&sampling);
+                }
+                Err(SearchBreak::Limit(limit) | SearchBreak::Steps(limit)) => Err(limit + &classes.causes(&reached)),
+                Err(SearchBreak::Failed(reason) | SearchBreak::Inputs(reason)) => Err(reason),
                 Ok(()) => Ok(classes.describe(plan, reached.len())),
             };
             self.found.worlds += reached.len() as u64;

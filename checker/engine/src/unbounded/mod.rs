@@ -11,13 +11,16 @@
 //! | `arrangement`, `search`, `evidence` | explore one representative of each arrangement |
 //! | `concrete`, `replay` | turn a path into a real one, and execute it |
 //! | `smt` | induction for the remaining rules, and certificates (feature `solver`) |
-//! | `verdicts` | the report |
+//! | `fixed_rows`, `verdicts` | the scope of each verdict, and the report |
+//!
+//! `docs/soundness.md` lists the assumptions of these proofs.
 
 mod arrangement;
 mod classes;
 mod concrete;
 mod cutoff;
 mod evidence;
+mod fixed_rows;
 mod lists;
 mod place_id;
 mod places;

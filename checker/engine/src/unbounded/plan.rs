@@ -21,7 +21,9 @@ pub(super) struct SearchPlan {
     /// The entity to which one command can be in flight.
     pub(super) basis: Option<EntityId>,
     /// True if the rules compute numbers.
-    computes: bool,
+    pub(super) computes: bool,
+    /// True if trying every value of the computed inputs was too much, so that the search tries samples.
+    pub(super) prefers_samples: bool,
     /// Further samples for computed numbers.
     pub(super) hints: Vec<i128>,
 }

@@ -30,8 +30,12 @@ pub(super) struct ReachedArrangement {
 pub(super) enum SearchBreak {
     /// The search has to start again with more constants.
     Narrow(NarrowGap),
-    /// There are too many arrangements.
+    /// The search reached a limit of the check.
     Limit(String),
+    /// There are too many steps for the search's own limit.
+    Steps(String),
+    /// One command has too many inputs.
+    Inputs(String),
     /// The search cannot go on, for this reason.
     Failed(String),
 }
@@ -66,7 +70,7 @@ impl<'s> ArrangementSearch<'s, '_> {
                 return Err(SearchBreak::Limit(stop.reason().to_owned()));
             }
             if self.check.found.steps - steps_before > max_steps {
-                return Err(SearchBreak::Limit(format!("the limit of {} steps was reached", grouped(max_steps))));
+                return Err(SearchBreak::Steps(format!("the limit of {} steps was reached", grouped(max_steps))));
             }
             self.expand(next, &rules)?;
             options.watch.expanded(1);
@@ -127,7 +131,7 @@ impl<'s> ArrangementSearch<'s, '_> {
                 let places = self.classes.places.commands[index];
                 let names =
                     self.classes.names(&|place| places.contains(place) && !self.classes.of(place).ignores_presence);
-                return Err(SearchBreak::Failed(format!("there are too many combinations of {names}")));
+                return Err(SearchBreak::Inputs(format!("there are too many combinations of {names}")));
             };
             for input in inputs {
                 all.push((CommandId(index), input));

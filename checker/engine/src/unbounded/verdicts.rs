@@ -1,8 +1,10 @@
 //! Gives each rule its verdict and its scope.
 
 use super::UnboundedCheck;
+use super::fixed_rows::fixed_entity;
 use super::plan::searched_condition;
 use crate::bounded::check_within_bound;
+use crate::checklist;
 use crate::declaration::CommandError;
 use crate::report::{CheckRun, Extent, Finding, Report, RuleReport, VerdictScope};
 use crate::rules::{Builtin, Kind, RuleId, RuleRef, rules_of};
@@ -71,10 +73,10 @@ impl UnboundedCheck<'_> {
             }
         }
         let mut report = self.searched_report(subject);
-        let (searched, mut bounded) = (std::mem::take(&mut report.rules), None);
-        let (mut safety, mut proved, mut open, mut stop) = (0, 0, Vec::new(), None);
+        let searched = std::mem::take(&mut report.rules);
+        let mut bounded = None;
         for (index, info) in rules_of(system).iter().enumerate() {
-            let (id, form) = (RuleId(index), self.form(RuleId(index)));
+            let id = RuleId(index);
             let find = |rules: &[RuleReport]| rules.iter().find(|rule| rule.name == info.name).cloned();
             let mut rule = find(&searched);
             let mut scope = self.scope(id, rule.as_mut());
@@ -83,45 +85,92 @@ impl UnboundedCheck<'_> {
             if let Some(bound) = self.bound.filter(|_| !is_decided) {
                 let bounded = match &mut bounded {
                     Some(bounded) => bounded,
-                    none => none.insert(check_within_bound(self.declaration, self.options, Box::new(self.make))?),
+                    none => none.insert(self.check_bound()?),
                 };
-                use_bound(form, bound, find(&bounded.rules), &mut rule, &mut scope);
+                let within = find(&bounded.rules);
+                // A search that ended early has not shown that a built-in rule has no instance.
+                if within.is_some() || bounded.incomplete.is_none() || info.kind != Kind::Builtin {
+                    use_bound(self.form(id), bound, within, &mut rule, &mut scope);
+                }
             }
             let Some(rule) = rule else {
                 report.not_applicable.push(info.name.clone());
                 continue;
             };
-            let is_unproved = form == RuleForm::Safety && matches!(scope.extent, Extent::Tried | Extent::Bound);
-            if rule.verdict == Verdict::Incomplete || is_unproved && rule.kind != Kind::Builtin {
-                open.push(format!("`{}`", rule.name));
-                stop = stop.or(self.evidence[index].stop.clone().filter(|_| rule.verdict == Verdict::Incomplete));
-            }
-            if form == RuleForm::Safety {
-                safety += 1;
-                proved += usize::from(rule.verdict == Verdict::Holds && scope.extent == Extent::Unbounded);
-            }
             if rule.kind == Kind::Hazard && rule.verdict == Verdict::Holds {
                 report.findings.push(Finding::of(&rule));
             }
-            report.verdict = report.verdict.max(rule.verdict);
+            let scope = self.with_first_rows(id, scope);
             self.report.scopes.push((rule.name.clone(), scope));
             report.rules.push(rule);
-        }
-        if !open.is_empty() {
-            report.verdict = report.verdict.max(Verdict::Incomplete);
-            report.incomplete = stop.or(Some(format!("not decided without a bound: {}", open.join(", "))));
         }
         if let Some(bounded) = bounded.filter(|bounded| bounded.coverage.cells.reached > report.coverage.cells.reached)
         {
             (report.coverage, report.cells) = (bounded.coverage, bounded.cells);
         }
-        report.bound_says = self.summary(proved, safety);
+        report.unbounded = Some(std::mem::take(&mut self.report));
+        report.incomplete = self.incomplete(&report);
+        report.bound_says = self.summary(&report);
         report.seconds = self.started.elapsed().as_secs_f64();
-        report.unbounded = Some(self.report);
-        Ok(report)
+        Ok(report.judged())
     }
 
-    fn summary(&self, proved: usize, safety: usize) -> String {
+    /// Checks within the bound, in the time that is left.
+    fn check_bound(&self) -> Result<Report, CommandError> {
+        let mut options = self.options.clone();
+        options.limits.time = options.limits.time.map(|time| time.saturating_sub(self.started.elapsed()));
+        check_within_bound(self.declaration, &options, Box::new(self.make))
+    }
+
+    /// Restricts the scope of a proof to the first rows from which it starts.
+    fn with_first_rows(&self, id: RuleId, mut scope: VerdictScope) -> VerdictScope {
+        let system = self.places.system;
+        let Some(bound) = self.bound.filter(|_| scope.extent == Extent::Unbounded) else { return scope };
+        let rule = match id.rule() {
+            RuleRef::Builtin(_) => None,
+            RuleRef::Declared(index) => Some(&system.rules[index]),
+        };
+        if let Some(entity) = fixed_entity(system, rule) {
+            let entity = &system.entity(entity).name;
+            scope.extent = Extent::Bound;
+            scope.bound = Some(bound.name.text.clone());
+            scope.reason = format!(
+                "proved for every input, but no command creates a `{entity}`, so only for the first rows of the bound"
+            );
+        } else if !bound.start.is_empty() {
+            scope.reason += &format!("; from the first rows of the bound `{}`", bound.name);
+        }
+        scope
+    }
+
+    /// Names the limit that left a rule undecided, or else the undecided rules.
+    fn incomplete(&self, report: &Report) -> Option<String> {
+        let is_open = |rule: &&RuleReport| matches!(report.finding(rule), checklist::Finding::NotExamined { .. });
+        let open: Vec<&RuleReport> = report.rules.iter().filter(is_open).collect();
+        let rules = rules_of(self.places.system);
+        let stop = rules.iter().zip(&self.evidence).find_map(|(info, evidence)| {
+            let is_stopped = open.iter().any(|rule| rule.name == info.name && rule.verdict == Verdict::Incomplete);
+            evidence.stop.clone().filter(|_| is_stopped)
+        });
+        let names: Vec<String> = open.iter().map(|rule| format!("`{}`", rule.name)).collect();
+        stop.or_else(|| (!open.is_empty()).then(|| format!("not decided without a bound: {}", names.join(", "))))
+    }
+
+    /// Counts the proofs among all safety rules, also those that name bounds.
+    fn summary(&self, report: &Report) -> String {
+        let mut safety = 0;
+        let mut proved = 0;
+        for (index, info) in rules_of(self.places.system).iter().enumerate() {
+            let rule = report.rules.iter().find(|rule| rule.name == info.name);
+            let is_safety = match info.kind {
+                Kind::Builtin => rule.is_some() && self.form(RuleId(index)) == RuleForm::Safety,
+                kind => matches!(kind, Kind::Always | Kind::Never),
+            };
+            let is_proved = rule.is_some_and(|rule| rule.verdict == Verdict::Holds)
+                && report.scope(&info.name).is_some_and(|scope| scope.extent == Extent::Unbounded);
+            safety += usize::from(is_safety);
+            proved += usize::from(is_safety && is_proved);
+        }
         let rules = if proved == safety && safety > 0 {
             "Every safety rule holds".to_owned()
         } else {
@@ -148,12 +197,13 @@ impl UnboundedCheck<'_> {
             late: Vec::new(),
             start: Vec::new(),
         };
-        let (declaration, engine, took) = (self.declaration, self.options.engine, self.started.elapsed());
+        let declaration = self.declaration;
+        let engine = self.options.engine;
+        let took = self.started.elapsed();
         let run = CheckRun { declaration, bound, commands: &self.commands, engine, subject, symmetry: false, took };
         Report {
             bound: "none".to_owned(),
             method: METHOD.to_owned(),
-            verdict: if self.found.steps == 0 { Verdict::Vacuous } else { Verdict::Holds },
             factors: Vec::new(),
             commands: 0,
             findings: Vec::new(),
@@ -164,7 +214,8 @@ impl UnboundedCheck<'_> {
 
     /// Returns the scope of a verdict, and withdraws the verdict if the evidence does not carry it.
     fn scope(&self, id: RuleId, rule: Option<&mut RuleReport>) -> VerdictScope {
-        let (form, evidence) = (self.form(id), &self.evidence[id.0]);
+        let form = self.form(id);
+        let evidence = &self.evidence[id.0];
         let mut extent = if evidence.is_proof() { Extent::Unbounded } else { Extent::Tried };
         let mut reason = [&evidence.grounds, evidence.stop.as_slice(), &evidence.obstacles].concat().join("; ");
         let Some(rule) = rule else { return VerdictScope { extent, bound: None, reason } };

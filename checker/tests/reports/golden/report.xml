@@ -188,6 +188,7 @@ checker/tests/a desk.life:43</error>
       <property name="states" value="1/2"/>
       <property name="cells" value="2/6"/>
       <property name="hazards" value="0"/>
+      <property name="gaps" value="18 not examined"/>
     </properties>
     <testcase name="exploration is complete" classname="office.desk.two.exploration">
       <error type="incomplete" message="the depth limit was reached">the depth limit was reached
@@ -235,7 +236,7 @@ checker/tests/a desk.life:2</error>
     </testcase>
     <testcase name="facts_hold" classname="office.desk.two.builtin">
       <error type="incomplete" message="Neither proved nor refuted: the depth limit was reached.">Neither proved nor refuted: the depth limit was reached.
-Every row satisfies the facts that the static analysis proved for its state.
+Every row has its declared types, and satisfies the facts that the static analysis proved for its state.
 checker/tests/a desk.life:2</error>
     </testcase>
     <testcase name="wire_as_declared" classname="office.desk.two.builtin">
@@ -278,19 +279,19 @@ checker/tests/a desk.life:41</error>
 checker/tests/a desk.life:42</error>
     </testcase>
     <testcase name="keeps_change_nothing" classname="office.desk.two.not_applicable">
-      <skipped message="The bound has no instance of it."/>
+      <skipped message="The search has found no instance of it so far."/>
     </testcase>
     <testcase name="others_untouched" classname="office.desk.two.not_applicable">
-      <skipped message="The bound has no instance of it."/>
+      <skipped message="The search has found no instance of it so far."/>
     </testcase>
     <testcase name="deleted_rows_gone" classname="office.desk.two.not_applicable">
-      <skipped message="The bound has no instance of it."/>
+      <skipped message="The search has found no instance of it so far."/>
     </testcase>
     <testcase name="eventual_views_converge" classname="office.desk.two.not_applicable">
-      <skipped message="The bound has no instance of it."/>
+      <skipped message="The search has found no instance of it so far."/>
     </testcase>
     <testcase name="rows_come_back" classname="office.desk.two.not_applicable">
-      <skipped message="The bound has no instance of it."/>
+      <skipped message="The search has found no instance of it so far."/>
     </testcase>
   </testsuite>
   <testsuite name="office.desk, bound one" tests="25" failures="2" errors="0" skipped="5" time="0.250">
@@ -310,6 +311,7 @@ checker/tests/a desk.life:42</error>
       <property name="states" value="2/2"/>
       <property name="cells" value="6/6"/>
       <property name="hazards" value="0"/>
+      <property name="gaps" value="1 left out"/>
     </properties>
     <testcase name="exploration is complete" classname="office.desk.one.exploration"/>
     <testcase name="one_outcome" classname="office.desk.one.builtin"/>

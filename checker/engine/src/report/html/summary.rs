@@ -32,8 +32,9 @@ pub(super) fn banner(out: &mut String, report: &Report) {
     let word = report.verdict.word();
     let _ = writeln!(
         out,
-        "<div class=\"banner b-{word}\"><p class=\"verdict\"><span aria-hidden=\"true\">{}</span> {word}</p><p>{}</p></div>",
+        "<div class=\"banner b-{word}\"><p class=\"verdict\"><span aria-hidden=\"true\">{}</span> {word}{}</p><p>{}</p></div>",
         sign(report.verdict),
+        report.gaps_text(),
         prose(&sentence(report))
     );
     if !report.bound_says.is_empty() {

@@ -1,0 +1,94 @@
+//! Entities whose rows no command creates. They have only the first rows of one bound, so a proof that depends on them
+//! says nothing about another number of rows.
+
+use selvedge_spec::ir::{EntityId, Expr, Outcome, Path, Root, Rule, RuleBody, System, Target, ValueExpr};
+use std::collections::BTreeSet;
+
+/// Returns an entity that no command creates and on which a rule depends. A built-in rule (`None`) depends on all.
+pub(super) fn fixed_entity(system: &System, rule: Option<&Rule>) -> Option<EntityId> {
+    let mut reads = EntityReads::default();
+    match rule.map(|rule| &rule.body) {
+        Some(RuleBody::World(condition)) => reads.expr(condition),
+        Some(RuleBody::Step(body)) => {
+            reads.0.insert(body.entity);
+            reads.expr(&body.condition);
+        }
+        _ => reads.0.extend((0..system.entities.len()).map(EntityId)),
+    }
+    // The rows of an entity depend on everything that the commands read which address or change them.
+    let mut known = 0;
+    while known < reads.0.len() {
+        known = reads.0.len();
+        for command in &system.commands {
+            let mut changes = command.outcomes.iter().flat_map(|outcome| outcome.changes(command.entity));
+            if changes.any(|change| reads.0.contains(&change.entity)) {
+                reads.0.insert(command.entity);
+                command.outcomes.iter().for_each(|outcome| reads.outcome(outcome));
+            }
+        }
+    }
+    reads.0.into_iter().find(|entity| !system.creates_rows(*entity))
+}
+
+/// The entities that expressions read by key or through a quantifier.
+#[derive(Default)]
+struct EntityReads(BTreeSet<EntityId>);
+
+impl EntityReads {
+    fn outcome(&mut self, outcome: &Outcome) {
+        outcome.guard.iter().for_each(|guard| self.expr(guard));
+        outcome.sources().for_each(|value| self.value(value));
+        for also in &outcome.also {
+            match &also.target {
+                Target::One(lookup) => self.root(&lookup.key.root),
+                Target::Each { condition, .. } => self.expr(condition),
+            }
+        }
+    }
+
+    fn value(&mut self, value: &ValueExpr) {
+        match value {
+            ValueExpr::Path(path) => self.root(&path.root),
+            ValueExpr::Number(number) => self.expr(number),
+            _ => value.parts().into_iter().for_each(|part| self.value(part)),
+        }
+    }
+
+    fn expr(&mut self, expr: &Expr) {
+        expr.visit(&mut |part| match part {
+            Expr::Quantified { entity, .. } => _ = self.0.insert(*entity),
+            Expr::Count(rows) => _ = self.0.insert(rows.entity),
+            Expr::Sum(path, rows) | Expr::Unique(path, rows) => {
+                self.0.insert(rows.entity);
+                self.root(&path.root);
+            }
+            Expr::Path(Path { root, .. })
+            | Expr::Is(Path { root, .. }, _)
+            | Expr::In(root, _)
+            | Expr::Exists(root, _) => {
+                self.root(root);
+            }
+            Expr::Elements(elements) => elements.paths().for_each(|path| self.root(&path.root)),
+            Expr::Literal(_)
+            | Expr::Compare(..)
+            | Expr::Gone
+            | Expr::Not(_)
+            | Expr::All(_)
+            | Expr::Any(_)
+            | Expr::Implies(..)
+            | Expr::Arithmetic(..)
+            | Expr::Convert(..) => {}
+        });
+    }
+
+    fn root(&mut self, root: &Root) {
+        match root {
+            Root::Other(lookup) => {
+                self.0.insert(lookup.entity);
+                self.root(&lookup.key.root);
+            }
+            Root::Key(_, key) => self.expr(key),
+            _ => {}
+        }
+    }
+}
