@@ -202,8 +202,10 @@ fn shared_state_uses_replaceable_types() {
         "checker/src/sync.rs",
         "runtime/src/shared.rs",
         // A flag that a signal handler sets.
-        "checker/src/cli/check.rs",
+        "checker/src/cli/signals.rs",
         "checker/engine/src/progress.rs",
+        // A constant of the process, read once.
+        "checker/engine/src/limits.rs",
         // The first caller explores the worlds, and other callers wait for the result.
         "checker/engine/src/interactive/mod.rs",
     ];

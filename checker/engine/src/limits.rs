@@ -1,6 +1,8 @@
 //! Limits that end a search before it is complete, and the sizes beyond which a check is refused.
 
+use crate::memory::addressable_bytes;
 use crate::progress::Watch;
+use std::sync::LazyLock;
 use std::time::{Duration, Instant};
 
 /// The most commands that a bound may have: with more, even listing them takes too long.
@@ -8,6 +10,10 @@ pub const MAX_COMMANDS: u128 = 1_000_000;
 
 /// Bytes of worlds that a search may keep where [`Limits::bytes`] is not set.
 pub(crate) const DEFAULT_BYTES: u64 = 4 << 30;
+
+/// The most bytes of worlds that fit into the address space of the process. A table that doubles its size needs three times
+/// as much for a moment.
+static ADDRESSABLE_BYTES: LazyLock<u64> = LazyLock::new(|| addressable_bytes().map_or(u64::MAX, |bytes| bytes / 3));
 
 /// Limits that end a search before it is complete.
 #[derive(Clone, Copy, Debug, Default)]
@@ -38,9 +44,10 @@ impl Limits {
         interrupted.or_else(|| is_late.then_some(Stop::Time))
     }
 
-    /// Returns how many bytes of worlds the search may keep.
-    pub(crate) fn max_bytes(self) -> u64 {
-        self.bytes.unwrap_or(DEFAULT_BYTES)
+    /// Returns how many bytes of worlds the search may keep: never more than the process's address limit allows.
+    #[must_use]
+    pub fn max_bytes(self) -> u64 {
+        self.bytes.unwrap_or(DEFAULT_BYTES).min(*ADDRESSABLE_BYTES)
     }
 }
 
@@ -57,7 +64,7 @@ pub enum Stop {
     Memory,
     /// No search ends for this reason: see [`Report::has_saturated_counts`](crate::report::Report::has_saturated_counts).
     Numbers,
-    /// [`Watch::interrupt`](crate::progress::Watch::interrupt) or Ctrl-C asked the search to end.
+    /// [`Watch::interrupt`](crate::progress::Watch::interrupt), Ctrl-C or SIGTERM asked the search to end.
     Interrupted,
 }
 

@@ -1,6 +1,6 @@
 //! The memory use of this process, read from Linux's `/proc`.
 
-use selvedge_spec::interpret::{Row, Value};
+use selvedge_spec::interpret::{Row, Value, World};
 
 /// Returns the largest resident size of this process so far, in bytes; 0 where `/proc` does not exist.
 #[must_use]
@@ -14,11 +14,27 @@ pub fn bytes_in_use() -> u64 {
     status("VmRSS:")
 }
 
-/// The number of new worlds between two measurements of [`MemoryGrowth`].
-const WORLDS_PER_MEASUREMENT: u64 = 1 << 13;
+/// The address space that the program itself, its stacks and the reserves of the allocators take.
+const RESERVED_BYTES: u64 = 256 << 20;
 
-/// A world without lists takes about as much memory as this number of elements.
-const ELEMENTS_PER_WORLD: u64 = 32;
+/// Returns the bytes that the process can allocate within its address limit (`ulimit -v`), if it has one and `/proc`
+/// exists.
+#[must_use]
+pub fn addressable_bytes() -> Option<u64> {
+    let limits = std::fs::read_to_string("/proc/self/limits").ok()?;
+    let line = limits.lines().find_map(|line| line.strip_prefix("Max address space"))?;
+    let limit: u64 = line.split_whitespace().next()?.parse().ok()?;
+    Some(limit.saturating_sub(RESERVED_BYTES).max(limit / 8))
+}
+
+/// A rough size in bytes of one field, or of one element of a list, in all copies that a search keeps of it.
+const BYTES_PER_VALUE: u64 = 64;
+
+/// A row, and a world, each take about as much memory as this number of values.
+const VALUES_PER_ROW: usize = 4;
+
+/// The least and the most estimated bytes between two measurements, which cost a system call each.
+const MEASUREMENT_INTERVAL: (u64, u64) = (256 << 10, 8 << 20);
 
 /// Counts the elements of all lists and sets in a row. They are the only part of a row that can grow.
 pub(crate) fn list_elements(row: &Row) -> usize {
@@ -33,29 +49,36 @@ pub(crate) fn list_elements(row: &Row) -> usize {
 }
 
 /// The growth of this process during a search that cannot compute the size of its worlds.
+///
+/// An estimate of that size decides only when to measure, so that large worlds are measured as often as small ones.
 #[derive(Debug, Default)]
 pub(crate) struct MemoryGrowth {
     /// The resident size at the first measurement.
     start: Option<u64>,
-    /// The number of worlds at the last measurement, and the growth until then.
-    worlds: u64,
+    /// The growth until the last measurement.
     bytes: u64,
-    elements: u64,
+    /// The estimated growth since then.
+    unmeasured: u64,
+    /// The number of worlds in the estimate.
+    worlds: u64,
 }
 
 impl MemoryGrowth {
-    /// Notes a row of a world. Long lists make the measurements more frequent.
-    pub(crate) fn add(&mut self, row: &Row) {
-        self.elements += list_elements(row) as u64;
+    /// Notes the worlds found since the last call. They count as being as large as `recent`.
+    pub(crate) fn add(&mut self, worlds: u64, recent: &World) {
+        let found = worlds - std::mem::replace(&mut self.worlds, worlds);
+        if found > 0 {
+            let rows = recent.all_rows().map(|(_, row)| VALUES_PER_ROW + row.fields.len() + list_elements(row));
+            self.unmeasured += found * (VALUES_PER_ROW + rows.sum::<usize>()) as u64 * BYTES_PER_VALUE;
+        }
     }
 
     /// Returns true if the process has grown by more than `limit` bytes.
-    pub(crate) fn exceeds(&mut self, worlds: u64, limit: u64) -> bool {
-        let worlds = worlds + self.elements / ELEMENTS_PER_WORLD;
-        if worlds >= self.worlds + WORLDS_PER_MEASUREMENT {
+    pub(crate) fn exceeds(&mut self, limit: u64) -> bool {
+        if self.unmeasured >= (limit / 32).clamp(MEASUREMENT_INTERVAL.0, MEASUREMENT_INTERVAL.1) {
             let now = bytes_in_use();
             self.bytes = self.bytes.max(now.saturating_sub(*self.start.get_or_insert(now)));
-            self.worlds = worlds;
+            self.unmeasured = 0;
         }
         self.bytes > limit
     }

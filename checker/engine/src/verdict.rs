@@ -58,7 +58,7 @@ pub enum Exit {
     Vacuous = 5,
     /// The checker itself failed.
     Internal = 70,
-    /// Ctrl-C ended the check; the report contains the results up to then.
+    /// Ctrl-C or SIGTERM ended the check; the report contains the results up to then.
     Interrupted = 130,
 }
 

@@ -2,13 +2,15 @@
 
 use super::output::{self, Output};
 use super::progress::ProgressReporter;
+use super::signals::CaughtSignals;
 use super::target::{Target, Targets};
+use super::watchdog::guarded;
 use super::{CheckArgs, ExactArgs};
 use crate::check::{CheckOptions, EngineChoice};
 use crate::controller::reconcile::Policy;
 use clap::ValueEnum;
 use selvedge_engine::declaration::CommandError;
-use selvedge_engine::limits::Limits;
+use selvedge_engine::limits::{Limits, Stop};
 use selvedge_engine::progress::Watch;
 use selvedge_engine::report::{Format, Report, Style};
 use selvedge_engine::search::Slicing;
@@ -16,12 +18,9 @@ use selvedge_engine::support::numbers::plural;
 use selvedge_engine::unbounded::UnboundedOptions;
 use selvedge_engine::verdict::{Exit, Verdict};
 use selvedge_spec::storage::whole_table_notes;
-use signal_hook::consts::SIGINT;
-use signal_hook::flag::{register, register_conditional_shutdown};
 use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
-use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 
 /// The environment variable in which GitHub Actions names the file for a job's summary.
@@ -34,6 +33,7 @@ pub(super) fn check(args: &CheckArgs, targets: Targets<'_>, output: &Output) -> 
     if args.engine != EngineChoice::Exact && symmetry {
         return Err(CommandError::usage("`--symmetry` needs the exact engine: omit it, or omit `--engine`"));
     }
+    let signals = CaughtSignals::new()?;
     let options = CheckOptions {
         bound: args.bound.clone(),
         policy: args.policy.unwrap_or_default(),
@@ -47,7 +47,7 @@ pub(super) fn check(args: &CheckArgs, targets: Targets<'_>, output: &Output) -> 
         symmetry,
         slicing: Slicing::default(),
         threads: args.threads.map(std::num::NonZero::get),
-        watch: Arc::new(Watch::until(interruption()?)),
+        watch: signals.watch(),
         unbounded: UnboundedOptions {
             enabled: args.unbounded || args.certificate.is_some(),
             solver: args.solver.clone(),
@@ -61,30 +61,68 @@ pub(super) fn check(args: &CheckArgs, targets: Targets<'_>, output: &Output) -> 
     if args.policy.is_some() && !targets.iter().any(Target::is_loop) {
         output::complain("warning: `--policy` has no effect, because only the target `reconcile` has policies");
     }
-    let check = |target: &Target, policy: Policy| {
-        let _progress = ProgressReporter::start(&target.declaration.system.name.text, &options.watch, &args.progress);
-        target.check(&CheckOptions { policy, ..options.clone() })
-    };
     let checks = targets.iter().flat_map(|target| policies(args, target).iter().map(move |policy| (target, *policy)));
-    let reports = checks.map(|(target, policy)| check(target, policy)).collect::<Result<Vec<_>, _>>()?;
+    let checks: Vec<(&Target, Policy)> = checks.collect();
+    let publish = |reports: &[Report]| publish(args, &files, output, reports, &options.watch);
+    let mut reports = Vec::new();
+    for (index, &(target, policy)) in checks.iter().enumerate() {
+        let give_up = |stop: Stop| {
+            let lost = checks[index..].iter().map(|(target, _)| given_up(target, &options, stop));
+            let exit = publish(&reports.iter().cloned().chain(lost).collect::<Vec<_>>()).unwrap_or_else(|error| {
+                output::complain(&error.message);
+                error.exit
+            });
+            std::process::exit(exit as i32);
+        };
+        let _progress = ProgressReporter::start(&target.declaration.system.name.text, &options.watch, &args.progress);
+        let check = || target.check(&CheckOptions { policy, ..options.clone() });
+        let report = guarded(options.limits, &options.watch, check, give_up)?;
+        reports.push(report);
+    }
+    drop(signals);
+    publish(&reports)
+}
+
+/// The report on a check that did not end by itself after a limit, or that was to come after such a one.
+fn given_up(target: &Target, options: &CheckOptions, stop: Stop) -> Report {
+    let declaration = &target.declaration;
+    let bound = declaration.bound(options.bound.as_deref()).ok().filter(|_| !options.unbounded.enabled);
+    let reason = format!(
+        "{}, and a search did not end by itself, so there are no results; look for deeply nested quantifiers",
+        stop.reason()
+    );
+    Report::unexamined(declaration, bound.map(|(_, bound)| bound), options.engine, reason)
+}
+
+/// Prints the reports, writes all files, and returns the exit code.
+fn publish(
+    args: &CheckArgs,
+    files: &[(Format, PathBuf)],
+    output: &Output,
+    reports: &[Report],
+    watch: &Watch,
+) -> Result<Exit, CommandError> {
     let verdict = reports.iter().map(|report| report.verdict).max().unwrap_or(Verdict::Vacuous);
     let style = Style { colour: output.colour, width: output.width, verbose: args.verbose };
-    // The report is printed even if a file cannot be written: it may have taken long to compute.
     let plain = Style { colour: false, ..style };
-    let written = files.iter().map(|(format, path)| output::write(path, &format.render(verdict, &reports, plain)));
-    let written = written.fold(Ok(()), Result::and);
-    written.and(output::print(&args.format.render(verdict, &reports, style)))?;
+    // The verdict comes first, because drawing takes time. A failure stops no other output: the check may have been long.
+    let printed = output::print(&args.format.render(verdict, reports, style));
+    let written = files.iter().map(|(format, path)| output::write(path, &format.render(verdict, reports, plain)));
+    written.fold(Ok(()), Result::and).and(printed)?;
     if args.format == Format::Text {
-        let notes = targets.iter().flat_map(|target| whole_table_notes(&target.declaration.system));
+        let mut declarations: Vec<_> = reports.iter().map(|report| &report.declaration).collect();
+        // A controller has one report for each policy.
+        declarations.dedup_by(|one, other| Arc::ptr_eq(&one.system, &other.system));
+        let notes = declarations.iter().flat_map(|declaration| whole_table_notes(&declaration.system));
         output::print(&notes.map(|note| format!("note: {note}\n")).collect::<String>())?;
     }
     if let Some(path) = &args.certificate {
-        write_certificate(path, &reports)?;
+        write_certificate(path, reports)?;
     }
     if args.format == Format::Github {
-        job_summary(verdict, &reports, style)?;
+        job_summary(verdict, reports, style)?;
     }
-    Ok(if options.watch.is_interrupted() { Exit::Interrupted } else { verdict.exit() })
+    Ok(if watch.is_interrupted() { Exit::Interrupted } else { verdict.exit() })
 }
 
 /// Writes the certificates of all reports. An empty one replaces the file too, so that no earlier proof stays there.
@@ -95,17 +133,6 @@ fn write_certificate(path: &Path, reports: &[Report]) -> Result<(), CommandError
         output::complain(&format!("warning: `{}` is empty, because no proof has a certificate", path.display()));
     }
     output::write(path, &text)
-}
-
-/// The flag that the first Ctrl-C sets, so that the check ends and reports its results. The second Ctrl-C ends the
-/// process at once.
-fn interruption() -> Result<Arc<AtomicBool>, CommandError> {
-    let flag = Arc::new(AtomicBool::new(false));
-    // Each signal runs both handlers in this order, so the first signal finds the flag not yet set.
-    register_conditional_shutdown(SIGINT, Exit::Interrupted as i32, Arc::clone(&flag))
-        .and_then(|_| register(SIGINT, Arc::clone(&flag)))
-        .map_err(|error| CommandError::usage(format!("cannot listen for Ctrl-C: {error}")))?;
-    Ok(flag)
 }
 
 /// The policies under which a target is checked.

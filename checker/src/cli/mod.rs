@@ -21,6 +21,7 @@ mod signals;
 mod target;
 mod trace;
 mod watch;
+mod watchdog;
 
 use crate::check::EngineChoice;
 use crate::controller::reconcile::Policy;

@@ -1,8 +1,11 @@
 //! `selvedge mutants`.
 
+use super::ProgressArgs;
 use super::output::{self, OutputFormat};
+use super::signals::CaughtSignals;
 use super::target::Targets;
-use crate::seeded_faults;
+use crate::seeded_faults::{self, SurveyWatch};
+use crate::sync::Mutex;
 use clap::Args;
 use selvedge_engine::check::all_threads;
 use selvedge_engine::declaration::CommandError;
@@ -11,6 +14,8 @@ use selvedge_engine::verdict::Exit;
 use selvedge_spec::names::nearest;
 use std::collections::BTreeSet;
 use std::num::NonZero;
+use std::sync::PoisonError;
+use std::time::Instant;
 
 #[derive(Debug, Args)]
 pub(super) struct MutantsArgs {
@@ -31,6 +36,8 @@ pub(super) struct MutantsArgs {
     /// Number of threads [default: one for each processor]
     #[arg(long, value_name = "THREADS")]
     threads: Option<NonZero<usize>>,
+    #[command(flatten)]
+    progress: ProgressArgs,
 }
 
 /// Seeds every fault in a system and reports which rule finds it.
@@ -46,10 +53,22 @@ pub(super) fn mutants(args: &MutantsArgs, targets: Targets<'_>) -> Result<Exit, 
     }
     let without: BTreeSet<String> = args.without.iter().cloned().collect();
     let threads = args.threads.map_or_else(all_threads, NonZero::get);
-    let survey = seeded_faults::run(&declaration, args.bound.as_deref(), &without, threads)?;
+    let signals = CaughtSignals::new()?;
+    let watch = &signals.watch();
+    let last_line = Mutex::new(Instant::now());
+    let progress = &|begun, all| {
+        let mut last_line = last_line.lock().unwrap_or_else(PoisonError::into_inner);
+        if !args.progress.quiet && last_line.elapsed().as_secs() >= args.progress.progress_every.get() {
+            *last_line = Instant::now();
+            output::complain(&format!("{}: {begun} of {all} mutants", declaration.system.name));
+        }
+    };
+    let observer = SurveyWatch { watch, progress };
+    let survey = seeded_faults::run_watched(&declaration, args.bound.as_deref(), &without, threads, observer)?;
+    drop(signals);
     output::print(&match args.format {
         OutputFormat::Text => seeded_faults::text(&survey, args.verbose),
         OutputFormat::Json => seeded_faults::json(&survey),
     })?;
-    Ok(survey.exit())
+    Ok(if watch.is_interrupted() { Exit::Interrupted } else { survey.exit() })
 }

@@ -18,8 +18,10 @@ pub(super) fn watch(args: &CheckArgs, targets: Targets<'_>, output: &Output) -> 
     }
     loop {
         let before = contents(&args.targets);
-        if let Err(error) = check::check(args, targets, output) {
-            output::complain(&error.message);
+        match check::check(args, targets, output) {
+            Ok(Exit::Interrupted) => return Ok(Exit::Interrupted),
+            Ok(_) => {}
+            Err(error) => output::complain(&error.message),
         }
         output::complain(&format!("watching {}", args.targets.join(", ")));
         while contents(&args.targets) == before {

@@ -5,6 +5,7 @@
 //! nothing else.
 
 use super::subject::{MutantWorld, MutatedSystem};
+use selvedge_engine::progress::Watch;
 use selvedge_engine::subject::Subject;
 use selvedge_engine::support::fast_map::Set;
 
@@ -15,12 +16,18 @@ pub(super) enum ComparisonResult {
     Equal(usize),
     /// The first difference shows after this many steps.
     Differs(u32),
-    /// Equal so far, but there are too many pairs to compare.
+    /// Equal so far, but there are too many pairs to compare, or an interruption came.
     TooMany,
 }
 
 /// Compares both systems with at most this many steps.
-pub(super) fn compare(sound: &MutatedSystem, mutant: &MutatedSystem, commands: usize, most: usize) -> ComparisonResult {
+pub(super) fn compare(
+    sound: &MutatedSystem,
+    mutant: &MutatedSystem,
+    commands: usize,
+    most: usize,
+    watch: &Watch,
+) -> ComparisonResult {
     let first = (sound.first(), mutant.first());
     if !are_observed_equal(sound, mutant, &first) {
         return ComparisonResult::Differs(0);
@@ -34,6 +41,9 @@ pub(super) fn compare(sound: &MutatedSystem, mutant: &MutatedSystem, commands: u
         }
         let mut next = Vec::new();
         for pair in &level {
+            if watch.is_interrupted() {
+                return ComparisonResult::TooMany;
+            }
             for command in 0..commands {
                 let Some(after) = step(sound, mutant, pair, command) else { return ComparisonResult::Differs(depth) };
                 if after != *pair && !seen.contains(&after) {

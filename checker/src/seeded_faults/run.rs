@@ -9,9 +9,11 @@ use crate::sync::atomic::{AtomicUsize, Ordering};
 use crate::sync::thread;
 use selvedge_engine::declaration::{CommandError, Declaration};
 use selvedge_engine::limits::Limits;
+use selvedge_engine::progress::Watch;
 use selvedge_engine::report::{Report, RuleReport};
 use selvedge_engine::verdict::{Exit, Verdict};
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 /// The result for one mutant.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -40,6 +42,17 @@ pub enum MutantResult {
         /// The bound.
         bound: String,
     },
+    /// An interruption came before the result.
+    Interrupted,
+}
+
+/// The observer of a survey.
+#[derive(Clone, Copy)]
+pub struct SurveyWatch<'a> {
+    /// Its interruption ends the survey early.
+    pub watch: &'a Arc<Watch>,
+    /// Receives the number of mutants that have been begun, and the number of all.
+    pub progress: &'a (dyn Fn(usize, usize) + Sync),
 }
 
 /// A proof that a mutant is equivalent to the system within a bound.
@@ -93,7 +106,7 @@ impl Survey {
             Exit::Vacuous
         } else if self.count(|fate| matches!(fate, MutantResult::Survived { .. })) > 0 {
             Exit::Violated
-        } else if self.count(|fate| matches!(fate, MutantResult::Undecided { .. })) > 0 {
+        } else if self.count(|fate| matches!(fate, MutantResult::Undecided { .. } | MutantResult::Interrupted)) > 0 {
             Exit::Inconclusive
         } else {
             Exit::Holds
@@ -125,15 +138,29 @@ pub fn run(
     without: &BTreeSet<String>,
     threads: usize,
 ) -> Result<Survey, CommandError> {
+    run_watched(declaration, bound, without, threads, SurveyWatch { watch: &Arc::default(), progress: &|_, _| {} })
+}
+
+/// Does the same as [`run`], but reports its progress and can be interrupted.
+///
+/// # Errors
+/// As [`run`].
+pub fn run_watched(
+    declaration: &Declaration,
+    bound: Option<&str>,
+    without: &BTreeSet<String>,
+    threads: usize,
+    observer: SurveyWatch<'_>,
+) -> Result<Survey, CommandError> {
     let mut bounds = Bounds::derive(&declaration.system, declaration.bound(bound)?.1)?;
-    if !holds(declaration, &bounds.given)? {
+    if !holds(declaration, &bounds.given, observer.watch)? {
         let message =
             format!("`{}` violates a rule within `{}` without any fault", declaration.path, bounds.given.name);
         return Err(CommandError { message: format!("error: {message}: see `selvedge check`"), exit: Exit::Violated });
     }
-    bounds.leave_out(|within| holds(declaration, within))?;
+    bounds.leave_out(|within| holds(declaration, within, observer.watch))?;
     let mutants = mutants_of(&declaration.system);
-    let results = results(declaration, &bounds, &mutants, without, threads)?;
+    let results = results(declaration, &bounds, &mutants, without, threads, observer)?;
     let cases = mutants.into_iter().zip(results);
     Ok(Survey {
         system: declaration.system.name.text.clone(),
@@ -152,16 +179,26 @@ fn results(
     mutants: &[Mutant],
     without: &BTreeSet<String>,
     threads: usize,
+    observer: SurveyWatch<'_>,
 ) -> Result<Vec<MutantResult>, CommandError> {
     let next = AtomicUsize::new(0);
     let (path, text) = (&declaration.path, &declaration.text);
     let work = || {
         // The spans of a declaration cannot be sent to other threads, so each thread parses it again.
         let declaration = Declaration::parse(path, text, false)?;
-        let runner = MutantRunner { declaration: &declaration, without };
+        let runner = MutantRunner { declaration: &declaration, without, watch: observer.watch };
         let mut results = Vec::new();
         while let Some((index, mutant)) = next_item(&next, mutants) {
-            results.push((index, runner.check(bounds, mutant)?));
+            let mut result = MutantResult::Interrupted;
+            if !observer.watch.is_interrupted() {
+                (observer.progress)(index, mutants.len());
+                let found = runner.check(bounds, mutant)?;
+                // A search that was cut off may have missed the rule that kills the mutant.
+                if !observer.watch.is_interrupted() {
+                    result = found;
+                }
+            }
+            results.push((index, result));
         }
         Ok(results)
     };
@@ -187,21 +224,30 @@ fn next_item<'i, T>(next: &AtomicUsize, items: &'i [T]) -> Option<(usize, &'i T)
 }
 
 /// Returns true if the unchanged declaration violates no rule. Otherwise that rule would kill every mutant.
-fn holds(declaration: &Declaration, within: &BoundedSystem) -> Result<bool, CommandError> {
+fn holds(declaration: &Declaration, within: &BoundedSystem, watch: &Arc<Watch>) -> Result<bool, CommandError> {
     let declaration = within.declaration(declaration);
-    let report = check_interpreted(&declaration, &options(within, EngineChoice::Exact, None))?;
+    let report = check_interpreted(&declaration, &options(within, EngineChoice::Exact, None, watch))?;
     Ok(report.verdict != Verdict::Violated)
 }
 
-fn options(within: &BoundedSystem, engine: EngineChoice, depth: Option<u32>) -> CheckOptions {
+fn options(within: &BoundedSystem, engine: EngineChoice, depth: Option<u32>, watch: &Arc<Watch>) -> CheckOptions {
+    let watch = Arc::clone(watch);
     let limits = Limits { depth, ..Limits::default() };
-    CheckOptions { bound: Some(within.name.clone()), engine, limits, threads: Some(1), ..CheckOptions::default() }
+    CheckOptions {
+        bound: Some(within.name.clone()),
+        engine,
+        limits,
+        threads: Some(1),
+        watch,
+        ..CheckOptions::default()
+    }
 }
 
 /// Checks mutants on one thread.
 struct MutantRunner<'a> {
     declaration: &'a Declaration,
     without: &'a BTreeSet<String>,
+    watch: &'a Arc<Watch>,
 }
 
 impl MutantRunner<'_> {
@@ -210,7 +256,7 @@ impl MutantRunner<'_> {
         for within in bounds.for_mutant(mutant.crosses_rows()) {
             let bound = within.name.clone();
             let (sound, mutated) = (MutatedSystem::sound(within), MutatedSystem::new(within, mutant));
-            match compare(&sound, &mutated, within.commands.len(), MOST_STEPS) {
+            match compare(&sound, &mutated, within.commands.len(), MOST_STEPS, self.watch) {
                 ComparisonResult::Equal(worlds) => proofs.push(Proof { bound, worlds }),
                 ComparisonResult::TooMany => given_up = bound,
                 ComparisonResult::Differs(shows_after) => {
@@ -236,7 +282,7 @@ impl MutantRunner<'_> {
     ) -> Result<Option<MutantResult>, CommandError> {
         let declaration = within.declaration(self.declaration);
         for (engine, depth) in [(EngineChoice::Walk, Some(depth)), (EngineChoice::Exact, None)] {
-            let options = options(within, engine, depth);
+            let options = options(within, engine, depth, self.watch);
             let report = check_subject(&declaration, &options, |_, _| Ok(MutatedSystem::new(within, mutant)))?;
             if let Some(killed) = self.violated(&report, &within.name) {
                 return Ok(Some(killed));

@@ -119,7 +119,7 @@ fn the_transcript_of_printed_texts_is_current() {
         &["doc", door],
         &["graph", door],
         &["graph", "--format", "dot", door],
-        &["mutants", door],
+        &["mutants", door, "--quiet"],
         &["explain", "outcome_shadowed"],
         &["explain", "outcome_shadwed"],
         &["explore", "dor"],

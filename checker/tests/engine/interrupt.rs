@@ -72,7 +72,7 @@ fn a_second_interrupt_ends_at_once() {
     interrupt(&child);
     assert_eq!(child.wait().expect("it ends").code(), Some(130));
     assert!(!rest(report).contains("</html>"), "the report was cut off");
-    assert_eq!(rest(child.stdout.take().expect("a pipe")), "", "nothing is printed after the second signal");
+    assert!(rest(child.stdout.take().expect("a pipe")).contains("bound xl: incomplete"), "the verdict comes first");
 }
 
 #[test]

@@ -94,12 +94,11 @@ impl Lockstep {
             let depth = progress.graph.depth_of(id);
             let worlds = progress.graph.worlds() as u64;
             let stop = self.limits.over(self.started, &self.watch).or_else(|| self.limits.reached(depth, worlds));
-            let stop =
-                stop.or_else(|| progress.memory.exceeds(worlds, self.limits.max_bytes()).then_some(Stop::Memory));
+            let stop = stop.or_else(|| progress.memory.exceeds(self.limits.max_bytes()).then_some(Stop::Memory));
             progress.stop = progress.stop.or(stop);
             self.watch.expanded(u64::from(stop.is_none()));
             let Some(rows) = progress.graph.rows(id).filter(|_| stop.is_none()) else { return false };
-            rows.all_rows().for_each(|(_, row)| progress.memory.add(row));
+            progress.memory.add(worlds, &rows);
             progress.graph.set_expanded(id, true);
             true
         })

@@ -56,6 +56,7 @@ enum ResultEntry<'a> {
     Undecided {
         bound: &'a str,
     },
+    Interrupted,
 }
 
 #[derive(Serialize)]
@@ -95,6 +96,7 @@ fn entry(case: &Case) -> MutantEntry<'_> {
         },
         MutantResult::Survived { bound, shows_after } => ResultEntry::Survived { bound, shows_after: *shows_after },
         MutantResult::Undecided { bound } => ResultEntry::Undecided { bound },
+        MutantResult::Interrupted => ResultEntry::Interrupted,
     };
     MutantEntry { id: &case.id, operator: case.operator, fate }
 }

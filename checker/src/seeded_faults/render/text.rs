@@ -118,8 +118,10 @@ fn summary(survey: &Survey) -> String {
     let are_all_found = survived == 0 && undecided == 0;
     let verdict = if are_all_found { "survived: the rules find every observable fault" } else { "survived" };
     let undecided = if undecided > 0 { format!(", {undecided} undecided") } else { String::new() };
+    let is_interrupted = survey.cases.iter().any(|case| case.fate == MutantResult::Interrupted);
+    let interrupted = if is_interrupted { "; interrupted" } else { "" };
     format!(
-        "{}: {killed} killed, {equivalent} proved equivalent{undecided}, {survived} {verdict}",
+        "{}: {killed} killed, {equivalent} proved equivalent{undecided}, {survived} {verdict}{interrupted}",
         plural(planted, "mutant")
     )
 }
