@@ -1,8 +1,8 @@
 //! `LoomAgent`: the lifecycle of a Kubernetes custom resource as its controller reconciles it.
 //!
-//! The tests in `tests/language/loom_agent_rules` state the rules of this resource. The custom resource itself
-//! defines only the event `LoomAgentApplied`. The other events carry the changed data, so that the events
-//! alone are enough to rebuild every row of the view.
+//! The tests in `tests/language/loom_agent_rules` state the rules of this resource. The fields of all events but
+//! `LoomAgentApplied` are our own choice, and differ from those of the original resource: they carry the changed data, so
+//! that the events alone are enough to rebuild every row of the view.
 
 mod conditions;
 
@@ -299,9 +299,9 @@ selvedge::lifecycle! {
         /// No LoomAgent runs before its check has passed.
         never unchecked_run: some agent in LoomAgent:
             agent in {Running, Degraded, Completed, Failed} && agent.check is none;
-        /// A finished run is recorded once and stays unchanged until another generation is applied.
-        never second_ending: step of LoomAgent:
-            before in {Completed, Failed} && after in {Completed, Failed} && after.run is none;
+        /// A finished run stays recorded, with its exit code, until another generation is applied.
+        never second_ending: step of LoomAgent: before in {Completed, Failed} && after in {Completed, Failed}
+            && (before.run is none || after.run is none || before.run.exit_code != after.run.exit_code);
         /// Conditions are declared and never written.
         never condition: some agent in LoomAgent: agent.conditions is some;
         /// A LoomAgent whose check is recorded in time does not stay Pending.

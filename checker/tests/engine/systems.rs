@@ -298,3 +298,12 @@ fn ten_names_get_the_verdicts_of_nine() {
     assert_eq!(nine.worlds, 91usize.pow(9));
     assert_eq!(nine.steps, 91u128.pow(9) * nine.commands as u128);
 }
+
+#[test]
+fn a_finished_run_cannot_be_overwritten_unnoticed() {
+    use super::support::{LOOM_AGENT, changed, interpreted, loom_agent, rule, within};
+    let overwriting = "finished when in {Completed, Failed} => set { run = { exit_code, finished_at, reason } };";
+    let text = changed(LOOM_AGENT, "finished when in {Completed, Failed} => keep;", overwriting);
+    let report = interpreted(&loom_agent(&text), &within("s", EngineChoice::Exact));
+    assert_eq!(rule(&report, "second_ending").verdict, Verdict::Violated);
+}
