@@ -2,10 +2,10 @@
 # Long versions of tests that run briefly after every change. Prints rows for the table in docs/testing.md: subject, number of runs,
 # result, name, seed, date, commit. A run that finds a fault fails and prints it.
 #
-#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|diff|clients|values|tables|kills|operator|operator-histories|agent|host|unbounded]...     (all of them, if none is named)
+#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|diff|clients|values|tables|kills|operator|operator-histories|agent|host|unbounded|keys]...     (all of them, if none is named)
 set -euo pipefail
 cd "$(dirname "$0")/.."
-known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs diff clients values tables kills operator operator-histories agent host unbounded)
+known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs diff clients values tables kills operator operator-histories agent host unbounded keys)
 asked=("${@:-${known[@]}}")
 for name in "${asked[@]}"; do
     [[ " ${known[*]} " == *" $name "* ]] || { echo "error: no long run is called \`$name\`; known are ${known[*]}" >&2; exit 2; }
@@ -79,6 +79,11 @@ for name in "${asked[@]}"; do
         found=$(tried 10000 selvedge-checker checker diff::random::) || { echo "$found"; exit 1; }
         row "random declarations and mutants: \`selvedge diff\`, brute force" "10,000" "0 wrong answers ($(sed -n 's/.*mutants: {\(.*\)}/\1/p' <<<"$found"))" "from 0"
         row "the same with harmless edits, without Z3" "9,999" "$(grep -o '[a-z]*: [0-9]* of [0-9]* undecided' <<<"$found" | paste -sd ';')" "from 0"
+        ;;
+    keys)
+        variable=SELVEDGE_DECLARATIONS
+        found=$(tried 4000 selvedge-checker checker soundness::keys::) || { echo "$found"; exit 1; }
+        row "random declarations about keys: symmetry and the step cache against the walk; proofs of 1,000 against a wider bound" "4,000" "0 differences" "from 0"
         ;;
     unbounded)
         variable=SELVEDGE_DECLARATIONS

@@ -13,6 +13,7 @@ mod mutants;
 mod random;
 mod reports;
 mod repository;
+mod soundness;
 mod unbounded;
 mod verdicts;
 mod witnesses;

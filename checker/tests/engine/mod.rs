@@ -1,5 +1,6 @@
 //! Tests of the checker: it detects every seeded fault, and reports "holds" only for proved rules.
 
+mod changed_rows;
 mod cli;
 mod cli_files;
 mod declared;
@@ -8,6 +9,7 @@ mod expansions;
 mod faults;
 mod interrupt;
 mod language;
+mod limits;
 mod lists;
 mod planted;
 mod related;

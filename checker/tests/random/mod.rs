@@ -9,7 +9,7 @@ mod commands;
 mod compiled;
 pub(crate) mod draw;
 mod keyed;
-mod linked;
+pub(crate) mod linked;
 mod listed;
 mod logs;
 mod planted;
@@ -28,7 +28,7 @@ use std::collections::BTreeMap;
 const MOST_WORLDS: usize = 400;
 
 /// The number of declarations of each kind.
-fn count() -> usize {
+pub(crate) fn count() -> usize {
     let asked = std::env::var("SELVEDGE_DECLARATIONS").ok();
     asked.map_or(80, |asked| asked.parse().expect("SELVEDGE_DECLARATIONS is a number"))
 }
@@ -41,7 +41,7 @@ pub(crate) fn sound(number: u64, draw: fn(&mut Draw) -> String) -> Option<(Strin
 }
 
 /// The parts of a report that do not depend on the engine and its speed.
-fn found(report: &Report) -> Vec<String> {
+pub(crate) fn found(report: &Report) -> Vec<String> {
     let sizes = format!(
         "{:?} {} {} {} {:?} {:?}",
         report.verdict, report.worlds, report.steps, report.depth, report.coverage, report.not_applicable

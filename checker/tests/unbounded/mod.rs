@@ -5,5 +5,5 @@ mod compiled;
 mod draw;
 mod pairs;
 mod random;
-mod support;
+pub(crate) mod support;
 mod systems;

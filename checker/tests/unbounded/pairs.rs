@@ -2,20 +2,21 @@
 //!
 //! In `pairs.txt`, `«false¦true»` marks the detail. The rule is `r`, unless the title names a built-in one.
 
-use crate::unbounded::support::{certificate, checked, confirm, expanded, has_z3, is_proved, rule, shown, unbounded};
+use crate::unbounded::support::{
+    certificate, checked, confirm, expanded, has_z3, is_proved, pairs, rule, shown, unbounded,
+};
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::report::Report;
 use selvedge_engine::verdict::Verdict;
 
 /// Checks one side of each pair. `is_right` gets the title, the report and the name of the rule.
 fn assert_each(side: usize, is_right: impl Fn(&str, &Report, &str) -> bool) {
-    let pairs: Vec<_> = include_str!("pairs.txt").split("# ").filter_map(|pair| pair.split_once('\n')).collect();
+    let pairs: Vec<_> = pairs(include_str!("pairs.txt")).collect();
     assert!(pairs.len() >= 50);
     let mut failures = Vec::new();
-    for (title, both) in pairs {
-        let short: String = both.split(['«', '»']).map(|part| part.split('¦').nth(side).unwrap_or(part)).collect();
+    for (title, sides) in pairs {
         let name = if title.starts_with("events_rebuild_rows") { "events_rebuild_rows" } else { "r" };
-        match Declaration::parse("pair.life", &expanded(&short), false).map(|it| checked(&it, &unbounded())) {
+        match Declaration::parse("pair.life", &expanded(&sides[side]), false).map(|it| checked(&it, &unbounded())) {
             Ok(report) if is_right(title, &report, name) => {}
             Ok(report) => failures.push(format!("{title}:\n{}", shown(&report))),
             Err(refused) => failures.push(format!("{title}:\n{}", refused.message)),
@@ -28,6 +29,9 @@ fn assert_each(side: usize, is_right: impl Fn(&str, &Report, &str) -> bool) {
 fn no_false_rule_holds() {
     if has_z3() {
         assert_each(0, |title, report, name| {
+            if title.starts_with("only the bound") {
+                return !is_proved(report, name) && report.verdict == Verdict::Incomplete;
+            }
             let expected = if title.starts_with("beyond the search") { Verdict::Incomplete } else { Verdict::Violated };
             rule(report, name).verdict == expected && report.verdict == expected
         });

@@ -38,6 +38,17 @@ pub(crate) fn expanded(short: &str) -> String {
     format!("context short {{\nentity E {{ key id: Int; {fields} states initial final Made; }}\n{items}}}\n")
 }
 
+/// Splits a file of pairs into titles, each with its two declarations in the short form. `«one¦other»` marks where
+/// they differ.
+pub(crate) fn pairs(text: &str) -> impl Iterator<Item = (&str, [String; 2])> {
+    text.split("# ").filter_map(|pair| pair.split_once('\n')).map(|(title, both)| {
+        (
+            title,
+            [0, 1].map(|side| both.split(['«', '»']).map(|part| part.split('¦').nth(side).unwrap_or(part)).collect()),
+        )
+    })
+}
+
 #[track_caller]
 pub(crate) fn declared(text: &str) -> Declaration {
     Declaration::parse("test.life", text, false).unwrap_or_else(|refused| panic!("{}\n{text}", refused.message))

@@ -1,0 +1,146 @@
+//! A report claims only what was examined, in its verdict, its headline and every format.
+
+use crate::unbounded::support::{checked, declared, expanded, has_z3, is_proved, rule, shown, unbounded};
+use selvedge_engine::check::Options;
+use selvedge_engine::checklist::Finding;
+use selvedge_engine::limits::Limits;
+use selvedge_engine::report::{Format, Report, Style};
+use selvedge_engine::verdict::Verdict;
+use selvedge_spec::ir::TypeKind;
+use std::sync::Arc;
+
+fn report(short: &str, options: &Options) -> Report {
+    checked(&declared(&expanded(short)), options)
+}
+
+fn rendered(report: &Report, format: Format) -> String {
+    format.render(report.verdict, std::slice::from_ref(report), Style { colour: false, width: 400, verbose: false })
+}
+
+/// Narrowing a type after the analysis stands for any gap in it.
+#[test]
+fn a_row_outside_its_type_is_found_and_never_assumed_away() {
+    let short = |step: &str| {
+        format!(
+            "newtype N(Int in 0..=1000000);\nfields n: N;\nmake() => set {{ n = 0 }}
+            step(p: Int) when {step} && self.n < 900 => set {{ n = self.n + 100 }}
+            always r: all x in E: x.n <= 500;\nbound b {{ E: 1; p: {{1}}; }}"
+        )
+    };
+    let narrowed = |short: &str| {
+        let mut declaration = declared(&expanded(short));
+        let TypeKind::Newtype(_, Some(range)) = &mut Arc::make_mut(&mut declaration.system).types[0].kind else {
+            panic!("a range")
+        };
+        range.high = 500;
+        declaration
+    };
+    let bounded = checked(&narrowed(&short("input.p > 0")), &Options::default());
+    assert_eq!(rule(&bounded, "facts_hold").detail, "`E.n` is outside the range of its type");
+    if has_z3() {
+        // No search takes this step, so only the induction could decide the rule.
+        let report = checked(&narrowed(&short("input.p > 0 && count(y in E) > 50")), &unbounded());
+        assert!(!is_proved(&report, "r") && report.verdict != Verdict::Holds, "{}", shown(&report));
+    }
+}
+
+#[test]
+fn the_summary_counts_safety_rules_that_name_bounds() {
+    for rule in [
+        "always r within one: count(x in E) < 9;",
+        "never r within one: count(x in E) > 0;",
+        "never r within two: count(x in E) > 2;",
+    ] {
+        let report = report(&format!("make()\nbound one {{ E: 1; }}\nbound two {{ E: 2; }}\n{rule}"), &unbounded());
+        let numbers: Vec<usize> = report.bound_says.split(' ').filter_map(|word| word.parse().ok()).collect();
+        assert!(matches!(numbers[..], [proved, all] if proved + 1 == all), "{}", report.bound_says);
+    }
+}
+
+#[test]
+fn every_format_names_the_first_rows_of_a_proof() {
+    let report =
+        report("make()\nbound b { E: 1; start { E[1] in Made } }\nalways r: all x in E: x in Made;", &unbounded());
+    assert!(is_proved(&report, "r"));
+    for format in
+        [Format::Text, Format::Json, Format::Junit, Format::Sarif, Format::Github, Format::Markdown, Format::Html]
+    {
+        assert!(rendered(&report, format).contains("from the first rows of the bound"), "{format:?}");
+    }
+}
+
+#[test]
+fn every_format_shows_what_was_left_out_or_not_examined() {
+    let short = "make()\nbound one { E: 1; }\nbound two { E: 2; }\nalways r within two: count(x in E) < 9;";
+    let cut_off = Options { limits: Limits { depth: Some(1), ..Limits::default() }, ..Options::default() };
+    for (options, verdict, words) in
+        [(Options::default(), Verdict::Holds, "left out"), (cut_off, Verdict::Incomplete, "not examined")]
+    {
+        let report = report(short, &options);
+        assert_eq!((report.verdict, report.checklist().verdict()), (verdict, verdict));
+        assert!(shown(&report).lines().next().is_some_and(|headline| headline.contains(words)), "{}", shown(&report));
+        for format in [Format::Json, Format::Junit, Format::Sarif, Format::Github, Format::Markdown, Format::Html] {
+            assert!(rendered(&report, format).replace('_', " ").contains(words), "{format:?}");
+        }
+    }
+}
+
+#[test]
+fn a_rule_that_a_report_lacks_does_not_pass() {
+    let whole = report("make()\nbound b { E: 2; }\nalways r: count(x in E) < 9;", &Options::default());
+    assert_eq!(whole.verdict, Verdict::Holds);
+    for index in 0..whole.rules.len() {
+        let mut report = whole.clone();
+        report.rules.remove(index);
+        assert_eq!(report.checklist().verdict(), Verdict::Incomplete);
+    }
+}
+
+#[test]
+fn a_narrower_type_proves_as_much_as_a_wide_one() {
+    if has_z3() {
+        for high in [20, 127, 5000] {
+            let short = format!(
+                "newtype N(Int in 0..={high});\nfields a: N;
+                make(p: N, q: N, s: N, t: N) => set {{ a = (input.p + input.q + input.s + input.t) % 7 }}
+                always r: all x in E: x.a < 7;"
+            );
+            let report = report(&short, &unbounded());
+            assert!(is_proved(&report, "r") && report.verdict == Verdict::Holds, "{}", shown(&report));
+        }
+    }
+}
+
+#[test]
+fn an_allowed_unreachable_state_is_left_out_with_all_that_needs_it() {
+    let text = |limit: usize| {
+        format!(
+            r#"context example.jobs {{
+                entity Job {{
+                    key id: Int;
+                    states initial Queued, #[allow(unreachable_state, reason = "old rows")] Paused, final Done;
+                    move finish: Queued -> Done; move resume: Paused -> Queued;
+                }}
+                command Run(id: Int) on Job[id] {{
+                    queued when absent => create;
+                    resumed when in Paused => move resume;
+                    finished when in Queued && input.id < {limit} => move finish;
+                    idle otherwise => keep;
+                }}
+                bound b {{ Job: 2; }}
+            }}"#
+        )
+    };
+    let report = checked(&declared(&text(2)), &Options::default());
+    assert_eq!(report.verdict, Verdict::Holds, "{}", shown(&report));
+    let checklist = report.checklist();
+    let left_out = checklist.entries().iter().filter(|entry| matches!(entry.finding, Finding::LeftOut { .. }));
+    assert_eq!(left_out.map(|entry| &*entry.subject).collect::<Vec<_>>(), ["every_state_reached for Job.Paused"]);
+    // What the bound misses for another reason still counts.
+    let report = checked(&declared(&text(0)), &Options::default());
+    assert_eq!(report.verdict, Verdict::Vacuous);
+    assert_eq!(
+        (report.coverage.states.missing, report.coverage.moves.missing),
+        (vec!["Done".to_owned()], vec!["finish".to_owned()])
+    );
+}
