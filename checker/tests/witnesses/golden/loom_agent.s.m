@@ -76,9 +76,9 @@ begin
     LoomAgent[row].state := LoomAgent_Pending;
     LoomAgent[row].observed_generation := in_generation;
   elsif LoomAgent[row].observed_generation > in_generation then -- stale: reject StaleGeneration
-    assert LoomAgent[row].state = 0 | !((LoomAgent[row].state = LoomAgent_Completed | LoomAgent[row].state = LoomAgent_Failed) & LoomAgent[row].run = 0) "second_ending";
+    assert LoomAgent[row].state = 0 | !((LoomAgent[row].state = LoomAgent_Completed | LoomAgent[row].state = LoomAgent_Failed) & (LoomAgent[row].run = 0 | (LoomAgent[row].run_exit_code != 0 & LoomAgent[row].run_exit_code = 0))) "second_ending";
   elsif LoomAgent[row].observed_generation = in_generation then -- unchanged: keep
-    assert LoomAgent[row].state = 0 | !((LoomAgent[row].state = LoomAgent_Completed | LoomAgent[row].state = LoomAgent_Failed) & LoomAgent[row].run = 0) "second_ending";
+    assert LoomAgent[row].state = 0 | !((LoomAgent[row].state = LoomAgent_Completed | LoomAgent[row].state = LoomAgent_Failed) & (LoomAgent[row].run = 0 | (LoomAgent[row].run_exit_code != 0 & LoomAgent[row].run_exit_code = 0))) "second_ending";
   else -- respecified: move respecify
     assert LoomAgent[row].state = 0 | LoomAgent[row].observed_generation <= in_generation "only_growing";
     LoomAgent[row].state := LoomAgent_Pending;
@@ -100,7 +100,7 @@ end;
 procedure DeleteLoomAgent(row: LoomAgent_key);
 begin
   if LoomAgent[row].state = 0 then -- unknown: reject LoomAgentNotFound
-    assert LoomAgent[row].state = 0 | !((LoomAgent[row].state = LoomAgent_Completed | LoomAgent[row].state = LoomAgent_Failed) & LoomAgent[row].run = 0) "second_ending";
+    assert LoomAgent[row].state = 0 | !((LoomAgent[row].state = LoomAgent_Completed | LoomAgent[row].state = LoomAgent_Failed) & (LoomAgent[row].run = 0 | (LoomAgent[row].run_exit_code != 0 & LoomAgent[row].run_exit_code = 0))) "second_ending";
   else -- deleted: delete
     LoomAgent[row].state := 0;
     LoomAgent[row].observed_generation := 0;
@@ -121,11 +121,11 @@ end;
 procedure RecordCheck(row: LoomAgent_key; in_generation: 0..3; in_exit_code: 0..3; in_message: 0..2; in_variant: 0..2);
 begin
   if LoomAgent[row].state = 0 then -- unknown: reject LoomAgentNotFound
-    assert LoomAgent[row].state = 0 | !((LoomAgent[row].state = LoomAgent_Completed | LoomAgent[row].state = LoomAgent_Failed) & LoomAgent[row].run = 0) "second_ending";
+    assert LoomAgent[row].state = 0 | !((LoomAgent[row].state = LoomAgent_Completed | LoomAgent[row].state = LoomAgent_Failed) & (LoomAgent[row].run = 0 | (LoomAgent[row].run_exit_code != 0 & LoomAgent[row].run_exit_code = 0))) "second_ending";
   elsif LoomAgent[row].observed_generation != in_generation then -- stale: reject StaleGeneration
-    assert LoomAgent[row].state = 0 | !((LoomAgent[row].state = LoomAgent_Completed | LoomAgent[row].state = LoomAgent_Failed) & LoomAgent[row].run = 0) "second_ending";
+    assert LoomAgent[row].state = 0 | !((LoomAgent[row].state = LoomAgent_Completed | LoomAgent[row].state = LoomAgent_Failed) & (LoomAgent[row].run = 0 | (LoomAgent[row].run_exit_code != 0 & LoomAgent[row].run_exit_code = 0))) "second_ending";
   elsif LoomAgent[row].state = LoomAgent_Running | LoomAgent[row].state = LoomAgent_Refused | LoomAgent[row].state = LoomAgent_Degraded | LoomAgent[row].state = LoomAgent_Completed | LoomAgent[row].state = LoomAgent_Failed then -- out-of-order: reject LoomAgentStateConflict
-    assert LoomAgent[row].state = 0 | !((LoomAgent[row].state = LoomAgent_Completed | LoomAgent[row].state = LoomAgent_Failed) & LoomAgent[row].run = 0) "second_ending";
+    assert LoomAgent[row].state = 0 | !((LoomAgent[row].state = LoomAgent_Completed | LoomAgent[row].state = LoomAgent_Failed) & (LoomAgent[row].run = 0 | (LoomAgent[row].run_exit_code != 0 & LoomAgent[row].run_exit_code = 0))) "second_ending";
   elsif in_exit_code = Int_0 then -- running: move run
     LoomAgent[row].state := LoomAgent_Running;
     LoomAgent[row].check := 1;
@@ -144,7 +144,7 @@ end;
 procedure ObserveDeployment(row: LoomAgent_key; in_availability: 0..2);
 begin
   if LoomAgent[row].state = 0 then -- unknown: reject LoomAgentNotFound
-    assert LoomAgent[row].state = 0 | !((LoomAgent[row].state = LoomAgent_Completed | LoomAgent[row].state = LoomAgent_Failed) & LoomAgent[row].run = 0) "second_ending";
+    assert LoomAgent[row].state = 0 | !((LoomAgent[row].state = LoomAgent_Completed | LoomAgent[row].state = LoomAgent_Failed) & (LoomAgent[row].run = 0 | (LoomAgent[row].run_exit_code != 0 & LoomAgent[row].run_exit_code = 0))) "second_ending";
   elsif LoomAgent[row].state = LoomAgent_Running & in_availability = DeploymentAvailability_Unavailable then -- degraded: move degrade
     LoomAgent[row].state := LoomAgent_Degraded;
     LoomAgent[row].deployment := 1;
@@ -162,35 +162,37 @@ begin
     LoomAgent[row].deployment := 1;
     LoomAgent[row].deployment_availability := in_availability;
   else -- no-deployment: reject LoomAgentStateConflict
-    assert LoomAgent[row].state = 0 | !((LoomAgent[row].state = LoomAgent_Completed | LoomAgent[row].state = LoomAgent_Failed) & LoomAgent[row].run = 0) "second_ending";
+    assert LoomAgent[row].state = 0 | !((LoomAgent[row].state = LoomAgent_Completed | LoomAgent[row].state = LoomAgent_Failed) & (LoomAgent[row].run = 0 | (LoomAgent[row].run_exit_code != 0 & LoomAgent[row].run_exit_code = 0))) "second_ending";
   end;
 end;
 
 procedure ObserveRun(row: LoomAgent_key; in_phase: 0..3; in_exit_code: 0..3);
 begin
   if LoomAgent[row].state = 0 then -- unknown: reject LoomAgentNotFound
-    assert LoomAgent[row].state = 0 | !((LoomAgent[row].state = LoomAgent_Completed | LoomAgent[row].state = LoomAgent_Failed) & LoomAgent[row].run = 0) "second_ending";
+    assert LoomAgent[row].state = 0 | !((LoomAgent[row].state = LoomAgent_Completed | LoomAgent[row].state = LoomAgent_Failed) & (LoomAgent[row].run = 0 | (LoomAgent[row].run_exit_code != 0 & LoomAgent[row].run_exit_code = 0))) "second_ending";
   elsif LoomAgent[row].state = LoomAgent_Running & in_phase = RunPhase_Active then -- still-active: move observe_running
     LoomAgent[row].state := LoomAgent_Running;
   elsif LoomAgent[row].state = LoomAgent_Running & in_phase = RunPhase_Succeeded then -- completed: move complete
+    assert LoomAgent[row].state = 0 | !((LoomAgent[row].state = LoomAgent_Completed | LoomAgent[row].state = LoomAgent_Failed) & (LoomAgent[row].run = 0 | ((LoomAgent[row].run_exit_code != 0 | in_exit_code != 0) & (LoomAgent[row].run_exit_code = 0 | in_exit_code = 0 | LoomAgent[row].run_exit_code != in_exit_code)))) "second_ending";
     LoomAgent[row].state := LoomAgent_Completed;
     LoomAgent[row].run := 1;
     LoomAgent[row].run_exit_code := in_exit_code;
   elsif LoomAgent[row].state = LoomAgent_Running & in_phase = RunPhase_Failed then -- failed: move fail
+    assert LoomAgent[row].state = 0 | !((LoomAgent[row].state = LoomAgent_Completed | LoomAgent[row].state = LoomAgent_Failed) & (LoomAgent[row].run = 0 | ((LoomAgent[row].run_exit_code != 0 | in_exit_code != 0) & (LoomAgent[row].run_exit_code = 0 | in_exit_code = 0 | LoomAgent[row].run_exit_code != in_exit_code)))) "second_ending";
     LoomAgent[row].state := LoomAgent_Failed;
     LoomAgent[row].run := 1;
     LoomAgent[row].run_exit_code := in_exit_code;
   elsif LoomAgent[row].state = LoomAgent_Completed | LoomAgent[row].state = LoomAgent_Failed then -- finished: keep
-    assert LoomAgent[row].state = 0 | !((LoomAgent[row].state = LoomAgent_Completed | LoomAgent[row].state = LoomAgent_Failed) & LoomAgent[row].run = 0) "second_ending";
+    assert LoomAgent[row].state = 0 | !((LoomAgent[row].state = LoomAgent_Completed | LoomAgent[row].state = LoomAgent_Failed) & (LoomAgent[row].run = 0 | (LoomAgent[row].run_exit_code != 0 & LoomAgent[row].run_exit_code = 0))) "second_ending";
   else -- no-run: reject LoomAgentStateConflict
-    assert LoomAgent[row].state = 0 | !((LoomAgent[row].state = LoomAgent_Completed | LoomAgent[row].state = LoomAgent_Failed) & LoomAgent[row].run = 0) "second_ending";
+    assert LoomAgent[row].state = 0 | !((LoomAgent[row].state = LoomAgent_Completed | LoomAgent[row].state = LoomAgent_Failed) & (LoomAgent[row].run = 0 | (LoomAgent[row].run_exit_code != 0 & LoomAgent[row].run_exit_code = 0))) "second_ending";
   end;
 end;
 
 procedure ObserveScheduledRun(row: LoomAgent_key; in_phase: 0..3; in_exit_code: 0..3);
 begin
   if LoomAgent[row].state = 0 then -- unknown: reject LoomAgentNotFound
-    assert LoomAgent[row].state = 0 | !((LoomAgent[row].state = LoomAgent_Completed | LoomAgent[row].state = LoomAgent_Failed) & LoomAgent[row].run = 0) "second_ending";
+    assert LoomAgent[row].state = 0 | !((LoomAgent[row].state = LoomAgent_Completed | LoomAgent[row].state = LoomAgent_Failed) & (LoomAgent[row].run = 0 | (LoomAgent[row].run_exit_code != 0 & LoomAgent[row].run_exit_code = 0))) "second_ending";
   elsif LoomAgent[row].state = LoomAgent_Running & in_phase = RunPhase_Succeeded then -- last-run-succeeded: move observe_running
     LoomAgent[row].state := LoomAgent_Running;
     LoomAgent[row].last_run := 1;
@@ -202,9 +204,9 @@ begin
     LoomAgent[row].last_run_phase := in_phase;
     LoomAgent[row].last_run_exit_code := in_exit_code;
   elsif LoomAgent[row].state = LoomAgent_Running then -- run-active: keep
-    assert LoomAgent[row].state = 0 | !((LoomAgent[row].state = LoomAgent_Completed | LoomAgent[row].state = LoomAgent_Failed) & LoomAgent[row].run = 0) "second_ending";
+    assert LoomAgent[row].state = 0 | !((LoomAgent[row].state = LoomAgent_Completed | LoomAgent[row].state = LoomAgent_Failed) & (LoomAgent[row].run = 0 | (LoomAgent[row].run_exit_code != 0 & LoomAgent[row].run_exit_code = 0))) "second_ending";
   else -- not-running: reject LoomAgentStateConflict
-    assert LoomAgent[row].state = 0 | !((LoomAgent[row].state = LoomAgent_Completed | LoomAgent[row].state = LoomAgent_Failed) & LoomAgent[row].run = 0) "second_ending";
+    assert LoomAgent[row].state = 0 | !((LoomAgent[row].state = LoomAgent_Completed | LoomAgent[row].state = LoomAgent_Failed) & (LoomAgent[row].run = 0 | (LoomAgent[row].run_exit_code != 0 & LoomAgent[row].run_exit_code = 0))) "second_ending";
   end;
 end;
 

@@ -72,10 +72,10 @@ inline ApplyLoomAgent(row, in_generation) {
     :: (LoomAgent[row].state == 0) -> LoomAgent[row].state = LoomAgent_Pending; LoomAgent[row].observed_generation = in_generation /* created: create */
     :: else ->
     if
-    :: (LoomAgent[row].observed_generation > in_generation) -> assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && LoomAgent[row].run_ == 0)) /* second_ending */ /* stale: reject StaleGeneration */
+    :: (LoomAgent[row].observed_generation > in_generation) -> assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && (LoomAgent[row].run_ == 0 || (LoomAgent[row].run_exit_code != 0 && LoomAgent[row].run_exit_code == 0)))) /* second_ending */ /* stale: reject StaleGeneration */
     :: else ->
     if
-    :: (LoomAgent[row].observed_generation == in_generation) -> assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && LoomAgent[row].run_ == 0)) /* second_ending */ /* unchanged: keep */
+    :: (LoomAgent[row].observed_generation == in_generation) -> assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && (LoomAgent[row].run_ == 0 || (LoomAgent[row].run_exit_code != 0 && LoomAgent[row].run_exit_code == 0)))) /* second_ending */ /* unchanged: keep */
     :: else ->
     assert(LoomAgent[row].state == 0 || LoomAgent[row].observed_generation <= in_generation) /* only_growing */; LoomAgent[row].state = LoomAgent_Pending; LoomAgent[row].observed_generation = in_generation; LoomAgent[row].check = 0; LoomAgent[row].check_exit_code = 0; LoomAgent[row].check_message = 0; LoomAgent[row].deployment = 0; LoomAgent[row].deployment_availability = 0; LoomAgent[row].variant = 0; LoomAgent[row].run_ = 0; LoomAgent[row].run_exit_code = 0; LoomAgent[row].last_run = 0; LoomAgent[row].last_run_phase = 0; LoomAgent[row].last_run_exit_code = 0 /* respecified: move respecify */
     fi fi fi
@@ -83,7 +83,7 @@ inline ApplyLoomAgent(row, in_generation) {
 
 inline DeleteLoomAgent(row) {
     if
-    :: (LoomAgent[row].state == 0) -> assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && LoomAgent[row].run_ == 0)) /* second_ending */ /* unknown: reject LoomAgentNotFound */
+    :: (LoomAgent[row].state == 0) -> assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && (LoomAgent[row].run_ == 0 || (LoomAgent[row].run_exit_code != 0 && LoomAgent[row].run_exit_code == 0)))) /* second_ending */ /* unknown: reject LoomAgentNotFound */
     :: else ->
     LoomAgent[row].state = 0; LoomAgent[row].observed_generation = 0; LoomAgent[row].check = 0; LoomAgent[row].check_exit_code = 0; LoomAgent[row].check_message = 0; LoomAgent[row].deployment = 0; LoomAgent[row].deployment_availability = 0; LoomAgent[row].variant = 0; LoomAgent[row].run_ = 0; LoomAgent[row].run_exit_code = 0; LoomAgent[row].last_run = 0; LoomAgent[row].last_run_phase = 0; LoomAgent[row].last_run_exit_code = 0 /* deleted: delete */
     fi
@@ -91,13 +91,13 @@ inline DeleteLoomAgent(row) {
 
 inline RecordCheck(row, in_generation, in_exit_code, in_message, in_variant) {
     if
-    :: (LoomAgent[row].state == 0) -> assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && LoomAgent[row].run_ == 0)) /* second_ending */ /* unknown: reject LoomAgentNotFound */
+    :: (LoomAgent[row].state == 0) -> assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && (LoomAgent[row].run_ == 0 || (LoomAgent[row].run_exit_code != 0 && LoomAgent[row].run_exit_code == 0)))) /* second_ending */ /* unknown: reject LoomAgentNotFound */
     :: else ->
     if
-    :: (LoomAgent[row].observed_generation != in_generation) -> assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && LoomAgent[row].run_ == 0)) /* second_ending */ /* stale: reject StaleGeneration */
+    :: (LoomAgent[row].observed_generation != in_generation) -> assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && (LoomAgent[row].run_ == 0 || (LoomAgent[row].run_exit_code != 0 && LoomAgent[row].run_exit_code == 0)))) /* second_ending */ /* stale: reject StaleGeneration */
     :: else ->
     if
-    :: (LoomAgent[row].state == LoomAgent_Running || LoomAgent[row].state == LoomAgent_Refused || LoomAgent[row].state == LoomAgent_Degraded || LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) -> assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && LoomAgent[row].run_ == 0)) /* second_ending */ /* out-of-order: reject LoomAgentStateConflict */
+    :: (LoomAgent[row].state == LoomAgent_Running || LoomAgent[row].state == LoomAgent_Refused || LoomAgent[row].state == LoomAgent_Degraded || LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) -> assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && (LoomAgent[row].run_ == 0 || (LoomAgent[row].run_exit_code != 0 && LoomAgent[row].run_exit_code == 0)))) /* second_ending */ /* out-of-order: reject LoomAgentStateConflict */
     :: else ->
     if
     :: (in_exit_code == Int_0) -> LoomAgent[row].state = LoomAgent_Running; LoomAgent[row].check = 1; LoomAgent[row].check_exit_code = in_exit_code; LoomAgent[row].check_message = in_message; LoomAgent[row].variant = in_variant /* running: move run */
@@ -108,7 +108,7 @@ inline RecordCheck(row, in_generation, in_exit_code, in_message, in_variant) {
 
 inline ObserveDeployment(row, in_availability) {
     if
-    :: (LoomAgent[row].state == 0) -> assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && LoomAgent[row].run_ == 0)) /* second_ending */ /* unknown: reject LoomAgentNotFound */
+    :: (LoomAgent[row].state == 0) -> assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && (LoomAgent[row].run_ == 0 || (LoomAgent[row].run_exit_code != 0 && LoomAgent[row].run_exit_code == 0)))) /* second_ending */ /* unknown: reject LoomAgentNotFound */
     :: else ->
     if
     :: (LoomAgent[row].state == LoomAgent_Running && in_availability == DeploymentAvailability_Unavailable) -> LoomAgent[row].state = LoomAgent_Degraded; LoomAgent[row].deployment = 1; LoomAgent[row].deployment_availability = in_availability /* degraded: move degrade */
@@ -122,33 +122,33 @@ inline ObserveDeployment(row, in_availability) {
     if
     :: (LoomAgent[row].state == LoomAgent_Degraded) -> LoomAgent[row].state = LoomAgent_Degraded; LoomAgent[row].deployment = 1; LoomAgent[row].deployment_availability = in_availability /* still-degraded: move observe_degraded */
     :: else ->
-    assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && LoomAgent[row].run_ == 0)) /* second_ending */ /* no-deployment: reject LoomAgentStateConflict */
+    assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && (LoomAgent[row].run_ == 0 || (LoomAgent[row].run_exit_code != 0 && LoomAgent[row].run_exit_code == 0)))) /* second_ending */ /* no-deployment: reject LoomAgentStateConflict */
     fi fi fi fi fi
 }
 
 inline ObserveRun(row, in_phase, in_exit_code) {
     if
-    :: (LoomAgent[row].state == 0) -> assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && LoomAgent[row].run_ == 0)) /* second_ending */ /* unknown: reject LoomAgentNotFound */
+    :: (LoomAgent[row].state == 0) -> assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && (LoomAgent[row].run_ == 0 || (LoomAgent[row].run_exit_code != 0 && LoomAgent[row].run_exit_code == 0)))) /* second_ending */ /* unknown: reject LoomAgentNotFound */
     :: else ->
     if
     :: (LoomAgent[row].state == LoomAgent_Running && in_phase == RunPhase_Active) -> LoomAgent[row].state = LoomAgent_Running /* still-active: move observe_running */
     :: else ->
     if
-    :: (LoomAgent[row].state == LoomAgent_Running && in_phase == RunPhase_Succeeded) -> LoomAgent[row].state = LoomAgent_Completed; LoomAgent[row].run_ = 1; LoomAgent[row].run_exit_code = in_exit_code /* completed: move complete */
+    :: (LoomAgent[row].state == LoomAgent_Running && in_phase == RunPhase_Succeeded) -> assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && (LoomAgent[row].run_ == 0 || ((LoomAgent[row].run_exit_code != 0 || in_exit_code != 0) && (LoomAgent[row].run_exit_code == 0 || in_exit_code == 0 || LoomAgent[row].run_exit_code != in_exit_code))))) /* second_ending */; LoomAgent[row].state = LoomAgent_Completed; LoomAgent[row].run_ = 1; LoomAgent[row].run_exit_code = in_exit_code /* completed: move complete */
     :: else ->
     if
-    :: (LoomAgent[row].state == LoomAgent_Running && in_phase == RunPhase_Failed) -> LoomAgent[row].state = LoomAgent_Failed; LoomAgent[row].run_ = 1; LoomAgent[row].run_exit_code = in_exit_code /* failed: move fail */
+    :: (LoomAgent[row].state == LoomAgent_Running && in_phase == RunPhase_Failed) -> assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && (LoomAgent[row].run_ == 0 || ((LoomAgent[row].run_exit_code != 0 || in_exit_code != 0) && (LoomAgent[row].run_exit_code == 0 || in_exit_code == 0 || LoomAgent[row].run_exit_code != in_exit_code))))) /* second_ending */; LoomAgent[row].state = LoomAgent_Failed; LoomAgent[row].run_ = 1; LoomAgent[row].run_exit_code = in_exit_code /* failed: move fail */
     :: else ->
     if
-    :: (LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) -> assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && LoomAgent[row].run_ == 0)) /* second_ending */ /* finished: keep */
+    :: (LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) -> assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && (LoomAgent[row].run_ == 0 || (LoomAgent[row].run_exit_code != 0 && LoomAgent[row].run_exit_code == 0)))) /* second_ending */ /* finished: keep */
     :: else ->
-    assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && LoomAgent[row].run_ == 0)) /* second_ending */ /* no-run: reject LoomAgentStateConflict */
+    assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && (LoomAgent[row].run_ == 0 || (LoomAgent[row].run_exit_code != 0 && LoomAgent[row].run_exit_code == 0)))) /* second_ending */ /* no-run: reject LoomAgentStateConflict */
     fi fi fi fi fi
 }
 
 inline ObserveScheduledRun(row, in_phase, in_exit_code) {
     if
-    :: (LoomAgent[row].state == 0) -> assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && LoomAgent[row].run_ == 0)) /* second_ending */ /* unknown: reject LoomAgentNotFound */
+    :: (LoomAgent[row].state == 0) -> assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && (LoomAgent[row].run_ == 0 || (LoomAgent[row].run_exit_code != 0 && LoomAgent[row].run_exit_code == 0)))) /* second_ending */ /* unknown: reject LoomAgentNotFound */
     :: else ->
     if
     :: (LoomAgent[row].state == LoomAgent_Running && in_phase == RunPhase_Succeeded) -> LoomAgent[row].state = LoomAgent_Running; LoomAgent[row].last_run = 1; LoomAgent[row].last_run_phase = in_phase; LoomAgent[row].last_run_exit_code = in_exit_code /* last-run-succeeded: move observe_running */
@@ -157,9 +157,9 @@ inline ObserveScheduledRun(row, in_phase, in_exit_code) {
     :: (LoomAgent[row].state == LoomAgent_Running && in_phase == RunPhase_Failed) -> LoomAgent[row].state = LoomAgent_Running; LoomAgent[row].last_run = 1; LoomAgent[row].last_run_phase = in_phase; LoomAgent[row].last_run_exit_code = in_exit_code /* last-run-failed: move observe_running */
     :: else ->
     if
-    :: (LoomAgent[row].state == LoomAgent_Running) -> assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && LoomAgent[row].run_ == 0)) /* second_ending */ /* run-active: keep */
+    :: (LoomAgent[row].state == LoomAgent_Running) -> assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && (LoomAgent[row].run_ == 0 || (LoomAgent[row].run_exit_code != 0 && LoomAgent[row].run_exit_code == 0)))) /* second_ending */ /* run-active: keep */
     :: else ->
-    assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && LoomAgent[row].run_ == 0)) /* second_ending */ /* not-running: reject LoomAgentStateConflict */
+    assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && (LoomAgent[row].run_ == 0 || (LoomAgent[row].run_exit_code != 0 && LoomAgent[row].run_exit_code == 0)))) /* second_ending */ /* not-running: reject LoomAgentStateConflict */
     fi fi fi fi
 }
 
