@@ -2,10 +2,10 @@
 # Long versions of tests that run briefly after every change. Prints rows for the table in docs/testing.md: subject, number of runs,
 # result, name, seed, date, commit. A run that finds a fault fails and prints it.
 #
-#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|diff|clients|values|tables|kills|operator|operator-histories|agent|host|unbounded|keys]...     (all of them, if none is named)
+#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|diff|clients|values|tables|kills|operator|operator-histories|agent|host|unbounded|migrations|keys]...     (all of them, if none is named)
 set -euo pipefail
 cd "$(dirname "$0")/.."
-known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs diff clients values tables kills operator operator-histories agent host unbounded keys)
+known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs diff clients values tables kills operator operator-histories agent host unbounded migrations keys)
 asked=("${@:-${known[@]}}")
 for name in "${asked[@]}"; do
     [[ " ${known[*]} " == *" $name "* ]] || { echo "error: no long run is called \`$name\`; known are ${known[*]}" >&2; exit 2; }
@@ -92,6 +92,11 @@ for name in "${asked[@]}"; do
         variable=SELVEDGE_COMPILED
         found=$(tried "${SELVEDGE_COMPILED:-10000}" selvedge-checker checker unbounded::compiled::) || { echo "$found"; exit 1; }
         row "the same, compiled: generated code, interpreter" "${SELVEDGE_COMPILED:-10000}" "0 differences ($(sed -n 's/.*replayed: //p' <<<"$found"))" "from 0"
+        ;;
+    migrations)
+        variable=SELVEDGE_MIGRATIONS
+        found=$(tried "${SELVEDGE_MIGRATIONS:-2000}" selvedge-checker checker migrations::random) || { echo "$found"; exit 1; }
+        row "random migrations: \`selvedge migrate\`, brute force in a wider bound" "${SELVEDGE_MIGRATIONS:-2000}" "0 differences ($(sed -n 's/.*migrations: {\(.*\)}/\1/p' <<<"$found" | tr -d '"'))" "from 0"
         ;;
     fuzz)
         # The number of inputs for each target. A valid declaration takes a thousand times as long as a document.

@@ -21,6 +21,7 @@
 //! | [`diff`] | `selvedge diff`: two declarations compared |
 //! | [`logs`] | `selvedge trace`: logs of running systems against the declaration |
 //! | [`lsp`] | `selvedge lsp`: the language server |
+//! | [`migrate`] | `selvedge migrate`: the rules of a new version on the rows of the old one |
 //! | [`replay`] | `selvedge replay`: saved paths executed again |
 //! | [`scaffold`] | `selvedge init`: new crates |
 //! | [`seeded_faults`] | `selvedge mutants`: faults planted in a system, which the rules must find |
@@ -35,6 +36,7 @@ pub mod diff;
 mod inputs;
 pub mod logs;
 pub mod lsp;
+pub mod migrate;
 pub mod replay;
 pub mod scaffold;
 pub mod seeded_faults;

@@ -9,6 +9,7 @@ mod known_answers;
 mod liveness;
 mod lsp;
 mod manual;
+mod migrations;
 mod mutants;
 mod random;
 mod reports;

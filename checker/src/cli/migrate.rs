@@ -2,12 +2,18 @@
 
 use super::diff::read_declaration;
 use super::output;
+use super::signals::CaughtSignals;
 use super::target::Targets;
+use crate::migrate::{MigrateOptions, judge_migration};
 use clap::{Args, ValueEnum};
+use selvedge_engine::check::Options;
 use selvedge_engine::declaration::CommandError;
+use selvedge_engine::limits::Limits;
+use selvedge_engine::unbounded::UnboundedOptions;
 use selvedge_engine::verdict::Exit;
-use selvedge_sql_schema::{Dialect, Migration, MigrationOptions, Problem, ProblemKind, migration_from_text};
+use selvedge_sql_schema::{Dialect, Migration, MigrationOptions};
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 
 #[derive(Debug, Args)]
 pub(super) struct MigrateArgs {
@@ -18,10 +24,11 @@ pub(super) struct MigrateArgs {
     /// The database
     #[arg(long, value_enum, default_value_t = DialectChoice::Postgres)]
     dialect: DialectChoice,
-    /// The value for rows that lack a field; `ENTITY.STATE.FIELD` for the rows in one state; repeatable
+    /// The value for rows that lack a field: a constant, or an expression over the old row `self`; may end in
+    /// `if CONDITION`; `ENTITY.STATE.FIELD` for the rows in one state; repeatable
     #[arg(long, value_name = "ENTITY.FIELD=VALUE")]
     default: Vec<String>,
-    /// A renamed field or state; several states can become one; repeatable
+    /// A renamed field or state; several states can become one, and `if CONDITION` splits a state; repeatable
     #[arg(long, value_name = "ENTITY.OLD=NEW")]
     rename: Vec<String>,
     /// Delete the data of a removed field or entity; repeatable
@@ -30,9 +37,27 @@ pub(super) struct MigrateArgs {
     /// Write one step, after which the database refuses old code
     #[arg(long)]
     offline: bool,
-    /// Write the step although some old row could be illegal; it fails if such a row exists
+    /// Stay online with a new state, variant or range: the schema refuses such rows until the old code has stopped
+    #[arg(long, conflicts_with = "offline")]
+    hold_back: bool,
+    /// Write the step although a rule is undecided or some old row could be illegal; it fails if such a row exists
     #[arg(long, requires = "offline")]
     unproved: bool,
+    /// Do not judge this rule; repeatable
+    #[arg(long, value_name = "RULE")]
+    skip_rule: Vec<String>,
+    /// Search within this bound of the new declaration, and accept that for rules without a proof
+    #[arg(long, value_name = "NAME")]
+    bound: Option<String>,
+    /// The program Z3, for proofs by induction [default: z3]
+    #[arg(long, value_name = "PROGRAM")]
+    solver: Option<PathBuf>,
+    /// End searches and proofs after this many seconds
+    #[arg(long, value_name = "SECONDS")]
+    timeout: Option<u64>,
+    /// End a search when its worlds take this many mebibytes
+    #[arg(long, value_name = "MIB")]
+    memory: Option<u64>,
     /// Write the steps to this new or empty folder [default: only prove]
     #[arg(long, short, value_name = "FOLDER")]
     output: Option<PathBuf>,
@@ -53,45 +78,39 @@ impl From<DialectChoice> for Dialect {
     }
 }
 
-/// Proves a migration and writes its steps.
+/// Judges a migration and writes its steps.
 pub(super) fn migrate(args: MigrateArgs, targets: Targets<'_>) -> Result<Exit, CommandError> {
     let (old, new) = (read_declaration(&args.old, targets)?, read_declaration(&args.new, targets)?);
-    let options =
-        MigrationOptions { renames: args.rename, defaults: args.default, drops: args.drop, offline: args.offline };
-    let planned = migration_from_text((&old.system, &old.text), &new.system, &options, args.dialect.into())?;
-    let (exit, verdict) = verdict(&planned.problems, args.offline, args.unproved);
-    let mut text = format!("{}: {verdict}\n", new.system.name);
-    // Problems of the overlap mostly repeat those of the rows, so they wait until these are solved.
-    let (overlap, rows): (Vec<_>, Vec<_>) = planned.problems.iter().partition(|it| it.kind == ProblemKind::Overlap);
-    text.extend(if rows.is_empty() { overlap } else { rows }.iter().map(|problem| format!("  {problem}\n")));
-    for rule in &planned.uncovered_rules {
-        text +=
-            &format!("  not covered: no constraint enforces the new rule `{rule}`, and stored rows may violate it\n");
-    }
+    let signals = CaughtSignals::new()?;
+    let limits = Limits {
+        time: args.timeout.map(Duration::from_secs),
+        bytes: args.memory.map(|mebibytes| mebibytes.saturating_mul(1 << 20)),
+        ..Limits::default()
+    };
+    let unbounded = UnboundedOptions { solver: args.solver, ..UnboundedOptions::default() };
+    let options = MigrateOptions {
+        migration: MigrationOptions {
+            renames: args.rename,
+            defaults: args.default,
+            drops: args.drop,
+            offline: args.offline,
+        },
+        dialect: args.dialect.into(),
+        hold_back: args.hold_back,
+        unproved: args.unproved,
+        skipped_rules: args.skip_rule,
+        check: Options { bound: args.bound, limits, watch: signals.watch(), unbounded, ..Options::default() },
+    };
+    let judged = judge_migration(&old, &new, &options)?;
+    let exit = if options.check.watch.is_interrupted() { Exit::Interrupted } else { judged.checklist.exit() };
+    let mut text = format!("{}: {}\n{}", new.system.name, judged.headline(), judged.details());
     if exit == Exit::Holds {
         text += &args
             .output
-            .map_or(Ok("  `--output FOLDER` writes the steps\n".into()), |folder| write(&planned, &folder))?;
+            .map_or(Ok("  `--output FOLDER` writes the steps\n".into()), |folder| write(&judged.steps, &folder))?;
     }
     output::print(&text)?;
     Ok(exit)
-}
-
-fn verdict(problems: &[Problem], offline: bool, unproved: bool) -> (Exit, &'static str) {
-    let has = |kind| problems.iter().any(|problem| problem.kind == kind);
-    match problems {
-        [] if offline => (Exit::Holds, "proved: every old row is legal in the new version"),
-        [] => (Exit::Holds, "proved: every row is legal in both versions, and they can run at once"),
-        _ if has(ProblemKind::Data) => (Exit::Violated, "refused: the steps cannot keep all data"),
-        _ if unproved => (Exit::Holds, "not proved: the step fails if the database has an illegal row"),
-        _ if has(ProblemKind::IllegalRow) => {
-            (Exit::Violated, "refused: old rows can be illegal; see `--default`, `--rename` and `--unproved`")
-        }
-        _ if has(ProblemKind::Undecided) || has(ProblemKind::Overflow) => {
-            (Exit::Inconclusive, "undecided: see `--unproved`")
-        }
-        _ => (Exit::Violated, "refused: old and new code cannot run at once; pass `--offline`"),
-    }
 }
 
 fn write(planned: &Migration, folder: &Path) -> Result<String, CommandError> {
@@ -101,7 +120,8 @@ fn write(planned: &Migration, folder: &Path) -> Result<String, CommandError> {
         return Err(refuse("it is not empty; give each migration a folder of its own"));
     }
     let after = planned.after.iter().map(|sql| ("after.sql", sql, "after the old code has stopped"));
-    let steps = [("before.sql", &planned.before, "before the new code starts")].into_iter().chain(after);
+    let undo = planned.undo.iter().map(|sql| ("undo.sql", sql, "instead, to withdraw the new code"));
+    let steps = [("before.sql", &planned.before, "before the new code starts")].into_iter().chain(after).chain(undo);
     let written = steps.map(|(file, sql, when)| {
         let path = folder.join(file);
         output::write(&path, sql).map(|()| format!("  run {} {when}\n", path.display()))

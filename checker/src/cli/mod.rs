@@ -85,7 +85,7 @@ enum Command {
     Conform(conform::ConformArgs),
     /// Compare two declarations and list the changes that break clients
     Diff(diff::DiffArgs),
-    /// Prove that stored rows stay legal under a new declaration, and write the SQL steps
+    /// Prove that stored rows stay legal and keep the rules of a new declaration, and write the SQL steps
     Migrate(migrate::MigrateArgs),
     /// Test the rules: seed faults in a system and list those that no rule finds
     Mutants(mutants::MutantsArgs),

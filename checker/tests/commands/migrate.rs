@@ -32,8 +32,10 @@ fn the_transcript_of_schemas_and_migrations_is_current() {
         "migrate old.life renamed.life --default Door.Ajar.width=1",
         "migrate old.life renamed.life --drop Door.width",
         "migrate old.life narrow.life -o refused",
-        "migrate old.life narrow.life --offline --unproved",
-        "migrate old.life square.life -o refused",
+        "migrate old.life narrow.life --offline --unproved --solver no-such-solver",
+        "migrate old.life narrow.life --skip-rule many",
+        "migrate old.life narrow.life --bound large",
+        "migrate old.life square.life --solver no-such-solver -o refused",
     ];
     let runs = runs.map(|run| run.split(' ').collect::<Vec<_>>());
     transcript_in(scratch.directory(), "migrate.txt", &runs.each_ref().map(Vec::as_slice));

@@ -1,5 +1,6 @@
 //! Checks every `#[allow(code, reason = "...")]`: it must name a lint, give a reason, and suppress something.
 
+use super::facts::ABSENT_IN_OLD_ROWS;
 use super::scope::GlobalScope;
 use crate::ast::{Allow, Attributes, Context, TypeDeclKind};
 use crate::code::Code;
@@ -19,11 +20,11 @@ pub(super) fn check(context: &Context, scope: &GlobalScope<'_>, ran: bool) {
 fn wrong(allow: &Allow, ran: bool) -> Option<Diagnostic> {
     let name = &allow.code;
     let problem = |message: String| Diagnostic::new(Code::UnknownLint, name.at, message);
-    let is_rule = ALLOWABLE_RULES.contains(&name.as_str());
+    let is_rule = ALLOWABLE_RULES.contains(&name.as_str()) || name.text == ABSENT_IN_OLD_ROWS;
     let code = Code::named(&name.text);
     if code.is_none() && !is_rule {
         let lints = Code::ALL.iter().filter(|code| code.is_allowable()).map(|code| code.name());
-        let lints = lints.chain(ALLOWABLE_RULES);
+        let lints = lints.chain(ALLOWABLE_RULES).chain([ABSENT_IN_OLD_ROWS]);
         let help = nearest(&name.text, lints).map(|near| format!("did you mean `{near}`?"));
         return Some(problem(format!("no lint is called `{name}`")).maybe_help(help));
     }
@@ -38,6 +39,7 @@ fn wrong(allow: &Allow, ran: bool) -> Option<Diagnostic> {
     let help = match name.as_str() {
         "events_rebuild_rows" => "put it before the context, an event, a command or an outcome",
         "every_outcome_reached" => "put it before the outcome that never answers",
+        ABSENT_IN_OLD_ROWS => "put it before an optional field of an entity",
         _ => "remove the attribute",
     };
     is_idle.then(|| problem(format!("`{name}` does not occur here")).help(help))

@@ -73,7 +73,7 @@ pub(crate) fn check(context: &Context, poisoned: NameSet, sink: &Sink, is_expand
     types::check_sets(&system, &scope);
     let by_entity = commands_by_entity(&system);
     facts::assume_first_rows(context, &mut system);
-    facts::analyse(&mut system, &sound, &by_entity, &scope);
+    facts::analyse(context, &mut system, &sound, &by_entity, &scope);
     (0..system.commands.len()).filter(|id| sound[*id]).for_each(|id| overflow::check(&system, CommandId(id), &scope));
     system.views = views::views(context, &scope, &styles, &system, &members);
     system.bounds = bounds::bounds(context, &scope, &system, &members);

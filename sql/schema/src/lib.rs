@@ -21,6 +21,6 @@ pub use audit::{Script, audit};
 pub use ddl::schema;
 pub use dialect::Dialect;
 pub use migration::{
-    DefaultValue, FieldDefault, Migration, MigrationOptions, Problem, ProblemKind, RowConversion, StateSplit,
-    migration, migration_from_text,
+    DefaultValue, FieldDefault, Migration, MigrationOptions, MigrationRequest, Problem, ProblemKind, RowConversion,
+    StateSplit, is_constraint, migration, plan_migration,
 };

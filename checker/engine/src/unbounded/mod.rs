@@ -11,6 +11,7 @@
 //! | `arrangement`, `search`, `evidence` | explore one representative of each arrangement |
 //! | `concrete`, `replay` | turn a path into a real one, and execute it |
 //! | `smt` | induction for the remaining rules, and certificates (feature `solver`) |
+//! | `induction_only` | the induction without the searches, for `selvedge migrate` |
 //! | `fixed_rows`, `verdicts` | the scope of each verdict, and the report |
 //!
 //! `docs/soundness.md` lists the assumptions of these proofs.
@@ -21,6 +22,8 @@ mod concrete;
 mod cutoff;
 mod evidence;
 mod fixed_rows;
+#[cfg(feature = "solver")]
+mod induction_only;
 mod lists;
 mod place_id;
 mod places;
@@ -50,6 +53,9 @@ use selvedge_spec::ir::{Bound, CommandId, System};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Instant;
+
+#[cfg(feature = "solver")]
+pub use induction_only::{Induction, prove_by_induction};
 
 /// A function that creates the system under check for some commands. All its subjects must support
 /// [`Subject::restore`](crate::subject::Subject::restore).
@@ -82,6 +88,16 @@ pub fn check_unbounded(
     options: &Options,
     make: MakeSubject<'_>,
 ) -> Result<Report, CommandError> {
+    with_check(declaration, options, make, search_and_prove)?
+}
+
+/// Prepares a check, and hands it to `work`.
+fn with_check<T>(
+    declaration: &Declaration,
+    options: &Options,
+    make: MakeSubject<'_>,
+    work: impl FnOnce(UnboundedCheck<'_>) -> T,
+) -> Result<T, CommandError> {
     let system = &declaration.system;
     let bound = match options.bound.as_deref() {
         name if !system.bounds.is_empty() => Some(declaration.bound(name)?.1),
@@ -107,7 +123,7 @@ pub fn check_unbounded(
     };
     let first = &bound.map_or_else(|| vec![World::empty(system)], |bound| interpret::first_worlds(system, bound));
     let rules = RuleId::declared(system.rules.len()).0;
-    let mut check = UnboundedCheck {
+    Ok(work(UnboundedCheck {
         declaration,
         options,
         make,
@@ -119,7 +135,12 @@ pub fn check_unbounded(
         commands: Vec::new(),
         evidence: vec![RuleEvidence::default(); rules],
         report: UnboundedReport::default(),
-    };
+    }))
+}
+
+fn search_and_prove(mut check: UnboundedCheck<'_>) -> Result<Report, CommandError> {
+    let UnboundedCheck { declaration, options, make, .. } = check;
+    let system = &declaration.system;
     let subject = make(system, &[]).map_err(CommandError::usage)?;
     if subject.lags() {
         for rule in [Builtin::EventualViewsConverge, Builtin::DeletedRowsGone] {

@@ -7,22 +7,31 @@
 
 mod answers;
 mod first_rows;
+mod old_rows;
 mod refine;
 mod transfer;
 
 use super::exhaustiveness::{CaseAnalysis, GuardReads};
 use super::scope::GlobalScope;
+use crate::ast::Context;
 use crate::ir::{
-    Command, CommandId, Effect, EntityId, Fact, Facts, Field, Known, Presence, RelatedChange, StateId, System,
+    Command, CommandId, Effect, EntityId, Fact, Facts, Field, FieldId, Known, Presence, RelatedChange, StateId, System,
 };
 pub(super) use first_rows::assume_first_rows;
+pub(super) use old_rows::ABSENT_IN_OLD_ROWS;
 use refine::AbstractState;
 pub(super) use refine::path_field;
 use std::collections::BTreeSet;
 
 /// Derives facts and possible outcomes for every entity, and reports outcomes that are missing, shadowed or misplaced.
 /// `sound` tells which commands were resolved completely. Entities with other commands get no facts.
-pub(super) fn analyse(system: &mut System, sound: &[bool], by_entity: &[Vec<CommandId>], scope: &GlobalScope<'_>) {
+pub(super) fn analyse(
+    context: &Context,
+    system: &mut System,
+    sound: &[bool],
+    by_entity: &[Vec<CommandId>],
+    scope: &GlobalScope<'_>,
+) {
     // The guards do not change during the analysis.
     let commands = system.commands.clone();
     let reads: Vec<GuardReads<'_>> = commands.iter().map(GuardReads::new).collect();
@@ -33,7 +42,8 @@ pub(super) fn analyse(system: &mut System, sound: &[bool], by_entity: &[Vec<Comm
         // An entity without states has been reported already. Its rows cannot be created.
         let has_states = !system.entity(entity).states.is_empty();
         if has_states && commands.iter().chain(others).all(|id| sound[id.0]) {
-            run_to_fixpoint(system, entity, commands, &also[index], &reads);
+            let lacking = old_rows::lacking_fields(context, system.entity(entity));
+            run_to_fixpoint(system, entity, commands, &also[index], &reads, &lacking);
         } else {
             let top = Facts { fields: system.entity(entity).fields.iter().map(unknown).collect() };
             let states = system.entity(entity).states.len();
@@ -77,6 +87,7 @@ fn run_to_fixpoint(
     commands: &[CommandId],
     also: &[(CommandId, &RelatedChange)],
     reads: &[GuardReads<'_>],
+    lacking: &[FieldId],
 ) {
     // Rows exist where there are facts already, and nowhere else.
     let first = system.entity(entity);
@@ -86,6 +97,7 @@ fn run_to_fixpoint(
         let own = commands.iter().flat_map(|id| successors(system, *id, &reads[id.0], place));
         let others = also.iter().filter_map(|(id, also)| transfer::related_change(system, *id, also, place));
         for (target, facts) in own.chain(others).collect::<Vec<_>>() {
+            let facts = old_rows::without_presence(facts, lacking);
             if transfer::join_into(&mut system.entities[entity.0].facts[target.0], facts) {
                 changed.insert(target);
             }

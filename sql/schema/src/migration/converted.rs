@@ -4,8 +4,8 @@ use super::mapping::TableMapping;
 use super::rows::{DefaultValue, FieldDefault};
 use crate::condition::{Condition, Operand, Place};
 use selvedge_spec::interpret::wire::encode_value;
-use selvedge_spec::ir::{Expr, StateId};
-use selvedge_spec::storage::{StoredType, column_name};
+use selvedge_spec::ir::{Comparison, Expr, StateId};
+use selvedge_spec::storage::{StoredType, column_name, record_fields};
 
 /// The start of the names of places that stand for something that other rows decide. No column has such a name.
 const UNKNOWN: &str = "? ";
@@ -16,6 +16,13 @@ const OLD: &str = "old ";
 /// Returns true if a condition depends on other rows. A row for which it is false then need not be a counterexample.
 pub(super) fn reads_other_rows(condition: &Condition) -> bool {
     condition.columns().iter().any(|column| column.starts_with(UNKNOWN))
+}
+
+pub(super) fn has_64_bits(number: &Operand) -> Condition {
+    let limits = [(Comparison::Ge, i64::MIN), (Comparison::Le, i64::MAX)];
+    Condition::all(
+        limits.map(|(comparison, limit)| Condition::Compare(comparison, number.clone(), Operand::int(limit))),
+    )
 }
 
 impl<'a> TableMapping<'a> {
@@ -47,7 +54,7 @@ impl<'a> TableMapping<'a> {
         let Some(mut field) = self.old.field(&place.column) else { return place.clone() };
         let mut old = self.old.place(field);
         for name in &place.path {
-            let fields = selvedge_spec::storage::record_fields(self.old.system, &field.ty);
+            let fields = record_fields(self.old.system, &field.ty);
             let Some(inner) = fields.iter().find(|it| it.wire == *name) else { return place.clone() };
             old = self.old.inner(&old, inner);
             field = inner;
@@ -57,8 +64,9 @@ impl<'a> TableMapping<'a> {
 
     /// The condition for a row that ends in a new state, after the defaults have filled its fields.
     fn with_defaults(&self, condition: &Condition, state: &str) -> Condition {
+        let columns = condition.columns();
         let mut condition = condition.in_state(state);
-        for field in &self.new.entity.fields {
+        for field in self.new.entity.fields.iter().filter(|field| columns.contains(&column_name(field))) {
             let place = self.new.place(field);
             let applies = |default: &FieldDefault| {
                 std::ptr::eq(self.filled(default), field) && default.state.is_none_or(|it| self.state_name(it) == state)
@@ -89,14 +97,16 @@ impl<'a> TableMapping<'a> {
             Condition::Present(place) if place == column => Condition::TRUE,
             other => other.clone(),
         });
-        condition.substitute(&|place| match &value {
+        let converted = condition.substitute(&|place| match &value {
             _ if place.column != column.column => Some(Operand::Place(place.clone())),
             Operand::Place(source) => {
                 let path = [&source.path[..], &place.path].concat();
                 Some(Operand::Place(Place { column: source.column.clone(), path, ty: place.ty }))
             }
             number => Some(number.clone()),
-        })
+        });
+        let is_computed = matches!(value, Operand::Computed(..));
+        Condition::all([converted].into_iter().chain(is_computed.then(|| has_64_bits(&value))))
     }
 
     /// A condition of an option. One that reads other rows can have either value.

@@ -26,6 +26,8 @@ pub(super) struct TableMapping<'a> {
     pub(super) renamed_columns: BTreeMap<String, String>,
     /// The new name of each renamed state, by its old name.
     pub(super) renamed_states: BTreeMap<&'a str, &'a str>,
+    /// True if the old constraints stay until the second step.
+    pub(super) holds_back: bool,
     pub(super) splits: Vec<StateSplit>,
     /// The defaults in the order in which they are tried: those for one state first, and constants last.
     pub(super) defaults: Vec<FieldDefault>,
@@ -86,7 +88,7 @@ impl<'a> Mapping<'a> {
 impl<'a> TableMapping<'a> {
     pub(super) fn by_name(old: &'a Table<'a>, new: &'a Table<'a>) -> Self {
         let (renamed_columns, renamed_states) = Default::default();
-        Self { old, new, renamed_columns, renamed_states, splits: Vec::new(), defaults: Vec::new() }
+        Self { old, new, renamed_columns, renamed_states, holds_back: false, splits: Vec::new(), defaults: Vec::new() }
     }
 
     fn rename(&mut self, from: &str, to: &str, reader: &OptionReader<'_>) -> Result<(), String> {

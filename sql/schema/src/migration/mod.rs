@@ -36,6 +36,18 @@ pub struct MigrationOptions {
     pub offline: bool,
 }
 
+/// The options of a migration, with what only [`plan_migration`] takes.
+#[derive(Clone, Copy, Debug)]
+pub struct MigrationRequest<'a> {
+    /// The options.
+    pub options: &'a MigrationOptions,
+    /// The text of the old declaration. Conditions and computed values need it.
+    pub old_text: Option<&'a str>,
+    /// Keeps the old constraints until the second step. New code may then have states, variants and values that old code
+    /// cannot read, and a command that writes one too early fails.
+    pub hold_back: bool,
+}
+
 /// The steps of a migration, and the reasons not to run them.
 #[derive(Clone, Debug)]
 pub struct Migration {
@@ -45,10 +57,14 @@ pub struct Migration {
     pub after: Option<String>,
     /// The script that takes `before` back, as long as `after` has not run. An offline migration has none.
     pub undo: Option<String>,
+    /// The rows that new code cannot write until `after` has run, if the request holds them back.
+    pub held_back: Vec<Problem>,
     /// The conversion of the rows of each entity that both declarations have.
     pub conversions: Vec<RowConversion>,
     /// The problems. Without any, every row that the old schema allows is proved legal after the migration.
     pub problems: Vec<Problem>,
+    /// Ways to make a refused migration online.
+    pub advice: Vec<String>,
     /// The names of new or changed rules that no constraint enforces. The proof about single rows does not cover
     /// them; `selvedge migrate` judges every rule.
     pub uncovered_rules: Vec<String>,
@@ -87,8 +103,14 @@ impl fmt::Display for Problem {
     }
 }
 
+/// Returns true if the schema of a system enforces one of its rules.
+#[must_use]
+pub fn is_constraint(system: &System, rule: &Rule) -> bool {
+    tables(system).is_ok_and(|tables| tables.iter().any(|table| table.rule(rule).is_some()))
+}
+
 /// Writes the steps from one declaration to the next, and tries to prove that each row stays legal. Options with
-/// conditions or computed values need [`migration_from_text`].
+/// conditions or computed values need [`plan_migration`].
 ///
 /// # Errors
 /// If the declarations are not two versions of one system, or an option does not fit them.
@@ -98,28 +120,20 @@ pub fn migration(
     options: &MigrationOptions,
     dialect: Dialect,
 ) -> Result<Migration, Unexportable> {
-    plan((old, None), new, options, dialect)
+    plan_migration(old, new, MigrationRequest { options, old_text: None, hold_back: false }, dialect)
 }
 
-/// Does the same as [`migration`]. The text of the old declaration resolves the expressions in the options.
+/// Does the same as [`migration`], with all that `selvedge migrate` can ask for.
 ///
 /// # Errors
 /// As [`migration`].
-pub fn migration_from_text(
-    (old, old_text): (&System, &str),
+pub fn plan_migration(
+    old: &System,
     new: &System,
-    options: &MigrationOptions,
+    request: MigrationRequest<'_>,
     dialect: Dialect,
 ) -> Result<Migration, Unexportable> {
-    plan((old, Some(old_text)), new, options, dialect)
-}
-
-fn plan(
-    (old, old_text): (&System, Option<&str>),
-    new: &System,
-    options: &MigrationOptions,
-    dialect: Dialect,
-) -> Result<Migration, Unexportable> {
+    let MigrationRequest { options, old_text, hold_back } = request;
     let refuse = |words| Err(Unexportable { place: format!("context {}", new.name), words });
     if old.name.text != new.name.text {
         return refuse(format!("the old context is `{}`: keep this name, which identifies the schema", old.name));
@@ -131,7 +145,11 @@ fn plan(
         ));
     }
     let (old_tables, new_tables) = (tables(old)?, tables(new)?);
-    let mapping = Mapping::new(&old_tables, &new_tables, options, old_text, dialect)?;
+    let mut mapping = Mapping::new(&old_tables, &new_tables, options, old_text, dialect)?;
+    // New code does not write a removed field at all, so the old constraints could refuse each of its rows.
+    for table in mapping.kept.iter_mut().filter(|_| hold_back && !options.offline) {
+        table.holds_back = table.removed().count() == 0;
+    }
     storage::check(&mapping, dialect)?;
     let steps::Scripts { before, after, undo } = steps::scripts([old, new], &mapping, options.offline, dialect)?;
     let meaning = |system, rule: &Rule| (rule.kind, Printer::new(system).rule(&rule.body));
@@ -141,5 +159,7 @@ fn plan(
     let uncovered_rules = uncovered.map(|rule| rule.name.to_string()).collect();
     let (problems, proved) = proof::problems(&mapping, options, dialect);
     let conversions = mapping.kept.iter().map(|table| table.conversion(proved.contains(&table.new.id))).collect();
-    Ok(Migration { before, after, undo, conversions, problems, uncovered_rules })
+    let held_back = mapping.kept.iter().filter(|table| table.holds_back).flat_map(proof::unreadable_rows).collect();
+    let advice = mapping.kept.iter().flat_map(|table| proof::advice(table, &problems)).collect();
+    Ok(Migration { before, after, undo, held_back, advice, conversions, problems, uncovered_rules })
 }

@@ -100,10 +100,11 @@ impl OptionReader<'_> {
             Expr::Implies(_, compared) if condition.is_some() => *compared,
             compared => compared,
         };
-        // Equality of optional values tests their presence first, so the comparison comes last.
+        // Equality of optional values tests their presence first, so the comparison comes last. A chain of one part
+        // compares records.
         let mut last = &compared;
         while let Expr::All(parts) | Expr::Any(parts) = last
-            && let Some(part) = parts.last()
+            && let [_, .., part] = &parts[..]
         {
             last = part;
         }
@@ -111,7 +112,7 @@ impl OptionReader<'_> {
             Expr::Compare(_, value, again) if value == again && !matches!(**value, Expr::Literal(_)) => {
                 Ok((**value).clone())
             }
-            _ => Err("expected a field or a computed number".to_owned()),
+            _ => Err("expected a field of `self`, a computed number, or another value that is no record".to_owned()),
         }
     }
 

@@ -4,7 +4,7 @@
 //! legal for both: so the reverse must hold too, and a step of one version must keep a row legal for the other,
 //! although it leaves the other's columns as they are.
 
-use super::converted::reads_other_rows;
+use super::converted::{has_64_bits, reads_other_rows};
 use super::mapping::{Mapping, TableMapping};
 use super::values::{misfit, row, simple};
 use super::{MigrationOptions, Problem, ProblemKind};
@@ -12,7 +12,7 @@ use crate::condition::{Condition, Operand, Place};
 use crate::dialect::Dialect;
 use crate::solver::{Answer, Model, solve};
 use crate::table::Table;
-use selvedge_spec::ir::{Arithmetic, Comparison, Effect, EntityId, Field};
+use selvedge_spec::ir::{Arithmetic, Effect, EntityId, Field, Presence};
 use selvedge_spec::storage::{StoredType, column_name};
 use serde_json::Value;
 use std::collections::BTreeSet;
@@ -173,9 +173,7 @@ fn fits(operand: &Operand) -> Condition {
         }
         _ => operand.clone(),
     };
-    let limits = [(Comparison::Ge, i64::MIN), (Comparison::Le, i64::MAX)];
-    let within = limits.map(|(comparison, limit)| Condition::Compare(comparison, result.clone(), Operand::int(limit)));
-    Condition::all([fits(a), fits(b)].into_iter().chain(within))
+    Condition::all([fits(a), fits(b), has_64_bits(&result)])
 }
 
 /// Finds steps of `mapping.old` after which the columns that only `mapping.new` has no longer fit the row.
@@ -209,6 +207,43 @@ fn illegal_steps(mapping: &TableMapping<'_>, [writer, reader]: [&str; 2]) -> Vec
     each.collect()
 }
 
+/// Finds rows that new code can write and old code cannot read.
+pub(super) fn unreadable_rows(mapping: &TableMapping<'_>) -> Vec<Problem> {
+    illegal_rows(&TableMapping::by_name(mapping.new, mapping.old), ["new", "old"])
+}
+
+/// Names the remedies for the two common changes that are not online by themselves.
+pub(super) fn advice(mapping: &TableMapping<'_>, problems: &[Problem]) -> Vec<String> {
+    let TableMapping { old, new, .. } = mapping;
+    let has = |kind| problems.iter().any(|problem| problem.kind == kind);
+    let mut advice = Vec::new();
+    for (index, field) in new.entity.fields.iter().enumerate().filter(|_| has(ProblemKind::IllegalRow)) {
+        let mut old_states =
+            new.states().zip(&new.entity.facts).filter(|(state, _)| old.states().any(|it| it == *state));
+        let is_required =
+            old_states.any(|(_, facts)| facts.iter().any(|it| it.fields[index].presence == Presence::Present));
+        let is_filled =
+            mapping.source(&column_name(field)).is_some() || mapping.defaults.iter().any(|it| it.field.0 == index);
+        if field.optional && is_required && !is_filled {
+            let attribute = "#[allow(absent_in_old_rows, reason = \"...\")]";
+            advice
+                .push(format!("if old rows may stay without `{}`, write `{attribute}` before it", new.describe(field)));
+        }
+    }
+    let could_hold_back = || {
+        let held =
+            TableMapping { holds_back: true, defaults: mapping.defaults.clone(), ..TableMapping::by_name(old, new) };
+        let is_plain =
+            mapping.renamed_states.is_empty() && mapping.splits.is_empty() && held.removed().next().is_none();
+        is_plain && !overlap_problems(mapping).is_empty() && overlap_problems(&held).is_empty()
+    };
+    if has(ProblemKind::Overlap) && !has(ProblemKind::IllegalRow) && could_hold_back() {
+        advice
+            .push(format!("pass `--hold-back` if new code need not write such rows of `{}` at once", new.entity.name));
+    }
+    advice
+}
+
 fn overlap_problems(mapping: &TableMapping<'_>) -> Vec<Problem> {
     let TableMapping { old, new, .. } = mapping;
     let mut reasons = Vec::new();
@@ -234,7 +269,9 @@ fn overlap_problems(mapping: &TableMapping<'_>) -> Vec<Problem> {
         problems = type_problems(&reverse, "old");
     }
     if problems.is_empty() {
-        problems = illegal_rows(&reverse, ["new", "old"]);
+        if !mapping.holds_back {
+            problems = unreadable_rows(mapping);
+        }
         problems.extend(illegal_steps(mapping, ["old", "new"]));
         problems.extend(illegal_steps(&reverse, ["new", "old"]));
     }

@@ -110,9 +110,9 @@ fn alter(table: &Table<'_>, action: &str) -> String {
 }
 
 /// The constraints of one table that the other lacks or defines differently.
-fn own_checks(table: &Table<'_>, other: &Table<'_>) -> Vec<(String, String)> {
-    let others = ddl::checks(other, Dialect::Postgres);
-    ddl::checks(table, Dialect::Postgres).into_iter().filter(|check| !others.contains(check)).collect()
+fn own_checks(table: &Table<'_>, other: &Table<'_>, dialect: Dialect) -> Vec<(String, String)> {
+    let others = ddl::checks(other, dialect);
+    ddl::checks(table, dialect).into_iter().filter(|check| !others.contains(check)).collect()
 }
 
 /// The statements that drop the constraints of `from`, and those that add the ones of `to`. Online, `PostgreSQL` keeps
@@ -121,7 +121,7 @@ fn replace_checks(from: &Table<'_>, to: &Table<'_>, offline: bool, dialect: Dial
     if offline || dialect == Dialect::Sqlite {
         return [ddl::drop_checks(from, dialect), ddl::add_checks(to, dialect)];
     }
-    let (dropped, added) = (own_checks(from, to), own_checks(to, from));
+    let (dropped, added) = (own_checks(from, to, dialect), own_checks(to, from, dialect));
     let drop = |(name, _): &(String, String)| alter(from, &format!("DROP CONSTRAINT IF EXISTS {name}"));
     let add = |(_, sql): &(String, String)| alter(to, &format!("ADD {sql} NOT VALID"));
     [dropped.iter().chain(&added).map(drop).collect(), added.iter().map(add).collect()]
@@ -179,12 +179,31 @@ fn expand(mapping: &TableMapping<'_>, offline: bool, dialect: Dialect) -> String
     }
     sql.extend(new.set_columns().difference(&old.set_columns()).map(|column| ddl::create_index(new, column)));
     let moves = if offline { new.moves() } else { &new.moves() | &old.moves() };
-    sql + &add_checks + &ddl::create_trigger(new, &moves, dialect)
+    let [hold_back, _] = old_checks(mapping, dialect);
+    sql + &add_checks + &hold_back + &ddl::create_trigger(new, &moves, dialect)
+}
+
+/// The statements that keep the old constraints in force under other names, and those that drop them.
+fn old_checks(mapping: &TableMapping<'_>, dialect: Dialect) -> [String; 2] {
+    let TableMapping { old, new, .. } = mapping;
+    let kept = own_checks(old, new, dialect).into_iter().filter(|_| mapping.holds_back).map(|(own, sql)| {
+        let renamed = name(&format!("until after.sql: {}", own.trim_matches('"')));
+        (sql.replacen(&own, &renamed, 1), renamed)
+    });
+    let (definitions, names): (Vec<_>, Vec<_>) = kept.unzip();
+    if dialect == Dialect::Sqlite && !names.is_empty() {
+        let column = format!("ADD COLUMN selvedge_old_checks integer AS (NULL)\n    {}", definitions.join("\n    "));
+        return [alter(new, &column), alter(new, "DROP COLUMN selvedge_old_checks")];
+    }
+    [
+        definitions.iter().map(|sql| alter(new, &format!("ADD {sql} NOT VALID"))).collect(),
+        names.iter().map(|name| alter(new, &format!("DROP CONSTRAINT {name}"))).collect(),
+    ]
 }
 
 /// Tests the stored rows against the new constraints of `PostgreSQL`. Commands go on meanwhile.
 fn validate(mapping: &TableMapping<'_>) -> String {
-    let changed = own_checks(mapping.new, mapping.old).into_iter().map(|(name, _)| name);
+    let changed = own_checks(mapping.new, mapping.old, Dialect::Postgres).into_iter().map(|(name, _)| name);
     let names = changed.chain(newly_required(mapping).into_iter().map(|(_, check)| check));
     names.map(|name| alter(mapping.new, &format!("VALIDATE CONSTRAINT {name}"))).collect()
 }
@@ -192,7 +211,8 @@ fn validate(mapping: &TableMapping<'_>) -> String {
 /// Removes what only the old code needs.
 fn contract(mapping: &TableMapping<'_>, offline: bool, dialect: Dialect) -> String {
     let TableMapping { old, new, .. } = mapping;
-    let mut sql: String = mapping.removed().map(|field| drop_column(old, field)).collect();
+    let [_, mut sql] = old_checks(mapping, dialect);
+    sql.extend(mapping.removed().map(|field| drop_column(old, field)));
     if !offline && dialect == Dialect::Postgres {
         for field in mapping.added().filter(|field| mapping.column_default(field).is_some()) {
             sql += &alter(new, &format!("ALTER COLUMN {} DROP DEFAULT", name(&column_name(field))));
@@ -212,7 +232,8 @@ fn contract(mapping: &TableMapping<'_>, offline: bool, dialect: Dialect) -> Stri
 fn restore(mapping: &TableMapping<'_>, dialect: Dialect) -> String {
     let TableMapping { old, new, .. } = mapping;
     let [drop_checks, add_checks] = replace_checks(new, old, false, dialect);
-    let mut sql = ddl::drop_trigger(new, dialect) + &drop_checks;
+    let [_, drop_old_checks] = old_checks(mapping, dialect);
+    let mut sql = ddl::drop_trigger(new, dialect) + &drop_checks + &drop_old_checks;
     sql.extend(mapping.added().map(|field| drop_column(new, field)));
     if dialect == Dialect::Postgres {
         sql.extend(newly_required(mapping).iter().map(|(_, check)| alter(old, &format!("DROP CONSTRAINT {check}"))));

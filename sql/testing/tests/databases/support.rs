@@ -36,6 +36,12 @@ pub(crate) async fn sql<B: Backend>(pool: &Pool<B>, text: &str) {
     selvedge_sql::migrate(pool, text).await.unwrap_or_else(|error| panic!("{error}\n{text}"));
 }
 
+/// Fails unless a condition in SQL is true.
+pub(crate) async fn holds<B: Backend>(pool: &Pool<B>, condition: &str) {
+    let table = "CREATE TABLE asserted (is_true boolean NOT NULL CHECK (is_true))";
+    sql(pool, &format!("{table}; INSERT INTO asserted VALUES ({condition}); DROP TABLE asserted")).await;
+}
+
 pub(crate) async fn outbox<S: Persistent<Reply: Decode>, B: Backend>(database: &Database<S, B>) -> Vec<Message> {
     let mut messages = Vec::new();
     let keep = |message| {

@@ -9,20 +9,20 @@ use serde_json::{Value, json};
 use sqlx::Pool;
 
 #[allow(dead_code, unreachable_pub)]
-mod old {
+pub(crate) mod old {
     selvedge::lifecycle!(file = "tests/databases/bill.life");
 }
 
 #[allow(dead_code, unreachable_pub)]
-mod new {
+pub(crate) mod new {
     selvedge::lifecycle!(file = "tests/databases/bill_2.life");
 }
 
-const OLD: &str = include_str!("bill.life");
+pub(crate) const OLD: &str = include_str!("bill.life");
 
 type Edits = &'static [(&'static str, &'static str)];
 
-const CURRENCY: Edits =
+pub(crate) const CURRENCY: Edits =
     &[("paid: Cents;", "paid: Cents; currency: String;"), ("paid = 0,", "paid = 0, currency = \"CHF\",")];
 const RECEIPT: Edits =
     &[("paid: Cents;", "paid: Cents; receipt: Int?;"), ("paid = self.total", "paid = self.total, receipt = input.id")];
@@ -32,9 +32,9 @@ const DRAFT: Edits = &[
     ("paid = 0,", "paid = 0, draft,"),
     ("=> move cancel", "=> move cancel, clear { draft }"),
 ];
-const NO_NOTE: Edits = &[("note: String?;", ""), (" note,", "")];
+pub(crate) const NO_NOTE: Edits = &[("note: String?;", ""), (" note,", "")];
 const NO_VOID: Edits = &[(", final Void", ""), ("-> Void", "-> Settled")];
-const LINES: Edits = &[(
+pub(crate) const LINES: Edits = &[(
     "always",
     "entity Line { key n: Int; states initial final Kept; } command Add(n: Int) on Line[n] { added when absent => create; again otherwise => keep; } always",
 )];
@@ -72,7 +72,7 @@ const BAD: [(Edits, &str, ProblemKind, &str); 12] = [
 
 on_both!(good_upgrades_keep_every_row, bad_upgrades_are_refused, old_and_new_code_run_at_once);
 
-fn plan<B: Backend>(edits: Edits, options: &str) -> Migration {
+pub(crate) fn plan<B: Backend>(edits: Edits, options: &str) -> Migration {
     let new = edits.iter().fold(OLD.replace("@ \"1\"", "@ \"2\""), |text, (from, to)| text.replace(from, to));
     let given = |name| options.split(' ').filter_map(|it| it.strip_prefix(name)).map(String::from).collect();
     let offline = options.contains("offline");
@@ -146,7 +146,7 @@ fn renames_and_new_sets_need_an_offline_migration() {
     }
 }
 
-fn advance<C: wire::Decode>(id: i64) -> C {
+pub(crate) fn advance<C: wire::Decode>(id: i64) -> C {
     wire::from_value(&json!({ "Advance": { "id": id, "total": 5, "address": { "city": "B" } } })).unwrap()
 }
 

@@ -19,6 +19,13 @@ impl UnboundedCheck<'_> {
         }
     }
 
+    /// Runs only the induction. Returns each rule that fails, with the integers of the step that breaks it.
+    pub(in crate::unbounded) fn prove_alone(&mut self) -> Result<Vec<(usize, Vec<i128>)>, String> {
+        let mut hints = Vec::new();
+        self.prove_all(&mut SmtSolver::start(self.options, self.started)?, &mut hints)?;
+        Ok(hints)
+    }
+
     /// Lists the outcomes that may be unreached only because no sample satisfies their guards. A bound has the user's
     /// own values for them.
     fn missed_outcomes(&self) -> Vec<(CommandId, OutcomeId)> {

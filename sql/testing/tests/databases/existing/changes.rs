@@ -6,7 +6,7 @@ use super::{Readable, rows};
 use crate::support::{declare, dialect, on_both, schema, sql};
 use selvedge_spec::export::Unexportable;
 use selvedge_sql::Database;
-use selvedge_sql_schema::{Dialect, Migration, MigrationOptions, audit, migration_from_text};
+use selvedge_sql_schema::{Dialect, Migration, MigrationOptions, MigrationRequest, audit, plan_migration};
 use sqlx::Pool;
 
 on_both!(a_field_is_added_online, states_are_converted, an_enum_gets_a_label, records_in_columns_are_read_and_added);
@@ -31,7 +31,8 @@ fn offline(renames: &[&str], defaults: &[&str]) -> MigrationOptions {
 }
 
 fn plan(old: &str, new: &str, options: &MigrationOptions, dialect: Dialect) -> Result<Migration, Unexportable> {
-    migration_from_text((&declare(old).system, old), &declare(new).system, options, dialect)
+    let request = MigrationRequest { options, old_text: Some(old), hold_back: false };
+    plan_migration(&declare(old).system, &declare(new).system, request, dialect)
 }
 
 /// Runs the first step, after which all rows must be legal.

@@ -1,0 +1,206 @@
+//! The bound of a phased system.
+
+use super::influence::Cone;
+use super::phases::OLD;
+use super::renumber::Renumber;
+use super::samples::{Samples, literal};
+use super::union::{Union, range};
+use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::{Bound, EntityId, Field, FirstRow, Literal, Name, RuleBody, SpanId, Start, System, Type};
+
+/// The most values of one input in a small bound.
+const MOST_VALUES: usize = 4;
+
+/// The most inputs of one command in a small bound, apart from its keys.
+const MOST_INPUTS: usize = 24;
+
+/// The origin of a bound.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum BoundChoice {
+    /// A bound of the new version. The old commands use the old bound of its name, or else the first, or else the values
+    /// of new inputs with their names.
+    Declared(usize),
+    /// This number of rows of each entity, and samples for the inputs.
+    Small(usize),
+}
+
+impl BoundChoice {
+    pub(super) fn describe(self, new: &System) -> String {
+        match self {
+            Self::Declared(index) => format!("the bound `{}`", new.bounds[index].name),
+            Self::Small(1) => "a small bound (1 row of each entity, a few values)".to_owned(),
+            Self::Small(rows) => format!("a small bound ({rows} rows of each entity, a few values)"),
+        }
+    }
+}
+
+pub(super) struct BoundBuilder<'a> {
+    pub(super) union: &'a Union<'a>,
+    pub(super) choice: BoundChoice,
+    /// Only inputs in the cone get several samples.
+    pub(super) cone: &'a Cone<'a>,
+    /// Numbers that the samples begin with.
+    pub(super) numbers: &'a [i64],
+}
+
+type Domain = Vec<Option<Literal>>;
+
+impl<'a> BoundBuilder<'a> {
+    fn new_bound(&self) -> Option<&'a Bound> {
+        if let BoundChoice::Declared(index) = self.choice { Some(&self.union.new.bounds[index]) } else { None }
+    }
+
+    fn old_bound(&self) -> Option<&'a Bound> {
+        let (bounds, name) = (&self.union.old.bounds, self.new_bound().map(|bound| &bound.name.text));
+        bounds.iter().find(|bound| Some(&bound.name.text) == name).or(bounds.first())
+    }
+
+    /// The bound for a phased system of the union.
+    pub(super) fn build(&self, phased: &System) -> Bound {
+        let start = self.start(phased);
+        let mut keys: Vec<_> =
+            (0..self.union.system.entities.len()).map(|it| self.keys(EntityId(it), &start)).collect();
+        let samples = Samples::new([self.union.new, self.union.old], self.numbers);
+        let commands = 0..self.union.system.commands.len();
+        let mut inputs: Vec<_> = commands.map(|command| self.inputs(command, &keys, &samples)).collect();
+        keys.push(vec![Literal::Int(1)]);
+        inputs.push(vec![vec![Some(Literal::Int(1))]]);
+        let mut late = vec![0; keys.len()];
+        for rule in &phased.rules {
+            if let RuleBody::Step(step) = &rule.body
+                && step.reads_basis()
+            {
+                late[step.entity.0] = self.new_bound().map_or(1, |bound| bound.late[step.entity.0]);
+            }
+        }
+        let name = Name { text: self.choice.describe(self.union.new), at: SpanId::default() };
+        Bound { name, docs: String::new(), keys, inputs, late, start }
+    }
+
+    /// The first worlds of the old version, in the phase `Old`.
+    fn start(&self, phased: &System) -> Vec<Start> {
+        let renumber = Renumber::new(self.union);
+        let first_row = |old: &FirstRow| {
+            let (place, entity) = (&self.union.entities[old.entity.0], self.union.old.entity(old.entity));
+            let mut fields = vec![vec![None]; phased.entity(place.id).fields.len()];
+            for ((values, id), field) in old.fields.iter().zip(&place.fields).zip(&entity.fields) {
+                fields[id.0] = values.iter().map(|it| Some(renumber.literal_of(&field.ty, it.as_ref()?))).collect();
+            }
+            let states = old.states.iter().map(|state| place.states[state.0]).collect();
+            FirstRow { entity: place.id, key: renumber.literal_of(&entity.key.ty, &old.key), states, fields }
+        };
+        let entity = EntityId(self.union.system.entities.len());
+        let phase = FirstRow { entity, key: Literal::Int(1), states: vec![OLD], fields: Vec::new() };
+        let with_phase = |rows: &[FirstRow]| Start {
+            at: SpanId::default(),
+            rows: rows.iter().map(first_row).chain([phase.clone()]).collect(),
+        };
+        match self.old_bound().map_or(&[][..], |bound| &bound.start) {
+            [] => vec![with_phase(&[])],
+            starts => starts.iter().map(|start| with_phase(&start.rows)).collect(),
+        }
+    }
+
+    /// The keys of both bounds, so that each version can address the rows of the other.
+    fn keys(&self, entity: EntityId, start: &[Start]) -> Vec<Literal> {
+        let (system, ty) = (&self.union.system, self.union.system.identity(entity));
+        let mut keys: Vec<Literal> = self.new_bound().and_then(|it| it.keys.get(entity.0)).cloned().unwrap_or_default();
+        if let Some(bound) = self.old_bound().filter(|_| self.new_bound().is_some())
+            && let Some(old) = self.union.entities.iter().position(|place| place.id == entity)
+        {
+            let ty = self.union.old.identity(EntityId(old));
+            keys.extend(bound.keys[old].iter().map(|key| Renumber::new(self.union).literal_of(ty, key)));
+        }
+        if keys.is_empty() {
+            let rows = if let BoundChoice::Small(rows) = self.choice { rows } else { 2 };
+            keys.extend(Samples::default().of(system, ty, rows).iter().map(|key| literal(system, ty, key)));
+        }
+        keys.extend(start.iter().flat_map(|it| &it.rows).filter(|row| row.entity == entity).map(|row| row.key.clone()));
+        let mut known = std::collections::BTreeSet::new();
+        keys.retain(|key| known.insert(Value::from(key)));
+        keys
+    }
+
+    fn inputs(&self, index: usize, keys: &[Vec<Literal>], samples: &Samples) -> Vec<Domain> {
+        let command = &self.union.system.commands[index];
+        let (version, declared) = self.union.declared(index);
+        let own = |ty: &Type, value: &Literal| {
+            if self.union.is_old(index) { Renumber::new(self.union).literal_of(ty, value) } else { value.clone() }
+        };
+        let mut domains = Vec::new();
+        let mut sampled = Vec::new();
+        for (position, (input, field)) in command.inputs.iter().zip(&declared.inputs).enumerate() {
+            let entity = match input.ty {
+                Type::Ref(entity) => Some(entity),
+                _ => (position == command.key_input).then_some(command.entity),
+            };
+            let given = self.declared_values(index, position, field);
+            let absent = given.map_or(field.optional, |values| values.contains(&None)).then_some(None);
+            domains.push(match (given, entity) {
+                (Some(values), _) if entity.is_none() || self.restricts_keys(index, position) => {
+                    // Borrowed values are plain, and have the ids of the union already.
+                    let is_borrowed = self.union.is_old(index) && self.old_bound().is_none();
+                    let each = values.iter().map(|value| Some(own(&field.ty, value.as_ref()?)));
+                    if is_borrowed { values.clone() } else { each.collect() }
+                }
+                (_, Some(entity)) => {
+                    let admitted = keys[entity.0].iter().filter(|key| fits(version, &field.ty, key));
+                    admitted.cloned().map(Some).chain(absent).collect()
+                }
+                _ => {
+                    sampled.push(position);
+                    let count = if self.cone.inputs.contains(&(index, position)) { MOST_VALUES } else { 1 };
+                    let values = samples.of(version, &field.ty, count);
+                    let values = values.iter().map(|it| Some(own(&field.ty, &literal(version, &field.ty, it))));
+                    let all: Domain = absent.into_iter().chain(values).collect();
+                    if count == 1 { all[..1].to_vec() } else { all }
+                }
+            });
+        }
+        while sampled.iter().fold(1, |count: usize, it| count.saturating_mul(domains[*it].len())) > MOST_INPUTS
+            && let Some(longest) = sampled.iter().max_by_key(|it| domains[**it].len())
+        {
+            domains[*longest].pop();
+        }
+        domains
+    }
+
+    /// The values that a declared bound gives an input, in the terms of its version.
+    fn declared_values(&self, command: usize, position: usize, field: &Field) -> Option<&'a Domain> {
+        let (new, bound) = (self.union.new, self.new_bound()?);
+        let Some(old) = command.checked_sub(new.commands.len()) else { return Some(&bound.inputs[command][position]) };
+        if let Some(bound) = self.old_bound() {
+            return Some(&bound.inputs[old][position]);
+        }
+        let inputs = new.commands.iter().zip(&bound.inputs).flat_map(|(it, domains)| it.inputs.iter().zip(domains));
+        let is_plain = |value: &Literal| match (value, self.union.old.underlying_type(&field.ty)) {
+            (Literal::Int(_), Type::Int)
+            | (Literal::Text(_), Type::String)
+            | (Literal::Timestamp(_), Type::Timestamp) => fits(self.union.old, &field.ty, value),
+            _ => false,
+        };
+        let usable = |value: &Option<Literal>| match value {
+            Some(Literal::Newtype(_, base)) => is_plain(base),
+            other => other.as_ref().map_or(field.optional, is_plain),
+        };
+        inputs
+            .filter(|(it, _)| it.name.text == field.name.text)
+            .map(|(_, values)| values)
+            .find(|it| it.iter().all(usable))
+    }
+
+    /// Returns true if the own bound of a command gives an input only some of the keys of an entity.
+    fn restricts_keys(&self, command: usize, position: usize) -> bool {
+        let (bound, index) = match command.checked_sub(self.union.new.commands.len()) {
+            Some(old) => (self.old_bound(), old),
+            None => (self.new_bound(), command),
+        };
+        let declared = self.union.declared(command).1;
+        let entity = if let Type::Ref(entity) = declared.inputs[position].ty { entity } else { declared.entity };
+        bound.is_some_and(|it| !it.inputs[index][position].iter().flatten().eq(&it.keys[entity.0]))
+    }
+}
+
+fn fits(system: &System, ty: &Type, value: &Literal) -> bool {
+    if let Value::Int(number) = Value::from(value) { range(system, ty).contains(number) } else { true }
+}

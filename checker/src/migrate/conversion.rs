@@ -1,0 +1,186 @@
+//! The step of a migration as changes of rows in the [`Union`].
+
+use super::legal::{all_rows, field_path};
+use super::renumber::Renumber;
+use super::samples::literal;
+use super::union::Union;
+use selvedge_spec::ir::{
+    Assignment, Comparison, Effect, EntityId, Expr, FieldId, Literal, MoveId, RelatedChange, Root, SpanId, StateId,
+    System, Target, Type, ValueExpr,
+};
+use selvedge_sql_schema::{DefaultValue, FieldDefault, RowConversion};
+
+/// The most cases into which the step may divide the rows of one state.
+const MOST_CASES: usize = 256;
+
+const ROW: Root = Root::Bound(0);
+
+/// Rows that the step changes alike.
+#[derive(Clone)]
+struct Case {
+    conditions: Vec<Expr>,
+    sets: Vec<Assignment>,
+}
+
+/// The step under construction. It adds moves and fields to a copy of the union.
+pub(super) struct Conversion<'a> {
+    union: &'a Union<'a>,
+    system: &'a mut System,
+    /// The equations of the fields that stand for counts and sums, if those are to be replaced.
+    pub(super) equations: Option<Vec<Expr>>,
+}
+
+impl<'a> Conversion<'a> {
+    /// Induction cannot express a sum inside `also each`. With `names_sums`, the step reads an extra field instead,
+    /// which nothing else reads or writes. Every world has a variant in which these fields satisfy their equations, so
+    /// assuming the equations loses no step.
+    pub(super) fn new(union: &'a Union<'a>, system: &'a mut System, names_sums: bool) -> Self {
+        Self { union, system, equations: names_sums.then(Vec::new) }
+    }
+
+    /// Returns changes whose conditions exclude each other.
+    pub(super) fn changes(&mut self) -> Result<Vec<RelatedChange>, String> {
+        let mut changes = Vec::new();
+        for conversion in self.union.conversions {
+            let states = &self.union.entities[conversion.old.0].states;
+            for (index, from) in states.iter().enumerate() {
+                let mut rest = vec![Expr::In(ROW, [*from].into())];
+                for split in conversion.splits.iter().filter(|split| split.from.0 == index) {
+                    let condition = self.expr(conversion, &split.condition);
+                    let selected = [&rest[..], std::slice::from_ref(&condition)].concat();
+                    changes.extend(self.convert(conversion, selected, [*from, split.to])?);
+                    rest.push(Expr::Not(condition.into()));
+                }
+                changes.extend(self.convert(
+                    conversion,
+                    rest,
+                    [*from, conversion.states[index].unwrap_or_else(|| self.foreign(conversion, *from))],
+                )?);
+            }
+        }
+        Ok(changes)
+    }
+
+    /// A state for the rows of a removed one, in which they are illegal.
+    fn foreign(&self, conversion: &RowConversion, own: StateId) -> StateId {
+        let first = self.union.new.entity(conversion.new).states.len();
+        if own.0 >= first { own } else { StateId(first) }
+    }
+
+    fn convert(
+        &mut self,
+        conversion: &RowConversion,
+        conditions: Vec<Expr>,
+        [from, to]: [StateId; 2],
+    ) -> Result<Vec<RelatedChange>, String> {
+        let mut cases = vec![Case { conditions, sets: Vec::new() }];
+        for index in 0..conversion.sources.len() {
+            let own = self.field_cases(conversion, FieldId(index), to);
+            if cases.len() * own.len() > MOST_CASES {
+                return Err("the defaults divide the rows into too many cases".to_owned());
+            }
+            let combined = |case: &Case, more: &Case| Case {
+                conditions: [&case.conditions[..], &more.conditions].concat(),
+                sets: [&case.sets[..], &more.sets].concat(),
+            };
+            cases = cases.iter().flat_map(|case| own.iter().map(move |more| combined(case, more))).collect();
+        }
+        let effect = if from == to { Effect::Update } else { Effect::Move(self.add_move(conversion.new, from, to)) };
+        let changes = cases.into_iter().filter(|case| from != to || !case.sets.is_empty()).map(|case| RelatedChange {
+            target: Target::Each { entity: conversion.new, condition: Expr::All(case.conditions) },
+            effect: effect.clone(),
+            sets: case.sets,
+            clears: Vec::new(),
+            emits: Vec::new(),
+            at: SpanId::default(),
+        });
+        Ok(changes.collect())
+    }
+
+    fn add_move(&mut self, entity: EntityId, from: StateId, to: StateId) -> MoveId {
+        let mut own = self.system.entities.last().expect("the entity of the phase").moves[0].clone();
+        own.from = [from].into();
+        own.to = to;
+        let moves = &mut self.system.entities[entity.0].moves;
+        moves.push(own);
+        MoveId(moves.len() - 1)
+    }
+
+    /// The cases for one field of rows that end in a state. Exactly one applies to each row.
+    fn field_cases(&mut self, conversion: &RowConversion, field: FieldId, state: StateId) -> Vec<Case> {
+        let set = |value| vec![Assignment { field, value, at: SpanId::default() }];
+        let source = conversion.sources[field.0].map(|id| self.union.old.entity(conversion.old).field(id));
+        let applies = |it: &&FieldDefault| it.field == field && it.state.is_none_or(|only| only == state);
+        let defaults: Vec<_> = conversion.defaults.iter().filter(applies).collect();
+        let mut cases = Vec::new();
+        let mut rest = Vec::new();
+        if let Some(source) = source {
+            if defaults.is_empty() || !source.optional {
+                return vec![Case { conditions: Vec::new(), sets: Vec::new() }];
+            }
+            cases.push(Case { conditions: vec![Expr::Is(field_path(&ROW, field), true)], sets: Vec::new() });
+            rest.push(Expr::Is(field_path(&ROW, field), false));
+        }
+        for default in defaults {
+            let condition = default.condition.as_ref().map(|it| self.expr(conversion, it));
+            let value = match &default.value {
+                DefaultValue::Constant(_) => constant(self.union, conversion, default),
+                DefaultValue::Computed(value, _) => match self.expr(conversion, value) {
+                    Expr::Path(path) => ValueExpr::Path(path),
+                    number => ValueExpr::Number(number.into()),
+                },
+            };
+            cases.push(Case { conditions: rest.iter().cloned().chain(condition.clone()).collect(), sets: set(value) });
+            let Some(condition) = condition else { return cases };
+            rest.push(Expr::Not(condition.into()));
+        }
+        cases.push(Case { conditions: rest, sets: set(ValueExpr::Absent) });
+        cases
+    }
+
+    fn expr(&mut self, conversion: &RowConversion, expr: &Expr) -> Expr {
+        let mut own = Renumber::new(self.union).bind(conversion.old).expr(expr);
+        if self.equations.is_some() {
+            self.name_sums(conversion.new, &mut own);
+        }
+        own
+    }
+
+    fn name_sums(&mut self, entity: EntityId, expr: &mut Expr) {
+        match expr {
+            Expr::Count(_) | Expr::Sum(..) => {
+                let own = &mut self.system.entities[entity.0];
+                let mut field = own.key.clone();
+                field.name.text = format!("sum {}", own.fields.len());
+                field.wire.clone_from(&field.name.text);
+                field.ty = Type::Int;
+                field.optional = true;
+                own.fields.push(field);
+                // As a computed number, it is never absent.
+                let named = Expr::Convert(None, Expr::Path(field_path(&ROW, FieldId(own.fields.len() - 1))).into());
+                let sum = std::mem::replace(expr, named.clone());
+                let equation = all_rows(entity, Expr::Compare(Comparison::Eq, named.into(), sum.into()));
+                self.equations.iter_mut().for_each(|all| all.push(equation.clone()));
+            }
+            Expr::Compare(_, left, right) | Expr::Implies(left, right) | Expr::Arithmetic(_, left, right) => {
+                self.name_sums(entity, left);
+                self.name_sums(entity, right);
+            }
+            Expr::Not(inner) | Expr::Convert(_, inner) => self.name_sums(entity, inner),
+            Expr::All(parts) | Expr::Any(parts) => parts.iter_mut().for_each(|part| self.name_sums(entity, part)),
+            _ => {}
+        }
+    }
+}
+
+/// The value of a constant default; absent for a computed one.
+pub(super) fn constant(union: &Union<'_>, conversion: &RowConversion, default: &FieldDefault) -> ValueExpr {
+    fn built(literal: Option<Literal>) -> ValueExpr {
+        match literal {
+            Some(Literal::Record(id, fields)) => ValueExpr::Record(id, fields.into_iter().map(built).collect()),
+            other => other.map_or(ValueExpr::Absent, ValueExpr::Literal),
+        }
+    }
+    let DefaultValue::Constant(value) = &default.value else { return ValueExpr::Absent };
+    built(Some(literal(union.new, &union.new.entity(conversion.new).field(default.field).ty, value)))
+}

@@ -1,0 +1,149 @@
+//! Runs the searches and the induction of the engine on phased systems, within one time limit.
+
+use super::bounds::{BoundBuilder, BoundChoice};
+use super::influence::Cone;
+use super::phases::{MIGRATION, Phases};
+use super::union::Union;
+use selvedge_engine::check::{Options, check_interpreted};
+use selvedge_engine::declaration::Declaration;
+use selvedge_engine::limits::{Limits, Stop};
+use selvedge_engine::report::{ChangedRow, Report, RuleReport, StepReport, first_rows_text};
+use selvedge_engine::unbounded::{Induction, prove_by_induction};
+use selvedge_spec::ir::{Rule, System};
+use std::sync::Arc;
+use std::time::Instant;
+
+pub(super) struct Engine<'a> {
+    pub(super) union: &'a Union<'a>,
+    pub(super) new: &'a Declaration,
+    pub(super) options: &'a Options,
+    pub(super) started: Instant,
+}
+
+/// The extent of one search.
+#[derive(Clone, Copy)]
+pub(super) struct Search<'a> {
+    pub(super) bound: BoundChoice,
+    /// The most worlds, if the user's own limits are not enough.
+    pub(super) worlds: Option<usize>,
+    /// Numbers for a small bound to try first.
+    pub(super) numbers: &'a [i64],
+}
+
+impl Engine<'_> {
+    /// Returns the reason to start nothing more, if there is one.
+    pub(super) fn stop(&self) -> Option<Stop> {
+        let is_late = self.options.limits.time.is_some_and(|limit| self.started.elapsed() >= limit);
+        self.options.watch.is_interrupted().then_some(Stop::Interrupted).or(is_late.then_some(Stop::Time))
+    }
+
+    fn options(&self, worlds: Option<usize>) -> Options {
+        let given = self.options.limits;
+        let time = given.time.map(|limit| limit.saturating_sub(self.started.elapsed()));
+        let limits = Limits { time, worlds: worlds.into_iter().chain(given.worlds).min(), ..given };
+        Options { bound: None, limits, ..self.options.clone() }
+    }
+
+    fn declaration(&self, system: System) -> Declaration {
+        let mut declaration = self.new.clone();
+        declaration.system = Arc::new(system);
+        declaration
+    }
+
+    fn phased(
+        &self,
+        phases: &Phases<'_>,
+        rules: Vec<Rule>,
+        cone: &Cone<'_>,
+        search: Search<'_>,
+    ) -> Result<Declaration, String> {
+        let mut system = phases.system(rules)?;
+        let builder = BoundBuilder { union: self.union, choice: search.bound, cone, numbers: search.numbers };
+        system.bounds = vec![builder.build(&system)];
+        Ok(self.declaration(system))
+    }
+
+    pub(super) fn search(
+        &self,
+        phases: &Phases<'_>,
+        rules: Vec<Rule>,
+        cone: &Cone<'_>,
+        search: Search<'_>,
+    ) -> Result<Report, String> {
+        let declaration = self.phased(phases, rules, cone, search)?;
+        let report = check_interpreted(&declaration, &self.options(search.worlds))
+            .map_err(|error| error.message.trim_start_matches("error: ").to_owned())?;
+        // The search does not go on after a command that has no result, so it may have missed worlds.
+        match report.rules.iter().find(|rule| rule.name == "one_outcome" && rule.path.is_some()) {
+            Some(fault) => Err(format!("a command has no result: {}", self.describe(fault))),
+            None => Ok(report),
+        }
+    }
+
+    /// Returns a result for each rule, or the reason why Z3 did not answer.
+    pub(super) fn induction(&self, phases: &Phases<'_>, rules: Vec<Rule>) -> Result<Vec<Induction>, String> {
+        let count = rules.len();
+        // The bound only gives the first worlds.
+        let search = Search { bound: BoundChoice::Small(1), worlds: None, numbers: &[] };
+        match self.phased(phases, rules, &Cone::new(self.union), search) {
+            Ok(declaration) => prove_by_induction(&declaration, &self.options(None)),
+            Err(reason) => Ok(vec![Induction::Failed { reason, numbers: Vec::new() }; count]),
+        }
+    }
+
+    /// The results for the rules of the new version if it starts without rows.
+    pub(super) fn induction_without_old_rows(&self) -> Result<Vec<Induction>, String> {
+        let mut system = self.union.new.clone();
+        system.bounds.iter_mut().for_each(|bound| bound.start.clear());
+        prove_by_induction(&self.declaration(system), &self.options(None))
+    }
+
+    /// Describes the counterexample of a rule: its explanation, and a line for each step.
+    pub(super) fn describe(&self, rule: &RuleReport) -> String {
+        let first: Vec<_> = rule.start.iter().filter(|row| row.entity != MIGRATION).cloned().collect();
+        let mut lines = vec![rule.detail.clone()];
+        lines.extend((!first.is_empty()).then(|| format!("  from {}", first_rows_text(&first))));
+        let path = rule.path.as_deref().unwrap_or_default();
+        let mut number = 0;
+        for (index, step) in path.iter().enumerate() {
+            lines.extend((rule.loop_from == Some(index)).then(|| "  then again and again:".to_owned()));
+            if let Some(text) = self.describe_step(step) {
+                number += 1;
+                lines.push(format!("  {number}. {text}"));
+            }
+        }
+        lines.extend((rule.loop_from == Some(path.len())).then(|| "  then nothing has to happen any more".to_owned()));
+        lines.join("\n")
+    }
+
+    fn describe_step(&self, step: &StepReport) -> Option<String> {
+        if step.entity != MIGRATION {
+            return Some(format!("{}: {}", step.command, step.outcome_text()));
+        }
+        match (step.from.as_str(), step.to.as_str()) {
+            ("Old", "Converted") => {
+                let rows: Vec<_> = step.others.iter().filter_map(|row| self.describe_row(row)).collect();
+                Some(format!(
+                    "before.sql changes {}",
+                    if rows.is_empty() { "no row".to_owned() } else { rows.join(", ") }
+                ))
+            }
+            ("Both", "New") => Some("the old code stops".to_owned()),
+            _ => None,
+        }
+    }
+
+    fn describe_row(&self, row: &ChangedRow) -> Option<String> {
+        // Before the step, a state of the union can stand for an old state with another name.
+        let mut places = self.union.entities.iter().zip(&self.union.old.entities);
+        let old_state = places.find_map(|(place, old)| {
+            let entity = Some(self.union.system.entity(place.id)).filter(|it| it.name.text == row.entity)?;
+            let index = place.states.iter().position(|state| entity.state(*state).name.text == row.from)?;
+            Some(old.states[index].name.as_str())
+        });
+        let state = old_state.filter(|old| *old != row.to).map(|old| format!("{old} -> {}", row.to));
+        let fields = row.changes.iter().map(|it| format!("{} = {}", it.field, it.after.as_deref().unwrap_or("none")));
+        let changes = state.into_iter().chain(fields).reduce(|first, second| format!("{first}, {second}"))?;
+        Some(format!("{}[{}] ({changes})", row.entity, row.row))
+    }
+}

@@ -1,0 +1,346 @@
+//! The part of a system on which a rule depends (its cone of influence), and the test whether a migration changes it.
+//!
+//! If both versions have the rule, the step changes no column of the cone, and the old and the new commands do the same
+//! to these columns, then the runs across the migration show in the cone exactly what the old version's runs show.
+
+use super::legal::all_rows;
+use super::renumber::Renumber;
+use super::union::{Union, range};
+use selvedge_spec::ir::{
+    Change, Command, Effect, EntityId, Expr, Fairness, Field, FieldId, Path, Root, Rule, RuleBody, Slot, Step, System,
+    Target, Type, TypeKind, ValueExpr,
+};
+use selvedge_spec::print::Printer;
+use selvedge_sql_schema::DefaultValue;
+use std::collections::BTreeSet;
+
+/// The columns and inputs of the union on which something depends.
+pub(super) struct Cone<'a> {
+    union: &'a Union<'a>,
+    /// The state stands for the existence of a row too.
+    columns: BTreeSet<(EntityId, Slot)>,
+    /// The index of each command and input.
+    pub(super) inputs: BTreeSet<(usize, usize)>,
+    /// The entities of which every step counts, even one that changes no column of the cone.
+    watched: BTreeSet<EntityId>,
+    /// The inputs of the command that is being described, in the order in which it reads them.
+    order: Vec<usize>,
+}
+
+/// The rows and the command that an expression can read.
+#[derive(Clone)]
+struct Scope {
+    entity: EntityId,
+    command: usize,
+    bound: Vec<EntityId>,
+}
+
+impl Scope {
+    fn new(entity: EntityId, command: usize) -> Self {
+        Self { entity, command, bound: Vec::new() }
+    }
+
+    fn bind(&self, entity: EntityId) -> Self {
+        Self { bound: [&self.bound[..], &[entity]].concat(), ..self.clone() }
+    }
+}
+
+impl<'a> Cone<'a> {
+    pub(super) fn new(union: &'a Union<'a>) -> Self {
+        Self { union, columns: BTreeSet::new(), inputs: BTreeSet::new(), watched: BTreeSet::new(), order: Vec::new() }
+    }
+
+    /// Adds what a rule of the new version reads.
+    pub(super) fn add_rule(&mut self, rule: &Rule) {
+        let world = Scope::new(EntityId(0), 0);
+        match &rule.body {
+            RuleBody::World(condition) => self.read(condition, &world),
+            RuleBody::Step(step) => {
+                self.add_states(step.entity);
+                self.watched.insert(step.entity);
+                self.read(&step.condition, &Scope::new(step.entity, step.command.map_or(0, |id| id.0)));
+            }
+            RuleBody::Run(run) => {
+                run.entity.inspect(|entity| self.add_states(*entity));
+                let scope = run.entity.map_or(world.clone(), |entity| world.bind(entity));
+                run.conditions().for_each(|condition| self.read(condition, &scope));
+                // Fairness counts the steps that change anything, so all that these commands write matters.
+                let commands = &self.union.system.commands;
+                for (id, _) in run.fair.iter().flat_map(Fairness::commands) {
+                    for command in commands.iter().filter(|it| it.name.text == commands[id.0].name.text) {
+                        for change in command.outcomes.iter().flat_map(|outcome| outcome.changes(command.entity)) {
+                            self.add_states(change.entity);
+                            let fields = change.sets.iter().map(|set| set.field).chain(change.clears.iter().copied());
+                            self.columns.extend(fields.map(|field| (change.entity, Slot::Field(field))));
+                        }
+                    }
+                }
+            }
+            RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState => {}
+        }
+    }
+
+    pub(super) fn add_states(&mut self, entity: EntityId) {
+        self.columns.insert((entity, Slot::State));
+    }
+
+    /// Adds what the step reads.
+    pub(super) fn add_conversions(&mut self) {
+        for conversion in self.union.conversions {
+            let values = conversion.defaults.iter().filter_map(|default| match &default.value {
+                DefaultValue::Computed(value, _) => Some(value),
+                DefaultValue::Constant(_) => None,
+            });
+            let conditions = conversion.defaults.iter().filter_map(|default| default.condition.as_ref());
+            for expr in conversion.splits.iter().map(|split| &split.condition).chain(conditions).chain(values) {
+                let expr = Renumber::new(self.union).bind(conversion.old).expr(expr);
+                self.read(&expr, &Scope::new(conversion.new, 0).bind(conversion.new));
+            }
+        }
+    }
+
+    pub(super) fn add_everything(&mut self) {
+        for (index, entity) in self.union.system.entities.iter().enumerate() {
+            let fields = (0..entity.fields.len()).map(|field| Slot::Field(FieldId(field)));
+            self.columns.extend(fields.chain([Slot::State]).map(|slot| (EntityId(index), slot)));
+        }
+    }
+
+    /// Adds all that the commands read to change the cone. Returns true if the migration leaves the cone as it is.
+    pub(super) fn close(&mut self) -> bool {
+        loop {
+            let size = self.columns.len();
+            let mut versions = [BTreeSet::new(), BTreeSet::new()];
+            for (index, command) in self.union.system.commands.iter().enumerate() {
+                versions[usize::from(self.union.is_old(index))].extend(self.slice(index, command));
+            }
+            if size == self.columns.len() {
+                return versions[0] == versions[1] && self.columns.iter().all(|column| self.is_kept(*column));
+            }
+        }
+    }
+
+    fn is_kept(&self, (entity, slot): (EntityId, Slot)) -> bool {
+        let Some(conversion) = self.union.conversions.iter().find(|it| it.new == entity) else { return false };
+        let Slot::Field(field) = slot else { return self.union.keeps_states(conversion) };
+        conversion.sources.get(field.0).is_some_and(Option::is_some)
+            && conversion.defaults.iter().all(|it| it.field != field)
+    }
+
+    /// Describes what a command does to the cone, if anything, and adds what it reads for that. The names in the union
+    /// are distinct, so equal texts have equal meanings.
+    fn slice(&mut self, index: usize, command: &Command) -> Option<String> {
+        let mut outcomes = command.outcomes.iter();
+        let last = outcomes.rposition(|it| it.changes(command.entity).any(|change| self.is_relevant(change)))?;
+        let own = Scope::new(command.entity, index);
+        self.add_states(command.entity);
+        self.order.clear();
+        self.read_input(index, command.key_input);
+        let mut parts =
+            vec![format!("{} on {:?} {}", command.name, command.entity, self.input_name(index, command.key_input))];
+        for outcome in &command.outcomes[..=last] {
+            parts.push(outcome.name.text.clone());
+            parts.extend(outcome.guard.iter().map(|guard| self.text(guard, &own)));
+            let targets = [None].into_iter().chain(outcome.also.iter().map(|also| Some(&also.target)));
+            for (change, target) in outcome.changes(command.entity).zip(targets) {
+                if self.is_relevant(change) {
+                    parts.push(self.change(change, target, &own));
+                }
+            }
+        }
+        let (version, declared) = self.union.declared(index);
+        let inputs = declared.inputs.iter().enumerate().filter(|(input, _)| self.inputs.contains(&(index, *input)));
+        let inputs: BTreeSet<_> = inputs
+            .map(|(input, it)| format!("{}: {}", self.input_name(index, input), values(version, it, 0)))
+            .collect();
+        Some(format!("{parts:?} {inputs:?}"))
+    }
+
+    fn is_relevant(&self, change: Change<'_>) -> bool {
+        let has = |slot| self.columns.contains(&(change.entity, slot));
+        let mut fields = change.sets.iter().map(|set| &set.field).chain(change.clears);
+        self.watched.contains(&change.entity)
+            || matches!(change.effect, Effect::Create | Effect::Move(_) | Effect::Delete) && has(Slot::State)
+            || fields.any(|field| has(Slot::Field(*field)))
+    }
+
+    fn change(&mut self, change: Change<'_>, target: Option<&Target>, own: &Scope) -> String {
+        self.add_states(change.entity);
+        let (scope, rows) = match target {
+            None => (own.clone(), String::new()),
+            Some(Target::One(lookup)) => {
+                (own.clone(), self.text(&Expr::Exists(Root::Other(lookup.clone().into()), true), own))
+            }
+            Some(Target::Each { entity, condition }) => (own.bind(*entity), self.text(condition, &own.bind(*entity))),
+        };
+        let effect = match change.effect {
+            Effect::Move(id) => format!("{:?}", self.union.system.entity(change.entity).move_(*id).to),
+            Effect::Update => "Keep".to_owned(),
+            other => format!("{other:?}"),
+        };
+        let cleared = change.clears.iter().map(|field| (*field, &ValueExpr::Absent));
+        let mut written = BTreeSet::new();
+        for (field, value) in change.sets.iter().map(|set| (set.field, &set.value)).chain(cleared) {
+            if self.columns.contains(&(change.entity, Slot::Field(field))) {
+                written.insert((field, self.value(value, &scope)));
+            }
+        }
+        format!("{rows} {effect} {written:?}")
+    }
+
+    fn value(&mut self, value: &ValueExpr, scope: &Scope) -> String {
+        let edits: Vec<_> = match value {
+            ValueExpr::Literal(literal) => return self.text(&Expr::Literal(literal.clone()), scope),
+            ValueExpr::Path(path) => return self.text(&Expr::Path(path.clone()), scope),
+            ValueExpr::Number(number) => return self.text(number, scope),
+            ValueExpr::List(_, edits) => edits.iter().map(|(edit, _)| *edit).collect(),
+            ValueExpr::Record(..) | ValueExpr::Absent => Vec::new(),
+        };
+        format!("{edits:?} {:?}", value.parts().into_iter().map(|part| self.value(part, scope)).collect::<Vec<_>>())
+    }
+
+    fn text(&mut self, expr: &Expr, scope: &Scope) -> String {
+        self.read(expr, scope);
+        let system = &self.union.system;
+        let closed = scope.bound.iter().rev().fold(expr.clone(), |body, entity| all_rows(*entity, body));
+        let mut command = system.commands[scope.command].with_only_guard(Expr::All(Vec::new()));
+        for (index, input) in command.inputs.iter_mut().enumerate() {
+            input.name.text = self.input_name(scope.command, index);
+        }
+        Printer::new(system).in_command(&command).expr(&closed)
+    }
+
+    /// The name of an input does not matter, unless a rule over steps can refer to it.
+    fn input_name(&self, command: usize, input: usize) -> String {
+        match self.order.iter().position(|read| *read == input) {
+            Some(rank) if self.watched.is_empty() => rank.to_string(),
+            _ => self.union.system.commands[command].inputs[input].name.text.clone(),
+        }
+    }
+
+    fn read_input(&mut self, command: usize, input: usize) {
+        self.inputs.insert((command, input));
+        self.order.push(input);
+    }
+
+    fn read(&mut self, expr: &Expr, scope: &Scope) {
+        match expr {
+            Expr::Literal(_) | Expr::Gone => {}
+            Expr::Path(path) | Expr::Is(path, _) => self.read_path(path, scope),
+            Expr::In(root, _) | Expr::Exists(root, _) => _ = self.read_root(root, scope),
+            Expr::Compare(_, left, right) | Expr::Implies(left, right) | Expr::Arithmetic(_, left, right) => {
+                self.read(left, scope);
+                self.read(right, scope);
+            }
+            Expr::Not(inner) | Expr::Convert(_, inner) => self.read(inner, scope),
+            Expr::All(parts) | Expr::Any(parts) => parts.iter().for_each(|part| self.read(part, scope)),
+            Expr::Quantified { entity, body, .. } => {
+                self.add_states(*entity);
+                self.read(body, &scope.bind(*entity));
+            }
+            Expr::Count(rows) | Expr::Sum(_, rows) | Expr::Unique(_, rows) => {
+                self.add_states(rows.entity);
+                self.read(&rows.condition, &scope.bind(rows.entity));
+                if let Expr::Sum(path, _) | Expr::Unique(path, _) = expr {
+                    self.read_path(path, &scope.bind(rows.entity));
+                }
+            }
+            Expr::Elements(elements) => {
+                elements.paths().for_each(|path| self.read_path(path, scope));
+                self.read(&elements.condition, scope);
+            }
+        }
+    }
+
+    /// Returns the entity if the root is a row.
+    fn read_root(&mut self, root: &Root, scope: &Scope) -> Option<EntityId> {
+        let entity = match root {
+            Root::Input | Root::Element(_) => return None,
+            Root::Key(_, key) => {
+                self.read(key, scope);
+                return None;
+            }
+            Root::Bound(depth) => scope.bound[*depth],
+            Root::Other(lookup) => {
+                self.read_path(&lookup.key, scope);
+                lookup.entity
+            }
+            Root::Row | Root::Before | Root::After | Root::Basis => scope.entity,
+        };
+        self.add_states(entity);
+        Some(entity)
+    }
+
+    fn read_path(&mut self, path: &Path, scope: &Scope) {
+        match (self.read_root(&path.root, scope), path.steps[0]) {
+            (Some(entity), Step::Slot(slot @ Slot::Field(_))) => _ = self.columns.insert((entity, slot)),
+            (_, Step::Input(index)) => self.read_input(scope.command, index),
+            _ => {}
+        }
+    }
+}
+
+/// Returns true if a migration changes nothing on which a rule of the new version depends.
+pub(super) fn is_unaffected(union: &Union<'_>, rule: &Rule) -> bool {
+    let printer = Printer::new(&union.system);
+    let meaning = |body: &RuleBody| {
+        (printer.rule(body), if let RuleBody::Run(run) = body { printer.fairness(run) } else { String::new() })
+    };
+    let bounds = |system: &System, rule: &Rule| -> Vec<_> {
+        rule.within.iter().map(|it| system.bounds[*it].name.text.clone()).collect()
+    };
+    let is_same = |old: &Rule| {
+        (old.kind, bounds(union.old, old), meaning(&Renumber::new(union).rule(&old.body)))
+            == (rule.kind, bounds(union.new, rule), meaning(&rule.body))
+    };
+    let mut cone = Cone::new(union);
+    cone.add_rule(rule);
+    // The old command reads the same inputs for the rule, and they need the same values.
+    if let RuleBody::Step(step) = &rule.body
+        && let Some(new) = step.command.map(|id| union.new.command(id))
+        && let Some(index) = union.old.commands.iter().position(|old| old.name.text == new.name.text)
+    {
+        let is_read =
+            |input: &Field| cone.inputs.iter().any(|(_, index)| new.inputs[*index].name.text == input.name.text);
+        let inputs = union.old.commands[index].inputs.iter().enumerate().filter(|(_, input)| is_read(input));
+        let inputs: Vec<_> = inputs.map(|(input, _)| (union.new.commands.len() + index, input)).collect();
+        cone.inputs.extend(inputs);
+    }
+    union.old.rules.iter().any(is_same) && cone.close()
+}
+
+/// Returns true if a migration changes nothing that decides whether rows can return to their initial state.
+pub(super) fn keeps_resettable(union: &Union<'_>) -> bool {
+    let mut cone = Cone::new(union);
+    let mut entities = union.new.entities.iter().enumerate().filter(|(_, entity)| entity.is_resettable);
+    let was_resettable = entities.all(|(index, new)| {
+        cone.add_states(EntityId(index));
+        union.conversions.iter().filter(|it| it.new.0 == index).all(|conversion| {
+            let old = union.old.entity(conversion.old);
+            let mut states = old.states.iter().zip(&conversion.states);
+            old.is_resettable && states.all(|(state, id)| id.is_some_and(|id| new.state(id).is_final == state.is_final))
+        })
+    });
+    was_resettable && cone.close()
+}
+
+/// Describes the values of a field, whatever its types are called.
+fn values(system: &System, field: &Field, depth: usize) -> String {
+    /// Only a record that contains itself goes deeper.
+    const DEEPEST: usize = 8;
+    let mut ty = &field.ty;
+    let mut text = format!("{} ", field.optional);
+    while let list @ (Type::List(item) | Type::Set(item)) = system.underlying_type(ty) {
+        text += if matches!(list, Type::Set(_)) { "set of " } else { "list of " };
+        ty = item;
+    }
+    let members: BTreeSet<String> = match system.underlying_kind(ty) {
+        Some(TypeKind::Enum(variants)) => variants.iter().map(|(name, _)| name.text.clone()).collect(),
+        Some(TypeKind::Record(fields)) if depth < DEEPEST => {
+            fields.iter().map(|it| format!("{}: {}", it.wire, values(system, it, depth + 1))).collect()
+        }
+        Some(_) => BTreeSet::new(),
+        None => [format!("{:?} {:?}", system.underlying_type(ty), range(system, ty))].into(),
+    };
+    format!("{text}{members:?}")
+}

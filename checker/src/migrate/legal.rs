@@ -1,0 +1,109 @@
+//! The constraints of a schema as a condition of the language.
+
+use super::union::range;
+use selvedge_spec::ir::{
+    Comparison, EntityId, Expr, Fact, Field, FieldId, Known, Literal, Path, Presence, Root, Rule, RuleBody, RuleKind,
+    Slot, Step, System, Type, TypeKind,
+};
+use selvedge_spec::storage::record_fields;
+use selvedge_sql_schema::is_constraint;
+
+/// The condition that all rows have their types, the facts of their states, and satisfy the rules that are constraints.
+pub(super) fn legal_world(system: &System) -> Expr {
+    let entities = (0..system.entities.len()).map(EntityId);
+    let rows = entities.map(|entity| all_rows(entity, legal_row(system, entity, &Root::Bound(0))));
+    let rules = system.rules.iter().filter(|rule| is_constraint(system, rule)).filter_map(invariant);
+    Expr::All(rows.chain(rules).collect())
+}
+
+/// The condition that a safety rule over worlds claims for every world.
+pub(super) fn invariant(rule: &Rule) -> Option<Expr> {
+    match (rule.kind, &rule.body) {
+        (RuleKind::Always, RuleBody::World(body)) => Some(body.clone()),
+        (RuleKind::Never, RuleBody::World(body)) => Some(Expr::Not(body.clone().into())),
+        _ => None,
+    }
+}
+
+pub(super) fn all_rows(entity: EntityId, body: Expr) -> Expr {
+    Expr::Quantified { all: true, entity, body: body.into() }
+}
+
+pub(super) fn field_path(root: &Root, field: FieldId) -> Path {
+    Path { root: root.clone(), steps: vec![Step::Slot(Slot::Field(field))] }
+}
+
+/// The condition that a row has its types and facts. It also states what is true of every row of this system, because
+/// the union has more states, variants and absent values.
+pub(super) fn legal_row(system: &System, id: EntityId, row: &Root) -> Expr {
+    let entity = system.entity(id);
+    let paths = || (0..entity.fields.len()).map(|index| field_path(row, FieldId(index)));
+    let key = has_type(system, &entity.key.ty, &Path { root: row.clone(), steps: vec![Step::Slot(Slot::Key)] });
+    let types = entity.fields.iter().zip(paths()).map(|(field, path)| field_has_type(system, field, &path));
+    let states = entity.state_ids().zip(&entity.facts).filter_map(|(state, facts)| {
+        let each = entity.fields.iter().zip(&facts.as_ref()?.fields).zip(paths());
+        let facts = each.map(|((field, fact), path)| satisfies(system, field, fact, &path));
+        Some(all([Expr::In(row.clone(), [state].into())].into_iter().chain(facts)))
+    });
+    all([key].into_iter().chain(types).chain([Expr::Any(states.collect())]))
+}
+
+fn all(parts: impl IntoIterator<Item = Expr>) -> Expr {
+    Expr::All(parts.into_iter().flat_map(|part| if let Expr::All(parts) = part { parts } else { vec![part] }).collect())
+}
+
+fn inner(path: &Path, index: usize) -> Path {
+    Path { root: path.root.clone(), steps: [&path.steps[..], &[Step::Field(index)]].concat() }
+}
+
+fn compare(path: &Path, comparison: Comparison, literal: Literal) -> Expr {
+    Expr::Compare(comparison, Expr::Path(path.clone()).into(), Expr::Literal(literal).into())
+}
+
+fn between(path: &Path, low: i64, high: i64) -> Expr {
+    let above = (low > i64::MIN).then(|| compare(path, Comparison::Ge, Literal::Int(low)));
+    all(above.into_iter().chain((high < i64::MAX).then(|| compare(path, Comparison::Le, Literal::Int(high)))))
+}
+
+fn one_of(system: &System, ty: &Type, path: &Path, variants: impl Iterator<Item = usize>) -> Expr {
+    let Type::Named(id) = system.underlying_type(ty) else { return all([]) };
+    Expr::Any(variants.map(|index| compare(path, Comparison::Eq, Literal::Variant(*id, index))).collect())
+}
+
+fn if_present(path: &Path, condition: Expr) -> Expr {
+    if condition == all([]) { condition } else { Expr::Any(vec![Expr::Is(path.clone(), false), condition]) }
+}
+
+fn field_has_type(system: &System, field: &Field, path: &Path) -> Expr {
+    let value = has_type(system, &field.ty, path);
+    if field.optional { if_present(path, value) } else { all([Expr::Is(path.clone(), true), value]) }
+}
+
+fn has_type(system: &System, ty: &Type, path: &Path) -> Expr {
+    match system.underlying_kind(ty) {
+        Some(TypeKind::Enum(variants)) => one_of(system, ty, path, 0..variants.len()),
+        Some(TypeKind::Record(fields)) => {
+            all(fields.iter().enumerate().map(|(index, field)| field_has_type(system, field, &inner(path, index))))
+        }
+        _ => between(path, range(system, ty).low, range(system, ty).high),
+    }
+}
+
+fn satisfies(system: &System, field: &Field, fact: &Fact, path: &Path) -> Expr {
+    let value = match &fact.value {
+        Known::Any => all([]),
+        Known::Bool(value) => compare(path, Comparison::Eq, Literal::Bool(*value)),
+        Known::Int(set) => Expr::Any(set.ranges.iter().map(|(low, high)| between(path, *low, *high)).collect()),
+        Known::Enum(set) => one_of(system, &field.ty, path, set.iter().copied()),
+        Known::Record(facts) => {
+            let each = record_fields(system, &field.ty).iter().zip(facts).enumerate();
+            all(each.map(|(index, (field, fact))| satisfies(system, field, fact, &inner(path, index))))
+        }
+    };
+    match fact.presence {
+        Presence::Absent => Expr::Is(path.clone(), false),
+        _ if !field.optional => value,
+        Presence::Present => all([Expr::Is(path.clone(), true), value]),
+        Presence::Either => if_present(path, value),
+    }
+}

@@ -1,0 +1,170 @@
+//! Judges a migration: lists all that has to be established about it, and examines each entry.
+//!
+//! `selvedge-sql-schema` writes the steps and proves that each row stays legal. This module adds the rules. It builds one
+//! system that executes the old commands, the step and the new commands, and gives it to the engine.
+//!
+//! | modules | job |
+//! |---|---|
+//! | `union`, `renumber` | one system with the rows and commands of both versions |
+//! | `legal`, `conversion`, `phases` | the constraints, the step, and the order of events |
+//! | `samples`, `bounds` | the bound of a search |
+//! | `influence` | rules that the migration cannot affect |
+//! | `engine`, `rules` | the searches and the induction, and the finding for each rule |
+
+mod bounds;
+mod conversion;
+mod engine;
+mod influence;
+mod legal;
+mod phases;
+mod renumber;
+mod rules;
+mod samples;
+mod union;
+
+use selvedge_engine::check::Options;
+use selvedge_engine::checklist::{Checklist, Finding};
+use selvedge_engine::declaration::{CommandError, Declaration};
+use selvedge_engine::verdict::Verdict;
+use selvedge_sql_schema::{
+    Dialect, Migration, MigrationOptions, MigrationRequest, Problem, ProblemKind, plan_migration,
+};
+
+const DATA: &str = "the steps keep all data";
+const ROWS: &str = "old rows are legal in the new version";
+const OVERLAP: &str = "old and new code can run at once";
+const EVERYWHERE: &str = "for every value and any number of rows";
+
+/// The options of `selvedge migrate`.
+#[derive(Clone, Debug)]
+pub struct MigrateOptions {
+    /// The changes that the declarations do not show.
+    pub migration: MigrationOptions,
+    /// The database.
+    pub dialect: Dialect,
+    /// Lets the schema refuse, until the second step, the rows that old code cannot read.
+    pub hold_back: bool,
+    /// Accepts rows that may be illegal, and rules that are neither established nor refuted.
+    pub unproved: bool,
+    /// The names of rules to leave out.
+    pub skipped_rules: Vec<String>,
+    /// The limits and the solver. With a bound, a complete search within it is enough for every rule.
+    pub check: Options,
+}
+
+/// The steps of a migration, and the verdict on them.
+#[derive(Clone, Debug)]
+pub struct JudgedMigration {
+    /// The steps. Run them only if the checklist holds.
+    pub steps: Migration,
+    /// The data, the rows, the overlap of both versions, and each rule of the new version.
+    pub checklist: Checklist,
+    /// True if some rule is established only within a bound.
+    pub is_bounded: bool,
+}
+
+/// Writes the steps from one declaration to the next, and judges them.
+///
+/// # Errors
+/// If the declarations are not two versions of one system, or an option does not fit them.
+pub fn judge_migration(
+    old: &Declaration,
+    new: &Declaration,
+    options: &MigrateOptions,
+) -> Result<JudgedMigration, CommandError> {
+    let request =
+        MigrationRequest { options: &options.migration, old_text: Some(&old.text), hold_back: options.hold_back };
+    let steps = plan_migration(&old.system, &new.system, request, options.dialect)?;
+    let mut checklist = Checklist::default();
+    let data = checklist.add(DATA);
+    let rows = checklist.add(ROWS);
+    let overlap = (!options.migration.offline).then(|| checklist.add(OVERLAP));
+    let mut claims = rules::Claims::list(new, options, &mut checklist)?;
+
+    let describe = |kind| {
+        let problems = steps.problems.iter().filter(|problem| problem.kind == kind);
+        Some(problems.map(Problem::to_string).collect::<Vec<_>>().join("\n")).filter(|text| !text.is_empty())
+    };
+    let refuted_by = |kind| describe(kind).map_or_else(everywhere, |example| Finding::Refuted { example });
+    let unproved = |cause, finding| if options.unproved { Finding::LeftOut { cause } } else { finding };
+    // Each stage needs those before it, and the problems of the later ones would mostly repeat theirs.
+    checklist.record(data, refuted_by(ProblemKind::Data));
+    if checklist.verdict() != Verdict::Violated {
+        match (describe(ProblemKind::IllegalRow), describe(ProblemKind::Overflow), describe(ProblemKind::Undecided)) {
+            (Some(example), ..) => checklist.record(rows, unproved(example.clone(), Finding::Refuted { example })),
+            (_, Some(cause), _) => checklist.record(rows, unproved(cause.clone(), Finding::NotExamined { cause })),
+            (.., Some(cause)) => claims.add_legal_rows(rows, cause),
+            _ => checklist.record(rows, everywhere()),
+        }
+    }
+    if let Some(overlap) = overlap.filter(|_| checklist.verdict() != Verdict::Violated) {
+        checklist.record(overlap, refuted_by(ProblemKind::Overlap));
+    }
+    let is_bounded = checklist.verdict() != Verdict::Violated && claims.examine(old, &steps, &mut checklist);
+    Ok(JudgedMigration { steps, checklist, is_bounded })
+}
+
+fn everywhere() -> Finding {
+    Finding::Established { scope: format!("proved {EVERYWHERE}") }
+}
+
+impl JudgedMigration {
+    fn finding(&self, subject: &str) -> Option<&Finding> {
+        self.checklist.entries().iter().find(|entry| entry.subject == subject).map(|entry| &entry.finding)
+    }
+
+    /// Returns the verdict in a line.
+    #[must_use]
+    pub fn headline(&self) -> String {
+        let is_refuted = |subject| matches!(self.finding(subject), Some(Finding::Refuted { .. }));
+        let gaps = self.checklist.gaps();
+        let words = match self.checklist.verdict() {
+            Verdict::Violated if is_refuted(DATA) => "refused: the steps cannot keep all data",
+            Verdict::Violated if is_refuted(ROWS) => {
+                "refused: old rows can be illegal; see `--default`, `--rename` and `--unproved`"
+            }
+            Verdict::Violated if is_refuted(OVERLAP) => {
+                "refused: old and new code cannot run at once; pass `--offline`"
+            }
+            Verdict::Violated => "refused: a rule can break; see `--default`, `--rename` and `--skip-rule`",
+            Verdict::Incomplete | Verdict::Vacuous => "undecided: see `--bound`, `--skip-rule` and `--unproved`",
+            Verdict::Holds if matches!(self.finding(ROWS), Some(Finding::LeftOut { .. })) => {
+                "not proved: the step fails if the database has an illegal row"
+            }
+            Verdict::Holds if gaps.is_some() => "not proved: every old row is legal, but rules were left out",
+            Verdict::Holds if self.is_bounded => {
+                "holds within a bound: every old row is legal, and no rule breaks there"
+            }
+            Verdict::Holds if self.finding(OVERLAP).is_none() => "proved: every old row is legal in the new version",
+            Verdict::Holds => "proved: every row is legal in both versions, and they can run at once",
+        };
+        gaps.map_or_else(|| words.to_owned(), |gaps| format!("{words} ({gaps})"))
+    }
+
+    /// Returns the problems of the rows, and the finding for each rule. Each line is indented.
+    #[must_use]
+    pub fn details(&self) -> String {
+        let stages = [DATA, ROWS, OVERLAP];
+        let has_ended = stages.iter().any(|stage| matches!(self.finding(stage), Some(Finding::Refuted { .. })));
+        let mut text = String::new();
+        for entry in self.checklist.entries() {
+            let (subject, detail) = (&entry.subject, entry.finding.detail());
+            let lines = match (&entry.finding, stages.contains(&subject.as_str())) {
+                (Finding::Established { .. }, true) => continue,
+                (Finding::NotExamined { .. }, _) if has_ended => continue,
+                (_, true) => detail.replace("\n    ", "\n  "),
+                (Finding::Established { .. } | Finding::Refuted { .. }, false) => format!("{subject}: {detail}"),
+                (Finding::LeftOut { .. }, false) => format!("{subject}: left out: {detail}"),
+                (Finding::NotExamined { .. } | Finding::Vacuous { .. }, false) => {
+                    format!("{subject}: undecided: {detail}")
+                }
+            };
+            text.extend(lines.lines().map(|line| format!("  {line}\n")));
+        }
+        text.extend(self.steps.advice.iter().filter(|_| has_ended).map(|advice| format!("  help: {advice}\n")));
+        text.extend(
+            self.steps.held_back.iter().filter(|_| !has_ended).map(|it| format!("  refused until after.sql: {it}\n")),
+        );
+        text
+    }
+}

@@ -1,0 +1,323 @@
+//! The whole migration as one system, which the engine can check like any other.
+//!
+//! An extra row holds the *phase*, and an extra command advances it:
+//!
+//! | phase | commands | ends with |
+//! |---|---|---|
+//! | `Old` | old | the conversion of the rows |
+//! | `Converted` | none | the commit of the step, which needs legal rows |
+//! | `Both` (online only) | old and new | the end of the old code |
+//! | `New` | new | |
+
+use super::conversion::{Conversion, constant};
+use super::legal::{all_rows, field_path, invariant, legal_row, legal_world};
+use super::renumber::Renumber;
+use super::union::{Union, as_old};
+use selvedge_spec::ir::{
+    Answers, Assignment, Command, CommandId, Comparison, Effect, EntityId, ExemptPart, Exemption, Expr, Fact, Facts,
+    Fairness, Known, Literal, Lookup, Name, Outcome, OutcomeId, Path, Presence, RelatedChange, Root, Rule, RuleBody,
+    RuleKind, RunBody, Slot, SpanId, StateId, Step, StepBody, System, Target,
+};
+use selvedge_spec::{declare_model, source};
+use selvedge_sql_schema::{DefaultValue, is_constraint};
+
+const TEMPLATE: &str = "context phases {
+    entity Phase {
+        key id: Int;
+        states initial Old, Converted, Both, final New;
+        move convert: Old -> Converted;
+        move overlap: Converted -> Both;
+        move switch: {Converted, Both} -> New;
+    }
+    command Advance(id: Int) on Phase[id] {
+        created     when absent                       => create;
+        other       when input.id != 1                => keep;
+        converted   when in Old                       => move convert;
+        overlapping when in Converted && input.id > 0 => move overlap;
+        switched    when in {Converted, Both}         => move switch;
+        closed      otherwise                         => keep;
+    }
+}";
+
+/// The name of the entity of the phase, and of its command.
+pub(super) const MIGRATION: &str = "the migration";
+pub(super) const OLD: StateId = StateId(0);
+const CONVERTED: StateId = StateId(1);
+const BOTH: StateId = StateId(2);
+const NEW: StateId = StateId(3);
+
+/// The use of a phased system.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Purpose {
+    /// A search for safety rules. Online it needs no phase `New`, whose steps `Both` has too.
+    Safety,
+    /// A search for rules about runs, in which the old code stops at some time.
+    Runs,
+    /// An induction. Its commands start only in worlds that satisfy the constraints, as all stored worlds do.
+    Induction,
+}
+
+/// The builder of a phased system.
+pub(super) struct Phases<'a> {
+    union: &'a Union<'a>,
+    purpose: Purpose,
+    old_legal: Expr,
+    new_legal: Expr,
+}
+
+impl<'a> Phases<'a> {
+    pub(super) fn new(union: &'a Union<'a>, purpose: Purpose) -> Self {
+        let old_legal = Renumber::new(union).expr(&legal_world(union.old));
+        Self { union, purpose, old_legal, new_legal: legal_world(union.new) }
+    }
+
+    fn row(&self) -> Lookup {
+        let entity = EntityId(self.union.system.entities.len());
+        let key = Root::Key(entity, Expr::Literal(Literal::Int(1)).into());
+        Lookup { entity, key: Path { root: key, steps: vec![Step::Slot(Slot::Key)] } }
+    }
+
+    fn is_in<const N: usize>(&self, phases: [StateId; N]) -> Expr {
+        Expr::In(Root::Other(self.row().into()), phases.into())
+    }
+
+    /// Adds conditions that every stored world satisfies, if the purpose needs them.
+    fn assuming(&self, condition: Expr, known: &[&Expr]) -> Expr {
+        let known = known.iter().filter(|_| self.purpose == Purpose::Induction).map(|it| (*it).clone());
+        Expr::All([condition].into_iter().chain(known).collect())
+    }
+
+    /// The condition under which new commands execute.
+    fn is_running(&self) -> Expr {
+        let known = [&self.new_legal, &self.old_legal];
+        self.assuming(self.is_in([BOTH, NEW]), &known[..if self.stays_legal_for_old_code() { 2 } else { 1 }])
+    }
+
+    /// Returns true if the proof about single rows shows that new code writes only what old code can read.
+    fn stays_legal_for_old_code(&self) -> bool {
+        !self.union.offline && !self.union.options.hold_back
+    }
+
+    /// The condition that the step has been committed, or is about to be.
+    fn has_started(&self) -> Expr {
+        // A claim about all converted worlds is stronger, and simpler for the solver. It is too strong only if the user
+        // expects the step to fail on some of them.
+        if self.purpose == Purpose::Induction && !self.union.options.unproved {
+            return self.is_in([CONVERTED, BOTH, NEW]);
+        }
+        Expr::Any(vec![self.is_in([BOTH, NEW]), Expr::All(vec![self.is_in([CONVERTED]), self.new_legal.clone()])])
+    }
+
+    /// Builds the system with these rules, which [`Phases::rule`] and its like have made. It has no bound yet.
+    pub(super) fn system(&self, rules: Vec<Rule>) -> Result<System, String> {
+        let tokens = source::tokens(TEMPLATE).expect("the template consists of tokens");
+        let mut template = declare_model(tokens).system.expect("the template is a declaration");
+        let mut system = self.union.system.clone();
+        let mut phase = template.entities.remove(0);
+        MIGRATION.clone_into(&mut phase.name.text);
+        system.entities.push(phase);
+        let advance = self.advance(template.commands.remove(0), &mut system)?;
+        let closed = advance.outcomes.last().expect("the template has outcomes");
+        let watches_steps = rules.iter().any(|it| matches!(&it.body, RuleBody::Step(step) if step.command.is_none()));
+        for (index, command) in system.commands.iter_mut().enumerate() {
+            if self.union.is_old(index) {
+                self.gate_old(command, closed, watches_steps);
+            } else {
+                command.name.text.insert_str(0, "new ");
+                command.outcomes.insert(0, guarded(closed, Expr::Not(self.is_running().into())));
+            }
+        }
+        system.commands.push(advance);
+        system.rules = rules;
+        let (rule, reason) = ("events_rebuild_rows", String::new());
+        system.exemptions.push(Exemption { rule, part: ExemptPart::System, reason });
+        forget_analysis(&mut system);
+        system.entities.iter_mut().for_each(|entity| entity.is_resettable &= self.purpose == Purpose::Runs);
+        Ok(system)
+    }
+
+    fn advance(&self, mut command: Command, system: &mut System) -> Result<Command, String> {
+        let mut conversion = Conversion::new(self.union, system, self.purpose == Purpose::Induction);
+        let changes = conversion.changes()?;
+        let equations = Expr::All(conversion.equations.unwrap_or_default());
+        let added = (0..self.union.new.entities.len()).map(EntityId);
+        let added = added.filter(|id| self.union.conversions.iter().all(|it| it.new != *id));
+        let are_empty = Expr::All(added.map(|id| all_rows(id, Expr::Any(Vec::new()))).collect());
+        let is = |phase| Expr::In(Root::Row, [phase].into());
+        let commits = Expr::All(vec![is(CONVERTED), self.new_legal.clone()]);
+        let [created, _, converted, overlapping, switched, _] = &mut command.outcomes[..] else {
+            unreachable!("the template has six outcomes")
+        };
+        created.effect = Effect::Keep;
+        converted.guard = Some(self.assuming(is(OLD), &[&self.old_legal, &are_empty, &equations]));
+        converted.also = changes;
+        let never = Expr::Any(Vec::new());
+        let (overlaps, switches) = match self.purpose {
+            _ if self.union.offline => (never, commits),
+            Purpose::Runs => (commits, is(BOTH)),
+            Purpose::Safety | Purpose::Induction => (commits, never),
+        };
+        overlapping.guard = Some(overlaps);
+        switched.guard = Some(switches);
+        command.entity = self.row().entity;
+        MIGRATION.clone_into(&mut command.name.text);
+        Ok(command)
+    }
+
+    fn gate_old(&self, command: &mut Command, closed: &Outcome, watches_steps: bool) {
+        command.name = as_old(&command.name);
+        let mut runs = vec![self.assuming(self.is_in([OLD]), &[&self.old_legal])];
+        if !self.union.offline {
+            // Once a row is held back no more, the old code has stopped. So `Both` covers the time after it too.
+            let is_readable = self.union.options.hold_back.then(|| self.old_legal.clone());
+            let overlaps = Expr::All([self.is_in([BOTH])].into_iter().chain(is_readable).collect());
+            runs.push(self.assuming(overlaps, &[&self.old_legal, &self.new_legal]));
+            for outcome in &mut command.outcomes {
+                self.add_column_defaults(command.entity, &outcome.effect, &mut outcome.sets);
+                for also in &mut outcome.also {
+                    self.add_column_defaults(also.entity(), &also.effect, &mut also.sets);
+                }
+            }
+        }
+        let is_refused = Expr::Not(Expr::Any(runs).into());
+        command.outcomes.insert(0, guarded(closed, is_refused.clone()));
+        // A refused command is no step, but a rule over steps would take it for one that changes nothing. So it ends
+        // the run: without the row of the phase, no rule applies and no command executes.
+        if watches_steps && !self.stays_legal_for_old_code() {
+            let mut ends =
+                guarded(closed, Expr::All(vec![Expr::Exists(Root::Row, true), self.is_in([BOTH, NEW]), is_refused]));
+            let (sets, clears, emits, at) = Default::default();
+            ends.effect = Effect::Update;
+            ends.also = vec![RelatedChange {
+                target: Target::One(self.row()),
+                effect: Effect::Delete,
+                sets,
+                clears,
+                emits,
+                at,
+            }];
+            command.outcomes.insert(0, ends);
+        }
+    }
+
+    /// Gives a row that old code creates the defaults of the new columns, as the schema does.
+    fn add_column_defaults(&self, entity: EntityId, effect: &Effect, sets: &mut Vec<Assignment>) {
+        let creates = matches!(effect, Effect::Create);
+        for conversion in self.union.conversions.iter().filter(|it| creates && it.new == entity) {
+            for default in &conversion.defaults {
+                let value = constant(self.union, conversion, default);
+                sets.push(Assignment { field: default.field, value, at: SpanId::default() });
+            }
+        }
+    }
+
+    /// A rule of the new version, restricted to the time from the step on.
+    pub(super) fn rule(&self, rule: &Rule) -> Rule {
+        let (kind, body) = match &rule.body {
+            RuleBody::Step(step) => (RuleKind::Always, RuleBody::Step(self.step_rule(step, rule.kind))),
+            RuleBody::Run(run) => (rule.kind, RuleBody::Run(self.run_rule(run))),
+            _ => {
+                return always(
+                    rule.name.as_str(),
+                    self.has_started(),
+                    invariant(rule).unwrap_or(Expr::Any(Vec::new())),
+                );
+            }
+        };
+        Rule { kind, body, within: Vec::new(), ..rule.clone() }
+    }
+
+    fn step_rule(&self, step: &StepBody, kind: RuleKind) -> StepBody {
+        let mut premise = vec![self.is_running()];
+        // The new code can have based a command only on a row that it can read.
+        premise.extend(step.reads_basis().then(|| legal_row(self.union.new, step.entity, &Root::Basis)));
+        let claim =
+            if kind == RuleKind::Always { step.condition.clone() } else { Expr::Not(step.condition.clone().into()) };
+        let condition = Expr::Implies(Expr::All(premise).into(), claim.into());
+        StepBody { condition, outcome: step.outcome.map(after_gate), ..step.clone() }
+    }
+
+    fn run_rule(&self, run: &RunBody) -> RunBody {
+        let mut own = run.clone();
+        let nested = own.nested.iter_mut().flat_map(|it| it.trigger.iter_mut().chain([&mut it.condition]));
+        for condition in own.premise.iter_mut().chain(nested).chain([&mut own.goal]) {
+            *condition = Expr::All(vec![self.is_running(), condition.clone()]);
+        }
+        let has_failed = Expr::All(vec![self.is_in([CONVERTED]), Expr::Not(self.new_legal.clone().into())]);
+        own.goal = Expr::Any(vec![own.goal, has_failed]);
+        for fair in &mut own.fair {
+            fair.outcome = fair.outcome.map(after_gate);
+            fair.alternatives.iter_mut().for_each(|(_, outcome)| *outcome = outcome.map(after_gate));
+        }
+        // The migration does not stop halfway.
+        let command = CommandId(self.union.system.commands.len());
+        own.fair.push(Fairness { strong: false, command, outcome: None, alternatives: Vec::new(), any_row: false });
+        own
+    }
+
+    /// The rule that the step makes every row legal, and that old commands keep it so.
+    pub(super) fn legal_rows(&self, name: &str) -> Rule {
+        always(name, self.is_in([CONVERTED, BOTH]), self.new_legal.clone())
+    }
+
+    /// Guesses that can help an induction, which proves each before it relies on it: the rules of both versions, and that
+    /// a computed default stays equal to its expression.
+    pub(super) fn lemmas(&self, is_listed: &dyn Fn(&Rule) -> bool) -> Vec<Rule> {
+        let Union { old, new, .. } = self.union;
+        let renumber = Renumber::new(self.union);
+        let is_useful = |system, rule: &Rule| rule.within.is_empty() && !is_constraint(system, rule);
+        let mut started: Vec<Expr> =
+            new.rules.iter().filter(|it| is_useful(new, it) && !is_listed(it)).filter_map(invariant).collect();
+        let mut lemmas = Vec::new();
+        for claim in old.rules.iter().filter(|it| is_useful(old, it)).filter_map(invariant) {
+            let claim = renumber.expr(&claim);
+            lemmas.push((self.is_in([OLD]), claim.clone()));
+            if !new.rules.iter().filter_map(invariant).any(|it| it == claim) {
+                started.push(claim);
+            }
+        }
+        for conversion in self.union.conversions {
+            for default in conversion.defaults.iter().filter(|it| it.condition.is_none() && it.state.is_none()) {
+                let DefaultValue::Computed(value, _) = &default.value else { continue };
+                let field = Expr::Path(field_path(&Root::Bound(0), default.field));
+                let value = renumber.bind(conversion.old).expr(value);
+                started.push(all_rows(conversion.new, Expr::Compare(Comparison::Eq, field.into(), value.into())));
+            }
+        }
+        lemmas.extend(started.into_iter().map(|claim| (self.has_started(), claim)));
+        lemmas
+            .into_iter()
+            .enumerate()
+            .map(|(index, (when, claim))| always(&format!("lemma {index}"), when, claim))
+            .collect()
+    }
+}
+
+fn always(name: &str, when: Expr, claim: Expr) -> Rule {
+    let name = Name { text: name.to_owned(), at: SpanId::default() };
+    let body = RuleBody::World(Expr::Implies(when.into(), claim.into()));
+    Rule { name, docs: String::new(), kind: RuleKind::Always, within: Vec::new(), body }
+}
+
+fn guarded(outcome: &Outcome, guard: Expr) -> Outcome {
+    Outcome { guard: Some(guard), ..outcome.clone() }
+}
+
+/// The id of an outcome of a new command, which has got one more at its top.
+fn after_gate(outcome: OutcomeId) -> OutcomeId {
+    OutcomeId(outcome.0 + 1)
+}
+
+/// Replaces the results of the static analysis, which hold for one version only, by ones that claim nothing.
+fn forget_analysis(system: &mut System) {
+    for entity in &mut system.entities {
+        let presence = |optional| if optional { Presence::Either } else { Presence::Present };
+        let fields = entity.fields.iter().map(|field| Fact { presence: presence(field.optional), value: Known::Any });
+        entity.facts = vec![Some(Facts { fields: fields.collect() }); entity.states.len()];
+    }
+    for command in &mut system.commands {
+        let all: Vec<_> = command.outcome_ids().collect();
+        command.answers =
+            Answers { states: vec![all.clone(); system.entities[command.entity.0].states.len()], absent: all };
+    }
+}

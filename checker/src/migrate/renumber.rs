@@ -1,0 +1,265 @@
+//! Rewrites parts of the old version with the ids that they have in the [`Union`].
+
+use super::union::{EntityPlace, Union};
+use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::{
+    Assignment, Command, CommandId, Effect, Elements, EntityId, Expr, Field, FieldId, ListQuery, Literal, Lookup,
+    MoveId, Path, Root, Rows, RuleBody, Slot, Step, Target, Type, TypeId, TypeKind, ValueExpr,
+};
+use selvedge_spec::storage::record_fields;
+
+/// The scope of an expression, with the ids of the old version.
+#[derive(Clone)]
+pub(super) struct Renumber<'a> {
+    union: &'a Union<'a>,
+    /// The entity of `self`, `before` and `after`.
+    entity: EntityId,
+    inputs: &'a [Field],
+    bound: Vec<EntityId>,
+    elements: Vec<&'a Type>,
+}
+
+impl<'a> Renumber<'a> {
+    pub(super) fn new(union: &'a Union<'a>) -> Self {
+        Self { union, entity: EntityId(0), inputs: &[], bound: Vec::new(), elements: Vec::new() }
+    }
+
+    /// Binds another row, as a quantifier does.
+    pub(super) fn bind(&self, entity: EntityId) -> Self {
+        let mut inner = self.clone();
+        inner.bound.push(entity);
+        inner
+    }
+
+    fn place(&self, entity: EntityId) -> &'a EntityPlace {
+        &self.union.entities[entity.0]
+    }
+
+    fn type_id(&self, id: TypeId) -> TypeId {
+        self.union.types[id.0].id
+    }
+
+    fn member(&self, id: TypeId, index: usize) -> usize {
+        self.union.types[id.0].members.as_ref().map_or(index, |members| members[index])
+    }
+
+    pub(super) fn ty(&self, ty: &Type) -> Type {
+        match ty {
+            Type::List(item) => Type::List(self.ty(item).into()),
+            Type::Set(item) => Type::Set(self.ty(item).into()),
+            Type::Named(id) => Type::Named(self.type_id(*id)),
+            Type::Ref(entity) => Type::Ref(self.place(*entity).id),
+            base => base.clone(),
+        }
+    }
+
+    /// Arranges the fields of a record as its type in the union has them.
+    fn arranged<T: Clone>(&self, id: TypeId, fields: impl ExactSizeIterator<Item = T>, absent: T) -> Vec<T> {
+        let count = match self.union.new.types.get(self.type_id(id).0).map(|def| &def.kind) {
+            Some(TypeKind::Record(merged)) => merged.len(),
+            _ => fields.len(),
+        };
+        let mut all = vec![absent; count];
+        fields.enumerate().for_each(|(index, field)| all[self.member(id, index)] = field);
+        all
+    }
+
+    /// Rewrites a constant of a type.
+    pub(super) fn literal_of(&self, ty: &Type, literal: &Literal) -> Literal {
+        let mut own = self.literal(literal);
+        if let (Type::Set(_), Literal::List(items)) = (self.union.old.underlying_type(ty), &mut own) {
+            items.sort_by_key(|item| Value::from(item));
+        }
+        own
+    }
+
+    fn literal(&self, literal: &Literal) -> Literal {
+        match literal {
+            Literal::Variant(id, index) => Literal::Variant(self.type_id(*id), self.member(*id, *index)),
+            Literal::Newtype(id, base) => Literal::Newtype(self.type_id(*id), self.literal(base).into()),
+            Literal::Record(id, fields) => {
+                let ty = Type::Named(*id);
+                let each = record_fields(self.union.old, &ty).iter().zip(fields);
+                let fields = each.map(|(field, value)| value.as_ref().map(|it| self.literal_of(&field.ty, it)));
+                Literal::Record(self.type_id(*id), self.arranged(*id, fields, None))
+            }
+            Literal::List(items) => Literal::List(items.iter().map(|item| self.literal(item)).collect()),
+            base => base.clone(),
+        }
+    }
+
+    fn entity_at(&self, root: &Root) -> EntityId {
+        match root {
+            Root::Bound(depth) => self.bound[*depth],
+            Root::Other(lookup) => lookup.entity,
+            Root::Key(entity, _) => *entity,
+            _ => self.entity,
+        }
+    }
+
+    fn root(&self, root: &Root) -> Root {
+        match root {
+            Root::Other(lookup) => Root::Other(self.lookup(lookup).into()),
+            Root::Key(entity, key) => Root::Key(self.place(*entity).id, self.expr(key).into()),
+            same => same.clone(),
+        }
+    }
+
+    fn lookup(&self, lookup: &Lookup) -> Lookup {
+        Lookup { entity: self.place(lookup.entity).id, key: self.path(&lookup.key) }
+    }
+
+    fn path(&self, path: &Path) -> Path {
+        self.follow(path).0
+    }
+
+    /// Rewrites a path, and returns the old type of its value.
+    fn follow(&self, path: &Path) -> (Path, &'a Type) {
+        let (old, entity) = (self.union.old, self.entity_at(&path.root));
+        let mut ty = if let Root::Element(depth) = path.root { self.elements[depth] } else { &Type::Json };
+        let mut steps = path.steps.clone();
+        for step in &mut steps {
+            match step {
+                Step::Slot(Slot::Key) => ty = old.identity(entity),
+                Step::Slot(Slot::Field(id)) => {
+                    ty = &old.entity(entity).field(*id).ty;
+                    *id = self.place(entity).fields[id.0];
+                }
+                Step::Input(index) => ty = &self.inputs[*index].ty,
+                Step::Field(index) => {
+                    let Type::Named(record) = old.underlying_type(ty) else { continue };
+                    ty = &record_fields(old, ty)[*index].ty;
+                    *index = self.member(*record, *index);
+                }
+                Step::Slot(Slot::State) | Step::Element => {}
+            }
+        }
+        (Path { root: self.root(&path.root), steps }, ty)
+    }
+
+    fn rows(&self, rows: &Rows) -> Rows {
+        Rows { entity: self.place(rows.entity).id, condition: self.bind(rows.entity).expr(&rows.condition).into() }
+    }
+
+    pub(super) fn expr(&self, expr: &Expr) -> Expr {
+        let inner = |expr: &Expr| Box::new(self.expr(expr));
+        match expr {
+            Expr::Literal(literal) => Expr::Literal(self.literal(literal)),
+            Expr::Path(path) => Expr::Path(self.path(path)),
+            Expr::Compare(comparison, left, right) => Expr::Compare(*comparison, inner(left), inner(right)),
+            Expr::Is(path, some) => Expr::Is(self.path(path), *some),
+            Expr::In(root, states) => {
+                let place = self.place(self.entity_at(root));
+                Expr::In(self.root(root), states.iter().map(|state| place.states[state.0]).collect())
+            }
+            Expr::Exists(root, exists) => Expr::Exists(self.root(root), *exists),
+            Expr::Gone => Expr::Gone,
+            Expr::Not(part) => Expr::Not(inner(part)),
+            Expr::All(parts) => Expr::All(parts.iter().map(|part| self.expr(part)).collect()),
+            Expr::Any(parts) => Expr::Any(parts.iter().map(|part| self.expr(part)).collect()),
+            Expr::Implies(premise, conclusion) => Expr::Implies(inner(premise), inner(conclusion)),
+            Expr::Quantified { all, entity, body } => Expr::Quantified {
+                all: *all,
+                entity: self.place(*entity).id,
+                body: self.bind(*entity).expr(body).into(),
+            },
+            Expr::Count(rows) => Expr::Count(self.rows(rows)),
+            Expr::Sum(path, rows) => Expr::Sum(self.bind(rows.entity).path(path), self.rows(rows)),
+            Expr::Unique(path, rows) => Expr::Unique(self.bind(rows.entity).path(path), self.rows(rows)),
+            Expr::Arithmetic(operation, left, right) => Expr::Arithmetic(*operation, inner(left), inner(right)),
+            Expr::Convert(id, number) => Expr::Convert(id.map(|id| self.type_id(id)), inner(number)),
+            Expr::Elements(elements) => self.elements(elements).into(),
+        }
+    }
+
+    fn elements(&self, elements: &Elements) -> Elements {
+        let (list, ty) = self.follow(&elements.list);
+        let mut inner = self.clone();
+        inner.elements.push(match self.union.old.underlying_type(ty) {
+            Type::List(item) | Type::Set(item) => item,
+            other => other,
+        });
+        let query = elements.summand().map_or(elements.query.clone(), |path| ListQuery::Sum(inner.path(path)));
+        Elements { query, list, condition: inner.expr(&elements.condition) }
+    }
+
+    fn value(&self, value: &ValueExpr) -> ValueExpr {
+        match value {
+            ValueExpr::Literal(literal) => ValueExpr::Literal(self.literal(literal)),
+            ValueExpr::Path(path) => ValueExpr::Path(self.path(path)),
+            ValueExpr::Record(id, fields) => {
+                let fields = fields.iter().map(|field| self.value(field));
+                ValueExpr::Record(self.type_id(*id), self.arranged(*id, fields, ValueExpr::Absent))
+            }
+            ValueExpr::Number(number) => ValueExpr::Number(self.expr(number).into()),
+            ValueExpr::Absent => ValueExpr::Absent,
+            ValueExpr::List(list, edits) => ValueExpr::List(
+                self.value(list).into(),
+                edits.iter().map(|(edit, it)| (*edit, self.value(it))).collect(),
+            ),
+        }
+    }
+
+    fn change(&self, entity: EntityId, effect: &mut Effect, sets: &mut [Assignment], clears: &mut [FieldId]) {
+        let place = self.place(entity);
+        if let Effect::Move(id) = effect {
+            *id = MoveId(place.first_move + id.0);
+        }
+        for set in sets {
+            set.field = place.fields[set.field.0];
+            set.value = self.value(&set.value);
+        }
+        clears.iter_mut().for_each(|field| *field = place.fields[field.0]);
+    }
+
+    /// Rewrites a command, except for its events and errors.
+    pub(super) fn command(&self, command: &'a Command) -> Command {
+        let scope = Self { entity: command.entity, inputs: &command.inputs, ..self.clone() };
+        let mut own = Command { entity: self.place(command.entity).id, ..command.clone() };
+        own.inputs.iter_mut().for_each(|input| input.ty = self.ty(&input.ty));
+        for outcome in &mut own.outcomes {
+            outcome.guard = outcome.guard.as_ref().map(|guard| scope.expr(guard));
+            scope.change(command.entity, &mut outcome.effect, &mut outcome.sets, &mut outcome.clears);
+            for also in &mut outcome.also {
+                let entity = also.entity();
+                let (inner, target) = match &also.target {
+                    Target::One(lookup) => (scope.clone(), Target::One(scope.lookup(lookup))),
+                    Target::Each { condition, .. } => {
+                        let inner = scope.bind(entity);
+                        let condition = inner.expr(condition);
+                        (inner, Target::Each { entity: self.place(entity).id, condition })
+                    }
+                };
+                inner.change(entity, &mut also.effect, &mut also.sets, &mut also.clears);
+                also.target = target;
+            }
+        }
+        own
+    }
+
+    pub(super) fn rule(&self, body: &RuleBody) -> RuleBody {
+        let shifted = |id: CommandId| CommandId(self.union.new.commands.len() + id.0);
+        let mut own = body.clone();
+        match &mut own {
+            RuleBody::World(condition) => *condition = self.expr(condition),
+            RuleBody::Step(step) => {
+                let inputs = step.command.map_or(&[][..], |id| &self.union.old.command(id).inputs);
+                step.condition = Self { entity: step.entity, inputs, ..self.clone() }.expr(&step.condition);
+                step.entity = self.place(step.entity).id;
+                step.command = step.command.map(shifted);
+            }
+            RuleBody::Run(run) => {
+                let scope = run.entity.map_or_else(|| self.clone(), |entity| self.bind(entity));
+                let nested = run.nested.iter_mut().flat_map(|it| it.trigger.iter_mut().chain([&mut it.condition]));
+                run.premise.iter_mut().chain(nested).chain([&mut run.goal]).for_each(|it| *it = scope.expr(it));
+                run.entity = run.entity.map(|entity| self.place(entity).id);
+                for fair in &mut run.fair {
+                    fair.command = shifted(fair.command);
+                    fair.alternatives.iter_mut().for_each(|(command, _)| *command = shifted(*command));
+                }
+            }
+            RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState => {}
+        }
+        own
+    }
+}

@@ -1,0 +1,346 @@
+//! Finds the verdict on each rule of the new version.
+//!
+//! A path refutes a rule. Without one, the first of these that applies establishes it:
+//!
+//! 1. The migration cannot affect it.
+//! 2. Induction proves it.
+//! 3. A search within a bound is complete. For a safety rule this is enough only if the user relies on that bound anyway:
+//!    by `--bound`, by `within`, or because induction cannot prove the rule for a new database either.
+//! 4. A constraint enforces it.
+
+use super::bounds::BoundChoice;
+use super::engine::{Engine, Search};
+use super::influence::{Cone, is_unaffected, keeps_resettable};
+use super::phases::{MIGRATION, Phases, Purpose};
+use super::union::Union;
+use super::{MigrateOptions, everywhere};
+use selvedge_engine::checklist::{Checklist, EntryId, Finding};
+use selvedge_engine::declaration::{CommandError, Declaration};
+use selvedge_engine::report::{Report, RuleReport};
+use selvedge_engine::unbounded::Induction;
+use selvedge_engine::verdict::Verdict;
+use selvedge_spec::ir::{Rule, RuleKind};
+use selvedge_sql_schema::{Migration, is_constraint};
+use std::time::Instant;
+
+/// The built-in rule for entities that are `resettable`.
+const RESETTABLE: &str = "rows_come_back";
+const LEGAL_ROWS: &str = "legal rows";
+
+/// The worlds of the first search, which only looks for short paths.
+const FIRST_WORLDS: usize = 2_000;
+/// The worlds of a search in a small bound.
+const SMALL_WORLDS: usize = 50_000;
+/// The most rows of each entity in a small bound.
+const MOST_ROWS: usize = 4;
+
+#[derive(Clone, Copy)]
+enum Subject<'a> {
+    /// The rule with this index.
+    Rule(usize, &'a Rule),
+    Resettable,
+    /// The legality of the converted rows, where the proof about single rows could not decide it.
+    LegalRows,
+}
+
+struct Claim<'a> {
+    entry: EntryId,
+    subject: Subject<'a>,
+    /// The declared bound in which to search, if there is one.
+    bound: Option<usize>,
+    /// The final result.
+    finding: Option<Finding>,
+    /// The widest bound in which a search was complete and found nothing.
+    searched: Option<BoundChoice>,
+    /// True if the last search visited all worlds of its bound.
+    is_search_complete: bool,
+    /// The reason why induction did not prove the claim.
+    doubt: Option<String>,
+    /// The reason why the last search does not count.
+    obstacle: Option<String>,
+}
+
+impl Claim<'_> {
+    fn name(&self) -> &str {
+        match self.subject {
+            Subject::Rule(_, rule) => rule.name.as_str(),
+            Subject::Resettable => RESETTABLE,
+            Subject::LegalRows => LEGAL_ROWS,
+        }
+    }
+
+    fn purpose(&self) -> Purpose {
+        match self.subject {
+            Subject::Rule(_, Rule { kind: RuleKind::Eventually, .. }) | Subject::Resettable => Purpose::Runs,
+            _ => Purpose::Safety,
+        }
+    }
+
+    /// Returns true for an open claim of safety that is not restricted to some bounds.
+    fn wants_proof(&self) -> bool {
+        let is_restricted = matches!(self.subject, Subject::Rule(_, rule) if !rule.within.is_empty());
+        self.finding.is_none() && self.purpose() == Purpose::Safety && !is_restricted
+    }
+
+    fn phased(&self, phases: &Phases<'_>) -> Option<Rule> {
+        match self.subject {
+            Subject::Rule(_, rule) => Some(phases.rule(rule)),
+            Subject::Resettable => None,
+            Subject::LegalRows => Some(phases.legal_rows(LEGAL_ROWS)),
+        }
+    }
+}
+
+/// The entries of a checklist that need both versions as one system.
+pub(super) struct Claims<'a> {
+    new: &'a Declaration,
+    options: &'a MigrateOptions,
+    default_bound: Option<usize>,
+    claims: Vec<Claim<'a>>,
+    /// The problems that [`Subject::LegalRows`] takes over.
+    undecided_rows: String,
+}
+
+impl<'a> Claims<'a> {
+    /// Adds an entry for each rule to the checklist.
+    pub(super) fn list(
+        new: &'a Declaration,
+        options: &'a MigrateOptions,
+        checklist: &mut Checklist,
+    ) -> Result<Self, CommandError> {
+        let (system, chosen) = (&new.system, options.check.bound.as_deref());
+        let default_bound =
+            (chosen.is_some() || !system.bounds.is_empty()).then(|| new.bound(chosen)).transpose()?.map(|it| it.0);
+        let mut own = Self { new, options, default_bound, claims: Vec::new(), undecided_rows: String::new() };
+        for (index, rule) in system.rules.iter().enumerate() {
+            own.add(checklist.add(format!("rule `{}`", rule.name)), Subject::Rule(index, rule));
+        }
+        if system.entities.iter().any(|entity| entity.is_resettable) {
+            own.add(checklist.add(format!("rule `{RESETTABLE}`")), Subject::Resettable);
+        }
+        match options.skipped_rules.iter().find(|name| own.claims.iter().all(|claim| claim.name() != *name)) {
+            Some(name) => Err(CommandError::usage(format!("--skip-rule {name}: the new declaration has no such rule"))),
+            None => Ok(own),
+        }
+    }
+
+    /// Takes over the entry of the rows, with the problems that are left.
+    pub(super) fn add_legal_rows(&mut self, entry: EntryId, problems: String) {
+        self.undecided_rows = problems;
+        self.add(entry, Subject::LegalRows);
+    }
+
+    fn add(&mut self, entry: EntryId, subject: Subject<'a>) {
+        let bound = self.default_bound;
+        let mut claim = Claim {
+            entry,
+            subject,
+            bound,
+            finding: None,
+            searched: None,
+            is_search_complete: false,
+            doubt: None,
+            obstacle: None,
+        };
+        if let Subject::Rule(_, rule) = subject {
+            if matches!(rule.kind, RuleKind::Reach | RuleKind::Hazard) {
+                let scope = "as in a new database, because a migration takes no run away".to_owned();
+                claim.finding = Some(Finding::Established { scope });
+            } else if bound.is_some_and(|bound| !rule.is_decided_within(bound)) {
+                claim.bound = rule.within.first().copied();
+                let cause = "it names other bounds than `--bound`".to_owned();
+                claim.finding = self.options.check.bound.is_some().then_some(Finding::LeftOut { cause });
+            }
+        }
+        if self.options.skipped_rules.iter().any(|name| name == claim.name()) {
+            claim.finding = Some(Finding::LeftOut { cause: "`--skip-rule` names it".to_owned() });
+        }
+        self.claims.push(claim);
+    }
+
+    /// Records a finding for each claim. Returns true if one is established only within a bound.
+    pub(super) fn examine(&mut self, old: &Declaration, steps: &Migration, checklist: &mut Checklist) -> bool {
+        let mut provable = Ok(Vec::new());
+        match Union::new([&old.system, &self.new.system], &steps.conversions, self.options) {
+            Ok(union) => {
+                let engine =
+                    Engine { union: &union, new: self.new, options: &self.options.check, started: Instant::now() };
+                self.decide(&engine);
+                let needs_reason = |it: &Claim<'_>| it.wants_proof() && it.searched.is_some() && it.bound.is_some();
+                if self.options.check.bound.is_none() && self.claims.iter().any(needs_reason) {
+                    provable = engine.induction_without_old_rows();
+                }
+            }
+            Err(reason) => self.claims.iter_mut().for_each(|claim| claim.obstacle = Some(reason.clone())),
+        }
+        let mut is_bounded = false;
+        for claim in &self.claims {
+            let within =
+                claim.searched.filter(|bound| claim.finding.is_none() && self.suffices(claim, *bound, &provable));
+            let within = within.map(|bound| format!("holds within {}", bound.describe(&self.new.system)));
+            is_bounded |= within.is_some();
+            let finding = claim.finding.clone().or(within.map(|scope| Finding::Established { scope }));
+            let is_accepted = |it: &Finding| {
+                self.options.unproved && matches!((claim.subject, it), (Subject::LegalRows, Finding::Refuted { .. }))
+            };
+            checklist.record(
+                claim.entry,
+                finding.filter(|it| !is_accepted(it)).unwrap_or_else(|| self.without_verdict(claim)),
+            );
+        }
+        is_bounded
+    }
+
+    fn decide(&mut self, engine: &Engine<'_>) {
+        let first = self.default_bound.map_or(BoundChoice::Small(2), BoundChoice::Declared);
+        let default_bound = self.default_bound;
+        self.search(engine, Search { bound: first, worlds: Some(FIRST_WORLDS), numbers: &[] }, &|it| {
+            it.bound == default_bound
+        });
+        for claim in self.claims.iter_mut().filter(|claim| claim.finding.is_none()) {
+            let is_unaffected = match claim.subject {
+                Subject::Rule(_, rule) => is_unaffected(engine.union, rule),
+                Subject::Resettable => keeps_resettable(engine.union),
+                Subject::LegalRows => false,
+            };
+            let scope = "as in the old version, because the migration changes nothing that it depends on".to_owned();
+            claim.finding = is_unaffected.then_some(Finding::Established { scope });
+        }
+        let numbers = self.prove(engine);
+        // The declared values are often the only ones with which a run makes progress, so other values judge only safety.
+        let is_sampled = |it: &Claim<'_>| it.wants_proof() || it.bound.is_none();
+        let small = |rows| Search { bound: BoundChoice::Small(rows), worlds: Some(SMALL_WORLDS), numbers: &numbers };
+        for rows in 2..=MOST_ROWS {
+            self.search(engine, small(rows), &|it| is_sampled(it) && (rows == 2 || it.is_search_complete));
+        }
+        self.search(engine, small(1), &|it| is_sampled(it) && it.searched.is_none() && !it.is_search_complete);
+        for index in 0..self.new.system.bounds.len() {
+            let bound = BoundChoice::Declared(index);
+            let is_due = |it: &Claim<'_>| it.bound == Some(index) && it.searched != Some(bound);
+            self.search(engine, Search { bound, worlds: None, numbers: &[] }, &is_due);
+        }
+    }
+
+    /// Tries induction. Returns the numbers of the steps for which it fails.
+    fn prove(&mut self, engine: &Engine<'_>) -> Vec<i64> {
+        let mut open: Vec<_> = self.claims.iter_mut().filter(|claim| claim.wants_proof()).collect();
+        if open.is_empty() {
+            return Vec::new();
+        }
+        let phases = Phases::new(engine.union, Purpose::Induction);
+        let mut rules: Vec<_> = open.iter().filter_map(|claim| claim.phased(&phases)).collect();
+        rules.extend(phases.lemmas(&|rule| open.iter().any(|claim| claim.name() == rule.name.text)));
+        let results = engine.induction(&phases, rules);
+        let mut hints = Vec::new();
+        for (index, claim) in open.iter_mut().enumerate() {
+            match results.as_ref().map(|results| &results[index]) {
+                Ok(Induction::Proved) => claim.finding = Some(everywhere()),
+                Ok(Induction::Failed { numbers, .. }) => {
+                    claim.doubt = Some("induction does not prove it; a rule about the old rows may help".to_owned());
+                    hints.extend(numbers.iter().filter(|number| !(0..=2).contains(*number)));
+                }
+                Err(reason) => claim.doubt = Some(reason.clone()),
+            }
+        }
+        // The usual samples need their places too.
+        hints.dedup();
+        hints.truncate(2);
+        hints
+    }
+
+    /// Searches for paths that refute some open claims.
+    fn search(&mut self, engine: &Engine<'_>, search: Search<'_>, is_due: &dyn Fn(&Claim<'_>) -> bool) {
+        for purpose in [Purpose::Safety, Purpose::Runs] {
+            let due = self.claims.iter_mut().filter(|it| it.finding.is_none() && it.purpose() == purpose && is_due(it));
+            let due: Vec<_> = due.collect();
+            if due.is_empty() {
+                continue;
+            }
+            let (phases, mut cone) = (Phases::new(engine.union, purpose), Cone::new(engine.union));
+            for claim in &due {
+                match claim.subject {
+                    Subject::Rule(_, rule) => cone.add_rule(rule),
+                    Subject::Resettable | Subject::LegalRows => cone.add_everything(),
+                }
+            }
+            cone.add_conversions();
+            cone.close();
+            let rules = due.iter().filter_map(|claim| claim.phased(&phases)).collect();
+            let report = match engine.stop() {
+                Some(stop) => Err(stop.reason().to_owned()),
+                None => engine.search(&phases, rules, &cone, search),
+            };
+            for claim in due {
+                claim.is_search_complete = report.as_ref().is_ok_and(|it| it.incomplete.is_none());
+                claim.obstacle =
+                    report.as_ref().map_err(String::clone).and_then(|it| read(claim, it, engine, search.bound)).err();
+            }
+        }
+    }
+
+    /// Returns true if a complete search within a bound establishes a claim.
+    fn suffices(&self, claim: &Claim<'_>, bound: BoundChoice, provable: &Result<Vec<Induction>, String>) -> bool {
+        match (claim.subject, bound) {
+            (Subject::LegalRows, _) => false,
+            (_, BoundChoice::Small(_)) => claim.bound.is_none() && claim.purpose() == Purpose::Runs,
+            (Subject::Rule(index, _), _) if claim.wants_proof() && self.options.check.bound.is_none() => {
+                matches!(provable.as_ref().map(|results| results.get(index)), Ok(Some(Induction::Failed { .. })))
+            }
+            _ => true,
+        }
+    }
+
+    fn without_verdict(&self, claim: &Claim<'_>) -> Finding {
+        let system = &self.new.system;
+        let searched = claim.searched.map(|bound| format!("it holds within {}", bound.describe(system)));
+        let is_done = claim.bound.is_none() && searched.is_some();
+        let mut reasons: Vec<_> = searched.into_iter().chain(claim.doubt.clone()).collect();
+        reasons.extend(claim.obstacle.clone().filter(|reason| !is_done && !reasons.contains(reason)));
+        let cause = match claim.subject {
+            Subject::Rule(_, rule) if is_constraint(system, rule) => {
+                return Finding::Established {
+                    scope: "holds for all stored rows, because a constraint enforces it".to_owned(),
+                };
+            }
+            Subject::LegalRows => self.undecided_rows.clone(),
+            _ => reasons.join("; "),
+        };
+        if self.options.unproved { Finding::LeftOut { cause } } else { Finding::NotExamined { cause } }
+    }
+}
+
+/// Takes the result for a claim from a report. Fails with the reason if the report does not decide it.
+fn read(claim: &mut Claim<'_>, report: &Report, engine: &Engine<'_>, bound: BoundChoice) -> Result<(), String> {
+    let within = bound.describe(engine.union.new);
+    let found = report.rules.iter().find(|rule| rule.name == claim.name());
+    // A row that cannot return before the step cannot return after it, unless the step fails or changes its state.
+    let is_plain = engine.union.conversions.iter().all(|it| it.is_proved_legal && engine.union.keeps_states(it));
+    match (found.map(|rule| (rule.verdict, rule)), &report.incomplete) {
+        (Some((Verdict::Violated, rule)), _)
+            if matches!(claim.subject, Subject::Resettable) && !is_plain && !has_started(rule) =>
+        {
+            return Err("an old row cannot return to its initial state, unless the step converts it".to_owned());
+        }
+        (Some((Verdict::Violated, rule)), _) => {
+            let words = if matches!(claim.subject, Subject::LegalRows) {
+                "the step fails on an illegal row"
+            } else {
+                "violated"
+            };
+            let path = engine.describe(rule);
+            let example = format!("{words} within {within}{}{path}", if path.starts_with('\n') { "" } else { ": " });
+            claim.finding = Some(Finding::Refuted { example });
+        }
+        (_, Some(reason)) => return Err(format!("the search within {within} is incomplete: {reason}")),
+        (Some((Verdict::Holds, _)), None) => {
+            // A declared bound counts for more than any small one.
+            claim.searched = claim.searched.filter(|it| matches!(it, BoundChoice::Declared(_))).or(Some(bound));
+        }
+        _ => return Err(format!("its premise never holds within {within}")),
+    }
+    Ok(())
+}
+
+fn has_started(rule: &RuleReport) -> bool {
+    rule.path.iter().flatten().any(|step| step.entity == MIGRATION && step.from == "Converted")
+}

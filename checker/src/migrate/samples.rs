@@ -1,0 +1,111 @@
+//! A few values of each type, for bounds that nobody has declared.
+
+use super::union::range;
+use jiff::{SignedDuration, Timestamp};
+use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::{Expr, Literal, RuleBody, System, Type, TypeKind};
+use selvedge_spec::storage::record_fields;
+
+/// Values to try, the most promising first.
+#[derive(Default)]
+pub(super) struct Samples {
+    numbers: Vec<i64>,
+    texts: Vec<Value>,
+    instants: Vec<Timestamp>,
+}
+
+impl Samples {
+    /// Collects the constants of guards and rules. `numbers` come before all others.
+    pub(super) fn new(versions: [&System; 2], numbers: &[i64]) -> Self {
+        let mut samples = Self { numbers: [numbers, &[1, 2]].concat(), ..Self::default() };
+        let rules = versions.iter().flat_map(|system| &system.rules).flat_map(|rule| match &rule.body {
+            RuleBody::World(condition) => vec![condition],
+            RuleBody::Step(step) => vec![&step.condition],
+            RuleBody::Run(run) => run.conditions().collect(),
+            _ => Vec::new(),
+        });
+        let outcomes = versions.iter().flat_map(|system| &system.commands).flat_map(|command| &command.outcomes);
+        for condition in outcomes.filter_map(|outcome| outcome.guard.as_ref()).chain(rules) {
+            condition.visit(&mut |part| {
+                if let Expr::Literal(literal) = part {
+                    samples.add(Value::from(literal));
+                }
+            });
+        }
+        samples
+    }
+
+    fn add(&mut self, value: Value) {
+        match value {
+            Value::Int(number) => self.numbers.extend([number, number.saturating_add(1)]),
+            Value::Text(_) => self.texts.push(value),
+            Value::Timestamp(instant) => self.instants.push(instant),
+            _ => {}
+        }
+    }
+
+    /// Returns at most `count` different values of a type, or all of an enum, and at least one.
+    pub(super) fn of(&self, system: &System, ty: &Type, count: usize) -> Vec<Value> {
+        let values: Vec<Value> = match (system.underlying_type(ty), system.underlying_kind(ty)) {
+            (_, Some(TypeKind::Enum(variants))) => return (0..variants.len()).map(Value::Variant).collect(),
+            (_, Some(TypeKind::Record(fields))) => {
+                let each: Vec<_> = fields.iter().map(|field| self.of(system, &field.ty, count)).collect();
+                let record = |index: usize| {
+                    let is_present = |optional: bool| !optional || index != 1;
+                    let values = fields.iter().zip(&each);
+                    values.map(|(it, all)| is_present(it.optional).then(|| all[index % all.len()].clone())).collect()
+                };
+                (0..count).map(|index| Value::Record(record(index))).collect()
+            }
+            (Type::Bool, _) => vec![Value::Bool(false), Value::Bool(true)],
+            (Type::Int, _) => {
+                let range = range(system, ty);
+                let first = 1.clamp(range.low, range.high);
+                let near = [0, 1, 2, 3, -1, -2, -3].map(|offset| first.saturating_add(offset));
+                self.numbers.iter().chain(&near).filter(|it| range.contains(**it)).map(|it| Value::Int(*it)).collect()
+            }
+            // Two other strings follow the constants, so that values can be equal or different without being special.
+            (Type::String, _) => {
+                let constants = self.texts.iter().take(count.saturating_sub(2)).cloned();
+                constants.chain(["a", "b", "c", "d"].map(Value::text).into_iter().take(count.min(4))).collect()
+            }
+            (Type::Timestamp, _) => {
+                let days = (0..4).map(|day| Timestamp::UNIX_EPOCH + SignedDuration::from_hours(24 * day));
+                self.instants.iter().copied().chain(days).map(Value::Timestamp).collect()
+            }
+            // A list in a list is empty, so that this ends for a record that contains itself.
+            (Type::List(item) | Type::Set(item), _) if count > 1 => {
+                vec![Value::List([].into()), Value::List(self.of(system, item, 1)[..1].into())]
+            }
+            (Type::List(_) | Type::Set(_), _) => vec![Value::List([].into())],
+            _ => vec![Value::Json("1".into())],
+        };
+        let mut distinct = Vec::new();
+        for value in values {
+            if distinct.len() < count && !distinct.contains(&value) {
+                distinct.push(value);
+            }
+        }
+        distinct
+    }
+}
+
+/// The constant for a value of a type.
+pub(super) fn literal(system: &System, ty: &Type, value: &Value) -> Literal {
+    match (value, system.underlying_type(ty)) {
+        (Value::Bool(value), _) => Literal::Bool(*value),
+        (Value::Int(number), _) => Literal::Int(*number),
+        (Value::Text(text), _) => Literal::Text(text.to_string()),
+        (Value::Timestamp(instant), _) => Literal::Timestamp(instant.to_string()),
+        (Value::Json(text), _) => Literal::Json(text.to_string()),
+        (Value::Variant(index), Type::Named(id)) => Literal::Variant(*id, *index),
+        (Value::Record(values), Type::Named(id)) => {
+            let each = record_fields(system, ty).iter().zip(values.iter());
+            Literal::Record(*id, each.map(|(it, value)| Some(literal(system, &it.ty, value.as_ref()?))).collect())
+        }
+        (Value::List(items), Type::List(item) | Type::Set(item)) => {
+            Literal::List(items.iter().map(|value| literal(system, item, value)).collect())
+        }
+        _ => unreachable!("a value has its type"),
+    }
+}

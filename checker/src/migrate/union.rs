@@ -1,0 +1,280 @@
+//! One system with the types, entities and commands of both versions.
+//!
+//! The union extends the new version, so the new commands and rules are valid in it as they are. A row has the fields of
+//! both versions, as it has the columns of both in the database.
+
+use super::MigrateOptions;
+use super::renumber::Renumber;
+use selvedge_spec::ir::{
+    Command, Effect, Entity, EntityId, Field, FieldId, IntRange, Name, StateId, System, Type, TypeId, TypeKind,
+};
+use selvedge_sql_schema::{DefaultValue, RowConversion};
+
+pub(super) struct Union<'a> {
+    pub(super) old: &'a System,
+    pub(super) new: &'a System,
+    pub(super) conversions: &'a [RowConversion],
+    pub(super) options: &'a MigrateOptions,
+    pub(super) offline: bool,
+    /// The union. The old commands follow the new ones. It has no events, errors, views, bounds or rules.
+    pub(super) system: System,
+    /// The place of each old entity in the union.
+    pub(super) entities: Vec<EntityPlace>,
+    /// The place of each old type in the union.
+    pub(super) types: Vec<TypePlace>,
+}
+
+pub(super) struct EntityPlace {
+    pub(super) id: EntityId,
+    pub(super) fields: Vec<FieldId>,
+    /// Different old states have different places.
+    pub(super) states: Vec<StateId>,
+    pub(super) first_move: usize,
+}
+
+pub(super) struct TypePlace {
+    pub(super) id: TypeId,
+    /// The index of each variant or field, if the type has been merged with a new one.
+    pub(super) members: Option<Vec<usize>>,
+}
+
+impl<'a> Union<'a> {
+    /// Fails with the reason if one system cannot describe the rows of both versions.
+    pub(super) fn new(
+        [old, new]: [&'a System; 2],
+        conversions: &'a [RowConversion],
+        options: &'a MigrateOptions,
+    ) -> Result<Self, String> {
+        let offline = options.migration.offline;
+        let mut system = new.clone();
+        (system.events, system.errors, system.views, system.bounds, system.rules, system.exemptions) =
+            Default::default();
+        let copies = (0..old.types.len()).map(|index| TypePlace { id: TypeId(new.types.len() + index), members: None });
+        let mut union =
+            Self { old, new, conversions, options, offline, system, entities: Vec::new(), types: copies.collect() };
+        for conversion in conversions {
+            union.merge_stored_types(conversion)?;
+        }
+        for (index, entity) in old.entities.iter().enumerate() {
+            let place = match conversions.iter().find(|it| it.old.0 == index) {
+                Some(conversion) => union.merge_entity(entity, conversion)?,
+                None => union.add_entity(entity),
+            };
+            union.entities.push(place);
+        }
+        union.copy_old_items();
+        union.system.commands.iter_mut().for_each(without_messages);
+        Ok(union)
+    }
+
+    fn merge_stored_types(&mut self, conversion: &RowConversion) -> Result<(), String> {
+        let (old, new) = (self.old.entity(conversion.old), self.new.entity(conversion.new));
+        let in_field = |field: &Field| format!("the values of `{}.{}` change their kind", new.name, field.name);
+        let key = self.merge_types(&old.key.ty, &new.key.ty).ok_or_else(|| in_field(&new.key))?;
+        self.system.entities[conversion.new.0].key.ty = key;
+        for (index, (field, source)) in new.fields.iter().zip(&conversion.sources).enumerate() {
+            let source = source.map(|id| old.field(id));
+            let computed = conversion.defaults.iter().filter_map(|default| match &default.value {
+                DefaultValue::Computed(_, ty) if default.field.0 == index => Some(ty),
+                _ => None,
+            });
+            let mut merged = field.ty.clone();
+            for ty in source.map(|source| &source.ty).into_iter().chain(computed) {
+                merged = self.merge_types(ty, &merged).ok_or_else(|| in_field(field))?;
+            }
+            let own = &mut self.system.entities[conversion.new.0].fields[index];
+            own.ty = merged;
+            own.optional |= source.is_none_or(|source| source.optional);
+        }
+        Ok(())
+    }
+
+    /// Returns a type for the values of an old and a new one. Extends enums and records as needed.
+    fn merge_types(&mut self, old: &Type, new: &Type) -> Option<Type> {
+        let (from, to) = (self.old, self.new);
+        let is_json = |system: &System, ty| {
+            *system.underlying_type(ty) == Type::Json
+                || matches!(system.underlying_kind(ty), Some(TypeKind::External(_)))
+        };
+        match (from.underlying_type(old), to.underlying_type(new)) {
+            _ if is_json(from, old) && is_json(to, new) => {}
+            (Type::Int, Type::Int) => {
+                let (old, new) = (range(from, old), range(to, new));
+                if !new.contains(old.low) || !new.contains(old.high) {
+                    return Some(Type::Int);
+                }
+            }
+            (Type::List(old) | Type::Set(old), Type::List(new)) => {
+                return Some(Type::List(self.merge_types(old, new)?.into()));
+            }
+            (Type::Set(old), Type::Set(new)) => return Some(Type::Set(self.merge_types(old, new)?.into())),
+            (Type::Named(old), Type::Named(new)) => self.merge_declared(*old, *new)?,
+            (old, new) if old == new => {}
+            _ => return None,
+        }
+        Some(new.clone())
+    }
+
+    fn merge_declared(&mut self, old: TypeId, new: TypeId) -> Option<()> {
+        if self.types[old.0].members.is_some() {
+            return (self.types[old.0].id == new).then_some(());
+        }
+        // A record can contain itself through a list, so it counts as merged from here on.
+        self.types[old.0] = TypePlace { id: new, members: Some(Vec::new()) };
+        let mut members = Vec::new();
+        match (&self.old.type_def(old).kind, self.system.type_def(new).kind.clone()) {
+            (TypeKind::Enum(old), TypeKind::Enum(mut variants)) => {
+                for variant in old {
+                    let known = variants.iter().position(|(name, _)| name.text == variant.0.text);
+                    members.push(known.unwrap_or(variants.len()));
+                    variants.extend(known.is_none().then(|| variant.clone()));
+                }
+                self.system.types[new.0].kind = TypeKind::Enum(variants);
+            }
+            (TypeKind::Record(old), TypeKind::Record(mut fields)) => {
+                for field in old {
+                    let index = fields.iter().position(|it| it.wire == field.wire)?;
+                    fields[index].ty = self.merge_types(&field.ty, &fields[index].ty)?;
+                    fields[index].optional |= field.optional;
+                    members.push(index);
+                }
+                self.system.types[new.0].kind = TypeKind::Record(fields);
+            }
+            _ => return None,
+        }
+        self.types[old.0].members = Some(members);
+        Some(())
+    }
+
+    fn merge_entity(&mut self, old: &Entity, conversion: &RowConversion) -> Result<EntityPlace, String> {
+        let entity = &mut self.system.entities[conversion.new.0];
+        let mut fields = Vec::new();
+        for (index, field) in old.fields.iter().enumerate() {
+            let kept = conversion.sources.iter().position(|source| *source == Some(FieldId(index)));
+            fields.push(FieldId(kept.unwrap_or(entity.fields.len())));
+            entity.fields.extend(kept.is_none().then(|| Field { optional: true, ..as_old_field(field) }));
+        }
+        let mut states = Vec::new();
+        for (state, target) in old.states.iter().zip(&conversion.states) {
+            // Of the states that become one, that with its name takes its place, or else the first.
+            let has_rival = |target: &StateId| {
+                let name = &entity.state(*target).name.text;
+                let mut all = old.states.iter().zip(&conversion.states);
+                *name != state.name.text && all.any(|(it, to)| it.name.text == *name && *to == Some(*target))
+            };
+            let place = target.filter(|target| !states.contains(target) && !has_rival(target));
+            states.push(place.unwrap_or(StateId(entity.states.len())));
+            if place.is_none() {
+                let mut own = state.clone();
+                own.name = as_old(&own.name);
+                own.is_final = true;
+                entity.states.push(own);
+            }
+        }
+        // An entity has one initial state. Until the step it stands for the old one, and the step moves the rows on.
+        let created = states[old.initial.0];
+        if created != entity.initial {
+            if !self.offline {
+                return Err(format!("the versions create rows of `{}` in different states", entity.name));
+            }
+            states.iter_mut().filter(|state| **state == entity.initial).for_each(|state| *state = created);
+            states[old.initial.0] = entity.initial;
+        }
+        Ok(EntityPlace { id: conversion.new, fields, states, first_move: entity.moves.len() })
+    }
+
+    fn add_entity(&mut self, old: &Entity) -> EntityPlace {
+        let id = EntityId(self.system.entities.len());
+        let entity = Entity { name: as_old(&old.name), moves: Vec::new(), is_resettable: false, ..old.clone() };
+        self.system.entities.push(entity);
+        EntityPlace {
+            id,
+            fields: (0..old.fields.len()).map(FieldId).collect(),
+            states: old.state_ids().collect(),
+            first_move: 0,
+        }
+    }
+
+    /// Copies the old types, moves and commands, now that all places are known.
+    fn copy_old_items(&mut self) {
+        let mut system = self.system.clone();
+        let renumber = Renumber::new(self);
+        for def in &self.old.types {
+            let mut def = def.clone();
+            match &mut def.kind {
+                TypeKind::Newtype(base, _) => *base = renumber.ty(base),
+                TypeKind::Record(fields) => fields.iter_mut().for_each(|field| field.ty = renumber.ty(&field.ty)),
+                TypeKind::Enum(_) | TypeKind::External(_) => {}
+            }
+            system.types.push(def);
+        }
+        for (old, place) in self.old.entities.iter().zip(&self.entities) {
+            let new_fields = self.new.entities.get(place.id.0).map(|new| new.fields.len());
+            let entity = &mut system.entities[place.id.0];
+            if new_fields.is_none() {
+                entity.key.ty = renumber.ty(&old.key.ty);
+            }
+            for (field, id) in old.fields.iter().zip(&place.fields).filter(|(_, id)| id.0 >= new_fields.unwrap_or(0)) {
+                entity.fields[id.0].ty = renumber.ty(&field.ty);
+            }
+            for declared in &old.moves {
+                let mut own = declared.clone();
+                own.from = declared.from.iter().map(|state| place.states[state.0]).collect();
+                own.to = place.states[declared.to.0];
+                entity.moves.push(own);
+            }
+        }
+        system.commands.extend(self.old.commands.iter().map(|command| renumber.command(command)));
+        self.system = system;
+    }
+
+    /// Returns true if the step leaves every row of an entity in its state of the union.
+    pub(super) fn keeps_states(&self, conversion: &RowConversion) -> bool {
+        let mut places = self.entities[conversion.old.0].states.iter().zip(&conversion.states);
+        conversion.splits.is_empty() && places.all(|(place, target)| Some(*place) == *target)
+    }
+
+    /// Returns true if a command of the union belongs to the old version.
+    pub(super) fn is_old(&self, command: usize) -> bool {
+        command >= self.new.commands.len()
+    }
+
+    /// The declaration of a command of the union, and its version.
+    pub(super) fn declared(&self, command: usize) -> (&'a System, &'a Command) {
+        match command.checked_sub(self.new.commands.len()) {
+            Some(index) => (self.old, &self.old.commands[index]),
+            None => (self.new, &self.new.commands[command]),
+        }
+    }
+}
+
+/// No declared name contains a space, so this one collides with none.
+pub(super) fn as_old(name: &Name) -> Name {
+    Name { text: format!("old {name}"), at: name.at }
+}
+
+fn as_old_field(field: &Field) -> Field {
+    Field { name: as_old(&field.name), wire: format!("old {}", field.wire), ..field.clone() }
+}
+
+/// Removes events and errors, which no rule reads.
+fn without_messages(command: &mut Command) {
+    command.actor = None;
+    for outcome in &mut command.outcomes {
+        if outcome.is_rejection() {
+            outcome.effect = Effect::Keep;
+        }
+        outcome.emits = None;
+        outcome.more_emits.clear();
+        outcome.also.iter_mut().for_each(|also| also.emits.clear());
+    }
+}
+
+/// The range of an integer type.
+pub(super) fn range(system: &System, ty: &Type) -> IntRange {
+    match ty {
+        Type::Ref(entity) => range(system, system.identity(*entity)),
+        Type::Named(id) if let TypeKind::Newtype(_, Some(range)) = system.type_def(*id).kind => range,
+        _ => IntRange { low: i64::MIN, high: i64::MAX },
+    }
+}

@@ -1,0 +1,45 @@
+//! `selvedge migrate` and the rules of the new version.
+
+mod brute_force;
+mod cases;
+mod random;
+mod versions;
+
+use selvedge_checker::migrate::{JudgedMigration, MigrateOptions, judge_migration};
+use selvedge_engine::check::Options;
+use selvedge_engine::declaration::Declaration;
+use selvedge_sql_schema::{Dialect, MigrationOptions};
+
+fn declare(text: &str) -> Declaration {
+    Declaration::parse("test.life", text, false).unwrap_or_else(|error| panic!("{}\n{text}", error.message))
+}
+
+/// Reads options such as `offline` and `default Show.sold=0`.
+fn options(words: &[impl AsRef<str>]) -> MigrateOptions {
+    let given =
+        |name: &str| words.iter().filter_map(|it| Some(it.as_ref().strip_prefix(name)?.trim().to_owned())).collect();
+    let has = |name: &str| words.iter().any(|it| it.as_ref() == name);
+    let migration = MigrationOptions {
+        renames: given("rename"),
+        defaults: given("default"),
+        drops: given("drop"),
+        offline: has("offline"),
+    };
+    let check = Options { bound: Vec::pop(&mut given("bound")), threads: Some(1), ..Options::default() };
+    MigrateOptions {
+        migration,
+        dialect: Dialect::Postgres,
+        hold_back: has("hold back"),
+        unproved: has("unproved"),
+        skipped_rules: given("skip"),
+        check,
+    }
+}
+
+fn judge(old: &str, new: &str, options: &MigrateOptions) -> JudgedMigration {
+    judge_migration(&declare(old), &declare(new), options).unwrap_or_else(|error| panic!("{}", error.message))
+}
+
+fn printed(judged: &JudgedMigration) -> String {
+    format!("{}\n{}", judged.headline(), judged.details())
+}

@@ -1,0 +1,138 @@
+//! Random migrations against brute force. `SELVEDGE_MIGRATIONS` sets their number, and `SELVEDGE_MIGRATIONS_SEED` the first seed.
+
+use super::brute_force::{Code, Tables, broken_rules};
+use super::versions::{Capacity, Version};
+use super::{declare, judge, options, printed};
+use fastrand::Rng;
+use selvedge_engine::checklist::Finding;
+use std::collections::BTreeMap;
+
+/// The value for a new field `used`.
+#[derive(Clone, Copy)]
+enum Used {
+    Constant(i64),
+    Capacity,
+    Count,
+}
+
+/// A migration, with the meaning of its options.
+struct Drawn {
+    old: Version,
+    new: Version,
+    /// The new states of small and of large jobs in `Waiting`.
+    waiting: [&'static str; 2],
+    used: Option<Used>,
+    offline: bool,
+}
+
+impl Drawn {
+    fn new(seed: u64) -> Self {
+        let mut random = Rng::with_seed(seed);
+        let old = Version::draw(&mut random);
+        let mut new = old.clone();
+        (0..random.u8(1..=2)).for_each(|_| new.mutate(&mut random));
+        let mut state = || ["Idle", "Idle", "Done", new.active][random.usize(..4)];
+        let mut waiting = [state(), state()];
+        if new.waits {
+            waiting = ["Waiting", if random.u8(..4) == 0 { waiting[1] } else { "Waiting" }];
+        }
+        let used = [Used::Constant(0), Used::Constant(1), Used::Capacity, Used::Count, Used::Count][random.usize(..5)];
+        let adds_counter = new.capacity == Capacity::Counter && old.capacity != Capacity::Counter;
+        Self { old, new, waiting, used: adds_counter.then_some(used), offline: random.u8(..4) == 0 }
+    }
+
+    fn options(&self) -> Vec<String> {
+        let Self { old, new, waiting: [small, large], .. } = self;
+        let used = self.used.map(|used| match used {
+            Used::Constant(number) => number.to_string(),
+            Used::Capacity => "self.cap".to_owned(),
+            Used::Count => format!("count(j in Job: j.pool == self.id && j in {})", old.active),
+        });
+        let options = [
+            (self.offline, "offline".to_owned()),
+            (old.active != new.active, format!("rename Job.{}={}", old.active, new.active)),
+            (old.waits && !new.waits, format!("rename Job.Waiting={small}")),
+            (old.waits && small != large, format!("rename Job.Waiting={large} if self.size == Large")),
+            (used.is_some(), format!("default Pool.used={}", used.unwrap_or_default())),
+            (old.capacity == Capacity::Counter && new.capacity != Capacity::Counter, "drop Pool.used".to_owned()),
+            (old.has_timers && !new.has_timers, "drop Timer".to_owned()),
+        ];
+        options.into_iter().filter(|(applies, _)| *applies).map(|(_, option)| option).collect()
+    }
+
+    fn convert<'a>(&self, old: &Tables<'a>) -> Tables<'a> {
+        let mut tables = old.clone();
+        for ((table, key), (state, columns)) in &mut tables {
+            if *state == self.old.active {
+                *state = self.new.active;
+            } else if *state == "Waiting" {
+                *state = self.waiting[usize::from(columns["size"] == 1)];
+            }
+            let running = old.values().filter(|(state, job)| *state == self.old.active && job["pool"] == *key);
+            let used = self.used.filter(|_| *table == "Pool").map(|used| match used {
+                Used::Constant(number) => number,
+                Used::Capacity => columns["cap"],
+                Used::Count => running.map(|_| 1).sum(),
+            });
+            columns.extend(used.map(|used| ("used", used)));
+        }
+        tables
+    }
+}
+
+fn variable(name: &str, default: u64) -> u64 {
+    std::env::var(name).map_or(default, |text| text.parse().expect("a number"))
+}
+
+#[test]
+fn migrations_agree_with_brute_force_in_a_wider_bound() {
+    if !selvedge_tests::is_installed("z3", "z3") {
+        return;
+    }
+    let first = variable("SELVEDGE_MIGRATIONS_SEED", 0);
+    let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
+    for seed in first..first + variable("SELVEDGE_MIGRATIONS", 4) {
+        let mut drawn = Drawn::new(seed);
+        let texts = [drawn.old.text(1), drawn.new.text(2)];
+        let mut judged = judge(&texts[0], &texts[1], &options(&drawn.options()));
+        if judged.headline().contains("`--offline`") {
+            drawn.offline = true;
+            judged = judge(&texts[0], &texts[1], &options(&drawn.options()));
+        }
+        let context = format!("seed {seed}: {:?}\n{}\n{}\n{}", drawn.options(), texts[0], texts[1], printed(&judged));
+        assert_eq!(judged.steps.problems, [], "every drawn row is legal; {context}");
+        let [old, new] = texts.each_ref().map(|text| declare(text));
+        let broken = |pools, jobs| {
+            let code = [&old, &new].map(|version| Code::new(&version.system, pools, jobs));
+            let used = if let Some(Used::Constant(number)) = drawn.used { Some(number) } else { None };
+            broken_rules(code.each_ref(), &|tables| drawn.convert(tables), drawn.offline, used)
+        };
+        let found = broken(1, 3);
+        for rule in &new.system.rules {
+            let name = rule.name.as_str();
+            let entry =
+                judged.checklist.entries().iter().find(|it| it.subject == format!("rule `{name}`")).expect("an entry");
+            let kind = match &entry.finding {
+                Finding::Refuted { .. } => {
+                    // `migrate` tries more rows than the usual brute force.
+                    assert!(
+                        found.contains(name) || broken(2, 2).contains(name) || broken(1, 4).contains(name),
+                        "{name} holds; {context}"
+                    );
+                    "refuted"
+                }
+                Finding::Established { .. } => {
+                    assert!(!found.contains(name), "{name} breaks; {context}");
+                    "established"
+                }
+                _ => "undecided",
+            };
+            *counts.entry(kind).or_default() += 1;
+        }
+        let exits = ["exit 0", "exit 1", "", "", "exit 4"];
+        *counts.entry(exits[judged.checklist.exit() as usize]).or_default() += 1;
+        *counts.entry("online").or_default() += usize::from(!drawn.offline);
+    }
+    println!("migrations: {counts:?}");
+    assert!(counts.contains_key("established") && counts.contains_key("refuted"), "{counts:?}");
+}
