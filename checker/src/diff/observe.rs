@@ -41,7 +41,7 @@ pub(super) fn entity_named(system: &System, name: &str) -> Option<EntityId> {
 
 /// Converts a value to that of a field of another declaration, as the wire does.
 pub(super) fn convert_value((from, field): (&System, &Field), value: &Value, to: (&System, &Field)) -> Option<Value> {
-    wire::decode_value(to.0, &to.1.ty, &wire::encode_value(from, &field.ty, value)).ok()
+    wire::decode_value(to.0, &to.1.ty, wire::encode_value(from, &field.ty, value)).ok()
 }
 
 /// Converts the values of some fields, and drops those that the other declaration lacks. `None` if it refuses one.

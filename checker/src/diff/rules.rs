@@ -46,7 +46,7 @@ fn successor<'a>(versions: Versions<'a>, before: &Rule) -> Option<&'a Rule> {
 }
 
 /// A rule is a promise by its wording, so a change breaks it unless the two conditions are shown to be equivalent.
-fn conditions<'a>(comparison: &mut Comparison<'a>, before: &Rule, after: &Rule, notes: &mut Notes) {
+fn conditions(comparison: &mut Comparison<'_>, before: &Rule, after: &Rule, notes: &mut Notes) {
     let versions @ Versions { old, new } = comparison.versions;
     let mut doubt = String::new();
     if let (Ok(first), Ok(second)) = (Meaning::new(versions, old, before), Meaning::new(versions, new, after)) {
@@ -60,8 +60,14 @@ fn conditions<'a>(comparison: &mut Comparison<'a>, before: &Rule, after: &Rule, 
         {
             let question = Question::about_row(old, EntityId(0), differ(one.clone(), other.clone()));
             match comparison.prover.answer(&question) {
-                Answer::Never(method) => return notes.scope = method.scope(),
-                Answer::Unknown(cause) if comparison.deadline.stop().is_some() => return notes.gap = Some(cause),
+                Answer::Never(method) => {
+                    notes.scope = method.scope();
+                    return;
+                }
+                Answer::Unknown(cause) if comparison.deadline.stop().is_some() => {
+                    notes.gap = Some(cause);
+                    return;
+                }
                 Answer::Unknown(cause) => doubt = format!(" (not shown to be equivalent: {cause})"),
                 Answer::Possible(_) => {}
             }

@@ -193,7 +193,7 @@ impl<'a> Search<'a> {
                     world.put(id, convert_row((leader, source), row, (system, target))?);
                 }
                 RowChange::Deleted => {
-                    world.remove(id, &convert_value((leader, &source.key), key, (system, &target.key))?)
+                    world.remove(id, &convert_value((leader, &source.key), key, (system, &target.key))?);
                 }
                 RowChange::Unchanged => {}
             }

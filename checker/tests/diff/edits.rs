@@ -70,7 +70,7 @@ fn mutate(part: &str, random: &mut Rng) -> Option<String> {
 }
 
 /// Renames types, moves, groups, bound rows and a field, and keeps all names on the wire.
-pub(super) fn renamed(text: &str, _: &mut Rng) -> Option<String> {
+pub(super) fn renamed(text: &str) -> String {
     let names = [
         ("Hue", "Tint"),
         ("Level", "Grade"),
@@ -89,14 +89,11 @@ pub(super) fn renamed(text: &str, _: &mut Rng) -> Option<String> {
         format!("{new}{}", &piece[word.len()..])
     };
     let text: String = text.split_inclusive(|letter| !is_word(letter)).map(rename).collect();
-    Some(
-        text.replace("height: Int;", "height: Int as \"level\";")
-            .replace("height: Grade;", "height: Grade as \"level\";"),
-    )
+    text.replace("height: Int;", "height: Int as \"level\";").replace("height: Grade;", "height: Grade as \"level\";")
 }
 
 /// Reorders commands, inputs, fields, states, variants, the operands of guards, and outcomes that exclude each other.
-pub(super) fn reordered(text: &str, random: &mut Rng) -> Option<String> {
+pub(super) fn reordered(text: &str, random: &mut Rng) -> String {
     let mut parts = parts(text);
     let places: Vec<usize> = (0..parts.len()).filter(|index| is_command(&parts[*index])).collect();
     let mut commands: Vec<String> = places.iter().map(|index| reordered_command(&parts[*index], random)).collect();
@@ -114,7 +111,7 @@ pub(super) fn reordered(text: &str, random: &mut Rng) -> Option<String> {
     ] {
         text = text.replace(&format!("{one}{other}"), &format!("{other} {one}"));
     }
-    Some(text)
+    text
 }
 
 /// Shuffles the list that a line has between two marks.

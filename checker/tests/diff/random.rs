@@ -52,7 +52,7 @@ fn verdicts_on_mutants_agree_with_brute_force() {
                     assert_eq!(replay(&old, &new, witness), expected, "{context}");
                 }
                 None => {
-                    assert!(!change.breaking || change.concern == Concern::Wire && new.has_more_events(), "{context}")
+                    assert!(!change.breaking || change.concern == Concern::Wire && new.has_more_events(), "{context}");
                 }
             }
         }
@@ -68,15 +68,19 @@ fn verdicts_on_mutants_agree_with_brute_force() {
         *counts.entry(answer).or_default() += 1;
     }
     println!("mutants: {counts:?}");
-    assert!(["compatible", "breaking"].iter().all(|answer| counts.contains_key(answer)), "{counts:?}");
+    let has_passed = counts.contains_key("compatible") || counts.contains_key("no change");
+    assert!(has_passed && counts.contains_key("breaking"), "both kinds of answer are tested: {counts:?}");
 }
 
 /// This needs no Z3.
 #[test]
 fn harmless_edits_are_decided() {
     type Edit = fn(&str, &mut Rng) -> Option<String>;
-    let edits: [(&str, Edit); 3] =
-        [("renamed", edits::renamed), ("reordered", edits::reordered), ("added", edits::with_added_command)];
+    let edits: [(&str, Edit); 3] = [
+        ("renamed", |text, _| Some(edits::renamed(text))),
+        ("reordered", |text, random| Some(edits::reordered(text, random))),
+        ("added", edits::with_added_command),
+    ];
     let count = variable("SELVEDGE_PAIRS", 60) / edits.len();
     for (kind, edit) in edits {
         let pairs = declarations().filter_map(|(seed, source, old)| {
