@@ -123,9 +123,9 @@ fn lines(traced: &Traced, stop: Option<String>) -> Finding {
         (Some((line, _)), ..) => Finding::Refuted { example: format!("line {line} is unexplained") },
         (_, Some(stop), _) => undecided(&stop),
         _ if traced.lines == 0 => Finding::Vacuous { cause: "the log is empty".to_owned() },
-        (.., None) if traced.read == 0 => {
-            undecided("no line has a record: a record is a JSON object, and a CSV file needs a header with `state`")
-        }
+        (.., None) if traced.read == 0 => undecided(
+            "no line has a record: a record is a JSON object, and a CSV file needs a header with `state` in line 1",
+        ),
         (.., Some((_, problem))) if traced.read == 0 && problem.starts_with("it is not a ") => {
             undecided("no line is valid: is it the log of another system?")
         }

@@ -48,11 +48,12 @@ impl Header {
         let named = || self.columns.iter().zip(&cells);
         let name = named().find(|(column, _)| is_same_name(column, "entity")).map(|(_, cell)| &*cell.text);
         let declared = entity(system, name.or(default)).ok().map(|id| system.entity(id));
+        let quotes_all = named().any(|(column, cell)| cell.is_quoted && is_same_name(column, "state"));
         let members = named().map(|(column, cell)| {
             let mut fields = declared.into_iter().flat_map(|entity| entity.fields.iter().chain([&entity.key]));
             let field =
                 fields.find(|field| is_same_name(column, &field.wire) || is_same_name(column, field.name.as_str()));
-            let value = cell.json(system, field).map_err(|problem| format!("{column}: {problem}"))?;
+            let value = cell.json(system, field, quotes_all).map_err(|problem| format!("{column}: {problem}"))?;
             Ok(format!("{}:{value}", Json::from(column.as_str())))
         });
         Ok(format!("{{{}}}", members.collect::<Result<Vec<_>, String>>()?.join(",")))
@@ -60,12 +61,16 @@ impl Header {
 }
 
 impl CsvCell {
-    fn json(&self, system: &System, field: Option<&Field>) -> Result<String, String> {
+    /// `quotes_all` is true if the line has quotes where none are needed.
+    fn json(&self, system: &System, field: Option<&Field>, quotes_all: bool) -> Result<String, String> {
         let ty = field.map_or(CellType::Other, |field| CellType::of(system, &field.ty));
         let is_optional = field.is_some_and(|field| field.optional);
         let json = match (ty, &*self.text) {
             // PostgreSQL and SQLite write an absent value as nothing, and the empty text as `""`.
             (CellType::Text, "") if is_optional && !self.is_quoted => Json::Null,
+            (CellType::Text, "") if is_optional && quotes_all => {
+                return Err("`\"\"` may be a text or an absent value: export with quotes only where needed".to_owned());
+            }
             (CellType::Text, "NULL" | "\\N") if is_optional && !self.is_quoted => {
                 return Err(format!(
                     "`{}` may be a text or an absent value: quote it, or leave the cell empty",

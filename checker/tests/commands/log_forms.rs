@@ -135,6 +135,7 @@ fn ambiguous_cells_and_rows_are_reported() {
     let header = "code,weight,fragile,note,state";
     for (line, words) in [
         ("p,5,t,NULL,Packed", "may be a text or an absent value"),
+        (r#""p","5","t","","Packed""#, "may be a text or an absent value"),
         ("p,1,200,t,,Packed", "it has 6 cells"),
         ("p,\"1,200\",t,,Packed", "\"1,200\" is not an exact integer"),
         ("p,5,t,\"a\"b,Packed", "only partly in quotes"),

@@ -5,7 +5,7 @@
 //! value of the row with one from outside. The index holds the rows that pass all filters, grouped by their side of the
 //! joins.
 
-use super::reads::{Aggregate, Reads, operands};
+use super::reads::{Aggregate, Reads};
 use selvedge_spec::ir::{Comparison, EntityId, Expr, Path};
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -65,7 +65,11 @@ impl<'a> Plans<'a> {
 
     fn add_within(&mut self, expr: &'a Expr, outer: &[EntityId], may_relate: bool) {
         let Some(aggregate) = Aggregate::of(expr) else {
-            return operands(expr).into_iter().for_each(|operand| self.add_within(operand, outer, may_relate));
+            // An aggregate inside a condition on a list may read the element, which no index knows.
+            if !matches!(expr, Expr::Elements(_)) {
+                expr.for_each_child(|child, _| self.add_within(child, outer, may_relate));
+            }
+            return;
         };
         let first = self.all.len();
         let depth = outer.len();

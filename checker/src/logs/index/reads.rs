@@ -27,19 +27,6 @@ impl<'a> Aggregate<'a> {
     }
 }
 
-/// The operands of an operator. Aggregates and conditions on lists bind a name, and are no operators.
-pub(super) fn operands(expr: &Expr) -> Vec<&Expr> {
-    match expr {
-        Expr::Compare(_, left, right) | Expr::Implies(left, right) | Expr::Arithmetic(_, left, right) => {
-            vec![left, right]
-        }
-        Expr::Not(inner) | Expr::Convert(_, inner) => vec![inner],
-        Expr::All(parts) | Expr::Any(parts) => parts.iter().collect(),
-        Expr::Quantified { .. } | Expr::Count(_) | Expr::Sum(..) | Expr::Unique(..) | Expr::Elements(_) => Vec::new(),
-        Expr::Literal(_) | Expr::Path(_) | Expr::Is(..) | Expr::In(..) | Expr::Exists(..) | Expr::Gone => Vec::new(),
-    }
-}
-
 /// Everything on which the value of an expression depends.
 #[derive(Default)]
 pub(in crate::logs) struct Reads {
@@ -63,7 +50,7 @@ impl Reads {
 
     pub(super) fn of_path(path: &Path, scope: &[EntityId]) -> Self {
         let mut reads = Self::default();
-        reads.add_path(path, scope);
+        reads.add(&Expr::Path(path.clone()), scope);
         reads
     }
 
@@ -105,22 +92,18 @@ impl Reads {
 
     fn add(&mut self, expr: &Expr, scope: &[EntityId]) {
         if let Some(aggregate) = Aggregate::of(expr) {
-            let scope = [scope, &[aggregate.entity]].concat();
             self.has_aggregate = true;
             self.entities.insert(aggregate.entity);
-            self.add(aggregate.condition, &scope);
-            aggregate.value.into_iter().for_each(|path| self.add_path(path, &scope));
+            aggregate.value.into_iter().for_each(|path| self.add_path(path, &[scope, &[aggregate.entity]].concat()));
         }
+        expr.for_each_child(|child, role| self.add(child, &[scope, role.bound.as_slice()].concat()));
         match expr {
             Expr::Path(path) | Expr::Is(path, _) => self.add_path(path, scope),
             Expr::In(root, _) => self.add_root(root, Slot::State, scope),
             Expr::Exists(root, _) => self.add_root(root, Slot::Key, scope),
             Expr::Gone => self.has_step = true,
-            Expr::Elements(elements) => {
-                elements.paths().for_each(|path| self.add_path(path, scope));
-                self.add(&elements.condition, scope);
-            }
-            _ => operands(expr).into_iter().for_each(|operand| self.add(operand, scope)),
+            Expr::Elements(elements) => elements.paths().for_each(|path| self.add_path(path, scope)),
+            _ => {}
         }
     }
 
@@ -141,8 +124,8 @@ impl Reads {
                 self.slots.insert((lookup.entity, slot));
                 self.add_path(&lookup.key, scope);
             }
-            Root::Key(_, key) => self.add(key, scope),
-            Root::Element(_) => {}
+            // A computed key is a child of the expression.
+            Root::Key(..) | Root::Element(_) => {}
         }
     }
 }
