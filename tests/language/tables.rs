@@ -190,6 +190,19 @@ fn a_fingerprint_follows_what_the_schema_enforces() {
 }
 
 #[test]
+fn a_fingerprint_does_not_follow_every_path_through_nested_records() {
+    let of = |leaf: &str| {
+        let levels: String = (1..60).map(|n| format!("record R{n} {{ a: R{0}?, b: R{0}? }}", n - 1)).collect();
+        let text = format!(
+            "context c {{ record R0 {{ a: {leaf} }} {levels} entity E {{ key id: Int; r: R59; states initial final S; }}
+             command Put(id: Int, r: R59) on E[id] {{ put when absent => create, set {{ r }}; kept otherwise => keep; }} }}"
+        );
+        fingerprint(&system(&text), EntityId(0))
+    };
+    assert_ne!(of("Int"), of("Bool"));
+}
+
+#[test]
 fn openapi_requires_a_field_that_a_rule_requires() {
     for (rule, is_required) in [
         ("always r: all s in Stay: s in Done implies s.code is some", true),

@@ -4,6 +4,7 @@ mod conform;
 mod diff;
 mod every;
 mod examples;
+mod existing_tables;
 mod fmt;
 mod init;
 mod live_logs;

@@ -12,7 +12,7 @@ const DECLARATION: &str = "context random.drawn {
     error Refused { id: Int }
     entity Lamp {
         key id: Int; items: List<Level>; tags: Set<ref Lamp>; owner: Level?;
-        states initial S0, S1, S2; group Lit: {S1, S2};
+        states initial S0, S1 as \"s-1\", S2; group Lit: {S1, S2};
         move on: S0 -> S1; move dim: S1 -> S2; move off: Lit -> S0;
     }
     command Make(id: Int, n: Level, other: ref Lamp, owner: Level?, items: List<Level>) on Lamp[id] {

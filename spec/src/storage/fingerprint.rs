@@ -5,7 +5,7 @@ use crate::ir::{
     Entity, EntityId, Expr, Fact, Field, Known, Presence, RuleBody, RuleKind, Slot, Step, System, Type, TypeKind,
 };
 use crate::print::Printer;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Fingerprints are comparable only if their revisions are equal. Raise it whenever a declaration gets another
 /// fingerprint, for example because the analysis proves more facts: otherwise programs refuse existing databases.
@@ -26,7 +26,7 @@ pub fn fingerprint(system: &System, id: EntityId) -> String {
         parts.extend(column.spellings.iter().map(|it| format!("spelling {} {} {}", column.name, it.wire, it.stored)));
     }
     for field in std::iter::once(&entity.key).chain(&entity.fields) {
-        add_type(system, field, &super::column_name(field), &mut parts);
+        add_types(system, field, &mut parts);
     }
     add_facts(system, entity, &mut parts);
     parts.extend(moves(entity).iter().map(|(from, to)| format!("move {from} {to}")));
@@ -38,20 +38,25 @@ pub fn fingerprint(system: &System, id: EntityId) -> String {
     format!("{REVISION}-{hash:016x}")
 }
 
-/// Constraints do not look into lists, so this does not either, and ends on recursive types.
-fn add_type(system: &System, field: &Field, path: &str, parts: &mut BTreeSet<String>) {
-    let ty = if let Type::Ref(entity) = field.ty { system.identity(entity) } else { &field.ty };
-    let kind = if let Type::Named(id) = ty { Some(&system.type_def(*id).kind) } else { None };
-    let values = match (kind, system.underlying_type(ty)) {
-        (Some(TypeKind::Newtype(_, Some(range))), _) => format!("{}..={}", range.low, range.high),
-        (Some(TypeKind::Enum(variants)), _) => sorted(variants.iter().map(|(name, _)| name.to_string())),
-        (_, Type::List(_) | Type::Set(_)) => "list".to_owned(),
-        (_, Type::Named(_)) => String::new(),
-        (_, base) => Printer::new(system).ty(base),
-    };
-    parts.insert(format!("type {path} {values} {}", field.optional));
-    for inner in record_fields(system, ty) {
-        add_type(system, inner, &format!("{path}.{}", inner.wire), parts);
+/// Adds the types in a column. Constraints do not look into lists, so this does not either. It enters each record type
+/// once, because nesting can double the number of paths at each level.
+fn add_types(system: &System, column: &Field, parts: &mut BTreeSet<String>) {
+    let mut entered = BTreeSet::new();
+    let mut open = BTreeMap::from([(super::column_name(column), column)]);
+    while let Some((path, field)) = open.pop_first() {
+        let ty = if let Type::Ref(entity) = field.ty { system.identity(entity) } else { &field.ty };
+        let id = if let Type::Named(id) = ty { Some(*id) } else { None };
+        let values = match (id.map(|id| &system.type_def(id).kind), system.underlying_type(ty)) {
+            (Some(TypeKind::Newtype(_, Some(range))), _) => format!("{}..={}", range.low, range.high),
+            (Some(TypeKind::Enum(variants)), _) => sorted(variants.iter().map(|(name, _)| name.to_string())),
+            (_, Type::List(_) | Type::Set(_)) => "list".to_owned(),
+            (_, Type::Named(_)) => String::new(),
+            (_, base) => Printer::new(system).ty(base),
+        };
+        parts.insert(format!("type {path} {values} {}", field.optional));
+        if entered.insert(id) {
+            open.extend(record_fields(system, ty).iter().map(|inner| (format!("{path}.{}", inner.wire), inner)));
+        }
     }
 }
 

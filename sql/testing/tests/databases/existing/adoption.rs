@@ -25,6 +25,11 @@ mod prisma {
     selvedge::lifecycle!(file = "tests/databases/existing/prisma.life");
 }
 
+#[allow(dead_code, unreachable_pub)]
+mod slots {
+    selvedge::lifecycle!(file = "tests/databases/existing/slots.life");
+}
+
 /// An application that has a table of reservations.
 pub(super) struct Application {
     pub(super) declaration: &'static str,
@@ -69,6 +74,7 @@ on_both!(
     django_is_adopted,
     rails_is_adopted,
     prisma_is_adopted,
+    other_tables_are_created,
     tables_that_do_not_fit_are_refused,
     illegal_rows_are_refused,
     wide_values_are_refused,
@@ -167,6 +173,27 @@ async fn prisma_is_adopted<B: Readable>(pool: Pool<B>) {
     let database = crate::support::open::<prisma::ReservationStore, B>(&pool, PRISMA.declaration).await;
     assert_eq!(outcome(&database, PRISMA.reserve(1, 1)).await.unwrap(), "reserved");
     assert_eq!(rows(&pool, "SELECT status, board FROM Reservation").await, [["PENDING", "BREAKFAST"]]);
+}
+
+/// The keys of the adopted table are instants, which `SQLite` may hold with any number of zeros.
+async fn other_tables_are_created<B: Readable>(pool: Pool<B>) {
+    let values =
+        "('2026-01-10 10:00:00.000', 'Free'), ('2026-01-10 10:00:00.5', 'Free'), ('2026-01-10 10:00:10', 'Free')";
+    sql(
+        &pool,
+        &format!("CREATE TABLE slots (at timestamp PRIMARY KEY, state text); INSERT INTO slots VALUES {values}"),
+    )
+    .await;
+    let system = declare(include_str!("slots.life")).system;
+    sql(&pool, &adoption(&system, &["Room".to_owned()], dialect::<B>()).unwrap().sql).await;
+    let database = Database::<slots::DiaryStore, B>::open(pool).await.unwrap();
+    for (time, expected) in [("00", "taken"), ("00.5", "taken"), ("01", "offered"), ("10", "taken"), ("00", "kept")] {
+        let take = json!({ "Take": { "at": format!("2026-01-10T10:00:{time}Z") } });
+        assert_eq!(outcome(&database, take).await.unwrap(), expected, "{time}");
+    }
+    for command in ["AddDoctor", "AddRoom"] {
+        assert_eq!(outcome(&database, json!({ command: { "id": 1 } })).await.unwrap(), "added");
+    }
 }
 
 /// Runs a step that must fail with all of these words and change nothing.
