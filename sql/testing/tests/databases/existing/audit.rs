@@ -177,7 +177,7 @@ fn key(text: &str) -> String {
     key.map_or(text.to_owned(), |key| format!("{}, {}", key["branch"].as_str().unwrap(), key["number"]))
 }
 
-/// What the interpreter finds: `type`, `facts` or a rule, each with a key. Only a rule with one outer quantifier has keys.
+/// The findings of the interpreter: `type`, `facts` or a rule, each with a key. Only a rule with one outer quantifier has keys.
 fn expected(system: &System, all: &[(EntityId, Value)]) -> BTreeSet<(String, String)> {
     let mut found = BTreeSet::new();
     let mut world = World::empty(system);
