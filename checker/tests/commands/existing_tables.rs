@@ -1,6 +1,6 @@
 //! `export audit` and `export adoption`, and the commands that read the wire names of states.
 
-use crate::commands::support::{Scratch, run_in};
+use crate::commands::support::{Scratch, run_in, transcript_in};
 
 const DOOR: &str = r#"context example.door @ "1" {
     wire { states: "kebab-case" }
@@ -13,6 +13,14 @@ const DOOR: &str = r#"context example.door @ "1" {
     }
     bound one { Door: {1}; }
 }"#;
+
+#[test]
+fn the_transcript_of_both_exports_is_current() {
+    let scratch = Scratch::new("existing_tables");
+    scratch.file("door.life", DOOR.replace("Timestamp", "Bool"));
+    let runs = ["audit", "adoption"].map(|format| ["export", format, "door.life", "--dialect", "postgres"]);
+    transcript_in(scratch.directory(), "existing_tables.txt", &[&runs[0], &runs[1]]);
+}
 
 #[test]
 fn a_rule_that_sql_cannot_check_is_named_and_changes_the_exit_code() {

@@ -22,7 +22,7 @@ pub(super) fn map(context: &Context, system: &mut System, scope: &GlobalScope<'_
 }
 
 /// The values of a column.
-struct Content<'a> {
+struct ColumnContent<'a> {
     ty: StoredType,
     /// `state` or `variant`.
     kind: &'static str,
@@ -49,7 +49,7 @@ impl<'a> Mapper<'a> {
         for column in &decl.columns {
             if column.field.text == "state" && column.part.is_none() {
                 let choices = entity.states.iter().map(|state| (&state.name, state.wire.as_str())).collect();
-                table.state = self.column(column, &Content { ty: StoredType::Text, kind: "state", choices });
+                table.state = self.column(column, &ColumnContent { ty: StoredType::Text, kind: "state", choices });
             } else if let Some(index) = self.find("field", &column.field, fields.iter().map(|field| &field.name)) {
                 let field = if index == 0 { &mut mapped.key } else { &mut mapped.fields[index - 1] };
                 self.field(column, fields[index], field.column.get_or_insert_default());
@@ -95,15 +95,15 @@ impl<'a> Mapper<'a> {
         }
     }
 
-    fn content(&self, field: &'a Field) -> Content<'a> {
+    fn content(&self, field: &'a Field) -> ColumnContent<'a> {
         let choices = match self.system.underlying_kind(&field.ty) {
             Some(TypeKind::Enum(variants)) => variants.iter().map(|(name, _)| (name, name.as_str())).collect(),
             _ => Vec::new(),
         };
-        Content { ty: stored_type(self.system, &field.ty), kind: "variant", choices }
+        ColumnContent { ty: stored_type(self.system, &field.ty), kind: "variant", choices }
     }
 
-    fn column(&self, decl: &ColumnDecl, content: &Content<'a>) -> ColumnMapping {
+    fn column(&self, decl: &ColumnDecl, content: &ColumnContent<'a>) -> ColumnMapping {
         let before = self.scope.problems();
         let name = self.sql_name(decl.name.as_ref());
         let spellings = self.spellings(decl, content);
@@ -134,7 +134,7 @@ impl<'a> Mapper<'a> {
     }
 
     /// The stored spellings in declared order; none if some are missing.
-    fn spellings(&self, decl: &ColumnDecl, content: &Content<'a>) -> Vec<String> {
+    fn spellings(&self, decl: &ColumnDecl, content: &ColumnContent<'a>) -> Vec<String> {
         let Some(given) = &decl.spellings else { return Vec::new() };
         if content.choices.is_empty() {
             let message = format!("`{}` has no states or variants to spell", subject(decl));
@@ -161,7 +161,7 @@ impl<'a> Mapper<'a> {
     }
 
     /// Reports a SQL type that cannot hold the values.
-    fn check_type(&self, decl: &ColumnDecl, content: &Content<'a>, mapping: &ColumnMapping, has_numbers: bool) {
+    fn check_type(&self, decl: &ColumnDecl, content: &ColumnContent<'a>, mapping: &ColumnMapping, has_numbers: bool) {
         let (Some((at, _)), Some(ty)) = (&decl.ty, &mapping.sql_type) else { return };
         let is_text = matches!(ty, SqlType::Text | SqlType::Varchar(_));
         let (fits, help) = match content.ty {

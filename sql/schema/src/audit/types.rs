@@ -35,11 +35,12 @@ impl<'a> Translator<'a> {
     fn type_conditions(&self, value: &Stored<'_>, ty: &'a Type, outer: &mut Vec<&'a Type>) -> Translated<Vec<String>> {
         let Self { system, dialect, .. } = *self;
         let stored = stored_type(system, ty);
-        let mut parts = Vec::from_iter(match value {
+        let form = match value {
             Stored::Column(column, sql) => dialect.column_form(column, sql, false),
             Stored::Json(json) => self.json_form(value, json, stored),
             Stored::Parts(_) => None,
-        });
+        };
+        let mut parts: Vec<String> = form.into_iter().collect();
         let IntRange { low, high } = range(system, ty);
         let is_limited = (low, high) != (i64::MIN, i64::MAX) || matches!(value, Stored::Json(_));
         match system.underlying_type(ty) {
