@@ -52,7 +52,7 @@ impl Configuration {
             (2, _) => last["versions"][0]["form"] = json!(FORM.replace("0.6.0", "0.5.0")),
             (3, _) => {
                 last["versions"] =
-                    json!([{ "uid": "typo", "form": FORM, "provides": ["fetchh"], "program": ["/bin/true"] }])
+                    json!([{ "uid": "typo", "form": FORM, "provides": ["fetchh"], "program": ["/bin/true"] }]);
             }
             _ => last["space"] = json!("a"),
         }

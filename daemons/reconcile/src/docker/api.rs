@@ -10,9 +10,8 @@ pub type Mounts = BTreeMap<String, String>;
 /// The calls of an engine. Each is atomic, and the agent can be killed between any two.
 ///
 /// No call deletes a volume. A call about a container that does not exist succeeds, except [`start`](Self::start) and
-/// [`rename`](Self::rename).
+/// [`rename`](Self::rename). Every call fails if the engine refuses it or does not answer.
 #[expect(async_fn_in_trait, reason = "the driver awaits the calls on its own thread")]
-#[expect(clippy::missing_errors_doc, reason = "every call fails if the engine refuses it or does not answer")]
 pub trait Api {
     /// Lists the containers that have the agent's labels, in every state.
     async fn list(&self) -> Result<Vec<Inspected>, DockerError>;

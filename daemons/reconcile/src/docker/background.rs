@@ -34,13 +34,9 @@ impl Background {
         let begun = self.locked().entry(what.to_owned()).or_insert_with(|| Begun::new(work)).clone();
         let outcome = match self.patience {
             None => begun.outcome.await,
-            Some(patience) => match tokio::time::timeout(patience, begun.outcome).await {
-                Ok(outcome) => outcome,
-                Err(_) => {
-                    let seconds = begun.since.elapsed().as_secs();
-                    return Err(DockerError::in_progress(format!("{what}, for {seconds} s so far")));
-                }
-            },
+            Some(patience) => tokio::time::timeout(patience, begun.outcome).await.map_err(|_| {
+                DockerError::in_progress(format!("{what}, for {} s so far", begun.since.elapsed().as_secs()))
+            })?,
         };
         self.locked().remove(what);
         outcome
