@@ -85,6 +85,7 @@ fn variable(name: &str, default: u64) -> u64 {
 }
 
 #[test]
+#[ignore = "slow: needs Z3, and seconds for each migration"]
 fn migrations_agree_with_brute_force_in_a_wider_bound() {
     if !selvedge_tests::is_installed("z3", "z3") {
         return;
