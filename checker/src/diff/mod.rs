@@ -33,6 +33,7 @@ mod walk;
 mod wire;
 
 pub use render::{json, text};
+pub(crate) use wire::exchanged_meaning;
 
 use proof::Prover;
 use selvedge_engine::check::Options;

@@ -114,9 +114,8 @@ fn read(notes: &mut Notes, subject: &str, (writer, written): (&System, &[Field])
         for (json, error) in refused((writer, field.item()), (reader, read)) {
             notes.breaks(format!("{subject} has an incompatible `{wire}`: {error}"), witness(&json));
         }
-        if let Some((one, other)) = exchanged_external((writer, ty), (reader, &read.ty)) {
-            notes.gap =
-                Some(format!("`{wire}` is written as `{one}` and read as `{other}`; compare these external types"));
+        if let Some((one, other)) = exchanged_meaning((writer, ty), (reader, &read.ty)) {
+            notes.gap = Some(format!("`{wire}` is written as {one} and read as {other}; compare these types"));
         }
     }
 }
@@ -143,21 +142,30 @@ fn refused((writer, written): (&System, &Field), (reader, read): (&System, &Fiel
     samples.iter().map(|value| wire::encode_value(writer, &written.ty, value)).filter_map(decode).collect()
 }
 
-/// Finds a place at which two types name different external types. Their values are declared in other contexts.
-fn exchanged_external<'a>(
-    (one, first): (&'a System, &'a Type),
-    (other, second): (&'a System, &'a Type),
-) -> Option<(&'a str, &'a str)> {
+/// Finds a place at which two types can have equal values with different meanings: references to different entities, or
+/// different external types. Returns both types in words.
+pub(crate) fn exchanged_meaning(
+    (one, first): (&System, &Type),
+    (other, second): (&System, &Type),
+) -> Option<(String, String)> {
+    if let (Type::Ref(first), Type::Ref(second)) = (first, second) {
+        let names = [&one.entity(*first).name.text, &other.entity(*second).name.text];
+        if names[0] != names[1] {
+            return Some(names.map(|name| format!("`ref {name}`")).into());
+        }
+    }
     if let (Type::List(first) | Type::Set(first), Type::List(second) | Type::Set(second)) =
         (one.underlying_type(first), other.underlying_type(second))
     {
-        return exchanged_external((one, first), (other, second));
+        return exchanged_meaning((one, first), (other, second));
     }
     match (one.underlying_kind(first)?, other.underlying_kind(second)?) {
-        (TypeKind::External(first), TypeKind::External(second)) if first != second => Some((first, second)),
+        (TypeKind::External(first), TypeKind::External(second)) if first != second => {
+            Some((format!("`{first}`"), format!("`{second}`")))
+        }
         (TypeKind::Record(first), TypeKind::Record(second)) => {
             let mut fields = paired(first, second, |field| field.wire.as_str()).into_iter().filter_map(Paired::both);
-            fields.find_map(|(first, second)| exchanged_external((one, &first.ty), (other, &second.ty)))
+            fields.find_map(|(first, second)| exchanged_meaning((one, &first.ty), (other, &second.ty)))
         }
         _ => None,
     }

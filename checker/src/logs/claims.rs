@@ -16,6 +16,7 @@ pub(super) struct Coverage {
     pub(super) without_reply: u64,
     /// True if a `row` or `deleted` line may stand for a step.
     pub(super) has_steps_without_command: bool,
+    pub(super) ends_within_step: bool,
     pub(super) first_ordinary: Option<u64>,
     /// The last line that was read before an interruption.
     pub(super) interrupted_after: Option<u64>,
@@ -73,6 +74,10 @@ impl<'a> Claims<'a> {
             };
             let entry = self.list.add("the replies");
             self.list.record(entry, Finding::LeftOut { cause });
+        }
+        if coverage.ends_within_step {
+            let entry = self.list.add("the last step");
+            self.list.record(entry, left_out("it changes further rows, and the log ends before their lines"));
         }
         if let Some(first) = coverage.first_ordinary {
             let cause = format!(

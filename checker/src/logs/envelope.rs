@@ -25,11 +25,12 @@ pub(super) struct LineReader<'a> {
     pub(super) passed_over: PassedOver,
     /// True if a line had the key `row` or `command`. Then a bare row is more likely a quotation than a record.
     has_keyed_records: bool,
+    has_bare_rows: bool,
 }
 
 impl<'a> LineReader<'a> {
     pub(super) fn new(system: &'a System, entity: Option<&'a str>) -> Self {
-        Self { system, entity, passed_over: PassedOver::default(), has_keyed_records: false }
+        Self { system, entity, passed_over: PassedOver::default(), has_keyed_records: false, has_bare_rows: false }
     }
 
     /// Reads a line. Returns `None` for an ordinary one.
@@ -67,12 +68,17 @@ impl<'a> LineReader<'a> {
                 return Err("it has a row outside `row`, unlike the lines before it".to_owned());
             }
             parts.take_as_row(system, object)?;
+            self.has_bare_rows = true;
         } else if parts.has_record() {
             self.has_keyed_records |= parts.has_row_or_command();
+        } else if let Some(line) = self.unwrap(number, &parts.wrapped, wrappers)? {
+            // A logger may use these keys for its own purposes, so they are listed and not read.
+            parts.keys_about_record(self.entity).for_each(|key| self.passed_over.key(key));
+            return Ok(Some(line));
+        } else if self.has_bare_rows && parts.has_key_and_field(system) {
+            return Err("it has the key and a field of a row, but no `state`".to_owned());
         } else {
-            return self
-                .unwrap(number, &parts.wrapped, wrappers)?
-                .map_or_else(|| ordinary(system, text), |line| Ok(Some(line)));
+            return ordinary(system, text);
         }
         parts.into_line(system, number, object, &mut self.passed_over).map(Some)
     }

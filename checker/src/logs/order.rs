@@ -58,6 +58,11 @@ impl<'a> Histories<'a> {
         (self.all.len() == 1 && !self.is_cut).then(|| &self.all[0].tracker.knowledge)
     }
 
+    /// Returns true if every explanation needs further lines for its last step.
+    pub(super) fn is_within_step(&self) -> bool {
+        self.all.iter().all(|history| history.tracker.is_within_step())
+    }
+
     /// Evaluates the rules after the last line. The log passes only if one explanation keeps all of them.
     pub(super) fn finish(&mut self, findings: &mut Vec<LogFinding>) {
         for history in &mut self.all {

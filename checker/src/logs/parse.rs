@@ -6,7 +6,7 @@ use super::line::{Exchange, LogLine, LogRecord, Observation};
 use super::spelling::{self, is_same_name};
 use selvedge_spec::interpret::wire::{self, Reply, WireError};
 use selvedge_spec::interpret::{Input, Row, Value};
-use selvedge_spec::ir::{CommandId, EntityId, System, Type};
+use selvedge_spec::ir::{CommandId, EntityId, Field, System, Type};
 use selvedge_spec::names::nearest;
 use serde::Deserialize;
 use serde::de::{DeserializeSeed, Deserializer, Error, IgnoredAny, MapAccess, Visitor};
@@ -64,6 +64,14 @@ fn misplaced_reply(text: &str) -> Option<(String, &RawValue)> {
     members.into_iter().find(|(key, value)| !is_same_name(key, "command") && has_outcome(value))
 }
 
+/// Returns true if a line has the name of a declared outcome under its own key `outcome`.
+fn has_bare_outcome(system: &System, unknown: &PassedOver, text: &str) -> bool {
+    let Some(key) = unknown.keys.iter().find(|key| is_same_name(key, "outcome")) else { return false };
+    let line: Json = serde_json::from_str(text).unwrap_or_default();
+    let mut outcomes = system.commands.iter().flat_map(|command| &command.outcomes);
+    line[key].as_str().is_some_and(|name| outcomes.any(|outcome| is_same_name(name, &outcome.wire)))
+}
+
 impl<'a> LineParts<'a> {
     /// Parses an object. `entity` is that of its row, unless it names one.
     pub(super) fn of(system: &System, text: &'a str, entity: Option<&'a str>) -> serde_json::Result<Self> {
@@ -99,6 +107,22 @@ impl<'a> LineParts<'a> {
         !self.has_row_or_command()
             && has("state")
             && system.entities.iter().any(|entity| has(&entity.key.wire) || has(entity.key.name.as_str()))
+    }
+
+    /// Returns true if the object itself has the key of an entity and one of its fields.
+    pub(super) fn has_key_and_field(&self, system: &System) -> bool {
+        let has = |field: &Field| {
+            let is_field = |key: &String| is_same_name(key, &field.wire) || is_same_name(key, field.name.as_str());
+            self.passed_over.keys.iter().any(is_field)
+        };
+        system.entities.iter().any(|entity| has(&entity.key) && entity.fields.iter().any(has))
+    }
+
+    /// Lists the keys of the object that would describe a record. `entity` is the one that [`LineParts::of`] got.
+    pub(super) fn keys_about_record(&self, entity: Option<&str>) -> impl Iterator<Item = &'static str> + use<> {
+        let names_entity = self.entity.as_ref().map(|name| &*name.0) != entity;
+        let keys = [("at", self.at.is_some()), ("uid", self.uid.is_some()), ("entity", names_entity)];
+        keys.into_iter().filter_map(|(key, is_present)| is_present.then_some(key))
     }
 
     /// Takes the whole object as the row.
@@ -140,6 +164,9 @@ impl<'a> LineParts<'a> {
             self.passed_over.keys.remove(&key);
             self.passed_over.spelling(&key, "reply");
             self.decode_leniently(system, LinePart::Reply, reply).map_err(|problem| format!("`{key}`: {problem}"))?;
+        }
+        if self.command.is_some() && self.reply.is_none() && has_bare_outcome(system, &self.passed_over, text) {
+            return Err("its `outcome` is outside a reply: put the whole reply under `reply`".to_owned());
         }
         let record = self.record(system)?;
         let at = self.at.as_ref().map(spelling::instant).transpose().map_err(|problem| format!("`at`: {problem}"))?;

@@ -156,6 +156,7 @@ impl LogReader<'_> {
     fn finish(&mut self, last: u64, notify: &mut dyn FnMut(&LogFinding)) {
         self.settle(last, notify);
         self.setup.judge.grant_last_budget();
+        self.coverage.ends_within_step = self.setup.options.reordered == 0 && self.search.is_within_step();
         self.search.finish();
         if let Some(search) = &mut self.for_rules {
             search.finish();

@@ -84,6 +84,11 @@ impl<'a> Search<'a> {
         }
     }
 
+    /// Returns true if the last step lacks the lines of some rows that it changed.
+    pub(super) fn is_within_step(&self) -> bool {
+        self.histories.values().any(Histories::is_within_step)
+    }
+
     /// Returns true if not all orders were tried.
     pub(super) fn is_cut(&self) -> bool {
         self.histories.values().any(Histories::is_cut)

@@ -17,8 +17,8 @@ const MOST_INPUTS: usize = 24;
 /// The origin of a bound.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum BoundChoice {
-    /// A bound of the new version. The old commands use the old bound of its name, or else the first, or else the values
-    /// of new inputs with their names.
+    /// A bound of the new version. The old commands use the old bound of its name, or else the first, and the values of
+    /// new inputs with their names.
     Declared(usize),
     /// This number of rows of each entity, and samples for the inputs.
     Small(usize),
@@ -141,7 +141,13 @@ impl<'a> BoundBuilder<'a> {
                     // Borrowed values are plain, and have the ids of the union already.
                     let is_borrowed = self.union.is_old(index) && self.old_bound().is_none();
                     let each = values.iter().map(|value| Some(own(&field.ty, value.as_ref()?)));
-                    if is_borrowed { values.clone() } else { each.collect() }
+                    let mut all = if is_borrowed { values.clone() } else { each.collect() };
+                    // The new rules are checked for the new values, so old rows must be able to have them too.
+                    let borrowed = self.borrowed_values(field).filter(|_| self.union.is_old(index) && entity.is_none());
+                    all.extend(borrowed.into_iter().flatten().cloned());
+                    let mut known = std::collections::BTreeSet::new();
+                    all.retain(|value| known.insert(value.as_ref().map(Value::from)));
+                    all
                 }
                 (_, Some(entity)) => {
                     let admitted = keys[entity.0].iter().filter(|key| fits(version, &field.ty, key));
@@ -169,9 +175,12 @@ impl<'a> BoundBuilder<'a> {
     fn declared_values(&self, command: usize, position: usize, field: &Field) -> Option<&'a Domain> {
         let (new, bound) = (self.union.new, self.new_bound()?);
         let Some(old) = command.checked_sub(new.commands.len()) else { return Some(&bound.inputs[command][position]) };
-        if let Some(bound) = self.old_bound() {
-            return Some(&bound.inputs[old][position]);
-        }
+        self.old_bound().map(|bound| &bound.inputs[old][position]).or_else(|| self.borrowed_values(field))
+    }
+
+    /// The values that the new bound gives an input with the name of this old one, if they fit it.
+    fn borrowed_values(&self, field: &Field) -> Option<&'a Domain> {
+        let (new, bound) = (self.union.new, self.new_bound()?);
         let inputs = new.commands.iter().zip(&bound.inputs).flat_map(|(it, domains)| it.inputs.iter().zip(domains));
         let is_plain = |value: &Literal| match (value, self.union.old.underlying_type(&field.ty)) {
             (Literal::Int(_), Type::Int)

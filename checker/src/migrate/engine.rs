@@ -86,7 +86,18 @@ impl Engine<'_> {
         // The bound only gives the first worlds.
         let search = Search { bound: BoundChoice::Small(1), worlds: None, numbers: &[] };
         match self.phased(phases, rules, &Cone::new(self.union), search) {
-            Ok(declaration) => prove_by_induction(&declaration, &self.options(None)),
+            Ok(declaration) => {
+                let mut results = prove_by_induction(&declaration, &self.options(None))?;
+                // Further rules are copies for old commands, and a rule is proved only with all its copies.
+                let rules = &declaration.system.rules;
+                for (copy, result) in rules[count..].iter().zip(results.split_off(count)) {
+                    let original = rules.iter().position(|rule| rule.name.text == copy.name.text);
+                    if let (Some(original), Induction::Failed { .. }) = (original, &result) {
+                        results[original] = result;
+                    }
+                }
+                Ok(results)
+            }
             Err(reason) => Ok(vec![Induction::Failed { reason, numbers: Vec::new() }; count]),
         }
     }

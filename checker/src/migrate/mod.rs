@@ -7,6 +7,7 @@
 //! |---|---|
 //! | `union`, `renumber` | one system with the rows and commands of both versions |
 //! | `legal`, `conversion`, `phases` | the constraints, the step, and the order of events |
+//! | `namesakes` | the old steps that a rule about one command judges |
 //! | `samples`, `bounds` | the bound of a search |
 //! | `influence` | rules that the migration cannot affect |
 //! | `engine`, `rules` | the searches and the induction, and the finding for each rule |
@@ -16,12 +17,14 @@ mod conversion;
 mod engine;
 mod influence;
 mod legal;
+mod namesakes;
 mod phases;
 mod renumber;
 mod rules;
 mod samples;
 mod union;
 
+use crate::diff::exchanged_meaning;
 use selvedge_engine::check::Options;
 use selvedge_engine::checklist::{Checklist, Finding};
 use selvedge_engine::declaration::{CommandError, Declaration};
@@ -33,6 +36,7 @@ use selvedge_sql_schema::{
 const DATA: &str = "the steps keep all data";
 const ROWS: &str = "old rows are legal in the new version";
 const OVERLAP: &str = "old and new code can run at once";
+const MEANING: &str = "stored values keep their meaning";
 const EVERYWHERE: &str = "for every value and any number of rows";
 
 /// The options of `selvedge migrate`.
@@ -96,12 +100,30 @@ pub fn judge_migration(
             (.., Some(cause)) => claims.add_legal_rows(rows, cause),
             _ => checklist.record(rows, everywhere()),
         }
+        if let Some(cause) = changed_meaning(old, new, &steps) {
+            let entry = checklist.add(MEANING);
+            checklist.record(entry, unproved(cause.clone(), Finding::NotExamined { cause }));
+        }
     }
     if let Some(overlap) = overlap.filter(|_| checklist.verdict() != Verdict::Violated) {
         checklist.record(overlap, refuted_by(ProblemKind::Overlap));
     }
     let is_bounded = checklist.verdict() != Verdict::Violated && claims.examine(old, &steps, &mut checklist);
     Ok(JudgedMigration { steps, checklist, is_bounded })
+}
+
+/// Describes a column whose values would name the rows of another entity, or have another external type, after the step.
+fn changed_meaning(old: &Declaration, new: &Declaration, steps: &Migration) -> Option<String> {
+    steps.conversions.iter().find_map(|conversion| {
+        let before = old.system.entity(conversion.old);
+        let after = new.system.entity(conversion.new);
+        let sources = conversion.sources.iter().zip(&after.fields);
+        let kept = sources.filter_map(|(source, field)| Some((before.field((*source)?), field)));
+        kept.chain([(&before.key, &after.key)]).find_map(|(source, field)| {
+            let (one, other) = exchanged_meaning((&old.system, &source.ty), (&new.system, &field.ty))?;
+            Some(format!("`{}.{}` was stored as {one} and is read as {other}; add a new field", after.name, field.name))
+        })
+    })
 }
 
 fn everywhere() -> Finding {

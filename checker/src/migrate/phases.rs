@@ -11,6 +11,7 @@
 
 use super::conversion::{Conversion, constant};
 use super::legal::{all_rows, field_path, invariant, legal_row, legal_world};
+use super::namesakes::{Namesake, namesake};
 use super::renumber::Renumber;
 use super::union::{Union, as_old};
 use selvedge_spec::ir::{
@@ -118,6 +119,7 @@ impl<'a> Phases<'a> {
         system.entities.push(phase);
         let advance = self.advance(template.commands.remove(0), &mut system)?;
         let closed = advance.outcomes.last().expect("the template has outcomes");
+        let judged: Vec<_> = rules.iter().filter_map(|rule| Some((rule.clone(), self.namesake(rule)?))).collect();
         let watches_steps = rules.iter().any(|it| matches!(&it.body, RuleBody::Step(step) if step.command.is_none()));
         for (index, command) in system.commands.iter_mut().enumerate() {
             if self.union.is_old(index) {
@@ -129,11 +131,27 @@ impl<'a> Phases<'a> {
         }
         system.commands.push(advance);
         system.rules = rules;
+        // A copy for each old outcome, under the same name. The outcomes that the gate has put on top are no steps.
+        for (rule, Namesake { command, outcomes }) in judged {
+            let RuleBody::Step(step) = &rule.body else { unreachable!("only rules over steps have namesakes") };
+            let gates = system.command(command).outcomes.len() - self.union.system.command(command).outcomes.len();
+            for outcome in outcomes {
+                let step =
+                    StepBody { command: Some(command), outcome: Some(OutcomeId(gates + outcome.0)), ..step.clone() };
+                system.rules.push(Rule { body: RuleBody::Step(step), ..rule.clone() });
+            }
+        }
         let (rule, reason) = ("events_rebuild_rows", String::new());
         system.exemptions.push(Exemption { rule, part: ExemptPart::System, reason });
         forget_analysis(&mut system);
         system.entities.iter_mut().for_each(|entity| entity.is_resettable &= self.purpose == Purpose::Runs);
         Ok(system)
+    }
+
+    /// The old steps that a rule judges too. A rule that cannot be evaluated on them is undecided before it comes here.
+    fn namesake(&self, phased: &Rule) -> Option<Namesake> {
+        let declared = self.union.new.rules.iter().find(|rule| rule.name.text == phased.name.text)?;
+        namesake(self.union, declared).ok().flatten()
     }
 
     fn advance(&self, mut command: Command, system: &mut System) -> Result<Command, String> {

@@ -11,6 +11,7 @@
 use super::bounds::BoundChoice;
 use super::engine::{Engine, Search};
 use super::influence::{Cone, is_unaffected, keeps_resettable};
+use super::namesakes::namesake;
 use super::phases::{MIGRATION, Phases, Purpose};
 use super::union::Union;
 use super::{MigrateOptions, everywhere};
@@ -192,6 +193,13 @@ impl<'a> Claims<'a> {
     }
 
     fn decide(&mut self, engine: &Engine<'_>) {
+        for claim in self.claims.iter_mut().filter(|claim| claim.finding.is_none()) {
+            if let Subject::Rule(_, rule) = claim.subject
+                && let Err(cause) = namesake(engine.union, rule)
+            {
+                claim.finding = Some(Finding::NotExamined { cause });
+            }
+        }
         let first = self.default_bound.map_or(BoundChoice::Small(2), BoundChoice::Declared);
         let default_bound = self.default_bound;
         self.search(engine, Search { bound: first, worlds: Some(FIRST_WORLDS), numbers: &[] }, &|it| {
@@ -312,7 +320,9 @@ impl<'a> Claims<'a> {
 /// Takes the result for a claim from a report. Fails with the reason if the report does not decide it.
 fn read(claim: &mut Claim<'_>, report: &Report, engine: &Engine<'_>, bound: BoundChoice) -> Result<(), String> {
     let within = bound.describe(engine.union.new);
-    let found = report.rules.iter().find(|rule| rule.name == claim.name());
+    // A rule about one command has copies for the old command.
+    let copies = || report.rules.iter().filter(|rule| rule.name == claim.name());
+    let found = copies().find(|rule| rule.verdict == Verdict::Violated).or_else(|| copies().next());
     // A row that cannot return before the step cannot return after it, unless the step fails or changes its state.
     let is_plain = engine.union.conversions.iter().all(|it| it.is_proved_legal && engine.union.keeps_states(it));
     match (found.map(|rule| (rule.verdict, rule)), &report.incomplete) {

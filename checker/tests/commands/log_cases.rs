@@ -54,7 +54,8 @@ pub(super) fn assert_exit(declaration: &str, lines: &[&str], arguments: &[&str],
 fn a_step_that_changes_several_rows_is_taken_as_a_whole() {
     let [inside, outside] = ["In", "Out"].map(|state| format!(r#"{{"entity":"A","row":{{"a":1,"state":"{state}"}}}}"#));
     let made = r#"{"entity":"B","row":{"b":1,"state":"There"}}"#;
-    assert_exit(ALSO, &[&inside, made, &outside], &[], 0);
+    assert!(!assert_exit(ALSO, &[&inside, made, &outside], &[], 0).contains("the last step"));
+    assert!(assert_exit(ALSO, &[&inside, made], &[], 0).contains("left out: the last step"));
     assert_exit(ALSO, &[&inside, &outside, made], &[], 0);
     assert_exit(ALSO, &[&inside, made, &inside], &[], 1);
 }

@@ -151,3 +151,20 @@ fn ambiguous_cells_and_rows_are_reported() {
     assert_exit(&two, &[r#"{"row":{"code":"q","state":"Parked"},"entity":"Van"}"#], &["--entity", "Parcel"], 0);
     assert_exit(PARCELS, &[r#"{"code":"q","weight":5,"fragile":true,"state":"Packed","deleted":"no"}"#], &[], 2);
 }
+
+#[test]
+fn no_part_of_a_record_is_dropped_without_a_word() {
+    let [packed, mut sent] = rows("", 6);
+    for key in ["at", "uid", "entity"] {
+        let line = json!({ key: "x", "fields": { "row": packed } }).to_string();
+        assert!(assert_exit(PARCELS, &[&line], &[], 0).contains(&format!("`{key}`")), "{line}");
+    }
+    sent.as_object_mut().expect("a row").remove("state");
+    assert!(assert_exit(PARCELS, &[&packed.to_string(), &sent.to_string()], &[], 4).contains("but no `state`"));
+    let pack = json!({ "Pack": { "code": "p", "weight": 5, "fragile": true } });
+    let with_outcome = |outcome| json!({ "command": pack, "outcome": outcome }).to_string();
+    assert_exit(PARCELS, &[&with_outcome("success")], &[], 0);
+    assert!(
+        assert_exit(PARCELS, &[&with_outcome("success"), &with_outcome("packed")], &[], 4).contains("outside a reply")
+    );
+}

@@ -57,7 +57,7 @@ fn each_type_is_compared_with_all_its_values() {
             (&[("extra: Json", "extra: Json?")], Violated, "cannot be `null`"),
             (&[any, ("extra: Json", "extra: Any"), ("extra: {Json", "extra: {Any")], Violated, "incompatible `extra`"),
             (&[positive, ("size: Int", "size: Positive")], Holds, "has fewer values of `size`"),
-            (&[("bank.Card", "bank.Token")], Inconclusive, "compare these external types"),
+            (&[("bank.Card", "bank.Token")], Inconclusive, "compare these types"),
         ],
     );
 }

@@ -291,3 +291,63 @@ fn limits_leave_rules_undecided() {
     expect(LOCK, &new, &interrupted, Exit::Inconclusive, &["undecided", "interrupted"]);
     expect(LOCK, &new, &without_solver(&["offline", "unproved"]), Exit::Holds, &["not proved", "rule `few`: left out"]);
 }
+
+const METERS: &str = r#"context test.meters @ "1" {
+    entity Site { key id: Int; states initial final Known; }
+    entity Meter { key id: Int; value: Int; site: ref Site; states initial Open, final Closed; move close: Open -> Closed; }
+    command Read(id: Int, value: Int, site: ref Site) on Meter[id] {
+        added when absent => create, set { value, site };
+        read when in Open => set { value };
+        late otherwise => keep;
+    }
+    command Close(id: Int) on Meter[id] { closed when in Open => move close; stays when absent || present => keep; }
+    command Add(id: Int) on Site[id] { added when absent => create; known otherwise => keep; }
+    bound two { Meter: 1; Site: 1; value: {1, 2}; }
+}"#;
+
+#[test]
+fn a_rule_about_one_command_judges_its_old_version_too() {
+    let mended = ("read when in Open", "read when in Open && input.value >= self.value");
+    let with = |rule: &str| next(METERS, &[mended, ("bound two", &format!("{rule}; bound two"))]);
+    for rule in [
+        "always rises: step of Meter by Read: after.value >= before.value",
+        "never rises: step of Meter by Read.read: input.value < before.value",
+    ] {
+        // Z3 must not prove what a bound with one value cannot refute.
+        for bound in ["{1, 2}", "{1}"] {
+            let [old, new] = [METERS, &with(rule)].map(|text| text.replace("{1, 2}", bound));
+            expect(&old, &new, &options(&[] as &[&str]), Exit::Violated, &["rule `rises`: violated", "old Read("]);
+        }
+        expect(METERS, &with(rule), &without_solver(&["bound two", "offline"]), Exit::Holds, &[]);
+    }
+    let kept = with("always stores: step of Meter by Read.read: after.value == input.value");
+    expect(METERS, &kept, &without_solver(&["bound two"]), Exit::Holds, &[]);
+    let reordered = kept.replace("value: Int, site: ref Site)", "site: ref Site, value: Int)");
+    expect(METERS, &reordered, &without_solver(&["bound two"]), Exit::Inconclusive, &["the old `Read` has"]);
+}
+
+#[test]
+fn old_rows_have_the_values_of_the_new_bound_too() {
+    let rule = "eventually ends under fair Close: all m in Meter: m in Open leads to m in Closed; bound two";
+    let edits = [
+        ("closed when in Open", "closed when in Open && self.value < 7"),
+        (
+            "added when absent => create, set",
+            "big when absent && input.value >= 7 => keep; added when absent => create, set",
+        ),
+        ("read when in Open", "read when in Open && input.value < 7"),
+        ("bound two", rule),
+        ("{1, 2}", "{1, 7}"),
+    ];
+    let new = next(METERS, &edits);
+    expect(METERS, &new, &without_solver(&["offline"]), Exit::Violated, &["rule `ends`: violated", "value: 7"]);
+}
+
+#[test]
+fn a_reference_to_another_entity_is_not_the_same_column() {
+    let new = next(METERS, &[("ref Site", "ref Meter")]);
+    let words = "`Meter.site` was stored as `ref Site` and is read as `ref Meter`";
+    expect(METERS, &new, &without_solver(&["offline"]), Exit::Inconclusive, &[words]);
+    let compared = selvedge_checker::diff::compare(&super::declare(METERS).system, &super::declare(&new).system);
+    assert_eq!(compared.exit(), Exit::Inconclusive);
+}

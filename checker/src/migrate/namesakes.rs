@@ -1,0 +1,41 @@
+//! Rules over the steps of one command. In an online migration, clients send that command to the old code too, so the rule
+//! also judges its *namesake*: the old command of the same name.
+
+use super::union::Union;
+use selvedge_spec::ir::{CommandId, Field, OutcomeId, Root, Rule, RuleBody, Step};
+
+/// The steps of an old command that a rule of the new version judges.
+pub(super) struct Namesake {
+    /// The command in the union.
+    pub(super) command: CommandId,
+    /// The outcomes, as the old version numbers them.
+    pub(super) outcomes: Vec<OutcomeId>,
+}
+
+/// Returns the old steps to which a rule of the new version applies as it is written, if there are any.
+///
+/// # Errors
+/// With the reason, if the rule applies to old steps and cannot be evaluated on them.
+pub(super) fn namesake(union: &Union<'_>, rule: &Rule) -> Result<Option<Namesake>, String> {
+    let RuleBody::Step(step) = &rule.body else { return Ok(None) };
+    let Some(new) = step.command.filter(|_| !union.offline).map(|id| union.new.command(id)) else { return Ok(None) };
+    let Some(index) = union.old.commands.iter().position(|old| old.name.text == new.name.text) else { return Ok(None) };
+    let command = CommandId(union.new.commands.len() + index);
+    let old = union.system.command(command);
+    let is_judged = |id: &OutcomeId| step.outcome.is_none_or(|own| new.outcome(own).wire == old.outcome(*id).wire);
+    let outcomes: Vec<_> = old.outcome_ids().filter(is_judged).collect();
+
+    let is_alike =
+        |one: &Field, other: &Field| one.wire == other.wire && one.ty == other.ty && one.optional == other.optional;
+    let mut fits = old.entity == new.entity;
+    step.condition.visit_paths(&mut |path| {
+        if let (Root::Input, Step::Input(input)) = (&path.root, path.steps[0]) {
+            fits &= old.inputs.get(input).is_some_and(|own| is_alike(own, &new.inputs[input]));
+        }
+    });
+    if fits || outcomes.is_empty() {
+        Ok(Some(Namesake { command, outcomes }))
+    } else {
+        Err(format!("the old `{}` has another entity or other inputs than the rule reads; pass `--offline`", new.name))
+    }
+}
