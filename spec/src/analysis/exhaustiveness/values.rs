@@ -48,7 +48,8 @@ pub(super) fn samples(system: &System, ty: &Type, boundaries: &Boundaries<'_>, k
                 .map(|index| Literal::Variant(*id, index))
                 .collect(),
             TypeKind::Newtype(base, _) => {
-                let values = samples(system, base, boundaries, known)?;
+                // Lists and JSON in a newtype can be tested for equality, and for that strings can stand for them.
+                let values = samples(system, base, boundaries, known).unwrap_or_else(|| texts(boundaries));
                 values.into_iter().map(|value| Literal::Newtype(*id, Box::new(value))).collect()
             }
             TypeKind::Record(_) | TypeKind::External(_) => return None,
