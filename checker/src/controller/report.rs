@@ -7,7 +7,7 @@ use crate::check::Options;
 use selvedge_engine::declaration::{CommandError, Declaration};
 use selvedge_engine::memory::peak_bytes;
 use selvedge_engine::report::coverage;
-use selvedge_engine::report::{CellReport, Finding, Report, RuleReport};
+use selvedge_engine::report::{CellReport, FoundHazard, Report, RuleReport};
 use selvedge_engine::rules::Kind;
 use selvedge_engine::verdict::{Exit, Verdict};
 use selvedge_spec::ir::Effect;
@@ -83,7 +83,7 @@ impl<C: Controller> Explorer<'_, C> {
             depth: self.depth(),
             coverage,
             cells: CellReport::all(&system, |cell| cells.contains(cell)),
-            findings: rules.iter().filter(|rule| is_finding(rule)).map(Finding::of).collect(),
+            findings: rules.iter().filter(|rule| is_finding(rule)).map(FoundHazard::of).collect(),
             rules,
             not_applicable,
             seconds: 0.0,

@@ -47,8 +47,10 @@ fn the_memory_limit_holds_for_worlds_that_gain_rows() {
 #[test]
 fn the_address_limit_of_the_process_is_a_memory_limit() {
     let scratch = Scratch::new("address-limit");
-    let fields: String =
-        (0..3000).map(|index| format!("#[allow(field_never_written, reason = \"size\")] f{index}: Int?; ")).collect();
+    let fields = (0..3000)
+        .map(|index| format!("#[allow(field_never_written, reason = \"size\")] f{index}: Int?; "))
+        .collect::<Vec<_>>()
+        .concat();
     let short = format!(
         "fields n: Int; {fields}\nmake() => set {{ n = 0 }}\nstep() when self.n < 1000000 => set {{ n = self.n + 1 }}\nbound b {{ E: 1; }}"
     );
@@ -68,7 +70,7 @@ fn the_address_limit_of_the_process_is_a_memory_limit() {
 #[test]
 fn a_rule_that_takes_for_ever_in_one_world_ends_with_the_time_limit() {
     let scratch = Scratch::new("nested");
-    let nested: String = (0..28).map(|depth| format!("all x{depth} in E: ")).collect();
+    let nested = (0..28).map(|depth| format!("all x{depth} in E: ")).collect::<Vec<_>>().concat();
     let short = format!("make()\nbound b {{ E: 3; }}\nalways r: {nested}x0.id > 0;");
     let file = scratch.file("nested.life", expanded(&short));
     let junit = scratch.path("report.xml");

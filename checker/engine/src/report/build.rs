@@ -6,7 +6,7 @@ use crate::options::EngineChoice;
 use crate::report::coverage::coverage_within;
 use crate::report::incomplete::incomplete_reason;
 use crate::report::permanent_rows::PermanentRows;
-use crate::report::{CellReport, Coverage, Finding, FirstRowReport, Report, RuleReport, StepReport, describe_path};
+use crate::report::{CellReport, Coverage, FirstRowReport, FoundHazard, Report, RuleReport, StepReport, describe_path};
 use crate::rules::{Builtin, Kind, RuleInfo, rules_of};
 use crate::rules::{RuleId, RuleRef, Ruling};
 use crate::search::{Explored, Method};
@@ -52,7 +52,7 @@ impl CheckRun<'_> {
                 continue;
             }
             if info.kind == Kind::Hazard && rule.verdict == Verdict::Holds {
-                findings.push(Finding::of(&rule));
+                findings.push(FoundHazard::of(&rule));
             }
             rules.push(rule);
         }

@@ -2,7 +2,7 @@
 
 use crate::checklist::{Checklist, Finding};
 use crate::report::phrases::reason;
-use crate::report::{Extent, Report, RuleReport};
+use crate::report::{Extent, Report, RuleReport, VerdictScope};
 use crate::rules::{Builtin, Kind, rules_of};
 use crate::verdict::Verdict;
 use selvedge_spec::ir::{ExemptPart, System};
@@ -66,7 +66,7 @@ impl Report {
     /// Returns the finding for a rule of the report.
     pub(crate) fn finding(&self, rule: &RuleReport) -> Finding {
         let scope = self.scope(&rule.name);
-        let words = scope.map_or_else(|| format!("within the bound {}", self.bound), |scope| scope.words());
+        let words = scope.map_or_else(|| format!("within the bound {}", self.bound), VerdictScope::words);
         let grounds = scope.map_or("", |scope| &scope.reason);
         let with_grounds = |text: String| if grounds.is_empty() { text } else { format!("{text}: {grounds}") };
         // A safety rule claims all worlds, unless it names its bounds.

@@ -190,7 +190,7 @@ fn rule<'r>(report: &'r Report, rule: &'r RuleReport) -> RuleEntry<'r> {
     }
 }
 
-fn finding(finding: &crate::report::Finding) -> FindingEntry<'_> {
+fn finding(finding: &crate::report::FoundHazard) -> FindingEntry<'_> {
     FindingEntry {
         name: &finding.name,
         kind: Kind::Hazard,

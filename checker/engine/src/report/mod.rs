@@ -37,6 +37,10 @@ pub use sarif::sarif;
 pub use scope::{Extent, UnboundedReport, VerdictScope};
 pub use text::{Style, text};
 
+/// The name of [`FoundHazard`] in earlier releases.
+#[doc(hidden)]
+pub use FoundHazard as Finding;
+
 use crate::declaration::Declaration;
 use crate::options::EngineChoice;
 use crate::rules::{Builtin, Kind, rules_of};
@@ -94,7 +98,7 @@ pub struct Report {
     /// Rules about which nothing is claimed: the bound has no instance of them, or they name other bounds.
     pub not_applicable: Vec<String>,
     /// The hazards that the declaration permits.
-    pub findings: Vec<Finding>,
+    pub findings: Vec<FoundHazard>,
     /// The duration in seconds.
     pub seconds: f64,
     /// The peak memory use in bytes.
@@ -165,7 +169,7 @@ pub struct RuleReport {
 
 /// A danger that the declaration permits.
 #[derive(Clone, Debug)]
-pub struct Finding {
+pub struct FoundHazard {
     /// The hazard's name.
     pub name: String,
     /// The hazard's documentation.
@@ -176,7 +180,7 @@ pub struct Finding {
     pub start: Vec<FirstRowReport>,
 }
 
-impl Finding {
+impl FoundHazard {
     /// The finding for a hazard rule whose condition was reached.
     #[must_use]
     pub fn of(rule: &RuleReport) -> Self {

@@ -3,7 +3,7 @@
 use super::arrangement::FlatRow;
 use super::place_id::{PerPlace, PlaceId, PlaceRange};
 use super::places::{FlatValues, PRESENT, ValuePlaces, ValueSort, is_within, number};
-use super::plan::SearchPlan;
+use super::plan::{ComputedInputs, SearchPlan};
 use super::usage::{PlaceUsage, ValueUse};
 use selvedge_spec::interpret::{Value, World};
 use selvedge_spec::ir::{CommandId, EntityId, Rule};
@@ -207,7 +207,7 @@ impl<'a> ValueClasses<'a> {
     fn choose_samples(&mut self, index: usize, plan: &SearchPlan) {
         let places = self.places;
         let class = &mut self.all[index];
-        let widest = if plan.has_cutoff && !plan.prefers_samples { PROOF_RANGE } else { TRIAL_RANGE };
+        let widest = if plan.has_cutoff && plan.inputs == ComputedInputs::All { PROOF_RANGE } else { TRIAL_RANGE };
         let before = self.sampled.len();
         for &member in &class.members {
             let (low, high) = places.all[member].range;

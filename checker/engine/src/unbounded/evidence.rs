@@ -4,7 +4,7 @@ use super::UnboundedCheck;
 use super::classes::{ValueClasses, insert_sorted};
 use super::place_id::{PlaceId, PlaceRange};
 use super::places::ValueSort;
-use super::plan::SearchPlan;
+use super::plan::{ComputedInputs, SearchPlan};
 use super::search::{ArrangementSearch, ReachedArrangement, SearchBreak};
 use super::usage::ValueUse;
 use crate::support::fast_map::Set;
@@ -93,7 +93,7 @@ impl UnboundedCheck<'_> {
             (None, None, None) => PROOF_STEPS,
             _ => u128::MAX,
         };
-        let sampling = SearchPlan { prefers_samples: true, ..plan.clone() };
+        let sampling = SearchPlan { inputs: ComputedInputs::Samples, ..plan.clone() };
         loop {
             let (reached, known) = (Vec::new(), Set::default());
             let mut search =

@@ -40,7 +40,7 @@ impl EntityReads {
         outcome.sources().for_each(|value| self.value(value));
         for also in &outcome.also {
             match &also.target {
-                Target::One(lookup) => self.root(&lookup.key.root),
+                Target::One(lookup) => self.expr(&Expr::Path(lookup.key.clone())),
                 Target::Each { condition, .. } => self.expr(condition),
             }
         }
@@ -48,7 +48,7 @@ impl EntityReads {
 
     fn value(&mut self, value: &ValueExpr) {
         match value {
-            ValueExpr::Path(path) => self.root(&path.root),
+            ValueExpr::Path(path) => self.expr(&Expr::Path(path.clone())),
             ValueExpr::Number(number) => self.expr(number),
             _ => value.parts().into_iter().for_each(|part| self.value(part)),
         }
@@ -81,14 +81,11 @@ impl EntityReads {
         });
     }
 
-    fn root(&mut self, root: &Root) {
-        match root {
-            Root::Other(lookup) => {
-                self.0.insert(lookup.entity);
-                self.root(&lookup.key.root);
-            }
-            Root::Key(_, key) => self.expr(key),
-            _ => {}
+    /// Follows a chain of lookups. A computed key at its end is a part of the expression, and is visited as one.
+    fn root(&mut self, mut root: &Root) {
+        while let Root::Other(lookup) = root {
+            self.0.insert(lookup.entity);
+            root = &lookup.key.root;
         }
     }
 }

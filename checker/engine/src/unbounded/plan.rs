@@ -6,6 +6,16 @@ use super::cutoff::RowCutoffs;
 use crate::rules::{Builtin, Kind, RuleId};
 use selvedge_spec::ir::{EntityId, Expr, Rule, RuleBody};
 
+/// The values that a search tries for an input with which the declaration computes.
+#[derive(Clone, Copy, Default, PartialEq)]
+pub(super) enum ComputedInputs {
+    /// Every value, if the type has few enough.
+    #[default]
+    All,
+    /// Samples, because all values were too many.
+    Samples,
+}
+
 /// The task of one search.
 #[derive(Clone, Default)]
 pub(super) struct SearchPlan {
@@ -22,8 +32,8 @@ pub(super) struct SearchPlan {
     pub(super) basis: Option<EntityId>,
     /// True if the rules compute numbers.
     pub(super) computes: bool,
-    /// True if trying every value of the computed inputs was too much, so that the search tries samples.
-    pub(super) prefers_samples: bool,
+    /// The values to try for computed inputs.
+    pub(super) inputs: ComputedInputs,
     /// Further samples for computed numbers.
     pub(super) hints: Vec<i128>,
 }

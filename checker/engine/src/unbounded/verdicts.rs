@@ -4,9 +4,9 @@ use super::UnboundedCheck;
 use super::fixed_rows::fixed_entity;
 use super::plan::searched_condition;
 use crate::bounded::check_within_bound;
-use crate::checklist;
+use crate::checklist::Finding;
 use crate::declaration::CommandError;
-use crate::report::{CheckRun, Extent, Finding, Report, RuleReport, VerdictScope};
+use crate::report::{CheckRun, Extent, FoundHazard, Report, RuleReport, VerdictScope};
 use crate::rules::{Builtin, Kind, RuleId, RuleRef, rules_of};
 use crate::verdict::Verdict;
 use selvedge_spec::ir::{Bound, Name, RuleBody, RuleKind};
@@ -98,7 +98,7 @@ impl UnboundedCheck<'_> {
                 continue;
             };
             if rule.kind == Kind::Hazard && rule.verdict == Verdict::Holds {
-                report.findings.push(Finding::of(&rule));
+                report.findings.push(FoundHazard::of(&rule));
             }
             let scope = self.with_first_rows(id, scope);
             self.report.scopes.push((rule.name.clone(), scope));
@@ -145,7 +145,7 @@ impl UnboundedCheck<'_> {
 
     /// Names the limit that left a rule undecided, or else the undecided rules.
     fn incomplete(&self, report: &Report) -> Option<String> {
-        let is_open = |rule: &&RuleReport| matches!(report.finding(rule), checklist::Finding::NotExamined { .. });
+        let is_open = |rule: &&RuleReport| matches!(report.finding(rule), Finding::NotExamined { .. });
         let open: Vec<&RuleReport> = report.rules.iter().filter(is_open).collect();
         let rules = rules_of(self.places.system);
         let stop = rules.iter().zip(&self.evidence).find_map(|(info, evidence)| {
