@@ -1,6 +1,7 @@
-//! The supported databases. Everything above this module exchanges parameters and results as text.
+//! The supported databases. Everything above this module gets results as text.
 
 use crate::statement::Statement;
+pub(crate) use driver::Parameter;
 use driver::{Dialect, Driver};
 
 /// A supported database: `sqlx::Postgres` or `sqlx::Sqlite`.
@@ -19,15 +20,31 @@ pub(crate) mod driver {
         Sqlite,
     }
 
+    /// The value of a parameter, with `None` for `NULL`. One statement must always get the same variants.
+    pub enum Parameter {
+        Text(Option<String>),
+        /// `PostgreSQL` would convert a text again for each row that it scans.
+        Integer(Option<i64>),
+    }
+
     pub trait Driver: sqlx::Database + sqlx::database::HasStatementCache {
         const DIALECT: Dialect;
 
         /// Executes a statement whose result columns are text. Without parameters, it can be a script.
+        fn fetch_typed(
+            connection: &mut Self::Connection,
+            text: String,
+            parameters: Vec<Parameter>,
+        ) -> impl Future<Output = sqlx::Result<Vec<Cells>>> + Send;
+
+        /// The same with texts as parameters.
         fn fetch(
             connection: &mut Self::Connection,
             text: String,
             parameters: Cells,
-        ) -> impl Future<Output = sqlx::Result<Vec<Cells>>> + Send;
+        ) -> impl Future<Output = sqlx::Result<Vec<Cells>>> + Send {
+            Self::fetch_typed(connection, text, parameters.into_iter().map(Parameter::Text).collect())
+        }
     }
 }
 
@@ -45,7 +62,7 @@ pub(crate) async fn fetch<B: Backend>(
     connection: &mut B::Connection,
     statement: Statement,
 ) -> sqlx::Result<Vec<Cells>> {
-    B::fetch(connection, statement.text, statement.parameters).await
+    B::fetch_typed(connection, statement.text, statement.parameters).await
 }
 
 macro_rules! backend {
@@ -57,10 +74,10 @@ macro_rules! backend {
         impl Driver for sqlx::$name {
             const DIALECT: Dialect = Dialect::$name;
 
-            async fn fetch(
+            async fn fetch_typed(
                 connection: &mut Self::Connection,
                 text: String,
-                parameters: Cells,
+                parameters: Vec<Parameter>,
             ) -> sqlx::Result<Vec<Cells>> {
                 use sqlx::{Executor, Row};
                 // The text contains names from the declaration and numbers. All other values are parameters.
@@ -68,7 +85,12 @@ macro_rules! backend {
                 let rows = if parameters.is_empty() {
                     connection.fetch_all(sqlx::raw_sql(text))
                 } else {
-                    connection.fetch_all(parameters.into_iter().fold(sqlx::query(text), sqlx::query::Query::bind))
+                    connection.fetch_all(parameters.into_iter().fold(sqlx::query(text), |query, parameter| {
+                        match parameter {
+                            Parameter::Text(text) => query.bind(text),
+                            Parameter::Integer(number) => query.bind(number),
+                        }
+                    }))
                 };
                 let rows = rows.await?;
                 rows.iter().map(|row| (0..row.len()).map(|index| row.try_get_unchecked(index)).collect()).collect()

@@ -1,6 +1,6 @@
 //! SQL text with its parameters.
 
-use crate::backend::Cells;
+use crate::backend::Parameter;
 use crate::backend::driver::Dialect;
 use crate::{Error, cell, mapping};
 use selvedge::storage::{Column, ColumnType, SqlType};
@@ -13,7 +13,7 @@ pub(crate) const MOST_PARTS: usize = 16;
 pub(crate) struct Statement {
     pub(crate) dialect: Dialect,
     pub(crate) text: String,
-    pub(crate) parameters: Cells,
+    pub(crate) parameters: Vec<Parameter>,
 }
 
 impl Statement {
@@ -39,12 +39,17 @@ impl Statement {
 
     /// Appends a text parameter.
     pub(crate) fn bind(&mut self, text: impl Into<String>) -> &mut Self {
-        self.parameter(Some(text.into()))
+        self.parameter(Parameter::Text(Some(text.into())))
     }
 
     /// Appends a parameter with the type of a column.
     pub(crate) fn value(&mut self, column: &Column, value: Option<&Value>) -> Result<&mut Self, Error> {
-        self.parameter(value.map(|value| cell::encode(self.dialect, column, value)).transpose()?);
+        let text = value.map(|value| cell::encode(self.dialect, column, value)).transpose()?;
+        self.parameter(match column.ty {
+            // Only the key of `get` can be another number than an `i64`, and no row has it.
+            ColumnType::Int => Parameter::Integer(text.and_then(|text| text.parse().ok())),
+            _ => Parameter::Text(text),
+        });
         // SQLite converts the text by the affinity of the column.
         match (self.dialect, mapping::sql_type(column), column.ty) {
             (Dialect::Sqlite, ..) | (_, None | Some(SqlType::Text | SqlType::Varchar(_)), ColumnType::Text) => Ok(self),
@@ -74,8 +79,8 @@ impl Statement {
         Ok(self)
     }
 
-    fn parameter(&mut self, text: Option<String>) -> &mut Self {
-        self.parameters.push(text);
+    fn parameter(&mut self, parameter: Parameter) -> &mut Self {
+        self.parameters.push(parameter);
         let number = self.parameters.len();
         self.push("$").number(number)
     }

@@ -36,11 +36,13 @@ pub fn schema(system: &System, dialect: Dialect) -> Result<String, Unexportable>
 pub(crate) fn own_tables(dialect: Dialect) -> String {
     let seq = dialect.choose("bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY", "integer PRIMARY KEY AUTOINCREMENT");
     let created = format!("created_at {} NOT NULL DEFAULT CURRENT_TIMESTAMP", dialect.choose("timestamptz", "text"));
+    // `UNIQUE` makes the index for `deliver`. `CREATE INDEX IF NOT EXISTS` would lock the outbox of the other systems.
     format!(
         "CREATE TABLE IF NOT EXISTS selvedge_schema (system text NOT NULL, version text NOT NULL, PRIMARY KEY (system, version));
 CREATE TABLE IF NOT EXISTS selvedge_outbox (
     seq {seq},
-    system text NOT NULL, entity text NOT NULL, key text NOT NULL, event text NOT NULL
+    system text NOT NULL, entity text NOT NULL, key text NOT NULL, event text NOT NULL,
+    UNIQUE (system, seq)
 );
 CREATE TABLE IF NOT EXISTS selvedge_requests (
     system text NOT NULL, key text NOT NULL, command text NOT NULL, reply text NOT NULL,

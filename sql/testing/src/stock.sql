@@ -47,7 +47,8 @@ CREATE TRIGGER "selvedge_reservation_moves" AFTER UPDATE OF "reservation", "stat
 CREATE TABLE IF NOT EXISTS selvedge_schema (system text NOT NULL, version text NOT NULL, PRIMARY KEY (system, version));
 CREATE TABLE IF NOT EXISTS selvedge_outbox (
     seq bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
-    system text NOT NULL, entity text NOT NULL, key text NOT NULL, event text NOT NULL
+    system text NOT NULL, entity text NOT NULL, key text NOT NULL, event text NOT NULL,
+    UNIQUE (system, seq)
 );
 CREATE TABLE IF NOT EXISTS selvedge_requests (
     system text NOT NULL, key text NOT NULL, command text NOT NULL, reply text NOT NULL,

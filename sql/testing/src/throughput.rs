@@ -10,8 +10,12 @@ const CLIENTS: u32 = 16;
 const ITEMS: i64 = 100;
 /// The number of reservations of one client in one round.
 const EACH: u32 = 20;
-const WAYS: [&str; 3] =
-    ["`Database::run`", "the same statements by hand", "by hand with a lock on the item and `count(*)`"];
+const WAYS: [&str; 4] = [
+    "`Database::run`",
+    "the same statements by hand",
+    "the same by hand, with the last lock in a statement of its own",
+    "by hand with a lock on the item and `count(*)`",
+];
 
 /// Returns a table with the medians of the rounds.
 pub async fn run(server: &Server, rounds: usize) -> String {
@@ -20,16 +24,16 @@ pub async fn run(server: &Server, rounds: usize) -> String {
         assert_eq!(database.run(List { item, stock: 100 }).await.expect("a reply").outcome, Outcome::ListListed);
     }
     let mut firsts = (0..).step_by(EACH as usize);
-    let mut rates = vec![[0.0; 3]; rounds];
+    let mut rates = vec![[0.0; WAYS.len()]; rounds];
     for (round, rates) in rates.iter_mut().enumerate() {
-        for way in (0..3).map(|way| (way + round) % 3) {
+        for way in (0..WAYS.len()).map(|way| (way + round) % WAYS.len()) {
             let started = Instant::now();
             let clients = firsts.by_ref().take(CLIENTS as usize).map(|first| client(database.clone(), way, first));
             clients.collect::<JoinSet<_>>().join_all().await;
             rates[way] = f64::from(2 * CLIENTS * EACH) / started.elapsed().as_secs_f64();
         }
     }
-    let median = |figure: &dyn Fn(&[f64; 3]) -> f64| {
+    let median = |figure: &dyn Fn(&[f64; WAYS.len()]) -> f64| {
         let mut figures: Vec<f64> = rates.iter().map(figure).collect();
         *figures.select_nth_unstable_by(rounds / 2, f64::total_cmp).1
     };
@@ -38,7 +42,7 @@ pub async fn run(server: &Server, rounds: usize) -> String {
     };
     format!(
         "| code | commands a second | `Database::run` divided by it |\n| --- | ---: | ---: |\n{}",
-        [0, 1, 2].map(row).concat()
+        (0..WAYS.len()).map(row).collect::<String>()
     )
 }
 
@@ -51,13 +55,20 @@ async fn client(database: StockDatabase, way: usize, first: u32) {
                 assert!(database.run(Reserve { reservation, item }).await.expect("a reply").event.is_some());
                 assert!(database.run(Release { reservation }).await.expect("a reply").event.is_some());
             }
-            1 => same_statements(database.pool(), reservation, item).await.expect("valid SQL"),
+            1 => same_statements(database.pool(), reservation, item, LastLock::WithWrites).await.expect("valid SQL"),
+            2 => same_statements(database.pool(), reservation, item, LastLock::Alone).await.expect("valid SQL"),
             _ => row_locks(database.pool(), reservation, item).await.expect("valid SQL"),
         }
     }
 }
 
-async fn same_statements(pool: &PgPool, reservation: i64, item: i64) -> sqlx::Result<()> {
+/// The statement in which `Release` locks the set of its item.
+enum LastLock {
+    WithWrites,
+    Alone,
+}
+
+async fn same_statements(pool: &PgPool, reservation: i64, item: i64, last_lock: LastLock) -> sqlx::Result<()> {
     type Rows = Vec<(i32, Option<i64>, String, Option<i64>)>;
     macro_rules! own_row {
         () => {
@@ -84,10 +95,21 @@ async fn same_statements(pool: &PgPool, reservation: i64, item: i64) -> sqlx::Re
     let mut transaction = pool.begin_with(AssertSqlSafe(begin)).await?;
     let rows: Rows = query_as(own_row!()).bind(reservation).fetch_all(&mut *transaction).await?;
     assert_eq!(rows[1].2, "Held");
-    raw_sql(AssertSqlSafe(format!("SELECT pg_advisory_xact_lock_shared(3, {item})")))
-        .execute(&mut *transaction)
-        .await?;
-    release(&mut transaction, reservation).await?;
+    match last_lock {
+        LastLock::WithWrites => {
+            let write = query(
+                "WITH w AS (UPDATE reservation SET state = 'Released' WHERE reservation = $1), e AS \
+                 (INSERT INTO selvedge_outbox (system, entity, key, event) VALUES ('shop.stock', 'Reservation', $1, $2)) \
+                 SELECT pg_advisory_xact_lock_shared(3, $3::integer)",
+            );
+            write.bind(reservation).bind(ended(reservation)).bind(item).execute(&mut *transaction).await?;
+        }
+        LastLock::Alone => {
+            let lock = format!("SELECT pg_advisory_xact_lock_shared(3, {item})");
+            raw_sql(AssertSqlSafe(lock)).execute(&mut *transaction).await?;
+            release(&mut transaction, reservation).await?;
+        }
+    }
     transaction.commit().await
 }
 
@@ -123,10 +145,9 @@ async fn release(connection: &mut PgConnection, reservation: i64) -> sqlx::Resul
         "WITH w AS (UPDATE reservation SET state = 'Released' WHERE reservation = $1) \
          INSERT INTO selvedge_outbox (system, entity, key, event) VALUES ('shop.stock', 'Reservation', $1, $2)",
     );
-    write
-        .bind(reservation)
-        .bind(format!(r#"{{"Ended":{{"reservation":{reservation}}}}}"#))
-        .execute(connection)
-        .await
-        .map(drop)
+    write.bind(reservation).bind(ended(reservation)).execute(connection).await.map(drop)
+}
+
+fn ended(reservation: i64) -> String {
+    format!(r#"{{"Ended":{{"reservation":{reservation}}}}}"#)
 }

@@ -41,7 +41,7 @@ async fn kills_lose_and_double_nothing() {
 #[tokio::test]
 async fn the_hand_written_statements_work() {
     let Some(server) = Server::start() else { return };
-    assert_eq!(throughput::run(&server, 1).await.lines().count(), 5);
+    assert_eq!(throughput::run(&server, 1).await.lines().count(), 6);
 }
 
 /// Five clients want the last piece, and each sends its request four times at once.
