@@ -100,14 +100,15 @@ impl Dialect {
     pub(crate) fn column_form(self, column: &StoredColumn, stored: &str, is_strict: bool) -> Option<String> {
         if self == Self::Postgres {
             let is_instant = column.ty == StoredType::Timestamp;
-            return is_instant.then(|| format!("{stored} BETWEEN '0001-01-01Z' AND '9999-12-31Z'"));
+            return is_instant.then(|| format!("{stored} BETWEEN '0001-01-01Z' AND '9999-12-30 22:00:00.999999Z'"));
         }
         let digits = |count| "[0-9]".repeat(count);
         let seconds = |between| format!("strftime('%Y-%m-%d{between}%H:%M:%S', julianday(substr({stored}, 1, 19)))");
         let form = match (&column.sql_type, column.ty) {
             (Some(SqlType::Timestamp(_) | SqlType::Timestamptz(_)), _) => Some(format!(
                 "substr({stored}, 1, 19) = {} AND (length({stored}) = 19 OR length({stored}) <= 26 \
-                 AND substr({stored}, 20, 2) GLOB '.[0-9]' AND substr({stored}, 21) NOT GLOB '*[^0-9]*')",
+                 AND substr({stored}, 20, 2) GLOB '.[0-9]' AND substr({stored}, 21) NOT GLOB '*[^0-9]*') \
+                 AND {stored} < '9999-12-30 22:00:01'",
                 seconds(' ')
             )),
             (Some(SqlType::Varchar(Some(length))), _) => Some(format!("length({stored}) <= {length}")),
@@ -119,7 +120,11 @@ impl Dialect {
                 ))
             }
             (Some(ty), _) => ty.range().map(|(low, high)| format!("{stored} BETWEEN {low} AND {high}")),
-            (None, StoredType::Timestamp) => Some(format!("{stored} GLOB {} || '.{}Z'", seconds('T'), digits(9))),
+            (None, StoredType::Timestamp) => Some(format!(
+                "{stored} GLOB {} || '.{}Z' AND {stored} < '9999-12-30T22:00:01'",
+                seconds('T'),
+                digits(9)
+            )),
             (None, StoredType::Bool) => Some(format!("{stored} IN (0, 1)")),
             (None, StoredType::Json) => Some(format!("json_valid({stored})")),
             (None, StoredType::Int | StoredType::Text) => None,

@@ -72,6 +72,7 @@ async fn constraints_refuse<B: Backend>(pool: Pool<B>) {
         ("tags = '{}'", "type_of_tags"),
         ("flag = 2", "flag"),
         ("at = 'infinity'", "type_of_at"),
+        ("at = '9999-12-30T22:00:01.000000000Z'", "type_of_at"),
         (r#"detail = '{"size": 1}'"#, "type_of_detail"),
         (r#"detail = '{"size": "1", "it''s": true}'"#, "type_of_detail"),
         (r#"detail = '{"size": 1, "it''s": true, "more": 1}'"#, "type_of_detail"),
