@@ -147,8 +147,10 @@ fn engines_agree_on_declarations_whose_keys_are_records() {
 #[test]
 fn records_without_an_exact_comparison_are_refused() {
     let wide: String = (0..64).map(|index| format!("f{index}: Int, ")).collect();
-    let (text, _) =
-        (0..).filter_map(|number| sound(number, Draw::keyed)).find(|(text, _)| text.contains("x.room == ")).unwrap();
+    let (text, _) = (0..1000)
+        .filter_map(|number| sound(number, Draw::keyed))
+        .find(|(text, _)| text.contains("x.room == "))
+        .unwrap();
     for (from, to, words) in [
         (
             "lit: Bool }",
