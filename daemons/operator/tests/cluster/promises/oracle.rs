@@ -31,6 +31,8 @@ pub(super) struct Ledger {
     shown: BTreeSet<Version>,
     /// The workloads that the operator has stopped.
     stopped: BTreeSet<String>,
+    /// True if an operator has resumed a workload during the current pass.
+    has_resumed_in_pass: bool,
 }
 
 impl Ledger {
@@ -125,6 +127,7 @@ impl World {
     pub(super) fn begin_pass(&mut self) {
         self.ledger.worked_in_pass.clear();
         self.ledger.stuck_in_pass.clear();
+        self.ledger.has_resumed_in_pass = false;
         self.note_facts();
     }
 
@@ -185,7 +188,10 @@ impl World {
                 }
                 self.ledger.stopped.insert(uid(&object).to_owned());
             }
-            Some(patch) if patch.get("spec").is_some() => drop(self.ledger.stopped.remove(uid(&object))),
+            Some(patch) if patch.get("spec").is_some() => {
+                self.ledger.stopped.remove(uid(&object));
+                self.ledger.has_resumed_in_pass = true;
+            }
             Some(_) => {}
         }
         Ok(())
@@ -200,7 +206,9 @@ impl World {
         let is_genuine = self.store.get(ConfigMap, child).is_none_or(|config| !is_foreign(config));
         promise!(4, is_genuine, "{child} mounts somebody else's configuration");
         promise!(1, kind != Job || self.ledger.commands.insert(current(agent)), "the command {child} runs twice");
-        if self.store.get(LoomAgent, name(agent)).is_some_and(|stored| current(stored) == current(agent)) {
+        // The manual's limit: a second operator may resume what this pass has just paused.
+        let is_current = self.store.get(LoomAgent, name(agent)).is_some_and(|stored| current(stored) == current(agent));
+        if is_current && !self.ledger.has_resumed_in_pass {
             for (kind, other, _) in self.workloads().filter(|(.., version)| version.0 == uid(agent)) {
                 let is_live = !has_ended(other) && !is_idle(other);
                 promise!(
