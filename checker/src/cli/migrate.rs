@@ -4,11 +4,12 @@ use super::diff::read_declaration;
 use super::output;
 use super::signals::CaughtSignals;
 use super::target::Targets;
+use super::watchdog::guarded;
 use crate::migrate::{MigrateOptions, judge_migration};
 use clap::{Args, ValueEnum};
 use selvedge_engine::check::Options;
 use selvedge_engine::declaration::CommandError;
-use selvedge_engine::limits::Limits;
+use selvedge_engine::limits::{Limits, Stop};
 use selvedge_engine::unbounded::UnboundedOptions;
 use selvedge_engine::verdict::Exit;
 use selvedge_sql_schema::{Dialect, Migration, MigrationOptions};
@@ -101,7 +102,14 @@ pub(super) fn migrate(args: MigrateArgs, targets: Targets<'_>) -> Result<Exit, C
         skipped_rules: args.skip_rule,
         check: Options { bound: args.bound, limits, watch: signals.watch(), unbounded, ..Options::default() },
     };
-    let judged = judge_migration(&old, &new, &options)?;
+    let give_up = |stop: Stop| {
+        let reason = format!("{}, and a search did not end by itself, so there are no results", stop.reason());
+        // The process ends anyway, and its exit code says the same.
+        let _ = output::print(&format!("{}: undecided: {reason}\n", new.system.name));
+        std::process::exit(if stop == Stop::Interrupted { Exit::Interrupted } else { Exit::Inconclusive } as i32);
+    };
+    let judged = guarded(limits, &options.check.watch, || judge_migration(&old, &new, &options), give_up)?;
+    drop(signals);
     let exit = if options.check.watch.is_interrupted() { Exit::Interrupted } else { judged.checklist.exit() };
     let mut text = format!("{}: {}\n{}", new.system.name, judged.headline(), judged.details());
     if exit == Exit::Holds {

@@ -1,6 +1,6 @@
 //! `selvedge export sql` and `selvedge migrate`. The tests in `sql/testing` run their output on databases.
 
-use crate::commands::support::{Scratch, TESTS, transcript_in};
+use crate::commands::support::{Scratch, TESTS, selvedge, transcript_in};
 
 #[test]
 fn the_transcript_of_schemas_and_migrations_is_current() {
@@ -41,4 +41,30 @@ fn the_transcript_of_schemas_and_migrations_is_current() {
     transcript_in(scratch.directory(), "migrate.txt", &runs.each_ref().map(Vec::as_slice));
     assert!(scratch.read("steps/before.sql").contains(r#"RENAME COLUMN "opened_by" TO "opener""#));
     assert!(!scratch.directory().join("refused").exists());
+}
+
+/// The solver is a script that sends the signal, so it arrives in the middle of the work.
+#[cfg(unix)]
+#[test]
+fn a_signal_ends_in_a_partial_answer_without_steps() {
+    use std::os::unix::fs::PermissionsExt;
+    let scratch = Scratch::new("migrate-signal");
+    let old = std::fs::read_to_string(format!("{TESTS}/engine/door.life")).expect("the door");
+    let new = old.replace("context example.door", "context example.door @ \"2\"");
+    scratch.file("old.life", &old);
+    scratch.file("new.life", new.replace("// More rules come here.", "always few: count(d in Door) < 9;"));
+    for signal in ["INT", "TERM"] {
+        let solver = scratch.file(signal, format!("#!/bin/sh\nkill -{signal} $PPID\nwhile read -r line; do :; done\n"));
+        std::fs::set_permissions(&solver, std::fs::Permissions::from_mode(0o755)).expect("a file of our own");
+        let mut command =
+            selvedge(scratch.directory(), &["migrate", "old.life", "new.life", "-o", "steps", "--solver"]);
+        let output = command.arg(solver).output().expect("the command runs");
+        let text = String::from_utf8_lossy(&output.stdout);
+        assert_eq!(output.status.code(), Some(130), "{text}");
+        assert!(
+            text.contains("rule `unbricked`: as in the old version") && text.contains("rule `few`: undecided"),
+            "{text}"
+        );
+        assert!(text.contains("interrupted") && !scratch.directory().join("steps").exists(), "{text}");
+    }
 }

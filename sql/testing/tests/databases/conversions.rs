@@ -149,6 +149,7 @@ fn a_default_that_means_something_else_is_refused() {
         ("String", "mail", "write `self.mail`"),
         ("String", "Reader.mail", "write `self.mail`"),
         ("String", "self.card.number", "the type `Int`"),
+        ("String", "Reader[self.id].card if Reader[self.id] is some", "quotes"),
         ("Int", "self.id) + (1", "quotes"),
         ("Int", "self.id; always x: true", "`;`"),
         ("Int", "count(l in Loan: l.reeder == self.id)", "`reeder`"),
