@@ -1,4 +1,6 @@
 //! The systems declared in Selvedge. The daemons that run two of them are crates of their own, and are re-exported.
+//!
+//! `worker_deployment.rs` in this folder is only a link, for saved reports and command lines that name that path.
 
 pub mod container;
 pub mod loom_agent;

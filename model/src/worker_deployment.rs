@@ -1,0 +1,1 @@
+../../daemons/host/src/worker_deployment.rs
