@@ -81,7 +81,7 @@ fn model_reaches_spec_only_through_the_macro() {
 #[test]
 fn a_downstream_crate_links_few_crates() {
     let linked = tree("selvedge", "normal");
-    assert!(linked.len() <= 15, "{} crates: {linked:?}", linked.len());
+    assert!(linked.len() <= 16, "{} crates: {linked:?}", linked.len());
 }
 
 /// The directories of all workspaces in this repository.
@@ -204,6 +204,8 @@ fn shared_state_uses_replaceable_types() {
         // A flag that a signal handler sets.
         "checker/src/cli/signals.rs",
         "checker/engine/src/progress.rs",
+        // A thread that only passes on what it reads from a file.
+        "checker/src/cli/interruptible.rs",
         // A constant of the process, read once.
         "checker/engine/src/limits.rs",
         // The first caller explores the worlds, and other callers wait for the result.

@@ -300,7 +300,8 @@ selvedge::lifecycle! {
         never unchecked_run: some agent in LoomAgent:
             agent in {Running, Degraded, Completed, Failed} && agent.check is none;
         /// A finished run stays recorded, with its exit code, until another generation is applied.
-        never second_ending: step of LoomAgent: before in {Completed, Failed} && after in {Completed, Failed}
+        never second_ending: step of LoomAgent:
+            before in {Completed, Failed} && after in {Completed, Failed}
             && (before.run is none || after.run is none || before.run.exit_code != after.run.exit_code);
         /// Conditions are declared and never written.
         never condition: some agent in LoomAgent: agent.conditions is some;

@@ -5,11 +5,11 @@
 
 use super::claims::Notes;
 use super::logic::{TRUE, all, differ};
-use super::observe::Subject;
+use super::observe::ComparedItem;
 use super::outcomes::Differences;
-use super::proof::{Answer, Method, Question};
+use super::proof::{Method, ProofResult, Question};
 use super::translate::{Gap, Translator};
-use super::walk::Search;
+use super::walk::ExampleSearch;
 use super::{Comparison, Paired, Versions, paired};
 use selvedge_spec::ir::{Command, CommandId, Entity, Expr, Root, Slot, System, View};
 
@@ -19,12 +19,13 @@ pub(super) fn command<'a>(comparison: &mut Comparison<'a>, before: &'a Command, 
             let mut ask = |condition| comparison.prover.answer(&Question::about_command(before, condition));
             (ask(breaks), ask(accepts))
         }
-        Err(gap) => (Answer::Unknown(gap.cause()), Answer::Unknown(gap.cause())),
+        Err(gap) => (ProofResult::Unknown(gap.cause()), ProofResult::Unknown(gap.cause())),
     };
     let id = |system: &System| system.commands.iter().take_while(|other| other.name.text != before.name.text).count();
-    let subject = Subject::Command(CommandId(id(comparison.versions.old)), CommandId(id(comparison.versions.new)));
+    let subject = ComparedItem::Command(CommandId(id(comparison.versions.old)), CommandId(id(comparison.versions.new)));
     settle(comparison, subject, &breaks, &accepts, notes);
-    if matches!(breaks, Answer::Never(_)) && !matches!(accepts, Answer::Never(_)) && notes.changes.is_empty() {
+    if matches!(breaks, ProofResult::Never(_)) && !matches!(accepts, ProofResult::Never(_)) && notes.changes.is_empty()
+    {
         notes.fits(format!("`{}` may accept what was rejected, although no example was found", before.name), None);
     }
 }
@@ -33,9 +34,9 @@ pub(super) fn view_rows<'a>(comparison: &mut Comparison<'a>, before: &'a View, a
     let versions = comparison.versions;
     let breaks = match rows_differ(versions, before, after) {
         Ok(condition) => comparison.prover.answer(&Question::about_row(versions.old, before.entity, condition)),
-        Err(gap) => Answer::Unknown(gap.cause()),
+        Err(gap) => ProofResult::Unknown(gap.cause()),
     };
-    settle(comparison, Subject::View(before, after), &breaks, &Answer::Never(Method::NormalForm), notes);
+    settle(comparison, ComparedItem::View(before, after), &breaks, &ProofResult::Never(Method::NormalForm), notes);
 }
 
 /// States that a row is in only one of two views. Both must take their common columns from the same fields.
@@ -61,24 +62,30 @@ fn rows_differ(versions @ Versions { old, new }: Versions<'_>, before: &View, af
 }
 
 /// Searches for examples of what the proofs left open, and notes what remains open after that.
-fn settle<'a>(comparison: &Comparison<'a>, subject: Subject<'a>, breaks: &Answer, accepts: &Answer, notes: &mut Notes) {
-    if let Answer::Never(method) = breaks {
+fn settle<'a>(
+    comparison: &Comparison<'a>,
+    subject: ComparedItem<'a>,
+    breaks: &ProofResult,
+    accepts: &ProofResult,
+    notes: &mut Notes,
+) {
+    if let ProofResult::Never(method) = breaks {
         notes.scope = method.scope();
-        if let Answer::Never(other) = accepts {
+        if let ProofResult::Never(other) = accepts {
             notes.scope = method.max(other).scope();
             return;
         }
     }
     let hints = [breaks, accepts].into_iter().filter_map(|answer| match answer {
-        Answer::Possible(values) => Some(values.as_slice()),
-        Answer::Never(_) | Answer::Unknown(_) => None,
+        ProofResult::Possible(values) => Some(values.as_slice()),
+        ProofResult::Never(_) | ProofResult::Unknown(_) => None,
     });
-    let may_break = !matches!(breaks, Answer::Never(_));
-    let searched = Search::new(comparison, subject, may_break).run(&hints.collect::<Vec<_>>(), notes);
+    let may_break = !matches!(breaks, ProofResult::Never(_));
+    let searched = ExampleSearch::new(comparison, subject, may_break).run(&hints.collect::<Vec<_>>(), notes);
     let unproved = match breaks {
-        Answer::Never(_) => return,
-        Answer::Possible(_) => "Z3 does not exclude a difference, perhaps only in worlds that no run reaches",
-        Answer::Unknown(cause) => cause,
+        ProofResult::Never(_) => return,
+        ProofResult::Possible(_) => "Z3 does not exclude a difference, perhaps only in worlds that no run reaches",
+        ProofResult::Unknown(cause) => cause,
     };
     notes.gap = Some(if unproved == searched { searched } else { format!("{searched}; {unproved}") });
 }

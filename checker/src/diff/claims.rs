@@ -5,7 +5,7 @@ use selvedge_engine::checklist::Finding;
 use selvedge_spec::ir::{Command, Entity, Payload, Rule, System, View};
 
 /// A part of the declarations of which it has to be shown that it breaks no client.
-pub(super) enum Claim<'a> {
+pub(super) enum DiffClaim<'a> {
     Context,
     Messages(Paired<'a, Command>),
     /// An event or an error, with the word for it.
@@ -22,7 +22,7 @@ pub(super) enum Claim<'a> {
 }
 
 /// Lists the claims.
-pub(super) fn list(Versions { old, new }: Versions<'_>) -> Vec<Claim<'_>> {
+pub(super) fn list(Versions { old, new }: Versions<'_>) -> Vec<DiffClaim<'_>> {
     let System {
         entities,
         errors,
@@ -46,24 +46,24 @@ pub(super) fn list(Versions { old, new }: Versions<'_>) -> Vec<Claim<'_>> {
     let entities = || paired(entities, &new.entities, |entity| entity.name.as_str()).into_iter();
     let views = || paired(views, &new.views, |view| view.name.as_str()).into_iter();
 
-    let mut claims = vec![Claim::Context];
-    claims.extend(commands().map(Claim::Messages));
+    let mut claims = vec![DiffClaim::Context];
+    claims.extend(commands().map(DiffClaim::Messages));
     for (noun, old, new) in [("event", events, &new.events), ("error", errors, &new.errors)] {
         let payloads = paired(old, new, |payload| payload.name.as_str());
-        claims.extend(payloads.into_iter().map(|payload| Claim::Payload(noun, payload)));
+        claims.extend(payloads.into_iter().map(|payload| DiffClaim::Payload(noun, payload)));
     }
-    claims.extend(entities().map(Claim::Rows));
-    claims.extend(commands().filter_map(Paired::both).map(|(old, new)| Claim::Behaviour(old, new)));
-    claims.extend(commands().filter_map(Paired::both).map(|(old, new)| Claim::Actor(old, new)));
-    claims.extend(entities().filter_map(Paired::both).map(|(old, new)| Claim::Lifecycle(old, new)));
-    claims.extend(views().map(Claim::View));
-    claims.extend(views().filter_map(Paired::both).map(|(old, new)| Claim::ViewRows(old, new)));
-    claims.extend(paired(rules, &new.rules, |rule| rule.name.as_str()).into_iter().map(Claim::Rule));
-    claims.extend([Claim::Exemptions, Claim::FirstRows]);
+    claims.extend(entities().map(DiffClaim::Rows));
+    claims.extend(commands().filter_map(Paired::both).map(|(old, new)| DiffClaim::Behaviour(old, new)));
+    claims.extend(commands().filter_map(Paired::both).map(|(old, new)| DiffClaim::Actor(old, new)));
+    claims.extend(entities().filter_map(Paired::both).map(|(old, new)| DiffClaim::Lifecycle(old, new)));
+    claims.extend(views().map(DiffClaim::View));
+    claims.extend(views().filter_map(Paired::both).map(|(old, new)| DiffClaim::ViewRows(old, new)));
+    claims.extend(paired(rules, &new.rules, |rule| rule.name.as_str()).into_iter().map(DiffClaim::Rule));
+    claims.extend([DiffClaim::Exemptions, DiffClaim::FirstRows]);
     claims
 }
 
-impl<'a> Claim<'a> {
+impl<'a> DiffClaim<'a> {
     pub(super) fn subject(&self) -> String {
         match self {
             Self::Context => "the context".to_owned(),

@@ -118,7 +118,7 @@ pub fn compare_with(old: &System, new: &System, options: &Options) -> Compared {
 
     let open = checklist.entries().iter().filter(|entry| matches!(entry.finding, Finding::NotExamined { .. }));
     let undecided = open.map(|entry| format!("{}: {}", entry.subject, entry.finding.detail())).collect();
-    Compared { changes, undecided, checklist, concerns: claims.iter().map(claims::Claim::concern).collect() }
+    Compared { changes, undecided, checklist, concerns: claims.iter().map(claims::DiffClaim::concern).collect() }
 }
 
 /// The two declarations.

@@ -8,7 +8,7 @@ use serde_json::{Value as Json, json};
 
 /// The item that is compared, in the old and in the new declaration.
 #[derive(Clone, Copy)]
-pub(super) enum Subject<'a> {
+pub(super) enum ComparedItem<'a> {
     Command(CommandId, CommandId),
     View(&'a View, &'a View),
 }
@@ -21,7 +21,7 @@ pub(super) struct Worlds {
 }
 
 /// A difference that the interpreter has shown.
-pub(super) struct Observation {
+pub(super) struct ObservedResult {
     pub(super) breaking: bool,
     pub(super) what: String,
     /// A JSON object with both results, and with the command and its row if there is one.
@@ -99,9 +99,9 @@ pub(super) fn changed_rows(step: &StepResult) -> impl Iterator<Item = (EntityId,
     std::iter::once((step.entity, &step.key, &step.change)).chain(others).filter(|row| *row.2 != RowChange::Unchanged)
 }
 
-impl Subject<'_> {
+impl ComparedItem<'_> {
     /// Compares the results. `input` is that of the old command; a view has none.
-    pub(super) fn observe(self, versions: Versions<'_>, worlds: &Worlds, input: &Input) -> Option<Observation> {
+    pub(super) fn observe(self, versions: Versions<'_>, worlds: &Worlds, input: &Input) -> Option<ObservedResult> {
         match self {
             Self::Command(before, after) => observe_step(versions, (before, after), worlds, input),
             Self::View(before, after) => observe_view(versions, (before, after), worlds),
@@ -157,7 +157,7 @@ fn observe_step(
     (before, after): (CommandId, CommandId),
     worlds: &Worlds,
     input: &Input,
-) -> Option<Observation> {
+) -> Option<ObservedResult> {
     let command = old.command(before);
     let converted = Input(convert((old, &command.inputs), &input.0, (new, &new.command(after).inputs))?);
     let step = interpret::step(old, &worlds.old, before, input).ok()?;
@@ -192,7 +192,7 @@ fn observe_step(
         "old": first,
         "new": second,
     });
-    Some(Observation { breaking, what: format!("`{}` {place}: {what}", command.name), witness })
+    Some(ObservedResult { breaking, what: format!("`{}` {place}: {what}", command.name), witness })
 }
 
 /// Compares the rows of a view, in the columns that both declarations show.
@@ -200,7 +200,7 @@ fn observe_view(
     Versions { old, new }: Versions<'_>,
     (before, after): (&View, &View),
     worlds: &Worlds,
-) -> Option<Observation> {
+) -> Option<ObservedResult> {
     let is_shared = |wire: &str| [before, after].iter().all(|view| view.fields.iter().any(|field| field.wire == wire));
     let rows = |system: &System, view: &View, world: &World| {
         let mut rows = Vec::new();
@@ -217,7 +217,7 @@ fn observe_view(
     let (first, second) = (rows(old, before, &worlds.old)?, rows(new, after, &worlds.new)?);
     let is_same_entity = old.entity(before.entity).name.text == new.entity(after.entity).name.text;
     let what = if is_same_entity { "has another filter" } else { "shows another entity" };
-    (first != second).then(|| Observation {
+    (first != second).then(|| ObservedResult {
         breaking: true,
         what: format!("the view `{}` {what}", before.name),
         witness: json!({ "old": first, "new": second }),

@@ -88,7 +88,7 @@ struct RowResult<'a> {
     existence: Existence,
     /// The state after the step, if the outcome sets it.
     state: Option<StateId>,
-    fields: BTreeMap<FieldId, Term>,
+    fields: BTreeMap<FieldId, WrittenValue>,
     events: Vec<Message<'a>>,
 }
 
@@ -100,11 +100,11 @@ enum Existence {
 }
 
 /// An event or an error of the old declaration, with a term for each of its fields.
-type Message<'a> = (&'a Payload, Vec<Term>);
+type Message<'a> = (&'a Payload, Vec<WrittenValue>);
 
 /// The normal form of a value expression.
 #[derive(Clone, PartialEq)]
-enum Term {
+enum WrittenValue {
     Absent,
     /// A constant or a computed number.
     Value(Expr),
@@ -192,32 +192,32 @@ impl<'a> Translator<'a> {
     }
 
     /// Translates the values of the source's fields to one term for each old field.
-    fn terms(&self, old: &'a [Field], source: &'a [Field], values: &[ValueExpr]) -> Result<Vec<Term>, Gap> {
+    fn terms(&self, old: &'a [Field], source: &'a [Field], values: &[ValueExpr]) -> Result<Vec<WrittenValue>, Gap> {
         let term = |field: &'a Field| match source.iter().position(|other| other.wire == field.wire) {
             Some(index) => self.term(&values[index], Types { old: &field.ty, source: &source[index].ty }),
-            None => Ok(Term::Absent),
+            None => Ok(WrittenValue::Absent),
         };
         old.iter().map(term).collect()
     }
 
     /// Translates a value that is written to a place with these types.
-    fn term(&self, value: &ValueExpr, types: Types<'a>) -> Result<Term, Gap> {
+    fn term(&self, value: &ValueExpr, types: Types<'a>) -> Result<WrittenValue, Gap> {
         if !matches!(value, ValueExpr::Record(..) | ValueExpr::Absent) {
             self.require(types, Likeness::Meaning)?;
         }
         Ok(match value {
-            ValueExpr::Absent => Term::Absent,
-            ValueExpr::Literal(literal) => Term::Value(Expr::Literal(self.literal(literal, types.old)?)),
-            ValueExpr::Number(number) => Term::Value(self.operand(number)?),
+            ValueExpr::Absent => WrittenValue::Absent,
+            ValueExpr::Literal(literal) => WrittenValue::Value(Expr::Literal(self.literal(literal, types.old)?)),
+            ValueExpr::Number(number) => WrittenValue::Value(self.operand(number)?),
             ValueExpr::Path(path) => match self.value_for(path, types.old) {
-                Ok(place) => Term::Read(place.path, place.optional),
-                Err(Gap::NotSent) => Term::Absent,
+                Ok(place) => WrittenValue::Read(place.path, place.optional),
+                Err(Gap::NotSent) => WrittenValue::Absent,
                 Err(gap) => return Err(gap),
             },
             ValueExpr::Record(id, values) => {
                 match (self.versions.old.underlying_kind(types.old), &self.source.type_def(*id).kind) {
                     (Some(TypeKind::Record(old)), TypeKind::Record(source)) => {
-                        Term::Record(self.terms(old, source, values)?)
+                        WrittenValue::Record(self.terms(old, source, values)?)
                     }
                     _ => return Err(self.other_type(types.source)),
                 }
@@ -225,7 +225,7 @@ impl<'a> Translator<'a> {
             ValueExpr::List(list, edits) => {
                 let item = self.item_types(types)?;
                 let edits = edits.iter().map(|(edit, element)| Ok((*edit, self.term(element, item)?)));
-                Term::List(Box::new(self.term(list, types)?), edits.collect::<Result<_, Gap>>()?)
+                WrittenValue::List(Box::new(self.term(list, types)?), edits.collect::<Result<_, Gap>>()?)
             }
         })
     }
@@ -242,7 +242,7 @@ impl NormalResult<'_> {
             parts.push(match (first, second) {
                 _ if one.entity != other.entity => TRUE,
                 (Target::One(first), Target::One(second)) => {
-                    let keys = [first, second].map(|lookup| Term::Read(lookup.key.clone(), false));
+                    let keys = [first, second].map(|lookup| WrittenValue::Read(lookup.key.clone(), false));
                     let row = Root::Other(Box::new(first.clone()));
                     any([keys[0].differs(&keys[1], old.identity(one.entity), old), one.differs(other, &row, old)])
                 }
@@ -270,10 +270,11 @@ impl RowResult<'_> {
         let fields = self.fields.keys().chain(other.fields.keys()).map(|id| {
             let field = old.entity(self.entity).field(*id);
             let unwritten = match self.existence {
-                Existence::Unchanged => {
-                    Term::Read(Path { root: row.clone(), steps: vec![Step::Slot(Slot::Field(*id))] }, field.optional)
-                }
-                Existence::Created | Existence::Deleted => Term::Absent,
+                Existence::Unchanged => WrittenValue::Read(
+                    Path { root: row.clone(), steps: vec![Step::Slot(Slot::Field(*id))] },
+                    field.optional,
+                ),
+                Existence::Created | Existence::Deleted => WrittenValue::Absent,
             };
             let [one, other] = [self, other].map(|result| result.fields.get(id).unwrap_or(&unwritten));
             one.differs(other, &field.ty, old)
@@ -289,11 +290,11 @@ fn messages_differ(one: &[Message<'_>], other: &[Message<'_>], old: &System) -> 
     any(one.iter().zip(other).map(differs).chain([constant(one.len() != other.len())]))
 }
 
-fn fields_differ(fields: &[Field], one: &[Term], other: &[Term], old: &System) -> Expr {
+fn fields_differ(fields: &[Field], one: &[WrittenValue], other: &[WrittenValue], old: &System) -> Expr {
     any(fields.iter().zip(one.iter().zip(other)).map(|(field, (one, other))| one.differs(other, &field.ty, old)))
 }
 
-impl Term {
+impl WrittenValue {
     fn differs(&self, other: &Self, ty: &Type, old: &System) -> Expr {
         if self == other {
             return FALSE;

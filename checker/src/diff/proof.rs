@@ -58,7 +58,7 @@ impl Method {
     }
 }
 
-pub(super) enum Answer {
+pub(super) enum ProofResult {
     Never(Method),
     /// Z3 satisfies the condition with these values of fields, in a world that may be unreachable.
     Possible(Vec<(String, Value)>),
@@ -83,16 +83,16 @@ impl<'a> Prover<'a> {
         Self { systems, deadline, solver: None }
     }
 
-    pub(super) fn answer(&mut self, Question { command, condition }: &Question) -> Answer {
+    pub(super) fn answer(&mut self, Question { command, condition }: &Question) -> ProofResult {
         if *condition == FALSE {
-            return Answer::Never(Method::NormalForm);
+            return ProofResult::Never(Method::NormalForm);
         }
         let Deadline { options, started } = self.deadline;
         let mut method = Method::Guards;
         for system in &self.systems {
             let open = open_cases(system, command, condition, self.deadline);
             if let Some(stop) = self.deadline.stop() {
-                return Answer::Unknown(stop.reason().to_owned());
+                return ProofResult::Unknown(stop.reason().to_owned());
             }
             if open.is_empty() {
                 continue;
@@ -104,11 +104,11 @@ impl<'a> Prover<'a> {
             };
             match answer {
                 Ok(Satisfiability::Never) => {}
-                Ok(Satisfiability::Possible(values)) => return Answer::Possible(values),
-                Err(cause) => return Answer::Unknown(cause),
+                Ok(Satisfiability::Possible(values)) => return ProofResult::Possible(values),
+                Err(cause) => return ProofResult::Unknown(cause),
             }
         }
-        Answer::Never(method)
+        ProofResult::Never(method)
     }
 }
 

@@ -3,7 +3,7 @@
 use super::bounds::Extent;
 use super::claims::Notes;
 use super::logic::{differ, not};
-use super::proof::{Answer, Question};
+use super::proof::{ProofResult, Question};
 use super::translate::{Gap, Translator};
 use super::{Comparison, Paired, Versions};
 use selvedge_spec::ir::{
@@ -60,16 +60,16 @@ fn conditions(comparison: &mut Comparison<'_>, before: &Rule, after: &Rule, note
         {
             let question = Question::about_row(old, EntityId(0), differ(one.clone(), other.clone()));
             match comparison.prover.answer(&question) {
-                Answer::Never(method) => {
+                ProofResult::Never(method) => {
                     notes.scope = method.scope();
                     return;
                 }
-                Answer::Unknown(cause) if comparison.deadline.stop().is_some() => {
+                ProofResult::Unknown(cause) if comparison.deadline.stop().is_some() => {
                     notes.gap = Some(cause);
                     return;
                 }
-                Answer::Unknown(cause) => doubt = format!(" (not shown to be equivalent: {cause})"),
-                Answer::Possible(_) => {}
+                ProofResult::Unknown(cause) => doubt = format!(" (not shown to be equivalent: {cause})"),
+                ProofResult::Possible(_) => {}
             }
         }
     }

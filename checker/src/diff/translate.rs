@@ -34,7 +34,7 @@ pub(super) struct Types<'a> {
 }
 
 /// A translated path.
-pub(super) struct Place<'a> {
+pub(super) struct TranslatedPath<'a> {
     pub(super) path: Path,
     pub(super) types: Types<'a>,
     pub(super) optional: bool,
@@ -100,7 +100,7 @@ impl<'a> Translator<'a> {
             Expr::Any(parts) => any(each(parts)?),
             Expr::Implies(premise, conclusion) => any([not(self.condition(premise)?), self.condition(conclusion)?]),
             Expr::Is(path, some) => match self.place(path) {
-                Ok(Place { path, optional: true, .. }) => has_value(Expr::Is(path, true), *some),
+                Ok(TranslatedPath { path, optional: true, .. }) => has_value(Expr::Is(path, true), *some),
                 Ok(_) => constant(*some),
                 Err(Gap::NotSent) => constant(!some),
                 Err(gap) => return Err(gap),
@@ -228,7 +228,7 @@ impl<'a> Translator<'a> {
     }
 
     /// Translates a path whose value is compared with, or written to, a place of an old type.
-    pub(super) fn value_for(&self, path: &Path, old: &Type) -> Result<Place<'a>, Gap> {
+    pub(super) fn value_for(&self, path: &Path, old: &Type) -> Result<TranslatedPath<'a>, Gap> {
         let place = self.value_at(path)?;
         let system = self.versions.old;
         let is_alike = are_alike((system, place.types.old), (system, old), Likeness::Layout);
@@ -236,20 +236,20 @@ impl<'a> Translator<'a> {
     }
 
     /// Translates a path whose value is read.
-    fn value_at(&self, path: &Path) -> Result<Place<'a>, Gap> {
+    fn value_at(&self, path: &Path) -> Result<TranslatedPath<'a>, Gap> {
         let place = self.place(path)?;
         self.require(place.types, Likeness::Meaning)?;
         Ok(place)
     }
 
-    fn place(&self, Path { root, steps }: &Path) -> Result<Place<'a>, Gap> {
+    fn place(&self, Path { root, steps }: &Path) -> Result<TranslatedPath<'a>, Gap> {
         let old = self.versions.old;
         let (root, entity) = self.root(root)?;
         let types = match root {
             Root::Element(depth) => self.elements[depth],
             _ => Types { old: &Type::Json, source: &Type::Json },
         };
-        let mut place = Place { path: Path { root, steps: Vec::new() }, types, optional: false };
+        let mut place = TranslatedPath { path: Path { root, steps: Vec::new() }, types, optional: false };
         for step in steps {
             let records = (old.underlying_kind(place.types.old), self.source.underlying_kind(place.types.source));
             let (fields, field, step_to): (&[Field], &Field, fn(usize) -> Step) = match (*step, self.command, records) {

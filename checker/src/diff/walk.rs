@@ -6,7 +6,9 @@
 
 use super::claims::Notes;
 use super::draw::{Habits, constants};
-use super::observe::{Observation, Subject, Worlds, changed_rows, convert_row, convert_value, entity_named, rows_json};
+use super::observe::{
+    ComparedItem, ObservedResult, Worlds, changed_rows, convert_row, convert_value, entity_named, rows_json,
+};
 use super::{Comparison, Deadline, Versions};
 use fastrand::Rng;
 use selvedge_engine::support::numbers::grouped;
@@ -34,18 +36,18 @@ struct Run<'a> {
     path: Vec<(CommandId, Input)>,
 }
 
-pub(super) struct Search<'a> {
+pub(super) struct ExampleSearch<'a> {
     versions: Versions<'a>,
     deadline: Deadline<'a>,
-    subject: Subject<'a>,
+    subject: ComparedItem<'a>,
     /// False if it is proved that only compatible changes can be found.
     may_break: bool,
     /// The number of worlds that the search may still visit.
     left: usize,
 }
 
-impl<'a> Search<'a> {
-    pub(super) fn new(comparison: &Comparison<'a>, subject: Subject<'a>, may_break: bool) -> Self {
+impl<'a> ExampleSearch<'a> {
+    pub(super) fn new(comparison: &Comparison<'a>, subject: ComparedItem<'a>, may_break: bool) -> Self {
         let &Comparison { versions, deadline, .. } = comparison;
         Self { versions, deadline, subject, may_break, left: deadline.options.limits.worlds.unwrap_or(DEFAULT_WORLDS) }
     }
@@ -91,12 +93,12 @@ impl<'a> Search<'a> {
             let last = run.path.last().filter(|_| has_changed);
             let next = habits.command(leader, bound, last, if is_old { &worlds.old } else { &worlds.new });
             let input = match (self.subject, &next) {
-                (Subject::Command(id, _), Some(next)) if is_old && id == next.0 => Some(next.1.clone()),
-                (Subject::Command(id, _), _) => {
+                (ComparedItem::Command(id, _), Some(next)) if is_old && id == next.0 => Some(next.1.clone()),
+                (ComparedItem::Command(id, _), _) => {
                     Some(habits.probe(self.versions.old, bound.filter(|_| is_old), id, &worlds.old))
                 }
                 // Reading a view takes time for each row, so in a large world it is read less often.
-                (Subject::View(..), _) => {
+                (ComparedItem::View(..), _) => {
                     (habits.random.usize(..=worlds.old.all_rows().count()) < 8).then(|| Input(Vec::new()))
                 }
             };
@@ -121,7 +123,7 @@ impl<'a> Search<'a> {
     }
 
     /// Notes a difference, with a run from which commands are removed as long as the difference stays.
-    fn note(&self, mut run: Run<'_>, input: &Input, mut seen: Observation, notes: &mut Notes) {
+    fn note(&self, mut run: Run<'_>, input: &Input, mut seen: ObservedResult, notes: &mut Notes) {
         let mut spent = 0;
         let mut width = run.path.len();
         while width > 0 {

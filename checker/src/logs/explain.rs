@@ -1,6 +1,6 @@
 //! Searches for steps that lead a single row to its observed content.
 
-use super::index::Plans;
+use super::index::IndexPlans;
 use super::knowledge::Knowledge;
 use super::line::Observation;
 use super::symbolic::{Evaluator, Possibility, RowRef, Satisfiable, Solver, Term, Variables};
@@ -36,7 +36,7 @@ pub(super) struct Cause<'a> {
 
 impl<'a> Explainer<'a> {
     /// Creates an explainer, and adds the indexes of the guards to `plans`.
-    pub(super) fn new(system: &'a System, plans: &mut Plans<'a>) -> Self {
+    pub(super) fn new(system: &'a System, plans: &mut IndexPlans<'a>) -> Self {
         let mut causes: Vec<Vec<Cause>> = system.entities.iter().map(|_| Vec::new()).collect();
         for command in &system.commands {
             for (id, outcome) in command.outcome_ids().zip(&command.outcomes) {

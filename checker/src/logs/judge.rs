@@ -1,7 +1,7 @@
 //! Evaluates the declared rules along a log. A rule is broken only if no unknown value could save it, and kept only if
 //! none could break it.
 
-use super::index::{Meter, Plans, Reads};
+use super::index::{IndexPlans, Meter, Reads};
 use super::knowledge::Knowledge;
 use super::standing::{Doubt, Standings};
 use super::symbolic::{Evaluator, RowRef, Term};
@@ -81,7 +81,7 @@ pub(super) struct Judge<'a> {
 
 impl<'a> Judge<'a> {
     /// Creates a judge, and adds the indexes of its rules to `plans`.
-    pub(super) fn new(system: &'a System, plans: &mut Plans<'a>) -> Self {
+    pub(super) fn new(system: &'a System, plans: &mut IndexPlans<'a>) -> Self {
         let watch = |(id, rule): (usize, &'a Rule)| {
             let subject = Subject::of(rule)?;
             let (reads, indexes) = match subject {

@@ -1,6 +1,6 @@
 //! The rows of a system, as far as its log has shown them: known, partly known, or unknown.
 
-use super::index::{Indexes, Meter, Plans};
+use super::index::{IndexPlans, Indexes, Meter};
 use super::symbolic::{Evaluator, Possibility, RowRef, Variables};
 use selvedge_spec::interpret::{Row, Value, World};
 use selvedge_spec::ir::{EntityId, System};
@@ -53,7 +53,7 @@ impl EntityKnowledge {
 
 impl<'a> Knowledge<'a> {
     /// The knowledge before the first line.
-    pub(super) fn new(system: &System, plans: &'a Plans<'a>, midway: bool) -> Self {
+    pub(super) fn new(system: &System, plans: &'a IndexPlans<'a>, midway: bool) -> Self {
         let entities = (0..system.entities.len()).map(|index| EntityKnowledge {
             is_open: midway || has_first_rows(system, EntityId(index)),
             ..EntityKnowledge::default()

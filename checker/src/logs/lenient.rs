@@ -151,7 +151,8 @@ impl PassedOver {
 
     /// Gives a name its declared spelling, if only one fits. Any other name stays, for the error message.
     fn name<'a>(&mut self, json: Option<&mut Json>, declared: impl Iterator<Item = &'a str>) {
-        let Some(Json::String(found)) = json else { return };
+        let Some(json) = json else { return };
+        let Json::String(found) = json else { return };
         let fitting: Vec<&str> = declared.filter(|name| is_same_name(found, name)).collect();
         if let [name] = fitting[..]
             && name != found

@@ -9,7 +9,7 @@ use selvedge_spec::interpret::{Input, Row, Value};
 use selvedge_spec::ir::{CommandId, EntityId, Field, System, Type};
 use selvedge_spec::names::nearest;
 use serde::Deserialize;
-use serde::de::{DeserializeSeed, Deserializer, Error, IgnoredAny, MapAccess, Visitor};
+use serde::de::{DeserializeSeed, Deserializer, Error, MapAccess, Visitor};
 use serde_json::Value as Json;
 use serde_json::value::RawValue;
 use std::borrow::Cow;
@@ -58,7 +58,7 @@ fn misplaced_reply(text: &str) -> Option<(String, &RawValue)> {
     }
     let members: BTreeMap<String, &RawValue> = serde_json::from_str(text).ok()?;
     let has_outcome = |value: &RawValue| {
-        let keys = serde_json::from_str::<BTreeMap<String, IgnoredAny>>(&unquoted(value)).unwrap_or_default();
+        let keys = serde_json::from_str::<BTreeMap<String, Json>>(&unquoted(value)).unwrap_or_default();
         keys.keys().any(|key| is_same_name(key, "outcome"))
     };
     members.into_iter().find(|(key, value)| !is_same_name(key, "command") && has_outcome(value))

@@ -4,7 +4,7 @@ use super::claims::{Claims, Coverage};
 use super::csv::Header;
 use super::envelope::{self, LineReader};
 use super::explain::Explainer;
-use super::index::Plans;
+use super::index::IndexPlans;
 use super::judge::Judge;
 use super::line::{LogLine, LogRecord};
 use super::records::{self, LONGEST, RecordEnd};
@@ -27,8 +27,8 @@ pub(crate) fn trace_live(
     notify: &mut dyn FnMut(&LogFinding),
 ) -> io::Result<Traced> {
     let claims = Claims::new(system, options);
-    let no_plans = Plans::default();
-    let mut plans = Plans::default();
+    let no_plans = IndexPlans::default();
+    let mut plans = IndexPlans::default();
     let explainer = Explainer::new(system, &mut plans);
     let guard_indexes = 0..plans.len();
     let judge = Judge::new(system, &mut plans);

@@ -17,7 +17,7 @@ const ROW: Root = Root::Bound(0);
 
 /// Rows that the step changes alike.
 #[derive(Clone)]
-struct Case {
+struct ConversionCase {
     conditions: Vec<Expr>,
     sets: Vec<Assignment>,
 }
@@ -73,13 +73,13 @@ impl<'a> Conversion<'a> {
         conditions: Vec<Expr>,
         [from, to]: [StateId; 2],
     ) -> Result<Vec<RelatedChange>, String> {
-        let mut cases = vec![Case { conditions, sets: Vec::new() }];
+        let mut cases = vec![ConversionCase { conditions, sets: Vec::new() }];
         for index in 0..conversion.sources.len() {
             let own = self.field_cases(conversion, FieldId(index), to);
             if cases.len() * own.len() > MOST_CASES {
                 return Err("the defaults divide the rows into too many cases".to_owned());
             }
-            let combined = |case: &Case, more: &Case| Case {
+            let combined = |case: &ConversionCase, more: &ConversionCase| ConversionCase {
                 conditions: [&case.conditions[..], &more.conditions].concat(),
                 sets: [&case.sets[..], &more.sets].concat(),
             };
@@ -107,7 +107,7 @@ impl<'a> Conversion<'a> {
     }
 
     /// The cases for one field of rows that end in a state. Exactly one applies to each row.
-    fn field_cases(&mut self, conversion: &RowConversion, field: FieldId, state: StateId) -> Vec<Case> {
+    fn field_cases(&mut self, conversion: &RowConversion, field: FieldId, state: StateId) -> Vec<ConversionCase> {
         let set = |value| vec![Assignment { field, value, at: SpanId::default() }];
         let source = conversion.sources[field.0].map(|id| self.union.old.entity(conversion.old).field(id));
         let applies = |it: &&FieldDefault| it.field == field && it.state.is_none_or(|only| only == state);
@@ -116,9 +116,9 @@ impl<'a> Conversion<'a> {
         let mut rest = Vec::new();
         if let Some(source) = source {
             if defaults.is_empty() || !source.optional {
-                return vec![Case { conditions: Vec::new(), sets: Vec::new() }];
+                return vec![ConversionCase { conditions: Vec::new(), sets: Vec::new() }];
             }
-            cases.push(Case { conditions: vec![Expr::Is(field_path(&ROW, field), true)], sets: Vec::new() });
+            cases.push(ConversionCase { conditions: vec![Expr::Is(field_path(&ROW, field), true)], sets: Vec::new() });
             rest.push(Expr::Is(field_path(&ROW, field), false));
         }
         for default in defaults {
@@ -130,11 +130,14 @@ impl<'a> Conversion<'a> {
                     number => ValueExpr::Number(number.into()),
                 },
             };
-            cases.push(Case { conditions: rest.iter().cloned().chain(condition.clone()).collect(), sets: set(value) });
+            cases.push(ConversionCase {
+                conditions: rest.iter().cloned().chain(condition.clone()).collect(),
+                sets: set(value),
+            });
             let Some(condition) = condition else { return cases };
             rest.push(Expr::Not(condition.into()));
         }
-        cases.push(Case { conditions: rest, sets: set(ValueExpr::Absent) });
+        cases.push(ConversionCase { conditions: rest, sets: set(ValueExpr::Absent) });
         cases
     }
 

@@ -22,7 +22,7 @@ pub(super) struct Engine<'a> {
 
 /// The extent of one search.
 #[derive(Clone, Copy)]
-pub(super) struct Search<'a> {
+pub(super) struct SearchExtent<'a> {
     pub(super) bound: BoundChoice,
     /// The most worlds, if the user's own limits are not enough.
     pub(super) worlds: Option<usize>,
@@ -55,7 +55,7 @@ impl Engine<'_> {
         phases: &Phases<'_>,
         rules: Vec<Rule>,
         cone: &Cone<'_>,
-        search: Search<'_>,
+        search: SearchExtent<'_>,
     ) -> Result<Declaration, String> {
         let mut system = phases.system(rules)?;
         let builder = BoundBuilder { union: self.union, choice: search.bound, cone, numbers: search.numbers };
@@ -68,7 +68,7 @@ impl Engine<'_> {
         phases: &Phases<'_>,
         rules: Vec<Rule>,
         cone: &Cone<'_>,
-        search: Search<'_>,
+        search: SearchExtent<'_>,
     ) -> Result<Report, String> {
         let declaration = self.phased(phases, rules, cone, search)?;
         let report = check_interpreted(&declaration, &self.options(search.worlds))
@@ -84,7 +84,7 @@ impl Engine<'_> {
     pub(super) fn induction(&self, phases: &Phases<'_>, rules: Vec<Rule>) -> Result<Vec<Induction>, String> {
         let count = rules.len();
         // The bound only gives the first worlds.
-        let search = Search { bound: BoundChoice::Small(1), worlds: None, numbers: &[] };
+        let search = SearchExtent { bound: BoundChoice::Small(1), worlds: None, numbers: &[] };
         match self.phased(phases, rules, &Cone::new(self.union), search) {
             Ok(declaration) => {
                 let mut results = prove_by_induction(&declaration, &self.options(None))?;

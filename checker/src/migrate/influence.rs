@@ -29,13 +29,13 @@ pub(super) struct Cone<'a> {
 
 /// The rows and the command that an expression can read.
 #[derive(Clone)]
-struct Scope {
+struct ReadScope {
     entity: EntityId,
     command: usize,
     bound: Vec<EntityId>,
 }
 
-impl Scope {
+impl ReadScope {
     fn new(entity: EntityId, command: usize) -> Self {
         Self { entity, command, bound: Vec::new() }
     }
@@ -52,13 +52,13 @@ impl<'a> Cone<'a> {
 
     /// Adds what a rule of the new version reads.
     pub(super) fn add_rule(&mut self, rule: &Rule) {
-        let world = Scope::new(EntityId(0), 0);
+        let world = ReadScope::new(EntityId(0), 0);
         match &rule.body {
             RuleBody::World(condition) => self.read(condition, &world),
             RuleBody::Step(step) => {
                 self.add_states(step.entity);
                 self.watched.insert(step.entity);
-                self.read(&step.condition, &Scope::new(step.entity, step.command.map_or(0, |id| id.0)));
+                self.read(&step.condition, &ReadScope::new(step.entity, step.command.map_or(0, |id| id.0)));
             }
             RuleBody::Run(run) => {
                 run.entity.inspect(|entity| self.add_states(*entity));
@@ -94,7 +94,7 @@ impl<'a> Cone<'a> {
             let conditions = conversion.defaults.iter().filter_map(|default| default.condition.as_ref());
             for expr in conversion.splits.iter().map(|split| &split.condition).chain(conditions).chain(values) {
                 let expr = Renumber::new(self.union).bind(conversion.old).expr(expr);
-                self.read(&expr, &Scope::new(conversion.new, 0).bind(conversion.new));
+                self.read(&expr, &ReadScope::new(conversion.new, 0).bind(conversion.new));
             }
         }
     }
@@ -132,7 +132,7 @@ impl<'a> Cone<'a> {
     fn slice(&mut self, index: usize, command: &Command) -> Option<String> {
         let mut outcomes = command.outcomes.iter();
         let last = outcomes.rposition(|it| it.changes(command.entity).any(|change| self.is_relevant(change)))?;
-        let own = Scope::new(command.entity, index);
+        let own = ReadScope::new(command.entity, index);
         self.add_states(command.entity);
         self.order.clear();
         self.read_input(index, command.key_input);
@@ -164,7 +164,7 @@ impl<'a> Cone<'a> {
             || fields.any(|field| has(Slot::Field(*field)))
     }
 
-    fn change(&mut self, change: Change<'_>, target: Option<&Target>, own: &Scope) -> String {
+    fn change(&mut self, change: Change<'_>, target: Option<&Target>, own: &ReadScope) -> String {
         self.add_states(change.entity);
         let (scope, rows) = match target {
             None => (own.clone(), String::new()),
@@ -188,7 +188,7 @@ impl<'a> Cone<'a> {
         format!("{rows} {effect} {written:?}")
     }
 
-    fn value(&mut self, value: &ValueExpr, scope: &Scope) -> String {
+    fn value(&mut self, value: &ValueExpr, scope: &ReadScope) -> String {
         let edits: Vec<_> = match value {
             ValueExpr::Literal(literal) => return self.text(&Expr::Literal(literal.clone()), scope),
             ValueExpr::Path(path) => return self.text(&Expr::Path(path.clone()), scope),
@@ -199,7 +199,7 @@ impl<'a> Cone<'a> {
         format!("{edits:?} {:?}", value.parts().into_iter().map(|part| self.value(part, scope)).collect::<Vec<_>>())
     }
 
-    fn text(&mut self, expr: &Expr, scope: &Scope) -> String {
+    fn text(&mut self, expr: &Expr, scope: &ReadScope) -> String {
         self.read(expr, scope);
         let system = &self.union.system;
         let closed = scope.bound.iter().rev().fold(expr.clone(), |body, entity| all_rows(*entity, body));
@@ -223,7 +223,7 @@ impl<'a> Cone<'a> {
         self.order.push(input);
     }
 
-    fn read(&mut self, expr: &Expr, scope: &Scope) {
+    fn read(&mut self, expr: &Expr, scope: &ReadScope) {
         match expr {
             Expr::Literal(_) | Expr::Gone => {}
             Expr::Path(path) | Expr::Is(path, _) => self.read_path(path, scope),
@@ -253,7 +253,7 @@ impl<'a> Cone<'a> {
     }
 
     /// Returns the entity if the root is a row.
-    fn read_root(&mut self, root: &Root, scope: &Scope) -> Option<EntityId> {
+    fn read_root(&mut self, root: &Root, scope: &ReadScope) -> Option<EntityId> {
         let entity = match root {
             Root::Input | Root::Element(_) => return None,
             Root::Key(_, key) => {
@@ -271,7 +271,7 @@ impl<'a> Cone<'a> {
         Some(entity)
     }
 
-    fn read_path(&mut self, path: &Path, scope: &Scope) {
+    fn read_path(&mut self, path: &Path, scope: &ReadScope) {
         match (self.read_root(&path.root, scope), path.steps[0]) {
             (Some(entity), Step::Slot(slot @ Slot::Field(_))) => _ = self.columns.insert((entity, slot)),
             (_, Step::Input(index)) => self.read_input(scope.command, index),

@@ -83,7 +83,7 @@ pub fn judge_migration(
     let data = checklist.add(DATA);
     let rows = checklist.add(ROWS);
     let overlap = (!options.migration.offline).then(|| checklist.add(OVERLAP));
-    let mut claims = rules::Claims::list(new, options, &mut checklist)?;
+    let mut claims = rules::RuleClaims::list(new, options, &mut checklist)?;
 
     let describe = |kind| {
         let problems = steps.problems.iter().filter(|problem| problem.kind == kind);

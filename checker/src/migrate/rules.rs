@@ -9,7 +9,7 @@
 //! 4. A constraint enforces it.
 
 use super::bounds::BoundChoice;
-use super::engine::{Engine, Search};
+use super::engine::{Engine, SearchExtent};
 use super::influence::{Cone, is_unaffected, keeps_resettable};
 use super::namesakes::namesake;
 use super::phases::{MIGRATION, Phases, Purpose};
@@ -36,7 +36,7 @@ const SMALL_WORLDS: usize = 50_000;
 const MOST_ROWS: usize = 4;
 
 #[derive(Clone, Copy)]
-enum Subject<'a> {
+enum ClaimSubject<'a> {
     /// The rule with this index.
     Rule(usize, &'a Rule),
     Resettable,
@@ -44,9 +44,9 @@ enum Subject<'a> {
     LegalRows,
 }
 
-struct Claim<'a> {
+struct RuleClaim<'a> {
     entry: EntryId,
-    subject: Subject<'a>,
+    subject: ClaimSubject<'a>,
     /// The declared bound in which to search, if there is one.
     bound: Option<usize>,
     /// The final result.
@@ -61,48 +61,48 @@ struct Claim<'a> {
     obstacle: Option<String>,
 }
 
-impl Claim<'_> {
+impl RuleClaim<'_> {
     fn name(&self) -> &str {
         match self.subject {
-            Subject::Rule(_, rule) => rule.name.as_str(),
-            Subject::Resettable => RESETTABLE,
-            Subject::LegalRows => LEGAL_ROWS,
+            ClaimSubject::Rule(_, rule) => rule.name.as_str(),
+            ClaimSubject::Resettable => RESETTABLE,
+            ClaimSubject::LegalRows => LEGAL_ROWS,
         }
     }
 
     fn purpose(&self) -> Purpose {
         match self.subject {
-            Subject::Rule(_, Rule { kind: RuleKind::Eventually, .. }) | Subject::Resettable => Purpose::Runs,
+            ClaimSubject::Rule(_, Rule { kind: RuleKind::Eventually, .. }) | ClaimSubject::Resettable => Purpose::Runs,
             _ => Purpose::Safety,
         }
     }
 
     /// Returns true for an open claim of safety that is not restricted to some bounds.
     fn wants_proof(&self) -> bool {
-        let is_restricted = matches!(self.subject, Subject::Rule(_, rule) if !rule.within.is_empty());
+        let is_restricted = matches!(self.subject, ClaimSubject::Rule(_, rule) if !rule.within.is_empty());
         self.finding.is_none() && self.purpose() == Purpose::Safety && !is_restricted
     }
 
     fn phased(&self, phases: &Phases<'_>) -> Option<Rule> {
         match self.subject {
-            Subject::Rule(_, rule) => Some(phases.rule(rule)),
-            Subject::Resettable => None,
-            Subject::LegalRows => Some(phases.legal_rows(LEGAL_ROWS)),
+            ClaimSubject::Rule(_, rule) => Some(phases.rule(rule)),
+            ClaimSubject::Resettable => None,
+            ClaimSubject::LegalRows => Some(phases.legal_rows(LEGAL_ROWS)),
         }
     }
 }
 
 /// The entries of a checklist that need both versions as one system.
-pub(super) struct Claims<'a> {
+pub(super) struct RuleClaims<'a> {
     new: &'a Declaration,
     options: &'a MigrateOptions,
     default_bound: Option<usize>,
-    claims: Vec<Claim<'a>>,
-    /// The problems that [`Subject::LegalRows`] takes over.
+    all: Vec<RuleClaim<'a>>,
+    /// The problems that [`ClaimSubject::LegalRows`] takes over.
     undecided_rows: String,
 }
 
-impl<'a> Claims<'a> {
+impl<'a> RuleClaims<'a> {
     /// Adds an entry for each rule to the checklist.
     pub(super) fn list(
         new: &'a Declaration,
@@ -112,14 +112,14 @@ impl<'a> Claims<'a> {
         let (system, chosen) = (&new.system, options.check.bound.as_deref());
         let default_bound =
             (chosen.is_some() || !system.bounds.is_empty()).then(|| new.bound(chosen)).transpose()?.map(|it| it.0);
-        let mut own = Self { new, options, default_bound, claims: Vec::new(), undecided_rows: String::new() };
+        let mut own = Self { new, options, default_bound, all: Vec::new(), undecided_rows: String::new() };
         for (index, rule) in system.rules.iter().enumerate() {
-            own.add(checklist.add(format!("rule `{}`", rule.name)), Subject::Rule(index, rule));
+            own.add(checklist.add(format!("rule `{}`", rule.name)), ClaimSubject::Rule(index, rule));
         }
         if system.entities.iter().any(|entity| entity.is_resettable) {
-            own.add(checklist.add(format!("rule `{RESETTABLE}`")), Subject::Resettable);
+            own.add(checklist.add(format!("rule `{RESETTABLE}`")), ClaimSubject::Resettable);
         }
-        match options.skipped_rules.iter().find(|name| own.claims.iter().all(|claim| claim.name() != *name)) {
+        match options.skipped_rules.iter().find(|name| own.all.iter().all(|claim| claim.name() != *name)) {
             Some(name) => Err(CommandError::usage(format!("--skip-rule {name}: the new declaration has no such rule"))),
             None => Ok(own),
         }
@@ -128,12 +128,12 @@ impl<'a> Claims<'a> {
     /// Takes over the entry of the rows, with the problems that are left.
     pub(super) fn add_legal_rows(&mut self, entry: EntryId, problems: String) {
         self.undecided_rows = problems;
-        self.add(entry, Subject::LegalRows);
+        self.add(entry, ClaimSubject::LegalRows);
     }
 
-    fn add(&mut self, entry: EntryId, subject: Subject<'a>) {
+    fn add(&mut self, entry: EntryId, subject: ClaimSubject<'a>) {
         let bound = self.default_bound;
-        let mut claim = Claim {
+        let mut claim = RuleClaim {
             entry,
             subject,
             bound,
@@ -143,7 +143,7 @@ impl<'a> Claims<'a> {
             doubt: None,
             obstacle: None,
         };
-        if let Subject::Rule(_, rule) = subject {
+        if let ClaimSubject::Rule(_, rule) = subject {
             if matches!(rule.kind, RuleKind::Reach | RuleKind::Hazard) {
                 let scope = "as in a new database, because a migration takes no run away".to_owned();
                 claim.finding = Some(Finding::Established { scope });
@@ -156,7 +156,7 @@ impl<'a> Claims<'a> {
         if self.options.skipped_rules.iter().any(|name| name == claim.name()) {
             claim.finding = Some(Finding::LeftOut { cause: "`--skip-rule` names it".to_owned() });
         }
-        self.claims.push(claim);
+        self.all.push(claim);
     }
 
     /// Records a finding for each claim. Returns true if one is established only within a bound.
@@ -167,22 +167,23 @@ impl<'a> Claims<'a> {
                 let engine =
                     Engine { union: &union, new: self.new, options: &self.options.check, started: Instant::now() };
                 self.decide(&engine);
-                let needs_reason = |it: &Claim<'_>| it.wants_proof() && it.searched.is_some() && it.bound.is_some();
-                if self.options.check.bound.is_none() && self.claims.iter().any(needs_reason) {
+                let needs_reason = |it: &RuleClaim<'_>| it.wants_proof() && it.searched.is_some() && it.bound.is_some();
+                if self.options.check.bound.is_none() && self.all.iter().any(needs_reason) {
                     provable = engine.induction_without_old_rows();
                 }
             }
-            Err(reason) => self.claims.iter_mut().for_each(|claim| claim.obstacle = Some(reason.clone())),
+            Err(reason) => self.all.iter_mut().for_each(|claim| claim.obstacle = Some(reason.clone())),
         }
         let mut is_bounded = false;
-        for claim in &self.claims {
+        for claim in &self.all {
             let within =
                 claim.searched.filter(|bound| claim.finding.is_none() && self.suffices(claim, *bound, &provable));
             let within = within.map(|bound| format!("holds within {}", bound.describe(&self.new.system)));
             is_bounded |= within.is_some();
             let finding = claim.finding.clone().or(within.map(|scope| Finding::Established { scope }));
             let is_accepted = |it: &Finding| {
-                self.options.unproved && matches!((claim.subject, it), (Subject::LegalRows, Finding::Refuted { .. }))
+                self.options.unproved
+                    && matches!((claim.subject, it), (ClaimSubject::LegalRows, Finding::Refuted { .. }))
             };
             checklist.record(
                 claim.entry,
@@ -193,8 +194,8 @@ impl<'a> Claims<'a> {
     }
 
     fn decide(&mut self, engine: &Engine<'_>) {
-        for claim in self.claims.iter_mut().filter(|claim| claim.finding.is_none()) {
-            if let Subject::Rule(_, rule) = claim.subject
+        for claim in self.all.iter_mut().filter(|claim| claim.finding.is_none()) {
+            if let ClaimSubject::Rule(_, rule) = claim.subject
                 && let Err(cause) = namesake(engine.union, rule)
             {
                 claim.finding = Some(Finding::NotExamined { cause });
@@ -202,36 +203,37 @@ impl<'a> Claims<'a> {
         }
         let first = self.default_bound.map_or(BoundChoice::Small(2), BoundChoice::Declared);
         let default_bound = self.default_bound;
-        self.search(engine, Search { bound: first, worlds: Some(FIRST_WORLDS), numbers: &[] }, &|it| {
+        self.search(engine, SearchExtent { bound: first, worlds: Some(FIRST_WORLDS), numbers: &[] }, &|it| {
             it.bound == default_bound
         });
-        for claim in self.claims.iter_mut().filter(|claim| claim.finding.is_none()) {
+        for claim in self.all.iter_mut().filter(|claim| claim.finding.is_none()) {
             let is_unaffected = match claim.subject {
-                Subject::Rule(_, rule) => is_unaffected(engine.union, rule),
-                Subject::Resettable => keeps_resettable(engine.union),
-                Subject::LegalRows => false,
+                ClaimSubject::Rule(_, rule) => is_unaffected(engine.union, rule),
+                ClaimSubject::Resettable => keeps_resettable(engine.union),
+                ClaimSubject::LegalRows => false,
             };
             let scope = "as in the old version, because the migration changes nothing that it depends on".to_owned();
             claim.finding = is_unaffected.then_some(Finding::Established { scope });
         }
         let numbers = self.prove(engine);
         // The declared values are often the only ones with which a run makes progress, so other values judge only safety.
-        let is_sampled = |it: &Claim<'_>| it.wants_proof() || it.bound.is_none();
-        let small = |rows| Search { bound: BoundChoice::Small(rows), worlds: Some(SMALL_WORLDS), numbers: &numbers };
+        let is_sampled = |it: &RuleClaim<'_>| it.wants_proof() || it.bound.is_none();
+        let small =
+            |rows| SearchExtent { bound: BoundChoice::Small(rows), worlds: Some(SMALL_WORLDS), numbers: &numbers };
         for rows in 2..=MOST_ROWS {
             self.search(engine, small(rows), &|it| is_sampled(it) && (rows == 2 || it.is_search_complete));
         }
         self.search(engine, small(1), &|it| is_sampled(it) && it.searched.is_none() && !it.is_search_complete);
         for index in 0..self.new.system.bounds.len() {
             let bound = BoundChoice::Declared(index);
-            let is_due = |it: &Claim<'_>| it.bound == Some(index) && it.searched != Some(bound);
-            self.search(engine, Search { bound, worlds: None, numbers: &[] }, &is_due);
+            let is_due = |it: &RuleClaim<'_>| it.bound == Some(index) && it.searched != Some(bound);
+            self.search(engine, SearchExtent { bound, worlds: None, numbers: &[] }, &is_due);
         }
     }
 
     /// Tries induction. Returns the numbers of the steps for which it fails.
     fn prove(&mut self, engine: &Engine<'_>) -> Vec<i64> {
-        let mut open: Vec<_> = self.claims.iter_mut().filter(|claim| claim.wants_proof()).collect();
+        let mut open: Vec<_> = self.all.iter_mut().filter(|claim| claim.wants_proof()).collect();
         if open.is_empty() {
             return Vec::new();
         }
@@ -257,9 +259,9 @@ impl<'a> Claims<'a> {
     }
 
     /// Searches for paths that refute some open claims.
-    fn search(&mut self, engine: &Engine<'_>, search: Search<'_>, is_due: &dyn Fn(&Claim<'_>) -> bool) {
+    fn search(&mut self, engine: &Engine<'_>, search: SearchExtent<'_>, is_due: &dyn Fn(&RuleClaim<'_>) -> bool) {
         for purpose in [Purpose::Safety, Purpose::Runs] {
-            let due = self.claims.iter_mut().filter(|it| it.finding.is_none() && it.purpose() == purpose && is_due(it));
+            let due = self.all.iter_mut().filter(|it| it.finding.is_none() && it.purpose() == purpose && is_due(it));
             let due: Vec<_> = due.collect();
             if due.is_empty() {
                 continue;
@@ -267,8 +269,8 @@ impl<'a> Claims<'a> {
             let (phases, mut cone) = (Phases::new(engine.union, purpose), Cone::new(engine.union));
             for claim in &due {
                 match claim.subject {
-                    Subject::Rule(_, rule) => cone.add_rule(rule),
-                    Subject::Resettable | Subject::LegalRows => cone.add_everything(),
+                    ClaimSubject::Rule(_, rule) => cone.add_rule(rule),
+                    ClaimSubject::Resettable | ClaimSubject::LegalRows => cone.add_everything(),
                 }
             }
             cone.add_conversions();
@@ -287,30 +289,30 @@ impl<'a> Claims<'a> {
     }
 
     /// Returns true if a complete search within a bound establishes a claim.
-    fn suffices(&self, claim: &Claim<'_>, bound: BoundChoice, provable: &Result<Vec<Induction>, String>) -> bool {
+    fn suffices(&self, claim: &RuleClaim<'_>, bound: BoundChoice, provable: &Result<Vec<Induction>, String>) -> bool {
         match (claim.subject, bound) {
-            (Subject::LegalRows, _) => false,
+            (ClaimSubject::LegalRows, _) => false,
             (_, BoundChoice::Small(_)) => claim.bound.is_none() && claim.purpose() == Purpose::Runs,
-            (Subject::Rule(index, _), _) if claim.wants_proof() && self.options.check.bound.is_none() => {
+            (ClaimSubject::Rule(index, _), _) if claim.wants_proof() && self.options.check.bound.is_none() => {
                 matches!(provable.as_ref().map(|results| results.get(index)), Ok(Some(Induction::Failed { .. })))
             }
             _ => true,
         }
     }
 
-    fn without_verdict(&self, claim: &Claim<'_>) -> Finding {
+    fn without_verdict(&self, claim: &RuleClaim<'_>) -> Finding {
         let system = &self.new.system;
         let searched = claim.searched.map(|bound| format!("it holds within {}", bound.describe(system)));
         let is_done = claim.bound.is_none() && searched.is_some();
         let mut reasons: Vec<_> = searched.into_iter().chain(claim.doubt.clone()).collect();
         reasons.extend(claim.obstacle.clone().filter(|reason| !is_done && !reasons.contains(reason)));
         let cause = match claim.subject {
-            Subject::Rule(_, rule) if is_constraint(system, rule) => {
+            ClaimSubject::Rule(_, rule) if is_constraint(system, rule) => {
                 return Finding::Established {
                     scope: "holds for all stored rows, because a constraint enforces it".to_owned(),
                 };
             }
-            Subject::LegalRows => self.undecided_rows.clone(),
+            ClaimSubject::LegalRows => self.undecided_rows.clone(),
             _ => reasons.join("; "),
         };
         if self.options.unproved { Finding::LeftOut { cause } } else { Finding::NotExamined { cause } }
@@ -318,7 +320,7 @@ impl<'a> Claims<'a> {
 }
 
 /// Takes the result for a claim from a report. Fails with the reason if the report does not decide it.
-fn read(claim: &mut Claim<'_>, report: &Report, engine: &Engine<'_>, bound: BoundChoice) -> Result<(), String> {
+fn read(claim: &mut RuleClaim<'_>, report: &Report, engine: &Engine<'_>, bound: BoundChoice) -> Result<(), String> {
     let within = bound.describe(engine.union.new);
     // A rule about one command has copies for the old command.
     let copies = || report.rules.iter().filter(|rule| rule.name == claim.name());
@@ -327,12 +329,12 @@ fn read(claim: &mut Claim<'_>, report: &Report, engine: &Engine<'_>, bound: Boun
     let is_plain = engine.union.conversions.iter().all(|it| it.is_proved_legal && engine.union.keeps_states(it));
     match (found.map(|rule| (rule.verdict, rule)), &report.incomplete) {
         (Some((Verdict::Violated, rule)), _)
-            if matches!(claim.subject, Subject::Resettable) && !is_plain && !has_started(rule) =>
+            if matches!(claim.subject, ClaimSubject::Resettable) && !is_plain && !has_started(rule) =>
         {
             return Err("an old row cannot return to its initial state, unless the step converts it".to_owned());
         }
         (Some((Verdict::Violated, rule)), _) => {
-            let words = if matches!(claim.subject, Subject::LegalRows) {
+            let words = if matches!(claim.subject, ClaimSubject::LegalRows) {
                 "the step fails on an illegal row"
             } else {
                 "violated"

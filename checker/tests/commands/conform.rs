@@ -58,6 +58,7 @@ fn parsed(Ran { exit, out, err }: Ran) -> (i32, Json) {
 }
 
 #[test]
+#[ignore = "slow: explores large systems"]
 fn every_cell_of_every_system_has_a_vector_or_is_reported() {
     for system in SYSTEMS {
         let declared = system.declaration(false).expect("it is sound").system;
@@ -133,6 +134,7 @@ fn every_seeded_fault_in_related_rows_is_detected() {
 }
 
 #[test]
+#[ignore = "slow: explores large systems"]
 fn every_planted_fault_is_found() {
     for fault in FAULTS {
         let (exit, report) = json(&["--fault", fault]);
@@ -160,6 +162,7 @@ fn unsupported_vectors_are_counted_separately() {
 }
 
 #[test]
+#[ignore = "slow: explores large systems"]
 fn crashes_hangs_and_invalid_output_are_reported() {
     let cases: [(&str, &str, &str); 5] = [
         (

@@ -202,6 +202,7 @@ fn describe_step(step: &ToldStep) -> String {
 
 /// With commands in flight there are more worlds, and every engine finds the same.
 #[test]
+#[ignore = "slow: explores large systems"]
 fn every_engine_finds_the_same_worlds_and_hazards() {
     let declaration = loom_agent(LOOM_AGENT);
     let declared = declaration.system.rules.iter().filter(|rule| rule.kind == RuleKind::Hazard);

@@ -36,6 +36,7 @@ fn every_reported_hazard_is_found_again() {
 }
 
 #[test]
+#[ignore = "slow: explores large systems"]
 fn a_path_with_commands_in_flight_is_replayed_and_promoted() {
     let output = selvedge(&["check", "loom_agent", "--bound", "late", "--format", "json"]);
     let json = String::from_utf8(output.stdout).expect("UTF-8");

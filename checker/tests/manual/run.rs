@@ -40,6 +40,8 @@ impl Folder {
             "toml" => dependencies(block.text)?,
             "ebnf" | "lua" | "markdown" => {}
             "rust" | "text" if block.value("from").is_some() => {}
+            // The commands of the page read it.
+            "text" if block.value("file").is_some() => {}
             "rust" | "text" => return Err("quote a file that a test compiles or compares, with `from=PATH`".to_owned()),
             "" => return Err("the block names no language".to_owned()),
             other => return Err(format!("nothing tests a block in `{other}`")),

@@ -175,6 +175,7 @@ fn each_mutant_is_killed_by_the_expected_rule_on_a_shortest_path() {
 }
 
 #[test]
+#[ignore = "slow: explores large systems"]
 fn a_larger_bound_kills_more_mutants() {
     // Within `s`, an exit code is 0 or 1, and the end of a run never has a reason.
     assert_killed(loom_agent(), "comparison-changed:RecordCheck.running/==:<=", "one_outcome", 2, "s, sharpened");

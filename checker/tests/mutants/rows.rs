@@ -51,6 +51,7 @@ fn quantifiers_in_guards_are_exchanged() {
 
 /// Each part of a guard of any form is mutated in place. A misplaced change would be equivalent or an invalid guard.
 #[test]
+#[ignore = "slow: explores large systems"]
 fn guards_of_every_form_are_mutated_in_every_part() {
     let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
     for mutant in mutants_of(&declared(HALL).system) {

@@ -25,7 +25,7 @@ struct Workload<'a> {
     spec: &'a WorkloadSpec,
     /// True if two containers of one slot cannot run at once.
     is_exclusive: bool,
-    slots: Vec<Slot<'a>>,
+    slots: Vec<ListedSlot<'a>>,
     /// The containers beyond the slots.
     surplus: Vec<&'a Container>,
     /// The number of healthy containers that can end while the others still fill all slots.
@@ -34,7 +34,7 @@ struct Workload<'a> {
 
 /// The containers of one slot, as listed.
 #[derive(Clone, Default)]
-struct Slot<'a> {
+struct ListedSlot<'a> {
     /// The containers of the desired version.
     current: Vec<&'a Container>,
     /// The containers of other versions.
@@ -43,7 +43,7 @@ struct Slot<'a> {
     is_held: bool,
 }
 
-impl Slot<'_> {
+impl ListedSlot<'_> {
     /// Returns true if there is at most one container, and it has the desired version.
     fn is_clear(&self) -> bool {
         self.old.is_empty() && self.current.len() <= 1
@@ -59,7 +59,7 @@ impl<'a> Workload<'a> {
         // A change of another workload on the host does not affect this one (RD-4).
         let version = spec.version();
         let is_exclusive = spec.is_exclusive_with(containers);
-        let mut slots = vec![Slot::default(); spec.slots()];
+        let mut slots = vec![ListedSlot::default(); spec.slots()];
         let mut surplus = Vec::new();
         for container in containers {
             // A container that holds an exclusive resource of the workload blocks the first slot, whatever its own slot
@@ -117,7 +117,7 @@ impl<'a> Workload<'a> {
 
     /// Ends the surplus containers of a slot with an exclusive resource. No container starts there before the others
     /// are gone (RD-7). Returns true if the slot has no healthy container any more.
-    fn clear(&mut self, slot: &Slot<'_>, may_go_down: bool, plan: &mut PlanBuilder) -> bool {
+    fn clear(&mut self, slot: &ListedSlot<'_>, may_go_down: bool, plan: &mut PlanBuilder) -> bool {
         let kept = best(&slot.current);
         let goes_down = may_go_down && slot.serves() && kept.is_none_or(|kept| !kept.serves());
         // If the slot has to stay available, its healthy container stays, and the others end.

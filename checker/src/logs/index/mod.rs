@@ -1,13 +1,13 @@
 //! Indexes that answer aggregates (`all`, `some`, `count`, `sum`, `unique`) without reading all rows.
 //!
 //! They are maintained incrementally. Each row has a [`Place`] in each index of its entity, and the index remembers the
-//! [`Source`]s from which that place was computed. A change marks the row itself and the rows that have read it as
+//! [`IndexSource`]s from which that place was computed. A change marks the row itself and the rows that have read it as
 //! *stale*. Only those are computed again, and an index with a stale row answers nothing.
 
 mod plan;
 mod reads;
 
-pub(super) use plan::{Plan, Plans, Summary};
+pub(super) use plan::{IndexPlan, IndexPlans, Summary};
 pub(super) use reads::{Aggregate, Reads};
 
 use super::symbolic::RowRef;
@@ -18,7 +18,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 /// The value that the rows of a group share; a record if there are several joins.
-pub(super) type GroupKey = Option<Value>;
+pub(super) type IndexKey = Option<Value>;
 
 /// The place of a row in an index.
 #[derive(Clone, PartialEq, Eq)]
@@ -28,23 +28,23 @@ pub(super) enum Place {
     /// The place depends on something unknown.
     Unknown,
     /// The group, and the amount that the row adds to its sum.
-    In(GroupKey, i64),
+    In(IndexKey, i64),
 }
 
 /// Something that an evaluation has read besides its own row.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Source {
+pub(super) enum IndexSource {
     Row(EntityId, Value),
     AllRows(EntityId),
     /// A group of the index at this position.
-    Group(usize, GroupKey),
+    Group(usize, IndexKey),
 }
 
 /// Limits and records the reads of an evaluation.
 pub(super) struct Meter {
     /// The number of rows that may still be read; `None` after a read was refused.
     left: Cell<Option<usize>>,
-    sources: RefCell<Vec<Source>>,
+    sources: RefCell<Vec<IndexSource>>,
 }
 
 impl Meter {
@@ -62,19 +62,19 @@ impl Meter {
         self.left.get()
     }
 
-    pub(super) fn record(&self, source: Source) {
+    pub(super) fn record(&self, source: IndexSource) {
         let mut sources = self.sources.borrow_mut();
         if sources.last() != Some(&source) {
             sources.push(source);
         }
     }
 
-    pub(super) fn take_sources(&self) -> Box<[Source]> {
+    pub(super) fn take_sources(&self) -> Box<[IndexSource]> {
         self.sources.take().into()
     }
 }
 
-/// The rows of an index that have the same [`GroupKey`].
+/// The rows of an index that have the same [`IndexKey`].
 #[derive(Clone, Default)]
 pub(super) struct Group {
     pub(super) count: i64,
@@ -85,15 +85,15 @@ pub(super) struct Group {
 
 #[derive(Clone, Default)]
 pub(super) struct Index {
-    pub(super) groups: BTreeMap<GroupKey, Group>,
+    pub(super) groups: BTreeMap<IndexKey, Group>,
     /// The number of rows whose place is unknown.
     pub(super) unknown: i64,
     /// The number of rows that are not the first of their group.
     pub(super) duplicates: i64,
     /// The place of each row with its sources. Rows that are outside and have read nothing are left out.
-    places: BTreeMap<Value, (Place, Box<[Source]>)>,
+    places: BTreeMap<Value, (Place, Box<[IndexSource]>)>,
     /// Each source with the key of a row that has read it. `None` serves only as the start of a range.
-    readers: BTreeSet<(Source, Option<Value>)>,
+    readers: BTreeSet<(IndexSource, Option<Value>)>,
     stale: BTreeSet<Value>,
     /// True if the index is no longer maintained.
     is_dropped: bool,
@@ -101,7 +101,7 @@ pub(super) struct Index {
 
 impl Index {
     /// Marks rows as stale: those that have read a source from `first` on, as long as `is_changed` holds.
-    fn invalidate(&mut self, first: Source, is_changed: impl Fn(&Source) -> bool) {
+    fn invalidate(&mut self, first: IndexSource, is_changed: impl Fn(&IndexSource) -> bool) {
         let first = (first, None);
         while let Some(reader) = self.readers.range(&first..).next().filter(|(source, _)| is_changed(source)).cloned() {
             self.readers.remove(&reader);
@@ -145,12 +145,12 @@ impl Index {
 /// An index for each plan.
 #[derive(Clone)]
 pub(super) struct Indexes<'a> {
-    plans: &'a Plans<'a>,
+    plans: &'a IndexPlans<'a>,
     all: Vec<Index>,
 }
 
 impl<'a> Indexes<'a> {
-    pub(super) fn new(plans: &'a Plans<'a>) -> Self {
+    pub(super) fn new(plans: &'a IndexPlans<'a>) -> Self {
         Self { plans, all: vec![Index::default(); plans.all.len()] }
     }
 
@@ -159,7 +159,7 @@ impl<'a> Indexes<'a> {
     }
 
     /// The index of an aggregate with its position and plan, if it is up to date.
-    pub(super) fn of(&self, aggregate: &Expr) -> Option<(usize, &'a Plan<'a>, &Index)> {
+    pub(super) fn of(&self, aggregate: &Expr) -> Option<(usize, &'a IndexPlan<'a>, &Index)> {
         let position = self.plans.position(aggregate)?;
         let plan = &self.plans.all[position];
         let is_fresh = self.all[plan.inner.start..=position].iter().all(|own| own.stale.is_empty() && !own.is_dropped);
@@ -175,7 +175,7 @@ impl<'a> Indexes<'a> {
             if plan.entity == entity {
                 index.stale.insert(key.clone());
             }
-            for changed in [Source::Row(entity, key.clone()), Source::AllRows(entity)] {
+            for changed in [IndexSource::Row(entity, key.clone()), IndexSource::AllRows(entity)] {
                 index.invalidate(changed.clone(), |source| *source == changed);
             }
         }
@@ -194,13 +194,13 @@ impl<'a> Indexes<'a> {
     }
 
     /// A stale row of an index, with its entity and the plan.
-    pub(super) fn next_stale(&self, position: usize) -> Option<(&'a Plan<'a>, EntityId, Value)> {
+    pub(super) fn next_stale(&self, position: usize) -> Option<(&'a IndexPlan<'a>, EntityId, Value)> {
         let plan = &self.plans.all[position];
         Some((plan, plan.entity, self.all[position].stale.first()?.clone()))
     }
 
     /// Moves a stale row to its place. Rows of enclosing indexes that have read a changed group become stale.
-    pub(super) fn put(&mut self, position: usize, key: &Value, place: Place, sources: Box<[Source]>) {
+    pub(super) fn put(&mut self, position: usize, key: &Value, place: Place, sources: Box<[IndexSource]>) {
         let summary = self.plans.all[position].summary;
         let (index, later) = self.all[position..].split_first_mut().expect("the position is that of an index");
         let overall = index.overall(summary);
@@ -221,12 +221,12 @@ impl<'a> Indexes<'a> {
         let enclosing = later.iter_mut().zip(&self.plans.all[position + 1..]);
         for (outer, _) in enclosing.filter(|(_, plan)| plan.inner.contains(&position)) {
             for group in changed.iter().flatten() {
-                let changed = Source::Group(position, (*group).clone());
+                let changed = IndexSource::Group(position, (*group).clone());
                 outer.invalidate(changed.clone(), |source| *source == changed);
             }
             if is_all_changed {
-                let is_own = |source: &Source| matches!(source, Source::Group(own, _) if *own == position);
-                outer.invalidate(Source::Group(position, None), is_own);
+                let is_own = |source: &IndexSource| matches!(source, IndexSource::Group(own, _) if *own == position);
+                outer.invalidate(IndexSource::Group(position, None), is_own);
             }
         }
         if place != Place::Outside || !sources.is_empty() {

@@ -24,7 +24,7 @@ pub(in crate::logs) enum Summary<'a> {
 }
 
 /// The definition of an index.
-pub(in crate::logs) struct Plan<'a> {
+pub(in crate::logs) struct IndexPlan<'a> {
     pub(super) entity: EntityId,
     /// The number of enclosing aggregates.
     pub(in crate::logs) depth: usize,
@@ -40,13 +40,13 @@ pub(in crate::logs) struct Plan<'a> {
 
 /// The definitions of all indexes.
 #[derive(Default)]
-pub(in crate::logs) struct Plans<'a> {
-    pub(super) all: Vec<Plan<'a>>,
+pub(in crate::logs) struct IndexPlans<'a> {
+    pub(super) all: Vec<IndexPlan<'a>>,
     /// The position of each plan, by the address of its aggregate. The declaration is borrowed, so it does not move.
     positions: BTreeMap<usize, usize>,
 }
 
-impl<'a> Plans<'a> {
+impl<'a> IndexPlans<'a> {
     /// Plans the aggregates of a condition, and returns their positions. With `may_relate`, filters may read other rows;
     /// one change can then move many rows in an index, so the caller has to limit the work.
     pub(in crate::logs) fn add(&mut self, condition: &'a Expr, may_relate: bool) -> Range<usize> {
@@ -104,7 +104,7 @@ impl<'a> Plans<'a> {
         let inner = first..self.all.len();
         self.positions.insert(std::ptr::from_ref(expr).addr(), self.all.len());
         let reads = Reads::of(expr, outer);
-        self.all.push(Plan { entity: aggregate.entity, depth, filters, joins, summary, reads, inner });
+        self.all.push(IndexPlan { entity: aggregate.entity, depth, filters, joins, summary, reads, inner });
     }
 }
 

@@ -5,7 +5,7 @@ mod lists;
 
 use super::row::{Possibility, RowRef, SymbolicRow};
 use super::term::Term;
-use crate::logs::index::{Meter, Source};
+use crate::logs::index::{IndexSource, Meter};
 use crate::logs::knowledge::Knowledge;
 use selvedge_spec::interpret::{Row, Value};
 use selvedge_spec::ir::{
@@ -71,7 +71,7 @@ impl<'a> Evaluator<'a> {
         self.bound.map_or(0, |(depth, ..)| depth + 1)
     }
 
-    fn record(&self, source: impl FnOnce() -> Source) {
+    fn record(&self, source: impl FnOnce() -> IndexSource) {
         if let Some(meter) = self.meter {
             meter.record(source());
         }
@@ -260,11 +260,11 @@ impl<'a> Evaluator<'a> {
             (Root::Other(lookup), Some((target, row)), _) if **lookup == *target => row,
             (Root::Other(lookup), _, Some(others)) => match self.path(&lookup.key) {
                 key if key.is_constant() => key.value().map_or(RowRef::Absent, |key| {
-                    self.record(|| Source::Row(lookup.entity, key.clone()));
+                    self.record(|| IndexSource::Row(lookup.entity, key.clone()));
                     others.row(lookup.entity, &key)
                 }),
                 key if key != Term::Unknown && others.knows(lookup.entity) => {
-                    self.record(|| Source::AllRows(lookup.entity));
+                    self.record(|| IndexSource::AllRows(lookup.entity));
                     let case = |row: RowRef| (key.equals(&row.slot(Slot::Key)), read(row));
                     let cases: Vec<_> = others.rows(lookup.entity).map(case).collect();
                     let none = Term::all(cases.iter().map(|(found, _)| found.clone().negated()));

@@ -23,7 +23,7 @@ struct Execution<'p> {
 }
 
 /// A row that a command may have changed with `also`.
-struct Other {
+struct OtherRow {
     entity: EntityId,
     key: Value,
     before: Rc<[Possibility]>,
@@ -158,11 +158,17 @@ impl<'a> Tracker<'a> {
     }
 
     /// Evaluates the rules on a command of which one of these executions took place, or none if it is optional.
-    fn judge_executions(&mut self, exchange: &Exchange, executions: &[Execution], others: &[Other], is_optional: bool) {
+    fn judge_executions(
+        &mut self,
+        exchange: &Exchange,
+        executions: &[Execution],
+        others: &[OtherRow],
+        is_optional: bool,
+    ) {
         let judge = self.setup.judge;
         let mut failures = self.judge_world();
         let now = (self.line, &self.knowledge);
-        for Other { entity, key, before } in others {
+        for OtherRow { entity, key, before } in others {
             let after = self.knowledge.row(*entity, key);
             judge.row(self.line, *entity, after, &mut failures);
             for possibility in before.iter() {
@@ -189,7 +195,7 @@ impl<'a> Tracker<'a> {
     }
 
     /// Applies the `also` clauses of the possible executions. Returns the rows that they may have changed.
-    fn change_others(&mut self, input: &[Term], executions: &[Execution], is_optional: bool) -> Vec<Other> {
+    fn change_others(&mut self, input: &[Term], executions: &[Execution], is_optional: bool) -> Vec<OtherRow> {
         let system = self.setup.system;
         let (mut rows, mut opened) = (BTreeSet::new(), Vec::new());
         for execution in executions {
@@ -212,7 +218,7 @@ impl<'a> Tracker<'a> {
         for ((entity, key), after) in rows.into_iter().zip(results) {
             let before = self.knowledge.possibilities(system, entity, &key);
             self.knowledge.put_one_of(system, entity, &key, after);
-            others.push(Other { entity, key, before });
+            others.push(OtherRow { entity, key, before });
         }
         for entity in opened {
             self.knowledge.open(entity);

@@ -7,7 +7,7 @@ mod rules;
 
 use super::TraceOptions;
 use super::explain::Explainer;
-use super::index::{Meter, Plans};
+use super::index::{IndexPlans, Meter};
 use super::judge::Judge;
 use super::knowledge::Knowledge;
 use super::line::{LogLine, LogRecord, Observation};
@@ -36,7 +36,7 @@ pub(super) struct TraceSetup<'a> {
     pub(super) system: &'a System,
     explainer: &'a Explainer<'a>,
     pub(super) judge: &'a Judge<'a>,
-    plans: &'a Plans<'a>,
+    plans: &'a IndexPlans<'a>,
     /// The indexes that guards use.
     guard_indexes: Range<usize>,
     pub(super) options: TraceOptions,
@@ -52,7 +52,7 @@ pub(super) struct TraceSetup<'a> {
 impl<'a> TraceSetup<'a> {
     pub(super) fn new(
         (explainer, judge): (&'a Explainer<'a>, &'a Judge<'a>),
-        (plans, guard_indexes): (&'a Plans<'a>, Range<usize>),
+        (plans, guard_indexes): (&'a IndexPlans<'a>, Range<usize>),
         options: TraceOptions,
         searched: Searched,
     ) -> Self {

@@ -24,7 +24,7 @@ pub(super) struct Group {
 impl Group {
     /// The group of a process; `None` if the process does not exist.
     pub(super) fn of(process: Pid) -> Option<Self> {
-        let Status { group, session, started, .. } = Status::of(process.as_raw_pid())?;
+        let ProcessStatus { group, session, started, .. } = ProcessStatus::of(process.as_raw_pid())?;
         Some(Self { number: group, session, started, boot: boot()? })
     }
 
@@ -41,7 +41,7 @@ impl Group {
     /// Returns true if the number has passed to another process.
     fn is_reused(&self) -> bool {
         boot().as_ref() != Some(&self.boot)
-            || Status::of(self.number).is_some_and(|first| first.started != self.started)
+            || ProcessStatus::of(self.number).is_some_and(|first| first.started != self.started)
     }
 }
 
@@ -56,7 +56,7 @@ fn boot() -> Option<String> {
 }
 
 /// Fields of `/proc/PID/stat`.
-struct Status {
+struct ProcessStatus {
     /// True if all its threads have ended, and it only waits for its parent.
     has_ended: bool,
     group: i32,
@@ -64,7 +64,7 @@ struct Status {
     started: u64,
 }
 
-impl Status {
+impl ProcessStatus {
     fn of(process: i32) -> Option<Self> {
         let bytes = fs::read(format!("/proc/{process}/stat")).ok()?;
         let text = String::from_utf8_lossy(&bytes);
@@ -98,7 +98,8 @@ pub(super) fn of_events(directories: &[PathBuf], inherited: &[PathBuf]) -> io::R
             |event: &PathBuf| event.parent().is_some_and(|parent| directories.iter().any(|own| own == parent));
         let stream = |name| fs::read_link(process.path().join(name)).ok().map(without_mark);
         let written = stream("fd/1").filter(|path| path.extension().is_some_and(|it| it == directory::OUTPUT));
-        let status = if groups.is_empty() { None } else { Status::of(pid.as_raw_pid()).filter(|it| !it.has_ended) };
+        let status =
+            if groups.is_empty() { None } else { ProcessStatus::of(pid.as_raw_pid()).filter(|it| !it.has_ended) };
         let events = [
             stream("fd/0"),
             written.map(|output| output.with_extension(directory::EVENT)),

@@ -15,7 +15,7 @@ pub(crate) struct Worker {
     pub(crate) uid: Uid,
     pub(crate) space: String,
     pub(crate) versions: Vec<Version>,
-    attachments: Vec<Attachment>,
+    attachments: Vec<AttachmentEntry>,
 }
 
 #[derive(Debug)]
@@ -29,7 +29,7 @@ pub(crate) struct Version {
 
 /// Something that sends work to a Worker, and therefore needs a handler of each of its Versions.
 #[derive(Debug)]
-struct Attachment {
+struct AttachmentEntry {
     uid: Uid,
     kind: DemandKind,
     need: String,
@@ -62,13 +62,10 @@ impl Workers {
     }
 
     /// The attachments of all Workers.
-    pub(super) fn attachments(&self) -> Vec<crate::Attachment> {
+    pub(super) fn attachments(&self) -> Vec<crate::AttachmentEntry> {
         let all = self.0.iter().flat_map(|worker| worker.attachments.iter().map(move |one| (worker, one)));
-        let wanted = |(worker, Attachment { uid, kind, need }): (&Worker, &Attachment)| crate::Attachment {
-            uid: uid.clone(),
-            worker: worker.uid.clone(),
-            kind: *kind,
-            need: need.clone(),
+        let wanted = |(worker, AttachmentEntry { uid, kind, need }): (&Worker, &AttachmentEntry)| {
+            crate::AttachmentEntry { uid: uid.clone(), worker: worker.uid.clone(), kind: *kind, need: need.clone() }
         };
         all.map(wanted).collect()
     }
@@ -143,7 +140,7 @@ impl Decode for Version {
     }
 }
 
-impl Decode for Attachment {
+impl Decode for AttachmentEntry {
     fn decode(doc: Doc) -> Result<Self, WireError> {
         let mut fields = Fields::read(doc, &["uid", "kind", "class"])?;
         let (uid, named) = (Uid::new(id(&mut fields, "uid")?), fields.required::<String>("kind")?);

@@ -92,7 +92,7 @@ impl Checks {
             match translator.has_type(&value, field, &mut Vec::new()) {
                 Ok(legal) => list(format!("{problem} || {}", value.excerpt()), None, &legal),
                 Err(reason) => {
-                    self.unchecked.push(format!("the type of `{}`, because {reason}", table.describe(field)))
+                    self.unchecked.push(format!("the type of `{}`, because {reason}", table.describe(field)));
                 }
             }
         }

@@ -45,7 +45,7 @@ impl<'a> Translator<'a> {
         let is_limited = (low, high) != (i64::MIN, i64::MAX) || matches!(value, Stored::Json(_));
         match system.underlying_type(ty) {
             Type::Int if is_limited => {
-                parts.push(format!("{} BETWEEN {low} AND {high}", value.scalar(dialect, stored)))
+                parts.push(format!("{} BETWEEN {low} AND {high}", value.scalar(dialect, stored)));
             }
             Type::Named(_) if stored == StoredType::Text => parts.push(value.is_one_of(dialect, &variants(system, ty))),
             list @ (Type::List(item) | Type::Set(item)) => {

@@ -161,5 +161,5 @@ pub fn plan_migration(
     let conversions = mapping.kept.iter().map(|table| table.conversion(proved.contains(&table.new.id))).collect();
     let held_back = mapping.kept.iter().filter(|table| table.holds_back).flat_map(proof::unreadable_rows).collect();
     let advice = mapping.kept.iter().flat_map(|table| proof::advice(table, &problems)).collect();
-    Ok(Migration { before, after, undo, held_back, advice, conversions, problems, uncovered_rules })
+    Ok(Migration { before, after, undo, held_back, conversions, problems, advice, uncovered_rules })
 }

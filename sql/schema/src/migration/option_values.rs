@@ -136,19 +136,16 @@ impl OptionReader<'_> {
     fn constant(&self, field: &Field, text: &str) -> Result<DefaultValue, String> {
         let system = self.new.system;
         let decode = |json: &Value| decode_value(system, &field.ty, json).map_err(|error| error.to_string());
-        let value = match text.parse::<Value>() {
-            Ok(json) => decode(&json).or_else(|error| decode(&text.into()).map_err(|_| error))?,
-            Err(_) => {
-                let last = text.rsplit('.').next().unwrap_or(text);
-                let is_field = self.old.fields().chain(self.new.fields()).any(|field| field.name.text == last);
-                if is_field && !crate::table::variants(system, &field.ty).iter().any(|name| name == text) {
-                    return Err(format!(
-                        "write `self.{last}` for the field of the old row, or `\"{text}\"` for this text"
-                    ));
-                }
-                // A string needs no quotes.
-                decode(&text.into())?
+        let value = if let Ok(json) = text.parse::<Value>() {
+            decode(&json).or_else(|error| decode(&text.into()).map_err(|_| error))?
+        } else {
+            let last = text.rsplit('.').next().unwrap_or(text);
+            let is_field = self.old.fields().chain(self.new.fields()).any(|field| field.name.text == last);
+            if is_field && !crate::table::variants(system, &field.ty).iter().any(|name| name == text) {
+                return Err(format!("write `self.{last}` for the field of the old row, or `\"{text}\"` for this text"));
             }
+            // A string needs no quotes.
+            decode(&text.into())?
         };
         storable(self.dialect, stored_type(system, &field.ty), &encode_value(system, &field.ty, &value))?;
         Ok(DefaultValue::Constant(value))

@@ -1,7 +1,7 @@
 //! Evaluates `all`, `some`, `count`, `sum` and `unique`: from an index if there is one, else row by row.
 
 use super::{Evaluator, RowRef, Term};
-use crate::logs::index::{Aggregate, Group, GroupKey, Place, Plan, Source, Summary};
+use crate::logs::index::{Aggregate, Group, IndexKey, IndexPlan, IndexSource, Place, Summary};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{EntityId, Expr, Path, Root, Slot, Step, Type, TypeKind};
 use std::collections::BTreeMap;
@@ -22,7 +22,7 @@ impl<'a> Evaluator<'a> {
         };
         let entity = aggregate.entity;
         let Some(Found { summary, group, has_duplicates, is_open }) = self.find(expr, entity) else {
-            self.record(|| Source::AllRows(entity));
+            self.record(|| IndexSource::AllRows(entity));
             return self.scan(expr, aggregate, others.listed(entity), &mut others.rows(entity));
         };
         let count = group.map_or(0, |group| group.count);
@@ -45,7 +45,7 @@ impl<'a> Evaluator<'a> {
     }
 
     /// Computes the place of a row in an index.
-    pub(in crate::logs) fn place(&self, plan: &Plan, row: RowRef) -> Place {
+    pub(in crate::logs) fn place(&self, plan: &IndexPlan, row: RowRef) -> Place {
         match row {
             RowRef::Absent => return Place::Outside,
             RowRef::Unknown => return Place::Unknown,
@@ -73,7 +73,7 @@ impl<'a> Evaluator<'a> {
         let (position, plan, index) = others.indexes.of(expr)?;
         let key = group_key(plan.joins.iter().map(|(_, outer)| self.term(outer)))?;
         let group = index.groups.get(&key);
-        self.record(|| Source::Group(position, key));
+        self.record(|| IndexSource::Group(position, key));
         let is_open = index.unknown > 0 || others.is_open(entity);
         Some(Found { summary: plan.summary, group, has_duplicates: index.duplicates > 0, is_open })
     }
@@ -126,7 +126,7 @@ impl<'a> Evaluator<'a> {
 }
 
 /// The key for these sides of joins, if all are values or absent.
-fn group_key(mut sides: impl ExactSizeIterator<Item = Term>) -> Option<GroupKey> {
+fn group_key(mut sides: impl ExactSizeIterator<Item = Term>) -> Option<IndexKey> {
     let part = |side: Term| if side == Term::Absent { Some(None) } else { side.value().map(Some) };
     if sides.len() <= 1 {
         return sides.next().map_or(Some(None), part);
