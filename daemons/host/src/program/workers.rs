@@ -62,10 +62,13 @@ impl Workers {
     }
 
     /// The attachments of all Workers.
-    pub(super) fn attachments(&self) -> Vec<crate::AttachmentEntry> {
+    pub(super) fn attachments(&self) -> Vec<crate::Attachment> {
         let all = self.0.iter().flat_map(|worker| worker.attachments.iter().map(move |one| (worker, one)));
-        let wanted = |(worker, AttachmentEntry { uid, kind, need }): (&Worker, &AttachmentEntry)| {
-            crate::AttachmentEntry { uid: uid.clone(), worker: worker.uid.clone(), kind: *kind, need: need.clone() }
+        let wanted = |(worker, AttachmentEntry { uid, kind, need }): (&Worker, &AttachmentEntry)| crate::Attachment {
+            uid: uid.clone(),
+            worker: worker.uid.clone(),
+            kind: *kind,
+            need: need.clone(),
         };
         all.map(wanted).collect()
     }
