@@ -25,10 +25,11 @@ impl Api for Calls<'_> {
         let options = ListContainersOptionsBuilder::new().all(true).filters(&filters.into_iter().collect()).build();
         let summaries = client.convert(client.docker.list_containers(Some(options)).await)?;
         let inspected = summaries.into_iter().filter_map(|summary| summary.id).map(async |id| {
-            // The container may have been removed since the listing.
-            let inspected = found(client.convert(client.docker.inspect_container(&id, None).await))?;
             let id = ContainerId::new(id);
+            // Comes first, since a stop may end just after the engine has described the container as running.
             let is_stopping = [stopping(&id), removing(&id)].iter().any(|what| engine.background.is_running(what));
+            // The container may have been removed since the listing.
+            let inspected = found(client.convert(client.docker.inspect_container(id.as_str(), None).await))?;
             Ok(inspected.map(|it| Inspected { is_stopping, ..state::inspected(&engine.driver.labels, it) }))
         });
         join_all(inspected).await.into_iter().filter_map(Result::transpose).collect()

@@ -4,7 +4,9 @@ use super::api::{Api, Inspected, Role};
 use super::settings::compare;
 use super::slot::Slot;
 use super::{DockerError, Labels};
-use crate::{Call, Container, ContainerId, DesiredState, Memory, Order, Others, WorkloadId, WorkloadSpec};
+use crate::{
+    Call, Container, ContainerId, ContainerState, DesiredState, Memory, Order, Others, WorkloadId, WorkloadSpec,
+};
 use futures_util::future::join_all;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -178,8 +180,18 @@ impl Driver {
     }
 
     fn live(&self, all: Vec<Inspected>) -> Vec<Container> {
-        all.into_iter().filter(|it| self.labels.owns(it) && it.role() == Role::Live).map(|it| it.container).collect()
+        all.into_iter().filter(|it| self.labels.owns(it) && it.role() == Role::Live).map(as_planned).collect()
     }
+}
+
+/// A container as plans see it. A stop cannot be undone, so the container no longer serves, although the engine calls it
+/// healthy. Plans wait for it as for one that starts: a restart would send it a second SIGTERM.
+fn as_planned(found: Inspected) -> Container {
+    if !(found.is_stopping && found.container.serves()) {
+        return found.container;
+    }
+    let trouble = Some("it is being stopped".into());
+    Container { state: ContainerState::Starting, healthy: false, trouble, ..found.container }
 }
 
 pub(super) fn slot_of(container: &Container) -> SlotId {

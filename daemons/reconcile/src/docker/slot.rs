@@ -39,7 +39,7 @@ impl<'a, A: Api> Slot<'a, A> {
 
     /// Removes the containers that no replacement needs any more. Without an order, the slot is not desired.
     pub(super) async fn tidy(&mut self, order: Option<&Order<'_>>) -> Result<(), DockerError> {
-        let serving = self.find(Role::Live, |it| it.container.serves());
+        let serving = self.find(Role::Live, |it| it.container.serves() && !it.is_stopping);
         let is_done = order.is_none_or(|order| serving.as_ref().is_some_and(|it| order.is_met_by(&it.container)));
         self.remove_all(|it| match it.role() {
             Role::Live => false,
@@ -58,7 +58,8 @@ impl<'a, A: Api> Slot<'a, A> {
         ending: &BTreeSet<&ContainerId>,
     ) -> Result<(), DockerError> {
         let Some(old) = self.get(id) else { return Ok(()) };
-        if self.find(Role::Live, |it| it.id() != id && it.container.serves() && !ending.contains(it.id())).is_some() {
+        let stays = |it: &Inspected| it.id() != id && !it.is_stopping && !ending.contains(it.id());
+        if self.find(Role::Live, |it| it.container.serves() && stays(it)).is_some() {
             return self.remove(id).await;
         }
         let repair = self.driver.repair_due(&old.container);

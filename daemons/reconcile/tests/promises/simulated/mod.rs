@@ -2,6 +2,7 @@
 
 mod engine;
 
+use super::wish::{Kind, Wish, file};
 use super::{Machine, Seen, count, history};
 use engine::{Fault, Simulated};
 use futures_util::FutureExt;
@@ -18,6 +19,29 @@ fn random_histories_keep_the_promises() {
         history::run(&mut host, seed, 12).unwrap_or_else(|broken| panic!("{broken}"));
     }
     println!("{histories} histories");
+}
+
+#[test]
+fn a_container_that_is_being_stopped_is_not_the_desired_state() {
+    let wish = Wish { kind: Kind::StopsSlowly, ..Wish::new("db") };
+    let changes = [Wish { replicas: 0, ..wish.clone() }, Wish { revision: 1, ..wish.clone() }];
+    for policy in [Policy::Published, Policy::Steady] {
+        for change in &changes {
+            let mut host = Host { policy, engine: Simulated::default() };
+            let [first, changed] = [&wish, change].map(|wish| file(std::slice::from_ref(wish)));
+            assert!(host.once(&first));
+            // The agent runs as a service, and no time passes.
+            host.engine.connect(Some(Fault::Kill(usize::MAX)));
+            let mut agent = Agent::new(policy);
+            let mut driven = Driven { driver: Driver::new(Labels::default(), None), api: &host.engine };
+            for text in [&changed, &first, &first, &first] {
+                let desired = DesiredState::from_json(text, policy).unwrap();
+                let round = agent.converge(&desired, &mut driven);
+                assert!(!agent.has_converged(&desired, &round), "{policy:?}, {change:?}");
+            }
+            assert!(host.once(&first), "{policy:?}, {change:?}");
+        }
+    }
 }
 
 struct Host {
