@@ -133,6 +133,13 @@ impl<J: Journal, C: Clock> Host<J, C> {
         written
     }
 
+    /// Checks that a change could be stored now.
+    #[cfg(feature = "http")]
+    pub(super) fn can_store(&self) -> Result<(), Unwritten> {
+        self.usable()?;
+        self.journal.check()
+    }
+
     /// A host in memory with the same stored state, on which a change can be tried.
     #[cfg(feature = "http")]
     pub(super) fn copy(&self) -> Result<Host<super::MemoryJournal, super::WallClock>, Unwritten> {

@@ -28,6 +28,15 @@ pub struct Redb {
     /// True while the file contains entries without rows that the host has not processed yet. Later entries are
     /// appended to them.
     waiting: bool,
+    /// The path of the file, and its identity when it was opened.
+    file: Option<(PathBuf, Identity)>,
+}
+
+/// The device and the inode of a file.
+type Identity = (u64, u64);
+
+fn identity(path: &Path) -> Option<Identity> {
+    fs::metadata(path).ok().map(|file| (file.dev(), file.ino()))
 }
 
 impl Redb {
@@ -45,7 +54,8 @@ impl Redb {
             path.try_exists().map_err(unwritten)?;
             replace(path, |file| drop_journal(Self::open_in(FileBackend::new(file).map_err(unwritten)?)))?;
         }
-        let journal = Self::over(builder().open(path).map_err(unwritten)?)?;
+        let file = Some(std::path::absolute(path).map_err(unwritten)?).zip(identity(path));
+        let journal = Self { file, ..Self::over(builder().open(path).map_err(unwritten)?)? };
         let mode = fs::metadata(path).map_err(unwritten)?.mode();
         if mode & 0o007 != 0 {
             fs::set_permissions(path, Permissions::from_mode(0o600)).map_err(unwritten)?;
@@ -80,7 +90,7 @@ impl Redb {
         let read = database.begin_read().map_err(unwritten)?;
         let (next, waiting) = format::progress(&read, format)?;
         drop(read);
-        Ok(Self { database, format, next, waiting })
+        Ok(Self { database, format, next, waiting, file: None })
     }
 
     /// Stores the changes of an entry: each row and record separately, or the entry itself if it has no rows.
@@ -119,14 +129,26 @@ impl Redb {
 }
 
 impl Journal for Redb {
+    fn check(&self) -> Result<(), Unwritten> {
+        match &self.file {
+            Some((path, opened)) if identity(path) != Some(*opened) => Err(unwritten(format!(
+                "{} was moved, replaced or deleted while it was open: put the right store there, and start the host again",
+                path.display()
+            ))),
+            _ => Ok(()),
+        }
+    }
+
     fn append(&mut self, entry: &Entry) -> Result<(), Unwritten> {
+        self.check()?;
         let waiting = self.waiting || !entry.has_rows();
         let write = self.database.begin_write().map_err(unwritten)?;
         self.write(&write, entry)?;
         write.open_table(STATUS).map_err(unwritten)?.insert(WRITTEN, self.next + 1).map_err(unwritten)?;
         write.commit().map_err(unwritten)?;
         (self.next, self.waiting) = (self.next + 1, waiting);
-        Ok(())
+        // The file may have been replaced during the commit.
+        self.check()
     }
 
     fn checkpoint(&mut self, snapshot: &Snapshot) -> Result<(), Unwritten> {

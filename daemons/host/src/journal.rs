@@ -116,6 +116,14 @@ impl std::error::Error for Unwritten {}
 
 /// A storage for entries.
 pub trait Journal {
+    /// Checks that the next host would find an entry that is appended now.
+    ///
+    /// # Errors
+    /// If it would not, for example because the file was replaced.
+    fn check(&self) -> Result<(), Unwritten> {
+        Ok(())
+    }
+
     /// Appends an entry atomically. It is durable when this call returns.
     ///
     /// # Errors
@@ -163,6 +171,10 @@ pub trait Journal {
 }
 
 impl<J: Journal + ?Sized> Journal for Box<J> {
+    fn check(&self) -> Result<(), Unwritten> {
+        (**self).check()
+    }
+
     fn append(&mut self, entry: &Entry) -> Result<(), Unwritten> {
         (**self).append(entry)
     }

@@ -1,7 +1,7 @@
 //! Copies a store, to another file or into memory.
 
 use super::format::{self, ENTRIES, ROWS, STATUS, STORED};
-use super::{Redb, builder, new_name, replace, unwritten};
+use super::{Redb, builder, identity, new_name, replace, unwritten};
 use crate::journal::{Journal, MemoryJournal, Unwritten};
 use redb::backends::{FileBackend, InMemoryBackend};
 use redb::{
@@ -9,7 +9,6 @@ use redb::{
     TableDefinition, Value, WriteTransaction,
 };
 use std::fs;
-use std::os::unix::fs::MetadataExt;
 use std::path::Path;
 
 impl Redb {
@@ -72,7 +71,6 @@ fn lock_target(from: &Path, to: &Path) -> Result<Option<Database>, Unwritten> {
     let refuse = |path: &Path, what: &str| {
         Unwritten(format!("{} {what}, and was left as it is: name another file", path.display()))
     };
-    let identity = |path: &Path| fs::metadata(path).ok().map(|file| (file.dev(), file.ino()));
     inspect(to, |read| format::of(read).map(drop))
         .map_err(|error| refuse(to, &format!("is no earlier backup ({error})")))?;
     let mut lock = None;

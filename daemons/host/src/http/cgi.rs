@@ -1,7 +1,7 @@
 //! Converts HTTP requests and responses to the Common Gateway Interface 1.1 (RFC 3875).
 
 use super::output::{Failure, Written};
-use crate::{Code, Refusal};
+use crate::{Code, Program, Refusal};
 use axum::http::header::{AUTHORIZATION, CONTENT_LENGTH, CONTENT_TYPE, PROXY_AUTHORIZATION};
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, HeaderName, HeaderValue, StatusCode};
@@ -54,6 +54,12 @@ pub(super) fn environment(
         if variables.iter().all(|(other, _)| *other != variable) {
             variables.push((variable, parts.headers.get_all(name).iter().map(text).collect::<Vec<_>>().join(", ")));
         }
+    }
+    let longest = Program::LONGEST_STRING;
+    if let Some((name, _)) = variables.iter().find(|(name, value)| name.len() + 1 + value.len() > longest) {
+        let detail =
+            format!("`{name}` would have more than {longest} bytes, which no program can receive: use the body");
+        return Err(Refusal::new(Code::InvalidRequest, detail));
     }
     Ok(variables)
 }

@@ -1,11 +1,12 @@
 //! The programs of Versions, and the check whether they can be started.
 
 use rustix::fs::{Access, access};
-use std::ffi::OsStr;
+use rustix::process::{Resource, getrlimit};
+use std::ffi::{CStr, OsStr};
 use std::fs::{self, File};
 use std::io::{self, Read};
 use std::os::unix::ffi::OsStrExt;
-use std::os::unix::fs::MetadataExt;
+use std::os::unix::fs::{FileExt, MetadataExt};
 use std::path::{Path, PathBuf};
 
 /// The program of a Version.
@@ -36,9 +37,13 @@ pub(crate) struct FileState {
 }
 
 impl Program {
-    /// Finds the executable file, and checks that its interpreter exists.
+    /// The most bytes that Linux accepts in one argument, or in one variable with its name and `=`.
+    pub(crate) const LONGEST_STRING: usize = 128 * 1024 - 1;
+
+    /// Finds the executable file, and checks that its interpreter exists and that Linux accepts its arguments.
     pub(crate) fn file(&self) -> io::Result<FileState> {
         let name = self.command.first().map_or("", String::as_str);
+        arguments(&self.command).map_err(|error| about(name, &error))?;
         let file = found(name).and_then(|path| executable(&path, DEEPEST)).map_err(|error| about(name, &error))?;
         Ok(FileState { device: file.dev(), inode: file.ino(), changed: (file.ctime(), file.ctime_nsec()) })
     }
@@ -49,6 +54,45 @@ const DEEPEST: u8 = 5;
 
 /// The number of bytes in which Linux looks for the interpreter of a script.
 const HEAD: u64 = 256;
+
+/// Checks the limits of `execve(2)` on each argument, and on all of them together.
+fn arguments(command: &[String]) -> io::Result<()> {
+    let longest = Program::LONGEST_STRING;
+    if let Some(index) = command.iter().position(|it| it.len() > longest || it.contains('\0')) {
+        return Err(io::Error::other(format!(
+            "`program[{index}]` has more than {longest} bytes or a NUL character: pass it in a file"
+        )));
+    }
+    let stack = getrlimit(Resource::Stack).current.unwrap_or(u64::MAX);
+    let most = (stack / 4).clamp(128 * 1024, 6 * 1024 * 1024);
+    // Each argument also needs a NUL and a pointer.
+    let size: usize = command.iter().map(|it| it.len() + 1 + size_of::<usize>()).sum();
+    if size as u64 > most {
+        return Err(io::Error::other(format!("its arguments need more than {most} bytes: pass them in a file")));
+    }
+    Ok(())
+}
+
+/// The dynamic loader that a 64-bit ELF program for this processor names, as `elf(5)` describes it.
+fn loader(path: &Path) -> Option<PathBuf> {
+    const PT_INTERP: u64 = 3;
+    let file = File::open(path).ok()?;
+    let number = |offset: u64, length: usize| {
+        let mut bytes = [0; 8];
+        file.read_exact_at(&mut bytes[..length], offset).ok().map(|()| u64::from_le_bytes(bytes))
+    };
+    // An emulator runs the programs of other processors, and has its own place for their loaders.
+    let is_native = matches!((std::env::consts::ARCH, number(18, 2)?), ("x86_64", 62) | ("aarch64", 183));
+    if !is_native || number(0, 6)?.to_le_bytes() != *b"\x7fELF\x02\x01\0\0" {
+        return None;
+    }
+    let (table, size, count) = (number(32, 8)?, number(54, 2)?, number(56, 2)?);
+    let mut headers = (0..count).map_while(|index| table.checked_add(index * size));
+    let header = headers.find(|header| number(*header, 4) == Some(PT_INTERP))?;
+    let mut name = [0; 4096];
+    let length = file.read_at(&mut name, number(header + 8, 8)?).ok()?;
+    Some(OsStr::from_bytes(CStr::from_bytes_until_nul(&name[..length]).ok()?.to_bytes()).into())
+}
 
 fn executable(path: &Path, depth: u8) -> io::Result<fs::Metadata> {
     let file = fs::metadata(path)?;
@@ -64,6 +108,9 @@ fn executable(path: &Path, depth: u8) -> io::Result<fs::Metadata> {
         interpreter(line, depth)?;
     } else if is_read && !head.contains(&0) {
         return Err(io::Error::other("it is a text without `#!` and an interpreter in its first line"));
+    } else if let Some(loader) = loader(path) {
+        access(&loader, Access::EXEC_OK)
+            .map_err(|error| about(&format!("its loader {}", loader.display()), &error.into()))?;
     }
     Ok(file)
 }

@@ -10,6 +10,7 @@ use tracing::{error, warn};
 pub(super) fn check(options: &Options) -> Result<(), String> {
     files::tokens(options)?;
     let workers = files::workers(options)?;
+    store::is_not_emptied(options)?;
     let host = Redb::read(&options.store).and_then(|journal| Host::open(journal, WallClock::new()));
     let mut host = host.map_err(|error| store::named(options, &error))?;
     workers.apply(&mut host).map_err(|refusal| files::at_workers(options, &refusal.detail))?;

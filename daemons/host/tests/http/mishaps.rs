@@ -200,3 +200,66 @@ fn unusual_paths_and_headers_reach_the_program_or_are_refused() {
         assert!(answer.contains(expected), "{answer}");
     }
 }
+
+#[test]
+fn a_header_that_no_program_can_receive_is_the_fault_of_the_client() {
+    let (_place, _host, client) = deployed("echo fine", "");
+    let longest = 128 * 1024 - "HTTP_X=\0".len();
+    for (lengths, status) in [(&[longest][..], 200), (&[longest + 1], 400), (&[70_000, 70_000], 400)] {
+        let headers: Vec<_> = lengths.iter().map(|length| format!("X: {}\r\n", "a".repeat(*length))).collect();
+        let answer = answer(send(&client, "GET /work/w/http", headers.concat().as_bytes()));
+        assert!(answer.starts_with(&format!("HTTP/1.1 {status}")), "{lengths:?}: {answer}");
+    }
+}
+
+#[test]
+fn the_check_refuses_arguments_and_loaders_that_the_kernel_refuses() {
+    let place = Place::new("cat");
+    let mut elf = fs::read("/bin/sh").unwrap();
+    let loader = elf.windows(4).position(|bytes| bytes == b"/ld-").expect("the shell is linked dynamically");
+    elf[loader + 1] = b'X';
+    fs::write(place.path("elf"), elf).unwrap();
+    fs::set_permissions(place.path("elf"), fs::Permissions::from_mode(0o700)).unwrap();
+    let long = "a".repeat(128 * 1024);
+    for (program, reason) in [
+        (vec!["/bin/echo", &long], "`program[1]`"),
+        (vec!["/bin/echo", "a", "b\0c"], "`program[2]`"),
+        ([vec!["/bin/echo"], vec![&long[1..]; 49]].concat(), "its arguments need more"),
+        (vec!["./elf"], "its loader"),
+    ] {
+        let version = json!({ "uid": "v1", "form": FORM, "provides": ["fetch"], "program": program });
+        place.write_workers(&[version.to_string()], "");
+        let message = place.refused(&["--check"]);
+        assert!(message.contains(reason), "{message}");
+    }
+}
+
+#[test]
+fn no_change_is_acknowledged_after_the_store_was_moved_or_replaced() {
+    for (from, to) in [("store", "elsewhere"), ("copy", "store")] {
+        let (place, mut host, client) = deployed("cat", "");
+        assert!(place.command(&["--backup", "copy"]).status().unwrap().success());
+        fs::rename(place.path(from), place.path(to)).unwrap();
+        assert_eq!(client.send("GET", "/healthz", &[], "").status, 503);
+        // The host may end before it answers.
+        let deletion = client.try_change("DELETE", "/resources/wd-1", "away", "1", "");
+        assert!(deletion.is_none());
+        assert!(!until("it has ended", || host.0.try_wait().unwrap()).success());
+        assert!(place.log().contains("was moved, replaced or deleted"), "{}", place.log());
+        let (_host, client) = place.start_with(&["--store", to]);
+        assert_eq!(client.get("/resources/wd-1").status, 200);
+    }
+}
+
+#[test]
+fn an_empty_file_is_a_new_store_only_if_no_host_has_used_it() {
+    let place = Place::new("cat");
+    fs::write(place.path("store"), "").unwrap();
+    place.start().0.kill();
+    fs::write(place.path("store"), "").unwrap();
+    for arguments in [&["--check"][..], &[]] {
+        assert!(place.refused(arguments).contains("restore a backup"));
+    }
+    fs::remove_file(place.path("store")).unwrap();
+    place.start();
+}
