@@ -316,11 +316,7 @@ fn unsupported_systems_are_rejected() {
         ("weight: {1};", "weight: {-1_073_741_824};", Some(beyond("Weigh.full"))),
         (sum, "count(b in Box) > 2_147_483_647", None),
         (sum, "count(b in Box) > 2_147_483_648", Some("Weigh.full: an amount beyond 32 bits".to_owned())),
-        (
-            sum,
-            "sum(b.weight for b in Box) > -9223372036854775808",
-            Some("Weigh.full: an amount beyond 32 bits".to_owned()),
-        ),
+        (sum, "sum(b.weight for b in Box) > -9223372036854775808", Some(beyond("Weigh.full"))),
     ] {
         assert!(SCALES.contains(from), "`{from}`");
         let system = declared(&SCALES.replace(from, to));

@@ -45,7 +45,8 @@ fn system(text: &str) -> System {
 fn a_mapping_changes_columns_and_no_wire_name() {
     let hotel = system(HOTEL);
     let columns = storage::columns(&hotel, &hotel.entities[0]);
-    let names: Vec<&str> = columns.iter().flat_map(|it| it.leaves()).map(|it| it.name.as_str()).collect();
+    let names: Vec<&str> =
+        columns.iter().flat_map(selvedge_spec::storage::StoredColumn::leaves).map(|it| it.name.as_str()).collect();
     assert_eq!(names, ["tenant_id", "id_number", "status", "board", "paid", "Code"]);
     assert_eq!(storage::table_name(&hotel.entities[0]), "stays");
     let unmapped = [&HOTEL[..HOTEL.find("table").unwrap()], &HOTEL[HOTEL.find("command").unwrap()..]].concat();

@@ -113,8 +113,8 @@ fn each_earlier_fault_violates_a_rule_by_its_shortest_path() {
 }
 
 /// In larger bounds, where the code is optimised: otherwise they take a minute.
-#[test]
-#[cfg_attr(debug_assertions, ignore = "it is checked where the code is optimised")]
+#[cfg_attr(not(debug_assertions), test)]
+#[cfg_attr(debug_assertions, allow(dead_code, reason = "it is a test only where the code is optimised"))]
 fn each_earlier_fault_is_found_in_larger_bounds() {
     assert_found(|bound| bound != "small");
 }

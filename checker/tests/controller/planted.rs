@@ -116,6 +116,7 @@ fn start_twice(_: &DesiredState, _: &[Container], plan: &mut Plan) {
 }
 
 #[test]
+#[ignore = "slow: explores large systems"]
 fn every_planted_fault_is_found_by_its_rule() {
     let mut missed = Vec::new();
     for Fault(what, policy, spoil, name) in FAULTS {

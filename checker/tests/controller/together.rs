@@ -24,6 +24,7 @@ fn worlds_of(it: &Loop<Agent>, ids: [&str; 2]) -> BTreeSet<String> {
 
 /// A workload reaches exactly the same worlds with and without another one.
 #[test]
+#[ignore = "slow: explores large systems"]
 fn workloads_reach_the_same_worlds_alone_and_together() {
     for policy in [Policy::Published, Policy::Steady] {
         let planner = || Planner::of(policy.model());

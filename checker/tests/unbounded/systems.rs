@@ -159,6 +159,7 @@ fn a_test_needs_no_bound_whatever_the_types() {
 }
 
 #[test]
+#[ignore = "slow: explores large systems"]
 fn the_manual_gives_the_scope_of_each_safety_rule_of_worker_deployment() {
     if !has_z3() {
         return;

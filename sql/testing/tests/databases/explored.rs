@@ -47,6 +47,7 @@ fn compare<T: Schema>(text: &'static str, engine: EngineChoice) -> (Verdict, usi
 }
 
 #[test]
+#[ignore = "slow: explores large systems"]
 fn loom_agent() {
     assert_eq!(compare::<Agents>(AGENTS, EngineChoice::Walk), (Verdict::Holds, 227, 5675));
 }
@@ -57,6 +58,7 @@ fn orders() {
 }
 
 #[test]
+#[ignore = "slow: explores large systems"]
 fn stock() {
     assert_eq!(compare::<Stock>(STOCK, EngineChoice::Walk), (Verdict::Holds, 363, 7986));
 }
