@@ -2,10 +2,11 @@
 
 use crate::api::Kind;
 use crate::operator::Operator;
-use crate::watch::watched;
+use crate::watch::{CHILDREN, watched};
 use axum::extract::State;
 use axum::response::IntoResponse;
 use axum::routing::get;
+use futures_util::future::join_all;
 use http::{StatusCode, header};
 use kube::api::ListParams;
 use std::sync::Arc;
@@ -22,19 +23,29 @@ pub(crate) async fn serve(listener: TcpListener, operator: Arc<Operator>) {
     }
 }
 
-/// Lists an agent, because a watch that has started outlives the right to it.
+/// Lists an object of each watched kind, because a watch that has started outlives the right to it.
 async fn readiness(State(operator): State<Arc<Operator>>) -> (StatusCode, String) {
-    let agents = watched(&operator, Kind::LoomAgent);
-    let first = ListParams::default().limit(1);
-    let problem = match tokio::time::timeout(Duration::from_secs(3), agents.list(&first)).await {
-        Ok(Ok(_)) if operator.caches.are_filled() => return (StatusCode::OK, "ok\n".to_owned()),
-        Ok(Ok(_)) => "a watch has not started: are the manifests applied?".to_owned(),
-        Ok(Err(kube::Error::Api(status))) => {
-            format!("the API server answers {} to a list of agents: are the manifests applied?", status.code)
-        }
-        _ => "the API server does not answer".to_owned(),
+    let kinds = [Kind::LoomAgent].into_iter().chain(CHILDREN);
+    let problems = join_all(kinds.map(|kind| problem_of_list(&operator, kind))).await;
+    let problem = match problems.into_iter().flatten().next() {
+        Some(problem) => problem,
+        None if operator.caches.are_filled() => return (StatusCode::OK, "ok\n".to_owned()),
+        None => "a watch has not started: are the manifests applied?".to_owned(),
     };
     (StatusCode::SERVICE_UNAVAILABLE, problem + "\n")
+}
+
+/// The reason why the operator cannot list a kind now; `None` if it can.
+async fn problem_of_list(operator: &Operator, kind: Kind) -> Option<String> {
+    let objects = watched(operator, kind);
+    let first = ListParams::default().limit(1);
+    match tokio::time::timeout(Duration::from_secs(3), objects.list(&first)).await {
+        Ok(Ok(_)) => None,
+        Ok(Err(kube::Error::Api(status))) => {
+            Some(format!("the API server answers {} to a list of {kind}s: are the manifests applied?", status.code))
+        }
+        _ => Some("the API server does not answer".to_owned()),
+    }
 }
 
 async fn metrics(State(operator): State<Arc<Operator>>) -> impl IntoResponse {

@@ -51,7 +51,8 @@ impl<S: Server> Pass<'_, S> {
         if refusal["status"] == "True" {
             return Ok(Start::Stuck(explanation(refusal)));
         }
-        if kind == Kind::Job && ["ready", "succeeded", "failed"].iter().any(|count| status[count].as_i64() > Some(0)) {
+        // The count of failed pods proves nothing: it includes those whose program never started.
+        if kind == Kind::Job && ["ready", "succeeded"].iter().any(|count| status[count].as_i64() > Some(0)) {
             return Ok(Start::Done);
         }
         if self.age(workload) < YOUNG_SECONDS {
@@ -107,7 +108,19 @@ fn explanation(state: &Value) -> String {
 }
 
 fn has_started(pod: &Value) -> bool {
-    matches!(pod["status"]["phase"].as_str(), Some("Running" | "Succeeded" | "Failed"))
+    let status = &pod["status"];
+    let container = items(&status["containerStatuses"]).find(|container| container["name"] == CONTAINER);
+    match container.and_then(|container| container["state"].get("terminated")) {
+        Some(end) => proves_start(end["exitCode"].as_i64(), end["reason"].as_str()),
+        // A pod that its node rejects fails without a container.
+        None => matches!(status["phase"].as_str(), Some("Running" | "Succeeded")),
+    }
+}
+
+/// Returns true if a run with this end has started its program. Without an exit code, it may have reached its deadline
+/// before that. Kubernetes also makes up a code for a container that it could not start, or cannot find.
+pub(crate) fn proves_start(exit_code: Option<i64>, reason: Option<&str>) -> bool {
+    exit_code.is_some() && !matches!(reason, Some("StartError" | "ContainerCannotRun" | "ContainerStatusUnknown"))
 }
 
 pub(crate) fn serves(deployment: &Value) -> bool {

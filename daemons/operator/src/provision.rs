@@ -176,6 +176,12 @@ impl<S: Server> Pass<'_, S> {
             };
             let problem = match (found, key) {
                 (None, _) => "does not exist: create it".to_owned(),
+                // The pods that use a claim delay its deletion, but no further pod can mount it.
+                (Some(claim), _)
+                    if kind == Kind::PersistentVolumeClaim && claim["metadata"]["deletionTimestamp"].is_string() =>
+                {
+                    "is being deleted: create it again once it has gone".to_owned()
+                }
                 (Some(map), Some(key)) if map["data"][key].is_null() && map["binaryData"][key].is_null() => {
                     format!("has no key `{key}`: add it")
                 }

@@ -6,7 +6,7 @@ use crate::check::references;
 use crate::children::{self, CAUSE, is_controlled_by, workload_kind};
 use crate::decide::{self, Observed};
 use crate::events::fingerprint;
-use crate::observe::{availability, run_end, serves};
+use crate::observe::{availability, proves_start, run_end, serves};
 use crate::operator::Settings;
 use crate::provision::ProvisionError;
 use crate::status::{self, Notice, Progress};
@@ -194,6 +194,16 @@ impl<S: Server> Pass<'_, S> {
         Ok(())
     }
 
+    /// Reports a `CronJob` that neither the spec nor an operator has suspended.
+    fn check_suspension(&mut self, spec: &LoomAgentSpec, cron_job: &Value) {
+        let is_intended = children::is_suspended(spec) || children::stop_of(cron_job).is_some();
+        if cron_job["spec"]["suspend"] == true && !is_intended {
+            let name = children::name_of(cron_job);
+            let message = format!("somebody has suspended the CronJob `{name}`: resume it, or set `schedule.suspend`");
+            self.progress.obstacle = Some(Notice::new("ChildSuspended", message));
+        }
+    }
+
     /// Finds out how far the workload of the current generation has come.
     async fn assess(&mut self, kind: Kind, workload: &Value) -> Result<Successor, ApiError> {
         if let Some(cause) = workload["metadata"]["annotations"][CAUSE].as_str() {
@@ -201,10 +211,10 @@ impl<S: Server> Pass<'_, S> {
             self.progress.obstacle = Some(Notice::new("RolledBack", message));
             return Ok(Successor::Absent);
         }
+        let has_failed = matches!(self.row, AnyLoomAgent::Failed(_));
         let works = match self.row.row().run() {
             _ if kind == Kind::CronJob || serves(workload) => true,
-            // Without an exit code, a failed Job may have reached its deadline before its program started.
-            Some(run) if run.exit_code.is_none() && matches!(self.row, AnyLoomAgent::Failed(_)) => {
+            Some(run) if has_failed && !proves_start(run.exit_code, run.reason.as_deref()) => {
                 return Ok(Successor::Absent);
             }
             Some(_) => true,
@@ -250,6 +260,9 @@ impl<S: Server> Pass<'_, S> {
         if let Some(workload) = workload {
             self.workload = Some((kind, workload.clone()));
             self.successor = self.assess(kind, workload).await?;
+            if kind == Kind::CronJob {
+                self.check_suspension(spec, workload);
+            }
             self.recheck_references(spec).await?;
         }
         if matches!(self.row, AnyLoomAgent::Refused(_) | AnyLoomAgent::Completed(_) | AnyLoomAgent::Failed(_)) {

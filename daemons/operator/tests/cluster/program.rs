@@ -1,12 +1,15 @@
 //! Options, endpoints, signals and rights.
 
-use crate::cluster::{PROGRAM, await_text};
+use crate::cluster::{PROGRAM, RUNTIME, await_text};
 use crate::process::Process;
 use crate::relay::Relay;
 use crate::tenant::{MANIFESTS, operated, text};
+use http::{StatusCode, Uri};
 use selvedge_operator::api::{Kind, items};
 use serde_json::json;
 use std::process::Command;
+use tokio::net::TcpListener;
+use tokio::sync::watch;
 
 #[test]
 fn wrong_options_are_reported_with_a_remedy() {
@@ -50,6 +53,42 @@ fn it_serves_health_and_metrics_and_stops_on_a_signal() {
     for action in ["list secrets -n program", "patch loomagents -n program", "create jobs -n default"] {
         let script = format!("kubectl auth can-i {action} --as system:serviceaccount:program:selvedge-operator");
         assert!(tenant.cluster.attempt(&script).is_err_and(|answer| answer.starts_with("no")), "{action}");
+    }
+}
+
+#[test]
+fn an_operator_is_not_ready_while_it_cannot_list_a_watched_kind() {
+    let (forbid, forbidden) = watch::channel(Kind::Secret);
+    // A server without objects. As in Kubernetes, its watches outlive the right to them.
+    let answer = move |uri: Uri| {
+        let is_forbidden = uri.path().ends_with(&format!("/{}", forbidden.borrow().resource().plural));
+        async move {
+            if uri.query().is_some_and(|query| query.contains("watch=true")) {
+                std::future::pending::<()>().await;
+            }
+            if is_forbidden {
+                (StatusCode::FORBIDDEN, json!({ "status": "Failure", "code": 403 }).to_string())
+            } else {
+                (StatusCode::OK, json!({ "metadata": { "resourceVersion": "1" }, "items": [] }).to_string())
+            }
+        }
+    };
+    let listener = RUNTIME.block_on(TcpListener::bind("127.0.0.1:0")).expect("a port");
+    let server = format!("http://{}", listener.local_addr().expect("an address"));
+    RUNTIME.spawn(async move { axum::serve(listener, axum::Router::new().fallback(answer)).await });
+    let config = json!({
+        "clusters": [{ "name": "it", "cluster": { "server": server } }],
+        "users": [{ "name": "it", "user": {} }],
+        "contexts": [{ "name": "it", "context": { "cluster": "it", "user": "it" } }],
+        "current-context": "it",
+    });
+    let operator = Process::start(&config, "empty");
+    for kind in [Kind::LoomAgent, Kind::Deployment, Kind::Job, Kind::CronJob, Kind::ConfigMap] {
+        await_text("200 OK", || operator.get("/readyz"));
+        forbid.send_replace(kind);
+        let response = await_text(&format!("answers 403 to a list of {kind}s"), || operator.get("/readyz"));
+        assert!(response.contains("503 Service Unavailable"), "{response}");
+        forbid.send_replace(Kind::Secret);
     }
 }
 

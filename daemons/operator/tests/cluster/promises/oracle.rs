@@ -1,7 +1,7 @@
 //! The four promises of `docs/operator.md`. They are judged by what the world knows, not by the operator's own marks.
 
 use super::store::Store;
-use super::world::{WORKLOADS, World, has_ended, holds, is_idle, owner, pod_spec, uid};
+use super::world::{WORKLOADS, World, has_ended, holds, is_broken, is_idle, owner, pod_spec, uid};
 use crate::tenant::{name, text};
 use selvedge_operator::api::Kind::{self, ConfigMap, CronJob, Deployment, Event, Job, LoomAgent, Pod, Secret};
 use selvedge_operator::api::{Request, condition, items};
@@ -82,7 +82,7 @@ fn is_foreign(object: &Value) -> bool {
 fn works(kind: Kind, workload: &Value) -> bool {
     match kind {
         Deployment => workload["status"]["availableReplicas"] == 1,
-        Job => workload["status"]["ready"] == 1 || has_ended(workload),
+        Job => workload["status"]["ready"] == 1 || (has_ended(workload) && !is_broken(workload)),
         _ => true,
     }
 }
@@ -115,6 +115,7 @@ impl World {
         let is_late = |object: &Value| self.store.age(object) >= 300;
         match self.pod_of(workload) {
             _ if kind == CronJob || works(kind, workload) => None,
+            Some(pod) if pod["status"]["phase"] == "Failed" => None,
             Some(pod) => {
                 let waiting = pod["status"]["containerStatuses"][0]["state"]["waiting"]["reason"].as_str();
                 waiting.or(is_late(pod).then_some("pending"))
@@ -300,7 +301,8 @@ impl World {
             "nothing prevents {child}, but it is not created"
         );
 
-        let is_hopeful = |it: &Value| !is_idle(it) && (!has_waited || self.store.age(it) < LONG_SECONDS);
+        let is_hopeful =
+            |it: &Value| !is_idle(it) && !has_ended(it) && (!has_waited || self.store.age(it) < LONG_SECONDS);
         let may_displace = workload.map_or(is_due && waits_for_a_run, is_hopeful);
         let is_replaced = workload.is_some_and(|it| works(kind, it));
         for (kind, other, version) in earlier {
@@ -326,7 +328,7 @@ impl World {
                 (holds(job, "Complete"), holds(job, "Complete") && status["run"]["reason"] != "JobDeleted")
             }
             (Deployment, Some(deployment)) => (works(kind, deployment), works(kind, deployment)),
-            _ => (!(has_waited && lacks_secret), !lacks_secret && runs().all(|job| works(Job, job))),
+            _ => (!(has_waited && lacks_secret), !lacks_secret && runs().all(|job| works(Job, job) || has_ended(job))),
         };
         promise!(
             3,

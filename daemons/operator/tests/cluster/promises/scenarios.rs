@@ -2,11 +2,11 @@
 
 use super::Operator;
 use super::store::Store;
-use super::world::{WORKLOADS, World};
+use super::world::{SHARED, WORKLOADS, World};
 use crate::tenant::{name, text};
 use fastrand::Rng;
-use selvedge_operator::api::Kind::{ConfigMap, CronJob, Deployment, Job, LoomAgent, Pod};
-use selvedge_operator::api::{Request, items};
+use selvedge_operator::api::Kind::{ConfigMap, CronJob, Deployment, Job, LoomAgent, PersistentVolumeClaim, Pod};
+use selvedge_operator::api::{Request, condition, items};
 use serde_json::{Value, json};
 use std::cell::RefCell;
 
@@ -28,6 +28,35 @@ fn an_agent_costs_at_most_20_requests_until_it_works_and_none_at_rest() {
         operator.come_to_rest(&world, true).expect("no promise is broken");
         assert!(requests <= 20 && operator.requests == requests, "{kind}: {requests}, then {}", operator.requests);
     }
+}
+
+#[test]
+fn a_schedule_is_not_ready_while_its_cron_job_is_suspended_or_its_claim_is_being_deleted() {
+    let world = RefCell::new(World::new(Store::default(), Rng::with_seed(1)));
+    let send = |kind, request: Request<'_>| world.borrow_mut().send(false, kind, request).expect("a valid request");
+    let spec = json!({
+        "routes": {},
+        "image": { "repository": "agent", "tag": "1" },
+        "schedule": { "cron": "@daily" },
+        "workspace": { "mountPath": "/w", "claimName": SHARED },
+    });
+    let metadata = json!({ "name": "a", "annotations": { "pod.loom.beyond10x.dev/user": "1000" } });
+    send(LoomAgent, Request::Create(&json!({ "metadata": metadata, "spec": spec })));
+    let ready = || {
+        assert_eq!(Operator::default().pass(&world, "a", None, false), Ok(true));
+        let agent = send(LoomAgent, Request::Get("a"));
+        let ready = condition(&agent["status"], "Ready");
+        format!("{} {}", text(&ready["status"]), text(&ready["reason"]))
+    };
+    assert_eq!(ready(), "True Scheduled");
+    let cron_job = world.borrow().store.all(CronJob).next().expect("it is created").clone();
+    for (suspend, expected) in [(true, "False ChildSuspended"), (false, "True Scheduled")] {
+        send(CronJob, Request::Patch(name(&cron_job), &json!({ "spec": { "suspend": suspend } })));
+        assert_eq!(ready(), expected);
+    }
+    let deletion = json!({ "metadata": { "deletionTimestamp": "2026-01-01T00:00:00Z" } });
+    send(PersistentVolumeClaim, Request::Patch(SHARED, &deletion));
+    assert_eq!(ready(), "False MissingPersistentVolumeClaim");
 }
 
 /// The recording has an available server, a command and a scheduled run that are active, and runs that have ended.

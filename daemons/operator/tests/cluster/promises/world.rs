@@ -53,6 +53,11 @@ pub(super) fn has_ended(job: &Value) -> bool {
     holds(job, "Complete") || holds(job, "Failed")
 }
 
+/// Returns true if the image lacks the program, so that the container of the workload never starts.
+pub(super) fn is_broken(workload: &Value) -> bool {
+    pod_spec(workload)["containers"][0]["image"] == "agent:broken"
+}
+
 pub(super) fn pod_spec(workload: &Value) -> &Value {
     &workload["spec"].get("jobTemplate").unwrap_or(workload)["spec"]["template"]["spec"]
 }
@@ -175,7 +180,7 @@ impl World {
         self.random.choice(all).map(|(kind, object)| (kind, object.clone()))
     }
 
-    /// Creates an agent or gives it a new spec, which is good, invalid, has a bad image or needs the Secret.
+    /// Creates an agent or gives it a new spec, which is good, is invalid, needs the Secret, or lacks its image or program.
     fn apply(&mut self, agent: &str, stored: Option<&Value>) -> String {
         let kind = if self.one_in(5) { WORKLOADS[self.random.usize(..3)] } else { self.favourite };
         let flaw = self.random.u8(..12);
@@ -185,7 +190,7 @@ impl World {
             "routes": self.log.len(),
             "command": (kind == Job).then(|| json!({})),
             "schedule": (kind == CronJob).then_some(schedule),
-            "image": { "repository": "agent", "tag": match flaw { 1 => "a b", 2 | 3 => "missing", _ => "1" } },
+            "image": { "repository": "agent", "tag": match flaw { 1 => "a b", 2 | 3 => "missing", 6 | 7 => "broken", _ => "1" } },
             "secretRef": matches!(flaw, 4 | 5).then(|| json!({ "name": SHARED })),
             "workspace": has_claim.then(|| json!({ "mountPath": "/w", "claimName": SHARED })),
         });
@@ -290,10 +295,14 @@ impl World {
         }
         let container = &pod["spec"]["containers"][0];
         let is_running = self.pod_of(workload)?["status"]["containerStatuses"][0]["state"]["running"].is_object();
+        let has_failed = self.pod_of(workload)?["status"]["phase"] == "Failed";
         let waiting = |reason: &str| json!({ "waiting": { "reason": reason } });
         let (stage, phase, state) = match kind {
             Deployment if is_running => self.one_in(5).then(|| ("crashes", "Running", waiting("CrashLoopBackOff")))?,
             _ if is_running => return Some(self.finish(workload, &pod)),
+            _ if has_failed => return Some(self.end_job(workload, false)),
+            Job if is_broken(workload) => return Some(self.fail_to_start(workload, &pod)),
+            _ if is_broken(workload) => ("has no program", "Running", waiting("RunContainerError")),
             _ if container["image"] == "agent:missing" => ("has no image", "Pending", waiting("ImagePullBackOff")),
             _ if container["envFrom"].is_array() && !self.has_secret() => {
                 ("has no Secret", "Pending", waiting("CreateContainerConfigError"))
@@ -319,11 +328,28 @@ impl World {
         );
     }
 
+    /// Fails the pod without running its program. The Job counts the pod at once, and ends at the next stage.
+    fn fail_to_start(&mut self, job: &Value, pod: &Value) -> &'static str {
+        let reason = ["StartError", "ContainerCannotRun", "ContainerStatusUnknown"][self.random.usize(..3)];
+        let state = json!({ "terminated": { "exitCode": 128, "reason": reason, "finishedAt": self.end_time() } });
+        self.set_container(pod, "Failed", &state);
+        self.set_status(Job, job, &json!({ "startTime": time(0), "failed": 1 }));
+        "fails to start"
+    }
+
+    fn end_time(&self) -> Value {
+        time(u32::try_from(self.log.len()).expect("a short history")).into()
+    }
+
     fn finish(&mut self, job: &Value, pod: &Value) -> &'static str {
         let succeeds = self.random.bool();
-        let end = time(u32::try_from(self.log.len()).expect("a short history"));
-        let state = json!({ "terminated": { "exitCode": u8::from(!succeeds), "finishedAt": end } });
+        let state = json!({ "terminated": { "exitCode": u8::from(!succeeds), "finishedAt": self.end_time() } });
         self.set_container(pod, if succeeds { "Succeeded" } else { "Failed" }, &state);
+        self.end_job(job, succeeds)
+    }
+
+    fn end_job(&mut self, job: &Value, succeeds: bool) -> &'static str {
+        let end = self.end_time();
         let types = if succeeds { ["SuccessCriteriaMet", "Complete"] } else { ["FailureTarget", "Failed"] };
         let conditions = types.map(|name| json!({ "type": name, "status": "True", "lastTransitionTime": end }));
         let status =
