@@ -195,7 +195,7 @@ fn a_fingerprint_does_not_follow_every_path_through_nested_records() {
     let of = |leaf: &str| {
         let levels: String = (1..60).map(|n| format!("record R{n} {{ a: R{0}?, b: R{0}? }}", n - 1)).collect();
         let text = format!(
-            "context c {{ record R0 {{ a: {leaf} }} {levels} entity E {{ key id: Int; r: R59; states initial final S; }}
+            "context c {{ record R0 {{ a: {leaf} }} {levels} entity E {{ key id: Int; r: R59; states initial final Stored; }}
              command Put(id: Int, r: R59) on E[id] {{ put when absent => create, set {{ r }}; kept otherwise => keep; }} }}"
         );
         fingerprint(&system(&text), EntityId(0))

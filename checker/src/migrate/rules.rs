@@ -168,7 +168,7 @@ impl<'a> RuleClaims<'a> {
                     Engine { union: &union, new: self.new, options: &self.options.check, started: Instant::now() };
                 self.decide(&engine);
                 let needs_reason = |it: &RuleClaim<'_>| it.wants_proof() && it.searched.is_some() && it.bound.is_some();
-                if self.options.check.bound.is_none() && self.all.iter().any(needs_reason) {
+                if self.options.check.bound.is_none() && engine.stop().is_none() && self.all.iter().any(needs_reason) {
                     provable = engine.induction_without_old_rows();
                 }
             }
