@@ -23,6 +23,7 @@ impl PlaceId {
     }
 
     /// Iterates over this place and all later ones.
+    #[cfg(feature = "solver")]
     pub(super) fn onwards(self) -> impl Iterator<Item = Self> {
         (self.0..).map(Self)
     }
