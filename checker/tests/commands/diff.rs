@@ -235,6 +235,9 @@ fn promises_are_compared() {
 
 #[test]
 fn revisions_of_git_are_read() {
+    if !selvedge_tests::is_installed("git", "git") {
+        return;
+    }
     let scratch = Scratch::new("git");
     let git = |arguments: &[&str]| {
         let command = Command::new("git")

@@ -253,6 +253,9 @@ fn the_log_of_another_system_is_recognised() {
 /// The documented command for the watch of a cluster.
 #[test]
 fn a_watch_is_read_by_the_recipe() {
+    if !selvedge_tests::is_installed("python3", "python3") {
+        return;
+    }
     let watch = fs::read(format!("{TESTS}/traces/watch.jsonl")).expect("a watch");
     let mut recipe = std::process::Command::new("python3")
         .arg(format!("{TESTS}/traces/watch.py"))

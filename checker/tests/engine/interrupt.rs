@@ -85,6 +85,9 @@ fn quiet_prints_no_progress() {
 /// `script` runs the command on a terminal of its own, and copies the terminal's content to stdout.
 #[test]
 fn a_terminal_gets_one_line_that_lives() {
+    if !selvedge_tests::is_installed("script", "bsdutils") {
+        return;
+    }
     let scratch = Scratch::new("terminal");
     let (drawn, result) = (scratch.path("drawn"), scratch.path("result"));
     let selvedge = env!("CARGO_BIN_EXE_selvedge");

@@ -28,6 +28,9 @@ fn timeless(text: &str) -> String {
 
 #[test]
 fn the_commands_of_the_manual_answer_what_it_says() {
+    if !selvedge_tests::is_installed("curl", "curl") {
+        return;
+    }
     let directory = tempfile::tempdir().unwrap();
     let address = own_address(7340);
     let blocks = blocks();

@@ -82,7 +82,7 @@ impl Dialect {
             Arithmetic::Max => format!("{}({a}, {b})", self.choose("greatest", "max")),
             Arithmetic::Rem => remainder(),
             Arithmetic::Div => format!("(({a} - {}) / {b})", remainder()),
-            _ => format!("({a} {} {b})", operation.symbol()),
+            Arithmetic::Add | Arithmetic::Sub | Arithmetic::Mul => format!("({a} {} {b})", operation.symbol()),
         }
     }
 

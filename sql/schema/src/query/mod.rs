@@ -198,7 +198,11 @@ impl<'a> Scope<'a> {
                 let term = |it: &Expr| if is_computed(it) { self.checked(it) } else { self.term(it) };
                 dialect.computed(*operation, &term(a)?, &term(b)?)
             }
-            Expr::Arithmetic(operation, a, b) => dialect.computed(*operation, &self.term(a)?, &self.term(b)?),
+            Expr::Arithmetic(
+                operation @ (Arithmetic::Add | Arithmetic::Sub | Arithmetic::Mul | Arithmetic::Div | Arithmetic::Rem),
+                a,
+                b,
+            ) => dialect.computed(*operation, &self.term(a)?, &self.term(b)?),
             Expr::Count(rows) | Expr::Sum(_, rows) => {
                 let (inner, row) = self.bind(rows.entity);
                 let summand = if let Expr::Sum(path, _) = operand { Some(path) } else { None };
