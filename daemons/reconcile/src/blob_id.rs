@@ -9,7 +9,7 @@ use std::sync::Arc;
 /// hides the text, and nothing outside this crate can read the text back.
 ///
 /// ```
-/// # use selvedge_model::reconcile::BlobId;
+/// # use selvedge_reconcile::BlobId;
 /// let blob = BlobId::new("blob");
 /// assert!(blob.clone() == blob && blob < BlobId::from("blob-2"));
 /// assert_eq!(format!("{blob:?}"), "BlobId(redacted)");
@@ -20,15 +20,15 @@ use std::sync::Arc;
 /// A text for people, a document on the wire and the text itself do not compile:
 ///
 /// ```compile_fail,E0277
-/// # use selvedge_model::reconcile::BlobId;
+/// # use selvedge_reconcile::BlobId;
 /// format!("{}", BlobId::new("blob"));
 /// ```
 /// ```compile_fail,E0277
-/// # use selvedge_model::reconcile::BlobId;
+/// # use selvedge_reconcile::BlobId;
 /// serde_json::to_string(&BlobId::new("blob")).unwrap();
 /// ```
 /// ```compile_fail,E0616
-/// # use selvedge_model::reconcile::BlobId;
+/// # use selvedge_reconcile::BlobId;
 /// let _: &str = &BlobId::new("blob").0;
 /// ```
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
