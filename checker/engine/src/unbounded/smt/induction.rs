@@ -215,7 +215,7 @@ impl<'a> UnboundedCheck<'a> {
                     return Ok(Err(fail(format!("induction does not cover {construct}"))));
                 }
                 // Only `unsat` is a proof; `unknown` is none.
-                if solver.is_satisfiable(&script.text)? != Some(false) {
+                if !solver.is_unsatisfiable(&script.text)? {
                     let shown =
                         if claim.rule.is_some() { self.counterexample(solver, claim, step, all)? } else { None };
                     return Ok(Err(

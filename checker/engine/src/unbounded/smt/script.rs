@@ -74,7 +74,7 @@ impl<'a> SmtScript<'a> {
     pub(super) fn untyped(places: &'a ValuePlaces<'a>, rows: Option<&[usize]>) -> Self {
         let mut script = Self {
             places,
-            text: "(set-logic ALL)\n".to_owned(),
+            text: super::solver::LOGIC.to_owned(),
             is_finite: rows.is_some(),
             named: vec![Vec::new(); places.entities.len()],
             strings: Vec::new(),

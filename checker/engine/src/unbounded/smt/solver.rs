@@ -12,6 +12,12 @@ use std::time::{Duration, Instant};
 /// The work that Z3 may spend on a question, in its own units. Unlike a time, it gives the same answer on every machine.
 const MAX_WORK: u32 = 1_000_000;
 
+/// The work for a first try at a question, in a scope of a solver that has answered others.
+const FIRST_WORK: u32 = MAX_WORK / 10;
+
+/// The first line of every script. Z3 accepts it once after each reset.
+pub(super) const LOGIC: &str = "(set-logic ALL)\n";
+
 /// The milliseconds after which Z3 gives up on work that it does not count.
 const MAX_MILLISECONDS: u32 = 30_000;
 
@@ -32,6 +38,8 @@ pub(super) struct SmtSolver<'a> {
     output: Receiver<String>,
     options: &'a Options,
     started: Instant,
+    /// True if the solver is set up for first tries, and has no assertions.
+    is_prepared: bool,
 }
 
 impl<'a> SmtSolver<'a> {
@@ -50,7 +58,7 @@ impl<'a> SmtSolver<'a> {
         thread::spawn(move || {
             BufReader::new(output).lines().map_while(Result::ok).try_for_each(|line| sender.send(line))
         });
-        let mut solver = Self { child, input, output: lines, options, started };
+        let mut solver = Self { child, input, output: lines, options, started, is_prepared: false };
         if solver.send("(check-sat)").is_ok_and(|answer| answer == ["sat"]) {
             Ok(solver)
         } else {
@@ -65,15 +73,35 @@ impl<'a> SmtSolver<'a> {
         stop.map(Stop::reason).map_or(Ok(()), |reason| Err(reason.to_owned()))
     }
 
+    /// The commands that clear the solver, and limit its work for each question.
+    fn reset(&self, work: u32) -> String {
+        let mebibytes = (self.options.limits.max_bytes() >> 20).clamp(MIN_MEBIBYTES, u32::MAX.into());
+        format!(
+            "(reset)\n(set-option :rlimit {work})\n(set-option :timeout {MAX_MILLISECONDS})\n\
+             (set-option :memory_max_size {mebibytes})\n"
+        )
+    }
+
+    /// Returns true if the solver shows that a script cannot be satisfied.
+    ///
+    /// A reset takes Z3 several times as long as a usual question, so this first asks in a scope. Z3 simplifies less
+    /// there, and its answer counts only if it is `unsat`. A certificate resets, so its questions get no first try.
+    pub(super) fn is_unsatisfiable(&mut self, script: &str) -> Result<bool, String> {
+        if let Some(assertions) = script.strip_prefix(LOGIC).filter(|_| !self.options.unbounded.certificate) {
+            let preparation = if self.is_prepared { String::new() } else { self.reset(FIRST_WORK) + LOGIC };
+            self.is_prepared = self.send(&format!("{preparation}(push)\n{assertions}(check-sat)\n(pop)"))? == ["unsat"];
+            if self.is_prepared {
+                return Ok(true);
+            }
+        }
+        Ok(self.is_satisfiable(script)? == Some(false))
+    }
+
     /// Returns true if a script can be satisfied, and `None` if the solver gives up.
     pub(super) fn is_satisfiable(&mut self, script: &str) -> Result<Option<bool>, String> {
-        let mebibytes = (self.options.limits.max_bytes() >> 20).clamp(MIN_MEBIBYTES, u32::MAX.into());
-        let limits = format!(
-            "(set-option :rlimit {MAX_WORK})\n(set-option :timeout {MAX_MILLISECONDS})\n\
-             (set-option :memory_max_size {mebibytes})"
-        );
+        self.is_prepared = false;
         // Z3 skips a command that it cannot read, so any further line makes the answer worthless.
-        match self.send(&format!("(reset)\n{limits}\n{script}(check-sat)"))?.join(" ").as_str() {
+        match self.send(&format!("{}{script}(check-sat)", self.reset(MAX_WORK)))?.join(" ").as_str() {
             "sat" => Ok(Some(true)),
             "unsat" => Ok(Some(false)),
             "unknown" => Ok(None),
