@@ -1,10 +1,12 @@
 //! Random migrations against brute force. `SELVEDGE_MIGRATIONS` sets their number, and `SELVEDGE_MIGRATIONS_SEED` the first seed.
 
-use super::brute_force::{Code, Tables, broken_rules};
+use super::brute_force::{Code, Steps, Tables, broken_rules};
 use super::versions::{Capacity, Version};
 use super::{declare, judge, options, printed};
 use fastrand::Rng;
+use selvedge_checker::migrate::MigrateOptions;
 use selvedge_engine::checklist::Finding;
+use std::cell::LazyCell;
 use std::collections::BTreeMap;
 
 /// The value for a new field `used`.
@@ -38,7 +40,14 @@ impl Drawn {
         }
         let used = [Used::Constant(0), Used::Constant(1), Used::Capacity, Used::Count, Used::Count][random.usize(..5)];
         let adds_counter = new.capacity == Capacity::Counter && old.capacity != Capacity::Counter;
-        Self { old, new, waiting, used: adds_counter.then_some(used), offline: random.u8(..4) == 0 }
+        Self { old, new, waiting, used: adds_counter.then_some(used), offline: random.u8(..8) == 0 }
+    }
+
+    /// A search with 3 rows of each entity is never complete, and finds its paths long before the usual limit.
+    fn limited_options(&self) -> MigrateOptions {
+        let mut options = options(&self.options());
+        options.check.limits.worlds = Some(20_000);
+        options
     }
 
     fn options(&self) -> Vec<String> {
@@ -59,24 +68,31 @@ impl Drawn {
         ];
         options.into_iter().filter(|(applies, _)| *applies).map(|(_, option)| option).collect()
     }
+}
 
-    fn convert<'a>(&self, old: &Tables<'a>) -> Tables<'a> {
-        let mut tables = old.clone();
-        for ((table, key), (state, columns)) in &mut tables {
-            if *state == self.old.active {
-                *state = self.new.active;
-            } else if *state == "Waiting" {
-                *state = self.waiting[usize::from(columns["size"] == 1)];
+impl Steps for Drawn {
+    fn convert<'a>(&self, old: Tables<'a>) -> Tables<'a> {
+        let mut tables = old;
+        for job in tables.jobs.iter_mut().flatten() {
+            if job.state == self.old.active {
+                job.state = self.new.active;
+            } else if job.state == "Waiting" {
+                job.state = self.waiting[usize::from(job.is_large)];
             }
-            let running = old.values().filter(|(state, job)| *state == self.old.active && job["pool"] == *key);
-            let used = self.used.filter(|_| *table == "Pool").map(|used| match used {
+        }
+        for (key, pool) in (1..).zip(&mut tables.pools).filter_map(|(key, pool)| Some((key, pool.as_mut()?))) {
+            let running = old.jobs.iter().flatten().filter(|job| job.state == self.old.active && job.pool == key);
+            pool.used = pool.used.or(self.used.map(|used| match used {
                 Used::Constant(number) => number,
-                Used::Capacity => columns["cap"],
+                Used::Capacity => pool.cap,
                 Used::Count => running.map(|_| 1).sum(),
-            });
-            columns.extend(used.map(|used| ("used", used)));
+            }));
         }
         tables
+    }
+
+    fn complete<'a>(&self, tables: Tables<'a>) -> Option<Tables<'a>> {
+        (!self.offline).then(|| self.convert(tables))
     }
 }
 
@@ -85,30 +101,30 @@ fn variable(name: &str, default: u64) -> u64 {
 }
 
 #[test]
-#[ignore = "slow: needs Z3, and seconds for each migration"]
+#[ignore = "slow: needs Z3"]
 fn migrations_agree_with_brute_force_in_a_wider_bound() {
     if !selvedge_tests::is_installed("z3", "z3") {
         return;
     }
     let first = variable("SELVEDGE_MIGRATIONS_SEED", 0);
     let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
-    for seed in first..first + variable("SELVEDGE_MIGRATIONS", 4) {
+    for seed in first..first + variable("SELVEDGE_MIGRATIONS", 12) {
         let mut drawn = Drawn::new(seed);
         let texts = [drawn.old.text(1), drawn.new.text(2)];
-        let mut judged = judge(&texts[0], &texts[1], &options(&drawn.options()));
+        let mut judged = judge(&texts[0], &texts[1], &drawn.limited_options());
         if judged.headline().contains("`--offline`") {
             drawn.offline = true;
-            judged = judge(&texts[0], &texts[1], &options(&drawn.options()));
+            judged = judge(&texts[0], &texts[1], &drawn.limited_options());
         }
         let context = format!("seed {seed}: {:?}\n{}\n{}\n{}", drawn.options(), texts[0], texts[1], printed(&judged));
         assert_eq!(judged.steps.problems, [], "every drawn row is legal; {context}");
         let [old, new] = texts.each_ref().map(|text| declare(text));
         let broken = |pools, jobs| {
             let code = [&old, &new].map(|version| Code::new(&version.system, pools, jobs));
-            let used = if let Some(Used::Constant(number)) = drawn.used { Some(number) } else { None };
-            broken_rules(code.each_ref(), &|tables| drawn.convert(tables), drawn.offline, used)
+            broken_rules(code.each_ref(), &drawn)
         };
         let found = broken(1, 3);
+        let wider = [(2, 2), (1, 4)].map(|(pools, jobs)| LazyCell::new(move || broken(pools, jobs)));
         for rule in &new.system.rules {
             let name = rule.name.as_str();
             let entry =
@@ -117,7 +133,7 @@ fn migrations_agree_with_brute_force_in_a_wider_bound() {
                 Finding::Refuted { .. } => {
                     // `migrate` tries more rows than the usual brute force.
                     assert!(
-                        found.contains(name) || broken(2, 2).contains(name) || broken(1, 4).contains(name),
+                        found.contains(name) || wider.iter().any(|found| found.contains(name)),
                         "{name} holds; {context}"
                     );
                     "refuted"
