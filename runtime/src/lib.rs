@@ -46,7 +46,8 @@
 #![cfg_attr(feature = "std", doc = "| [`Shared`] | a store for several threads |")]
 //! | [`Slot`] | access to a row without a look-up by key |
 //! | [`Rejected`], [`Unmet`] | errors of typed methods, with the unchanged row |
-//! | [`Timestamp`], [`Json`], [`OutOfRange`] | field types and their errors |
+//! | [`Timestamp`], [`Duration`], [`Json`], [`OutOfRange`] | field types and their errors |
+//! | [`Timer`] | a command that is due at an instant |
 //! | [`Hold`], [`Owned`] | bounds for code that is generic over owned and borrowed rows |
 //! | [`RowEvent`] | an event with its row |
 //! | [`Authorize`], [`ActorOf`], [`Forbidden`] | the actor of a command |
@@ -76,6 +77,7 @@ mod rows;
 mod shared;
 pub mod storage;
 mod store;
+mod time;
 mod timestamp;
 pub mod wire;
 
@@ -89,6 +91,7 @@ pub use rows::Slot;
 #[cfg(feature = "std")]
 pub use shared::Shared;
 pub use store::Store;
+pub use time::{Duration, Timer};
 pub use timestamp::{NoTimestamp, Timestamp};
 
 /// Expands the declaration of a lifecycle to a typed Rust API, in the module of the call. Call it outside of functions.

@@ -1,6 +1,7 @@
 //! A store that several threads share.
 
-use crate::Store;
+use crate::{Store, Timestamp};
+use alloc::vec::Vec;
 #[cfg(test)]
 use shuttle::sync::RwLock;
 use std::sync::PoisonError;
@@ -23,8 +24,21 @@ impl<S: Store> Shared<S> {
     }
 
     /// Executes a command. Commands of different threads run one after another.
+    ///
+    /// If the declaration reads `now`, a call does not build: use [`execute_at`](Self::execute_at).
     pub fn execute(&self, command: S::Command) -> S::Reply {
+        const { assert!(!S::READS_CLOCK, "this declaration reads `now`: call `execute_at`") };
         self.0.write().unwrap_or_else(PoisonError::into_inner).execute(command)
+    }
+
+    /// Executes a command at an instant, or at that of an earlier command if that is later.
+    pub fn execute_at(&self, command: S::Command, now: Timestamp) -> S::Reply {
+        self.0.write().unwrap_or_else(PoisonError::into_inner).execute_at(command, now)
+    }
+
+    /// Executes the commands that are due, as [`Store::execute_due`] does.
+    pub fn execute_due(&self, now: Timestamp) -> Vec<S::Reply> {
+        self.0.write().unwrap_or_else(PoisonError::into_inner).execute_due(now)
     }
 
     /// Reads the store. Commands wait until the closure returns.

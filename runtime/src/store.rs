@@ -1,6 +1,7 @@
 //! The trait of all generated stores, for code that works with any system.
 
 use crate::wire::{Decode, WireError};
+use crate::{Timer, Timestamp};
 use alloc::vec::Vec;
 use core::any::Any;
 use core::fmt::Debug;
@@ -22,7 +23,47 @@ pub trait Store: Clone + Default + Eq + Hash + Debug + Send + Sync {
 
     /// Executes a command. The reply has exactly one declared outcome. When this returns, all views are up to date,
     /// except those that [lag](Store::LAGS).
+    ///
+    /// # Panics
+    /// If the store [reads the clock](Store::READS_CLOCK) and has never been given an instant.
     fn execute(&mut self, command: Self::Command) -> Self::Reply;
+
+    /// True if a command or a view reads `now`. [`execute`](Store::execute) and [`views`](Store::views) then use the
+    /// latest instant that the store has been given.
+    const READS_CLOCK: bool = false;
+
+    /// Moves the clock of the store forward. An earlier instant than before changes nothing, so time never runs
+    /// backwards.
+    fn advance_clock(&mut self, now: Timestamp) {
+        let _ = now;
+    }
+
+    /// Sets the clock, also to an earlier instant. The model checker visits instants in any order.
+    #[doc(hidden)]
+    fn set_clock(&mut self, _: Timestamp) {}
+
+    /// [Advances the clock](Store::advance_clock), and executes a command.
+    fn execute_at(&mut self, command: Self::Command, now: Timestamp) -> Self::Reply {
+        self.advance_clock(now);
+        self.execute(command)
+    }
+
+    /// Returns the timers of all rows, the earliest first. They are computed from the rows, so this reads all of them.
+    fn timers(&self) -> Vec<Timer<Self::Command>> {
+        Vec::new()
+    }
+
+    /// Returns the earliest timer.
+    fn next_due(&self) -> Option<Timer<Self::Command>> {
+        self.timers().into_iter().next()
+    }
+
+    /// Executes the commands that are due at an instant, the earliest first. Each is executed once, even if it is due
+    /// again at once, and answers `not_due` if an earlier one has cancelled it.
+    fn execute_due(&mut self, now: Timestamp) -> Vec<Self::Reply> {
+        let due = self.timers().into_iter().take_while(|timer| timer.at <= now);
+        due.map(|timer| self.execute_at(timer.command, now)).collect()
+    }
 
     /// Returns all rows as JSON, each with the name of its entity. They are sorted by entity in declared order, then by
     /// key.

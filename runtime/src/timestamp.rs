@@ -11,7 +11,7 @@ use serde_core::{Deserialize, Deserializer, Serialize, Serializer};
 /// A point in time from the year 0 to 9999-12-30T22:00:00Z, where those of `jiff` end, with nanosecond precision.
 /// `Display` writes it as RFC 3339 in UTC: `2026-01-01T00:00:00Z`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
-pub struct Timestamp(Instant);
+pub struct Timestamp(pub(crate) Instant);
 
 impl Timestamp {
     /// Creates a timestamp from the seconds since the Unix epoch, plus nanoseconds.
@@ -28,6 +28,29 @@ impl Timestamp {
     #[must_use]
     pub fn unix(self) -> (i64, u32) {
         self.0.seconds()
+    }
+
+    /// Creates the timestamp that is nearest to a number of milliseconds since the Unix epoch.
+    #[must_use]
+    #[inline]
+    pub fn from_millis(millis: i64) -> Self {
+        Self(Instant::from_millis(millis.into()))
+    }
+
+    /// Returns the milliseconds since the Unix epoch, rounded up.
+    #[must_use]
+    #[inline]
+    pub fn millis(self) -> i64 {
+        self.0.millis_rounded_up()
+    }
+
+    /// Reads the clock of the operating system, in whole milliseconds. Nothing in this crate calls it.
+    #[cfg(feature = "std")]
+    #[must_use]
+    #[inline]
+    pub fn now() -> Self {
+        let elapsed = std::time::UNIX_EPOCH.elapsed().unwrap_or_default();
+        Self::from_millis(i64::try_from(elapsed.as_millis()).unwrap_or(i64::MAX))
     }
 }
 

@@ -7,7 +7,8 @@ mod table;
 
 pub(crate) use bound::{BoundDecl, BoundEntry, ConstantDecl, DomainDecl, FirstRowDecl, StartDecl};
 pub(crate) use condition::{
-    Aggregate, AggregateDecl, ArithmeticDecl, ConditionDecl, LiteralDecl, Operand, PathDecl, Quantifier,
+    Aggregate, AggregateDecl, ArithmeticDecl, Calendar, CalendarDecl, ConditionDecl, LiteralDecl, Operand, PathDecl,
+    Quantifier,
 };
 pub(crate) use rule::{FairDecl, RuleBodyDecl, RuleDecl, RunDecl, StepDecl};
 pub(crate) use table::{ColumnDecl, ColumnTypeDecl, SpellingDecl, TableDecl};
@@ -22,6 +23,9 @@ pub(crate) struct Context {
     pub(crate) name: Name,
     pub(crate) version: Option<String>,
     pub(crate) wire: Vec<WireSetting>,
+    pub(crate) constants: Vec<ConstDecl>,
+    /// Each use of a constant, with the location of its declaration. The parser has replaced it by the value.
+    pub(crate) constant_uses: Vec<(Name, SpanId)>,
     pub(crate) actors: Vec<ActorDecl>,
     pub(crate) types: Vec<TypeDecl>,
     pub(crate) entities: Vec<EntityDecl>,
@@ -56,6 +60,13 @@ pub(crate) struct WireSetting {
     /// The words before the colon.
     pub(crate) subject: Vec<Name>,
     pub(crate) style: Name,
+}
+
+/// `const NAME = value;`.
+#[derive(Debug)]
+pub(crate) struct ConstDecl {
+    pub(crate) attributes: Attributes,
+    pub(crate) name: Name,
 }
 
 /// `actor name;`.
@@ -103,12 +114,14 @@ pub(crate) enum TypeDeclKind {
     External(String),
 }
 
-/// `1..=3`.
+/// `1..=3` or `1s..=1h`.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct RangeDecl {
     pub(crate) at: SpanId,
     pub(crate) low: i64,
     pub(crate) high: i64,
+    /// True if both ends are durations, in milliseconds.
+    pub(crate) is_duration: bool,
 }
 
 /// An event or an error.
@@ -175,8 +188,17 @@ pub(crate) struct CommandDecl {
     pub(crate) key_input: Name,
     /// The actor that issues the command; `None` is any actor.
     pub(crate) actor: Option<Name>,
+    pub(crate) due: Option<DueDecl>,
     pub(crate) outcomes: Vec<OutcomeDecl>,
     pub(crate) whole: bool,
+}
+
+/// `due instant when condition`
+#[derive(Debug)]
+pub(crate) struct DueDecl {
+    pub(crate) at: SpanId,
+    pub(crate) instant: Operand,
+    pub(crate) condition: Option<ConditionDecl>,
 }
 
 #[derive(Debug)]

@@ -85,6 +85,8 @@ codes! {
         "The bound has no values for an input, an empty domain, an entry for an unknown input, or a first row that cannot exist. Give every input at least one value, and every first row what rows in its state always have.";
     BadMapping = "bad_mapping", false,
         "A `table` item does not fit its entity: a SQL type cannot hold the values of a field, a state or variant has no stored spelling, or two values share a column.";
+    BadTimer = "bad_timer", false,
+        "A command with `due` has an input besides its key, or its timer reads `now`, other rows or a list. A timer is computed from single values of its row, so that a store finds it in an index and cannot lose it. Keep what it needs in a field.";
     IdleFairness = "idle_fairness", false,
         "A liveness rule assumes fairness of a command or outcome that never changes a row. Such an assumption has no effect. Name the command that makes progress.";
     NoWayBack = "no_way_back", false,
@@ -107,6 +109,8 @@ codes! {
         "No outcome reports the error.";
     HiddenGuardField = "hidden_guard_field", true,
         "A guard reads a field that no view of the entity shows, so that clients cannot predict the outcome.";
+    MonthDrift = "month_drift", true,
+        "An outcome adds months to a field and stores the result there. The 31st then becomes the 28th in February, and stays so. Keep the first instant and a count, and compute `months(self.anchor, self.count)`.";
 }
 
 impl Code {

@@ -113,6 +113,16 @@ impl Declaration {
         })
     }
 
+    /// Refuses a declaration with time for a tool that has no clock.
+    ///
+    /// # Errors
+    /// If a command, a view or a rule reads `now` or computes with instants.
+    pub fn refuse_time(&self, tool: &str) -> Result<(), CommandError> {
+        let Some(item) = self.system.item_with_time() else { return Ok(()) };
+        let line = self.line(item.at).0;
+        Err(CommandError::usage(format!("{}:{line}: `{item}` computes with time, which {tool} cannot do", self.path)))
+    }
+
     /// The line at a span: its number, from 1, and its text.
     #[must_use]
     pub fn line(&self, at: At) -> (usize, &str) {

@@ -33,6 +33,7 @@ impl Question {
             entity,
             key_input: 0,
             actor: None,
+            due: None,
             outcomes: Vec::new(),
             answers: ir::Answers::default(),
         };

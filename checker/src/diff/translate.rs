@@ -128,6 +128,16 @@ impl<'a> Translator<'a> {
             }
             Expr::Exists(root, exists) => has_value(Expr::Exists(self.root(root)?.0, true), *exists),
             Expr::Gone => Expr::Gone,
+            Expr::Time(time) => {
+                let mut gap = None;
+                let time = time.map_operands(|it| {
+                    self.operand(it).unwrap_or_else(|found| {
+                        gap = Some(found);
+                        FALSE
+                    })
+                });
+                gap.map_or(Ok(Expr::Time(time)), Err)?
+            }
             Expr::Quantified { all, entity, body } => {
                 let body = has_value(self.bind(*entity).condition(body)?, !all);
                 has_value(some_row(self.entity(*entity)?, body), !all)

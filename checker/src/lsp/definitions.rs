@@ -78,7 +78,9 @@ impl DefinitionCollector<'_> {
         for def in &system.types {
             let name = &def.name;
             let signature = match &def.kind {
-                TypeKind::Newtype(base, range) => format!("newtype {name}({});", self.printer.wrapped(base, *range)),
+                TypeKind::Newtype(base, range) => {
+                    format!("newtype {name}({});", self.printer.base_of(def, base, *range))
+                }
                 TypeKind::Enum(variants) => {
                     let names: Vec<&str> = variants.iter().map(|(variant, _)| variant.as_str()).collect();
                     format!("enum {name} {{ {} }}", names.join(", "))

@@ -226,6 +226,7 @@ impl<'a> Cone<'a> {
     fn read(&mut self, expr: &Expr, scope: &ReadScope) {
         match expr {
             Expr::Literal(_) | Expr::Gone => {}
+            Expr::Time(time) => time.operands().for_each(|operand| self.read(operand, scope)),
             Expr::Path(path) | Expr::Is(path, _) => self.read_path(path, scope),
             Expr::In(root, _) | Expr::Exists(root, _) => _ = self.read_root(root, scope),
             Expr::Compare(_, left, right) | Expr::Implies(left, right) | Expr::Arithmetic(_, left, right) => {

@@ -154,6 +154,7 @@ impl<'a> Renumber<'a> {
             }
             Expr::Exists(root, exists) => Expr::Exists(self.root(root), *exists),
             Expr::Gone => Expr::Gone,
+            Expr::Time(time) => Expr::Time(time.map_operands(|operand| self.expr(operand))),
             Expr::Not(part) => Expr::Not(inner(part)),
             Expr::All(parts) => Expr::All(parts.iter().map(|part| self.expr(part)).collect()),
             Expr::Any(parts) => Expr::Any(parts.iter().map(|part| self.expr(part)).collect()),
@@ -217,6 +218,9 @@ impl<'a> Renumber<'a> {
         let scope = Self { entity: command.entity, inputs: &command.inputs, ..self.clone() };
         let mut own = Command { entity: self.place(command.entity).id, ..command.clone() };
         own.inputs.iter_mut().for_each(|input| input.ty = self.ty(&input.ty));
+        if let Some(due) = &mut own.due {
+            (due.instant, due.condition) = (scope.expr(&due.instant), scope.expr(&due.condition));
+        }
         for outcome in &mut own.outcomes {
             outcome.guard = outcome.guard.as_ref().map(|guard| scope.expr(guard));
             scope.change(command.entity, &mut outcome.effect, &mut outcome.sets, &mut outcome.clears);

@@ -11,6 +11,7 @@
 //! The macro and the runtime share this crate. It depends on `jiff-core` instead of `jiff` to keep the build of downstream crates short.
 #![no_std]
 
+pub mod millis;
 mod read;
 mod text;
 

@@ -97,6 +97,57 @@ macro_rules! __selvedge_ranged_int {
     };
 }
 
+/// Implements the methods and the wire form of a newtype of `Duration`, `Display` and `Eq`. It wraps milliseconds.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! __selvedge_ranged_duration {
+    ($name:ident, $low:expr, $high:expr) => {
+        impl $name {
+            /// The shortest duration.
+            pub const MIN: Self = Self($low);
+            /// The longest duration.
+            pub const MAX: Self = Self($high);
+
+            /// Wraps a duration.
+            ///
+            /// # Errors
+            /// If the duration is outside the range.
+            pub const fn new(value: $crate::Duration) -> ::core::result::Result<Self, $crate::OutOfRange> {
+                match $crate::OutOfRange::check(::core::stringify!($name), value.as_millis(), $low, $high) {
+                    ::core::option::Option::None => ::core::result::Result::Ok(Self(value.as_millis())),
+                    ::core::option::Option::Some(error) => ::core::result::Result::Err(error),
+                }
+            }
+
+            /// Returns the duration.
+            #[must_use]
+            pub const fn get(&self) -> $crate::Duration {
+                $crate::__private::time::duration(self.0)
+            }
+        }
+
+        #[automatically_derived]
+        impl ::core::fmt::Display for $name {
+            fn fmt(&self, f: &mut ::core::fmt::Formatter<'_>) -> ::core::fmt::Result {
+                ::core::fmt::Display::fmt(&self.get(), f)
+            }
+        }
+
+        #[automatically_derived]
+        impl $crate::wire::Decode for $name {
+            fn decode(doc: $crate::wire::Doc) -> ::core::result::Result<Self, $crate::wire::WireError> {
+                ::core::result::Result::Ok(Self::new($crate::wire::Decode::decode(doc)?)?)
+            }
+
+            fn read(from: &mut $crate::wire::Reader<'_>) -> ::core::result::Result<Self, $crate::wire::NotCanonical> {
+                Self::new($crate::wire::Decode::read(from)?).map_err(|_| $crate::wire::NotCanonical)
+            }
+        }
+
+        $crate::__selvedge_newtype_serde! { $name }
+    };
+}
+
 /// Implements `Serialize` as the wrapped value, `Deserialize` with `Decode`, and `Eq`.
 #[doc(hidden)]
 #[macro_export]

@@ -131,13 +131,13 @@ macro_rules! __selvedge_any_state {
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __selvedge_illegal {
-    ($typed_row:ident<$state:ty> { $($method:ident($($input:ident)?) [$($bound:tt)+];)* }) => {
+    ($typed_row:ident<$state:ty> { $($method:ident($($input:ident $(, $now:ty)?)?) [$($bound:tt)+];)* }) => {
         #[doc(hidden)]
         #[allow(unused_lifetimes, clippy::unused_self, clippy::needless_pass_by_value, clippy::extra_unused_lifetimes)]
         impl<R> $typed_row<$state, R> {
             $(
                 #[doc(hidden)]
-                pub fn $method(self $(, _: $input)?) -> $crate::__private::Illegal
+                pub fn $method(self $(, _: $input $(, _: $now)?)?) -> $crate::__private::Illegal
                 where
                     for<'illegal> $($bound)+,
                 {

@@ -48,6 +48,7 @@ fn wrong(allow: &Allow, ran: bool) -> Option<Diagnostic> {
 /// Returns the attributes of all declared items.
 fn attributes(context: &Context) -> Vec<&Attributes> {
     let mut all = vec![&context.attributes];
+    all.extend(context.constants.iter().map(|decl| &decl.attributes));
     all.extend(context.actors.iter().map(|decl| &decl.attributes));
     for decl in &context.types {
         all.push(&decl.attributes);

@@ -1,7 +1,7 @@
 //! Built-in rules that the declaration switches off for some of its parts: `#[allow(rule, reason = "...")]`.
 
 use crate::ast::{Attributes, Context};
-use crate::ir::{ALLOWABLE_RULES, CommandId, EventId, ExemptPart, Exemption, OutcomeId};
+use crate::ir::{ALLOWABLE_RULES, CommandId, Due, EventId, ExemptPart, Exemption, OutcomeId};
 
 /// The name of the rule that requires every outcome to answer some command.
 const EVERY_OUTCOME: &str = "every_outcome_reached";
@@ -14,7 +14,11 @@ pub(super) fn exemptions(context: &Context) -> Vec<Exemption> {
         add(&event.attributes, ExemptPart::Event(EventId(index)), &mut found);
     }
     for (index, command) in context.commands.iter().enumerate() {
-        for (outcome, decl) in command.outcomes.iter().enumerate() {
+        if command.due.is_some() {
+            let part = ExemptPart::Outcome(CommandId(index), Due::NOT_DUE);
+            found.push(Exemption { rule: EVERY_OUTCOME, part, reason: "a timer sends no command early".to_owned() });
+        }
+        for (outcome, decl) in (usize::from(command.due.is_some())..).zip(&command.outcomes) {
             let part = ExemptPart::Outcome(CommandId(index), OutcomeId(outcome));
             add(&command.attributes, part, &mut found);
             add(&decl.attributes, part, &mut found);

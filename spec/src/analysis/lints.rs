@@ -5,7 +5,8 @@ use crate::ast::{Attributes, Context, EffectDecl, EntityDecl, OutcomeDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
 use crate::ir::{
-    CommandId, EntityId, Field, Name, Outcome, Root, Slot, StateId, Step, System, Type, TypeId, TypeKind, View,
+    CommandId, EntityId, Expr, Field, Name, Outcome, Path, Root, Slot, StateId, Step, System, Time, Type, TypeId,
+    TypeKind, ValueExpr, View,
 };
 use crate::name_map::{NameMap, NameSet};
 use std::collections::BTreeSet;
@@ -33,6 +34,7 @@ pub(super) fn check(context: &Context, system: &System, by_entity: &[Vec<Command
         never_written(&written[index], decl, scope);
         hidden_fields(&outcomes, &views[index], decl, scope);
     }
+    drifting_months(context, system, scope);
     unused_actors(context, scope);
     unused_payloads(context, scope);
     unused_types(context, system, scope);
@@ -135,6 +137,26 @@ fn hidden_fields(outcomes: &[&Outcome], views: &[&View], decl: &EntityDecl, scop
     for (field, _) in hidden.filter(|_| !views.is_empty()) {
         let message = format!("a guard reads `{}`, and no view of `{}` shows it", field.name, decl.name);
         lint(scope, &field.attributes, Code::HiddenGuardField, &field.name, message);
+    }
+}
+
+/// Reports `x = months(self.x, n)`: a day that one month lacks is lost for all later ones.
+fn drifting_months(context: &Context, system: &System, scope: &GlobalScope<'_>) {
+    for (decl, command) in context.commands.iter().zip(&system.commands) {
+        let declared = command.outcomes.iter().skip(usize::from(command.due.is_some()));
+        for (decl, outcome) in decl.outcomes.iter().zip(declared) {
+            for set in &outcome.sets {
+                let own = Path { root: Root::Row, steps: vec![Step::Slot(Slot::Field(set.field))] };
+                let own = Expr::Time(Time::Millis(Box::new(Expr::Path(own))));
+                let drifts = |part: &Expr| matches!(part, Expr::Time(Time::Months(anchor, _)) if **anchor == own);
+                if matches!(&set.value, ValueExpr::Number(value) if value.contains(drifts)) {
+                    let field = &system.entity(command.entity).field(set.field).name;
+                    let message = format!("`{field}` drifts: after February, the 31st stays the 28th");
+                    let problem = Diagnostic::new(Code::MonthDrift, set.at, message);
+                    scope.lint(&decl.attributes, problem.help("count months from a field that does not change"));
+                }
+            }
+        }
     }
 }
 

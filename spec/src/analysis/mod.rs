@@ -9,6 +9,7 @@ mod bounds;
 mod collisions;
 mod commands;
 mod conditions;
+mod constants;
 mod exemptions;
 mod exhaustiveness;
 mod facts;
@@ -47,6 +48,7 @@ use scope::GlobalScope;
 /// `is_expanded` tells that Rust is made of the declaration.
 pub(crate) fn check(context: &Context, poisoned: NameSet, sink: &Sink, is_expanded: bool) -> (System, References) {
     let scope = GlobalScope::new(context, poisoned, sink);
+    constants::check(context, &scope);
     let styles = wire_names::WireStyles::read(&context.wire, &scope);
     let mut system = System {
         name: context.name.clone(),
@@ -78,6 +80,9 @@ pub(crate) fn check(context: &Context, poisoned: NameSet, sink: &Sink, is_expand
     system.views = views::views(context, &scope, &styles, &system, &members);
     system.bounds = bounds::bounds(context, &scope, &system, &members);
     system.rules = rules::rules(context, &scope, &system, &members);
+    if !scope.uses_duration() {
+        system.types.pop();
+    }
     lints::missing_causation(context, &scope);
     if is_expanded {
         collisions::check(&system, &by_entity, &scope);

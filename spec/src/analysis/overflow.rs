@@ -21,7 +21,7 @@ use crate::ir::{
     Command, CommandId, Effect, Expr, Field, OutcomeId, RelatedChange, Root, SpanId, StateId, System, Target, Type,
     TypeKind, ValueExpr,
 };
-use crate::print::Printer;
+use crate::print::{Printer, duration};
 
 use relations::Relations;
 
@@ -203,6 +203,11 @@ impl WrittenNumber<'_> {
         }
         let value = printer.expr(self.value);
         let (ty, field) = (printer.ty(self.ty), &self.field.name);
+        let text = |number: i128| match i64::try_from(number) {
+            Ok(millis) if system.is_duration(self.ty) => duration(millis),
+            _ => number.to_string(),
+        };
+        let [reached, end] = [reached, end].map(text);
         let message =
             format!("`{value}` may be {reached} here, and {end} is the {word} `{ty}` that `{field}` can have");
         let help = format!("let an outcome above answer `when {value} {symbol} {end}`");

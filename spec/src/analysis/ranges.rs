@@ -1,6 +1,7 @@
 //! Ranges of integers, with exact arithmetic in 128 bits.
 
 use crate::ir::{Arithmetic, System, Type, TypeKind};
+use selvedge_instant::millis;
 
 /// An inclusive range.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -12,6 +13,9 @@ pub(crate) struct Range {
 impl Range {
     /// Every `Int`.
     pub(super) const INT: Self = Self { low: i64::MIN as i128, high: i64::MAX as i128 };
+
+    /// Every instant, in milliseconds.
+    pub(super) const INSTANT: Self = Self { low: millis::FIRST as i128, high: millis::LAST as i128 };
 
     /// One integer.
     pub(crate) fn only(value: i64) -> Self {

@@ -4,7 +4,7 @@ use crate::ast::{Allow, Attributes, Context, PathDecl};
 use crate::code::Code;
 use crate::diagnostics::{Diagnostic, Sink};
 use crate::foreign_words;
-use crate::ir::{ActorId, EntityId, ErrorId, EventId, Name, SpanId, Type, TypeId};
+use crate::ir::{ActorId, EntityId, ErrorId, EventId, Name, SpanId, Type, TypeDef, TypeId};
 use crate::name_map::{NameMap, NameSet};
 use crate::references::References;
 use crate::spelling::nearest;
@@ -24,6 +24,9 @@ pub(super) struct GlobalScope<'a> {
     pub(super) entities: DeclarationMap<EntityId>,
     pub(super) errors: DeclarationMap<ErrorId>,
     pub(super) events: DeclarationMap<EventId>,
+    /// The built-in type `Duration`, which follows the declared types.
+    duration: TypeId,
+    uses_duration: Cell<bool>,
     poisoned: RefCell<NameSet>,
     comparisons_left: Cell<usize>,
     /// Names that were reported as unknown, and fields and inputs whose type is unknown.
@@ -55,6 +58,8 @@ impl<'a> GlobalScope<'a> {
             entities: DeclarationMap::default(),
             errors: DeclarationMap::default(),
             events: DeclarationMap::default(),
+            duration: TypeId(context.types.len()),
+            uses_duration: Cell::new(false),
             poisoned: RefCell::new(poisoned),
             comparisons_left: Cell::new(MAX_COMPARISONS),
             unresolved: RefCell::default(),
@@ -78,6 +83,20 @@ impl<'a> GlobalScope<'a> {
             }
         }
         scope
+    }
+
+    /// Returns the built-in type `Duration`, and records that the declaration uses it.
+    pub(super) fn duration(&self) -> TypeId {
+        // A declared type may have this name as long as the built-in one is not needed.
+        if let (false, Some((_, at))) = (self.uses_duration.replace(true), self.types.get(TypeDef::DURATION)) {
+            let message = "`Duration` is a type of the language where a declaration has durations";
+            self.report(Diagnostic::new(Code::ReservedName, *at, message).help("choose another name for yours"));
+        }
+        self.duration
+    }
+
+    pub(super) fn uses_duration(&self) -> bool {
+        self.uses_duration.get()
     }
 
     pub(super) fn report(&self, diagnostic: Diagnostic) {

@@ -7,20 +7,36 @@ use crate::code::Code;
 use crate::diagnostics::Diagnostic;
 use crate::ir::{Field, IntRange, Name, Payload, System, Type, TypeDef, TypeKind};
 use crate::parse::MAX_NESTING;
+use selvedge_instant::millis::LONGEST;
 
-/// The declared types, in declared order.
+/// The range of `Duration`.
+const DURATIONS: IntRange = IntRange { low: -LONGEST, high: LONGEST };
+
+/// The declared types, in declared order, and then `Duration`.
 pub(super) fn types(context: &Context, scope: &GlobalScope<'_>, styles: &WireStyles) -> Vec<TypeDef> {
-    let defs: Vec<TypeDef> = context
+    let mut defs: Vec<TypeDef> = context
         .types
         .iter()
         .map(|decl| TypeDef {
             name: decl.name.clone(),
             docs: decl.attributes.docs.clone(),
             kind: kind(&decl.name, &decl.kind, scope, styles),
+            is_duration: matches!(&decl.kind, TypeDeclKind::Newtype(base, _) if is_duration(base, scope)),
         })
         .collect();
+    defs.push(TypeDef {
+        name: Name { text: TypeDef::DURATION.to_owned(), at: context.name.at },
+        docs: "A length of time, in milliseconds.".to_owned(),
+        kind: TypeKind::Newtype(Type::Int, Some(DURATIONS)),
+        is_duration: true,
+    });
     finite(&defs, scope);
     defs
+}
+
+/// Returns true for a reference to the built-in type `Duration`.
+fn is_duration(reference: &TypeRef, scope: &GlobalScope<'_>) -> bool {
+    matches!(reference, TypeRef::Named(name) if name.text == TypeDef::DURATION && !scope.types.contains(&name.text))
 }
 
 fn kind(name: &Name, decl: &TypeDeclKind, scope: &GlobalScope<'_>, styles: &WireStyles) -> TypeKind {
@@ -36,6 +52,11 @@ fn kind(name: &Name, decl: &TypeDeclKind, scope: &GlobalScope<'_>, styles: &Wire
 }
 
 fn newtype(name: &Name, base: &TypeRef, range: Option<RangeDecl>, scope: &GlobalScope<'_>) -> TypeKind {
+    if is_duration(base, scope) {
+        scope.duration();
+        let range = range.and_then(|range| int_range(name, (&Type::Int, true), range, scope));
+        return TypeKind::Newtype(Type::Int, range.or(Some(DURATIONS)));
+    }
     let base = match type_of(base, scope) {
         Some(Type::Named(_) | Type::Ref(_)) => {
             let message = format!("the newtype `{name}` wraps another declared type");
@@ -45,14 +66,25 @@ fn newtype(name: &Name, base: &TypeRef, range: Option<RangeDecl>, scope: &Global
         }
         base => base.unwrap_or(Type::String),
     };
-    let range = range.and_then(|range| int_range(name, &base, range, scope));
+    let range = range.and_then(|range| int_range(name, (&base, false), range, scope));
     TypeKind::Newtype(base, range)
 }
 
-/// Checks the range of a newtype: its base must be `Int`, and it must not be empty.
-fn int_range(name: &Name, base: &Type, range: RangeDecl, scope: &GlobalScope<'_>) -> Option<IntRange> {
-    let RangeDecl { at, low, high } = range;
-    let (message, help) = if *base != Type::Int {
+/// Checks the range of a newtype: its base must be `Int` or `Duration`, and it must not be empty.
+fn int_range(
+    name: &Name,
+    (base, of_durations): (&Type, bool),
+    range: RangeDecl,
+    scope: &GlobalScope<'_>,
+) -> Option<IntRange> {
+    let RangeDecl { at, low, high, is_duration } = range;
+    let (message, help) = if of_durations && !is_duration {
+        (format!("a range of numbers for `{name}`, which wraps a `Duration`"), "give both ends a unit: `1s..=1h`")
+    } else if is_duration && !of_durations {
+        (format!("a range of durations for `{name}`, which wraps no `Duration`"), "write `Duration in ...`")
+    } else if is_duration && low > high {
+        ("this range is empty".to_owned(), "the shorter duration comes first")
+    } else if *base != Type::Int {
         (format!("a range of numbers for `{name}`, which wraps no `Int`"), "only a newtype of `Int` has one")
     } else if low > high {
         (format!("the range {low}..={high} is empty"), "the smaller number comes first")
@@ -121,6 +153,9 @@ fn type_of(reference: &TypeRef, scope: &GlobalScope<'_>) -> Option<Type> {
     if let Some((id, declared)) = scope.types.get(&name.text) {
         scope.add_reference(name, *declared);
         return Some(Type::Named(*id));
+    }
+    if is_duration(reference, scope) {
+        return Some(Type::Named(scope.duration()));
     }
     let bases = BASES.iter().map(|(base, _)| *base);
     scope.report_unknown("type", name, &mut scope.types.names().chain(bases));

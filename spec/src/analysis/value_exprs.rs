@@ -6,7 +6,7 @@ use super::conditions::{LocalScope, Unit};
 use crate::ast::{AssignDecl, Operand, PathDecl, ValueDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
-use crate::ir::{EntityId, Expr, Field, Name, Path, Root, Slot, SpanId, Step, Type, TypeId, TypeKind, ValueExpr};
+use crate::ir::{EntityId, Expr, Field, Name, Path, Root, Slot, SpanId, Step, Time, Type, TypeId, TypeKind, ValueExpr};
 use crate::name_map::NameMap;
 
 /// Resolves values in the scope that the guard of an outcome leaves.
@@ -60,8 +60,12 @@ impl ValueResolver<'_, '_> {
                 self.fits(path, &ty, optional, at, target)
             }
             ValueDecl::Operand(
-                operand @ (Operand::Arithmetic(_) | Operand::Conversion(..) | Operand::Aggregate(_)),
+                operand @ (Operand::Arithmetic(_)
+                | Operand::Conversion(..)
+                | Operand::Aggregate(_)
+                | Operand::Calendar(_)),
             ) => self.computed(operand, field.at, target),
+            ValueDecl::Operand(now) if self.local.is_clock_for(now, target.ty) => self.computed(now, field.at, target),
             ValueDecl::Operand(constant) => self.local.literal(constant, target.ty).map(ValueExpr::Literal),
         }
     }
@@ -79,12 +83,15 @@ impl ValueResolver<'_, '_> {
     fn computed(&self, operand: &Operand, at: SpanId, target: &TargetField<'_>) -> Option<ValueExpr> {
         let number = self.local.number(operand)?;
         let wanted = if let Type::Ref(entity) = target.ty { self.local.system.identity(*entity) } else { target.ty };
-        if !self.local.is_number(wanted) {
-            let message = format!("`{}` is a `{}`, and this is a number", target.name, self.local.type_name(wanted));
+        let is_instant = matches!(number.unit, Unit::Instant);
+        let fits = if is_instant { self.local.is_instant(wanted) } else { self.local.is_number(wanted) };
+        if !fits {
+            let (ty, found) = (self.local.type_name(wanted), number.unit.noun());
+            let message = format!("`{}` is a `{ty}`, and this is {found}", target.name);
             self.report(Diagnostic::new(Code::TypeMismatch, at, message));
             return None;
         }
-        self.local.agree(at, number.unit, Unit::Of(wanted.clone()))?;
+        self.local.agree(at, number.unit, self.local.unit(wanted))?;
         let mut tests_row = false;
         number.expr.visit(&mut |part| tests_row |= matches!(part, Expr::In(Root::Row, _) | Expr::Exists(Root::Row, _)));
         if tests_row && number.expr.reads_elements() {
@@ -96,7 +103,8 @@ impl ValueResolver<'_, '_> {
             self.report(problem.help("test it in the guard, with one outcome for each case"));
             return None;
         }
-        Some(ValueExpr::Number(Box::new(number.expr)))
+        let number = Box::new(number.expr);
+        Some(ValueExpr::Number(if is_instant { Box::new(Expr::Time(Time::Instant(number))) } else { number }))
     }
 
     fn never_absent<T>(&self, at: SpanId, target: &TargetField<'_>) -> Option<T> {

@@ -23,6 +23,8 @@ pub(crate) struct BoundEntry {
 pub(crate) enum DomainDecl {
     /// `2`: the number of keys.
     Count(SpanId, i64),
+    /// `10min`: a delay or a skew, in milliseconds.
+    Duration(SpanId, i64),
     /// `1..=3`.
     Range(RangeDecl),
     /// `{none, 0, 1}`; an inner `None` is `none`.

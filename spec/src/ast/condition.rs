@@ -1,6 +1,7 @@
 //! Conditions and their operands.
 
 use crate::ir::{Arithmetic, Comparison, ListQuery, Name, SpanId};
+use selvedge_instant::millis::DurationText;
 use std::fmt;
 
 /// A value in a condition.
@@ -15,6 +16,24 @@ pub(crate) enum Operand {
     Arithmetic(Box<ArithmeticDecl>),
     /// `Money(a)`: a number as a value of another type.
     Conversion(Name, Box<Operand>),
+    /// `months(a, n)`, `next(a, d)`
+    Calendar(Box<CalendarDecl>),
+}
+
+/// A function that leads from an instant to another.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Calendar {
+    Months,
+    Next,
+}
+
+/// `months(anchor, step)` or `next(anchor, step)`
+#[derive(Debug)]
+pub(crate) struct CalendarDecl {
+    pub(crate) function: Calendar,
+    pub(crate) name: Name,
+    pub(crate) anchor: Operand,
+    pub(crate) step: Operand,
 }
 
 /// An operation on two numbers.
@@ -68,7 +87,9 @@ impl fmt::Display for Operand {
             Self::Literal(_, LiteralDecl::Bool(value)) => value.fmt(f),
             Self::Literal(_, LiteralDecl::Int(value)) => value.fmt(f),
             Self::Literal(_, LiteralDecl::Text(value)) => write!(f, "{value:?}"),
+            Self::Literal(_, LiteralDecl::Duration(value)) => DurationText(*value).fmt(f),
             Self::Arithmetic(operation) => operation.fmt(f),
+            Self::Calendar(call) => write!(f, "{}({}, {})", call.name, call.anchor, call.step),
             Self::Conversion(ty, value) => write!(f, "{ty}({value})"),
             Self::Aggregate(_) => f.write_str("..."),
         }
@@ -93,6 +114,18 @@ impl fmt::Display for ArithmeticDecl {
 }
 
 impl Operand {
+    /// The location of the operator, or of the first token.
+    pub(crate) fn location(&self) -> SpanId {
+        match self {
+            Self::Literal(at, _) => *at,
+            Self::Path(path) => path.first().at,
+            Self::Aggregate(rows) => rows.at,
+            Self::Arithmetic(arithmetic) => arithmetic.at,
+            Self::Conversion(name, _) => name.at,
+            Self::Calendar(call) => call.name.at,
+        }
+    }
+
     /// The operand, with parentheses if it is one of these operations.
     fn in_parentheses(&self, operators: &[Arithmetic]) -> String {
         match self {
@@ -123,10 +156,12 @@ pub(crate) struct AggregateDecl {
     pub(crate) condition: Option<ConditionDecl>,
 }
 
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) enum LiteralDecl {
     Bool(bool),
     Int(i64),
+    /// Milliseconds.
+    Duration(i64),
     Text(String),
 }
 

@@ -30,6 +30,10 @@ impl Machine {
         with_rules: bool,
         reserved: &'static [&'static str],
     ) -> Result<Self, Unexportable> {
+        if let Some(item) = system.item_with_time() {
+            let words = "time has no counterpart in an export, whose checker has no clocks: use `selvedge check`";
+            return Err(Unexportable::new(item.as_str(), words));
+        }
         // Columns that are never written are omitted. They are only known after a first translation.
         let whole =
             Self::without_columns(system, bound, with_rules, reserved, &vec![BTreeSet::new(); system.entities.len()])?;

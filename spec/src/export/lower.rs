@@ -66,7 +66,7 @@ impl LoweringScope<'_> {
             }
             Expr::Elements(elements) => self.test_elements(elements)?,
             Expr::Unique(path, rows) => self.unique(path, rows)?,
-            Expr::Count(_) | Expr::Sum(..) | Expr::Arithmetic(..) | Expr::Convert(..) => {
+            Expr::Count(_) | Expr::Sum(..) | Expr::Arithmetic(..) | Expr::Convert(..) | Expr::Time(_) => {
                 return Err(self.refuse("a number as a condition"));
             }
         })

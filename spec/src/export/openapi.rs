@@ -25,7 +25,8 @@ pub fn openapi(system: &System) -> Result<Value, Unexportable> {
     let schema = Schema { system, place: COMPONENTS };
     let mut components = schema.definitions();
     let mut paths = Map::new();
-    for command in &system.commands {
+    // Timers send their commands, so those need no endpoint.
+    for command in system.commands.iter().filter(|command| command.due.is_none()) {
         let name = &command.name.text;
         components
             .insert(format!("inputs.{name}"), documented(schema.object(command.inputs.iter(), None), &command.docs));

@@ -91,11 +91,17 @@ fn opened(group: &SyntaxNode, indent: usize, ends: Ends) -> String {
     }
 }
 
-/// Formats the part of an item before its brace. If it is too long, each input gets a line.
+/// Formats the part of an item before its brace. If it is too long, a timer gets a line, or each input does.
 fn signature(nodes: &[SyntaxNode], indent: usize) -> String {
     let is_spread = nodes.iter().any(is_spread);
     if let Some(line) = inline(nodes).filter(|line| !is_spread && fits(line, indent + 2)) {
         return line;
+    }
+    let key = nodes.iter().position(|node| node.group("[").is_some()).unwrap_or(nodes.len());
+    if let Some(due) = (key..nodes.len()).find(|at| nodes[*at].is_word("due") && !nodes[at - 1].is_word("by"))
+        && let Some(timer) = inline(&nodes[due..]).filter(|_| !nodes[due - 1].leads())
+    {
+        return format!("{}\n{}{timer}", signature(&nodes[..due], indent), " ".repeat(indent + STEP));
     }
     let inputs = nodes.iter().position(|node| node.group("(").is_some_and(|inner| !inner.is_empty()));
     let cut = inputs.and_then(|at| Some((inline(&nodes[..at])?, &nodes[at], inline(&nodes[at + 1..])?)));

@@ -46,12 +46,15 @@ fn body_length(nodes: &[SyntaxNode], ends: Ends) -> usize {
     let separator = if ends == Ends::Elements { "," } else { ";" };
     // After `:` or `=`, braces belong to a condition or a value and do not end the item.
     let mut is_open = ends != Ends::Items;
+    let mut is_timer = false;
     for (index, node) in nodes.iter().enumerate() {
         if node.is_operator(separator) {
             return index + 1;
         }
         is_open |= node.is_operator(":") || node.is_operator("=");
-        if !is_open && node.group("{").is_some() {
+        is_timer |= node.is_word("due");
+        let has_states = is_timer && nodes[..index].last().is_some_and(|before| before.is_word("in"));
+        if !is_open && !has_states && node.group("{").is_some() {
             let closed = nodes.get(index + 1).is_some_and(|next| next.is_operator(";"));
             return index + 1 + usize::from(closed);
         }

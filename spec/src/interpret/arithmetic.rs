@@ -1,11 +1,15 @@
 //! Arithmetic on computed numbers.
 
-use super::{EvalError, Scope, Value};
-use crate::ir::{Arithmetic, Expr};
+use super::{EvalError, Scope, Value, time};
+use crate::ir::{Arithmetic, Expr, Time};
 
-/// Evaluates a number. `read` returns the value of its parts: paths, constants, counts and sums.
+/// Evaluates a number. `read` returns the value of its parts: paths, constants, counts, sums and `now`.
 pub(super) fn evaluate<E>(number: &Expr, read: &impl Fn(&Expr) -> Result<i64, E>) -> Result<i128, E> {
     match number {
+        Expr::Time(instant) => {
+            time::evaluate(instant, &|operand| evaluate(operand, read), &|| read(&Expr::Time(Time::Now)))
+                .map(i128::from)
+        }
         Expr::Arithmetic(operator, left, right) => Ok(apply(*operator, evaluate(left, read)?, evaluate(right, read)?)),
         Expr::Convert(_, inner) => evaluate(inner, read),
         part => read(part).map(i128::from),
@@ -27,13 +31,16 @@ fn apply(operator: Arithmetic, left: i128, right: i128) -> i128 {
 
 /// Returns true if an operand is computed, so that it can exceed 64 bits.
 pub(super) fn is_computed(operand: &Expr) -> bool {
-    matches!(operand, Expr::Arithmetic(..) | Expr::Convert(..))
+    matches!(operand, Expr::Arithmetic(..) | Expr::Convert(..) | Expr::Time(_))
 }
 
 impl Scope<'_> {
-    /// Evaluates a number exactly.
-    pub(super) fn exact(&self, number: &Expr) -> Result<i128, EvalError> {
-        evaluate(number, &|part| self.number(part))
+    /// Evaluates a number exactly. An instant is its milliseconds since the Unix epoch.
+    ///
+    /// # Errors
+    /// Returns an error if the number reads an absent value, or `now` in a scope without an instant.
+    pub fn exact(&self, number: &Expr) -> Result<i128, EvalError> {
+        evaluate(number, &|part| self.millis(part))
     }
 
     /// Evaluates a constant or computed key. A number beyond 64 bits is no key.
@@ -47,6 +54,9 @@ impl Scope<'_> {
     /// Evaluates a number that is stored or sent.
     pub(super) fn stored_number(&self, number: &Expr) -> Result<Value, EvalError> {
         let value = self.exact(number)?;
+        if matches!(number, Expr::Time(Time::Instant(_))) {
+            return Ok(Value::instant(value));
+        }
         let fits = i64::try_from(value).map(Value::Int);
         fits.map_err(|_| EvalError::new(format!("{value} does not fit into 64 bits")))
     }

@@ -2,7 +2,9 @@
 
 use super::arithmetic::is_computed;
 use super::{EvalError, Input, Row, Value, World};
-use crate::ir::{Command, EntityId, Expr, Lookup, Path, Root, Rows, Slot, Step, System, Type, TypeKind, ValueExpr};
+use crate::ir::{
+    Command, EntityId, Expr, Lookup, Path, Root, Rows, Slot, Step, System, Time, Type, TypeKind, ValueExpr,
+};
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
@@ -18,6 +20,7 @@ pub struct Scope<'a> {
     after: Option<&'a Row>,
     basis: Option<&'a Row>,
     gone: bool,
+    now: Option<i64>,
     bound: Vec<(EntityId, &'a Row)>,
     elements: Vec<&'a Value>,
 }
@@ -38,6 +41,7 @@ impl<'a> Scope<'a> {
             after,
             basis,
             gone: false,
+            now: None,
             bound,
             elements: Vec::new(),
         }
@@ -84,6 +88,16 @@ impl<'a> Scope<'a> {
     #[must_use]
     pub fn with_basis(self, basis: Option<&'a Row>, gone: bool) -> Self {
         Self { basis, gone, ..self }
+    }
+
+    /// Sets `now`, in milliseconds since the Unix epoch. Without it, reading the clock is an error.
+    #[must_use]
+    pub fn at(self, now: i64) -> Self {
+        self.with_clock(Some(now))
+    }
+
+    pub(super) fn with_clock(self, now: Option<i64>) -> Self {
+        Self { now, ..self }
     }
 
     /// Binds another row, as a quantifier does.
@@ -134,7 +148,7 @@ impl<'a> Scope<'a> {
                 let mut seen = BTreeSet::new();
                 Ok(self.values(path, rows)?.into_iter().all(|value| seen.insert(value)))
             }
-            Expr::Count(_) | Expr::Sum(..) | Expr::Arithmetic(..) | Expr::Convert(..) => {
+            Expr::Count(_) | Expr::Sum(..) | Expr::Arithmetic(..) | Expr::Convert(..) | Expr::Time(_) => {
                 Err(EvalError::new("a condition is neither true nor false"))
             }
         }
@@ -148,6 +162,14 @@ impl<'a> Scope<'a> {
         match *self.operand(operand)? {
             Value::Int(number) => Ok(number),
             _ => Err(EvalError::new("a number is none")),
+        }
+    }
+
+    /// Does the same as [`Scope::number`], also for `now` and a `Timestamp`.
+    pub(super) fn millis(&self, operand: &Expr) -> Result<i64, EvalError> {
+        match operand {
+            Expr::Time(Time::Now) => self.now.ok_or_else(|| EvalError::new("`now` is read, and no instant is given")),
+            _ => self.operand(operand)?.millis().ok_or_else(|| EvalError::new("a number is none")),
         }
     }
 
@@ -237,7 +259,7 @@ impl<'a> Scope<'a> {
                 Ok(Cow::Owned(Value::Int(i64::try_from(count).unwrap_or(i64::MAX))))
             }
             Expr::Sum(path, rows) => Ok(Cow::Owned(Value::Int(self.sum(path, rows)?))),
-            Expr::Arithmetic(..) | Expr::Convert(..) => Ok(Cow::Owned(self.stored_number(value)?)),
+            Expr::Arithmetic(..) | Expr::Convert(..) | Expr::Time(_) => Ok(Cow::Owned(self.stored_number(value)?)),
             condition => Ok(Cow::Owned(Value::Bool(self.holds(condition)?))),
         }
     }

@@ -9,7 +9,7 @@ use super::step::outcome_name;
 use super::{FoldError, Row, RowChange, Value, arithmetic};
 use crate::ir::{
     Change, Command, Elements, EntityId, EventId, Expr, FieldId, ListEdit, Outcome, Path, Root, Slot, Step, System,
-    Target, ValueExpr,
+    Target, Time, ValueExpr,
 };
 use std::borrow::Cow;
 use std::collections::BTreeSet;
@@ -289,9 +289,16 @@ impl Emitted<'_> {
 
 /// Computes a number from the values of its paths.
 fn compute(number: &Expr, read: &dyn Fn(&ValueExpr) -> Inferred) -> Inferred {
+    if matches!(number, Expr::Time(Time::Instant(inner)) if **inner == Expr::Time(Time::Now)) {
+        return Err(NotInferable);
+    }
     let computed = arithmetic::evaluate(number, &|part| match part {
         Expr::Literal(literal) => integer(Some(&Value::from(literal))),
         Expr::Path(path) => integer(read(&ValueExpr::Path(path.clone()))?.as_ref()),
+        // An event can carry the instant of its step.
+        Expr::Time(Time::Now) => {
+            integer(read(&ValueExpr::Number(Box::new(Expr::Time(Time::Instant(Box::new(part.clone()))))))?.as_ref())
+        }
         Expr::Elements(all) if **all == Elements::length(all.list.clone()) => {
             match read(&ValueExpr::Path(all.list.clone()))? {
                 Some(Value::List(items)) => i64::try_from(items.len()).map_err(|_| NotInferable),
@@ -300,6 +307,9 @@ fn compute(number: &Expr, read: &dyn Fn(&ValueExpr) -> Inferred) -> Inferred {
         }
         _ => Err(NotInferable),
     })?;
+    if number.is_instant() {
+        return Ok(Some(Value::instant(computed)));
+    }
     i64::try_from(computed).map(|value| Some(Value::Int(value))).map_err(|_| NotInferable)
 }
 
@@ -310,7 +320,7 @@ fn edited(list: &ValueExpr, edits: &[(ListEdit, ValueExpr)], read: &dyn Fn(&Valu
 }
 
 fn integer(value: Option<&Value>) -> Result<i64, NotInferable> {
-    if let Some(Value::Int(value)) = value { Ok(*value) } else { Err(NotInferable) }
+    value.and_then(Value::millis).ok_or(NotInferable)
 }
 
 /// Follows a path. An absent record has no fields.

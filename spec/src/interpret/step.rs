@@ -73,14 +73,21 @@ pub struct StepResult {
 /// Returns an error if the declaration has no meaning for this input: a value is outside the range of its type, no
 /// outcome answers, a guard reads an absent value, an effect is impossible, or a row is changed twice.
 pub fn step(system: &System, world: &World, command: CommandId, input: &Input) -> Result<StepResult, EvalError> {
-    let id = command;
-    let command = system.command(command);
-    admitted(system, command, input).map_err(|error| error.at(|| command.name.text.clone()))?;
-    let key = addressed(command, input)?;
-    let before = world.row(command.entity, key);
-    let scope = Scope::guard(system, world, command, input, before);
-    let outcome = first_match(command, &scope)?;
-    execute(system, id, outcome, key, &scope)
+    step_by_at(system, world, command, None, input, None)
+}
+
+/// Executes a command at an instant, in milliseconds since the Unix epoch.
+///
+/// # Errors
+/// As [`step`], which also fails if the command reads `now`.
+pub fn step_at(
+    system: &System,
+    world: &World,
+    command: CommandId,
+    input: &Input,
+    now: i64,
+) -> Result<StepResult, EvalError> {
+    step_by_at(system, world, command, None, input, Some(now))
 }
 
 /// Executes an outcome of a command whatever its guard says, for a world of which not all rows are known.
@@ -94,11 +101,26 @@ pub fn step_by(
     outcome: OutcomeId,
     input: &Input,
 ) -> Result<StepResult, EvalError> {
-    let id = command;
-    let command = system.command(command);
+    step_by_at(system, world, command, Some(outcome), input, None)
+}
+
+/// Does the same as [`step_by`] if an outcome is given, and as [`step_at`] if an instant is.
+///
+/// # Errors
+/// As these two.
+pub fn step_by_at(
+    system: &System,
+    world: &World,
+    id: CommandId,
+    outcome: Option<OutcomeId>,
+    input: &Input,
+    now: Option<i64>,
+) -> Result<StepResult, EvalError> {
+    let command = system.command(id);
     admitted(system, command, input).map_err(|error| error.at(|| command.name.text.clone()))?;
     let key = addressed(command, input)?;
-    let scope = Scope::guard(system, world, command, input, world.row(command.entity, key));
+    let scope = Scope::guard(system, world, command, input, world.row(command.entity, key)).with_clock(now);
+    let outcome = outcome.map_or_else(|| first_match(command, &scope), Ok)?;
     execute(system, id, outcome, key, &scope)
 }
 

@@ -10,15 +10,32 @@ use std::borrow::Cow;
 /// # Errors
 /// Returns an error if the filter reads an absent value.
 pub fn view_rows(system: &System, view: &View, world: &World) -> Result<Vec<Vec<Option<Value>>>, EvalError> {
+    rows(system, view, world, None)
+}
+
+/// Does the same as [`view_rows`] at an instant, in milliseconds since the Unix epoch.
+///
+/// # Errors
+/// As [`view_rows`], which also fails if the filter reads `now`.
+pub fn view_rows_at(
+    system: &System,
+    view: &View,
+    world: &World,
+    now: i64,
+) -> Result<Vec<Vec<Option<Value>>>, EvalError> {
+    rows(system, view, world, Some(now))
+}
+
+fn rows(system: &System, view: &View, world: &World, now: Option<i64>) -> Result<Vec<Vec<Option<Value>>>, EvalError> {
+    let contains = |row: &Row| match &view.filter {
+        Some(filter) => Scope::row(system, world, view.entity, row).with_clock(now).holds(filter),
+        None => Ok(true),
+    };
     let mut rows = Vec::new();
     for row in world.rows(view.entity) {
-        if contains(system, view, world, row).map_err(|error| error.at(|| view.name.text.clone()))? {
+        if contains(row).map_err(|error| error.at(|| view.name.text.clone()))? {
             rows.push(view.fields.iter().map(|field| row.slot(field.slot).map(Cow::into_owned)).collect());
         }
     }
     Ok(rows)
-}
-
-fn contains(system: &System, view: &View, world: &World, row: &Row) -> Result<bool, EvalError> {
-    view.filter.as_ref().map_or(Ok(true), |filter| Scope::row(system, world, view.entity, row).holds(filter))
 }

@@ -1,7 +1,7 @@
 //! Commands, actors and outcomes.
 
 use super::{
-    ActorId, EntityId, ErrorId, EventId, Expr, Field, FieldId, ListEdit, Literal, Lookup, MoveId, Name, OutcomeId,
+    ActorId, Due, EntityId, ErrorId, EventId, Expr, Field, FieldId, ListEdit, Literal, Lookup, MoveId, Name, OutcomeId,
     Path, SpanId, StateId, TypeId,
 };
 
@@ -29,6 +29,8 @@ pub struct Command {
     pub key_input: usize,
     /// The actor that issues the command. `None` is any actor.
     pub actor: Option<ActorId>,
+    /// The timer that sends the command.
+    pub due: Option<Due>,
     /// The outcomes. The first one whose guard holds answers.
     pub outcomes: Vec<Outcome>,
     /// The outcomes that can answer in each state.
@@ -59,7 +61,7 @@ impl Command {
             emits: None,
             more_emits: Vec::new(),
         };
-        Self { outcomes: vec![outcome], ..self.clone() }
+        Self { outcomes: vec![outcome], due: None, ..self.clone() }
     }
 
     /// All outcome ids, in declared order.

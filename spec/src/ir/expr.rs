@@ -1,6 +1,6 @@
 //! Conditions of guards, view filters and rules.
 
-use super::{Arithmetic, Elements, EntityId, Slot, StateId, Type, TypeId};
+use super::{Arithmetic, Elements, EntityId, Slot, StateId, Time, Type, TypeId};
 use std::collections::BTreeSet;
 
 /// A condition, or an operand of one.
@@ -50,6 +50,8 @@ pub enum Expr {
     Convert(Option<TypeId>, Box<Expr>),
     /// `all x in list: condition`, `value in list`, `len(list)`, ...
     Elements(Box<Elements>),
+    /// `now`, `months(a, n)`, a `Timestamp` in a computation, ...
+    Time(Time),
 }
 
 /// The rows of an entity that satisfy a condition.

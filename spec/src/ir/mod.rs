@@ -16,6 +16,7 @@ mod records;
 mod rule;
 mod start;
 mod table;
+mod time;
 mod types;
 mod walk;
 
@@ -33,6 +34,7 @@ pub use rule::{
 pub use selvedge_arithmetic::Arithmetic;
 pub use start::{FirstRow, Start};
 pub use table::{ColumnMapping, SqlType, TableMapping};
+pub use time::{CLOCK_START, Due, Time};
 pub use types::{Field, IntRange, Payload, Type, TypeDef, TypeKind};
 pub use walk::ChildRole;
 

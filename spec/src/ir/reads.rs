@@ -36,7 +36,7 @@ impl Expr {
     }
 
     fn computes_numbers(&self) -> bool {
-        self.contains(|part| matches!(part, Self::Arithmetic(..) | Self::Elements(_)))
+        self.contains(|part| matches!(part, Self::Arithmetic(..) | Self::Elements(_) | Self::Time(_)))
     }
 }
 

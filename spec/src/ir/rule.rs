@@ -99,6 +99,10 @@ pub struct Bound {
     pub inputs: Vec<Vec<Vec<Option<Literal>>>>,
     /// The number of commands to one row that can be in flight at the same time, indexed by [`EntityId`].
     pub late: Vec<usize>,
+    /// The milliseconds by which each timer fires late at most, indexed by [`CommandId`]. `None` is no limit.
+    pub delay: Vec<Option<i64>>,
+    /// The milliseconds by which the clock of each actor is wrong at most, indexed by [`ActorId`](super::ActorId).
+    pub skew: Vec<i64>,
     /// The first worlds: those of any of these. Without any, the first world has no rows.
     pub start: Vec<Start>,
 }

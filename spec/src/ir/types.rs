@@ -11,6 +11,19 @@ pub struct TypeDef {
     pub docs: String,
     /// The kind, with its details.
     pub kind: TypeKind,
+    /// True for `Duration` and its newtypes. Each is a newtype of `Int` with a range, and counts milliseconds.
+    pub is_duration: bool,
+}
+
+impl TypeDef {
+    /// The name of the built-in type of durations.
+    pub const DURATION: &'static str = "Duration";
+
+    /// Returns true for `Duration`. It follows the declared types if the declaration uses it.
+    #[must_use]
+    pub fn is_built_in(&self) -> bool {
+        self.is_duration && self.name.text == Self::DURATION
+    }
 }
 
 /// The kind of a declared type.

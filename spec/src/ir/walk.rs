@@ -37,6 +37,7 @@ impl Expr {
                 children(&[Some(left), Some(right)], VALUE);
             }
             Self::Convert(_, number) => children(&[Some(number)], VALUE),
+            Self::Time(time) => time.operands().for_each(|operand| children(&[Some(operand)], VALUE)),
             Self::Not(inner) => children(&[Some(inner)], CONDITION),
             Self::All(parts) | Self::Any(parts) => parts.iter().for_each(|part| children(&[Some(part)], CONDITION)),
             Self::Implies(premise, conclusion) => children(&[Some(premise), Some(conclusion)], CONDITION),
@@ -69,6 +70,7 @@ impl Expr {
                 Self::Arithmetic(*operation, map(left, VALUE), map(right, VALUE))
             }
             Self::Convert(ty, number) => Self::Convert(*ty, map(number, VALUE)),
+            Self::Time(time) => Self::Time(time.map_operands(|operand| *map(operand, VALUE))),
             Self::Not(inner) => Self::Not(map(inner, CONDITION)),
             Self::All(parts) => Self::All(parts.iter().map(|part| *map(part, CONDITION)).collect()),
             Self::Any(parts) => Self::Any(parts.iter().map(|part| *map(part, CONDITION)).collect()),
@@ -117,6 +119,7 @@ impl Expr {
             | Self::Compare(..)
             | Self::Arithmetic(..)
             | Self::Convert(..)
+            | Self::Time(_)
             | Self::Not(_)
             | Self::All(_)
             | Self::Any(_)

@@ -1,10 +1,9 @@
 //! Bounds.
 
 use super::cursor::Cursor;
+use super::literal::{Quantity, integer, quantity};
 use super::{Parsed, condition, operand, types};
-use crate::ast::{
-    Attributes, BoundDecl, BoundEntry, ConstantDecl, DomainDecl, FirstRowDecl, LiteralDecl, Operand, StartDecl,
-};
+use crate::ast::{Attributes, BoundDecl, BoundEntry, ConstantDecl, DomainDecl, FirstRowDecl, Operand, StartDecl};
 use crate::ir::{Name, SpanId};
 use proc_macro2::{Delimiter, TokenTree};
 
@@ -28,12 +27,12 @@ pub(super) fn bound(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<B
     Ok(BoundDecl { attributes, name, entries, starts, whole })
 }
 
-/// `2`, `1..=3`, `{none, 0, 1}` or `up to 2 of {"a", "b"}`
+/// `2`, `10min`, `1..=3`, `{none, 0, 1}` or `up to 2 of {"a", "b"}`
 fn domain(cursor: &mut Cursor<'_>) -> Parsed<DomainDecl> {
     let at = cursor.location();
     if cursor.take_word("up").is_some() {
         cursor.word("to")?;
-        let Some((_, most)) = operand::integer(cursor)? else {
+        let Some((_, most)) = integer(cursor)? else {
             return Err(cursor.expected("the greatest number of elements").into());
         };
         cursor.word("of")?;
@@ -45,13 +44,17 @@ fn domain(cursor: &mut Cursor<'_>) -> Parsed<DomainDecl> {
         let pieces = Cursor::inside(parser, &group).split(',');
         return Ok(DomainDecl::Set(at, parser.parse_each(pieces, element)));
     }
-    let Some((_, low)) = operand::integer(cursor)? else {
+    let Some(low) = quantity(cursor)? else {
         return Err(cursor.expected("a number, a range `1..=3`, a set `{...}` or `up to`").into());
     };
     if cursor.is_empty() {
-        return Ok(DomainDecl::Count(at, low));
+        return Ok(if low.is_duration {
+            DomainDecl::Duration(at, low.value)
+        } else {
+            DomainDecl::Count(at, low.value)
+        });
     }
-    types::range_from(cursor, at, low).map(DomainDecl::Range)
+    types::range_from(cursor, low).map(DomainDecl::Range)
 }
 
 /// `none` or a constant
@@ -130,8 +133,10 @@ fn first_value(cursor: &mut Cursor<'_>) -> Parsed<(Name, DomainDecl)> {
         return Ok((field, domain(cursor)?));
     }
     let values = match element(cursor)? {
-        (_, Some(ConstantDecl::Operand(Operand::Literal(_, LiteralDecl::Int(low))))) if !cursor.is_empty() => {
-            DomainDecl::Range(types::range_from(cursor, at, low)?)
+        (_, Some(ConstantDecl::Operand(Operand::Literal(_, ref first))))
+            if let Some(low) = Quantity::of(at, first).filter(|_| !cursor.is_empty()) =>
+        {
+            DomainDecl::Range(types::range_from(cursor, low)?)
         }
         value => DomainDecl::Set(at, vec![value]),
     };

@@ -2,13 +2,15 @@
 
 use super::cursor::Cursor;
 use super::{Parsed, condition, entity, operand, types, unknown_word};
-use crate::ast::{AlsoDecl, AssignDecl, Attributes, CommandDecl, EffectDecl, OutcomeDecl, TargetDecl, ValueDecl};
+use crate::ast::{
+    AlsoDecl, AssignDecl, Attributes, CommandDecl, DueDecl, EffectDecl, OutcomeDecl, TargetDecl, ValueDecl,
+};
 use crate::ir::ListEdit;
 use proc_macro2::{Delimiter, TokenTree};
 
 const EFFECTS: [&str; 9] = ["create", "move", "keep", "delete", "set", "clear", "emit", "reject", "also"];
 
-/// `command Name(inputs) on Entity[key] by actor { outcomes }`
+/// `command Name(inputs) on Entity[key] by actor due instant when condition { outcomes }`
 pub(super) fn command(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<CommandDecl> {
     let before = cursor.parser().problems();
     let name = cursor.name("a command")?;
@@ -23,11 +25,20 @@ pub(super) fn command(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed
         Some(_) => Some(cursor.name("the actor that issues it")?),
         None => None,
     };
+    let due = due(cursor)?;
     let body = cursor.group(Delimiter::Brace, "`{` and the outcomes")?;
     let parser = cursor.parser();
     let outcomes = parser.parse_each(Cursor::inside(parser, &body).split(';'), outcome);
     let whole = parser.problems() == before;
-    Ok(CommandDecl { attributes, name, inputs, entity, key_input, actor, outcomes, whole })
+    Ok(CommandDecl { attributes, name, inputs, entity, key_input, actor, due, outcomes, whole })
+}
+
+/// `due instant` or `due instant when condition`, if it is next.
+fn due(cursor: &mut Cursor<'_>) -> Parsed<Option<DueDecl>> {
+    let Some(at) = cursor.take_word("due") else { return Ok(None) };
+    let instant = operand::operand(cursor)?;
+    let condition = cursor.take_word("when").map(|_| condition::condition(cursor)).transpose()?;
+    Ok(Some(DueDecl { at, instant, condition }))
 }
 
 /// `name when guard => effects` or `name otherwise => effects`

@@ -138,6 +138,12 @@ impl<'a> Cursor<'a> {
         matches!(self.peek(), Some(TokenTree::Ident(ident)) if ident == word)
     }
 
+    /// Returns true if this is the first word of the sequence. Attributes before it have none outside their brackets.
+    pub(super) fn has_keyword(&self, word: &str) -> bool {
+        let first = self.tokens.iter().find(|token| matches!(token, TokenTree::Ident(_)));
+        matches!(first, Some(TokenTree::Ident(ident)) if ident == word)
+    }
+
     /// Consumes this word if it is next.
     pub(super) fn take_word(&mut self, word: &str) -> Option<SpanId> {
         self.peek_word(word).then(|| {

@@ -1,14 +1,15 @@
 //! The items of a context. The first word selects the production.
 
 use super::cursor::Cursor;
-use super::{Parsed, bound, command, entity, rule, table, types, unknown_word, view, wire};
+use super::{Parsed, bound, command, entity, literal, rule, table, types, unknown_word, view, wire};
 use crate::ast::{ActorDecl, Attributes, Context};
 use crate::ir::RuleKind;
 use crate::spelling::nearest;
 
 /// The keywords of all items.
-pub(super) const ALL: [&str; 18] = [
+pub(super) const ALL: [&str; 19] = [
     "wire",
+    "const",
     "actor",
     "newtype",
     "enum",
@@ -32,7 +33,10 @@ pub(super) const ALL: [&str; 18] = [
 /// the most similar one.
 pub(super) fn ends_at_semicolon(word: &str) -> bool {
     let meant = if ALL.contains(&word) { Some(word) } else { nearest(word, ALL) };
-    matches!(meant, Some("actor" | "newtype" | "external" | "always" | "never" | "reach" | "hazard" | "eventually"))
+    matches!(
+        meant,
+        Some("const" | "actor" | "newtype" | "external" | "always" | "never" | "reach" | "hazard" | "eventually")
+    )
 }
 
 /// Parses one item and adds it to the context.
@@ -45,6 +49,7 @@ pub(super) fn item(cursor: &mut Cursor<'_>, context: &mut Context) -> Parsed<()>
     cursor.next();
     match word.as_str() {
         "wire" => context.wire.extend(wire::wire(cursor)?),
+        "const" => context.constants.push(literal::const_(cursor, attributes)?),
         "actor" => context.actors.push(actor(cursor, attributes)?),
         "newtype" => context.types.push(types::newtype(cursor, attributes)?),
         "enum" => context.types.push(types::enum_(cursor, attributes)?),

@@ -28,6 +28,7 @@ mod condition;
 mod cursor;
 mod entity;
 mod items;
+mod literal;
 mod operand;
 mod recovery;
 mod rule;
@@ -37,11 +38,11 @@ mod types;
 mod view;
 mod wire;
 
-use crate::ast::Context;
+use crate::ast::{Context, LiteralDecl};
 use crate::code::Code;
 use crate::diagnostics::{Diagnostic, Sink, Spans};
 use crate::ir::{Name, SpanId};
-use crate::name_map::NameSet;
+use crate::name_map::{NameMap, NameSet};
 use crate::spelling::nearest;
 use cursor::Cursor;
 use proc_macro2::{Delimiter, Span, TokenStream, TokenTree};
@@ -60,6 +61,10 @@ struct Parser<'a> {
     depth: Cell<usize>,
     /// All words in skipped text. The analysis does not report these names as unknown.
     skipped_words: RefCell<NameSet>,
+    /// The value of each constant, and the location of its name.
+    constants: RefCell<NameMap<(LiteralDecl, SpanId)>>,
+    /// Each use of a constant, with the location of its declaration.
+    constant_uses: RefCell<Vec<(Name, SpanId)>>,
 }
 
 impl Parser<'_> {
@@ -109,7 +114,14 @@ pub(crate) fn parse(tokens: TokenStream, spans: &Spans, sink: &Sink) -> Option<(
         sink.report(nested_too_deep(spans.add(span)));
         return None;
     }
-    let parser = Parser { spans, sink, depth: Cell::new(0), skipped_words: RefCell::default() };
+    let parser = Parser {
+        spans,
+        sink,
+        depth: Cell::new(0),
+        skipped_words: RefCell::default(),
+        constants: RefCell::default(),
+        constant_uses: RefCell::default(),
+    };
     let mut cursor = Cursor::over_text(&parser, tokens);
     let parsed = context(&mut cursor);
     let context = parser.recover(&cursor, parsed)?;
@@ -169,6 +181,8 @@ fn context(cursor: &mut Cursor<'_>) -> Parsed<Context> {
         name,
         version,
         wire: Vec::new(),
+        constants: Vec::new(),
+        constant_uses: Vec::new(),
         actors: Vec::new(),
         types: Vec::new(),
         entities: Vec::new(),
@@ -182,10 +196,14 @@ fn context(cursor: &mut Cursor<'_>) -> Parsed<Context> {
     };
     let parser = cursor.parser();
     let mut items = Cursor::inside(parser, &body);
-    while let Some(mut item) = items.next_item() {
+    // Constants come first, because an item can use one that is declared after it.
+    let (constants, others): (Vec<_>, Vec<_>) =
+        std::iter::from_fn(|| items.next_item()).partition(|item| item.has_keyword("const"));
+    for mut item in constants.into_iter().chain(others) {
         let parsed = items::item(&mut item, &mut context).and_then(|()| item.finish());
         parser.recover(&item, parsed);
     }
+    context.constant_uses = parser.constant_uses.take();
     // Text after the context is an error of its own. The context stays valid.
     if !cursor.is_empty() {
         let problem = Diagnostic::new(Code::Syntax, cursor.location(), "this follows the end of the context");

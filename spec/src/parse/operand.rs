@@ -1,8 +1,9 @@
 //! Operands: paths, constants, numbers over rows, and arithmetic. `*`, `/` and `%` bind tighter than `+` and `-`.
 
 use super::cursor::Cursor;
+use super::literal::literal;
 use super::{Parsed, condition, unknown_word};
-use crate::ast::{Aggregate, AggregateDecl, ArithmeticDecl, LiteralDecl, Operand, PathDecl};
+use crate::ast::{Aggregate, AggregateDecl, ArithmeticDecl, Calendar, CalendarDecl, Operand, PathDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
 use crate::ir::{Arithmetic, SpanId};
@@ -14,6 +15,7 @@ const MAX_OPERATORS: usize = 100;
 const SUMS: [(&str, Arithmetic); 2] = [("+", Arithmetic::Add), ("-", Arithmetic::Sub)];
 const PRODUCTS: [(&str, Arithmetic); 3] = [("*", Arithmetic::Mul), ("/", Arithmetic::Div), ("%", Arithmetic::Rem)];
 const FUNCTIONS: [(&str, Arithmetic); 2] = [("min", Arithmetic::Min), ("max", Arithmetic::Max)];
+const CALENDAR: [(&str, Calendar); 2] = [("months", Calendar::Months), ("next", Calendar::Next)];
 
 /// `a + b * c`, or a single term
 pub(super) fn operand(cursor: &mut Cursor<'_>) -> Parsed<Operand> {
@@ -93,7 +95,8 @@ pub(super) fn in_parentheses<T>(
     Ok(parsed)
 }
 
-/// `count(...)`, `sum(...)`, `unique(...)`, `min(a, b)`, `max(a, b)`, or a conversion such as `Money(a)`
+/// `count(...)`, `sum(...)`, `unique(...)`, `min(a, b)`, `max(a, b)`, `months(a, n)`, `next(a, d)`, or a conversion
+/// such as `Money(a)`
 fn call(cursor: &mut Cursor<'_>, at: SpanId) -> Parsed<Operand> {
     for (word, function) in [("count", Aggregate::Count), ("sum", Aggregate::Sum), ("unique", Aggregate::Unique)] {
         if cursor.take_word(word).is_some() {
@@ -105,18 +108,30 @@ fn call(cursor: &mut Cursor<'_>, at: SpanId) -> Parsed<Operand> {
     let function = FUNCTIONS.iter().find(|(word, _)| *word == name.text);
     in_parentheses(cursor, &group, |inside| {
         let first = operand(inside)?;
+        // Before a single value, these words are declared types.
+        if let Some((_, function)) = CALENDAR.into_iter().find(|(word, _)| *word == name.text && inside.peek_comma()) {
+            let step = second_argument(inside)?;
+            return Ok(Operand::Calendar(Box::new(CalendarDecl { function, name, anchor: first, step })));
+        }
         let Some((_, operator)) = function else {
             if inside.peek_comma() {
                 let message = format!("`{name}` is no function of two values");
-                return Err(unknown_word(&name.text, name.at, message, "functions", &["min", "max"]).into());
+                return Err(
+                    unknown_word(&name.text, name.at, message, "functions", &["min", "max", "months", "next"]).into()
+                );
             }
             return Ok(Operand::Conversion(name, Box::new(first)));
         };
-        inside.punct(",")?;
-        let second = operand(inside)?;
-        inside.take_punct(",");
-        Ok(arithmetic(*operator, at, first, second))
+        Ok(arithmetic(*operator, at, first, second_argument(inside)?))
     })
+}
+
+/// `, b`
+fn second_argument(cursor: &mut Cursor<'_>) -> Parsed<Operand> {
+    cursor.punct(",")?;
+    let second = operand(cursor)?;
+    cursor.take_punct(",");
+    Ok(second)
 }
 
 fn is_parenthesized(token: &TokenTree) -> bool {
@@ -159,37 +174,4 @@ pub(super) fn row_key(cursor: &mut Cursor<'_>, group: &Group) -> Parsed<Operand>
     let key = cursor.parser().nested(&mut inside, operand)?;
     inside.end("`]`")?;
     Ok(key)
-}
-
-/// A Boolean, a string or an integer, if one is next.
-fn literal(cursor: &mut Cursor<'_>) -> Parsed<Option<LiteralDecl>> {
-    if cursor.take_word("true").is_some() {
-        return Ok(Some(LiteralDecl::Bool(true)));
-    }
-    if cursor.take_word("false").is_some() {
-        return Ok(Some(LiteralDecl::Bool(false)));
-    }
-    if matches!(cursor.peek_literal(), Some(syn::Lit::Str(_))) {
-        return cursor.text("a text without suffix").map(|text| Some(LiteralDecl::Text(text)));
-    }
-    Ok(integer(cursor)?.map(|(_, number)| LiteralDecl::Int(number)))
-}
-
-/// An integer, with its location, if one is next.
-pub(super) fn integer(cursor: &mut Cursor<'_>) -> Parsed<Option<(SpanId, i64)>> {
-    let start = cursor.location();
-    let negative = cursor.take_punct("-").is_some();
-    let at = if negative { cursor.location() } else { start };
-    let digits = match cursor.peek_literal() {
-        None if !negative => return Ok(None),
-        Some(syn::Lit::Int(literal)) if literal.suffix().is_empty() => literal.base10_digits().to_owned(),
-        _ => return Err(cursor.expected("an integer").into()),
-    };
-    let text = if negative { format!("-{digits}") } else { digits };
-    let Ok(number) = text.parse::<i64>() else {
-        let message = format!("`{text}` does not fit: integers have 64 bits with a sign");
-        return Err(Diagnostic::new(Code::Syntax, at, message).into());
-    };
-    cursor.next();
-    Ok(Some((start, number)))
 }

@@ -28,6 +28,7 @@ impl<'a> Cursor<'a> {
                 break;
             }
             let closes = match next {
+                _ if awaits_states(&taken) => None,
                 TokenTree::Group(group) if group.delimiter() == Delimiter::Brace && !needs_semicolon => {
                     Some(End::closing(group))
                 }
@@ -49,9 +50,10 @@ impl<'a> Cursor<'a> {
         match (self.peek(), self.peek_second()) {
             (Some(hash), Some(TokenTree::Group(_))) => is_punct(hash, '#'),
             (Some(TokenTree::Ident(word)), Some(TokenTree::Ident(name))) => {
-                let is_name = !["in", "is", "implies", "leads", "of", "on", "as"].iter().any(|word| name == word);
-                // Earlier releases allow `table` as a name before any word.
-                is_name && word != "table" && items::ALL.iter().any(|item| word == item)
+                let is_name =
+                    !["in", "is", "implies", "leads", "of", "on", "as", "due", "when"].iter().any(|word| name == word);
+                // Earlier releases allow `table` and `const` as names before any word.
+                is_name && word != "table" && word != "const" && items::ALL.iter().any(|item| word == item)
             }
             _ => false,
         }
@@ -116,4 +118,10 @@ impl<'a> Cursor<'a> {
 
 fn is_punct(token: &TokenTree, character: char) -> bool {
     matches!(token, TokenTree::Punct(punct) if punct.as_char() == character)
+}
+
+/// Returns true if the tokens end with `in`, in the condition of a `due`. Braces after them contain states.
+fn awaits_states(taken: &[TokenTree]) -> bool {
+    let is_word = |token: &TokenTree, word: &str| matches!(token, TokenTree::Ident(ident) if ident == word);
+    taken.last().is_some_and(|last| is_word(last, "in")) && taken.iter().any(|token| is_word(token, "due"))
 }

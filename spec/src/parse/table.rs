@@ -1,7 +1,7 @@
 //! Storage mappings.
 
 use super::cursor::Cursor;
-use super::{Parsed, operand, unknown_word};
+use super::{Parsed, literal, unknown_word};
 use crate::ast::{ColumnDecl, ColumnTypeDecl, SpellingDecl, TableDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
@@ -65,7 +65,7 @@ fn sql_type(cursor: &mut Cursor<'_>) -> Parsed<ColumnTypeDecl> {
 fn size(cursor: &mut Cursor<'_>, allowed: RangeInclusive<u32>) -> Parsed<Option<u32>> {
     let Some(group) = cursor.take_group(Delimiter::Parenthesis) else { return Ok(None) };
     let mut inside = Cursor::inside(cursor.parser(), &group);
-    let (at, number) = operand::integer(&mut inside)?.ok_or_else(|| inside.expected("a number"))?;
+    let (at, number) = literal::integer(&mut inside)?.ok_or_else(|| inside.expected("a number"))?;
     inside.end("`)`")?;
     let size = u32::try_from(number).ok().filter(|size| allowed.contains(size));
     let message = format!("expected a number from {} to {}", allowed.start(), allowed.end());
@@ -77,7 +77,7 @@ fn spelling(cursor: &mut Cursor<'_>) -> Parsed<SpellingDecl> {
     let name = cursor.name("a state or a variant")?;
     cursor.punct("=")?;
     let is_text = matches!(cursor.peek_literal(), Some(syn::Lit::Str(_)));
-    let number = if is_text { None } else { operand::integer(cursor)? };
+    let number = if is_text { None } else { literal::integer(cursor)? };
     let stored = match number {
         Some((at, number)) => Name { text: number.to_string(), at },
         None => plain_text(cursor, "the stored text in quotes, or a number")?,

@@ -1,11 +1,11 @@
 //! Types, fields, events, errors and attributes.
 
+use super::Parsed;
 use super::cursor::Cursor;
-use super::{Parsed, operand};
+use super::literal::{Quantity, quantity};
 use crate::ast::{Allow, Attributes, FieldDecl, PayloadDecl, RangeDecl, TypeDecl, TypeDeclKind, TypeRef};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
-use crate::ir::SpanId;
 use proc_macro2::Delimiter;
 use std::cell::Cell;
 
@@ -124,17 +124,21 @@ pub(super) fn newtype(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed
 
 /// `1..=10`
 fn range(cursor: &mut Cursor<'_>) -> Parsed<RangeDecl> {
-    match operand::integer(cursor)? {
-        Some((at, low)) => range_from(cursor, at, low),
+    match quantity(cursor)? {
+        Some(low) => range_from(cursor, low),
         None => Err(cursor.expected("a range `1..=10`").into()),
     }
 }
 
 /// `..=10`, after the first number.
-pub(super) fn range_from(cursor: &mut Cursor<'_>, at: SpanId, low: i64) -> Parsed<RangeDecl> {
+pub(super) fn range_from(cursor: &mut Cursor<'_>, low: Quantity) -> Parsed<RangeDecl> {
     cursor.punct("..=")?;
-    match operand::integer(cursor)? {
-        Some((_, high)) => Ok(RangeDecl { at, low, high }),
+    match quantity(cursor)? {
+        Some(high) if high.is_duration != low.is_duration => {
+            let problem = Diagnostic::new(Code::Syntax, low.at, "only one end of this range is a duration");
+            Err(problem.help("give both a unit: `0s..=1h`").into())
+        }
+        Some(high) => Ok(RangeDecl { at: low.at, low: low.value, high: high.value, is_duration: low.is_duration }),
         None => Err(cursor.expected("the last number of the range").into()),
     }
 }

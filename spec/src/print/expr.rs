@@ -1,7 +1,7 @@
 //! Formats conditions with the minimal number of parentheses.
 
 use super::{Printer, bound_name};
-use crate::ir::{Arithmetic, EntityId, Expr, Path, Root, Rows, RuleBody, RunBody, StateId, StepBody};
+use crate::ir::{Arithmetic, Due, EntityId, Expr, Path, Root, Rows, RuleBody, RunBody, StateId, StepBody, Time};
 use std::collections::BTreeSet;
 
 /// Operator precedence. An operand with lower precedence needs parentheses.
@@ -60,6 +60,10 @@ impl Printer<'_> {
             Expr::Sum(path, rows) => self.over("sum", Some(path), rows),
             Expr::Unique(path, rows) => self.over("unique", Some(path), rows),
             Expr::Arithmetic(operator, left, right) => self.arithmetic(*operator, left, right),
+            Expr::Time(Time::Now) => "now".into(),
+            Expr::Time(Time::Millis(inner) | Time::Instant(inner)) => self.expr(inner),
+            Expr::Time(Time::Months(anchor, count)) => format!("months({}, {})", self.expr(anchor), self.expr(count)),
+            Expr::Time(Time::Next(anchor, period)) => format!("next({}, {})", self.expr(anchor), self.expr(period)),
             Expr::Convert(ty, inner) => {
                 let name = ty.map_or("Int", |id| self.system.type_def(id).name.as_str());
                 format!("{name}({})", self.expr(inner))
@@ -82,6 +86,15 @@ impl Printer<'_> {
     #[must_use]
     pub fn guard(&self, guard: Option<&Expr>) -> String {
         guard.map_or_else(|| "otherwise".into(), |guard| self.expr(guard))
+    }
+
+    /// Formats a timer: `due self.expires when self in {Pending}`.
+    #[must_use]
+    pub fn due(&self, due: &Due) -> String {
+        match &due.condition {
+            Expr::All(parts) if parts.is_empty() => format!("due {}", self.expr(&due.instant)),
+            condition => format!("due {} when {}", self.expr(&due.instant), self.expr(condition)),
+        }
     }
 
     /// Formats the condition of a rule: `step of LoomAgent: after.check is some`, `every outcome`.
@@ -222,6 +235,7 @@ impl Printer<'_> {
             Expr::Not(_) => Tightness::Not,
             Expr::Arithmetic(..)
             | Expr::Convert(..)
+            | Expr::Time(_)
             | Expr::Literal(_)
             | Expr::Path(_)
             | Expr::Exists(..)

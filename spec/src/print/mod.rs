@@ -10,7 +10,10 @@ mod outcome;
 
 pub use fact::{int_set, presence};
 
-use crate::ir::{Command, EntityId, Field, IntRange, Literal, Path, Root, Slot, Step, System, Type, TypeId, TypeKind};
+use crate::ir::{
+    Bound, Command, EntityId, Field, IntRange, Literal, Path, Root, Slot, Step, System, Type, TypeDef, TypeId, TypeKind,
+};
+use selvedge_instant::millis::DurationText;
 
 /// Formats items of one system.
 ///
@@ -73,6 +76,27 @@ impl<'a> Printer<'a> {
         range.map_or(base.clone(), |range| format!("{base} in {}..={}", range.low, range.high))
     }
 
+    /// Does the same as [`Printer::wrapped`] for any newtype, also one of `Duration`: `Duration in 1s..=1h`.
+    #[must_use]
+    pub fn base_of(&self, def: &TypeDef, base: &Type, range: Option<IntRange>) -> String {
+        match range {
+            Some(range) if def.is_duration && !def.is_built_in() => {
+                format!("Duration in {}..={}", duration(range.low), duration(range.high))
+            }
+            _ => self.wrapped(base, range),
+        }
+    }
+
+    /// Formats the assumptions of a bound about time: `Expire.delay: 1min`, `replica.skew: 3s`.
+    #[must_use]
+    pub fn assumptions(&self, bound: &Bound) -> Vec<String> {
+        let delays = self.system.commands.iter().zip(&bound.delay);
+        let delays =
+            delays.filter_map(|(command, delay)| Some(format!("{}.delay: {}", command.name, duration((*delay)?))));
+        let skews = self.system.actors.iter().zip(&bound.skew).filter(|(_, skew)| **skew > 0);
+        delays.chain(skews.map(|(actor, skew)| format!("{}.skew: {}", actor.name, duration(*skew)))).collect()
+    }
+
     /// Formats the type of a field: `CheckResult?`.
     #[must_use]
     pub fn field_type(&self, field: &Field) -> String {
@@ -97,7 +121,10 @@ impl<'a> Printer<'a> {
                 TypeKind::Enum(variants) => variants[*index].0.text.clone(),
                 _ => format!("#{index}"),
             },
-            Literal::Newtype(_, base) => self.literal(base),
+            Literal::Newtype(id, base) => match **base {
+                Literal::Int(millis) if self.system.type_def(*id).is_duration => duration(millis),
+                _ => self.literal(base),
+            },
             Literal::Record(id, values) => self.record_literal(*id, values),
             Literal::List(items) => {
                 format!("[{}]", items.iter().map(|item| self.literal(item)).collect::<Vec<_>>().join(", "))
@@ -203,6 +230,12 @@ impl<'a> Printer<'a> {
             }
         }
     }
+}
+
+/// Formats milliseconds as a duration, in the largest unit that divides them: `90s`, `1h`.
+#[must_use]
+pub fn duration(millis: i64) -> String {
+    DurationText(millis).to_string()
 }
 
 /// The name of the row bound at this depth: `a`, `b`, ..., then `row26` and so on.

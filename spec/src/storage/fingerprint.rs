@@ -93,7 +93,7 @@ fn rules(system: &System, id: EntityId) -> impl Iterator<Item = String> {
     system.rules.iter().filter(|rule| rule.within.is_empty()).filter_map(move |rule| {
         let RuleBody::World(Expr::Quantified { all, entity, body }) = &rule.body else { return None };
         let kind = if *all { RuleKind::Always } else { RuleKind::Never };
-        if rule.kind != kind || *entity != id || body.relates_rows() || body.reads_elements() {
+        if rule.kind != kind || *entity != id || body.relates_rows() || body.reads_elements() || body.uses_time() {
             return None;
         }
         let mut words = vec![kind.keyword().to_owned()];

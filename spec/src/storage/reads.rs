@@ -155,6 +155,7 @@ impl ReadCollector<'_> {
                 self.visit(right);
             }
             Expr::Not(inner) | Expr::Convert(_, inner) => self.visit(inner),
+            Expr::Time(time) => time.operands().for_each(|operand| self.visit(operand)),
             Expr::All(parts) | Expr::Any(parts) => parts.iter().for_each(|part| self.visit(part)),
             Expr::Elements(elements) => {
                 elements.paths().for_each(|path| self.visit_root(&path.root));

@@ -70,7 +70,7 @@ fn types() -> Vec<TypeDef> {
         ("Color", TypeKind::Enum(vec![(name("Red"), String::new()), (name("Blue"), String::new())])),
         ("Elsewhere", TypeKind::External("other.Elsewhere".to_owned())),
     ];
-    kinds.map(|(text, kind)| TypeDef { name: name(text), docs: String::new(), kind }).into()
+    kinds.map(|(text, kind)| TypeDef { name: name(text), docs: String::new(), kind, is_duration: false }).into()
 }
 
 fn ticket() -> Entity {
@@ -160,6 +160,8 @@ fn bound() -> Bound {
         docs: String::new(),
         keys: vec![vec![key("a"), key("b")]],
         late: vec![0],
+        delay: vec![None; 4],
+        skew: Vec::new(),
         start: Vec::new(),
         inputs: vec![
             vec![keys(), levels, vec![None, Some(text("x"))]],
@@ -207,6 +209,7 @@ pub(crate) fn command(text: &str, inputs: Vec<Field>, outcomes: Vec<Outcome>) ->
         entity: TICKET,
         key_input: 0,
         actor: None,
+        due: None,
         outcomes,
         answers,
     }

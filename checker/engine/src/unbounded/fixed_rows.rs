@@ -77,6 +77,7 @@ impl EntityReads {
             | Expr::Any(_)
             | Expr::Implies(..)
             | Expr::Arithmetic(..)
+            | Expr::Time(_)
             | Expr::Convert(..) => {}
         });
     }

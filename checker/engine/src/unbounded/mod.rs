@@ -98,6 +98,7 @@ fn with_check<T>(
     make: MakeSubject<'_>,
     work: impl FnOnce(UnboundedCheck<'_>) -> T,
 ) -> Result<T, CommandError> {
+    declaration.refuse_time("a check without a bound")?;
     let system = &declaration.system;
     let bound = match options.bound.as_deref() {
         name if !system.bounds.is_empty() => Some(declaration.bound(name)?.1),

@@ -163,6 +163,7 @@ impl<'a> PlaceUsage<'a> {
     fn condition(&mut self, condition: &Expr, roots: &PathRoots) {
         match condition {
             Expr::Elements(_) => unreachable!("{NEEDS_A_BOUND}"),
+            Expr::Time(_) => unreachable!("a check without a bound gets no declaration with time"),
             Expr::Gone => {}
             Expr::Compare(Comparison::Eq | Comparison::Ne, left, right) => {
                 self.relate(None, &[left, right], ValueUse::Equated, roots);

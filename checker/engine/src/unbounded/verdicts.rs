@@ -195,6 +195,8 @@ impl UnboundedCheck<'_> {
             keys: Vec::new(),
             inputs: system.commands.iter().map(|command| vec![Vec::new(); command.inputs.len()]).collect(),
             late: Vec::new(),
+            delay: Vec::new(),
+            skew: Vec::new(),
             start: Vec::new(),
         };
         let declaration = self.declaration;

@@ -204,7 +204,7 @@ impl<'a> Evaluator<'a> {
             }
             Expr::Exists(root, exists) => self.read(root, |row| Term::Bool(row.state().is_some() == *exists)),
             Expr::Elements(elements) => self.over_elements(elements),
-            Expr::Gone => Term::Unknown,
+            Expr::Gone | Expr::Time(_) => Term::Unknown,
             Expr::Not(inner) => self.holds(inner).negated(),
             Expr::All(parts) => Term::all(parts.iter().map(|part| self.holds(part))),
             Expr::Any(parts) => Term::any(parts.iter().map(|part| self.holds(part))),

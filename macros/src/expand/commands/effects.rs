@@ -40,7 +40,13 @@ pub(super) fn effect_method(outcome: &Outcome, scope: &Scope<'_>) -> Ident {
 pub(crate) fn expand_error_struct(outcome: &Outcome, row: &TokenStream, scope: &Scope<'_>) -> TokenStream {
     let method = effect_method(outcome, scope);
     let row = payload_reads_row(outcome).then(|| row.clone());
-    quote!(input.#method(#row))
+    let now = now_argument(outcome);
+    quote!(input.#method(#now #row))
+}
+
+/// The first argument of an outcome's method, if its values read the clock.
+pub(super) fn now_argument(outcome: &Outcome) -> Option<TokenStream> {
+    outcome.values_read_clock().then(|| quote!(now,))
 }
 
 /// True if the event or error of the outcome has data of the row.
@@ -106,33 +112,34 @@ impl<'a, 's> OutcomeExpander<'a, 's> {
         let row = self.scope.row_type(self.entity);
         let method = effect_method(outcome, self.scope);
         let emits = outcome.emits.is_some();
+        let now = self.scope.now(outcome.values_read_clock()).parameter;
         let (event_type, event) = self.expand_payload(outcome);
         Some(match &outcome.effect {
             Effect::Keep => return None,
             Effect::Delete if !emits => return None,
             Effect::Reject { .. } | Effect::Delete => {
                 let row = payload_reads_row(outcome).then(|| quote!(row: &#row));
-                quote!(#[inline] fn #method(self, #row) -> #event_type { #event })
+                quote!(#[inline] fn #method(self #now, #row) -> #event_type { #event })
             }
             Effect::Move(_) | Effect::Update => {
                 let changes = self.expand_changes(outcome);
                 if emits {
                     quote! {
                         #[inline]
-                        fn #method(self, row: &mut #row) -> #event_type { let event = #event; #changes event }
+                        fn #method(self #now, row: &mut #row) -> #event_type { let event = #event; #changes event }
                     }
                 } else {
-                    quote!(#[inline] fn #method(self, row: &mut #row) { #changes })
+                    quote!(#[inline] fn #method(self #now, row: &mut #row) { #changes })
                 }
             }
             Effect::Create => {
                 let new_row = self.expand_new_row(outcome);
                 if emits {
                     quote! {
-                        fn #method(self) -> (#row, #event_type) { let event = #event; let row = #new_row; (row, event) }
+                        fn #method(self #now) -> (#row, #event_type) { let event = #event; let row = #new_row; (row, event) }
                     }
                 } else {
-                    quote!(fn #method(self) -> #row { let row = #new_row; row })
+                    quote!(fn #method(self #now) -> #row { let row = #new_row; row })
                 }
             }
         })

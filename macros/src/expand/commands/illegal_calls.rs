@@ -56,7 +56,8 @@ impl UnimplementedTrait {
 /// A method that exists only for its compile error.
 struct IllegalMethod {
     ident: Ident,
-    input: Option<Ident>,
+    /// The types of the parameters.
+    input: TokenStream,
     bound: UnimplementedTrait,
 }
 
@@ -130,7 +131,9 @@ fn illegal_command(id: CommandId, command: &Command, state: StateId, scope: &Sco
         (true, true) => command_needs_store(id, command, state, scope),
         (true, false) => return None,
     };
-    Some(IllegalMethod { ident: scope.snake(&command.name), input: Some(scope.ident(&command.name)), bound })
+    let (krate, input) = (scope.krate(), scope.ident(&command.name));
+    let now = command.reads_clock().then(|| quote!(, #krate::Timestamp));
+    Some(IllegalMethod { ident: scope.snake(&command.name), input: quote!(#input #now), bound })
 }
 
 /// The error for a command that is legal in the state, but touches other rows.
@@ -196,7 +199,7 @@ fn illegal_move(entity: &Entity, id: MoveId, state: StateId, scope: &Scope<'_>) 
             format!("legal moves from {described}: {legal}"),
         ],
     };
-    IllegalMethod { ident: move_method(entity, id, scope), input: None, bound }
+    IllegalMethod { ident: move_method(entity, id, scope), input: TokenStream::new(), bound }
 }
 
 /// Expands the hidden methods of a row in any state, which name the remedy in their compile error.

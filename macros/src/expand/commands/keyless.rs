@@ -1,6 +1,6 @@
 //! Methods that execute a command with the key of their own row.
 
-use crate::expand::scope::{Scope, docs};
+use crate::expand::scope::{Now, Scope, docs};
 use proc_macro2::TokenStream;
 use quote::{format_ident, quote};
 use selvedge_spec::ir::Command;
@@ -29,12 +29,14 @@ pub(crate) fn expand_keyless_method(command: &Command, result: &TokenStream, sco
         fields.push(quote!(#ident: #parameter));
     }
     let docs = docs("", &format!("Calls `{method}` with the key of this row."));
+    let Now { parameter, argument, .. } = scope.now(command.reads_clock());
+    let comma = (!parameters.is_empty() || parameter.is_empty()).then(|| quote!(,));
     Some(quote! {
         #docs
         #[allow(clippy::too_many_arguments)]
-        pub fn #keyless(self, #(#parameters),*) -> #result {
+        pub fn #keyless(self #comma #(#parameters),* #parameter) -> #result {
             let input = #input { #key_input: ::core::clone::Clone::clone(&self.row().#key), #(#fields),* };
-            self.#method(input)
+            self.#method(input #argument)
         }
     })
 }

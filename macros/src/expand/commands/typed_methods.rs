@@ -1,13 +1,13 @@
 //! Typed methods: a command is a method of the states in which it is legal, and a function where it needs no row.
 
 use super::command_in_state::{CommandInState, error_struct};
-use super::effects::{effect_method, expand_error_struct, payload_reads_row};
+use super::effects::{effect_method, expand_error_struct, now_argument, payload_reads_row};
 use super::keyless::expand_keyless_method;
 use super::outcome_enums::describe_states;
 use super::replies::event_member;
 use super::touched_rows::is_multi_row;
 use crate::expand::expressions::place::Roots;
-use crate::expand::scope::{Docs, Scope, docs, list_names};
+use crate::expand::scope::{Docs, Now, Scope, docs, list_names};
 use crate::expand::states::getters::expand_state_getters;
 use proc_macro2::TokenStream;
 use quote::quote;
@@ -86,12 +86,14 @@ fn expand_method(command: &CommandInState<'_>, scope: &Scope<'_>) -> TokenStream
     let roots = Roots::new(command.entity, quote!(self.row), Some((declared, quote!(input))));
     let body = command.expand_outcomes(&roots, scope, |outcome| expand_method_outcome(outcome, command, scope));
     let keyless = expand_keyless_method(declared, &quote!(#return_type #owned), scope);
+    let Now { parameter, allow_unused, .. } = scope.now(declared.reads_clock());
     quote! {
         #docs
+        #allow_unused
         #[inline]
         #[track_caller]
         #[allow(clippy::needless_pass_by_value, clippy::result_large_err)]
-        pub fn #method(#mutable self, input: #input) -> #return_type #owned {
+        pub fn #method(#mutable self, input: #input #parameter) -> #return_type #owned {
             #private::check_key(&self.row, &input.#key, #name);
             #body
         }
@@ -113,21 +115,22 @@ fn expand_method_outcome(outcome: &Outcome, command: &CommandInState<'_>, scope:
     let field = scope.snake(&command.entity.name);
     let effect = effect_method(outcome, scope);
     let event = event_member(outcome);
+    let now = now_argument(outcome);
     let row = payload_reads_row(outcome).then(|| quote!(&self.row));
     let (statement, value) = match (&outcome.effect, outcome.emits.is_some()) {
         (Effect::Move(_), true) => (
-            quote!(let event = input.#effect(&mut self.row);),
+            quote!(let event = input.#effect(#now &mut self.row);),
             quote!(#path { #field: #typed_row::of(self.row), #event }),
         ),
         (Effect::Move(_), false) => {
-            (quote!(input.#effect(&mut self.row);), quote!(#path { #field: #typed_row::of(self.row) }))
+            (quote!(input.#effect(#now &mut self.row);), quote!(#path { #field: #typed_row::of(self.row) }))
         }
         (Effect::Update, true) => {
-            (quote!(let event = input.#effect(&mut self.row);), quote!(#path { #field: self, #event }))
+            (quote!(let event = input.#effect(#now &mut self.row);), quote!(#path { #field: self, #event }))
         }
-        (Effect::Update, false) => (quote!(input.#effect(&mut self.row);), quote!(#path { #field: self })),
+        (Effect::Update, false) => (quote!(input.#effect(#now &mut self.row);), quote!(#path { #field: self })),
         (Effect::Keep, _) => (quote!(), quote!(#path { #field: self })),
-        (_, true) => (quote!(let event = input.#effect(#row);), quote!(#path { #event })),
+        (_, true) => (quote!(let event = input.#effect(#now #row);), quote!(#path { #event })),
         (_, false) => (quote!(), path),
     };
     if command.rejecting().is_empty() {
@@ -160,12 +163,13 @@ pub(super) fn expand_function(command: &CommandInState<'_>, scope: &Scope<'_>) -
     let body = command.expand_outcomes(&roots, scope, |outcome| expand_function_outcome(outcome, command, scope));
     // An outcome that keeps the absence of a row reads no input.
     let keeps = command.accepting().iter().any(|outcome| matches!(outcome.effect, Effect::Keep));
-    let allow_unused = keeps.then(|| quote!(#[allow(unused_variables)]));
+    let allow_unused = (keeps || declared.reads_clock()).then(|| quote!(#[allow(unused_variables)]));
+    let now = scope.now(declared.reads_clock()).parameter;
     quote! {
         #docs
         #allow_unused
         #[allow(clippy::needless_pass_by_value, clippy::result_large_err)]
-        pub fn #name(input: #root #input) -> #return_type {
+        pub fn #name(input: #root #input #now) -> #return_type {
             #body
         }
     }
@@ -188,13 +192,14 @@ fn expand_function_outcome(outcome: &Outcome, command: &CommandInState<'_>, scop
     let field = scope.snake(&command.entity.name);
     let effect = effect_method(outcome, scope);
     let event = event_member(outcome);
+    let now = now_argument(outcome);
     let value = match (&outcome.effect, outcome.emits.is_some()) {
         (Effect::Create, true) => quote! {{
-            let (row, event) = input.#effect();
+            let (row, event) = input.#effect(#now );
             #outcome_enum::#variant { #field: #root #typed_row::of(#private::Box::new(row)), #event }
         }},
         (Effect::Create, false) => {
-            quote!(#outcome_enum::#variant { #field: #root #typed_row::of(#private::Box::new(input.#effect())) })
+            quote!(#outcome_enum::#variant { #field: #root #typed_row::of(#private::Box::new(input.#effect(#now ))) })
         }
         _ => quote!(#outcome_enum::#variant),
     };

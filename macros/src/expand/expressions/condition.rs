@@ -3,7 +3,7 @@
 //! The declaration's checker guarantees that a guard never depends on an absent field. A comparison through an absent
 //! field may therefore have any result; it is `false`.
 
-use super::constant::{expand_compared_constant, value_type, wrapped_type};
+use super::constant::{expand_compared_constant, expand_unwrapping, value_type, wrapped_type};
 use super::number::{expand_integer, expand_number, is_computed};
 use super::place::{Form, Place, Roots, bound_ident, expand_exists, expand_lookup, expand_path};
 use crate::expand::scope::Scope;
@@ -50,7 +50,7 @@ pub(crate) fn expand_condition<'a>(expr: &Expr, roots: &Roots<'a>, scope: &Scope
         Expr::Path(_) => with_operand(expr, &quote!(value), roots, scope, |value| value.unwrapped(0, scope)),
         Expr::Literal(_) | Expr::Exists(..) | Expr::Implies(..) => unreachable!("`simplify_guard` removes these"),
         Expr::Gone => unreachable!("only rules use `gone`"),
-        Expr::Count(_) | Expr::Sum(..) | Expr::Arithmetic(..) | Expr::Convert(..) => {
+        Expr::Count(_) | Expr::Sum(..) | Expr::Arithmetic(..) | Expr::Convert(..) | Expr::Time(_) => {
             unreachable!("a number is an operand of a comparison")
         }
     }
@@ -133,7 +133,7 @@ impl Operand {
         for _ in 0..depth {
             let Type::Named(id) = ty else { unreachable!("types agree") };
             ty = wrapped_type(id, scope);
-            dots.extend(quote!(.0));
+            dots.extend(expand_unwrapping(id, scope));
         }
         if ty == Type::String {
             dots.extend(quote!(.as_str()));

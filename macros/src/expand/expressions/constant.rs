@@ -23,11 +23,7 @@ pub(crate) fn expand_constant(literal: &Literal, scope: &Scope<'_>) -> TokenStre
             let variant = scope.ident(&variants[*index].0);
             quote!(#ident::#variant)
         }
-        Literal::Newtype(id, inner) => {
-            let ident = scope.ident(&scope.system.type_def(*id).name);
-            let inner = expand_constant(inner, scope);
-            quote!(#ident(#inner))
-        }
+        Literal::Newtype(id, inner) => expand_wrapping(*id, &expand_constant(inner, scope), scope),
         Literal::List(items) if items.is_empty() => quote!(::core::default::Default::default()),
         Literal::Record(..) | Literal::List(_) | Literal::Json(_) => unreachable!("only bounds contain them"),
     }
@@ -45,6 +41,19 @@ pub(super) fn expand_compared_constant(literal: &Literal, root: &TokenStream, sc
         }
         other => expand_constant(other, scope),
     }
+}
+
+/// Wraps a value in a newtype.
+pub(super) fn expand_wrapping(id: TypeId, value: &TokenStream, scope: &Scope<'_>) -> TokenStream {
+    let def = scope.system.type_def(id);
+    let private = scope.private();
+    let ident = scope.ident(&def.name);
+    if def.is_built_in() { quote!(#private::time::duration(#value)) } else { quote!(#ident(#value)) }
+}
+
+/// The tokens after a value of a newtype that unwrap it.
+pub(super) fn expand_unwrapping(id: TypeId, scope: &Scope<'_>) -> TokenStream {
+    if scope.system.type_def(id).is_built_in() { quote!(.as_millis()) } else { quote!(.0) }
 }
 
 /// The type that a newtype wraps.

@@ -1,21 +1,21 @@
 //! Computed numbers as Rust expressions of type `i128`. The declaration's checker guarantees that they do not overflow.
 
 use super::condition::{expand_aggregate, expand_elements};
-use super::constant::{expand_constant, value_type, wrapped_type};
+use super::constant::{expand_constant, expand_unwrapping, expand_wrapping, value_type, wrapped_type};
 use super::place::{Form, Place, Roots, expand_path};
 use super::simplify_guard::{KnownState, simplify_operand};
 use crate::expand::scope::Scope;
 use proc_macro2::{Literal as Token, TokenStream};
 use quote::quote;
-use selvedge_spec::ir::{Arithmetic, Expr, Literal, Type};
+use selvedge_spec::ir::{Arithmetic, Expr, Literal, Time, Type};
 
 /// Returns true if an operand is computed.
 pub(super) fn is_computed(operand: &Expr) -> bool {
-    matches!(operand, Expr::Arithmetic(..) | Expr::Convert(..) | Expr::Elements(_))
+    matches!(operand, Expr::Arithmetic(..) | Expr::Convert(..) | Expr::Elements(_) | Expr::Time(_))
 }
 
 /// Expands a number to an expression of type `i128`.
-pub(super) fn expand_number<'a>(number: &Expr, roots: &Roots<'a>, scope: &Scope<'a>) -> TokenStream {
+pub(crate) fn expand_number<'a>(number: &Expr, roots: &Roots<'a>, scope: &Scope<'a>) -> TokenStream {
     match number {
         Expr::Arithmetic(operator, left, right) => {
             expand_operation(*operator, &expand_number(left, roots, scope), &expand_number(right, roots, scope))
@@ -28,7 +28,24 @@ pub(super) fn expand_number<'a>(number: &Expr, roots: &Roots<'a>, scope: &Scope<
         Expr::Path(path) => widen(&expand_integer(&expand_path(path, roots, scope), scope)),
         Expr::Elements(elements) => widen(&expand_elements(elements, roots, scope)),
         Expr::Count(_) | Expr::Sum(..) => widen(&expand_aggregate(number, roots, scope)),
+        Expr::Time(time) => expand_time(time, roots, scope),
         _ => unreachable!("only numbers are computed with"),
+    }
+}
+
+/// Expands an instant to its milliseconds. A function that reads the clock has the parameter `now`.
+fn expand_time<'a>(time: &Time, roots: &Roots<'a>, scope: &Scope<'a>) -> TokenStream {
+    let private = scope.private();
+    let operands = time.operands().map(|operand| expand_number(operand, roots, scope));
+    match time {
+        Time::Now => quote!(#private::time::now(now)),
+        Time::Millis(constant) if let Expr::Literal(literal) = &**constant => {
+            let instant = expand_constant(literal, scope);
+            widen(&quote!(#private::time::stored(#instant)))
+        }
+        Time::Millis(_) | Time::Instant(_) => quote!(#(#operands)*),
+        Time::Months(..) => quote!(#private::time::months(#(#operands),*)),
+        Time::Next(..) => quote!(#private::time::next(#(#operands,)* now)),
     }
 }
 
@@ -36,7 +53,8 @@ pub(super) fn expand_number<'a>(number: &Expr, roots: &Roots<'a>, scope: &Scope<
 pub(crate) fn expand_stored_number<'a>(number: &Expr, ty: &Type, roots: &Roots<'a>, scope: &Scope<'a>) -> TokenStream {
     let private = scope.private();
     let value = expand_number(number, roots, scope);
-    wrap(quote!(#private::integer(#value)), ty, scope)
+    let narrow = if number.is_instant() { quote!(time::instant) } else { quote!(integer) };
+    wrap(quote!(#private::#narrow(#value)), ty, scope)
 }
 
 /// Expands a constant or computed key. The flag is false if the value is an `Option`: a number beyond 64 bits is no
@@ -50,12 +68,10 @@ pub(super) fn expand_key<'a>(key: &Expr, ty: &Type, roots: &Roots<'a>, scope: &S
     (quote!(::core::primitive::i64::try_from(#number).ok().map(|key| #wrapped)), false)
 }
 
-/// Wraps an `i64` in the newtypes of a type.
+/// Wraps an `i64` or a `Timestamp` in the newtypes of a type.
 fn wrap(value: TokenStream, ty: &Type, scope: &Scope<'_>) -> TokenStream {
     let Type::Named(id) = value_type(ty.clone(), scope) else { return value };
-    let ident = scope.ident(&scope.system.type_def(id).name);
-    let inner = wrap(value, &wrapped_type(id, scope), scope);
-    quote!(#ident(#inner))
+    expand_wrapping(id, &wrap(value, &wrapped_type(id, scope), scope), scope)
 }
 
 fn expand_operation(operator: Arithmetic, left: &TokenStream, right: &TokenStream) -> TokenStream {
@@ -83,13 +99,17 @@ fn widen(value: &TokenStream) -> TokenStream {
     quote!(::core::primitive::i128::from(#value))
 }
 
-/// The integer at a place, without its newtypes. An absent one is 0: guards test the presence before they read it.
+/// The integer or the milliseconds at a place, without newtypes. An absent value is 0: guards test the presence before
+/// they read it.
 pub(super) fn expand_integer(place: &Place<'_>, scope: &Scope<'_>) -> TokenStream {
     let mut ty = value_type(place.ty.clone(), scope);
     let mut dots = TokenStream::new();
     while let Type::Named(id) = ty {
         ty = wrapped_type(id, scope);
-        dots.extend(quote!(.0));
+        dots.extend(expand_unwrapping(id, scope));
+    }
+    if ty == Type::Timestamp {
+        dots.extend(quote!(.millis()));
     }
     let tokens = &place.tokens;
     if place.form == Form::Plain {

@@ -1,10 +1,12 @@
 //! Names in the expansion: identifiers, types, paths and documentation. Every `expand_` function takes a [`Scope`].
 
+mod clock;
 mod docs;
 mod ident;
 mod modules;
 mod ordered_types;
 
+pub(crate) use clock::Now;
 pub(crate) use docs::{Docs, docs, docs_or, list_names};
 
 use ident::identifier;
@@ -106,6 +108,7 @@ impl<'a> Scope<'a> {
                 quote!(#private::BTreeSet<#item>)
             }
             Type::Ref(entity) => self.ty(self.system.identity(*entity)),
+            Type::Named(id) if self.system.type_def(*id).is_built_in() => quote!(#krate::Duration),
             Type::Named(id) => {
                 let ident = self.ident(&self.system.type_def(*id).name);
                 quote!(#ident)

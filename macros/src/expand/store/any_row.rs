@@ -5,7 +5,7 @@ use super::state_match::execute_method;
 use super::store_ident;
 use crate::expand::commands::keyless::expand_keyless_method;
 use crate::expand::commands::touched_rows::is_multi_row;
-use crate::expand::scope::{Scope, docs};
+use crate::expand::scope::{Now, Scope, docs};
 use proc_macro2::TokenStream;
 use quote::quote;
 use selvedge_spec::ir::{Command, EntityId};
@@ -36,12 +36,13 @@ fn expand_method(command: &Command, scope: &Scope<'_>) -> TokenStream {
     let (private, store, name) = (scope.private(), store_ident(scope), command.name.as_str());
     let (method, input) = (scope.snake(&command.name), scope.ident(&command.name));
     let key = scope.ident(&command.inputs[command.key_input].name);
+    let Now { parameter, argument, .. } = scope.now(command.reads_clock());
     let (result, body) = if may_delete(command) {
         let (rows, execute) = (scope.rows_field(scope.system.entity(command.entity)), execute_method(command));
         let body = quote! {
             let (mut store, key) = (#store::new(), ::core::clone::Clone::clone(&input.#key));
             store.#rows.insert(row);
-            let reply = store.#execute(input);
+            let reply = store.#execute(input #argument);
             (store.#rows.remove(&key).map(Self::of), reply)
         };
         (quote!((::core::option::Option<Self>, Reply)), body)
@@ -49,7 +50,7 @@ fn expand_method(command: &Command, scope: &Scope<'_>) -> TokenStream {
         let function = on_row_function(command);
         let body = quote! {
             let mut row = row;
-            let reply = #store::#function(&mut row, input);
+            let reply = #store::#function(&mut row, input #argument);
             (Self::of(row), reply)
         };
         (quote!((Self, Reply)), body)
@@ -65,7 +66,7 @@ fn expand_method(command: &Command, scope: &Scope<'_>) -> TokenStream {
         #docs
         #[inline]
         #[track_caller]
-        pub fn #method(self, input: #input) -> #result {
+        pub fn #method(self, input: #input #parameter) -> #result {
             let row = self.into_row();
             #private::check_key(&row, &input.#key, #name);
             #body

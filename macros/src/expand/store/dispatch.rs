@@ -3,7 +3,7 @@
 use super::state_match::execute_method;
 use super::{multi_row, single_row};
 use crate::expand::commands::touched_rows::is_multi_row;
-use crate::expand::scope::Scope;
+use crate::expand::scope::{Now, Scope};
 use proc_macro2::TokenStream;
 use quote::quote;
 use selvedge_spec::ir::CommandId;
@@ -20,14 +20,28 @@ pub(super) fn expand_dispatcher(scope: &Scope<'_>) -> TokenStream {
             single_row::expand_execute_method(CommandId(id), command, scope)
         }
     });
+    let nows = commands.iter().map(|command| scope.now(command.reads_clock()).argument);
     let body = if commands.is_empty() {
         quote!(match command {})
     } else {
-        quote!(match command { #(Command::#idents(input) => self.#names(input),)* })
+        quote!(match command { #(Command::#idents(input) => self.#names(input #nows),)* })
+    };
+    let Now { parameter, allow_unused, .. } = scope.now(scope.system.reads_clock());
+    let (docs, advance) = if parameter.is_empty() {
+        Default::default()
+    } else {
+        let docs = quote! {
+            ///
+            /// If an earlier command had a later instant, that is `now`: the clock of a store never goes back.
+        };
+        (docs, quote!(let now = self.clock.advance(now);))
     };
     quote! {
         /// Executes a command. All views are up to date when this returns.
-        pub fn execute(&mut self, command: Command) -> Reply {
+        #docs
+        #allow_unused
+        pub fn execute(&mut self, command: Command #parameter) -> Reply {
+            #advance
             #body
         }
 

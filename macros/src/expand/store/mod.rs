@@ -1,6 +1,7 @@
 //! The store: all rows of the system, the dispatcher, and the views.
 
 pub(crate) mod any_row;
+mod clock;
 mod dispatch;
 mod layout;
 mod multi_row;
@@ -34,6 +35,7 @@ pub(crate) fn expand_store(scope: &Scope<'_>) -> TokenStream {
     let row_access = entities.iter().map(|entity| row_access::expand_row_access(entity, scope));
     let eq = expand_eq(&quote!(), &quote!(#ident));
     let store_impl = store_impl::expand_store_impl(&ident, scope);
+    let (clock_field, unset_clock) = clock::expand_field(scope);
     let layout = layout::expand_layout(&ident, scope);
     quote! {
         #docs
@@ -41,6 +43,7 @@ pub(crate) fn expand_store(scope: &Scope<'_>) -> TokenStream {
         #[allow(clippy::struct_field_names)]
         pub struct #ident {
             #(#fields: #private::Rows<#rows>,)*
+            #clock_field
         }
 
         #eq
@@ -49,7 +52,7 @@ pub(crate) fn expand_store(scope: &Scope<'_>) -> TokenStream {
             /// Creates an empty store.
             #[must_use]
             pub const fn new() -> Self {
-                Self { #(#fields: #private::Rows::new()),* }
+                Self { #(#fields: #private::Rows::new()),* #unset_clock }
             }
 
             #dispatcher

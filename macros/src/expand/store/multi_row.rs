@@ -10,7 +10,7 @@ use crate::expand::commands::replies::expand_accepted;
 use crate::expand::expressions::condition::{expand_row_test, expand_rows};
 use crate::expand::expressions::place::{Roots, expand_path};
 use crate::expand::expressions::simplify_guard::{KnownState, simplify};
-use crate::expand::scope::Scope;
+use crate::expand::scope::{Now, Scope};
 use proc_macro2::{Ident, TokenStream};
 use quote::{format_ident, quote};
 use selvedge_spec::ir::{
@@ -31,10 +31,12 @@ pub(super) fn expand_execute_method(id: CommandId, command: &Command, scope: &Sc
         let outcomes = expand_outcomes(command, scope);
         quote!({ #outcomes })
     });
+    let Now { parameter, allow_unused, .. } = scope.now(command.reads_clock());
     quote! {
+        #allow_unused
         #[inline]
         #[allow(clippy::needless_pass_by_value)]
-        fn #method(&mut self, input: #input) -> Reply {
+        fn #method(&mut self, input: #input #parameter) -> Reply {
             let ::core::option::Option::Some(row) = self.#rows.get(&input.#key) else { return { #absent }; };
             #state_match
         }

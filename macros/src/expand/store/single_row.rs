@@ -8,7 +8,7 @@ use crate::expand::commands::command_in_state::{CommandInState, error_struct};
 use crate::expand::commands::effects::expand_error_struct;
 use crate::expand::commands::replies::{event_member, expand_accepted};
 use crate::expand::expressions::place::Roots;
-use crate::expand::scope::Scope;
+use crate::expand::scope::{Now, Scope};
 use proc_macro2::{Ident, TokenStream};
 use quote::{format_ident, quote};
 use selvedge_spec::ir::{Command, CommandId, Effect, Outcome, StateId};
@@ -34,21 +34,24 @@ pub(super) fn expand_execute_method(id: CommandId, command: &Command, scope: &Sc
             expand_illegal(command, takes_row, scope)
         }
     });
+    let Now { parameter, argument, allow_unused } = scope.now(command.reads_clock());
     let (on_row, function) = if takes_row {
         (state_match, None)
     } else {
         let (name, row) = (on_row_function(command), scope.row_type(entity));
         let function = quote! {
+            #allow_unused
             #[inline(always)]
             #[allow(clippy::needless_pass_by_value, clippy::inline_always)]
-            fn #name(row: &mut #row, input: #input) -> Reply { #state_match }
+            fn #name(row: &mut #row, input: #input #parameter) -> Reply { #state_match }
         };
-        (quote!(Self::#name(row, input)), Some(function))
+        (quote!(Self::#name(row, input #argument)), Some(function))
     };
     quote! {
+        #allow_unused
         #[inline]
         #[allow(clippy::needless_pass_by_value)]
-        fn #method(&mut self, input: #input) -> Reply {
+        fn #method(&mut self, input: #input #parameter) -> Reply {
             let ::core::option::Option::Some(#pattern) = self.#rows.#lookup(&input.#key) else { #absent };
             #on_row
         }
@@ -71,7 +74,8 @@ fn expand_legal(command: &CommandInState<'_>, state: StateId, takes_row: bool, s
     let typed_row = scope.ident(&command.entity.name);
     let state_type = scope.state_type(command.entity, state);
     let method = scope.snake(&command.command.name);
-    let call = quote!(#typed_row::<#state_type, _>::of(#private::KeyChecked(row)).#method(input));
+    let now = scope.now(command.command.reads_clock()).argument;
+    let call = quote!(#typed_row::<#state_type, _>::of(#private::KeyChecked(row)).#method(input #now));
     let rows = scope.rows_field(command.entity);
     let release = takes_row.then(|| quote!(self.#rows.release(slot);));
     let accepting = expand_accepting_arms(command, takes_row, scope);
@@ -202,7 +206,8 @@ fn expand_absent(command: &CommandInState<'_>, scope: &Scope<'_>) -> TokenStream
         }
     });
     let arms: TokenStream = arms.collect();
-    let call = quote!(#function(input));
+    let now = scope.now(command.command.reads_clock()).argument;
+    let call = quote!(#function(input #now));
     match expand_absent_rejections(command, scope) {
         None => quote!(return match #call { #arms };),
         Some(rejecting) => quote! {

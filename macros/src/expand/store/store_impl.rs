@@ -1,9 +1,11 @@
 //! `impl Store`: access to any store by names and JSON values, as checkers and servers need it.
 
+use super::clock;
 use super::views::view_methods;
 use crate::expand::scope::Scope;
 use proc_macro2::{Ident, TokenStream};
 use quote::quote;
+use selvedge_spec::ir::View;
 
 /// `impl Store for LoomAgents`.
 pub(super) fn expand_store_impl(store: &Ident, scope: &Scope<'_>) -> TokenStream {
@@ -14,6 +16,9 @@ pub(super) fn expand_store_impl(store: &Ident, scope: &Scope<'_>) -> TokenStream
     let views = view_methods(scope);
     let view_names = views.iter().map(|(view, _)| &view.name.text);
     let view_methods = views.iter().map(|(_, method)| method);
+    let view_instants = views.iter().map(|(view, _)| expand_view_instant(view));
+    let now = scope.system.reads_clock().then(|| quote!(, self.clock.read()));
+    let time_items = clock::expand_store_items(scope);
     let entity_names: Vec<_> = entities.iter().map(|entity| &entity.name.text).collect();
     let insert_methods = entities.iter().map(|entity| scope.store_method("insert", entity));
     let any_types = entities.iter().map(|entity| scope.any_type(entity));
@@ -28,8 +33,10 @@ pub(super) fn expand_store_impl(store: &Ident, scope: &Scope<'_>) -> TokenStream
             const SYSTEM: &'static ::core::primitive::str = #system_name;
 
             fn execute(&mut self, command: Command) -> Reply {
-                Self::execute(self, command)
+                Self::execute(self, command #now)
             }
+
+            #time_items
 
             fn rows(&self) -> #private::Vec<(&'static ::core::primitive::str, #private::Value)> {
                 #rows
@@ -38,7 +45,7 @@ pub(super) fn expand_store_impl(store: &Ident, scope: &Scope<'_>) -> TokenStream
             fn views(
                 &self,
             ) -> #private::Vec<(&'static ::core::primitive::str, #private::Vec<#private::Value>)> {
-                #private::list([#((#view_names, #private::encode_all(self.#view_methods(), |row| #private::encode(&row)))),*])
+                #private::list([#((#view_names, #private::encode_all(self.#view_methods(#view_instants), |row| #private::encode(&row)))),*])
             }
 
             fn load(
@@ -60,6 +67,11 @@ pub(super) fn expand_store_impl(store: &Ident, scope: &Scope<'_>) -> TokenStream
     }
 }
 
+/// The argument of a view that reads the clock.
+fn expand_view_instant(view: &View) -> Option<TokenStream> {
+    view.reads_clock().then(|| quote!(self.clock.read_for_views(self.is_empty())))
+}
+
 /// `visit_typed` and `insert_typed`. One is generic and the other inline, so only a crate that calls them compiles them.
 fn expand_typed_access(scope: &Scope<'_>) -> TokenStream {
     let private = scope.private();
@@ -68,7 +80,8 @@ fn expand_typed_access(scope: &Scope<'_>) -> TokenStream {
     let fields: Vec<_> = entities.iter().map(|entity| scope.rows_field(entity)).collect();
     let views = view_methods(scope).into_iter().map(|(view, method)| {
         let name = &view.name.text;
-        quote!(for row in self.#method() { visitor.visit(#name, &row); })
+        let now = expand_view_instant(view);
+        quote!(for row in self.#method(#now) { visitor.visit(#name, &row); })
     });
     quote! {
         fn visit_typed(&self, visitor: &mut impl #private::RowVisitor) -> ::core::primitive::bool {

@@ -3,7 +3,7 @@
 use crate::expand::expressions::condition::{contains_ident, expand_condition};
 use crate::expand::expressions::place::{Place, Roots};
 use crate::expand::expressions::simplify_guard::{KnownState, is_true, simplify};
-use crate::expand::scope::{Scope, docs};
+use crate::expand::scope::{Now, Scope, docs};
 use crate::expand::types::expand_struct;
 use crate::expand::types::struct_field::StructField;
 use proc_macro2::{Ident, TokenStream};
@@ -57,15 +57,17 @@ pub(super) fn expand_view_method(view: &View, method: &Ident, scope: &Scope<'_>)
     let filtered = match filter {
         Some(filter) => {
             let test = expand_condition(&filter, &roots, scope);
-            let capture = contains_ident(&test, &format_ident!("self")).then(|| quote!(move));
+            let capture = (view.reads_clock() || contains_ident(&test, &format_ident!("self"))).then(|| quote!(move));
             quote!(::core::iter::Iterator::filter(#all, #capture |row: &&#row| #test))
         }
         None => all,
     };
     let docs = docs(&view.docs, &format!("Returns the rows of the view `{}` in no particular order.", view.name));
+    let Now { parameter, allow_unused, .. } = scope.now(view.reads_clock());
     quote! {
         #docs
-        pub fn #method(&self) -> impl ::core::iter::Iterator<Item = #view_row> + '_ {
+        #allow_unused
+        pub fn #method(&self #parameter) -> impl ::core::iter::Iterator<Item = #view_row> + '_ {
             ::core::iter::Iterator::map(#filtered, |row| #view_row { #(#fields)* })
         }
     }

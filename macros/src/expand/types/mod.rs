@@ -20,6 +20,8 @@ pub(crate) fn expand_types(scope: &Scope<'_>) -> TokenStream {
 
 fn expand_type(id: TypeId, def: &TypeDef, scope: &Scope<'_>) -> TokenStream {
     match &def.kind {
+        _ if def.is_built_in() => TokenStream::new(),
+        TypeKind::Newtype(_, Some(range)) if def.is_duration => ranged_int::expand_ranged_duration(def, *range, scope),
         TypeKind::Newtype(base, None) => expand_newtype(id, def, base, scope),
         TypeKind::Newtype(_, Some(range)) => ranged_int::expand_ranged_int(id, def, *range, scope),
         TypeKind::Enum(variants) => expand_enum(def, variants, scope),

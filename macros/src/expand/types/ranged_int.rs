@@ -1,9 +1,10 @@
-//! Newtypes of integers with a declared range.
+//! Newtypes of integers and durations with a declared range.
 
 use crate::expand::scope::{Scope, docs, order_derives};
 use proc_macro2::{Literal, TokenStream};
 use quote::quote;
 use selvedge_spec::ir::{IntRange, TypeDef, TypeId};
+use selvedge_spec::print::duration;
 
 /// `pub struct Percent(i64)`, whose values are always within the range.
 pub(super) fn expand_ranged_int(id: TypeId, def: &TypeDef, range: IntRange, scope: &Scope<'_>) -> TokenStream {
@@ -21,6 +22,23 @@ pub(super) fn expand_ranged_int(id: TypeId, def: &TypeDef, range: IntRange, scop
         impl #ident { #methods }
 
         #private::ranged_int! { #ident }
+    }
+}
+
+/// `pub struct Pause(i64)`: the milliseconds of a duration within the range.
+pub(super) fn expand_ranged_duration(def: &TypeDef, range: IntRange, scope: &Scope<'_>) -> TokenStream {
+    let ident = scope.ident(&def.name);
+    let private = scope.private();
+    let docs = docs(&def.docs, &format!("A duration from {} to {}.", duration(range.low), duration(range.high)));
+    let derives = scope.derives();
+    let order = order_derives();
+    let [low, high] = [range.low, range.high].map(Literal::i64_unsuffixed);
+    quote! {
+        #docs
+        #[derive(#derives, ::core::marker::Copy, #order)]
+        pub struct #ident(::core::primitive::i64);
+
+        #private::ranged_duration! { #ident, #low, #high }
     }
 }
 

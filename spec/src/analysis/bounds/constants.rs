@@ -42,10 +42,13 @@ impl BoundResolver<'_> {
                     Type::Named(id) => matches!(self.system.type_def(*id).kind, TypeKind::Record(_)),
                     _ => false,
                 };
+                if let (Type::Timestamp, Some(instant)) = (ty, super::time::from_start(operand)) {
+                    return Some(instant);
+                }
                 if !is_composite {
                     return self.local.literal(operand, ty);
                 }
-                operand_location(operand)
+                operand.location()
             }
             ConstantDecl::Record(name, _) => name.at,
             ConstantDecl::List(at, _) => *at,
@@ -101,7 +104,7 @@ impl BoundResolver<'_> {
             ConstantDecl::Operand(Operand::Path(path)) if path.bare().is_some_and(|word| word.text == "null") => {
                 Some("null".to_owned())
             }
-            ConstantDecl::Operand(operand) => self.no_json(operand_location(operand)),
+            ConstantDecl::Operand(operand) => self.no_json(operand.location()),
             ConstantDecl::List(_, items) => {
                 let items: Option<Vec<String>> = items.iter().map(|(_, item)| self.json(item)).collect();
                 Some(format!("[{}]", items?.join(",")))
@@ -124,16 +127,6 @@ impl BoundResolver<'_> {
         let help = "write `true`, `1`, `\"a\"`, `null`, a list `[...]` or an object `Json { key = ... }`";
         self.report(at, "this is no JSON value".to_owned(), help);
         None
-    }
-}
-
-fn operand_location(operand: &Operand) -> SpanId {
-    match operand {
-        Operand::Literal(at, _) => *at,
-        Operand::Path(path) => path.first().at,
-        Operand::Aggregate(rows) => rows.at,
-        Operand::Arithmetic(arithmetic) => arithmetic.at,
-        Operand::Conversion(name, _) => name.at,
     }
 }
 

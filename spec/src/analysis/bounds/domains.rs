@@ -39,7 +39,10 @@ impl BoundResolver<'_> {
                 self.report(*at, message, help);
                 0
             }
-            DomainDecl::Range(RangeDecl { at, .. }) | DomainDecl::Set(at, _) | DomainDecl::Lists(at, ..) => {
+            DomainDecl::Range(RangeDecl { at, .. })
+            | DomainDecl::Duration(at, _)
+            | DomainDecl::Set(at, _)
+            | DomainDecl::Lists(at, ..) => {
                 self.report(*at, "this is no number of commands in flight".to_owned(), help);
                 0
             }
@@ -103,6 +106,10 @@ impl BoundResolver<'_> {
                 self.report(*at, message, "write `{1, 2}` or `1..=2`: only an entity takes a number of rows");
                 Vec::new()
             }
+            DomainDecl::Duration(at, _) | DomainDecl::Range(RangeDecl { at, is_duration: true, .. }) => {
+                self.report(*at, format!("`{}` needs a set of values", field.name), "list them: `{10s, 1min}`");
+                Vec::new()
+            }
             DomainDecl::Range(range) => self.range(*range, field),
             DomainDecl::Set(at, elements) => self.set(*at, elements, field),
             DomainDecl::Lists(at, most, elements) => self.lists(*at, *most, elements, field),
@@ -154,7 +161,7 @@ impl BoundResolver<'_> {
     }
 
     fn range(&self, range: RangeDecl, field: &Field) -> Values {
-        let RangeDecl { at, low, high } = range;
+        let RangeDecl { at, low, high, .. } = range;
         let ty = self.type_name(&field.ty);
         let (message, help) = if low > high {
             (format!("the range {low}..={high} is empty"), "the smaller number comes first")
@@ -180,6 +187,7 @@ impl BoundResolver<'_> {
     /// integers.
     fn numbers(&self, ty: &Type, low: i64, high: i64) -> Option<Vec<Literal>> {
         match ty {
+            _ if self.system.is_duration(ty) => None,
             Type::Int => Some((low..=high).map(Literal::Int).collect()),
             Type::Ref(entity) => self.numbers(self.system.identity(*entity), low, high),
             Type::Named(id) => match &self.system.type_def(*id).kind {

@@ -4,6 +4,7 @@ mod constants;
 mod domains;
 mod records;
 mod start;
+mod time;
 
 use super::conditions::LocalScope;
 use super::members::Members;
@@ -65,7 +66,9 @@ fn bound(decl: &BoundDecl, scope: &GlobalScope<'_>, system: &System, members: &M
     let inputs = system.commands.iter().map(|command| resolver.inputs(command, &keys)).collect();
     resolver.report_missing();
     let start = resolver.starts(&keys);
-    Bound { name: decl.name.clone(), docs: decl.attributes.docs.clone(), keys, inputs, late, start }
+    let delay = system.commands.iter().map(|command| resolver.delay(command)).collect();
+    let skew = system.actors.iter().map(|actor| resolver.skew(actor)).collect();
+    Bound { name: decl.name.clone(), docs: decl.attributes.docs.clone(), keys, inputs, late, delay, skew, start }
 }
 
 /// The subject of an entry, as written.
@@ -206,6 +209,10 @@ impl<'a> BoundResolver<'a> {
                     self.add_references(entity, &meant);
                     true
                 }
+                [owner, word] if let Some(declared) = self.assumption_about(owner, word) => {
+                    self.local.scope.add_reference(owner, declared);
+                    true
+                }
                 [record, field] if self.record(&record.text).is_some() => self.record_field(record, field),
                 [command, input] => self.command_input(&commands, command, input),
                 [name, ..] if !subjects.contains(&name.text) => {
@@ -225,7 +232,7 @@ impl<'a> BoundResolver<'a> {
     /// The declarations to which a subject can refer: an entity, all inputs of the name, or a type.
     fn meant(&self) -> NameMap<Vec<SpanId>> {
         let entities = self.system.entities.iter().map(|entity| &entity.name);
-        let types = self.system.types.iter().map(|def| &def.name);
+        let types = self.system.types.iter().filter(|def| !def.is_built_in()).map(|def| &def.name);
         let inputs = self.system.commands.iter().flat_map(|command| &command.inputs).map(|input| &input.name);
         let mut meant: NameMap<Vec<SpanId>> = NameMap::default();
         for declared in entities.chain(types).chain(inputs) {

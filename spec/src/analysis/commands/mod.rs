@@ -1,5 +1,6 @@
 //! Commands: inputs, and outcomes with their guards and effects.
 
+mod due;
 mod effects;
 mod related_changes;
 mod writes;
@@ -30,7 +31,8 @@ pub(super) fn commands(
         let before = scope.problems();
         let command = command(decl, context, scope, styles, system, members);
         let outcomes = command.as_ref().map(|command| command.outcomes.len());
-        let sound = decl.whole && scope.problems() == before && outcomes == Some(decl.outcomes.len());
+        let declared = decl.outcomes.len() + usize::from(decl.due.is_some());
+        let sound = decl.whole && scope.problems() == before && outcomes == Some(declared);
         if !sound {
             touched(decl).for_each(|entity| scope.mark_incomplete(entity));
         }
@@ -72,10 +74,16 @@ fn command(
     if !decl.whole {
         local.known.doubt();
     }
-    scope.check_distinct("outcome", &mut decl.outcomes.iter().map(|outcome| &outcome.name));
+    let due = decl.due.as_ref().and_then(|due| due::due(decl, due, &local));
+    let not_due = due.as_ref().map(|due| due::not_due(due, styles));
+    if decl.due.is_some() {
+        local.known.learn(not_due.as_ref().and_then(|outcome| outcome.guard.as_ref()), false);
+    }
+    let declared = decl.outcomes.iter().map(|outcome| &outcome.name);
+    scope.check_distinct("outcome", &mut not_due.iter().map(|outcome| &outcome.name).chain(declared));
     let whole = decl.whole && context.entities[entity.0].whole;
-    let outcomes: Vec<Outcome> =
-        decl.outcomes.iter().filter_map(|outcome| self::outcome(outcome, &mut local, styles, whole)).collect();
+    let declared = decl.outcomes.iter().filter_map(|outcome| self::outcome(outcome, &mut local, styles, whole));
+    let outcomes: Vec<Outcome> = not_due.into_iter().chain(declared).collect();
     check_distinct_wire_names(outcomes.iter().map(|outcome| (&outcome.name, outcome.wire.as_str())), "outcomes", scope);
     let answers = Answers { absent: Vec::new(), states: vec![Vec::new(); system.entity(entity).states.len()] };
     Some(Command {
@@ -85,6 +93,7 @@ fn command(
         entity,
         key_input,
         actor,
+        due,
         outcomes,
         answers,
     })

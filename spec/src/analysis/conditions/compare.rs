@@ -32,6 +32,15 @@ impl LocalScope<'_> {
                 self.check_same_type(at, &ty, &other)?;
                 (left, right, ty)
             }
+            (Side::Value(_, ty), Side::Constant) if self.is_clock_for(right, &ty) => {
+                return self.compare_numbers(op, at, left, right);
+            }
+            (Side::Constant, Side::Value(_, ty)) if self.is_clock_for(left, &ty) => {
+                return self.compare_numbers(op, at, left, right);
+            }
+            (Side::Constant, Side::Constant) if self.is_now(left) || self.is_now(right) => {
+                return self.compare_numbers(op, at, left, right);
+            }
             (Side::Value(value, ty), Side::Constant) => (value, Expr::Literal(self.literal(right, &ty)?), ty),
             (Side::Constant, Side::Value(value, ty)) => (Expr::Literal(self.literal(left, &ty)?), value, ty),
             (Side::Constant, Side::Constant) => return self.two_constants(at, left, right),

@@ -5,6 +5,7 @@ use crate::ast::{LiteralDecl, Operand};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
 use crate::ir::{IntRange, Literal, Name, SpanId, Type, TypeId, TypeKind};
+use crate::print::duration;
 use selvedge_instant::Instant;
 
 impl LocalScope<'_> {
@@ -17,9 +18,13 @@ impl LocalScope<'_> {
             (Operand::Aggregate(rows), _) => self.no_constant(rows.at, "a value over several rows"),
             (Operand::Arithmetic(arithmetic), _) => self.no_constant(arithmetic.at, "a computed number"),
             (Operand::Conversion(name, _), _) => self.no_constant(name.at, "a computed number"),
+            (Operand::Calendar(call), _) => self.no_constant(call.name.at, "a computed instant"),
             (_, Type::Ref(entity)) => self.literal(operand, self.system.identity(*entity)),
             (_, Type::Named(id)) => match &self.system.type_def(*id).kind {
                 TypeKind::Enum(variants) => self.variant(operand, *id, variants),
+                TypeKind::Newtype(_, Some(range)) if self.system.is_duration(ty) => {
+                    Some(Literal::Newtype(*id, Box::new(Literal::Int(self.duration_in(operand, ty, *range)?))))
+                }
                 TypeKind::Newtype(base, range) => {
                     let inner = self.literal(operand, base)?;
                     self.check_range(operand, &inner, *range)?;
@@ -31,6 +36,22 @@ impl LocalScope<'_> {
             (Operand::Literal(_, LiteralDecl::Int(value)), Type::Int) => Some(Literal::Int(*value)),
             (Operand::Literal(_, LiteralDecl::Text(value)), Type::String) => Some(Literal::Text(value.clone())),
             (Operand::Literal(at, LiteralDecl::Text(value)), Type::Timestamp) => self.timestamp(value, *at),
+            _ => self.mismatch(operand, ty),
+        }
+    }
+
+    /// Resolves the milliseconds of a constant whose type is a duration with this range.
+    fn duration_in(&self, operand: &Operand, ty: &Type, range: IntRange) -> Option<i64> {
+        match *operand {
+            Operand::Literal(_, LiteralDecl::Duration(millis)) if range.contains(millis) => Some(millis),
+            Operand::Literal(at, LiteralDecl::Duration(_)) => {
+                let [low, high] = [range.low, range.high].map(duration);
+                let message = format!("{operand} is not in {low}..={high}, the range of its type");
+                self.wrong_place(at, &message, "write a duration that is")
+            }
+            Operand::Literal(at, LiteralDecl::Int(_)) => {
+                self.wrong_place(at, "this duration has no unit", &format!("write `{operand}s`, `{operand}min`, ..."))
+            }
             _ => self.mismatch(operand, ty),
         }
     }
@@ -56,21 +77,13 @@ impl LocalScope<'_> {
     }
 
     fn mismatch<T>(&self, operand: &Operand, ty: &Type) -> Option<T> {
-        let (at, help) = match operand {
-            Operand::Literal(at, _) => (*at, None),
-            Operand::Aggregate(rows) => (rows.at, None),
-            Operand::Arithmetic(arithmetic) => (arithmetic.at, None),
-            Operand::Conversion(name, _) => (name.at, None),
-            Operand::Path(path) => {
-                let word = path.first();
-                if self.scope.is_poisoned(&word.text) {
-                    return None;
-                }
-                (word.at, self.suggest_qualified(word))
-            }
+        let help = match operand {
+            Operand::Path(path) if self.scope.is_poisoned(&path.first().text) => return None,
+            Operand::Path(path) => self.suggest_qualified(path.first()),
+            _ => None,
         };
         let message = format!("this is no `{}`", self.type_name(ty));
-        self.report(Diagnostic::new(Code::TypeMismatch, at, message).maybe_help(help));
+        self.report(Diagnostic::new(Code::TypeMismatch, operand.location(), message).maybe_help(help));
         None
     }
 
@@ -102,7 +115,7 @@ impl LocalScope<'_> {
                 found.map(|index| Literal::Variant(id, index))
             }
             // This operand has been reported already.
-            Operand::Aggregate(_) | Operand::Arithmetic(_) | Operand::Conversion(..) => None,
+            Operand::Aggregate(_) | Operand::Arithmetic(_) | Operand::Conversion(..) | Operand::Calendar(_) => None,
             Operand::Literal(at, _) => {
                 let message = format!("this is no `{}`", self.system.type_def(id).name);
                 let names: Vec<String> = names().map(|name| format!("`{name}`")).collect();

@@ -8,6 +8,7 @@ mod numbers;
 mod paths;
 mod premises;
 mod rows;
+mod time;
 
 pub(super) use narrowing::Narrowing;
 pub(super) use numbers::Unit;
@@ -118,10 +119,10 @@ impl<'a> LocalScope<'a> {
     fn boolean(&self, operand: &Operand) -> Option<Expr> {
         match operand {
             Operand::Literal(_, LiteralDecl::Bool(value)) => Some(Expr::Literal(Literal::Bool(*value))),
-            Operand::Literal(at, _) => self.not_a_condition(*at),
             Operand::Aggregate(rows) => self.unique(rows),
-            Operand::Arithmetic(arithmetic) => self.not_a_condition(arithmetic.at),
-            Operand::Conversion(name, _) => self.not_a_condition(name.at),
+            Operand::Literal(..) | Operand::Arithmetic(_) | Operand::Conversion(..) | Operand::Calendar(_) => {
+                self.not_a_condition(operand.location())
+            }
             Operand::Path(path) => {
                 let typed = self.present_path(path)?;
                 if typed.ty == Type::Bool { Some(Expr::Path(typed.path)) } else { self.not_a_condition(typed.at) }

@@ -6,14 +6,15 @@ use crate::analysis::ranges::Range;
 use crate::ast::{Aggregate, AggregateDecl, ArithmeticDecl, LiteralDecl, Operand};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
-use crate::ir::{Arithmetic, Expr, Literal, Name, Path, SpanId, Type, TypeId};
+use crate::ir::{Arithmetic, Expr, Literal, Name, Path, SpanId, Time, Type, TypeDef, TypeId};
+use selvedge_instant::Instant;
 
 /// A resolved number.
 pub(in crate::analysis) struct Number {
     pub(in crate::analysis) expr: Expr,
     pub(in crate::analysis) unit: Unit,
     /// The values that the types of its parts permit.
-    range: Range,
+    pub(super) range: Range,
 }
 
 /// The type of a number, as far as it matters for what the number can be combined with.
@@ -25,11 +26,15 @@ pub(in crate::analysis) enum Unit {
     SumOf(Type),
     /// `Int` or a newtype of it.
     Of(Type),
+    /// `Duration` or a newtype of it, in milliseconds.
+    Duration,
+    /// `Timestamp` or a newtype of it, in milliseconds since the Unix epoch.
+    Instant,
 }
 
 /// Returns true if the operand can only be a number that is computed.
 pub(super) fn is_computed(operand: &Operand) -> bool {
-    matches!(operand, Operand::Arithmetic(_) | Operand::Conversion(..) | Operand::Aggregate(_))
+    matches!(operand, Operand::Arithmetic(_) | Operand::Conversion(..) | Operand::Aggregate(_) | Operand::Calendar(_))
 }
 
 impl LocalScope<'_> {
@@ -40,15 +45,26 @@ impl LocalScope<'_> {
                 let range = Range::only(*value);
                 Some(Number { expr: Expr::Literal(Literal::Int(*value)), unit: Unit::Any, range })
             }
+            Operand::Literal(_, LiteralDecl::Duration(millis)) => {
+                Some(Number { expr: self.duration(*millis), unit: Unit::Duration, range: Range::only(*millis) })
+            }
+            Operand::Literal(_, LiteralDecl::Text(text)) if Instant::read(text).is_some() => {
+                Some(Time::Millis(Box::new(Expr::Literal(self.literal(operand, &Type::Timestamp)?))).into())
+            }
             Operand::Literal(at, _) => self.no_number(*at, "this constant"),
+            Operand::Calendar(call) => self.calendar(call),
+            _ if self.is_now(operand) => Some(Time::Now.into()),
             Operand::Path(path) => {
                 let typed = self.present_path(path)?;
                 let ty = if let Type::Ref(entity) = typed.ty { self.system.identity(entity).clone() } else { typed.ty };
+                if self.is_instant(&ty) {
+                    return Some(Time::Millis(Box::new(Expr::Path(typed.path))).into());
+                }
                 if !self.is_number(&ty) {
                     return self.no_number(typed.at, &format!("`{}`", self.type_name(&ty)));
                 }
                 let range = Range::of_type(self.system, &ty);
-                Some(Number { expr: Expr::Path(typed.path), unit: Unit::Of(ty), range })
+                Some(Number { expr: Expr::Path(typed.path), unit: self.unit(&ty), range })
             }
             Operand::Aggregate(rows) => {
                 let (expr, of) = if self.is_value(&rows.collection) {
@@ -57,6 +73,7 @@ impl LocalScope<'_> {
                     self.number_over_rows(rows)?
                 };
                 let unit = match of {
+                    Some(ty) if self.system.is_duration(&ty) => Unit::Duration,
                     Some(ty) if ty != Type::Int => Unit::SumOf(ty),
                     Some(ty) => Unit::Of(ty),
                     None => Unit::Any,
@@ -86,6 +103,7 @@ impl LocalScope<'_> {
         let (left, right) = (self.number(&decl.left), self.number(&decl.right));
         let (left, right) = (left?, right?);
         let unit = match decl.operator {
+            _ if left.unit.is_time() || right.unit.is_time() => self.time_unit(decl, &left.unit, &right)?,
             Arithmetic::Div | Arithmetic::Rem => {
                 self.check_divisor(decl, &right.expr)?;
                 left.unit
@@ -99,15 +117,16 @@ impl LocalScope<'_> {
             self.report(problem.help("compute with newtypes that have a range: `newtype Amount(Int in 0..=1000000);`"));
             return None;
         };
-        let expr = match i64::try_from(range.low) {
-            Ok(value) if range.low == range.high => Expr::Literal(Literal::Int(value)),
+        let expr = match (i64::try_from(range.low).ok().filter(|_| range.low == range.high), &unit) {
+            (Some(millis), Unit::Duration) => self.duration(millis),
+            (Some(value), Unit::Any | Unit::SumOf(_) | Unit::Of(_)) => Expr::Literal(Literal::Int(value)),
             _ => Expr::Arithmetic(decl.operator, Box::new(left.expr), Box::new(right.expr)),
         };
         Some(Number { expr, unit, range })
     }
 
     /// Checks that a divisor is a positive constant. The result is therefore always defined, and rounded down.
-    fn check_divisor(&self, decl: &ArithmeticDecl, divisor: &Expr) -> Option<()> {
+    pub(super) fn check_divisor(&self, decl: &ArithmeticDecl, divisor: &Expr) -> Option<()> {
         let (message, help) = match divisor {
             Expr::Literal(Literal::Int(1..)) => return Some(()),
             Expr::Literal(Literal::Int(0)) => ("this divides by zero", "divide by a positive constant"),
@@ -118,9 +137,10 @@ impl LocalScope<'_> {
         None
     }
 
-    /// The unit of a product: one of the factors is a plain number.
+    /// The unit of a product: one of the factors is a plain number. `time_unit` has the products of time.
     fn product(&self, at: SpanId, left: Unit, right: Unit) -> Option<Unit> {
         match (left, right) {
+            (Unit::Duration | Unit::Instant, _) | (_, Unit::Duration | Unit::Instant) => None,
             (Unit::Any | Unit::Of(Type::Int), unit) | (unit, Unit::Any | Unit::Of(Type::Int)) => Some(unit),
             (Unit::SumOf(one) | Unit::Of(one), Unit::SumOf(other) | Unit::Of(other)) => {
                 let (one, other) = (self.type_name(&one), self.type_name(&other));
@@ -135,6 +155,11 @@ impl LocalScope<'_> {
     /// The common unit of two numbers that are added or compared.
     pub(in crate::analysis) fn agree(&self, at: SpanId, left: Unit, right: Unit) -> Option<Unit> {
         match (left, right) {
+            (same @ Unit::Duration, Unit::Duration) | (same @ Unit::Instant, Unit::Instant) => Some(same),
+            (left @ (Unit::Duration | Unit::Instant), right) | (left, right @ (Unit::Duration | Unit::Instant)) => {
+                let message = format!("{} and {} are different types", left.noun(), right.noun());
+                self.wrong_place(at, &message, "write a duration with its unit, as `0s`, and an instant as `now + 1h`")
+            }
             (Unit::Any, unit) | (unit, Unit::Any) => Some(unit),
             (Unit::SumOf(_), Unit::Of(Type::Int)) | (Unit::Of(Type::Int), Unit::SumOf(_)) => Some(Unit::Of(Type::Int)),
             (Unit::SumOf(one), Unit::SumOf(other)) if one != other => Some(Unit::Of(Type::Int)),
@@ -157,11 +182,20 @@ impl LocalScope<'_> {
         let ty = self.target(name)?;
         let inner = self.number(inner)?;
         let id: Option<TypeId> = if let Type::Named(id) = ty { Some(id) } else { None };
+        let unit = self.unit(&ty);
+        // `Int(duration)` counts milliseconds. No other conversion makes or drops a unit of time.
+        if (unit.is_time() || inner.unit.is_time())
+            && !matches!((&unit, &inner.unit), (Unit::Duration | Unit::Of(Type::Int), Unit::Duration))
+        {
+            let message = format!("`{name}` cannot be made of {}", inner.unit.noun());
+            return self.wrong_place(name.at, &message, "multiply a number by a duration, or subtract two instants");
+        }
         let expr = match inner.expr {
+            Expr::Literal(Literal::Newtype(_, millis)) if !unit.is_time() => Expr::Literal(*millis),
             constant @ Expr::Literal(_) => constant,
             expr => Expr::Convert(id, Box::new(expr)),
         };
-        Some(Number { expr, unit: Unit::Of(ty), range: inner.range })
+        Some(Number { expr, unit, range: inner.range })
     }
 
     /// The type of a conversion.
@@ -173,6 +207,9 @@ impl LocalScope<'_> {
             self.scope.add_reference(name, *declared);
             let ty = Type::Named(*id);
             return if self.is_number(&ty) { Some(ty) } else { self.no_number(name.at, &format!("`{name}`")) };
+        }
+        if name.text == TypeDef::DURATION {
+            return Some(Type::Named(self.scope.duration()));
         }
         let functions = ["count", "sum", "unique", "len", "min", "max", "Int"].into_iter();
         self.scope.report_unknown("function", name, &mut functions.chain(self.scope.types.names()));

@@ -1,7 +1,7 @@
 //! Paths: `input.a`, `self.a.b`, `before.a`, `row.a`.
 
 use super::LocalScope;
-use super::numbers::{Unit, is_computed};
+use super::numbers::is_computed;
 use crate::ast::{Operand, PathDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
@@ -89,7 +89,7 @@ impl<'a> LocalScope<'a> {
                 self.report(Diagnostic::new(Code::TypeMismatch, at, message).help("name the row by its key"));
                 return None;
             }
-            self.agree(at, number.unit, Unit::Of(identity.clone()))?;
+            self.agree(at, number.unit, self.unit(identity))?;
             number.expr
         } else {
             Expr::Literal(self.literal(key, identity)?)

@@ -104,7 +104,7 @@ impl<'r> GuardReads<'r> {
         match expr {
             Expr::Path(path) | Expr::Is(path, _) => Some(self.path_read(path)),
             Expr::In(Root::Other(lookup), _) | Expr::Exists(Root::Other(lookup), _) => Some(Read::Row(lookup)),
-            Expr::Count(_) | Expr::Sum(..) | Expr::Arithmetic(..) => Some(Read::Number(expr)),
+            Expr::Count(_) | Expr::Sum(..) | Expr::Arithmetic(..) | Expr::Time(_) => Some(Read::Number(expr)),
             Expr::Convert(_, inner) => self.read(inner),
             Expr::Elements(elements) if elements.is_number() => Some(Read::Number(expr)),
             Expr::Quantified { .. } | Expr::Unique(..) | Expr::Elements(_) => Some(Read::Truth(expr)),

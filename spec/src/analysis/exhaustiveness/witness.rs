@@ -3,6 +3,7 @@
 use super::{Datum, Read};
 use crate::ir::{Command, Literal, Root, StateId, System};
 use crate::print::Printer;
+use selvedge_instant::Instant;
 use std::fmt;
 
 /// A case that no outcome answers.
@@ -46,6 +47,9 @@ impl Witness<'_, '_> {
         match (read, datum) {
             (Read::Truth(_), Datum::Value(Literal::Bool(true))) => write!(f, "`{name}`"),
             (Read::Truth(_), _) => write!(f, "not `{name}`"),
+            (Read::Number(number), Datum::Value(Literal::Int(millis))) if number.is_instant() => {
+                write!(f, "{name} = \"{}\"", Instant::from_millis((*millis).into()))
+            }
             (_, Datum::Value(value)) => write!(f, "{name} = {}", printer.literal(value)),
             (_, Datum::Wide(number)) => write!(f, "{name} = {number}"),
             (_, Datum::Some) => write!(f, "{name} present"),

@@ -176,6 +176,7 @@ impl<'s> Relations<'s> {
                 let result = self.range_of_types(left).combine(*operator, self.range_of_types(right));
                 result.expect("numbers beyond 128 bits are refused where they are resolved")
             }
+            Expr::Time(_) => Range::INSTANT,
             _ => Range::INT,
         }
     }

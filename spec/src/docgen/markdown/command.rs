@@ -80,7 +80,9 @@ fn section(out: &mut String, system: &System, command: &Command) {
     let entity_name = code(entity.name.as_str());
     let by =
         system.actor_of(command).map_or(String::new(), |actor| format!(" {} issues it.", code(actor.name.as_str())));
-    let _ = writeln!(out, "{} addresses the {entity_name} that {key} names.{by}\n", code(&signature));
+    let timer =
+        command.due.as_ref().map_or(String::new(), |due| format!(" A timer sends it: {}.", code(&printer.due(due))));
+    let _ = writeln!(out, "{} addresses the {entity_name} that {key} names.{by}{timer}\n", code(&signature));
     inputs_table(out, &printer, command);
     decision_table(out, system, command, &printer);
     let documented = command.outcomes.iter().filter(|outcome| !outcome.docs.trim().is_empty());

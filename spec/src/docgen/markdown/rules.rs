@@ -1,7 +1,7 @@
 //! Rules and bounds.
 
 use super::paragraph;
-use super::table::{Table, code, counted};
+use super::table::{Table, code, codes, counted};
 use crate::ir::{Bound, Command, Literal, RuleBody, RuleKind, Start, System};
 use crate::print::Printer;
 use std::fmt::Write as _;
@@ -66,6 +66,10 @@ fn bound_section(out: &mut String, system: &System, bound: &Bound) {
     let identities = identities.collect::<Vec<_>>().join(", ");
     let _ = writeln!(out, "At most {identities}; in every world {} are tried.\n", counted(total, "command"));
     table.write(out);
+    let assumptions = printer.assumptions(bound);
+    if !assumptions.is_empty() {
+        let _ = writeln!(out, "It assumes {}.\n", codes(&assumptions));
+    }
     for (index, start) in bound.start.iter().enumerate() {
         let words = match (index, start.rows.is_empty()) {
             (0, false) => "In the first world, these rows exist:",

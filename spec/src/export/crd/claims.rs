@@ -69,6 +69,7 @@ impl StatusRow<'_> {
             | Expr::Elements(_)
             // CEL computes with 64 bits and rounds quotients towards zero.
             | Expr::Arithmetic(..)
+            | Expr::Time(_)
             | Expr::Convert(..) => return None,
         })
     }

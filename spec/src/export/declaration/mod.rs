@@ -48,6 +48,7 @@ impl DeclarationWriter<'_> {
             TypeKind::Newtype(base, range) => object
                 .with("kind", "newtype")
                 .with("base", self.printer.ty(base))
+                .with_some("unit", def.is_duration.then_some("ms"))
                 .with_some("range", range.map(|range| json!({ "low": range.low, "high": range.high }))),
             TypeKind::Enum(variants) => object
                 .with("kind", "enum")
@@ -144,9 +145,10 @@ impl DeclarationWriter<'_> {
             });
             JsonObject::default().with("command", command.name.as_str()).with("inputs", values.collect::<Map<_, _>>())
         });
+        let assumes = Some(self.printer.assumptions(bound)).filter(|all| !all.is_empty());
         let start = (!bound.start.is_empty()).then(|| list(&bound.start, |start| self.start(start)));
         let bound = JsonObject::named(&bound.name, &bound.docs).with("rows", rows).with("commands", commands);
-        bound.with_some("start", start)
+        bound.with_some("start", start).with_some("assumes", assumes)
     }
 
     /// Converts the rows of the first worlds. Each has a list of its possible states, and of the values of each field.

@@ -3,6 +3,7 @@
 //! Errors of serde have no path. The decoder therefore stores the first error, with its path, in [`DecodeContext`].
 
 use super::super::Value;
+use super::super::time::FIRST;
 use super::any_json::AnyJsonSeed;
 use super::column::ObjectShape;
 use super::error::{JsonPath, WireError};
@@ -177,9 +178,6 @@ impl<'de> Visitor<'de> for ValueSeed<'_> {
 fn instant(text: &str) -> Option<jiff::Timestamp> {
     text.parse().ok().filter(|instant| *instant >= FIRST)
 }
-
-/// `0000-01-01T00:00:00Z`. Earlier instants cannot be written in RFC 3339.
-const FIRST: jiff::Timestamp = jiff::Timestamp::constant(-62_167_219_200, 0);
 
 /// Checks the form `YYYY-MM-DDTHH:MM:SS`, an optional fraction, and `Z` or `+HH:MM`. The parser of `jiff` accepts
 /// more.

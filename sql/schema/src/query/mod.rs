@@ -193,6 +193,7 @@ impl<'a> Scope<'a> {
             Expr::Path(Path { root: Root::Key(_, key), .. }) => self.checked(key)?,
             Expr::Path(path) => self.path(path).and_then(|(value, ty)| self.translator.exact(&value, ty))?,
             Expr::Convert(_, inner) => self.term(inner)?,
+            Expr::Time(_) => return Err("it computes with time"),
             // These two can drop a number that has overflowed.
             Expr::Arithmetic(operation @ (Arithmetic::Min | Arithmetic::Max), a, b) => {
                 let term = |it: &Expr| if is_computed(it) { self.checked(it) } else { self.term(it) };

@@ -220,6 +220,7 @@ pub(super) fn distinguishes_keys(condition: &Expr, bound: &[EntityId]) -> bool {
         Expr::Elements(elements) => elements.paths().any(reads_key) || distinguishes_keys(&elements.condition, bound),
         Expr::Sum(path, rows) | Expr::Unique(path, rows) => reads_key(path) || inside(rows.entity, &rows.condition),
         Expr::In(root, _) | Expr::Exists(root, _) => root.is_other(),
+        Expr::Time(time) => time.operands().any(|operand| distinguishes_keys(operand, bound)),
         Expr::Literal(_) | Expr::Gone => false,
     }
 }

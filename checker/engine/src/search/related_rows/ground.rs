@@ -48,6 +48,7 @@ impl<'a> Grounder<'a> {
             Expr::Convert(_, inner) => return self.expr(inner),
             Expr::Elements(elements) => return self.over_elements(elements),
             Expr::Gone => return Term::FALSE,
+            Expr::Time(_) => unreachable!("this search gets no declaration with time"),
             Expr::Is(path, true) => (Operator::IsSome, vec![self.path(path)]),
             Expr::Is(path, false) => (Operator::Not, vec![self.expr(&Expr::Is(path.clone(), true))]),
             Expr::Exists(root, true) => return self.exists(root),

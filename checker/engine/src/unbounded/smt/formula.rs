@@ -169,6 +169,7 @@ impl SmtScript<'_> {
             Expr::Literal(literal) => self.literal(&literal.into()),
             Expr::Path(path) => self.scalar(path, scope),
             Expr::Convert(_, inner) => self.operand(inner, scope),
+            Expr::Time(_) => self.refuse("time"),
             Expr::Arithmetic(operator, left, right) => {
                 let (left, right) = (self.operand(left, scope), self.operand(right, scope));
                 match operator {

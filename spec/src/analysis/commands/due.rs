@@ -1,0 +1,69 @@
+//! Timers: `due instant when condition`.
+
+use crate::analysis::conditions::{LocalScope, Narrowing, Unit};
+use crate::analysis::wire_names::WireStyles;
+use crate::ast::{CommandDecl, DueDecl};
+use crate::code::Code;
+use crate::diagnostics::Diagnostic;
+use crate::ir::{Comparison, Due, Effect, Expr, Name, Outcome, Root, Time};
+
+/// Resolves the timer of a command. Returns `None` after reporting an error.
+pub(super) fn due(command: &CommandDecl, decl: &DueDecl, local: &LocalScope<'_>) -> Option<Due> {
+    let refuse = |at, message: String, help: &str| {
+        local.scope.report(Diagnostic::new(Code::BadTimer, at, message).help(help));
+        None
+    };
+    if let Some(input) = command.inputs.iter().find(|input| input.name.text != command.key_input.text) {
+        let message = format!("a timer sends `{}`, so nobody gives it `{}`", command.name, input.name);
+        return refuse(input.name.at, message, "keep the value in a field of the row");
+    }
+    let mut local = local.clone();
+    local.known = Narrowing::present();
+    let condition = decl.condition.as_ref().map_or(Some(Expr::All(Vec::new())), |decl| local.condition(decl));
+    local.known.learn(condition.as_ref(), true);
+    let instant = local.number(&decl.instant)?;
+    local.agree(decl.instant.location(), instant.unit, Unit::Instant)?;
+    let due = Due { instant: instant.expr, condition: condition?, at: decl.at };
+    match beyond_the_row(&due.instant).or_else(|| beyond_the_row(&due.condition)) {
+        Some((what, help)) => refuse(decl.at, format!("a timer is computed from its row, and this reads {what}"), help),
+        None => Some(due),
+    }
+}
+
+/// Describes what an expression reads other than single values of `self`, with a remedy. A store could not find such
+/// a timer in an index.
+fn beyond_the_row(expr: &Expr) -> Option<(&'static str, &'static str)> {
+    let mut reads_input = false;
+    expr.visit_paths(&mut |path| reads_input |= path.root == Root::Input);
+    if expr.reads_clock() {
+        Some(("`now`", "store the deadline when it is known, as in `set { expires = now + 1h }`"))
+    } else if expr.relates_rows() {
+        Some(("other rows", "copy the deadline into the row, or test the other rows in a guard"))
+    } else if expr.reads_elements() {
+        Some(("a list", "keep the result in a field of its own"))
+    } else {
+        reads_input.then_some(("`input`", "read the key from `self`"))
+    }
+}
+
+/// The outcome that answers before the declared ones, unless the command is due.
+pub(super) fn not_due(due: &Due, styles: &WireStyles) -> Outcome {
+    let mut reasons = vec![Expr::Exists(Root::Row, false)];
+    if due.condition != Expr::All(Vec::new()) {
+        reasons.push(Expr::Not(Box::new(due.condition.clone())));
+    }
+    reasons.push(Expr::Compare(Comparison::Lt, Box::new(Expr::Time(Time::Now)), Box::new(due.instant.clone())));
+    Outcome {
+        name: Name { text: "not_due".to_owned(), at: due.at },
+        docs: String::new(),
+        wire: styles.outcomes.spell("not_due"),
+        guard: Some(Expr::Any(reasons)),
+        guard_at: due.at,
+        effect: Effect::Keep,
+        sets: Vec::new(),
+        clears: Vec::new(),
+        also: Vec::new(),
+        emits: None,
+        more_emits: Vec::new(),
+    }
+}

@@ -1,0 +1,129 @@
+//! Literals and named constants. The parser replaces the name of a constant by its value, so a constant can stand
+//! wherever a literal can, also in a range or a bound.
+
+use super::Parsed;
+use super::cursor::Cursor;
+use crate::ast::{Attributes, ConstDecl, LiteralDecl};
+use crate::code::Code;
+use crate::diagnostics::Diagnostic;
+use crate::ir::SpanId;
+use proc_macro2::{Delimiter, Spacing, TokenTree};
+use selvedge_instant::millis::{LONGEST, UNITS};
+
+/// An integer, or a duration in milliseconds.
+#[derive(Clone, Copy)]
+pub(super) struct Quantity {
+    pub(super) at: SpanId,
+    pub(super) value: i64,
+    pub(super) is_duration: bool,
+}
+
+impl Quantity {
+    /// The quantity that a literal is.
+    pub(super) fn of(at: SpanId, literal: &LiteralDecl) -> Option<Self> {
+        match *literal {
+            LiteralDecl::Int(value) => Some(Self { at, value, is_duration: false }),
+            LiteralDecl::Duration(value) => Some(Self { at, value, is_duration: true }),
+            LiteralDecl::Bool(_) | LiteralDecl::Text(_) => None,
+        }
+    }
+}
+
+/// `const NAME = literal;`
+pub(super) fn const_(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<ConstDecl> {
+    let name = cursor.name("a constant")?;
+    if name.text.starts_with(|letter: char| !letter.is_uppercase()) {
+        let message = format!("the constant `{name}` does not begin with a capital letter");
+        let problem = Diagnostic::new(Code::ReservedName, name.at, message);
+        return Err(problem.help("write it in capitals: the words of the language are in lower case").into());
+    }
+    cursor.punct("=")?;
+    let Some(value) = literal(cursor)? else {
+        return Err(cursor.expected("an integer, a duration, a text, `true` or `false`").into());
+    };
+    cursor.parser().constants.borrow_mut().or_insert(name.as_str(), (value, name.at));
+    Ok(ConstDecl { attributes, name })
+}
+
+/// A Boolean, a string, an integer, a duration or the name of a constant, if one is next.
+pub(super) fn literal(cursor: &mut Cursor<'_>) -> Parsed<Option<LiteralDecl>> {
+    if let Some(value) = take_constant(cursor, |value| Some(value.clone())) {
+        return Ok(Some(value));
+    }
+    if cursor.take_word("true").is_some() {
+        return Ok(Some(LiteralDecl::Bool(true)));
+    }
+    if cursor.take_word("false").is_some() {
+        return Ok(Some(LiteralDecl::Bool(false)));
+    }
+    if matches!(cursor.peek_literal(), Some(syn::Lit::Str(_))) {
+        return cursor.text("a text without suffix").map(|text| Some(LiteralDecl::Text(text)));
+    }
+    let literal =
+        |it: Quantity| if it.is_duration { LiteralDecl::Duration(it.value) } else { LiteralDecl::Int(it.value) };
+    Ok(quantity(cursor)?.map(literal))
+}
+
+/// Consumes the name of a constant if it is next and `accept` takes its value.
+fn take_constant<T>(cursor: &mut Cursor<'_>, accept: impl FnOnce(&LiteralDecl) -> Option<T>) -> Option<T> {
+    // Before a bracket or a single dot, the name is that of an entity, a type or a row.
+    let starts_more = match cursor.peek_second() {
+        Some(TokenTree::Group(group)) => group.delimiter() != Delimiter::Brace,
+        Some(TokenTree::Punct(punct)) => punct.as_char() == '.' && punct.spacing() == Spacing::Alone,
+        _ => false,
+    };
+    let parser = cursor.parser();
+    let constants = parser.constants.borrow();
+    let (value, declared) = constants.get(&cursor.peek_any_word()?).filter(|_| !starts_more)?;
+    let value = accept(value)?;
+    parser.constant_uses.borrow_mut().push((cursor.any_name("a constant").ok()?, *declared));
+    Some(value)
+}
+
+/// An integer, with its location, if one is next.
+pub(super) fn integer(cursor: &mut Cursor<'_>) -> Parsed<Option<(SpanId, i64)>> {
+    match quantity(cursor)? {
+        Some(Quantity { at, is_duration: true, .. }) => {
+            Err(Diagnostic::new(Code::Syntax, at, "expected an integer, found a duration").into())
+        }
+        found => Ok(found.map(|found| (found.at, found.value))),
+    }
+}
+
+/// An integer or a duration, if one is next.
+pub(super) fn quantity(cursor: &mut Cursor<'_>) -> Parsed<Option<Quantity>> {
+    let start = cursor.location();
+    if let Some(constant) = take_constant(cursor, |value| Quantity::of(start, value)) {
+        return Ok(Some(constant));
+    }
+    let negative = cursor.take_punct("-").is_some();
+    let at = if negative { cursor.location() } else { start };
+    let token = match cursor.peek_literal() {
+        None if !negative => return Ok(None),
+        Some(syn::Lit::Int(token)) => token,
+        _ => return Err(cursor.expected("an integer").into()),
+    };
+    let text = format!("{}{}", if negative { "-" } else { "" }, token.base10_digits());
+    let is_duration = !token.suffix().is_empty();
+    let value = if is_duration {
+        duration(cursor, &text, token.suffix())?
+    } else {
+        let message = format!("`{text}` does not fit: integers have 64 bits with a sign");
+        text.parse().map_err(|_| Diagnostic::new(Code::Syntax, at, message))?
+    };
+    cursor.next();
+    Ok(Some(Quantity { at: start, value, is_duration }))
+}
+
+/// `90s`: the milliseconds of the next token, which has these digits and this suffix.
+fn duration(cursor: &Cursor<'_>, digits: &str, unit: &str) -> Parsed<i64> {
+    let Some((_, length)) = UNITS.into_iter().find(|(name, _)| *name == unit) else {
+        let help = "an integer has no suffix, and a duration ends with `ms`, `s`, `min`, `h` or `d`";
+        return Err(cursor.expected("an integer").help(help).into());
+    };
+    let millis = digits.parse().ok().and_then(|count: i64| count.checked_mul(length));
+    millis.filter(|millis| (-LONGEST..=LONGEST).contains(millis)).ok_or_else(|| {
+        let message = format!("`{digits}{unit}` does not fit: durations have at most 10,000 years");
+        Diagnostic::new(Code::Syntax, cursor.location(), message).into()
+    })
+}
