@@ -3,11 +3,17 @@
 use selvedge_spec::{Code, declare, source};
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::sync::LazyLock;
 
 const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/..");
 
 /// Every declaration that can be parsed: in `.life` files, in Rust files, and in the blocks of the language reference.
 pub(crate) fn declarations() -> Vec<(String, String)> {
+    static FOUND: LazyLock<Vec<(String, String)>> = LazyLock::new(search);
+    FOUND.clone()
+}
+
+fn search() -> Vec<(String, String)> {
     let mut found = Vec::new();
     for path in files(Path::new(ROOT)) {
         let Ok(text) = fs::read_to_string(&path) else { continue };

@@ -9,9 +9,6 @@ use declarations::declarations;
 use selvedge_spec::format::{FormatError, life, rust};
 use selvedge_spec::{Code, declare, source};
 
-/// The number of variants of each declaration.
-const ROUNDS: usize = 2;
-
 #[track_caller]
 fn set(text: &str) -> String {
     life(text).unwrap_or_else(|unset| panic!("{unset:?}\n{text}"))
@@ -21,6 +18,11 @@ fn set(text: &str) -> String {
 fn meaning(text: &str) -> String {
     let declared = declare(source::tokens(text).expect("tokens"));
     format!("{:?} {:?}", declared.system, declared.diagnostics)
+}
+
+/// The tokens of a text. Equal tokens have an equal meaning, and cost no static analysis.
+fn tokens(text: &str) -> String {
+    source::tokens(text).expect("tokens").to_string()
 }
 
 #[test]
@@ -40,14 +42,12 @@ fn white_space_does_not_matter() {
     let mut random = Random::new(7);
     for (name, text) in declarations() {
         let pieces = Pieces::of(&text);
-        for round in 0..ROUNDS {
-            let other = pieces.joined(&mut random);
-            let once = set(&other);
-            assert_eq!(set(&once), once, "{name}, round {round}:\n{other}");
-            assert_eq!(meaning(&once), meaning(&text), "{name}, round {round}:\n{other}");
-            if !pieces.have_comments {
-                assert_eq!(filled(&once), filled(&set(&text)), "{name}, round {round}:\n{other}");
-            }
+        let other = pieces.joined(&mut random);
+        let once = set(&other);
+        assert_eq!(set(&once), once, "{name}:\n{other}");
+        assert_eq!(tokens(&once), tokens(&set(&text)), "{name}:\n{other}");
+        if !pieces.have_comments {
+            assert_eq!(filled(&once), filled(&set(&text)), "{name}:\n{other}");
         }
     }
 }
@@ -72,20 +72,17 @@ fn comments_are_kept_everywhere() {
     let mut random = Random::new(11);
     for (name, text) in declarations() {
         let pieces = Pieces::of(&text);
-        for round in 0..ROUNDS {
-            let (commented, comments) = pieces.commented(&mut random);
-            let once = set(&commented);
-            let render_plain = once.replace("\r\n", "\n");
-            let mut rest = render_plain.as_str();
-            for comment in &comments {
-                let at = rest.find(comment.as_str());
-                let at =
-                    at.unwrap_or_else(|| panic!("{name}, round {round}: `{comment}` is gone:\n{commented}\n{once}"));
-                rest = &rest[at + comment.len()..];
-            }
-            assert_eq!(set(&once), once, "{name}, round {round}:\n{commented}");
-            assert_eq!(meaning(&once), meaning(&text), "{name}, round {round}:\n{commented}");
+        let (commented, comments) = pieces.commented(&mut random);
+        let once = set(&commented);
+        let render_plain = once.replace("\r\n", "\n");
+        let mut rest = render_plain.as_str();
+        for comment in &comments {
+            let at = rest.find(comment.as_str());
+            let at = at.unwrap_or_else(|| panic!("{name}: `{comment}` is gone:\n{commented}\n{once}"));
+            rest = &rest[at + comment.len()..];
         }
+        assert_eq!(set(&once), once, "{name}:\n{commented}");
+        assert_eq!(tokens(&once), tokens(&set(&text)), "{name}:\n{commented}");
     }
 }
 

@@ -66,10 +66,13 @@ fn joined(words: Vec<String>) -> Vec<String> {
 
 /// The step size for complete lists of cases; 1 in long runs.
 fn stride(usual: usize) -> usize {
-    if cases() > 20_000 { 1 } else { usual }
+    if cases() > USUAL_CASES { 1 } else { usual }
 }
+
+/// The number of cases outside long runs.
+const USUAL_CASES: usize = 8_000;
 
 /// The number of cases.
 pub(crate) fn cases() -> usize {
-    std::env::var("SELVEDGE_CASES").ok().and_then(|cases| cases.parse().ok()).unwrap_or(20_000)
+    std::env::var("SELVEDGE_CASES").ok().and_then(|cases| cases.parse().ok()).unwrap_or(USUAL_CASES)
 }

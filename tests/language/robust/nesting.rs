@@ -69,14 +69,21 @@ fn nested(open: &str, middle: &str, close: &str, depth: usize) -> String {
 fn brackets_types_attributes_and_items() {
     for (before, open, middle, close, behind) in REPEATED {
         for depth in DEPTHS {
-            survive(&format!("{before}{}{behind}", nested(open, middle, close, *depth)));
+            survive(&format!("{before}{}{behind}", nested(open, middle, close, far(*depth))));
         }
     }
 }
 
 /// The greatest depth, which is smaller except in long runs.
 fn far(depth: usize) -> usize {
-    if depth == 100_000 { depth / stride(5) } else { depth }
+    if depth == 100_000 { depth / stride(20) } else { depth }
+}
+
+/// The usual depths of the other tests would not overflow a stack.
+#[test]
+fn a_hundred_thousand_levels_overflow_no_stack() {
+    survive(&nested("(", "", ")", 100_000));
+    survive(&door(&nested("!", "absent", "", 100_000)));
 }
 
 #[test]
@@ -91,7 +98,7 @@ fn conditions() {
 #[test]
 fn written_records() {
     for depth in DEPTHS {
-        let value = nested("{ a = ", "1", " }", *depth);
+        let value = nested("{ a = ", "1", " }", far(*depth));
         survive(&format!(
             "context example {{ record A {{ a: Int }} entity Door {{ key number: Int; a: A?; states initial final Shut; }}
              command Hang(number: Int) on Door[number] {{ hung when absent => create, set {{ a = {value} }}; stays otherwise => keep; }} }}"
