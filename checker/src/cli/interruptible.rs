@@ -3,7 +3,7 @@
 use super::output;
 use selvedge_engine::progress::Watch;
 use selvedge_engine::support::numbers::grouped;
-use std::io::{self, Cursor, Read};
+use std::io::{self, BufRead, BufReader, Cursor, Read};
 use std::sync::Arc;
 use std::sync::mpsc::{Receiver, RecvTimeoutError, sync_channel};
 use std::time::{Duration, Instant};
@@ -66,5 +66,32 @@ impl Read for Interruptible {
             }
         }
         Ok(0)
+    }
+}
+
+/// A reader that leaves out the last line if an interruption has cut it.
+pub(super) struct WholeLines<'a, R> {
+    source: BufReader<R>,
+    line: Cursor<Vec<u8>>,
+    watch: &'a Watch,
+}
+
+impl<'a, R: Read> WholeLines<'a, R> {
+    pub(super) fn new(source: R, watch: &'a Watch) -> Self {
+        Self { source: BufReader::with_capacity(CHUNK, source), line: Cursor::default(), watch }
+    }
+}
+
+impl<R: Read> Read for WholeLines<'_, R> {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        if self.line.fill_buf()?.is_empty() {
+            let mut line = Vec::new();
+            self.source.read_until(b'\n', &mut line)?;
+            if self.watch.is_interrupted() && !line.ends_with(b"\n") {
+                line.clear();
+            }
+            self.line = Cursor::new(line);
+        }
+        self.line.read(buffer)
     }
 }

@@ -1,6 +1,6 @@
 //! `selvedge trace`.
 
-use super::interruptible::Interruptible;
+use super::interruptible::{Interruptible, WholeLines};
 use super::output::{self, OutputFormat};
 use super::target::Targets;
 use crate::controller::reconcile;
@@ -58,14 +58,15 @@ pub(super) fn trace(args: &TraceArgs, targets: Targets<'_>) -> Result<Exit, Comm
         ));
     }
     if target.is_loop() {
-        let log = open(&args.log).map_err(cannot)?;
-        let traced = reconcile::trace(BufReader::new(log), &[])?;
+        let (log, watch) = open_watched(args).map_err(cannot)?;
+        let traced = reconcile::trace(BufReader::new(WholeLines::new(log, &watch)), &[])?;
+        let traced = traced.interrupted(watch.is_interrupted());
         let render = match args.format {
             OutputFormat::Text => reconcile::AgentTrace::text,
             OutputFormat::Json => reconcile::AgentTrace::json,
         };
         output::print(&render(&traced, &args.log))?;
-        return Ok(traced.verdict().exit());
+        return Ok(if watch.is_interrupted() { Exit::Interrupted } else { traced.verdict().exit() });
     }
     let declaration = target.declaration;
     let entities = || declaration.system.entities.iter().map(|entity| entity.name.as_str());

@@ -206,3 +206,20 @@ fn a_signal_ends_the_check_with_a_partial_report() -> io::Result<()> {
     }
     Ok(())
 }
+
+/// The log is longer than all buffers, so the check has begun when the writing ends. Its last line is cut.
+#[test]
+fn a_signal_ends_the_check_of_an_agent_with_a_partial_report() -> io::Result<()> {
+    let scratch = Scratch::new("trace-agent-signal");
+    let life = include_str!("../../../released/format-2/reconcile-trace.jsonl");
+    let mut command = selvedge(scratch.directory(), &["trace", "reconcile", "-", "--format", "json"]);
+    let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn()?;
+    let mut log = child.stdin.take().expect("a pipe");
+    write!(log, "{}{}", life.repeat(100), &life[..9])?;
+    std::process::Command::new("sh").args(["-c", &format!("kill -TERM {}", child.id())]).status()?;
+    let ended = child.wait_with_output()?;
+    let report: Value = serde_json::from_slice(&ended.stdout)?;
+    assert_eq!((ended.status.code(), &report["verdict"]), (Some(130), &json!("incomplete")));
+    assert!(report["rounds"].as_u64() > Some(0) && report["interrupted"] == true, "{report}");
+    Ok(())
+}

@@ -10,7 +10,11 @@ use std::io::BufRead;
 
 /// The result of checking a log.
 #[derive(Clone, Debug)]
-pub struct AgentTrace(Judged);
+pub struct AgentTrace {
+    judged: Judged,
+    /// True if a signal came before the end of the log.
+    is_interrupted: bool,
+}
 
 /// Checks the log of an agent of any release. Logs of release 0.1.0 do not contain the desired states; `desired`
 /// supplies them.
@@ -18,16 +22,23 @@ pub struct AgentTrace(Judged);
 /// # Errors
 /// If a line does not belong to such a log.
 pub fn trace(log: impl BufRead, desired: &[DesiredState]) -> Result<AgentTrace, CommandError> {
-    judge(log, desired).map(AgentTrace).map_err(|error| CommandError::usage(error.to_string()))
+    let judged = judge(log, desired).map_err(|error| CommandError::usage(error.to_string()))?;
+    Ok(AgentTrace { judged, is_interrupted: false })
 }
 
 impl AgentTrace {
+    /// Records whether a signal came before the end of the log.
+    pub(crate) fn interrupted(self, is_interrupted: bool) -> Self {
+        Self { is_interrupted, ..self }
+    }
+
     /// *Violated* if a rule is broken, *vacuous* if the log has no round, *incomplete* if the desired state of some
-    /// round is unknown.
+    /// round is unknown or the reading was interrupted.
     #[must_use]
     pub fn verdict(&self) -> Verdict {
-        match &self.0 {
+        match &self.judged {
             judged if !judged.broken.is_empty() => Verdict::Violated,
+            _ if self.is_interrupted => Verdict::Incomplete,
             judged if judged.rounds == 0 => Verdict::Vacuous,
             judged if judged.undecided > 0 => Verdict::Incomplete,
             _ => Verdict::Holds,
@@ -37,7 +48,7 @@ impl AgentTrace {
     /// The result as text.
     #[must_use]
     pub fn text(&self, log: &str) -> String {
-        let Judged { agents, rounds, calls, failed, undecided, broken, .. } = &self.0;
+        let Judged { agents, rounds, calls, failed, undecided, broken, .. } = &self.judged;
         let mut text = format!(
             "{log}: {}\n  agents started: {agents}, rounds: {rounds}, calls: {calls}, of which failed: {failed}\n",
             self.verdict().word()
@@ -48,6 +59,9 @@ impl AgentTrace {
                 "  In {undecided} rounds the log does not say what was desired: rules about availability were not decided."
             );
         }
+        if self.is_interrupted {
+            text.push_str("  Interrupted: the rest of the log was not read.\n");
+        }
         for (line, broken) in broken {
             let _ = writeln!(text, "  line {line}: {broken}");
         }
@@ -57,7 +71,7 @@ impl AgentTrace {
     /// The result as JSON.
     #[must_use]
     pub fn json(&self, log: &str) -> String {
-        let Judged { agents, rounds, calls, failed, undecided, broken, .. } = &self.0;
+        let Judged { agents, rounds, calls, failed, undecided, broken, .. } = &self.judged;
         let broken: Vec<_> = broken
             .iter()
             .map(|(line, broken)| json!({ "line": line, "rule": format!("{:?}", broken.rule), "at": broken.at }))
@@ -71,6 +85,7 @@ impl AgentTrace {
             "calls": calls,
             "failed": failed,
             "undecided": undecided,
+            "interrupted": self.is_interrupted,
             "broken": broken,
         });
         format!("{report:#}\n")
