@@ -15,6 +15,7 @@ mod random;
 mod reports;
 mod repository;
 mod soundness;
+mod time;
 mod unbounded;
 mod verdicts;
 mod witnesses;

@@ -22,7 +22,6 @@ pub(crate) fn check_within_bound(
     options: &Options,
     make: MakeSubjectOnce<'_>,
 ) -> Result<Report, CommandError> {
-    declaration.refuse_time("this search")?;
     let system = &declaration.system;
     let (bound_index, bound) = declaration.bound(options.bound.as_deref())?;
     let engine: &dyn Engine = match options.engine {

@@ -20,6 +20,7 @@
 //! | [`state_graph`] | the worlds found, with their shortest paths |
 //! | [`rules`] | the built-in rules, and the evaluation of every rule on a world or a step |
 //! | `liveness` | rules over infinite runs: fair cycles, lasso counterexamples |
+//! | `zones` | the search for declarations with time |
 //! | [`unbounded`] | checks for every value and any number of rows |
 //! | [`checklist`], [`verdict`], [`report`] | the result, and one file for each format |
 //! | [`interactive`] | a session in which a person chooses the steps |
@@ -48,5 +49,6 @@ pub mod support;
 pub mod task;
 pub mod unbounded;
 pub mod verdict;
+mod zones;
 
 pub use generated_system::GeneratedSystem;

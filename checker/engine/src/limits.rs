@@ -66,6 +66,8 @@ pub enum Stop {
     Numbers,
     /// [`Watch::interrupt`](crate::progress::Watch::interrupt), Ctrl-C or SIGTERM asked the search to end.
     Interrupted,
+    /// Zones left something undecided: see [`ZoneSummary`](crate::search::ZoneSummary).
+    Undecided,
 }
 
 impl Stop {
@@ -79,6 +81,7 @@ impl Stop {
             Self::Memory => "the worlds do not fit into the memory allowed",
             Self::Numbers => "there are more worlds than 64 bits can count",
             Self::Interrupted => "interrupted",
+            Self::Undecided => "zones left something undecided",
         }
     }
 }

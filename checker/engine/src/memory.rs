@@ -73,6 +73,11 @@ impl MemoryGrowth {
         }
     }
 
+    /// Returns the number of worlds that were noted.
+    pub(crate) fn worlds(&self) -> u64 {
+        self.worlds
+    }
+
     /// Returns true if the process has grown by more than `limit` bytes.
     pub(crate) fn exceeds(&mut self, limit: u64) -> bool {
         if self.unmeasured >= (limit / 32).clamp(MEASUREMENT_INTERVAL.0, MEASUREMENT_INTERVAL.1) {

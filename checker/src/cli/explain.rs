@@ -2,7 +2,7 @@
 
 use super::output;
 use selvedge_engine::declaration::CommandError;
-use selvedge_engine::rules::Builtin;
+use selvedge_engine::rules::{Builtin, TimerRule};
 use selvedge_engine::verdict::Exit;
 use selvedge_spec::Code;
 use selvedge_spec::names::nearest;
@@ -41,11 +41,18 @@ pub(super) fn explain(code: Option<&str>) -> Result<Exit, CommandError> {
         for rule in Builtin::ALL {
             let _ = writeln!(list, "{:<26} built-in rule", rule.name());
         }
+        for rule in TimerRule::ALL {
+            let _ = writeln!(list, "{:<26} built-in rule", rule.name());
+        }
         output::print(&list)?;
         return Ok(Exit::Holds);
     };
     if let Some(rule) = Builtin::ALL.iter().find(|rule| rule.name() == name) {
         output::print(&format!("{name}\n\nA built-in rule of the checker. {}\n{}", rule.says(), remarks(*rule)))?;
+        return Ok(Exit::Holds);
+    }
+    if let Some(rule) = TimerRule::ALL.iter().find(|rule| rule.name() == name) {
+        output::print(&format!("{name}\n\nA built-in rule for declarations with timers. {}\n", rule.says()))?;
         return Ok(Exit::Holds);
     }
     let Some(code) = Code::named(name) else {

@@ -11,7 +11,6 @@ use std::sync::Arc;
 /// Serves the explorer for one system until the process ends.
 pub(super) fn explore(args: &ExploreArgs, targets: Targets<'_>) -> Result<Exit, CommandError> {
     let target = targets.find_or_first(args.target.as_deref())?;
-    target.declaration.refuse_time("the explorer")?;
     let declaration = target.declaration.clone();
     let system = declaration.system.name.text.clone();
     let session = WebSession::new(declaration, args.bound.as_deref(), |input| target.start_session(input))?;

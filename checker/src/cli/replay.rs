@@ -20,7 +20,6 @@ pub(super) fn replay(args: &ReplayArgs, targets: Targets<'_>) -> Result<Exit, Co
         Some(name) => targets.find(name)?,
         None => targets.declared_at(&saved.declaration)?,
     };
-    target.declaration.refuse_time("`selvedge replay`")?;
     let replayed = match &saved.in_loop {
         None => replay_path(&target.declaration, &saved, |input| target.start_session(input)),
         Some((policy, bound)) => {

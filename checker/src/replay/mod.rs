@@ -12,11 +12,11 @@ pub use saved::{SavedPath, SavedStep, saved, saved_from};
 
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::interactive::{DynSession, RuleStatus, SessionInput, StateView, StepPreview};
-use selvedge_engine::report::{FirstRowReport, Late, StepReport, describe_path};
+use selvedge_engine::report::{FirstRowReport, Late, StepReport, describe_path_from};
 use selvedge_engine::rules::rules_of;
 use selvedge_engine::state_graph::{Action, Delivery, PathStep};
 use selvedge_engine::support::numbers::plural;
-use selvedge_spec::interpret::{Input, World, wire};
+use selvedge_spec::interpret::{Input, Value, World, wire};
 use selvedge_spec::ir::{CommandId, EntityId, System};
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -65,7 +65,8 @@ pub fn replay(
     // The saved path determines the number of commands in flight, so no smaller limit applies.
     let late = vec![count; system.entities.len()].into();
     let session = first_world(system, saved).and_then(|first| {
-        let input = SessionInput { system: Arc::clone(system), commands: distinct(&commands), late, first };
+        let input =
+            SessionInput { system: Arc::clone(system), commands: distinct(&commands), late, first, bound: None };
         start_session(&input).map(|session| (input, session))
     });
     let (input, session) = match session {
@@ -77,6 +78,12 @@ pub fn replay(
         ends = Some(format!("the command of step {} is not in flight there", path.len() + 1));
     }
     let (first, previews) = session.along(&path);
+    if path.get(previews.len()).is_some_and(|act| matches!(act.way, Delivery::Wait(_) | Delivery::Skewed(_)))
+        && previews.last().is_none_or(|last| last.answered.is_ok())
+    {
+        ends = Some(format!("the time of step {} is not possible in this declaration", previews.len() + 1));
+    }
+    let mut now = first.now;
     let mut before = first.rows.as_ref().ok();
     let mut steps = Vec::new();
     for (index, preview) in previews.iter().enumerate() {
@@ -85,25 +92,57 @@ pub fn replay(
             break;
         };
         let path_step = PathStep { before: Arc::clone(rows), act: preview.act, after: preview.rows_after().cloned() };
-        let reports = describe_path(declaration, &input.commands, &[path_step]);
+        let reports = describe_path_from(declaration, &input.commands, &[path_step], now);
+        now = preview.act.time_after(now);
         steps.extend(reports.into_iter().map(|current| step(system, current, preview, &saved.steps[index])));
         before = preview.rows_after();
     }
-    ends = ends.or_else(|| broken_cycle(saved, &first, &previews));
+    ends = ends.or_else(|| broken_cycle(system, saved, &first, &previews));
     Replayed { steps, ends, rows: before.cloned(), subject: session.describe() }
 }
 
 /// The reason why the last steps of an infinite run are no cycle; `None` if they are one.
-fn broken_cycle(saved: &SavedPath, first: &StateView, previews: &[StepPreview]) -> Option<String> {
+fn broken_cycle(system: &System, saved: &SavedPath, first: &StateView, previews: &[StepPreview]) -> Option<String> {
     let start = saved.loop_from?;
     let worlds: Vec<&StateView> = std::iter::once(first).chain(previews.iter().map_while(StepPreview::after)).collect();
     let is_cycle = worlds.get(start).zip(worlds.get(saved.steps.len()));
-    let is_cycle = is_cycle.is_some_and(|(begins, ends)| begins.rows == ends.rows && begins.flights == ends.flights);
+    let is_cycle = is_cycle.is_some_and(|(begins, ends)| {
+        let is_same = if begins.now == ends.now {
+            begins.rows == ends.rows
+        } else {
+            without_time(system, begins) == without_time(system, ends)
+        };
+        is_same && begins.flights == ends.flights
+    });
     (!is_cycle).then(|| {
         let start = plural(start, "step");
         format!("the last steps are no cycle: the world after them differs from the world after {start}")
     })
 }
+
+/// The rows of a world without their instants and durations, which a cycle in time may move.
+fn without_time(system: &System, world: &StateView) -> Option<World> {
+    fn timeless(value: &Value) -> Value {
+        match value {
+            Value::Timestamp(_) => Value::instant(0),
+            Value::Record(fields) => Value::Record(fields.iter().map(|field| field.as_ref().map(timeless)).collect()),
+            Value::List(items) => Value::List(items.iter().map(timeless).collect()),
+            other => other.clone(),
+        }
+    }
+    let mut rows = World::empty(system);
+    for (entity, row) in world.rows.as_ref().ok()?.all_rows() {
+        let mut row = row.clone();
+        for (value, field) in row.fields.iter_mut().zip(&system.entity(entity).fields) {
+            *value = value.as_ref().filter(|_| !system.is_duration(&field.ty)).map(timeless);
+        }
+        rows.put(entity, row);
+    }
+    Some(rows)
+}
+
+/// The command of a step; `None` if time passes in it.
+type SavedCommand = Option<(CommandId, Input)>;
 
 /// The world in which the path starts; none if it has no rows.
 fn first_world(system: &System, saved: &SavedPath) -> Result<Arc<[World]>, String> {
@@ -123,8 +162,8 @@ fn first_world(system: &System, saved: &SavedPath) -> Result<Arc<[World]>, Strin
 }
 
 /// The distinct commands of a path. A command that is issued and later delivered counts once.
-fn distinct(commands: &[(CommandId, Input)]) -> Arc<[(CommandId, Input)]> {
-    let distinct: BTreeSet<&(CommandId, Input)> = commands.iter().collect();
+fn distinct(commands: &[SavedCommand]) -> Arc<[(CommandId, Input)]> {
+    let distinct: BTreeSet<&(CommandId, Input)> = commands.iter().flatten().collect();
     distinct.into_iter().cloned().collect()
 }
 
@@ -132,15 +171,19 @@ fn distinct(commands: &[(CommandId, Input)]) -> Arc<[(CommandId, Input)]> {
 fn actions(
     session: &dyn DynSession,
     input: &SessionInput,
-    commands: &[(CommandId, Input)],
+    commands: &[SavedCommand],
     saved: &SavedPath,
 ) -> Vec<Action> {
     let mut path: Vec<Action> = Vec::new();
     for (command, step) in commands.iter().zip(&saved.steps) {
+        let Some(command) = command else {
+            path.extend(step.passes_ms.map(Action::wait));
+            continue;
+        };
         let number = input.commands.iter().position(|other| other == command).unwrap_or_default();
         let command = u32::try_from(number).unwrap_or(u32::MAX);
         let act = match step.late {
-            None => Some(Action { command, way: Delivery::AtOnce }),
+            None => Some(Action { command, way: Delivery::with_skew(step.skew_ms.unwrap_or(0)) }),
             Some(Late::Issued) => Some(Action { command, way: Delivery::Issued }),
             Some(Late::Lands) => session.landing(&path, command),
         };
@@ -151,11 +194,12 @@ fn actions(
 }
 
 /// The commands that the declaration can decode, up to the first invalid one, and the error of that.
-fn readable(system: &System, saved: &SavedPath) -> (Vec<(CommandId, Input)>, Option<String>) {
+fn readable(system: &System, saved: &SavedPath) -> (Vec<SavedCommand>, Option<String>) {
     let mut commands = Vec::new();
     for (index, step) in saved.steps.iter().enumerate() {
         match wire::decode_command(system, &step.wire) {
-            Ok(command) => commands.push(command),
+            _ if step.passes_ms.is_some() => commands.push(None),
+            Ok(command) => commands.push(Some(command)),
             Err(error) => {
                 let ends = format!(
                     "the declaration cannot decode the command of step {}: {error}, in {}",

@@ -2,8 +2,9 @@
 
 use super::{Replayed, SavedPath};
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::report::Late;
+use selvedge_engine::report::{Late, instant_text};
 use selvedge_spec::interpret::wire;
+use selvedge_spec::ir::CLOCK_START;
 use std::fmt::Write as _;
 
 /// The source of a test that executes the path on this store and expects the current result.
@@ -12,8 +13,15 @@ pub fn promoted(declaration: &Declaration, saved: &SavedPath, replayed: &Replaye
     let system = &declaration.system;
     let type_name = store.rsplit("::").next().unwrap_or(store);
     let mut steps = String::new();
+    let mut instants = String::new();
+    let mut now = CLOCK_START;
     // A command in flight changes nothing before its delivery.
     for step in replayed.steps.iter().filter(|step| step.told.late != Some(Late::Issued)) {
+        if let Some(time) = step.told.passes_ms {
+            now += time;
+            continue;
+        }
+        let _ = writeln!(instants, "    {:?},", instant_text(now + step.told.skew_ms.unwrap_or(0)));
         let _ = writeln!(steps, "    ({}, {:?}),", raw(&step.told.wire.to_string()), step.told.outcome);
     }
     let mut rows = String::new();
@@ -26,6 +34,8 @@ pub fn promoted(declaration: &Declaration, saved: &SavedPath, replayed: &Replaye
         let _ = writeln!(first, "    ({:?}, {}),", row.entity, raw(&row.row.to_string()));
     }
     let (start, load) = if first.is_empty() { (String::new(), "") } else { (start(&first), LOAD) };
+    let (instants, each_step) =
+        if system.reads_clock() { (clock(&instants), EACH_TIMED_STEP) } else { (String::new(), EACH_STEP) };
     format!(
         r#"//! `{system_name}`: {leads_to}. Written by `selvedge replay --promote`.
 
@@ -36,7 +46,7 @@ use {store};
 #[rustfmt::skip]
 const STEPS: &[(&str, &str)] = &[
 {steps}];
-
+{instants}
 /// The rows afterwards: the entity, and the row on the wire.
 #[rustfmt::skip]
 const ROWS: &[(&str, &str)] = &[
@@ -45,8 +55,7 @@ const ROWS: &[(&str, &str)] = &[
 #[test]
 fn {name}() {{
     let mut store = {type_name}::default();
-{load}    for (command, outcome) in STEPS {{
-        let command = wire::from_str(command).expect("the command is still declared");
+{load}{each_step}        let command = wire::from_str(command).expect("the command is still declared");
         let reply = wire::to_value(&store.execute(command)).expect("a reply can be encoded");
         assert_eq!(reply["outcome"], *outcome, "{{reply}}");
     }}
@@ -71,6 +80,20 @@ const START: &[(&str, &str)] = &[
 "
     )
 }
+
+/// The constant with the instants of the commands.
+fn clock(instants: &str) -> String {
+    format!(
+        "\n/// The instant that each command reads.\n#[rustfmt::skip]\nconst INSTANTS: &[&str] = &[\n{instants}];\n"
+    )
+}
+
+const EACH_STEP: &str = "    for (command, outcome) in STEPS {\n";
+
+/// The clock of an actor with a skew can go back, which only `set_clock` allows.
+const EACH_TIMED_STEP: &str = r#"    for ((command, outcome), now) in STEPS.iter().zip(INSTANTS) {
+        Store::set_clock(&mut store, now.parse().expect("an instant"));
+"#;
 
 /// Loads the first rows.
 const LOAD: &str = r#"    for (entity, row) in START {

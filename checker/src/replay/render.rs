@@ -2,7 +2,7 @@
 
 use super::{Replayed, ReplayedStep, SavedPath, state_change};
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::report::Late;
+use selvedge_engine::report::{Late, skew_text};
 use std::fmt::Write as _;
 
 /// Each step with its current result and its differences from the saved one.
@@ -45,12 +45,18 @@ pub fn render(declaration: &Declaration, saved: &SavedPath, replayed: &Replayed)
 fn render_step(out: &mut String, number: usize, step: &ReplayedStep) {
     let reported = &step.told;
     let _ = writeln!(out, "{number}. {}", reported.command);
+    let skew = skew_text(reported);
     let taken = reported.taken.as_ref().map_or(String::new(), |taken| format!(" by the move {taken}"));
     let late = match reported.late {
         Some(Late::Lands) => "delivered late, ",
         Some(Late::Issued) | None => "",
     };
-    let _ = writeln!(out, "   {}: {late}{}{taken}", reported.outcome, state_change(&reported.from, &reported.to));
+    let _ = match reported.passes_ms {
+        Some(_) => writeln!(out, "   {}", reported.outcome),
+        None => {
+            writeln!(out, "   {}: {late}{skew}{}{taken}", reported.outcome, state_change(&reported.from, &reported.to))
+        }
+    };
     for change in &reported.all_changes() {
         let side = |value: &Option<String>| value.clone().unwrap_or_else(|| "absent".to_owned());
         let _ = writeln!(out, "   {}: {} → {}", change.field, side(&change.before), side(&change.after));

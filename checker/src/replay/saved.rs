@@ -47,6 +47,12 @@ pub struct SavedStep {
     /// The other rows that changed. `None` if the file lists none, as those of earlier releases never do.
     #[serde(default)]
     pub others: Option<Json>,
+    /// The milliseconds that pass, if the step is no command but a wait.
+    #[serde(default)]
+    pub passes_ms: Option<i64>,
+    /// The milliseconds by which the clock of the command's actor is ahead.
+    #[serde(default)]
+    pub skew_ms: Option<i64>,
 }
 
 #[derive(Serialize)]

@@ -2,11 +2,11 @@
 
 use selvedge_engine::declaration::{CommandError, Declaration};
 use selvedge_engine::interactive::{DynSession, SessionInput, StateView, StepPreview};
-use selvedge_engine::report::{FirstRowReport, StepReport, describe_path};
+use selvedge_engine::report::{FirstRowReport, StepReport, describe_path_from};
 use selvedge_engine::rules::{RuleInfo, rules_of};
 use selvedge_engine::state_graph::{Action, Delivery, PathStep};
 use selvedge_spec::interpret::{self, World};
-use selvedge_spec::ir::{Bound, System};
+use selvedge_spec::ir::{CLOCK_START, System};
 use selvedge_spec::source;
 use std::sync::Arc;
 
@@ -87,7 +87,7 @@ impl WebSession {
         bound: Option<&str>,
         start_session: impl FnOnce(&SessionInput) -> Result<Box<dyn DynSession>, String>,
     ) -> Result<Self, CommandError> {
-        let found: &Bound = declaration.bound(bound)?.1;
+        let (index, found) = declaration.bound(bound)?;
         let count = interpret::command_count(&declaration.system, found);
         if count > MOST_COMMANDS {
             let message = format!("the bound `{}` has {count} commands, more than the {MOST_COMMANDS}", found.name);
@@ -104,6 +104,7 @@ impl WebSession {
             commands: interpret::commands(&declaration.system, found).collect(),
             late: found.late.as_slice().into(),
             first: if found.start.is_empty() { [].into() } else { first.into() },
+            bound: Some(index),
         };
         let exploration = start_session(&input).map_err(|fault| CommandError {
             message: format!("error: {fault}"),
@@ -158,13 +159,16 @@ impl WebSession {
     }
 
     /// Parses a step: `7` executes command 7, `7i` issues it, `7l0` delivers it from the first position among the
-    /// commands in flight, and `7s` starts in the first world with this number.
+    /// commands in flight, and `7s` starts in the first world with this number. `0w60000` waits a minute, and `7k-3`
+    /// executes the command with a clock that is 3 ms behind.
     fn act(&self, index: usize, step: &str) -> Result<Action, LinkError> {
         let invalid = |why: String| Err(LinkError::NoPath(format!("Its step {} is {why}.", index + 1)));
-        let (number, way) = match step.split_once(['i', 'l', 's']) {
+        let (number, way) = match step.split_once(['i', 'l', 's', 'w', 'k']) {
             None => (step, Some(Delivery::AtOnce)),
             Some((number, "")) if step.ends_with('s') => (number, Some(Delivery::Start)),
             Some((number, "")) => (number, Some(Delivery::Issued)),
+            Some((_, time)) if step.contains('w') => ("0", time.parse().ok().map(Delivery::Wait)),
+            Some((number, ahead)) if step.contains('k') => (number, ahead.parse().ok().map(Delivery::Skewed)),
             Some((number, position)) => (number, position.parse().ok().map(Delivery::Late)),
         };
         let (Ok(command), Some(way)) = (number.parse::<u32>(), way) else {
@@ -191,27 +195,33 @@ impl WebSession {
         let (first, previews) = self.exploration.along(&path);
         let breaks_off = previews.last().is_some_and(|preview| preview.answered.is_err());
         if previews.len() < path.len() && !breaks_off {
-            let why = "delivers a command that is not in flight";
+            let why = match path[previews.len()].way {
+                Delivery::Wait(_) | Delivery::Skewed(_) => "breaks what the bound assumes about time",
+                _ => "delivers a command that is not in flight",
+            };
             return Err(LinkError::NoPath(format!("Its step {} {why}.", previews.len() + 1)));
         }
         let mut before = first.rows.as_ref().ok();
         let mut steps = Vec::new();
+        let mut now = CLOCK_START;
         for preview in &previews {
             let Some(rows) = before else { break };
-            steps.extend(self.report(rows, preview));
+            steps.extend(self.report(rows, preview, now));
+            now = preview.act.time_after(now);
             before = preview.rows_after();
         }
         let mut position = PathPosition { first, previews, steps, offered: Vec::new(), path };
         if let Some(rows) = position.rows().filter(|_| position.path.len() < MOST_STEPS) {
             let offered = self.exploration.offered(&position.path).into_iter();
-            position.offered = offered.filter_map(|preview| Some((self.report(rows, &preview)?, preview))).collect();
+            position.offered =
+                offered.filter_map(|preview| Some((self.report(rows, &preview, now)?, preview))).collect();
         }
         Ok(position)
     }
 
-    fn report(&self, before: &Arc<World>, preview: &StepPreview) -> Option<StepReport> {
+    fn report(&self, before: &Arc<World>, preview: &StepPreview, now: i64) -> Option<StepReport> {
         let path_step = PathStep { before: Arc::clone(before), act: preview.act, after: preview.rows_after().cloned() };
-        describe_path(&self.declaration, &self.input.commands, &[path_step]).pop()
+        describe_path_from(&self.declaration, &self.input.commands, &[path_step], now).pop()
     }
 
     /// Searches for the nearest world that satisfies a condition.
@@ -251,6 +261,8 @@ fn step_name(act: Action) -> String {
         Delivery::Issued => format!("{}i", act.command),
         Delivery::Projected => format!("{}p", act.command),
         Delivery::Start => format!("{}s", act.command),
+        Delivery::Wait(time) => format!("0w{time}"),
+        Delivery::Skewed(ahead) => format!("{}k{ahead}", act.command),
         Delivery::Late(position) => format!("{}l{position}", act.command),
     }
 }

@@ -78,6 +78,7 @@ fn a_session_begins_with_the_choice_of_a_first_world() {
     let system = declaration().system;
     let bound = &system.bounds[0];
     let input = SessionInput {
+        bound: None,
         commands: commands(&system, bound).collect(),
         late: bound.late.as_slice().into(),
         first: first_worlds(&system, bound).into(),

@@ -9,12 +9,15 @@ use crate::code::Code;
 use crate::diagnostics::Diagnostic;
 use crate::ir::{
     BUILTIN_RULES, Command, CommandId, EntityId, Name, OutcomeId, Rule, RuleBody, RuleKind, StepBody, System,
+    TIMER_RULES,
 };
 
 /// The rules that could be resolved.
 pub(super) fn rules(context: &Context, scope: &GlobalScope<'_>, system: &System, members: &Members) -> Vec<Rule> {
     scope.check_distinct("rule", &mut context.rules.iter().map(|decl| &decl.name));
-    for name in context.rules.iter().map(|decl| &decl.name).filter(|name| BUILTIN_RULES.contains(&name.as_str())) {
+    let has_timers = system.commands.iter().any(|command| command.due.is_some());
+    let is_builtin = |name: &str| BUILTIN_RULES.contains(&name) || (has_timers && TIMER_RULES.contains(&name));
+    for name in context.rules.iter().map(|decl| &decl.name).filter(|name| is_builtin(name.as_str())) {
         let problem = Diagnostic::new(Code::ReservedName, name.at, format!("`{name}` is the name of a built-in rule"));
         scope.report(problem.help("choose another name: reports list both by name"));
     }

@@ -108,7 +108,8 @@ impl<'a> Scope<'a> {
     }
 
     /// Binds another element of a list.
-    pub(super) fn with_element(mut self, element: &'a Value) -> Self {
+    #[must_use]
+    pub fn with_element(mut self, element: &'a Value) -> Self {
         self.elements.push(element);
         self
     }
@@ -270,7 +271,10 @@ impl<'a> Scope<'a> {
     }
 
     /// Reads a path. The last value can be absent; the values before it must be present.
-    fn find(&self, path: &Path) -> Result<Option<Cow<'a, Value>>, EvalError> {
+    ///
+    /// # Errors
+    /// Returns an error if a row or a record on the way is absent.
+    pub fn find(&self, path: &Path) -> Result<Option<Cow<'a, Value>>, EvalError> {
         let mut value = match (&path.root, path.steps.first()) {
             (Root::Input, Some(Step::Input(index))) => self.input()?.0[*index].as_ref().map(Cow::Borrowed),
             (Root::Element(depth), _) => self.elements.get(*depth).copied().map(Cow::Borrowed),

@@ -29,7 +29,7 @@ pub use lifecycle::{Entity, Fact, Facts, IntSet, Known, Move, Presence, Slot, St
 pub use list::{Elements, ListEdit, ListQuery};
 pub use rule::{
     ALLOWABLE_RULES, BUILTIN_RULES, Bound, ExemptPart, Exemption, Fairness, Freshness, NestedPremise, Rule, RuleBody,
-    RuleKind, RunBody, StepBody, View, ViewField,
+    RuleKind, RunBody, StepBody, TIMER_RULES, View, ViewField,
 };
 pub use selvedge_arithmetic::Arithmetic;
 pub use start::{FirstRow, Start};

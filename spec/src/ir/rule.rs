@@ -25,6 +25,9 @@ pub const BUILTIN_RULES: [&str; 19] = [
     "every_cell_reached",
 ];
 
+/// The names of the built-in rules of a declaration with timers. Its declared rules cannot have these names.
+pub const TIMER_RULES: [&str; 2] = ["timers_advance", "time_passes"];
+
 /// The built-in rules that `#[allow(rule, reason = "...")]` can switch off for a part of the declaration.
 pub const ALLOWABLE_RULES: [&str; 2] = ["events_rebuild_rows", "every_outcome_reached"];
 

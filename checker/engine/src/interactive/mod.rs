@@ -4,6 +4,7 @@
 
 mod rule_status;
 mod search;
+mod time;
 
 pub use rule_status::{RuleScope, RuleStatus, scope_of_rule};
 pub use search::SearchResult;
@@ -31,6 +32,8 @@ pub struct SessionInput {
     pub late: Arc<[usize]>,
     /// The rows of each world in which a path can start. Without any, it starts without rows.
     pub first: Arc<[World]>,
+    /// The index of the bound whose `delay` and `skew` limit the steps. With `None`, nothing limits them.
+    pub bound: Option<usize>,
 }
 
 /// A world as a session shows it.
@@ -40,6 +43,8 @@ pub struct StateView {
     pub rows: Result<Arc<World>, String>,
     /// The commands in flight.
     pub flights: Vec<InFlightCommand>,
+    /// The true time, in milliseconds since 1970.
+    pub now: i64,
     /// The status of each rule in this world, in the order of [`rules_of`](crate::rules::rules_of).
     pub lights: Vec<RuleStatus>,
 }
@@ -118,12 +123,11 @@ impl Session {
     /// # Errors
     /// If the subject cannot load the first rows.
     pub fn start(input: &SessionInput, subject: impl Subject) -> Result<Self, String> {
-        let SessionInput { system, commands, late, first } = input.clone();
+        let SessionInput { system, commands, late, first, bound } = input.clone();
         let subject = Opaque::new(subject);
         let first = subject.start_all(&first)?;
         let all = (0..commands.len()).collect();
-        // The bound selects the rules about runs, which a session does not evaluate.
-        let bound = 0;
+        let bound = bound.unwrap_or(system.bounds.len());
         let task = Task {
             system,
             commands,
@@ -179,9 +183,10 @@ impl Session {
     fn view_state(&self, world: &SystemState) -> StateView {
         let lockstep = Lockstep::new(&self.task);
         lockstep.start_at(world);
-        let rows = self.task.subject.observe(&world.store).map(|observed| Arc::new(observed.rows)).map_err(fault_text);
+        let rows = self.task.subject.observe_at(&world.store, world.now());
+        let rows = rows.map(|observed| Arc::new(observed.rows)).map_err(fault_text);
         let lights = rule_statuses(&self.task.system, &lockstep.finish().0, RuleScope::World);
-        StateView { rows, flights: world.flights.clone(), lights }
+        StateView { rows, flights: world.flights.clone(), now: world.now(), lights }
     }
 
     fn preview(&self, world: &SystemState, act: Action) -> (Option<SystemState>, StepPreview) {
@@ -193,11 +198,11 @@ impl Session {
         let after = lockstep.step(world, act);
         let lights = rule_statuses(&self.task.system, &lockstep.finish().0, RuleScope::Step);
         let reply = match act.way {
-            Delivery::Issued | Delivery::Projected | Delivery::Start => Ok(None),
-            Delivery::AtOnce | Delivery::Late(_) => self
+            Delivery::Issued | Delivery::Projected | Delivery::Start | Delivery::Wait(_) => Ok(None),
+            Delivery::AtOnce | Delivery::Late(_) | Delivery::Skewed(_) => self
                 .task
                 .subject
-                .step(&world.store, act.command as usize)
+                .step_at(&world.store, act.command as usize, act.reading(world.now()))
                 .map(|(_, reply)| Some(reply))
                 .map_err(fault_text),
         };
@@ -223,7 +228,7 @@ impl Session {
         let mut world = self.initial();
         let mut previews = Vec::new();
         for (count, act) in path.iter().enumerate() {
-            if !self.possible_steps(&world, count).contains(act) {
+            if !self.possible_steps(&world, count).contains(act) && !self.is_timed_step(&world, count, *act) {
                 return (None, previews);
             }
             let (after, preview) = self.preview(&world, *act);
@@ -242,7 +247,8 @@ impl DynSession for Session {
 
     fn offered(&self, path: &[Action]) -> Vec<StepPreview> {
         let Some(world) = self.follow(path).0 else { return Vec::new() };
-        self.possible_steps(&world, path.len()).into_iter().map(|act| self.preview(&world, act).1).collect()
+        let steps = self.possible_steps(&world, path.len()).into_iter().chain(self.timed_steps(&world, path.len()));
+        steps.map(|act| self.preview(&world, act).1).collect()
     }
 
     fn landing(&self, path: &[Action], command: u32) -> Option<Action> {
@@ -253,12 +259,18 @@ impl DynSession for Session {
     }
 
     fn nearest(&self, condition: &Expr) -> SearchResult {
+        if self.task.system.uses_time() {
+            return self.nearest_in_time(selvedge_spec::ir::RuleBody::World(condition.clone()));
+        }
         self.searched
             .get_or_init(|| ReachableWorlds::explore(&self.task, &self.all))
             .nearest(&self.task.system, condition)
     }
 
     fn nearest_example(&self, rule: usize) -> Option<SearchResult> {
+        if self.task.system.uses_time() {
+            return Some(self.nearest_in_time(self.task.system.rules.get(rule)?.body.clone()));
+        }
         self.searched.get_or_init(|| ReachableWorlds::explore(&self.task, &self.all)).nearest_example(rule)
     }
 

@@ -1,6 +1,6 @@
 //! The status of each rule in one world or on one step.
 
-use crate::rules::{Builtin, Kind, RuleId, RuleRef, rules_of};
+use crate::rules::{Builtin, Kind, RuleId, RuleRef, TimerRule, rules_of};
 use crate::state_graph::StateGraph;
 use selvedge_spec::ir::{RuleBody, System};
 
@@ -33,6 +33,11 @@ pub enum RuleScope {
 /// The scope of the rule with this index, in the order of [`rules_of`](crate::rules::rules_of).
 #[must_use]
 pub fn scope_of_rule(system: &System, rule: usize) -> RuleScope {
+    match TimerRule::of(system, RuleId(rule)) {
+        Some(TimerRule::TimersAdvance) => return RuleScope::Step,
+        Some(TimerRule::TimePasses) => return RuleScope::Whole,
+        None => {}
+    }
     match RuleId(rule).rule() {
         RuleRef::Declared(declared) => match system.rules[declared].body {
             RuleBody::World(_) => RuleScope::World,

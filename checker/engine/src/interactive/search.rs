@@ -138,6 +138,7 @@ mod tests {
             commands,
             late: vec![0; system.entities.len()].into(),
             first: [].into(),
+            bound: None,
             system: Arc::clone(&system),
         };
         Session::new(&input, Interpreted::new(system, Arc::clone(&input.commands)))

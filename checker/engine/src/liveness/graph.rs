@@ -4,7 +4,7 @@ use crate::liveness::budget::SearchBudget;
 use crate::liveness::world_graph::{WorldGraph, edges};
 use crate::state_graph::{Edge, WorldId};
 use selvedge_spec::interpret::{Value, World};
-use selvedge_spec::ir::{EntityId, RunBody, System};
+use selvedge_spec::ir::{CLOCK_START, EntityId, RunBody, System};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -83,6 +83,11 @@ impl<'a> ProductGraph<'a> {
     /// Calls [`WorldGraph::classes`] if there is one part.
     pub(super) fn classes(&self, rule: &RunBody, key: Option<&Value>) -> Option<Vec<u32>> {
         if let [part] = self.parts { part.classes(rule, key) } else { None }
+    }
+
+    /// Returns the true time in a world. Only a graph of one part has a clock.
+    pub(super) fn now(&self, world: u32) -> i64 {
+        if let [part] = self.parts { part.now(world) } else { CLOCK_START }
     }
 
     /// Returns true if the search executed every step from a world.

@@ -10,6 +10,7 @@
 mod budget;
 mod components;
 mod cycle;
+mod demanded;
 mod fairness;
 mod graph;
 mod lasso;
@@ -17,6 +18,8 @@ mod obligations;
 mod resettable;
 mod world_graph;
 
+pub(crate) use demanded::{RunFindings, find_runs};
+pub(crate) use obligations::Recurrence;
 pub(crate) use resettable::check_resettable;
 pub(crate) use world_graph::WorldGraph;
 
@@ -82,7 +85,7 @@ pub(crate) fn check(task: &Task, parts: &[&dyn WorldGraph]) -> Result<LivenessRe
 }
 
 /// Returns true if the rule creates obligations for each row that depend on no other row.
-fn is_about_single_rows(rule: &RunBody) -> bool {
+pub(crate) fn is_about_single_rows(rule: &RunBody) -> bool {
     rule.entity.is_some() && !rule.conditions().any(Expr::relates_rows) && !rule.fair.iter().any(|fair| fair.any_row)
 }
 

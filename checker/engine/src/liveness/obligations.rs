@@ -24,9 +24,9 @@ pub(super) struct Obligations {
 
 /// A Streett pair in one world. A cycle satisfies the pair if it visits a response, or no request.
 #[derive(Clone, Copy, Default)]
-pub(super) struct Recurrence {
-    pub(super) is_request: bool,
-    pub(super) is_response: bool,
+pub(crate) struct Recurrence {
+    pub(crate) is_request: bool,
+    pub(crate) is_response: bool,
 }
 
 /// A world in which the rule cannot be evaluated, and the reason.
@@ -62,7 +62,7 @@ impl Obligations {
                 obligations.copy(*equal, index);
             } else if let Some(world) = graph.rows(system, id) {
                 let result = scope(system, rule, key, &world)
-                    .map_or(Ok(()), |scope| obligations.set(index, rule, is_first, &scope));
+                    .map_or(Ok(()), |scope| obligations.set(index, rule, is_first, &scope.at(graph.now(id))));
                 result.map_err(|error| RuleError { world: id, message: error.to_string() })?;
                 known.extend(class.map(|class| (class, index)));
             }

@@ -2,7 +2,7 @@
 
 use crate::state_graph::{Edge, PathStep, StateGraph, Witness, WorldId};
 use selvedge_spec::interpret::{Value, World};
-use selvedge_spec::ir::{EntityId, RunBody, StateId};
+use selvedge_spec::ir::{CLOCK_START, EntityId, RunBody, StateId};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -22,6 +22,11 @@ pub(crate) trait WorldGraph {
 
     /// Returns the rows of a world, if they could be read.
     fn rows(&self, id: WorldId) -> Option<Arc<World>>;
+
+    /// Returns the true time in a world.
+    fn now(&self, _: WorldId) -> i64 {
+        CLOCK_START
+    }
 
     /// Returns a shortest path to a world.
     fn path_to(&self, id: WorldId) -> Vec<PathStep>;

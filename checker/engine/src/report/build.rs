@@ -1,6 +1,7 @@
 //! Builds a report: turns the results of an exploration into a verdict for every rule.
 
 use crate::declaration::Declaration;
+use crate::limits::Stop;
 use crate::memory::peak_bytes;
 use crate::options::EngineChoice;
 use crate::report::coverage::coverage_within;
@@ -8,8 +9,8 @@ use crate::report::incomplete::incomplete_reason;
 use crate::report::permanent_rows::PermanentRows;
 use crate::report::{CellReport, Coverage, FirstRowReport, FoundHazard, Report, RuleReport, StepReport, describe_path};
 use crate::rules::{Builtin, Kind, RuleInfo, rules_of};
-use crate::rules::{RuleId, RuleRef, Ruling};
-use crate::search::{Explored, Method};
+use crate::rules::{RuleId, RuleRef, Ruling, TimerRule};
+use crate::search::{Explored, Method, ZoneSummary};
 use crate::state_graph::PathStep;
 use crate::support::numbers::grouped;
 use crate::verdict::Verdict;
@@ -56,7 +57,10 @@ impl CheckRun<'_> {
             }
             rules.push(rule);
         }
-        let incomplete = explored.stop.map(|stop| incomplete_reason(system, stop, &explored.contents));
+        let incomplete = explored.stop.map(|stop| match verdicts.zones() {
+            Some(zones) if stop == Stop::Undecided => zones.reasons().join("; "),
+            _ => incomplete_reason(system, stop, &explored.contents),
+        });
         let report = Report {
             declaration: self.declaration.clone(),
             system: system.name.text.clone(),
@@ -95,6 +99,8 @@ impl CheckRun<'_> {
     fn missed_symmetry(&self, method: &Method) -> &'static str {
         if !self.symmetry || matches!(method, Method::Symmetry { .. }) {
             ""
+        } else if matches!(method, Method::Zones(_)) {
+            "; symmetry reduction does not apply to zones"
         } else if self.declaration.system.relates_rows() {
             "; symmetry reduction had no effect, because commands read or change rows that they do not name"
         } else {
@@ -109,6 +115,10 @@ fn method(method: &Method) -> String {
     let assumption = "this assumes that a command reads and writes only the row that it addresses";
     match method {
         Method::OneByOne => "executed every command in every world".to_owned(),
+        Method::Zones(zones) if zones.separate_rows > 1 => {
+            format!("explored each identity alone, for every instant: each world is a zone; {assumption}")
+        }
+        Method::Zones(_) => "explored every command at every instant: each world is a zone".to_owned(),
         Method::Joined(executed) => format!(
             "visited every world, and reused the results of {executed} executed steps; this assumes that a command \
              depends only on the rows that its declaration names"
@@ -151,7 +161,13 @@ impl RuleVerdicts<'_> {
     fn rule(&self, index: usize, info: &RuleInfo) -> RuleReport {
         let ruling = &self.explored.rulings[index];
         let missing = self.missing(index);
+        let open = self.zones().and_then(|zones| match missing {
+            Some([]) => None,
+            Some(_) => zones.open_coverage.as_ref(),
+            None => zones.open.get(&RuleId(index)),
+        });
         let verdict = match missing {
+            _ if open.is_some() => Verdict::Incomplete,
             Some([]) => Verdict::Holds,
             Some(_) => self.unmet(info.kind),
             None => self.verdict(info.kind, ruling),
@@ -164,13 +180,24 @@ impl RuleVerdicts<'_> {
             says: info.says.clone(),
             verdict,
             worlds_exercised: if missing.is_some() { self.explored.worlds } else { ruling.exercised },
-            detail: missing
-                .filter(|missing| !missing.is_empty())
-                .map_or_else(|| self.detail(index, ruling), |missing| format!("never reached: {}", missing.join(", "))),
+            detail: match missing {
+                Some(missing @ [_, ..]) => format!("never reached: {}", missing.join(", ")),
+                _ => open.cloned().unwrap_or_else(|| self.detail(index, ruling)),
+            },
             path: decided.filter(|_| shows_path).map(|path| self.describe(path)),
             start: decided.filter(|_| shows_path).map_or_else(Vec::new, |path| self.start(ruling, path)),
             loop_from: ruling.again.filter(|_| shows_path && ruling.meaningless.is_none()),
         }
+    }
+
+    fn zones(&self) -> Option<&ZoneSummary> {
+        if let Method::Zones(zones) = &self.explored.method { Some(zones) } else { None }
+    }
+
+    /// Returns true if some steps were not explored. A rule that zones leave open does not affect the others.
+    fn is_partial(&self) -> bool {
+        let is_complete = self.zones().is_some_and(|zones| zones.declined.is_none());
+        self.explored.stop.is_some_and(|stop| stop != Stop::Undecided || !is_complete)
     }
 
     /// The explanation of a ruling. If events lack several things, all are named, so that one check suffices to mend
@@ -195,7 +222,7 @@ impl RuleVerdicts<'_> {
             kind if kind.is_search() && is_found => Verdict::Holds,
             kind if kind.is_search() => self.unmet(kind),
             _ if is_found => Verdict::Violated,
-            _ if self.explored.stop.is_some() => Verdict::Incomplete,
+            _ if self.is_partial() => Verdict::Incomplete,
             Kind::Builtin => Verdict::Holds,
             _ if ruling.exercised == 0 => Verdict::Vacuous,
             _ => Verdict::Holds,
@@ -207,6 +234,7 @@ impl RuleVerdicts<'_> {
     fn is_not_applicable(&self, index: usize, rule: &RuleReport) -> bool {
         let system = &self.run.declaration.system;
         match RuleId(index).rule() {
+            _ if TimerRule::of(system, RuleId(index)).is_some() => rule.worlds_exercised == 0,
             RuleRef::Builtin(_) => rule.worlds_exercised == 0,
             RuleRef::Declared(declared) => {
                 let name = &self.run.bound.name.text;
@@ -219,7 +247,7 @@ impl RuleVerdicts<'_> {
     /// The verdict on a rule that requires something to be reached which was not reached.
     fn unmet(&self, kind: Kind) -> Verdict {
         match kind {
-            _ if self.explored.stop.is_some() => Verdict::Incomplete,
+            _ if self.is_partial() => Verdict::Incomplete,
             Kind::Builtin => Verdict::Vacuous,
             _ => Verdict::Violated,
         }
@@ -235,7 +263,7 @@ impl RuleVerdicts<'_> {
                 Builtin::EveryCellReached => &self.coverage.cells,
                 _ => return None,
             },
-            RuleRef::Declared(declared) => match self.run.declaration.system.rules[declared].body {
+            RuleRef::Declared(declared) => match self.run.declaration.system.rules.get(declared)?.body {
                 RuleBody::EveryOutcome => &self.coverage.outcomes,
                 RuleBody::EveryMove => &self.coverage.moves,
                 RuleBody::EveryState => &self.coverage.states,

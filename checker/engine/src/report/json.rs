@@ -27,6 +27,8 @@ struct SystemEntry<'a> {
     engine: &'a str,
     subject: &'a str,
     method: &'a str,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    assumptions: Vec<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     orbits: Option<u64>,
     verdict: Verdict,
@@ -127,6 +129,7 @@ fn system(report: &Report) -> SystemEntry<'_> {
         engine: report.engine,
         subject: report.subject,
         method: &report.method,
+        assumptions: report.assumptions(),
         orbits: report.orbits,
         verdict: report.verdict,
         incomplete: report.incomplete.as_deref(),

@@ -100,7 +100,7 @@ fn properties(out: &mut String, report: &Report) {
         ("bound", report.bound.clone()),
         ("engine", report.engine.to_owned()),
         ("subject", report.subject.to_owned()),
-        ("method", report.method.clone()),
+        ("method", report.method_with_assumptions()),
         ("verdict", report.verdict.word().to_owned()),
         ("commands", report.commands.to_string()),
         ("worlds", report.worlds.to_string()),

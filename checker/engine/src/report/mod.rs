@@ -20,6 +20,7 @@ mod sarif;
 mod scope;
 mod source_line;
 mod text;
+mod time;
 
 pub(crate) use build::CheckRun;
 pub use cells::{CellReport, CellStatus};
@@ -31,11 +32,12 @@ pub use html::{THEME, html};
 pub use json::json;
 pub use junit::junit;
 pub use markdown::markdown;
-pub use path::{Change, ChangedRow, Late, StepReport, describe_path};
+pub use path::{Change, ChangedRow, Late, StepReport, describe_path, describe_path_from};
 pub use phrases::code_spans;
 pub use sarif::sarif;
 pub use scope::{Extent, UnboundedReport, VerdictScope};
 pub use text::{Style, text};
+pub use time::{instant_text, skew_text};
 
 /// The name of [`FoundHazard`] in earlier releases.
 #[doc(hidden)]

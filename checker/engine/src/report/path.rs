@@ -1,11 +1,11 @@
 //! The steps of a path as reports show them: command, outcome, every changed row, and the outcome's text.
 
 use crate::declaration::Declaration;
-use crate::report::{FirstRowReport, first_rows_text};
+use crate::report::{FirstRowReport, first_rows_text, time};
 use crate::state_graph::Delivery;
 use crate::state_graph::PathStep;
 use selvedge_spec::interpret::{self, Input, Row, RowEvent, Value, World, wire};
-use selvedge_spec::ir::{CommandId, Effect, Entity, EntityId, Field, Outcome, Payload, System, View};
+use selvedge_spec::ir::{CLOCK_START, CommandId, Effect, Entity, EntityId, Field, Outcome, Payload, System, View};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
@@ -57,6 +57,12 @@ pub struct StepReport {
     pub line: String,
     /// The text of the whole outcome that begins there, on one line.
     pub source: String,
+    /// The milliseconds that pass, if the step is no command but a wait.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub passes_ms: Option<i64>,
+    /// The milliseconds by which the clock of the command's actor is ahead, if it is not right.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub skew_ms: Option<i64>,
 }
 
 impl StepReport {
@@ -112,6 +118,8 @@ impl StepReport {
             others: Vec::new(),
             line: String::new(),
             source: String::new(),
+            passes_ms: None,
+            skew_ms: None,
         }
     }
 }
@@ -155,17 +163,37 @@ pub struct ChangedRow {
 /// Describes each step of a path. If a step has no recorded world after it, the interpreter computes one.
 #[must_use]
 pub fn describe_path(declaration: &Declaration, commands: &[(CommandId, Input)], path: &[PathStep]) -> Vec<StepReport> {
-    path.iter().map(|step| describe_step(declaration, commands, step)).collect()
+    describe_path_from(declaration, commands, path, CLOCK_START)
 }
 
-fn describe_step(declaration: &Declaration, commands: &[(CommandId, Input)], step: &PathStep) -> StepReport {
+/// Does the same as [`describe_path`] for a path that starts at this instant.
+#[must_use]
+pub fn describe_path_from(
+    declaration: &Declaration,
+    commands: &[(CommandId, Input)],
+    path: &[PathStep],
+    mut now: i64,
+) -> Vec<StepReport> {
+    let steps = path.iter().map(|step| {
+        now = step.act.time_after(now);
+        describe_step(declaration, commands, step, now)
+    });
+    steps.collect()
+}
+
+fn describe_step(declaration: &Declaration, commands: &[(CommandId, Input)], step: &PathStep, now: i64) -> StepReport {
     let number = step.act.command as usize;
     let executed = |late| {
         let (id, input) = &commands[number];
-        StepReport { late, ..execution(declaration, &step.before, *id, input, step.after.as_deref()) }
+        StepReport {
+            late,
+            ..execution(declaration, &step.before, *id, input, step.after.as_deref(), step.act.reading(now))
+        }
     };
     match step.act.way {
         Delivery::AtOnce => executed(None),
+        Delivery::Skewed(ahead) => StepReport { skew_ms: Some(ahead), ..executed(None) },
+        Delivery::Wait(length) => time::wait(length, now),
         Delivery::Late(_) => executed(Some(Late::Lands)),
         Delivery::Issued => issue(declaration, &step.before, commands[number].0, &commands[number].1),
         Delivery::Projected => view_update(declaration, &declaration.system.views[number]),
@@ -217,6 +245,8 @@ fn issue(declaration: &Declaration, before: &World, id: CommandId, input: &Input
         others: Vec::new(),
         line: format!("{}:{line}", declaration.path),
         source: source.split_whitespace().collect::<Vec<_>>().join(" "),
+        passes_ms: None,
+        skew_ms: None,
     }
 }
 
@@ -226,11 +256,12 @@ fn execution(
     id: CommandId,
     input: &Input,
     after: Option<&World>,
+    now: i64,
 ) -> StepReport {
     let system = &declaration.system;
     let command = command_text(system, id, input);
     let on_wire = wire::encode_command(system, id, input);
-    let expected = match interpret::step(system, before, id, input) {
+    let expected = match interpret::step_at(system, before, id, input, now) {
         Ok(expected) => expected,
         Err(error) => return without_outcome(command, on_wire, &error.to_string()),
     };
@@ -262,6 +293,8 @@ fn execution(
         others: other_rows(system, (expected.entity, &expected.key), before, after),
         line: format!("{}:{line}", declaration.path),
         source: declaration.statement(outcome.name.at),
+        passes_ms: None,
+        skew_ms: None,
     }
 }
 

@@ -1,6 +1,6 @@
 //! Sentences about steps and verdicts that all formats share.
 
-use crate::report::{Change, FirstRowReport, Late, Report, RuleReport, StepReport, first_rows_text};
+use crate::report::{Change, FirstRowReport, Late, Report, RuleReport, StepReport, first_rows_text, skew_text};
 use crate::support::numbers::plural;
 use crate::verdict::Verdict;
 
@@ -13,7 +13,7 @@ pub(super) fn step_result(step: &StepReport) -> String {
     let place =
         if step.from == step.to { format!("stays {}", step.to) } else { format!("{} → {}", step.from, step.to) };
     let late = if step.late == Some(Late::Lands) { "delivered late, " } else { "" };
-    format!("{late}{}: {place}{taken}", step.outcome_text())
+    format!("{late}{}{}: {place}{taken}", skew_text(step), step.outcome_text())
 }
 
 /// The value of a field before and after a step: `check: absent → {"exitCode":0}`.
@@ -33,6 +33,9 @@ pub(super) fn value_or_absent(value: Option<&str>) -> &str {
 
 /// A step in two words: `RecordCheck running`, `late RecordCheck running`.
 pub(super) fn short_step(step: &StepReport) -> String {
+    if step.passes_ms.is_some() {
+        return step.command.clone();
+    }
     let name = step.command.split('(').next().unwrap_or_default();
     let late = if step.late == Some(Late::Lands) { "late " } else { "" };
     format!("{late}{name} {}", step.outcome_text())
@@ -151,8 +154,9 @@ pub(super) fn sizes(report: &Report) -> String {
         let proved = report.bound_says.trim_end_matches('.');
         return format!("{} · {} · {proved}", report.worlds_text(), complete(report));
     }
+    let assumptions: String = report.assumptions().iter().map(|text| format!(" · assumed: {text}")).collect();
     format!(
-        "{} · {} · depth {} · {}",
+        "{} · {} · depth {} · {}{assumptions}",
         report.worlds_text(),
         report.qualified(plural(report.steps, "step")),
         report.depth,

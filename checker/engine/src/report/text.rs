@@ -146,6 +146,10 @@ impl Page {
             self.line(2, &format!("engine {}, on {}", report.engine, report.subject));
         }
         self.line(2, &format!("method: {}", report.method));
+        let assumptions = report.assumptions();
+        if !assumptions.is_empty() {
+            self.line(2, &format!("assumed: {}", assumptions.join("; ")));
+        }
     }
 
     fn coverage(&mut self, report: &Report) {

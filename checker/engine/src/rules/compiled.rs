@@ -2,6 +2,7 @@
 //! check.
 
 use crate::rules::{premise, rules_of};
+use crate::search::clock::TimeAssumptions;
 use selvedge_spec::ir::{EntityId, Expr, Literal, Path, Root, Rule, RuleBody, RuleKind, Slot, Step, System};
 use std::collections::BTreeSet;
 
@@ -18,6 +19,7 @@ pub(crate) struct CompiledRules {
     pub(crate) view_columns: Vec<Option<BTreeSet<Slot>>>,
     /// True if a liveness rule applies to the bound, for which the search has to keep the edges of the state graph.
     pub(crate) needs_edges: bool,
+    pub(crate) time: TimeAssumptions,
 }
 
 impl CompiledRules {
@@ -39,6 +41,7 @@ impl CompiledRules {
             view_columns: (0..system.entities.len()).map(|index| view_columns(system, EntityId(index))).collect(),
             needs_edges: system.rules.iter().any(is_about_runs)
                 || system.entities.iter().any(|entity| entity.is_resettable),
+            time: TimeAssumptions::new(system, bound),
         }
     }
 }

@@ -51,6 +51,8 @@ pub(crate) struct Evaluator<'a> {
     pub(crate) subject: &'a Opaque,
     pub(crate) rules: &'a CompiledRules,
     pub(crate) graph: &'a mut StateGraph,
+    /// The true time.
+    pub(crate) now: i64,
 }
 
 impl Evaluator<'_> {
@@ -77,7 +79,7 @@ impl Evaluator<'_> {
         }
         for &index in &self.rules.over_worlds {
             if let RuleBody::World(body) = &system.rules[index].body {
-                let scope = Scope::world(system, &rows);
+                let scope = Scope::world(system, &rows).at(self.now);
                 let premise = &self.rules.premises[index];
                 self.declared(index, witness, scope.holds(body), || scope.holds(premise));
             }
@@ -91,7 +93,7 @@ impl Evaluator<'_> {
             Freshness::ReadYourWrites => Builtin::ReadYourWrites,
             Freshness::Eventual => Builtin::EventualViewsConverge,
         };
-        let is_current = match interpret::view_rows(self.system, view, rows) {
+        let is_current = match interpret::view_rows_at(self.system, view, rows, self.now) {
             Ok(mut expected) => {
                 expected.sort();
                 found == Some(&expected)
@@ -141,7 +143,7 @@ impl Evaluator<'_> {
         let commands = self.commands;
         let (command, input) = &commands[action.command as usize];
         let (Some(before), Some(after)) = (self.graph.rows(witness.world), self.graph.rows(to)) else { return };
-        let expected = match interpret::step(system, &before, *command, input) {
+        let expected = match interpret::step_at(system, &before, *command, input, action.reading(self.now)) {
             Ok(expected) => expected,
             Err(error) => {
                 self.check(Builtin::OneOutcome, witness, false, || format!("the declaration gives no answer: {error}"));
@@ -194,7 +196,8 @@ impl Evaluator<'_> {
         }
         let scope = Scope::step(system, step.after, body.entity, Some(before), Some(after))
             .by(system.command(step.reply.command), step.input)
-            .issued_on(basis, is_gone);
+            .issued_on(basis, is_gone)
+            .at(self.now);
         let premise = &self.rules.premises[index];
         self.declared(index, step.witness, scope.holds(&body.condition), || scope.holds(premise));
     }
@@ -208,7 +211,7 @@ impl Evaluator<'_> {
         if body.command.is_some() || body.reads_basis() {
             return;
         }
-        let scope = Scope::step(self.system, step.after, body.entity, Some(before), Some(after));
+        let scope = Scope::step(self.system, step.after, body.entity, Some(before), Some(after)).at(self.now);
         let premise = &self.rules.premises[index];
         self.declared(index, step.witness, scope.holds(&body.condition), || scope.holds(premise));
     }

@@ -22,7 +22,7 @@ impl RuleId {
         Self(Builtin::ALL.len() + index)
     }
 
-    /// Returns the rule to which this ID refers.
+    /// Returns the rule to which this ID refers, unless it is a [`TimerRule`](super::TimerRule).
     #[must_use]
     pub fn rule(self) -> RuleRef {
         Builtin::ALL

@@ -10,6 +10,7 @@ mod premise;
 mod rebuild;
 mod ruling;
 mod step_rules;
+mod timer_rule;
 
 pub use builtin::Builtin;
 pub use evaluate::{Evaluation, evaluate};
@@ -17,6 +18,7 @@ pub(crate) use id::RuleSet;
 pub use id::{RuleId, RuleRef};
 pub use premise::premise;
 pub use ruling::Ruling;
+pub use timer_rule::TimerRule;
 
 use selvedge_spec::ir::{Rule, RuleKind, System};
 use serde::Serialize;
@@ -83,7 +85,8 @@ pub struct RuleInfo {
     pub says: String,
 }
 
-/// Lists the rules of a system: the built-in ones in the order of [`Builtin::ALL`], then the declared ones.
+/// Lists the rules of a system: the built-in ones in the order of [`Builtin::ALL`], then the declared ones, and then
+/// [`TimerRule::ALL`] if it has timers.
 #[must_use]
 pub fn rules_of(system: &System) -> Vec<RuleInfo> {
     let builtin = Builtin::ALL.iter().map(|rule| RuleInfo {
@@ -96,5 +99,11 @@ pub fn rules_of(system: &System) -> Vec<RuleInfo> {
         kind: rule.kind.into(),
         says: rule.docs.clone(),
     });
-    builtin.chain(declared).collect()
+    let has_timers = system.commands.iter().any(|command| command.due.is_some());
+    let of_timers = TimerRule::ALL.iter().filter(|_| has_timers).map(|rule| RuleInfo {
+        name: rule.name().to_owned(),
+        kind: Kind::Builtin,
+        says: rule.says().to_owned(),
+    });
+    builtin.chain(declared).chain(of_timers).collect()
 }

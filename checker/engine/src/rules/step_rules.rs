@@ -77,7 +77,7 @@ impl Evaluator<'_> {
     /// Returns true if some view contains the addressed row after the step, once `eventual` views have caught up.
     fn is_in_view(&self, step: &ObservedStep<'_>) -> bool {
         let system = self.system;
-        let observed = self.subject.observe_settled(system, step.store);
+        let observed = self.subject.observe_settled(system, step.store, self.now);
         observed.is_ok_and(|(_, views)| {
             system.views.iter().zip(&views).filter(|(view, _)| view.entity == step.entity).any(|(view, rows)| {
                 let key = view.fields.iter().position(|field| field.slot == Slot::Key);

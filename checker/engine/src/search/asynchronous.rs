@@ -46,10 +46,15 @@ impl Lockstep {
         let mut in_flight = world.flights.clone();
         let executed = match action.way {
             Delivery::Late(index) => Some(in_flight.remove(index)),
-            Delivery::AtOnce | Delivery::Issued | Delivery::Projected | Delivery::Start => None,
+            Delivery::AtOnce
+            | Delivery::Issued
+            | Delivery::Projected
+            | Delivery::Start
+            | Delivery::Wait(_)
+            | Delivery::Skewed(_) => None,
         };
         if !in_flight.is_empty() {
-            let deleted = self.deleted_rows(rows, action, reply);
+            let deleted = self.deleted_rows(rows, action, reply, world.now());
             for other in in_flight.iter_mut().filter(|other| other.basis.is_some()) {
                 let (entity, key) = self.addressed_row(other.command as usize);
                 other.is_gone |= key.is_some_and(|key| deleted.contains(&(entity, key.clone())));
@@ -61,14 +66,20 @@ impl Lockstep {
 
     /// Returns the rows that a step deletes: the addressed row according to the reply, other rows according to the
     /// interpreter.
-    fn deleted_rows(&self, rows: Option<&World>, action: Action, reply: &Reply) -> BTreeSet<(EntityId, Value)> {
+    fn deleted_rows(
+        &self,
+        rows: Option<&World>,
+        action: Action,
+        reply: &Reply,
+        now: i64,
+    ) -> BTreeSet<(EntityId, Value)> {
         let outcome = self.system.command(reply.command).outcome(reply.outcome);
         let (entity, key) = self.addressed_row(action.command as usize);
         let addressed = key.filter(|_| matches!(outcome.effect, Effect::Delete)).map(|key| (entity, key.clone()));
         let mut deleted: BTreeSet<_> = addressed.into_iter().collect();
         if outcome.also.iter().any(|also| matches!(also.effect, Effect::Delete)) {
             let (id, input) = &self.commands[action.command as usize];
-            let expected = rows.map(|rows| interpret::step(&self.system, rows, *id, input));
+            let expected = rows.map(|rows| interpret::step_at(&self.system, rows, *id, input, now));
             let related = expected.into_iter().flatten().flat_map(|step| step.others);
             let related = related.filter(|other| other.change == RowChange::Deleted);
             deleted.extend(related.map(|other| (other.entity, other.key)));
@@ -85,7 +96,7 @@ impl Lockstep {
             graph.steps += 1;
             let witness = Witness { world: from, act: Some(action) };
             let store = result.map_err(|fault| record_fault(graph, witness, fault)).ok()?;
-            let after = Arc::new(SystemState { store, flights: world.flights.clone() });
+            let after = Arc::new(SystemState { store, ..world.clone() });
             let known = graph.find(&after);
             let to = known.unwrap_or_else(|| self.insert(graph, Arc::clone(&after), Some((from, action))));
             if self.rules.needs_edges && to != from {

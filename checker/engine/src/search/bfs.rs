@@ -57,6 +57,9 @@ impl BreadthFirst {
 
 impl Engine for BreadthFirst {
     fn explore(&self, task: &Task) -> Result<Explored, String> {
+        if task.system.uses_time() {
+            return crate::zones::explore(task, false);
+        }
         task.watch.begin(Stage::Worlds, None);
         let lockstep = Lockstep::new(task);
         let commands: Vec<usize> = (0..task.commands.len()).collect();

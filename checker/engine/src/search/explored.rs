@@ -3,7 +3,7 @@
 use crate::limits::Stop;
 use crate::liveness;
 use crate::rules::{Builtin, RuleId, Ruling};
-use crate::search::Sliced;
+use crate::search::{Sliced, ZoneSummary};
 use crate::state_graph::{Cell, StateGraph, Witness};
 use crate::task::Task;
 use selvedge_spec::ir::{EntityId, MoveId, StateId};
@@ -62,6 +62,8 @@ pub enum Method {
     /// Searched world by world, but executed each command only once for each combination of the data that it reads;
     /// this is the number of executions. Assumes that commands read only the data that the declaration names.
     Joined(usize),
+    /// Searched over zones, each of which stands for many instants. Assumes what the bound says about time.
+    Zones(Box<ZoneSummary>),
 }
 
 impl Explored {

@@ -65,7 +65,7 @@ impl Lockstep {
     }
 
     /// Creates a search that uses rules compiled before.
-    pub(super) fn with_rules(task: &Task, rules: Arc<CompiledRules>) -> Self {
+    pub(crate) fn with_rules(task: &Task, rules: Arc<CompiledRules>) -> Self {
         let Task { system, commands, subject, limits, late: max_in_flight, started, watch, .. } = task.clone();
         let progress = Mutex::new(SearchProgress {
             graph: StateGraph::new(rules.count),
@@ -161,7 +161,8 @@ impl Lockstep {
             return None;
         }
         match action.way {
-            Delivery::AtOnce | Delivery::Late(_) => self.execute(from, world, action),
+            Delivery::AtOnce | Delivery::Late(_) | Delivery::Skewed(_) => self.execute(from, world, action),
+            Delivery::Wait(time) => Some(self.wait(from, world, action, time)),
             Delivery::Issued => self.issue(from, world, action),
             Delivery::Projected => self.update_view(from, world, action),
             Delivery::Start => None,
@@ -170,14 +171,16 @@ impl Lockstep {
 
     /// Executes a command, at once or after it was in flight.
     fn execute(&self, from: WorldId, world: &SystemState, action: Action) -> Option<Successor> {
-        let result = self.subject.step(&world.store, action.command as usize);
+        let result = self.subject.step_at(&world.store, action.command as usize, action.reading(world.now()));
         self.with_progress(|progress| {
             let graph = &mut progress.graph;
             graph.steps += 1;
             let witness = Witness { world: from, act: Some(action) };
             let (store, reply) = result.map_err(|fault| record_fault(graph, witness, fault)).ok()?;
-            let (flights, executed) = self.in_flight_after(graph.rows(from).as_deref(), world, action, &reply);
-            let after = Arc::new(SystemState { store, flights });
+            let rows = graph.rows(from);
+            let (flights, executed) = self.in_flight_after(rows.as_deref(), world, action, &reply);
+            let clock = self.clock_after((world, rows.as_deref()), action, (&store, &reply));
+            let after = Arc::new(SystemState { store, flights, clock });
             // Most commands change nothing, and comparing two worlds is cheaper than hashing one.
             let known = if *after == *world { Some(from) } else { graph.find(&after) };
             let to = known.unwrap_or_else(|| self.insert(graph, Arc::clone(&after), Some((from, action))));
@@ -190,7 +193,8 @@ impl Lockstep {
                 let is_alike = |other| answer.is_none() || row(other) == row(action);
                 graph.add_distinct_edge(from, Edge { to, act: action, answer }, is_alike);
             }
-            self.evaluator(graph).step(witness, &reply, (to, &after.store), executed.as_ref());
+            self.evaluator(graph, world.now()).step(witness, &reply, (to, &after.store), executed.as_ref());
+            self.check_timer(graph, witness, &reply, to);
             let answer = Some((reply.command, reply.outcome));
             Some(Successor { number: to, is_new: known.is_none(), world: after, answer })
         })
@@ -204,9 +208,9 @@ impl Lockstep {
         });
     }
 
-    fn evaluator<'a>(&'a self, graph: &'a mut StateGraph) -> Evaluator<'a> {
+    fn evaluator<'a>(&'a self, graph: &'a mut StateGraph, now: i64) -> Evaluator<'a> {
         let Self { system, commands, subject, rules, .. } = self;
-        Evaluator { system, commands, subject, rules, graph }
+        Evaluator { system, commands, subject, rules, graph, now }
     }
 
     /// Inserts a new world into the graph and evaluates it.
@@ -216,12 +220,13 @@ impl Lockstep {
         world: Arc<SystemState>,
         parent: Option<(WorldId, Action)>,
     ) -> WorldId {
-        let observed = self.subject.observe_settled(&self.system, &world.store);
+        let now = world.now();
+        let observed = self.subject.observe_settled(&self.system, &world.store, now);
         let id = graph.insert(world, parent);
         self.watch.found(1, graph.depth_of(id));
         graph.exercise(Builtin::WireAsDeclared, id);
         match observed {
-            Ok((rows, views)) => self.evaluator(graph).world(id, rows, &views),
+            Ok((rows, views)) => self.evaluator(graph, now).world(id, rows, &views),
             Err(fault) => record_fault(graph, Witness { world: id, act: None }, fault),
         }
         id

@@ -7,10 +7,12 @@
 //! | `independent_rows` | explores each row alone, then enumerates the product in a bitmap |
 //! | `related_rows` | breadth-first search over packed worlds, with a cached result for each read set |
 //!
-//! All of them execute steps through `lockstep`, which also evaluates the rules.
+//! All of them execute steps through `lockstep`, which also evaluates the rules. They leave a declaration with time to
+//! the module `zones`.
 
 mod asynchronous;
 mod bfs;
+pub(crate) mod clock;
 mod explored;
 mod independent_rows;
 mod lockstep;
@@ -21,8 +23,10 @@ mod schedules;
 mod stateright;
 
 pub use crate::slicing::{Sliced, Slicing};
+pub use crate::zones::ZoneSummary;
 pub use bfs::BreadthFirst;
 pub use explored::{Explored, Method};
+pub(crate) use independent_rows::is_decided_by_single_rows;
 pub use independent_rows::{Exact, product};
 pub use lockstep::{Lockstep, Successor};
 #[cfg(feature = "stateright")]

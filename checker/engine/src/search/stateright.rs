@@ -50,6 +50,9 @@ impl Model for Adapter {
 
 impl Engine for Stateright {
     fn explore(&self, task: &Task) -> Result<Explored, String> {
+        if task.system.uses_time() {
+            return crate::zones::explore(task, false);
+        }
         task.watch.begin(Stage::Worlds, None);
         let lockstep = Arc::new(Lockstep::new(task));
         let adapter = Adapter {

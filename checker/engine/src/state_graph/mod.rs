@@ -5,7 +5,7 @@ mod released_names;
 mod system_state;
 
 pub use path::PathStep;
-pub use system_state::{Action, Delivery, InFlightCommand, SystemState};
+pub use system_state::{Action, Clock, Delivery, InFlightCommand, SystemState};
 
 use crate::rules::{RuleId, RuleSet};
 use crate::support::fast_map::Map;

@@ -6,6 +6,7 @@
 
 use crate::subject::OpaqueWorld;
 use selvedge_spec::interpret::Row;
+use selvedge_spec::ir::CLOCK_START;
 use std::sync::Arc;
 
 /// A world (system state): everything that the next step depends on.
@@ -15,6 +16,17 @@ pub struct SystemState {
     pub store: OpaqueWorld,
     /// The commands in flight, sorted, so that worlds which differ only in the order of issue are equal.
     pub flights: Vec<InFlightCommand>,
+    /// The clock; `None` as long as it is at its start, which it always is in a system without time.
+    pub clock: Option<Arc<Clock>>,
+}
+
+/// The time of a world. Instants are milliseconds since 1970.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Clock {
+    /// The true time.
+    pub now: i64,
+    /// For each timer with a `delay`, the index of its command and the instant from which it is due.
+    pub due_since: Vec<(usize, i64)>,
 }
 
 /// A command that was issued and not yet executed.
@@ -52,12 +64,55 @@ pub enum Delivery {
     Start,
     /// Executes no command: updates a view that lags behind the rows, by one step of its projection.
     Projected,
+    /// Executes no command: this number of milliseconds passes.
+    Wait(i64),
+    /// As [`Delivery::AtOnce`], but the clock of the command's actor is this number of milliseconds ahead.
+    Skewed(i64),
+}
+
+impl Delivery {
+    /// Returns the delivery of a command that is executed at once, with a clock that is so far ahead.
+    #[must_use]
+    pub fn with_skew(ahead: i64) -> Self {
+        if ahead == 0 { Self::AtOnce } else { Self::Skewed(ahead) }
+    }
+}
+
+impl Action {
+    /// Creates the step in which this number of milliseconds passes.
+    #[must_use]
+    pub fn wait(time: i64) -> Self {
+        Self { command: 0, way: Delivery::Wait(time) }
+    }
+
+    /// Returns the instant that the command of this step reads, given the true time.
+    #[must_use]
+    pub fn reading(self, now: i64) -> i64 {
+        if let Delivery::Skewed(ahead) = self.way { now.saturating_add(ahead) } else { now }
+    }
+
+    /// Returns the true time after this step, given that before it.
+    #[must_use]
+    pub fn time_after(self, now: i64) -> i64 {
+        if let Delivery::Wait(time) = self.way { now.saturating_add(time) } else { now }
+    }
 }
 
 impl SystemState {
     /// Creates a world with no command in flight.
     #[must_use]
     pub fn idle(store: OpaqueWorld) -> Self {
-        Self { store, flights: Vec::new() }
+        Self { store, flights: Vec::new(), clock: None }
+    }
+
+    /// Creates such a world at an instant.
+    pub(crate) fn at(store: OpaqueWorld, now: i64) -> Self {
+        Self { clock: Some(Arc::new(Clock { now, due_since: Vec::new() })), ..Self::idle(store) }
+    }
+
+    /// Returns the true time.
+    #[must_use]
+    pub fn now(&self) -> i64 {
+        self.clock.as_ref().map_or(CLOCK_START, |clock| clock.now)
     }
 }

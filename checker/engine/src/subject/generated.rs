@@ -7,11 +7,10 @@ use crate::subject::known_rows::KnownRows;
 use crate::subject::{Fault, Observed, SharedRows, Subject, ViewRows};
 use crate::support::fast_map::Map;
 use crate::support::sync::RwLock;
-use selvedge::Store;
-use selvedge::wire;
+use selvedge::{Store, Timestamp, wire};
 use selvedge_spec::interpret::wire as reference;
 use selvedge_spec::interpret::{Input, World};
-use selvedge_spec::ir::{CommandId, EntityId, System};
+use selvedge_spec::ir::{CLOCK_START, CommandId, EntityId, System};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::{Arc, PoisonError};
 
@@ -110,7 +109,14 @@ impl<S: Store + 'static> Subject for Generated<S> {
     }
 
     fn step(&self, world: &S, command: usize) -> Result<(S, reference::Reply), Fault> {
+        self.step_at(world, command, CLOCK_START)
+    }
+
+    fn step_at(&self, world: &S, command: usize, now: i64) -> Result<(S, reference::Reply), Fault> {
         let mut after = world.clone();
+        if S::READS_CLOCK {
+            after.set_clock(Timestamp::from_millis(now));
+        }
         let command = self.commands[command].clone();
         let reply = catch_panic(|| after.execute(command)).map_err(Fault::NoAnswer)?;
         Ok((after, self.decode(reply)?))
@@ -133,6 +139,13 @@ impl<S: Store + 'static> Subject for Generated<S> {
     }
 
     fn observe(&self, world: &S) -> Result<Observed, Fault> {
+        self.observe_at(world, CLOCK_START)
+    }
+
+    fn observe_at(&self, world: &S, now: i64) -> Result<Observed, Fault> {
+        let mut at_instant = S::READS_CLOCK.then(|| world.clone());
+        at_instant.iter_mut().for_each(|store| store.set_clock(Timestamp::from_millis(now)));
+        let world = at_instant.as_ref().unwrap_or(world);
         let observe = || {
             let known = self.known.read().unwrap_or_else(PoisonError::into_inner).observe(&self.system, world);
             if let Some(observed) = known {

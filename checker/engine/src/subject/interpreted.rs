@@ -4,7 +4,7 @@
 use crate::subject::{Fault, Observed, Subject};
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{self, Input, World};
-use selvedge_spec::ir::{CommandId, System};
+use selvedge_spec::ir::{CLOCK_START, CommandId, System};
 use std::sync::Arc;
 
 /// A system under check that interprets its declaration.
@@ -30,8 +30,12 @@ impl Subject for Interpreted {
     }
 
     fn step(&self, world: &World, command: usize) -> Result<(World, Reply), Fault> {
+        self.step_at(world, command, CLOCK_START)
+    }
+
+    fn step_at(&self, world: &World, command: usize, now: i64) -> Result<(World, Reply), Fault> {
         let (command, input) = &self.commands[command];
-        let step = interpret::step(&self.system, world, *command, input)
+        let step = interpret::step_at(&self.system, world, *command, input, now)
             .map_err(|error| Fault::NoAnswer(error.to_string()))?;
         let mut after = world.clone();
         interpret::apply(&mut after, &step);
@@ -47,7 +51,11 @@ impl Subject for Interpreted {
     }
 
     fn observe(&self, world: &World) -> Result<Observed, Fault> {
-        let views = self.system.views.iter().map(|view| interpret::view_rows(&self.system, view, world));
+        self.observe_at(world, CLOCK_START)
+    }
+
+    fn observe_at(&self, world: &World, now: i64) -> Result<Observed, Fault> {
+        let views = self.system.views.iter().map(|view| interpret::view_rows_at(&self.system, view, world, now));
         let mut views = views.collect::<Result<Vec<_>, _>>().map_err(|error| Fault::Wire(error.to_string()))?;
         for rows in &mut views {
             rows.sort();

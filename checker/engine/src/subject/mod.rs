@@ -58,6 +58,16 @@ pub trait Subject: Send + Sync + 'static {
     /// If the code panics or its reply is not as declared.
     fn step(&self, world: &Self::World, command: usize) -> Result<(Self::World, Reply), Fault>;
 
+    /// Does the same as [`Subject::step`] at an instant, in milliseconds since 1970. A subject whose declaration reads
+    /// the clock must implement this method and [`Subject::observe_at`], and support [`Subject::restore`].
+    ///
+    /// # Errors
+    /// As [`Subject::step`].
+    fn step_at(&self, world: &Self::World, command: usize, now: i64) -> Result<(Self::World, Reply), Fault> {
+        let _ = now;
+        self.step(world, command)
+    }
+
     /// Creates a world with these rows and no other state; `None` if the subject does not support that.
     fn restore(&self, rows: &World) -> Option<Self::World> {
         let _ = rows;
@@ -89,6 +99,15 @@ pub trait Subject: Send + Sync + 'static {
     /// # Errors
     /// If they violate the declared wire format.
     fn observe(&self, world: &Self::World) -> Result<Observed, Fault>;
+
+    /// Does the same as [`Subject::observe`] at an instant.
+    ///
+    /// # Errors
+    /// As [`Subject::observe`].
+    fn observe_at(&self, world: &Self::World, now: i64) -> Result<Observed, Fault> {
+        let _ = now;
+        self.observe(world)
+    }
 
     /// Returns true if views declared `eventual` may lag behind the rows. Updating such a view is then a step of its
     /// own.

@@ -22,6 +22,8 @@ pub struct OpaqueWorld(Arc<dyn ErasedWorld>);
 trait ErasedSubject: Send + Sync {
     fn first(&self) -> OpaqueWorld;
     fn step(&self, world: &OpaqueWorld, command: usize) -> Result<(OpaqueWorld, Reply), Fault>;
+    fn step_at(&self, world: &OpaqueWorld, command: usize, now: i64) -> Result<(OpaqueWorld, Reply), Fault>;
+    fn observe_at(&self, world: &OpaqueWorld, now: i64) -> Result<Observed, Fault>;
     fn restore(&self, rows: &World) -> Option<OpaqueWorld>;
     fn start(&self, rows: &World) -> Option<OpaqueWorld>;
     fn observe(&self, world: &OpaqueWorld) -> Result<Observed, Fault>;
@@ -78,6 +80,16 @@ impl Opaque {
     /// If the world belongs to a subject of another type. So do all methods that take a world.
     pub fn step(&self, world: &OpaqueWorld, command: usize) -> Result<(OpaqueWorld, Reply), Fault> {
         self.0.step(world, command)
+    }
+
+    /// Calls [`Subject::step_at`].
+    pub(crate) fn step_at(&self, world: &OpaqueWorld, command: usize, now: i64) -> Result<(OpaqueWorld, Reply), Fault> {
+        self.0.step_at(world, command, now)
+    }
+
+    /// Calls [`Subject::observe_at`].
+    pub(crate) fn observe_at(&self, world: &OpaqueWorld, now: i64) -> Result<Observed, Fault> {
+        self.0.observe_at(world, now)
     }
 
     /// Calls [`Subject::restore`].
@@ -171,6 +183,15 @@ impl<S: Subject> ErasedSubject for S {
     fn step(&self, world: &OpaqueWorld, command: usize) -> Result<(OpaqueWorld, Reply), Fault> {
         let (after, reply) = Subject::step(self, world.downcast(), command)?;
         Ok((OpaqueWorld::new(after), reply))
+    }
+
+    fn step_at(&self, world: &OpaqueWorld, command: usize, now: i64) -> Result<(OpaqueWorld, Reply), Fault> {
+        let (after, reply) = Subject::step_at(self, world.downcast(), command, now)?;
+        Ok((OpaqueWorld::new(after), reply))
+    }
+
+    fn observe_at(&self, world: &OpaqueWorld, now: i64) -> Result<Observed, Fault> {
+        Subject::observe_at(self, world.downcast(), now)
     }
 
     fn restore(&self, rows: &World) -> Option<OpaqueWorld> {

@@ -19,23 +19,24 @@ impl Opaque {
         &self,
         system: &System,
         world: &OpaqueWorld,
+        now: i64,
     ) -> Result<(World, Vec<Option<ViewRows>>), Fault> {
-        let Observed { rows, views } = self.observe(world)?;
+        let Observed { rows, views } = self.observe_at(world, now)?;
         let mut views: Vec<Option<ViewRows>> = views.into_iter().map(Some).collect();
         if self.lags() {
             for view in eventual_views(system) {
-                views[view] = self.observe_caught_up(world, view)?;
+                views[view] = self.observe_caught_up(world, view, now)?;
             }
         }
         Ok((rows, views))
     }
 
     /// Updates one view until it is up to date, and reads it.
-    fn observe_caught_up(&self, world: &OpaqueWorld, view: usize) -> Result<Option<ViewRows>, Fault> {
+    fn observe_caught_up(&self, world: &OpaqueWorld, view: usize, now: i64) -> Result<Option<ViewRows>, Fault> {
         let mut world = world.clone();
         for _ in 0..MAX_PROJECTIONS {
             match self.project(&world, view)? {
-                None => return Ok(Some(self.observe(&world)?.views.swap_remove(view))),
+                None => return Ok(Some(self.observe_at(&world, now)?.views.swap_remove(view))),
                 Some(after) => world = after,
             }
         }

@@ -165,7 +165,7 @@ impl<'s> ArrangementSearch<'s, '_> {
             {
                 let is_gone = flat.role == RowRole::DeletedBasis;
                 let flights = vec![InFlightCommand { command, basis: Some(Arc::clone(row)), is_gone }];
-                let waiting = SystemState { store: before.store.clone(), flights };
+                let waiting = SystemState { store: before.store.clone(), flights, clock: None };
                 if lockstep.step_from(0, &waiting, Action { command, way: Delivery::Late(0) }).is_none() {
                     successors.push((index, None));
                 }

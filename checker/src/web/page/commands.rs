@@ -5,7 +5,7 @@ use super::super::session::{PathPosition, WebSession};
 use super::path::{changes, message, state_change};
 use super::rules::verdicts;
 use selvedge_engine::interactive::StepPreview;
-use selvedge_engine::report::StepReport;
+use selvedge_engine::report::{StepReport, instant_text, skew_text};
 use selvedge_engine::state_graph::Delivery;
 use selvedge_engine::support::numbers::plural;
 use selvedge_spec::ir::{CommandId, Effect, OutcomeId};
@@ -35,12 +35,13 @@ pub(super) fn section(session: &WebSession, position: &PathPosition) -> Html {
         section.add(&first_worlds(session, position)).raw("</section>");
         return section;
     }
+    section.add(&waits(session, position));
     let landing = grouped(session, position, |delivery| matches!(delivery, Delivery::Late(_)));
     if !landing.is_empty() {
         section.raw("<p class=\"faint\">Commands in flight that can be delivered now:</p>");
         section.add(&groups_of(session, position, &landing.iter().collect::<Vec<_>>()));
     }
-    let at_once = grouped(session, position, |delivery| delivery == Delivery::AtOnce);
+    let at_once = grouped(session, position, |delivery| matches!(delivery, Delivery::AtOnce | Delivery::Skewed(_)));
     let (rejected, answered): (Vec<_>, Vec<_>) = at_once.iter().partition(|(answer, _)| is_rejected(session, **answer));
     section.raw("<p class=\"faint\">The result of each command in this world, with ");
     section.text(&plural(session.input.commands.len(), "input")).raw(" of the bound.</p>");
@@ -50,6 +51,21 @@ pub(super) fn section(session: &WebSession, position: &PathPosition) -> Html {
     section.add(&folded(session, position, "issued", "Issue now, deliver later", &issued.iter().collect::<Vec<_>>()));
     section.raw("</section>");
     section
+}
+
+/// The time, and the links that let it pass; empty for a system without time.
+fn waits(session: &WebSession, position: &PathPosition) -> Html {
+    let mut html = Html::default();
+    let Some(here) = position.here().ok().filter(|_| session.system().uses_time()) else { return html };
+    let offered = position.offered.iter().filter(|(report, _)| report.passes_ms.is_some());
+    html.raw("<h3>Time</h3><p class=\"faint\">It is ").text(&instant_text(here.now)).raw(".");
+    html.raw(if offered.clone().next().is_none() { " A timer has to fire before more time passes." } else { "" });
+    html.raw("</p><ul class=\"steps\">");
+    for (report, preview) in offered {
+        html.add(&step(session, position, &Offer { report, preview }, false));
+    }
+    html.raw("</ul>");
+    html
 }
 
 /// The links to the first worlds, if the bound has several.
@@ -157,6 +173,9 @@ fn step(session: &WebSession, position: &PathPosition, offer: &Offer<'_>, show_c
     let mut html = Html::default();
     html.raw("<li><a class=\"step\" href=\"").text(&session.link(&path)).raw("\">");
     html.call(&offer.report.command).raw("</a>");
+    if offer.report.skew_ms.is_some() {
+        html.raw("<span class=\"change\">").text(skew_text(offer.report).trim_end_matches(", ")).raw("</span>");
+    }
     if show_change {
         html.raw("<span class=\"change\">").add(&state_change(offer.report)).raw("</span>");
     }

@@ -3,7 +3,7 @@
 use super::super::html::Html;
 use super::super::session::{PathPosition, WebSession};
 use super::rows::side;
-use selvedge_engine::report::{Change, Late, StepReport};
+use selvedge_engine::report::{Change, Late, StepReport, skew_text};
 
 pub(super) fn section(session: &WebSession, position: &PathPosition) -> Html {
     let mut section = Html::default();
@@ -27,7 +27,12 @@ pub(super) fn section(session: &WebSession, position: &PathPosition) -> Html {
                 .add(&command)
                 .raw("</a>");
         }
-        section.raw("<br><span class=\"word\">").text(step.outcome_text()).raw("</span>");
+        section
+            .raw("<br>")
+            .text(&skew_text(step))
+            .raw("<span class=\"word\">")
+            .text(step.outcome_text())
+            .raw("</span>");
         // A step that is no command changes no state.
         if !step.from.is_empty() {
             section.raw(": ").add(&state_change(step));

@@ -83,6 +83,10 @@ impl SequenceDrawing<'_> {
         let x = self.x(step);
         self.y += 30;
         self.number(number);
+        if step.passes_ms.is_some() {
+            self.text("q-name", &step.command);
+            return;
+        }
         let (name, inputs) = step.command.split_once('(').unwrap_or((&step.command, ")"));
         self.text("q-name", name);
         for line in wrapped(inputs.strip_suffix(')').unwrap_or(inputs), CHARS) {

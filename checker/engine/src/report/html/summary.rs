@@ -100,7 +100,7 @@ pub(super) fn method(report: &Report) -> String {
         ("Subject", text(report.subject)),
         ("Declared in", code(&report.path)),
         ("Engine", text(report.engine)),
-        ("Method", prose(&report.method)),
+        ("Method", prose(&report.method_with_assumptions())),
     ];
     for (name, value) in how {
         let _ = write!(out, "<div><dt>{name}</dt><dd>{value}</dd></div>");

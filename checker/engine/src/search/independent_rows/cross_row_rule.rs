@@ -72,7 +72,7 @@ impl<'a> CrossRowRule<'a> {
 ///
 /// An `always` rule must quantify over all rows, and a rule of another kind must seek one row. The premise of a rule
 /// that must hold has to seek one row as well. A rule that seeks an example is its own premise.
-fn is_decided_by_single_rows(kind: RuleKind, body: &Expr, premise: &Expr) -> bool {
+pub(crate) fn is_decided_by_single_rows(kind: RuleKind, body: &Expr, premise: &Expr) -> bool {
     let is_search = matches!(kind, RuleKind::Reach | RuleKind::Hazard);
     is_row_by_row(body, kind == RuleKind::Always) && (is_search || is_row_by_row(premise, false))
 }

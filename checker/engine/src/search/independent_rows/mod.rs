@@ -10,6 +10,8 @@ mod result;
 mod row_state_space;
 mod symmetry;
 
+pub(crate) use cross_row_rule::is_decided_by_single_rows;
+
 use crate::limits::Stop;
 use crate::liveness;
 use crate::rules::compiled::CompiledRules;
@@ -31,6 +33,9 @@ const MAX_ENUMERATED: u128 = 1 << 29;
 
 impl Engine for Exact {
     fn explore(&self, task: &Task) -> Result<Explored, String> {
+        if task.system.uses_time() {
+            return crate::zones::explore(task, true);
+        }
         if task.system.relates_rows() || !task.starts_without_rows() {
             return related_rows::explore(task).unwrap_or_else(|| BreadthFirst.explore(task));
         }

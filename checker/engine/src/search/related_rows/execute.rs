@@ -27,7 +27,9 @@ impl LocalAction {
         match way {
             Delivery::Late(index) => Self::Late(command, index - first_copy(command, in_flight)),
             Delivery::Issued => Self::Issued(command),
-            Delivery::AtOnce | Delivery::Start | Delivery::Projected => Self::AtOnce(command),
+            Delivery::AtOnce | Delivery::Start | Delivery::Projected | Delivery::Wait(_) | Delivery::Skewed(_) => {
+                Self::AtOnce(command)
+            }
         }
     }
 
@@ -185,7 +187,7 @@ impl<'a> Executor<'a> {
 
     /// Executes a command in each way in which it can be delivered, and appends its transitions.
     pub(super) fn command(&mut self, command: usize, id: WorldId, world: &Unpacked) -> Result<Tally, Unfit> {
-        let state = SystemState { store: self.store(world)?, flights: self.identities.in_flight(world) };
+        let state = SystemState { store: self.store(world)?, flights: self.identities.in_flight(world), clock: None };
         self.lockstep.start_at(&state);
         let actions = self.lockstep.actions(&state, &[command]).into_iter();
         let steps: Vec<_> = actions.filter_map(|act| Some((act, self.lockstep.step_from(0, &state, act)?))).collect();

@@ -1,0 +1,126 @@
+//! Branches: the courses that a step, or the evaluation of a rule, can take in a shape.
+
+use super::cases::{Guard, NoValue};
+use super::shape::ShapeId;
+use super::symbolic::{Surroundings, Symbolic};
+use super::zone::Offset;
+use crate::rules::RuleId;
+use crate::state_graph::Cell;
+use selvedge_spec::ir::{Expr, MoveId, OutcomeId, RuleKind, StateId};
+
+/// Something that a run can show, and on which a verdict depends.
+///
+/// Zones have more runs than the system. So an observation that they lack is impossible, but one that they have counts
+/// only after a real run has shown it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Observation {
+    /// A rule is violated, or its example is found.
+    Decides(RuleId),
+    /// A rule cannot be evaluated.
+    Fails(RuleId),
+    /// The premise of a declared rule holds.
+    Exercises(RuleId),
+    Cell(Cell),
+    Move(usize, MoveId),
+    State(usize, StateId),
+}
+
+impl Observation {
+    /// Returns the rule that it is about; `None` if it is about coverage.
+    pub(super) fn rule(self) -> Option<RuleId> {
+        match self {
+            Self::Decides(rule) | Self::Fails(rule) | Self::Exercises(rule) => Some(rule),
+            Self::Cell(_) | Self::Move(..) | Self::State(..) => None,
+        }
+    }
+
+    /// Returns true if a report shows the path to it.
+    pub(super) fn has_path(self) -> bool {
+        matches!(self, Self::Decides(_) | Self::Fails(_))
+    }
+}
+
+/// The world after a step that changes something.
+#[derive(Debug, PartialEq, Eq)]
+pub(super) struct Arrival {
+    pub(super) shape: ShapeId,
+    /// The value of each variable of that shape.
+    pub(super) values: Vec<Offset>,
+    /// False if only a timer's delay starts again.
+    pub(super) changes_row: bool,
+}
+
+/// The results of a branch.
+#[derive(Debug, Default, PartialEq, Eq)]
+pub(super) struct BranchResult {
+    /// The outcome, if the branch is a step that has one.
+    pub(super) outcome: Option<OutcomeId>,
+    pub(super) arrival: Option<Arrival>,
+    pub(super) observations: Vec<Observation>,
+    /// The values of conditions that separate branches but give no observation, such as the filter of a view.
+    pub(super) conditions: Vec<bool>,
+    /// The expressions that zones cannot decide, in words. Each has its rule, or `None` if the step is unknown.
+    pub(super) declined: Vec<(Option<RuleId>, String)>,
+}
+
+/// The item that a branch evaluates.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum BranchOf {
+    /// The command with this index in the bound.
+    Command(usize),
+    /// The declared rule with this index.
+    Rule(usize),
+    /// The rows and the views.
+    Rows,
+}
+
+/// One course of a step or of an evaluation. The guards of an item's branches cover all points.
+#[derive(Debug)]
+pub(super) struct Branch {
+    /// A number that no other branch of the search has.
+    pub(super) id: usize,
+    pub(super) of: BranchOf,
+    pub(super) guard: Guard,
+    pub(super) result: BranchResult,
+}
+
+/// A declared rule over worlds or steps.
+#[derive(Clone, Copy)]
+pub(super) struct RuleParts<'a> {
+    pub(super) index: usize,
+    pub(super) kind: RuleKind,
+    pub(super) body: &'a Expr,
+    pub(super) premise: &'a Expr,
+}
+
+impl BranchResult {
+    /// Evaluates a rule as [`evaluate`](crate::rules::evaluate()) does, and adds the observations.
+    ///
+    /// # Errors
+    /// The reason why zones cannot decide the rule.
+    pub(super) fn add_rule(
+        &mut self,
+        symbolic: &mut Symbolic<'_, '_>,
+        rule: RuleParts<'_>,
+        at: &Surroundings<'_>,
+    ) -> Result<(), &'static str> {
+        let id = RuleId::declared(rule.index);
+        let mut value = |condition| match symbolic.holds(condition, at) {
+            Ok(holds) => Ok(Some(holds)),
+            Err(NoValue::Meaningless) => Ok(None),
+            Err(NoValue::Undecidable(reason)) => Err(reason),
+        };
+        let Some(holds) = value(rule.body)? else {
+            self.observations.push(Observation::Fails(id));
+            return Ok(());
+        };
+        if holds != (rule.kind == RuleKind::Always) {
+            self.observations.push(Observation::Decides(id));
+        }
+        let is_search = matches!(rule.kind, RuleKind::Reach | RuleKind::Hazard);
+        if if is_search { holds } else { value(rule.premise)? == Some(true) } {
+            self.observations.push(Observation::Exercises(id));
+        }
+        Ok(())
+    }
+}

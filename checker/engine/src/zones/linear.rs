@@ -1,0 +1,139 @@
+//! Sums of variables with constant factors: the numbers that depend on time.
+
+use super::zone::{Constraint, Offset, Variable, ZERO};
+
+/// The largest constant of a zone, about 35,000 years. Thousands of them can be added without overflow.
+const MAX_CONSTANT: i128 = 1 << 50;
+
+/// A constant plus multiples of variables.
+///
+/// The static analysis guarantees that no value exceeds 128 bits. Factors and the constant saturate there, and
+/// [`Linear::is_small`] refuses far smaller ones.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Linear {
+    /// The variables in ascending order, each with a factor other than 0. [`ZERO`] is never among them.
+    terms: Vec<(Variable, i128)>,
+    constant: i128,
+}
+
+impl From<i128> for Linear {
+    fn from(constant: i128) -> Self {
+        Self { terms: Vec::new(), constant }
+    }
+}
+
+impl From<i64> for Linear {
+    fn from(constant: i64) -> Self {
+        i128::from(constant).into()
+    }
+}
+
+impl Linear {
+    pub(super) fn variable(variable: Variable) -> Self {
+        Self { terms: if variable == ZERO { Vec::new() } else { vec![(variable, 1)] }, constant: 0 }
+    }
+
+    pub(super) fn terms(&self) -> &[(Variable, i128)] {
+        &self.terms
+    }
+
+    pub(super) fn constant(&self) -> i128 {
+        self.constant
+    }
+
+    /// Returns the value if it depends on no variable.
+    pub(super) fn as_constant(&self) -> Option<i128> {
+        self.terms.is_empty().then_some(self.constant)
+    }
+
+    /// Returns true if zones can compute with the factors and the constant.
+    pub(super) fn is_small(&self) -> bool {
+        let mut numbers = self.terms.iter().map(|(_, factor)| factor).chain([&self.constant]);
+        numbers.all(|number| (-MAX_CONSTANT..=MAX_CONSTANT).contains(number))
+    }
+
+    pub(super) fn plus(mut self, other: &Self) -> Self {
+        self.constant = self.constant.saturating_add(other.constant);
+        for (variable, factor) in &other.terms {
+            match self.terms.binary_search_by_key(variable, |(own, _)| *own) {
+                Ok(index) => self.terms[index].1 = self.terms[index].1.saturating_add(*factor),
+                Err(index) => self.terms.insert(index, (*variable, *factor)),
+            }
+        }
+        self.terms.retain(|(_, factor)| *factor != 0);
+        self
+    }
+
+    pub(super) fn minus(self, other: &Self) -> Self {
+        self.plus(&other.clone().times(-1))
+    }
+
+    pub(super) fn shifted(mut self, by: impl Into<i128>) -> Self {
+        self.constant = self.constant.saturating_add(by.into());
+        self
+    }
+
+    pub(super) fn times(mut self, number: i128) -> Self {
+        self.constant = self.constant.saturating_mul(number);
+        self.terms.iter_mut().for_each(|(_, factor)| *factor = factor.saturating_mul(number));
+        self.terms.retain(|(_, factor)| *factor != 0);
+        self
+    }
+
+    /// Returns the sum without its constant.
+    pub(super) fn variable_part(&self) -> Self {
+        Self { terms: self.terms.clone(), constant: 0 }
+    }
+
+    /// Replaces each variable by a sum.
+    pub(super) fn substituted(&self, value: impl Fn(Variable) -> Self) -> Self {
+        let add = |sum: Self, (variable, factor): &(Variable, i128)| sum.plus(&value(*variable).times(*factor));
+        self.terms.iter().fold(self.constant.into(), add)
+    }
+
+    /// Returns the value at a point.
+    pub(super) fn at(&self, point: &[i64]) -> i128 {
+        self.substituted(|variable| point[variable].into()).constant
+    }
+
+    /// Returns the sum as one variable plus a constant, if it is that.
+    pub(super) fn as_offset(&self) -> Option<Offset> {
+        let by = i64::try_from(self.constant).ok()?;
+        match self.terms[..] {
+            [] => Some(Offset { variable: ZERO, by }),
+            [(variable, 1)] => Some(Offset { variable, by }),
+            _ => None,
+        }
+    }
+
+    /// Returns `self <= 0` as a limit on one difference, if it is that.
+    pub(super) fn as_constraint(&self) -> Option<Constraint> {
+        let (left, right, factor) = match self.terms[..] {
+            [] => (ZERO, ZERO, 1),
+            [(left, factor)] => (left, ZERO, factor),
+            [(left, factor), (right, opposite)] if factor.checked_add(opposite) == Some(0) => (left, right, factor),
+            _ => return None,
+        };
+        let (left, right) = if factor > 0 { (left, right) } else { (right, left) };
+        let most = self.constant.checked_neg()?.div_euclid(factor.checked_abs()?);
+        Some(Constraint { left, right, most: i64::try_from(most).ok()? })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_multiple_of_a_difference_is_rounded_to_the_same_integers() {
+        for factor in [-3, -1, 1, 2] {
+            for constant in -7..=7 {
+                let sum = Linear::variable(1).minus(&Linear::variable(2)).times(factor).shifted(constant);
+                let Constraint { left, right, most } = sum.as_constraint().expect("a difference");
+                for point in (-9..=9).map(|value| [0, value, 0]) {
+                    assert_eq!(point[left] - point[right] <= most, sum.at(&point) <= 0, "{sum:?} at {point:?}");
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,125 @@
+//! Checks the rules about runs of a timed system. Only runs in which time passes without end count.
+
+use super::branch::Observation;
+use super::model::TimedModel;
+use super::periodic::endless_run;
+use super::replay::RealRun;
+use super::run_graph::{GraphPrecision, RunGraph};
+use super::schedule::Route;
+use super::{ZoneCheck, refinement_budget};
+use crate::liveness::{RunFindings, find_runs};
+use crate::rules::{RuleId, Ruling};
+use crate::state_graph::WorldId;
+use selvedge_spec::ir::RunBody;
+
+/// The precisions that are tried, until every finding is confirmed.
+const PRECISIONS: [GraphPrecision; 3] = [
+    GraphPrecision { reach: 2, rounds: true },
+    GraphPrecision { reach: 8, rounds: true },
+    GraphPrecision { reach: 8, rounds: false },
+];
+
+/// The most nodes to which a real run is sought, to show that a rule is not vacuous.
+const MAX_STARTS: usize = 8;
+
+impl ZoneCheck<'_> {
+    /// Checks these declared rules on a model.
+    ///
+    /// # Errors
+    /// If the search finds an invalid cycle.
+    pub(super) fn check_runs(&mut self, model: &mut TimedModel<'_>, rules: &[(usize, &RunBody)]) -> Result<(), String> {
+        let mut open = rules.to_vec();
+        let mut doubts = Vec::new();
+        let mut budget = usize::MAX;
+        for (level, precision) in PRECISIONS.into_iter().enumerate() {
+            if open.is_empty() {
+                break;
+            }
+            let graph = RunGraph::build(model, &open, precision, budget);
+            let mut stop = graph.stop;
+            let mut new_doubts = Vec::new();
+            for (index, body) in &open {
+                let rule = RuleId::declared(*index);
+                if let Some(text) = graph.declined.get(&Some(rule)) {
+                    self.summary.open.insert(rule, text.clone());
+                    continue;
+                }
+                match find_runs(self.task, &graph, body, &graph.demands(model, body))? {
+                    Ok(found) => {
+                        self.exercised[rule.0] +=
+                            if level == 0 { nodes(&graph, &found.starts).count() as u64 } else { 0 };
+                        new_doubts.extend(self.confirm_runs(model, &graph, (rule, body), &found));
+                    }
+                    Err(reason) => stop = Some(reason),
+                }
+                if let Some(text) = graph.declined.get(&None) {
+                    self.summary.open.insert(rule, text.clone());
+                }
+            }
+            if level == 0 {
+                self.stop = self.stop.or(stop);
+                budget = refinement_budget(graph.nodes.len());
+            }
+            if level == 0 || stop.is_none() {
+                doubts = new_doubts;
+            }
+            let is_doubted =
+                |index| doubts.iter().any(|(it, _): &(Observation, _)| it.rule() == Some(RuleId::declared(index)));
+            open.retain(|(index, _)| stop.is_none() && is_doubted(*index));
+        }
+        self.doubts.extend(doubts);
+        Ok(())
+    }
+
+    /// Seeks real runs for the findings about one rule. Returns the finding for which there is none, with the reason.
+    fn confirm_runs(
+        &mut self,
+        model: &TimedModel<'_>,
+        graph: &RunGraph,
+        (rule, body): (RuleId, &RunBody),
+        found: &RunFindings,
+    ) -> Option<(Observation, String)> {
+        if let Some((world, error)) = &found.error {
+            let route = graph.route_to(graph.node_of(*world));
+            let Some(run) = real_run(model, &route) else {
+                return Some((Observation::Fails(rule), route.doubt(model.input, "a world in which it has no value")));
+            };
+            let meaningless = Some(run.path(run.length()));
+            let detail = format!("the rule cannot be evaluated here: {error}");
+            self.confirmed.offer(rule, Ruling { meaningless, first: run.first_rows(), detail, ..Ruling::default() });
+            self.confirmed.observations.insert(Observation::Fails(rule));
+            return None;
+        }
+        if let Some((stem, cycle)) = &found.lasso {
+            let edges =
+                |worlds: &[WorldId]| worlds.iter().filter_map(|world| graph.edge_of(*world)).collect::<Vec<_>>();
+            let route = graph.route(graph.node_of(stem[0]), &edges(stem));
+            let legs = graph.legs(&edges(cycle));
+            let is_known = nodes(graph, cycle).all(|node| graph.knows_enabled(model, body, node));
+            let must_change = body.fair.iter().any(|assumption| assumption.strong);
+            let Some(ruling) = is_known.then(|| endless_run(model, &route, &legs, must_change)).flatten() else {
+                let whole = Route { first: route.first, legs: [route.legs, legs].concat() };
+                return Some((Observation::Decides(rule), whole.doubt(model.input, "an endless run that violates it")));
+            };
+            self.confirmed.offer(rule, ruling);
+            self.confirmed.observations.extend([Observation::Decides(rule), Observation::Exercises(rule)]);
+            return None;
+        }
+        let routes: Vec<Route> =
+            nodes(graph, &found.starts).take(MAX_STARTS).map(|node| graph.route_to(node)).collect();
+        if routes.iter().any(|route| real_run(model, route).is_some()) {
+            self.confirmed.observations.insert(Observation::Exercises(rule));
+            return None;
+        }
+        routes.first().map(|route| (Observation::Exercises(rule), route.doubt(model.input, "a run that exercises it")))
+    }
+}
+
+/// Iterates over those of some worlds that are nodes.
+fn nodes(graph: &RunGraph, worlds: &[WorldId]) -> impl Iterator<Item = usize> {
+    worlds.iter().filter(|world| graph.edge_of(**world).is_none()).map(|world| *world as usize)
+}
+
+fn real_run(model: &TimedModel<'_>, route: &Route) -> Option<RealRun> {
+    (0..route.attempts()).find_map(|attempt| RealRun::along(model, route, attempt, false))
+}

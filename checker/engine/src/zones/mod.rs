@@ -1,0 +1,280 @@
+//! Checks a declaration with time, for every instant at which a step can happen.
+//!
+//! A world is a *shape*, its rows without the values that depend on the clock, and a *zone*, which limits the
+//! differences between these values and `now`. Zones have every real run, and sometimes more. So what no zone shows is
+//! impossible, and what one shows counts only after a run with real instants has shown it too. If there is no such
+//! run, the search is repeated more precisely, and in the end the rule is *incomplete*.
+//!
+//! | modules | job |
+//! |---|---|
+//! | `zone`, `linear`, `shape` | the data of a world |
+//! | `cases`, `symbolic`, `step`, `branch`, `model` | split each step and each rule by its comparisons |
+//! | `search`, `widening`, `standstill` | find everything that a finite run may show |
+//! | `probe` | execute each branch at concrete instants, for the built-in rules |
+//! | `schedule`, `replay` | choose real instants for a finding, and execute them |
+//! | `run_graph`, `fair_runs`, `periodic`, `liveness` | the same for endless runs |
+//!
+//! `docs/soundness.md` lists the assumptions.
+
+mod branch;
+mod cases;
+mod fair_runs;
+mod linear;
+mod liveness;
+mod model;
+mod periodic;
+mod probe;
+mod replay;
+mod run_graph;
+mod schedule;
+mod search;
+mod shape;
+mod standstill;
+mod step;
+mod summary;
+mod symbolic;
+mod widening;
+mod zone;
+
+pub(crate) use model::turning_points;
+pub use summary::ZoneSummary;
+
+use crate::limits::Stop;
+use crate::liveness::is_about_single_rows;
+use crate::rules::compiled::CompiledRules;
+use crate::rules::{Builtin, RuleId, TimerRule};
+use crate::search::{Explored, is_decided_by_single_rows};
+use crate::task::Task;
+use branch::Observation;
+use model::{ModelInput, TimedModel};
+use probe::Prober;
+use replay::{Confirmed, RealRun};
+use search::{Precision, ZoneSearch};
+use selvedge_spec::interpret::{Row, World};
+use selvedge_spec::ir::{CLOCK_START, Effect, EntityId, RuleBody, RunBody};
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+/// The reach of widening in each search, until every finding is confirmed.
+const REACHES: [i64; 4] = [2, 2, 8, 64];
+
+/// Returns the most nodes of a more precise search, given those of the first.
+fn refinement_budget(nodes: usize) -> usize {
+    nodes.saturating_mul(10).max(20_000)
+}
+
+/// A check in progress.
+struct ZoneCheck<'a> {
+    task: &'a Task,
+    confirmed: Confirmed,
+    /// The observations of zones that no real run had shown, each with the reason.
+    doubts: BTreeMap<Observation, String>,
+    /// For each rule, the number of zones that exercised it.
+    exercised: Vec<u64>,
+    summary: ZoneSummary,
+    zones: u64,
+    steps: u64,
+    depth: u32,
+    stop: Option<Stop>,
+}
+
+/// Explores a system with time. If `may_separate`, rows that are independent are explored one at a time.
+///
+/// # Errors
+/// If the search contradicts itself or the interpreter.
+pub(crate) fn explore(task: &Task, may_separate: bool) -> Result<Explored, String> {
+    let rules = Arc::new(CompiledRules::compile(&task.system, task.bound));
+    let mut check = ZoneCheck {
+        task,
+        confirmed: Confirmed::new(rules.count),
+        doubts: BTreeMap::new(),
+        exercised: vec![0; rules.count],
+        summary: ZoneSummary::default(),
+        zones: 0,
+        steps: 0,
+        depth: 0,
+        stop: None,
+    };
+    let all: Vec<usize> = (0..task.commands.len()).collect();
+    let whole = ModelInput::new(task, &rules, &all);
+    let Some(first) = check.first_rows(&whole) else { return Ok(check.finish()) };
+    let rows = if may_separate { independent_rows(task, &rules) } else { Vec::new() };
+    let groups = if rows.len() > 1 { &rows[..] } else { std::slice::from_ref(&all) };
+    check.summary.separate_rows = groups.len();
+    let about_runs = task.system.rules.iter().enumerate().filter_map(|(index, rule)| match &rule.body {
+        RuleBody::Run(body) if rule.is_decided_within(task.bound) => Some((index, body)),
+        _ => None,
+    });
+    let about_runs: Vec<(usize, &RunBody)> = about_runs.collect();
+    let mut bystander = None;
+    for commands in groups {
+        let input = ModelInput::new(task, &rules, commands);
+        let mut model = TimedModel::new(&input, &first);
+        bystander = check.check_finite_runs(&mut model, bystander)?;
+        check.check_runs(&mut model, &about_runs)?;
+    }
+    // A run of one row is one of the system, in which no other row is created. But it is not fair if one has to be.
+    let mut unfair = about_runs;
+    unfair.retain(|(index, body)| {
+        groups.len() > 1 && creates_rows(task, body) && check.withdraw(RuleId::declared(*index))
+    });
+    check.check_runs(&mut TimedModel::new(&whole, &first), &unfair)?;
+    Ok(check.finish())
+}
+
+/// Returns the commands of each row, if one row at a time decides every rule; else nothing.
+///
+/// The steps of one row in a run of the system are a run of that row alone: other rows can only keep time from
+/// passing. So reading `now` relates no rows.
+fn independent_rows(task: &Task, rules: &CompiledRules) -> Vec<Vec<usize>> {
+    let system = &task.system;
+    let needs_one_row = system.rules.iter().zip(&rules.premises).all(|(rule, premise)| match &rule.body {
+        _ if !rule.is_decided_within(task.bound) => true,
+        RuleBody::World(body) => is_decided_by_single_rows(rule.kind, body, premise),
+        RuleBody::Run(body) => is_about_single_rows(body),
+        RuleBody::Step(_) | RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState => true,
+    });
+    let mut rows: BTreeMap<_, Vec<usize>> = BTreeMap::new();
+    if needs_one_row && !system.relates_rows() && task.starts_without_rows() {
+        for (index, (id, input)) in task.commands.iter().enumerate() {
+            let command = system.command(*id);
+            rows.entry((command.entity, &input.0[command.key_input])).or_default().push(index);
+        }
+    }
+    rows.into_values().collect()
+}
+
+/// Returns true if a rule assumes fairness for a command that can create a row.
+fn creates_rows(task: &Task, rule: &RunBody) -> bool {
+    let commands = rule.fair.iter().flat_map(selvedge_spec::ir::Fairness::commands);
+    commands.flat_map(|(id, _)| &task.system.command(id).outcomes).any(|it| matches!(it.effect, Effect::Create))
+}
+
+impl ZoneCheck<'_> {
+    /// Returns the rows of the first worlds, and notes what zones do not cover. Returns `None` if that is everything.
+    fn first_rows(&mut self, input: &ModelInput<'_>) -> Option<Vec<World>> {
+        let task = self.task;
+        let mut decline = |rule: Builtin, reason: &str| self.summary.open.insert(rule.into(), reason.to_owned());
+        if task.system.entities.iter().any(|entity| entity.is_resettable) {
+            decline(Builtin::RowsComeBack, "zones do not decide whether a `resettable` row can come back");
+        }
+        if task.subject.lags() {
+            for rule in [Builtin::EventualViewsConverge, Builtin::DeletedRowsGone] {
+                decline(rule, "with zones, `eventual` views lag by only one command");
+            }
+        }
+        if task.late.iter().any(|late| *late > 0) {
+            let reason =
+                "zones do not cover commands in flight: check a declaration with time in a bound without `late`";
+            self.summary.declined = Some(reason.to_owned());
+            return None;
+        }
+        let mut first = Vec::new();
+        for (index, store) in task.first.iter().enumerate() {
+            let Ok(observed) = task.subject.observe_at(store, CLOCK_START) else {
+                self.confirmed.add(input, &RealRun::execute(input, index, &[]));
+                self.summary.declined = Some("the rows of a first world cannot be read".to_owned());
+                return None;
+            };
+            first.push(observed.rows);
+        }
+        Some(first)
+    }
+
+    /// Checks everything but liveness on a model. Takes a row of another model, and returns one of this.
+    fn check_finite_runs(
+        &mut self,
+        model: &mut TimedModel<'_>,
+        bystander: Option<(EntityId, Row)>,
+    ) -> Result<Option<(EntityId, Row)>, String> {
+        let mut prober = Prober::new(model.input, bystander);
+        let mut doubted = BTreeSet::new();
+        let mut budget = usize::MAX;
+        let mut best = None;
+        for (level, reach) in REACHES.into_iter().enumerate() {
+            let search = ZoneSearch::run(model, &mut prober, &Precision { reach, doubted: &doubted, budget })?;
+            let (doubts, may_be_shorter) = self.confirm(model, &search);
+            let is_settled = doubts.keys().all(|it| self.is_harmless(*it)) && (level > 0 || !may_be_shorter);
+            let is_cut_off = search.stop.is_some();
+            doubted.extend(doubts.keys());
+            if level == 0 {
+                budget = refinement_budget(search.zones());
+            }
+            if level == 0 || !is_cut_off {
+                best = Some((search, doubts));
+            }
+            if is_settled || is_cut_off {
+                break;
+            }
+        }
+        best.into_iter().for_each(|(search, doubts)| self.adopt(search, doubts));
+        for (total, own) in self.exercised.iter_mut().zip(&prober.exercised) {
+            *total += own;
+        }
+        if prober.was_refused {
+            let reason = "the system under check does not load the rows of every zone, so some steps were not executed";
+            self.summary.declined.get_or_insert_with(|| reason.to_owned());
+        }
+        Ok(prober.example)
+    }
+
+    /// Seeks a real run for each observation of a search. Returns those that have none, and true if the nearest site
+    /// of a path was not the real one.
+    fn confirm(&mut self, model: &mut TimedModel<'_>, search: &ZoneSearch) -> (BTreeMap<Observation, String>, bool) {
+        let mut doubts = BTreeMap::new();
+        let mut may_be_shorter = false;
+        for (observation, sightings) in &search.sightings {
+            if !observation.has_path() && self.confirmed.observations.contains(observation) {
+                continue;
+            }
+            let real = sightings.sites.iter().position(|site| {
+                let route = search.route(model, site);
+                self.confirmed.confirm(model, &route, *observation)
+            });
+            may_be_shorter |= observation.has_path() && real != Some(0);
+            if let Some(site) = sightings.sites.first() {
+                let claim =
+                    if observation.rule().is_some() { "a run that decides it" } else { "a run that reaches more" };
+                doubts.insert(*observation, search.route(model, site).doubt(model.input, claim));
+            }
+        }
+        doubts.retain(|observation, _| !self.confirmed.observations.contains(observation));
+        (doubts, may_be_shorter)
+    }
+
+    /// Returns true if no verdict depends on whether an observation is real.
+    fn is_harmless(&self, observation: Observation) -> bool {
+        observation.rule().is_none() && self.is_covered()
+    }
+
+    /// Adds the results of the most precise complete search of a model.
+    fn adopt(&mut self, search: ZoneSearch, doubts: BTreeMap<Observation, String>) {
+        self.zones += search.zones() as u64;
+        self.steps += search.steps;
+        self.depth = self.depth.max(search.depth());
+        self.stop = self.stop.or(search.stop);
+        self.doubts.extend(doubts);
+        for (observation, sightings) in &search.sightings {
+            if let Observation::Exercises(rule) = observation {
+                self.exercised[rule.0] += sightings.nodes;
+            }
+        }
+        if search.limited > 0 {
+            self.exercised[TimerRule::TimePasses.id(&self.task.system).0] += search.limited;
+        }
+        for (rule, text) in search.declined {
+            match rule {
+                Some(rule) => self.summary.open.entry(rule).or_insert(text),
+                None => self.summary.declined.get_or_insert(text),
+            };
+        }
+    }
+
+    /// Forgets the endless run that violates a rule. Returns false if there is none.
+    fn withdraw(&mut self, rule: RuleId) -> bool {
+        let ruling = &mut self.confirmed.rulings[rule.0];
+        ruling.again = None;
+        self.confirmed.observations.remove(&Observation::Decides(rule));
+        ruling.decided.take().is_some()
+    }
+}

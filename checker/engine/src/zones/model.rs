@@ -1,0 +1,275 @@
+//! The timed automaton of a bound. Its locations are shapes, and it is built as far as a search asks for it.
+
+use super::branch::{Arrival, Branch, BranchOf, BranchResult, Observation, RuleParts};
+use super::cases::{Guard, NoValue, all_cases};
+use super::shape::{Shape, ShapeId, Shapes, TimeSlot, instant};
+use super::step::SymbolicStep;
+use super::symbolic::{Surroundings, Symbolic};
+use super::zone::{Constraint, FIRST_SLOT, NOW, Offset, ZERO};
+use crate::rules::compiled::CompiledRules;
+use crate::rules::{Builtin, RuleId};
+use crate::search::Lockstep;
+use crate::search::clock::{TimeAssumptions, first_due_since};
+use crate::support::fast_map::Map;
+use crate::task::Task;
+use selvedge_spec::interpret::{Scope, Value, World};
+use selvedge_spec::ir::{CLOCK_START, CommandId, EntityId, Expr, RuleBody, StateId};
+use selvedge_spec::print::Printer;
+use std::collections::BTreeSet;
+use std::rc::Rc;
+use std::sync::Arc;
+
+/// A timer of one row for which the bound assumes a `delay`.
+pub(super) struct DelayedTimer<'a> {
+    /// The index of its command in the bound.
+    pub(super) index: usize,
+    pub(super) command: CommandId,
+    pub(super) entity: EntityId,
+    pub(super) key: &'a Value,
+    /// The longest time for which it stays due.
+    pub(super) limit: i64,
+}
+
+/// The parts of a check that a model is built from.
+pub(super) struct ModelInput<'a> {
+    pub(super) task: &'a Task,
+    pub(super) rules: &'a Arc<CompiledRules>,
+    pub(super) time: &'a TimeAssumptions,
+    /// The indices of the commands that the model executes.
+    pub(super) commands: &'a [usize],
+    pub(super) timers: Vec<DelayedTimer<'a>>,
+    pub(super) step_rules: Vec<RuleParts<'a>>,
+    world_rules: Vec<RuleParts<'a>>,
+}
+
+impl<'a> ModelInput<'a> {
+    pub(super) fn new(task: &'a Task, rules: &'a Arc<CompiledRules>, commands: &'a [usize]) -> Self {
+        let time = &rules.time;
+        let timers = commands.iter().filter_map(|index| {
+            let (id, input) = &task.commands[*index];
+            let command = task.system.command(*id);
+            let key = input.0[command.key_input].as_ref()?;
+            Some(DelayedTimer { index: *index, command: *id, entity: command.entity, key, limit: time.limits[id.0]? })
+        });
+        let mut step_rules = Vec::new();
+        let mut world_rules = Vec::new();
+        for (index, rule) in task.system.rules.iter().enumerate().filter(|(_, it)| it.is_decided_within(task.bound)) {
+            let parts = |body| RuleParts { index, kind: rule.kind, body, premise: &rules.premises[index] };
+            match &rule.body {
+                RuleBody::World(body) => world_rules.push(parts(body)),
+                RuleBody::Step(body) => step_rules.push(parts(&body.condition)),
+                RuleBody::Run(_) | RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState => {}
+            }
+        }
+        Self { task, rules, time, commands, timers: timers.collect(), step_rules, world_rules }
+    }
+
+    /// Creates an executor of concrete steps. They count for no progress, and end at no limit.
+    pub(super) fn lockstep(&self) -> Lockstep {
+        Lockstep::with_rules(&Task { watch: Arc::default(), ..self.task.clone() }, Arc::clone(self.rules))
+    }
+
+    /// Names an item, with those of its expressions that compute with time.
+    pub(super) fn quote(&self, item: BranchOf) -> String {
+        let system = &self.task.system;
+        let printer = Printer::new(system);
+        match item {
+            BranchOf::Rows => "the filters of the views".to_owned(),
+            BranchOf::Rule(index) => format!("`{}`", printer.rule(&system.rules[index].body)),
+            BranchOf::Command(index) => {
+                let command = system.command(self.task.commands[index].0);
+                let printer = printer.on(command.entity).in_command(command);
+                let mut parts: Vec<String> = command.due.iter().map(|due| printer.expr(&due.instant)).collect();
+                for outcome in command.outcomes.iter().skip(usize::from(command.due.is_some())) {
+                    let guard = outcome.guard.iter().filter(|guard| guard.uses_time());
+                    parts.extend(guard.map(|guard| printer.expr(guard)));
+                    if outcome.sources().any(|value| value.has_number(Expr::uses_time)) {
+                        parts.push(printer.effects(outcome).join(", "));
+                    }
+                }
+                let parts: Vec<String> = parts.iter().map(|part| format!("`{part}`")).collect();
+                let parts = if parts.is_empty() { String::new() } else { format!(" ({})", parts.join(", ")) };
+                format!("the command `{}`{parts}", command.name)
+            }
+        }
+    }
+
+    /// Says that zones cannot decide an item, and why.
+    pub(super) fn cannot_decide(&self, item: BranchOf, reason: &str) -> String {
+        format!("zones cannot decide {}: {reason}", self.quote(item))
+    }
+}
+
+/// The number of a *place*: a set of variables that widening treats alike. The start of the clock has the place 0.
+pub(super) type TimePlace = usize;
+
+/// The properties that the slots of a place share.
+#[derive(PartialEq, Eq, Hash)]
+enum PlaceKey {
+    Stored(EntityId, StateId, Vec<usize>),
+    DueSince(CommandId),
+}
+
+/// A shape, with what follows from it.
+pub(super) struct Location {
+    pub(super) shape: Rc<Shape>,
+    /// The place of each variable.
+    pub(super) places: Vec<TimePlace>,
+    /// The constraints by which the assumed delays keep time from passing.
+    pub(super) limits: Vec<Constraint>,
+}
+
+/// The automaton.
+pub(super) struct TimedModel<'a> {
+    pub(super) input: &'a ModelInput<'a>,
+    pub(super) shapes: Shapes,
+    /// The first worlds, as arrivals from the start of the clock.
+    pub(super) first: Rc<[Arrival]>,
+    locations: Map<ShapeId, Rc<Location>>,
+    branches: Map<ShapeId, Rc<[Rc<Branch>]>>,
+    places: Map<PlaceKey, TimePlace>,
+    branch_count: usize,
+}
+
+impl<'a> TimedModel<'a> {
+    pub(super) fn new(input: &'a ModelInput<'a>, first: &[World]) -> Self {
+        let mut shapes = Shapes::default();
+        let slots: Vec<_> =
+            (0..input.timers.len()).map(|timer| shapes.number_slot(TimeSlot::DueSince(timer))).collect();
+        let first = first.iter().map(|rows| {
+            let mut shape = Shape { rows: rows.clone(), slots: Vec::new() };
+            let mut values: Vec<Offset> = vec![ZERO.into(), NOW.into()];
+            for (timer, slot) in input.timers.iter().zip(&slots) {
+                if let Some(since) = first_due_since(&input.task.system, &input.task.commands[timer.index], rows) {
+                    shape.slots.push(*slot);
+                    values.push(Offset { variable: NOW, by: since - CLOCK_START });
+                }
+            }
+            Arrival { shape: shapes.number_shape(shape), values, changes_row: false }
+        });
+        let first = first.collect();
+        Self {
+            input,
+            shapes,
+            first,
+            locations: Map::default(),
+            branches: Map::default(),
+            places: Map::default(),
+            branch_count: 0,
+        }
+    }
+
+    pub(super) fn location(&mut self, id: ShapeId) -> Rc<Location> {
+        let location = self.locations.entry(id).or_insert_with(|| {
+            let shape = Rc::clone(self.shapes.get(id));
+            let mut places = vec![0; FIRST_SLOT];
+            let mut limits = Vec::new();
+            for (variable, slot) in (FIRST_SLOT..).zip(&shape.slots) {
+                let key = match self.shapes.slot(*slot) {
+                    TimeSlot::Stored { entity, key, position } => {
+                        let state = shape.rows.row(*entity, key).map_or(StateId(0), |row| row.state);
+                        PlaceKey::Stored(*entity, state, position.clone())
+                    }
+                    TimeSlot::DueSince(timer) => {
+                        let timer = &self.input.timers[*timer];
+                        limits.push(Constraint { left: NOW, right: variable, most: timer.limit });
+                        PlaceKey::DueSince(timer.command)
+                    }
+                };
+                let next = self.places.len() + 1;
+                places.push(*self.places.entry(key).or_insert(next));
+            }
+            Rc::new(Location { shape, places, limits })
+        });
+        Rc::clone(location)
+    }
+
+    /// Returns the branches of a shape: those of its rows and of the rules over worlds, and then those of each command.
+    pub(super) fn branches(&mut self, id: ShapeId) -> Rc<[Rc<Branch>]> {
+        if let Some(known) = self.branches.get(&id) {
+            return Rc::clone(known);
+        }
+        let input = self.input;
+        let system = &*input.task.system;
+        let shape = &*Rc::clone(self.shapes.get(id));
+        let mut branches = Vec::new();
+        let cases =
+            all_cases(shape.size(), |case| rows_and_views(input, shape, &mut Symbolic::new(system, shape, case)));
+        self.add(&mut branches, BranchOf::Rows, cases);
+        let at = Surroundings { scope: Scope::world(system, &shape.rows), rows: &shape.rows };
+        for rule in &input.world_rules {
+            let item = BranchOf::Rule(rule.index);
+            let cases = all_cases(shape.size(), |case| {
+                let mut result = BranchResult::default();
+                if let Err(reason) = result.add_rule(&mut Symbolic::new(system, shape, case), *rule, &at) {
+                    result.declined.push((Some(RuleId::declared(rule.index)), input.cannot_decide(item, reason)));
+                }
+                result
+            });
+            self.add(&mut branches, item, cases);
+        }
+        for &index in input.commands {
+            let cases = all_cases(shape.size(), |case| {
+                let symbolic = Symbolic::new(system, shape, case);
+                let shapes = &mut self.shapes;
+                SymbolicStep { input, shapes, symbolic, from: (id, shape), index, result: BranchResult::default() }
+                    .run()
+            });
+            self.add(&mut branches, BranchOf::Command(index), cases);
+        }
+        Rc::clone(self.branches.entry(id).or_insert(branches.into()))
+    }
+
+    fn add(
+        &mut self,
+        branches: &mut Vec<Rc<Branch>>,
+        of: BranchOf,
+        cases: Result<Vec<(Guard, BranchResult)>, NoValue>,
+    ) {
+        let cases = cases.unwrap_or_else(|error| {
+            let rule = if let BranchOf::Rule(index) = of { Some(RuleId::declared(index)) } else { None };
+            let declined = vec![(rule, self.input.cannot_decide(of, error.reason()))];
+            vec![(Guard::default(), BranchResult { declined, ..BranchResult::default() })]
+        });
+        for (guard, result) in cases {
+            branches.push(Rc::new(Branch { id: self.branch_count, of, guard, result }));
+            self.branch_count += 1;
+        }
+    }
+}
+
+/// Observes the states of the rows, and separates the cases in which the views show different rows.
+fn rows_and_views(input: &ModelInput<'_>, shape: &Shape, symbolic: &mut Symbolic<'_, '_>) -> BranchResult {
+    let system = &*input.task.system;
+    let mut result = BranchResult::default();
+    result.observations.extend(shape.rows.all_rows().map(|(entity, row)| Observation::State(entity.0, row.state)));
+    result.observations.sort_unstable();
+    result.observations.dedup();
+    for view in &system.views {
+        let Some(filter) = &view.filter else { continue };
+        for row in shape.rows.rows(view.entity) {
+            let at = Surroundings { scope: Scope::row(system, &shape.rows, view.entity, row), rows: &shape.rows };
+            match symbolic.holds(filter, &at) {
+                Ok(is_shown) => result.conditions.push(is_shown),
+                Err(error) => {
+                    let filter = Printer::new(system).on(view.entity).expr(filter);
+                    let text = format!("zones cannot decide `{filter}`: {}", error.reason());
+                    result.declined.push((Some(Builtin::ReadYourWrites.into()), text));
+                }
+            }
+        }
+    }
+    result
+}
+
+/// Lists the instants at which a step, a rule or a view starts to behave differently for these rows, in ascending order.
+pub(crate) fn turning_points(task: &Task, rows: &World) -> Vec<i64> {
+    let rules = Arc::new(CompiledRules::compile(&task.system, task.bound));
+    let commands: Vec<usize> = (0..task.commands.len()).collect();
+    let input = ModelInput::new(task, &rules, &commands);
+    let mut model = TimedModel::new(&input, std::slice::from_ref(rows));
+    let branches = model.branches(model.first[0].shape);
+    let constraints = branches.iter().flat_map(|branch| &branch.guard.constraints);
+    let points: BTreeSet<i64> = constraints.filter(|it| it.left == ZERO).map(|it| instant(-it.most)).collect();
+    points.into_iter().collect()
+}

@@ -1,0 +1,206 @@
+//! Executes each branch at concrete instants, on the system under check and on the interpreter.
+//!
+//! That tests the built-in rules, which compare the two. It also tests the branch itself: the interpreter must give its
+//! outcome and its rows. A branch with comparisons is executed at its earliest and its latest point, where code that
+//! confuses `<` with `<=` differs.
+
+use super::branch::{Branch, BranchOf};
+use super::cases::Unknown;
+use super::model::{Location, ModelInput, TimedModel};
+use super::schedule::{Chooser, Preference};
+use super::shape::{Shapes, TimeSlot, instant};
+use super::zone::{Constraint, FIRST_SLOT, NOW, ZERO, Zone};
+use crate::rules::{Builtin, RuleId, TimerRule};
+use crate::search::Lockstep;
+use crate::state_graph::{Action, Delivery, SystemState, world_id};
+use selvedge_spec::interpret::{Row, World};
+use selvedge_spec::ir::{EntityId, Known, System, Type, TypeKind};
+use std::borrow::Cow;
+use std::rc::Rc;
+
+/// A built-in rule that was violated, and the branch that was executed.
+type ProbeFault<'b> = (RuleId, &'b Rc<Branch>);
+
+/// The executions of one model's branches.
+pub(super) struct Prober<'a> {
+    input: &'a ModelInput<'a>,
+    lockstep: Lockstep,
+    /// For each branch, true if it was executed without a fault.
+    is_clean: Vec<bool>,
+    /// True if each branch is executed in each zone. Whether events rebuild a row can depend on which instants happen
+    /// to be equal.
+    repeats: bool,
+    chooser: Chooser,
+    /// For each rule, the number of executions that exercised it.
+    pub(super) exercised: Vec<u64>,
+    /// True if the system under check refused to load the rows of a point.
+    pub(super) was_refused: bool,
+    /// A row that no command of the model addresses. It is added to each point, and no step may change it.
+    bystander: Option<(EntityId, Row)>,
+    /// A row of the model, which can be the bystander of another.
+    pub(super) example: Option<(EntityId, Row)>,
+}
+
+impl<'a> Prober<'a> {
+    pub(super) fn new(input: &'a ModelInput<'a>, bystander: Option<(EntityId, Row)>) -> Self {
+        let system = &input.task.system;
+        Self {
+            input,
+            lockstep: input.lockstep(),
+            is_clean: Vec::new(),
+            repeats: !system.events.is_empty() && !system.views.is_empty(),
+            chooser: Chooser::new(0),
+            exercised: vec![0; input.rules.count],
+            was_refused: false,
+            bystander,
+            example: None,
+        }
+    }
+
+    /// Executes the branches of a node that need it. Each comes with its part of the node's zone.
+    ///
+    /// # Errors
+    /// If a branch contradicts the interpreter.
+    pub(super) fn probe<'b>(
+        &mut self,
+        model: &TimedModel<'_>,
+        at: &Location,
+        parts: &[(&'b Rc<Branch>, Cow<'_, Zone>)],
+    ) -> Result<Vec<ProbeFault<'b>>, String> {
+        let mut faults = Vec::new();
+        // The branches without a guard share one point.
+        let mut unguarded: (Vec<&Rc<Branch>>, Option<&Zone>) = (Vec::new(), None);
+        for (branch, part) in parts.iter().filter(|(branch, _)| !matches!(branch.of, BranchOf::Rule(_))) {
+            self.is_clean.resize(self.is_clean.len().max(branch.id + 1), false);
+            let was_clean = std::mem::replace(&mut self.is_clean[branch.id], true);
+            if was_clean && !self.repeats {
+                continue;
+            }
+            if branch.guard.constraints.is_empty() && branch.guard.unknowns.is_empty() {
+                unguarded.0.push(branch);
+                unguarded.1 = Some(part);
+                continue;
+            }
+            let edges = [Preference::Earliest, Preference::Latest].into_iter().filter(|_| !was_clean);
+            for preference in edges.chain(self.repeats.then_some(Preference::Between)) {
+                faults.extend(self.execute(model, at, &[branch], part, preference)?);
+            }
+        }
+        if let (branches, Some(zone)) = unguarded {
+            faults.extend(self.execute(model, at, &branches, zone, Preference::Between)?);
+        }
+        Ok(faults)
+    }
+
+    /// Executes branches at one point of a zone.
+    fn execute<'b>(
+        &mut self,
+        model: &TimedModel<'_>,
+        at: &Location,
+        branches: &[&'b Rc<Branch>],
+        zone: &Zone,
+        preference: Preference,
+    ) -> Result<Vec<ProbeFault<'b>>, String> {
+        let task = self.input.task;
+        // No real run has a number outside its type.
+        let Some(zone) = zone.clone().within(&ranges(&task.system, &model.shapes, at)) else {
+            branches.iter().for_each(|branch| self.is_clean[branch.id] = false);
+            return Ok(Vec::new());
+        };
+        let point = zone.point(|low, high| self.chooser.prefer(preference, low, high));
+        let own = at.shape.rows_at(&point);
+        if self.example.is_none() {
+            self.example = own.all_rows().next().map(|(entity, row)| (entity, row.clone()));
+        }
+        let Some(store) = task.subject.restore(&self.with_bystander(own)) else {
+            self.was_refused = true;
+            return Ok(Vec::new());
+        };
+        let world = SystemState::at(store, instant(point[NOW]));
+        self.lockstep.start_at(&world);
+        let results: Vec<_> = branches.iter().map(|branch| self.step(&world, at, branch, &point)).collect();
+        let (graph, _) = self.lockstep.finish();
+        let timer_rule = TimerRule::TimersAdvance.id(&task.system);
+        let mut faults = Vec::new();
+        for rule in Builtin::ALL.iter().copied().map(RuleId::from).chain([timer_rule]).filter(|it| it.0 < graph.rules())
+        {
+            self.exercised[rule.0] += u64::from(graph.record(rule).exercised > 0);
+            if let Some(witness) = graph.record(rule).decided {
+                let command = graph.path(witness).first().map(|(_, action)| BranchOf::Command(action.command as usize));
+                faults.push((rule, *branches.iter().find(|branch| Some(branch.of) == command).unwrap_or(&branches[0])));
+            }
+        }
+        if !faults.is_empty() {
+            branches.iter().for_each(|branch| self.is_clean[branch.id] = false);
+            return Ok(faults);
+        }
+        // Near the ends of their range the interpreter clamps instants.
+        let is_moderate = point.iter().all(|value| value.abs() < 1 << 44);
+        for (branch, after) in branches.iter().zip(results).filter(|_| is_moderate) {
+            let Some(after) = after.filter(|_| branch.guard.is_exact() && branch.result.declined.is_empty()) else {
+                continue;
+            };
+            let expected = branch.result.arrival.as_ref().map(|arrival| {
+                let values: Vec<i64> = arrival.values.iter().map(|value| point[value.variable] + value.by).collect();
+                std::sync::Arc::new(self.with_bystander(model.shapes.get(arrival.shape).rows_at(&values)))
+            });
+            let has_rows = graph.rows(after.number) == expected.or_else(|| graph.rows(0));
+            if !has_rows || after.answer.map(|(_, outcome)| outcome) != branch.result.outcome {
+                return Err(format!("zones and the interpreter disagree about {}", self.input.quote(branch.of)));
+            }
+        }
+        Ok(faults)
+    }
+
+    fn step(
+        &self,
+        world: &SystemState,
+        at: &Location,
+        branch: &Branch,
+        point: &[i64],
+    ) -> Option<crate::search::Successor> {
+        let BranchOf::Command(index) = branch.of else { return None };
+        let reading = branch.guard.unknowns.iter().position(|unknown| matches!(unknown, Unknown::Reading(_)));
+        let way = Delivery::with_skew(reading.map_or(0, |reading| point[at.shape.size() + reading] - point[NOW]));
+        self.lockstep.step_from(0, world, Action { command: world_id(index), way })
+    }
+
+    fn with_bystander(&self, mut rows: World) -> World {
+        self.bystander.iter().for_each(|(entity, row)| rows.put(*entity, row.clone()));
+        rows
+    }
+}
+
+/// Lists the constraints that types and facts put on the numbers in the slots of a location.
+fn ranges(system: &System, shapes: &Shapes, at: &Location) -> Vec<Constraint> {
+    let mut constraints = Vec::new();
+    for (variable, slot) in (FIRST_SLOT..).zip(&at.shape.slots) {
+        let TimeSlot::Stored { entity: id, key, position } = shapes.slot(*slot) else { continue };
+        let entity = system.entity(*id);
+        let mut limit = |low: i64, high: i64| {
+            constraints.push(Constraint { left: variable, right: ZERO, most: high });
+            constraints.push(Constraint { left: ZERO, right: variable, most: low.saturating_neg() });
+        };
+        let mut ty = &entity.fields[position[0]].ty;
+        for index in &position[1..] {
+            ty = match (system.underlying_type(ty), system.underlying_kind(ty)) {
+                (Type::List(element), _) => element,
+                (_, Some(TypeKind::Record(fields))) => &fields[*index].ty,
+                _ => ty,
+            };
+        }
+        while let Type::Named(id) = ty
+            && let TypeKind::Newtype(base, range) = &system.type_def(*id).kind
+        {
+            range.iter().for_each(|range| limit(range.low, range.high));
+            ty = base;
+        }
+        let facts = at.shape.rows.row(*id, key).and_then(|row| entity.facts[row.state.0].as_ref());
+        if let Some(Known::Int(set)) = facts.map(|facts| &facts.fields[position[0]].value)
+            && let Some((first, last)) = set.ranges.first().zip(set.ranges.last())
+        {
+            limit(first.0, last.1);
+        }
+    }
+    constraints
+}

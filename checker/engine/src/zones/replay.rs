@@ -1,0 +1,181 @@
+//! Executes ways through zones at real instants. Only what such a run shows counts as found.
+
+use super::branch::{BranchOf, Observation};
+use super::model::{ModelInput, TimedModel};
+use super::schedule::{Chooser, Leg, Route, Schedule};
+use crate::rules::{Builtin, RuleId, Ruling, TimerRule};
+use crate::state_graph::{Action, Delivery, PathStep, StateGraph, SystemState, Witness, WorldId};
+use selvedge_spec::interpret::World;
+use selvedge_spec::ir::OutcomeId;
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+/// The number of schedules that are tried for a way whose conditions zones do not solve exactly.
+const ATTEMPTS: u64 = 40;
+
+/// Steps that the system under check and the interpreter have executed, within the assumptions of the bound.
+pub(super) struct RealRun {
+    graph: StateGraph,
+    /// The world before each step, and then the last one if there is one.
+    worlds: Vec<WorldId>,
+    actions: Vec<Action>,
+    /// The outcomes of the steps that are commands.
+    pub(super) outcomes: Vec<OutcomeId>,
+}
+
+impl RealRun {
+    /// Executes steps from the first world with this index. The run ends early at a step that fails or that the
+    /// assumptions exclude.
+    pub(super) fn execute(input: &ModelInput<'_>, first: usize, steps: &[Action]) -> Self {
+        let lockstep = input.lockstep();
+        let mut world = Arc::new(SystemState::idle(input.task.first[first].clone()));
+        lockstep.start_at(&world);
+        let mut worlds = vec![0];
+        let mut actions = Vec::new();
+        let mut outcomes = Vec::new();
+        for action in steps {
+            if !lockstep.assumptions_allow(&world, *action) {
+                break;
+            }
+            let Some(after) = lockstep.step_from(worlds[actions.len()], &world, *action) else { break };
+            actions.push(*action);
+            worlds.push(after.number);
+            outcomes.extend(after.answer.map(|(_, outcome)| outcome));
+            world = after.world;
+        }
+        Self { graph: lockstep.finish().0, worlds, actions, outcomes }
+    }
+
+    /// Executes a way with the schedule of one attempt; `None` if it has none.
+    pub(super) fn along(model: &TimedModel<'_>, route: &Route, attempt: u64, varies: bool) -> Option<Self> {
+        let mut schedule = Schedule::new(model, route.first, &route.legs, attempt)?;
+        schedule.follow(&route.legs)?;
+        let mut chooser = Chooser::new(if varies { attempt } else { 0 });
+        let (actions, _) = schedule.actions(&schedule.zone.point(|low, high| chooser.choose(low, high)))?;
+        Some(Self::execute(model.input, route.first, &actions)).filter(|run| varies || run.length() == actions.len())
+    }
+
+    /// Returns the number of steps.
+    pub(super) fn length(&self) -> usize {
+        self.actions.len()
+    }
+
+    pub(super) fn first_rows(&self) -> Option<Arc<World>> {
+        self.graph.rows(0)
+    }
+
+    /// Returns the first steps, as far as their rows can be read.
+    pub(super) fn path(&self, length: usize) -> Vec<PathStep> {
+        let steps = self.actions.iter().zip(self.worlds.windows(2)).take(length).map_while(|(act, worlds)| {
+            Some(PathStep { before: self.graph.rows(worlds[0])?, act: *act, after: self.graph.rows(worlds[1]) })
+        });
+        steps.collect()
+    }
+}
+
+impl Route {
+    /// Returns the first item on the way that zones only approximate.
+    pub(super) fn approximated(&self) -> Option<BranchOf> {
+        self.legs.iter().find_map(|leg| match leg {
+            Leg::Take(branch) if !branch.guard.is_exact() => Some(branch.of),
+            Leg::Take(_) | Leg::Wait | Leg::Tick | Leg::Require(_) => None,
+        })
+    }
+
+    /// Returns the number of schedules that are worth trying.
+    pub(super) fn attempts(&self) -> u64 {
+        if self.approximated().is_some() { ATTEMPTS } else { 1 }
+    }
+
+    /// Says why a way for which no instants were found leaves a claim open.
+    pub(super) fn doubt(&self, input: &ModelInput<'_>, claim: &str) -> String {
+        let cause = match self.approximated() {
+            Some(item) => format!("they only approximate {}", input.quote(item)),
+            None => "they forget distances far beyond the declared durations".to_owned(),
+        };
+        format!("zones allow {claim}, but no real instants were found for it: {cause}")
+    }
+}
+
+/// Everything that real runs have shown.
+pub(super) struct Confirmed {
+    pub(super) observations: BTreeSet<Observation>,
+    /// The shortest paths, by [`RuleId`].
+    pub(super) rulings: Vec<Ruling>,
+    pub(super) event_faults: BTreeSet<String>,
+}
+
+impl Confirmed {
+    pub(super) fn new(rules: usize) -> Self {
+        Self { observations: BTreeSet::new(), rulings: vec![Ruling::default(); rules], event_faults: BTreeSet::new() }
+    }
+
+    /// Executes a way, and returns true if it shows an observation.
+    pub(super) fn confirm(&mut self, model: &TimedModel<'_>, route: &Route, observation: Observation) -> bool {
+        // A fault of the code may show at some instants of a branch only.
+        let varies = observation.rule().is_some_and(|rule| rule.0 < Builtin::ALL.len());
+        let attempts = if varies { ATTEMPTS } else { route.attempts() };
+        let mut runs = (0..attempts).filter_map(|attempt| RealRun::along(model, route, attempt, varies));
+        runs.any(|run| self.add(model.input, &run).contains(&observation))
+    }
+
+    /// Adds the observations of a run, and returns them.
+    pub(super) fn add(&mut self, input: &ModelInput<'_>, run: &RealRun) -> BTreeSet<Observation> {
+        let graph = &run.graph;
+        let mut shown: BTreeSet<Observation> = graph.cells.iter().copied().map(Observation::Cell).collect();
+        shown.extend(graph.moves.iter().map(|(entity, taken)| Observation::Move(*entity, *taken)));
+        shown.extend(graph.states.iter().map(|(entity, state)| Observation::State(*entity, *state)));
+        for rule in (0..graph.rules()).map(RuleId) {
+            let record = graph.record(rule);
+            shown.extend((record.exercised > 0).then_some(Observation::Exercises(rule)));
+            shown.extend(record.decided.map(|_| Observation::Decides(rule)));
+            shown.extend(record.meaningless.map(|_| Observation::Fails(rule)));
+            let path = |witness: Witness| graph.path_steps(witness);
+            let ruling = Ruling {
+                decided: record.decided.map(path),
+                meaningless: record.meaningless.map(path),
+                first: run.first_rows(),
+                detail: record.detail.clone(),
+                ..Ruling::default()
+            };
+            self.offer(rule, ruling);
+        }
+        // Worlds have their instant, so a world that comes again does so without time passing.
+        let is_prompt = |action: &Action| {
+            let is_own = |index| action.way == Delivery::AtOnce && action.command as usize == index;
+            input.timers.iter().any(|timer| timer.limit == 0 && is_own(timer.index))
+        };
+        let prompt = run.length() - run.actions.iter().rev().take_while(|action| is_prompt(action)).count();
+        let repeated = (prompt..=run.length()).find_map(|end| {
+            let start = (prompt..end).find(|start| run.worlds[*start] == run.worlds[end])?;
+            let outcomes = run.outcomes.iter().rev().skip(run.length() - end).take(end - start);
+            outcomes.into_iter().all(|outcome| *outcome != selvedge_spec::ir::Due::NOT_DUE).then_some((start, end))
+        });
+        if let Some((start, end)) = repeated {
+            let rule = TimerRule::TimePasses.id(&input.task.system);
+            let detail = "timers without a delay stay due forever at one instant".to_owned();
+            let decided = Some(run.path(end));
+            self.offer(
+                rule,
+                Ruling { decided, again: Some(start), first: run.first_rows(), detail, ..Ruling::default() },
+            );
+            shown.insert(Observation::Decides(rule));
+        }
+        self.event_faults.extend(graph.event_faults.iter().cloned());
+        self.observations.extend(&shown);
+        shown
+    }
+
+    /// Keeps a ruling if it is better than the known one: a failure before a decision, and then by fewer commands.
+    pub(super) fn offer(&mut self, rule: RuleId, ruling: Ruling) {
+        let rank = |ruling: &Ruling| {
+            let path = ruling.meaningless.as_ref().or(ruling.decided.as_ref());
+            let commands =
+                |path: &Vec<PathStep>| path.iter().filter(|it| !matches!(it.act.way, Delivery::Wait(_))).count();
+            (ruling.meaningless.is_none(), path.map_or(usize::MAX, commands))
+        };
+        if rank(&ruling) < rank(&self.rulings[rule.0]) {
+            self.rulings[rule.0] = ruling;
+        }
+    }
+}

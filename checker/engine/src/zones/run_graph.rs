@@ -1,0 +1,295 @@
+//! The graph of zones on which liveness is checked.
+//!
+//! Each zone lies on one side of every *cut*: a comparison that decides a step or a condition of a rule. So these have
+//! one value in a node, and time passing across a cut is an edge of its own. No zone is dropped for a larger one,
+//! because that would close cycles which no run takes. Every real run follows a path of the graph.
+
+use super::branch::{Branch, BranchOf};
+use super::cases::{NoValue, all_cases};
+use super::model::TimedModel;
+use super::schedule::{Chooser, Leg, Route};
+use super::search::SearchControl;
+use super::shape::{ShapeId, instant};
+use super::symbolic::{Surroundings, Symbolic};
+use super::widening::Widening;
+use super::zone::{Constraint, NOW, Zone};
+use crate::limits::Stop;
+use crate::progress::Stage;
+use crate::rules::RuleId;
+use crate::support::fast_map::Map;
+use selvedge_spec::interpret::{Scope, World};
+use selvedge_spec::ir::{Due, RunBody};
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+use std::sync::Arc;
+
+pub(super) struct RunNode {
+    pub(super) shape: ShapeId,
+    zone: Zone,
+    /// The side of each cut, and the limits of the assumed delays.
+    pub(super) sides: Vec<Constraint>,
+    /// The rows and the instant at one point.
+    pub(super) sample: (Arc<World>, i64),
+    /// The index of a first world that lies in the node.
+    pub(super) first: Option<usize>,
+    /// The edge by which the search came here.
+    parent: Option<usize>,
+    depth: u32,
+    pub(super) edges: Vec<usize>,
+    /// The branches that commands can take here, in the order of the commands.
+    pub(super) possible: Vec<Rc<Branch>>,
+}
+
+pub(super) struct RunEdge {
+    pub(super) from: usize,
+    pub(super) to: usize,
+    /// The step; `None` if one millisecond passes.
+    pub(super) branch: Option<Rc<Branch>>,
+}
+
+/// The precision of a graph.
+#[derive(Clone, Copy)]
+pub(super) struct GraphPrecision {
+    /// See [`Widening::new`].
+    pub(super) reach: i64,
+    /// See [`Widening::round`].
+    pub(super) rounds: bool,
+}
+
+#[derive(Default)]
+pub(super) struct RunGraph {
+    pub(super) nodes: Vec<RunNode>,
+    pub(super) edges: Vec<RunEdge>,
+    ids: Map<(ShapeId, Zone), usize>,
+    /// The expressions that zones cannot decide, in words. Each has its rule, or `None` if a step is unknown.
+    pub(super) declined: BTreeMap<Option<RuleId>, String>,
+    pub(super) stop: Option<Stop>,
+}
+
+/// The construction of a graph.
+struct GraphBuilder<'a, 'm> {
+    model: &'a mut TimedModel<'m>,
+    rules: &'a [(usize, &'a RunBody)],
+    rounds: bool,
+    widening: Widening,
+    cuts: Map<ShapeId, Rc<BTreeSet<Constraint>>>,
+    graph: RunGraph,
+}
+
+impl RunGraph {
+    /// Builds the graph for these declared rules, with at most about `budget` nodes.
+    pub(super) fn build(
+        model: &mut TimedModel<'_>,
+        rules: &[(usize, &RunBody)],
+        precision: GraphPrecision,
+        budget: usize,
+    ) -> Self {
+        let task = model.input.task;
+        let widening = Widening::new(precision.reach);
+        let mut control = SearchControl::new(budget);
+        let mut builder = GraphBuilder {
+            model,
+            rules,
+            rounds: precision.rounds,
+            widening,
+            cuts: Map::default(),
+            graph: Self::default(),
+        };
+        'restart: loop {
+            task.watch.begin(Stage::Runs, None);
+            builder.cuts.clear();
+            builder.graph = Self::default();
+            for (index, first) in Rc::clone(&builder.model.first).iter().enumerate() {
+                first.values.iter().for_each(|value| builder.widening.learn_constant(value.by));
+                for (sides, zone) in builder.split(first.shape, Zone::start().image(&first.values)) {
+                    let node = builder.node(first.shape, sides, zone, None);
+                    builder.graph.nodes[node].first.get_or_insert(index);
+                }
+            }
+            for next in 0.. {
+                let count = builder.graph.nodes.len();
+                let is_done = next == count || builder.graph.stop.is_some();
+                if task.over().is_none() && control.must_restart(&mut builder.widening, count, is_done) {
+                    continue 'restart;
+                }
+                if is_done {
+                    break;
+                }
+                let RunNode { shape, depth, .. } = builder.graph.nodes[next];
+                builder.graph.stop = control.stop(builder.model, shape, depth, count);
+                if builder.graph.stop.is_none() {
+                    builder.expand(next);
+                }
+            }
+            return builder.graph;
+        }
+    }
+
+    /// Returns the legs of some edges. Time may pass in each node after them.
+    pub(super) fn legs(&self, edges: &[usize]) -> Vec<Leg> {
+        let legs = edges.iter().map(|edge| &self.edges[*edge]).flat_map(|edge| {
+            std::iter::once(edge.branch.clone().map_or(Leg::Tick, Leg::Take)).chain(self.stay(edge.to))
+        });
+        legs.collect()
+    }
+
+    /// Returns the legs of a stay in a node. Its sides are convex, so they hold between its two ends.
+    fn stay(&self, node: usize) -> [Leg; 3] {
+        let sides = Leg::Require(self.nodes[node].sides.clone());
+        [sides.clone(), Leg::Wait, sides]
+    }
+
+    /// Returns the way from a first node along some edges.
+    pub(super) fn route(&self, start: usize, edges: &[usize]) -> Route {
+        let legs = self.stay(start).into_iter().chain(self.legs(edges)).collect();
+        Route { first: self.nodes[start].first.unwrap_or(0), legs }
+    }
+
+    /// Returns a shortest way to a node.
+    pub(super) fn route_to(&self, mut node: usize) -> Route {
+        let mut edges = Vec::new();
+        while let Some(edge) = self.nodes[node].parent {
+            edges.push(edge);
+            node = self.edges[edge].from;
+        }
+        edges.reverse();
+        self.route(node, &edges)
+    }
+}
+
+impl GraphBuilder<'_, '_> {
+    fn expand(&mut self, node: usize) {
+        let shape = self.graph.nodes[node].shape;
+        let zone = self.graph.nodes[node].zone.clone();
+        let location = self.model.location(shape);
+        for branch in self.model.branches(shape).iter().filter(|branch| matches!(branch.of, BranchOf::Command(_))) {
+            let Some(part) = branch.guard.part_of(&zone) else { continue };
+            self.graph.nodes[node].possible.push(Rc::clone(branch));
+            self.graph.declined.extend(branch.result.declined.iter().filter(|(rule, _)| rule.is_none()).cloned());
+            if let Some(arrival) = &branch.result.arrival {
+                let to = self.model.location(arrival.shape);
+                self.widening.learn_branch(&location, branch, Some(&to));
+                for (sides, after) in self.split(arrival.shape, part.image(&arrival.values)) {
+                    let to = self.node(arrival.shape, sides, after, Some(node));
+                    self.edge(node, to, Some(branch));
+                }
+            } else if self.fires(branch) {
+                self.edge(node, node, Some(branch));
+            }
+        }
+        for (sides, later) in self.split(shape, zone.ticked()) {
+            // The node has every later point on its own sides.
+            let is_inside = sides == self.graph.nodes[node].sides;
+            let to = if is_inside { node } else { self.node(shape, sides, later, Some(node)) };
+            self.edge(node, to, None);
+        }
+        self.model.input.task.watch.expanded(1);
+    }
+
+    /// Returns true if a branch is the step of a timer that is due.
+    fn fires(&self, branch: &Branch) -> bool {
+        let task = self.model.input.task;
+        let is_timer = |index: usize| task.system.command(task.commands[index].0).due.is_some();
+        matches!(branch.of, BranchOf::Command(index) if is_timer(index)) && branch.result.outcome != Some(Due::NOT_DUE)
+    }
+
+    fn edge(&mut self, from: usize, to: usize, branch: Option<&Rc<Branch>>) {
+        self.graph.nodes[from].edges.push(self.graph.edges.len());
+        self.graph.edges.push(RunEdge { from, to, branch: branch.cloned() });
+    }
+
+    /// Returns the node of a zone on these sides. A new one is reached from `parent` by the next edge.
+    fn node(&mut self, shape: ShapeId, sides: Vec<Constraint>, zone: Zone, parent: Option<usize>) -> usize {
+        let location = self.model.location(shape);
+        sides.iter().for_each(|side| self.widening.learn_constraint(&location, *side));
+        let stay = |zone: Zone| {
+            let mut later = zone.clone();
+            later.pass_time();
+            later.within(&sides).unwrap_or(zone)
+        };
+        let zone = self.widening.widen(&stay(zone), &location);
+        let zone = stay(if self.rounds { self.widening.round(&zone) } else { zone });
+        let graph = &mut self.graph;
+        *graph.ids.entry((shape, zone)).or_insert_with_key(|(_, zone)| {
+            let mut chooser = Chooser::new(0);
+            let point = zone.point(|low, high| chooser.choose(low, high));
+            let depth = parent.map_or(0, |parent| graph.nodes[parent].depth + 1);
+            self.model.input.task.watch.found(1, depth);
+            graph.nodes.push(RunNode {
+                shape,
+                zone: zone.clone(),
+                sides,
+                sample: (Arc::new(location.shape.rows_at(&point)), instant(point[NOW])),
+                first: None,
+                parent: parent.map(|_| graph.edges.len()),
+                depth,
+                edges: Vec::new(),
+                possible: Vec::new(),
+            });
+            graph.nodes.len() - 1
+        })
+    }
+
+    /// Splits the points of a zone that the assumptions allow by all cuts. Each part comes with its sides.
+    fn split(&mut self, shape: ShapeId, zone: Zone) -> Vec<(Vec<Constraint>, Zone)> {
+        let limits = self.model.location(shape).limits.clone();
+        let mut parts = Vec::from_iter(zone.within(&limits).map(|zone| (limits, zone)));
+        for cut in self.cuts(shape).iter() {
+            for index in 0..parts.len() {
+                let (sides, zone) = &mut parts[index];
+                let Some(side) = [*cut, cut.negated()].into_iter().find(|side| zone.implies(*side)) else {
+                    let mut other = (sides.clone(), zone.clone());
+                    if zone.constrain(*cut) && other.1.constrain(cut.negated()) {
+                        sides.push(*cut);
+                        other.0.push(cut.negated());
+                        parts.push(other);
+                    }
+                    continue;
+                };
+                sides.push(side);
+            }
+        }
+        parts
+    }
+
+    fn cuts(&mut self, id: ShapeId) -> Rc<BTreeSet<Constraint>> {
+        if let Some(known) = self.cuts.get(&id) {
+            return Rc::clone(known);
+        }
+        let input = self.model.input;
+        let system = &*input.task.system;
+        let shape = &*Rc::clone(self.model.shapes.get(id));
+        let mut cuts = Vec::new();
+        for branch in self.model.branches(id).iter().filter(|branch| matches!(branch.of, BranchOf::Command(_))) {
+            if !branch.guard.unknowns.is_empty() {
+                let all = Zone::all(shape.size());
+                let part = branch.guard.part_of(&all).map(|part| part.without_unknowns(shape.size()));
+                cuts.extend(part.iter().flat_map(Zone::constraints));
+            } else if branch.result.arrival.is_some() || self.fires(branch) {
+                cuts.extend(&branch.guard.constraints);
+            }
+        }
+        let world = Surroundings { scope: Scope::world(system, &shape.rows), rows: &shape.rows };
+        for (index, rule) in self.rules {
+            let rows: Vec<_> = rule.entity.map_or_else(|| vec![world.clone()], |entity| world.each(entity).collect());
+            for (at, condition) in rows.iter().flat_map(|at| rule.conditions().map(move |condition| (at, condition))) {
+                let cases = all_cases(shape.size(), |case| Symbolic::new(system, shape, case).holds(condition, at));
+                let checked = cases.and_then(|cases| {
+                    cases.into_iter().try_for_each(|(guard, value)| {
+                        if !guard.unknowns.is_empty() {
+                            return Err(NoValue::Undecidable("a rule about runs needs comparisons of two instants"));
+                        }
+                        cuts.extend(guard.constraints);
+                        value.map(drop).or_else(|error| if error == NoValue::Meaningless { Ok(()) } else { Err(error) })
+                    })
+                });
+                if let Err(error) = checked {
+                    let text = input.cannot_decide(BranchOf::Rule(*index), error.reason());
+                    self.graph.declined.insert(Some(RuleId::declared(*index)), text);
+                }
+            }
+        }
+        let cuts = cuts.into_iter().map(|cut| cut.min(cut.negated())).collect();
+        Rc::clone(self.cuts.entry(id).or_insert(Rc::new(cuts)))
+    }
+}

@@ -1,0 +1,274 @@
+//! Chooses real instants for a way through zones.
+//!
+//! Each wait gets a variable, and each stored value is an exact sum of these variables. Most conditions then limit one
+//! difference, and a zone solves them exactly. For the others, variables are fixed one after another until they do.
+
+use super::branch::{Branch, BranchOf};
+use super::cases::Unknown;
+use super::linear::Linear;
+use super::model::TimedModel;
+use super::symbolic::months;
+use super::zone::{Constraint, NOW, Offset, UNLIMITED, Variable, ZERO, Zone};
+use crate::state_graph::{Action, Delivery, world_id};
+use selvedge_spec::ir::System;
+use std::rc::Rc;
+
+/// The most variables of a schedule. Its zone takes 8 bytes for each pair.
+const MAX_VARIABLES: usize = 2_000;
+
+/// A part of a way.
+#[derive(Clone)]
+pub(super) enum Leg {
+    /// Any time passes, or none.
+    Wait,
+    /// One millisecond passes.
+    Tick,
+    /// The current variables satisfy these constraints.
+    Require(Vec<Constraint>),
+    Take(Rc<Branch>),
+}
+
+/// A way from the first world with this index.
+#[derive(Clone)]
+pub(super) struct Route {
+    pub(super) first: usize,
+    pub(super) legs: Vec<Leg>,
+}
+
+/// A part of an interval.
+#[derive(Clone, Copy)]
+pub(super) enum Preference {
+    Earliest,
+    Latest,
+    Between,
+}
+
+/// A strategy to choose values. The first takes the earliest, the second the latest, and the others vary.
+#[derive(Clone)]
+pub(super) struct Chooser {
+    attempt: u64,
+    random: fastrand::Rng,
+}
+
+impl Chooser {
+    pub(super) fn new(attempt: u64) -> Self {
+        Self { attempt, random: fastrand::Rng::with_seed(attempt) }
+    }
+
+    pub(super) fn choose(&mut self, low: Option<i64>, high: Option<i64>) -> i64 {
+        let index = if self.attempt < 3 { self.attempt } else { self.random.u64(..3) };
+        let preference = match index {
+            0 => Preference::Earliest,
+            1 => Preference::Latest,
+            _ => Preference::Between,
+        };
+        self.prefer(preference, low, high)
+    }
+
+    /// Returns a value of an interval. An end that is missing or very far is replaced by one nearby.
+    pub(super) fn prefer(&mut self, preference: Preference, low: Option<i64>, high: Option<i64>) -> i64 {
+        const DAY: i64 = 86_400_000;
+        let anchor = 0.clamp(low.unwrap_or(i64::MIN), high.unwrap_or(i64::MAX));
+        let near = |end: Option<i64>| end.filter(|end| end.abs_diff(anchor) < 1 << 40);
+        match (preference, near(low), near(high)) {
+            (Preference::Earliest, Some(end), _) | (Preference::Latest, _, Some(end)) => end,
+            (Preference::Earliest, None, _) => anchor,
+            // The clock starts on 1 January, so this reaches a day that the next month lacks.
+            (Preference::Latest, _, None) => anchor + 30 * DAY,
+            (Preference::Between, Some(low), Some(high)) if high - low > 1 => self.random.i64(low + 1..high),
+            (Preference::Between, Some(low), Some(high)) => self.random.i64(low..=high),
+            (Preference::Between, None, Some(high)) => anchor.min(high - 1) - self.distance(),
+            (Preference::Between, _, None) => anchor + 1 + self.distance(),
+        }
+    }
+
+    /// Returns a duration of up to two years. Each order of magnitude is equally likely.
+    fn distance(&mut self) -> i64 {
+        let bits = self.random.u32(8..37);
+        self.random.i64(0..1 << bits)
+    }
+}
+
+/// An instant of a schedule, and the command that is executed then: its index, and the reading of its clock.
+type Appointment = (Linear, Option<(usize, Linear)>);
+
+/// The instants of a way, as far as it was followed.
+#[derive(Clone)]
+pub(super) struct Schedule<'a> {
+    system: &'a System,
+    pub(super) chooser: Chooser,
+    pub(super) zone: Zone,
+    /// The number of variables in use.
+    pub(super) used: usize,
+    /// The value of each variable of the current shape.
+    pub(super) values: Vec<Linear>,
+    appointments: Vec<Appointment>,
+    /// Every condition so far, as a sum that must not be positive.
+    pub(super) conditions: Vec<Linear>,
+    /// For each `next` so far the number of its periods, and `None` for each `months`.
+    pub(super) jumps: Vec<Option<i128>>,
+}
+
+impl<'a> Schedule<'a> {
+    /// Starts in a first world, with room for these legs.
+    pub(super) fn new<'l>(
+        model: &TimedModel<'a>,
+        first: usize,
+        legs: impl IntoIterator<Item = &'l Leg>,
+        attempt: u64,
+    ) -> Option<Self> {
+        let variables = legs.into_iter().map(|leg| match leg {
+            Leg::Wait => 1,
+            Leg::Take(branch) => branch.guard.unknowns.iter().filter(|unknown| unknown.is_exact()).count(),
+            Leg::Tick | Leg::Require(_) => 0,
+        });
+        let size = Some(1 + variables.sum::<usize>()).filter(|size| *size <= MAX_VARIABLES)?;
+        Some(Self {
+            system: &model.input.task.system,
+            chooser: Chooser::new(attempt),
+            zone: Zone::all(size),
+            used: 1,
+            values: model.first[first].values.iter().map(|value| value.by.into()).collect(),
+            appointments: Vec::new(),
+            conditions: Vec::new(),
+            jumps: Vec::new(),
+        })
+    }
+
+    /// Adds legs. Returns `None` if no instants were found for them.
+    pub(super) fn follow(&mut self, legs: &[Leg]) -> Option<()> {
+        for leg in legs {
+            match leg {
+                Leg::Wait => {
+                    let later = self.variable();
+                    let earlier = std::mem::replace(&mut self.values[NOW], later.clone());
+                    self.require(earlier.minus(&later))?;
+                }
+                Leg::Tick => self.values[NOW] = self.values[NOW].clone().shifted(1),
+                Leg::Require(constraints) => self.require_all(constraints, 0)?,
+                Leg::Take(branch) => self.take(branch)?,
+            }
+        }
+        self.appointments.push((self.values[NOW].clone(), None));
+        Some(())
+    }
+
+    fn variable(&mut self) -> Linear {
+        self.used += 1;
+        Linear::variable(self.used - 1)
+    }
+
+    fn value(&self, offset: Offset) -> Linear {
+        self.values[offset.variable].clone().shifted(offset.by)
+    }
+
+    fn take(&mut self, branch: &Branch) -> Option<()> {
+        let size = self.values.len();
+        let now = self.values[NOW].clone();
+        let mut reading = now.clone();
+        self.require_all(&branch.guard.constraints, 0)?;
+        for unknown in &branch.guard.unknowns {
+            let value = match unknown {
+                Unknown::Reading(skew) => {
+                    reading = self.variable();
+                    self.require(reading.clone().minus(&now).shifted(-skew))?;
+                    self.require(now.clone().minus(&reading).shifted(-skew))?;
+                    reading.clone()
+                }
+                Unknown::Months { from, count } => {
+                    self.jumps.push(None);
+                    months(self.system, self.fix(self.value(*from))?, *count)?.into()
+                }
+                Unknown::Next { from, period, clock } => self.next(self.value(*from), *period, *clock)?,
+                Unknown::Sum(sum) => sum.substituted(|variable| self.values[variable].clone()),
+            };
+            self.values.push(value);
+            self.require_all(&branch.guard.constraints, self.values.len() - 1)?;
+        }
+        if let BranchOf::Command(index) = branch.of {
+            self.appointments.push((now, Some((index, reading))));
+        }
+        match &branch.result.arrival {
+            Some(arrival) => self.values = arrival.values.iter().map(|value| self.value(*value)).collect(),
+            None => self.values.truncate(size),
+        }
+        Some(())
+    }
+
+    /// Chooses the number of periods of a `next`, and returns its value.
+    fn next(&mut self, from: Linear, period: i64, clock: Variable) -> Option<Linear> {
+        let elapsed = self.values[clock].clone().minus(&from);
+        let (low, high) = self.range(&elapsed);
+        let periods = i128::from(self.chooser.choose(low, high).checked_div_euclid(period)?) + 1;
+        let length = periods * i128::from(period);
+        self.jumps.push(Some(periods));
+        self.require(elapsed.clone().shifted(1 - length))?;
+        self.require(elapsed.times(-1).shifted(length - i128::from(period)))?;
+        Some(from.shifted(length))
+    }
+
+    /// Returns limits on the values that a sum can still have.
+    pub(super) fn range(&self, sum: &Linear) -> (Option<i64>, Option<i64>) {
+        let above = |sum: &Linear| Some(self.zone.above(sum)).filter(|most| *most != UNLIMITED);
+        if sum.terms().len() > 6 { (None, None) } else { (above(&sum.clone().times(-1)).map(|most| -most), above(sum)) }
+    }
+
+    /// Requires the constraints whose last variable has a value, and is `from` or a later one.
+    fn require_all(&mut self, constraints: &[Constraint], from: Variable) -> Option<()> {
+        let known = from..self.values.len();
+        for Constraint { left, right, most } in constraints.iter().filter(|it| known.contains(&it.left.max(it.right))) {
+            self.require(self.values[*left].clone().minus(&self.values[*right]).shifted(-most))?;
+        }
+        Some(())
+    }
+
+    /// Requires that a sum is not positive.
+    pub(super) fn require(&mut self, mut sum: Linear) -> Option<()> {
+        self.conditions.push(sum.clone());
+        loop {
+            if let Some(constraint) = sum.as_constraint() {
+                return self.zone.constrain(constraint).then_some(());
+            }
+            sum = self.fix_oldest(&sum)?;
+        }
+    }
+
+    /// Gives a sum one value.
+    fn fix(&mut self, mut sum: Linear) -> Option<i128> {
+        while sum.as_constant().is_none() {
+            sum = self.fix_oldest(&sum)?;
+        }
+        sum.as_constant()
+    }
+
+    /// Chooses the value of the first variable of a sum, and returns the sum with it.
+    fn fix_oldest(&mut self, sum: &Linear) -> Option<Linear> {
+        let (oldest, _) = *sum.terms().first()?;
+        let (low, high) = self.range(&Linear::variable(oldest));
+        let value = self.chooser.choose(low, high);
+        let is_fixed = self.zone.constrain(Constraint { left: oldest, right: ZERO, most: value })
+            && self.zone.constrain(Constraint { left: ZERO, right: oldest, most: -value });
+        is_fixed.then(|| sum.substituted(|own| if own == oldest { value.into() } else { Linear::variable(own) }))
+    }
+
+    /// Returns the steps at a point of the zone, and their number at the end of each call of [`Schedule::follow`].
+    pub(super) fn actions(&self, point: &[i64]) -> Option<(Vec<Action>, Vec<usize>)> {
+        let value = |sum: &Linear| i64::try_from(sum.at(point)).ok();
+        let mut actions = Vec::new();
+        let mut ends = Vec::new();
+        let mut last = 0;
+        for (now, command) in &self.appointments {
+            let now = value(now)?;
+            if now > last {
+                actions.push(Action::wait(now - std::mem::replace(&mut last, now)));
+            }
+            match command {
+                Some((index, reading)) => {
+                    actions.push(Action { command: world_id(*index), way: Delivery::with_skew(value(reading)? - now) });
+                }
+                None => ends.push(actions.len()),
+            }
+        }
+        Some((actions, ends))
+    }
+}

@@ -1,0 +1,286 @@
+//! Breadth-first search over zones, for everything that a finite run can show.
+//!
+//! A node is a shape with a zone in which time has passed as far as the assumptions allow. A node whose zone is
+//! included in a known one adds no run, and is dropped.
+
+use super::branch::{Arrival, Branch, BranchOf, Observation};
+use super::model::TimedModel;
+use super::probe::Prober;
+use super::schedule::{Leg, Route};
+use super::shape::ShapeId;
+use super::standstill::Standstills;
+use super::widening::Widening;
+use super::zone::Zone;
+use crate::limits::Stop;
+use crate::memory::MemoryGrowth;
+use crate::progress::Stage;
+use crate::rules::{RuleId, TimerRule};
+use crate::task::Task;
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+/// The most sites that are kept for one observation.
+const MAX_SITES: usize = 8;
+
+/// The way by which the search came to a node.
+enum NodeOrigin {
+    /// The first world with this index.
+    First(usize),
+    Step(usize, Rc<Branch>),
+}
+
+struct ZoneNode {
+    shape: ShapeId,
+    zone: Zone,
+    depth: u32,
+    origin: NodeOrigin,
+    /// True if a later node of the same depth includes this one.
+    is_covered: bool,
+}
+
+/// A node, and the branches that lead from it to an observation without time passing.
+pub(super) struct Site {
+    node: usize,
+    last: Vec<Rc<Branch>>,
+}
+
+/// The occurrences of one observation.
+#[derive(Default)]
+pub(super) struct Sightings {
+    /// The nearest ones.
+    pub(super) sites: Vec<Site>,
+    /// The number of nodes that have one.
+    pub(super) nodes: u64,
+    last_node: Option<usize>,
+}
+
+/// The limits of one search, and its decisions to start again.
+pub(super) struct SearchControl {
+    /// The most nodes, besides the limits of the task.
+    budget: usize,
+    memory: MemoryGrowth,
+    restarts: usize,
+    /// The number of nodes at the last restart.
+    discarded: usize,
+    is_stale: bool,
+}
+
+impl SearchControl {
+    pub(super) fn new(budget: usize) -> Self {
+        Self { budget, memory: MemoryGrowth::default(), restarts: 0, discarded: 0, is_stale: false }
+    }
+
+    /// Returns the limit, if any, that forbids to expand a node of this shape.
+    pub(super) fn stop(&mut self, model: &TimedModel<'_>, shape: ShapeId, depth: u32, nodes: usize) -> Option<Stop> {
+        let task: &Task = model.input.task;
+        if nodes as u64 > self.memory.worlds() {
+            self.memory.add(nodes as u64, &model.shapes.get(shape).rows);
+        }
+        let stop = task.over().or_else(|| task.limits.reached(depth, nodes as u64));
+        let stop = stop.or_else(|| (nodes > self.budget).then_some(Stop::Worlds));
+        stop.or_else(|| self.memory.exceeds(task.limits.max_bytes()).then_some(Stop::Memory))
+    }
+
+    /// Returns true if the search has to start again with new constants. After many restarts it waits until the
+    /// number of nodes has doubled, so that all restarts together cost no more than the last search.
+    pub(super) fn must_restart(&mut self, widening: &mut Widening, nodes: usize, is_done: bool) -> bool {
+        self.is_stale |= widening.update();
+        let must = self.is_stale && (is_done || self.restarts < 32 || nodes >= 2 * self.discarded);
+        if must {
+            (self.restarts, self.discarded, self.is_stale) = (self.restarts + 1, nodes, false);
+        }
+        must
+    }
+}
+
+/// The precision of a search.
+pub(super) struct Precision<'a> {
+    /// See [`Widening::new`].
+    pub(super) reach: i64,
+    /// A branch that changes nothing keeps widening from forgetting its comparisons only if it shows a path or one of
+    /// these observations. Otherwise each `keep` for an early command would tell all ages apart.
+    pub(super) doubted: &'a BTreeSet<Observation>,
+    /// The most nodes.
+    pub(super) budget: usize,
+}
+
+/// A search and its results.
+#[derive(Default)]
+pub(super) struct ZoneSearch {
+    nodes: Vec<ZoneNode>,
+    /// For each shape, the nodes that no other includes.
+    largest: Vec<Vec<usize>>,
+    standstills: Standstills,
+    pub(super) sightings: BTreeMap<Observation, Sightings>,
+    /// See [`BranchResult::declined`](super::branch::BranchResult::declined).
+    pub(super) declined: BTreeMap<Option<RuleId>, String>,
+    /// The number of nodes in which an assumed delay limits time.
+    pub(super) limited: u64,
+    pub(super) steps: u64,
+    pub(super) stop: Option<Stop>,
+}
+
+impl ZoneSearch {
+    /// Searches until no new zone is found or a limit is reached.
+    ///
+    /// # Errors
+    /// If a branch contradicts the interpreter.
+    pub(super) fn run(
+        model: &mut TimedModel<'_>,
+        prober: &mut Prober<'_>,
+        precision: &Precision<'_>,
+    ) -> Result<Self, String> {
+        let mut widening = Widening::new(precision.reach);
+        let mut control = SearchControl::new(precision.budget);
+        'restart: loop {
+            model.input.task.watch.begin(Stage::Worlds, None);
+            let mut search = Self::default();
+            for (index, first) in Rc::clone(&model.first).iter().enumerate() {
+                first.values.iter().for_each(|value| widening.learn_constant(value.by));
+                search.arrive(model, &mut widening, &Zone::start(), first, NodeOrigin::First(index));
+            }
+            for next in 0.. {
+                let is_done = next == search.nodes.len() || search.stop.is_some();
+                if model.input.task.over().is_none() && control.must_restart(&mut widening, search.nodes.len(), is_done)
+                {
+                    continue 'restart;
+                }
+                if is_done {
+                    break;
+                }
+                let ZoneNode { shape, depth, is_covered, .. } = search.nodes[next];
+                if !is_covered {
+                    let stop = control.stop(model, shape, depth, search.nodes.len());
+                    search.expand(model, prober, &mut widening, precision, (next, stop.is_none()))?;
+                    // The rules still apply to the other nodes at the limit of depth.
+                    let is_last = stop != Some(Stop::Depth) || next + 1 == search.nodes.len();
+                    search.stop = stop.filter(|_| is_last);
+                } else if next + 1 == search.nodes.len() {
+                    search.stop = model.input.task.limits.reached(depth, 0);
+                }
+                model.input.task.watch.expanded(1);
+            }
+            return Ok(search);
+        }
+    }
+
+    /// Returns the number of zones that no other includes.
+    pub(super) fn zones(&self) -> usize {
+        self.largest.iter().map(Vec::len).sum()
+    }
+
+    pub(super) fn depth(&self) -> u32 {
+        self.nodes.last().map_or(0, |node| node.depth)
+    }
+
+    /// Takes each branch that is possible in a node; those of commands only if `takes_steps`.
+    fn expand(
+        &mut self,
+        model: &mut TimedModel<'_>,
+        prober: &mut Prober<'_>,
+        widening: &mut Widening,
+        precision: &Precision<'_>,
+        (node, takes_steps): (usize, bool),
+    ) -> Result<(), String> {
+        let shape = self.nodes[node].shape;
+        let zone = self.nodes[node].zone.clone();
+        let location = model.location(shape);
+        let branches = model.branches(shape);
+        let mut parts = Vec::new();
+        for branch in branches.iter() {
+            let is_step = matches!(branch.of, BranchOf::Command(_));
+            let Some(part) = branch.guard.part_of(&zone).filter(|_| takes_steps || !is_step) else { continue };
+            let result = &branch.result;
+            let matters = |observation: &Observation| observation.has_path() || precision.doubted.contains(observation);
+            if result.arrival.is_some() || !result.declined.is_empty() || result.observations.iter().any(matters) {
+                let to = result.arrival.as_ref().map(|arrival| model.location(arrival.shape));
+                widening.learn_branch(&location, branch, to.as_deref());
+            }
+            self.steps += u64::from(is_step);
+            result.observations.iter().for_each(|it| self.sight(*it, node, std::slice::from_ref(branch)));
+            for (rule, text) in &result.declined {
+                self.declined.entry(*rule).or_insert_with(|| text.clone());
+            }
+            if let Some(arrival) = &result.arrival {
+                self.arrive(model, widening, &part, arrival, NodeOrigin::Step(node, Rc::clone(branch)));
+            }
+            parts.push((branch, part));
+        }
+        for (rule, branch) in prober.probe(model, &location, &parts)? {
+            // Only constants that the zones keep let a later search tell whether the fault is real.
+            widening.learn_branch(&location, branch, None);
+            self.sight(Observation::Decides(rule), node, std::slice::from_ref(branch));
+        }
+        self.limited += u64::from(!location.limits.is_empty());
+        if takes_steps && let Some(cycle) = self.standstills.find(model, shape, &zone) {
+            self.sight(Observation::Decides(TimerRule::TimePasses.id(&model.input.task.system)), node, &cycle);
+        }
+        Ok(())
+    }
+
+    fn sight(&mut self, observation: Observation, node: usize, last: &[Rc<Branch>]) {
+        let sightings = self.sightings.entry(observation).or_default();
+        sightings.nodes += u64::from(sightings.last_node.replace(node) != Some(node));
+        if sightings.sites.len() < MAX_SITES {
+            sightings.sites.push(Site { node, last: last.to_vec() });
+        }
+    }
+
+    /// Adds the node after a step from a part of a zone, unless a known one includes it.
+    fn arrive(
+        &mut self,
+        model: &mut TimedModel<'_>,
+        widening: &mut Widening,
+        part: &Zone,
+        arrival: &Arrival,
+        origin: NodeOrigin,
+    ) {
+        let shape = arrival.shape;
+        let location = model.location(shape);
+        self.largest.resize(self.largest.len().max(shape + 1), Vec::new());
+        let largest = &mut self.largest[shape];
+        if largest.is_empty() {
+            location.limits.iter().for_each(|limit| widening.learn_constraint(&location, *limit));
+        }
+        let mut zone = part.image(&arrival.values);
+        zone.pass_time();
+        let Some(zone) = zone.within(&location.limits) else { return };
+        if largest.iter().any(|known| self.nodes[*known].zone.includes(&zone)) {
+            return;
+        }
+        let zone = widening.widen(&zone, &location);
+        let depth = match origin {
+            NodeOrigin::First(_) => 0,
+            NodeOrigin::Step(parent, _) => self.nodes[parent].depth + 1,
+        };
+        largest.retain(|known| {
+            let known = &mut self.nodes[*known];
+            let is_included = zone.includes(&known.zone);
+            // A nearer node is still expanded, so that paths stay the shortest.
+            known.is_covered = is_included && known.depth == depth;
+            !is_included
+        });
+        largest.push(self.nodes.len());
+        self.nodes.push(ZoneNode { shape, zone, depth, origin, is_covered: false });
+        model.input.task.watch.found(1, depth);
+    }
+
+    /// Returns the way from a first world through a site.
+    pub(super) fn route(&self, model: &mut TimedModel<'_>, site: &Site) -> Route {
+        let mut legs: Vec<Leg> = site.last.iter().rev().cloned().map(Leg::Take).collect();
+        let mut node = &self.nodes[site.node];
+        loop {
+            legs.extend([Leg::Require(model.location(node.shape).limits.clone()), Leg::Wait]);
+            match &node.origin {
+                NodeOrigin::First(first) => {
+                    legs.reverse();
+                    return Route { first: *first, legs };
+                }
+                NodeOrigin::Step(parent, branch) => {
+                    legs.push(Leg::Take(Rc::clone(branch)));
+                    node = &self.nodes[*parent];
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,158 @@
+//! Shapes: the rows of a world, with a placeholder for each value that depends on the clock.
+//!
+//! The position of such a value is a *slot*, and a zone has one variable for each slot of its shape. Instants that are
+//! only copied from constants stay in the rows.
+
+use super::zone::{FIRST_SLOT, Variable};
+use crate::support::fast_map::Map;
+use selvedge_spec::interpret::{Row, Value, World};
+use selvedge_spec::ir::{CLOCK_START, EntityId};
+use std::rc::Rc;
+
+/// An index into [`Shapes`], in the order of discovery.
+pub(super) type ShapeId = usize;
+
+/// The number of a [`TimeSlot`]. It is the same in all shapes.
+pub(super) type SlotId = usize;
+
+/// A value for which zones have a variable.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) enum TimeSlot {
+    /// A value in a row. `position` has the index of the field, and then those within records and lists.
+    Stored { entity: EntityId, key: Value, position: Vec<usize> },
+    /// The instant from which the timer with this index is due. Only a timer with a `delay` has it.
+    DueSince(usize),
+}
+
+/// A value that stands for an instant or a number.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Placeholder {
+    /// The slot, or the index of a computed value.
+    pub(super) index: usize,
+    /// True for a value that the current step has computed. Shapes have none.
+    pub(super) is_computed: bool,
+    pub(super) is_instant: bool,
+}
+
+/// Placeholders are stored as variants from this index on. No enum has so many.
+const FIRST_PLACEHOLDER: usize = 1 << 30;
+
+impl Placeholder {
+    pub(super) fn read(value: &Value) -> Option<Self> {
+        let Value::Variant(variant) = value else { return None };
+        let bits = variant.checked_sub(FIRST_PLACEHOLDER)?;
+        Some(Self { index: bits / 4, is_computed: bits & 2 != 0, is_instant: bits & 1 != 0 })
+    }
+
+    pub(super) fn value(self) -> Value {
+        let flags = 2 * usize::from(self.is_computed) + usize::from(self.is_instant);
+        Value::Variant(FIRST_PLACEHOLDER + 4 * self.index + flags)
+    }
+
+    /// Returns true if a value is a placeholder or contains one.
+    pub(super) fn is_in(value: &Value) -> bool {
+        match value {
+            Value::Record(fields) => fields.iter().flatten().any(Self::is_in),
+            Value::List(items) => items.iter().any(Self::is_in),
+            value => Self::read(value).is_some(),
+        }
+    }
+}
+
+/// A function that replaces a placeholder, given its position in the row.
+type Replace<'f> = dyn FnMut(Placeholder, &[usize]) -> Value + 'f;
+
+/// Returns a row in which each placeholder is replaced.
+pub(super) fn replaced(row: &Row, replace: &mut Replace<'_>) -> Row {
+    fn inside(value: &Value, index: usize, position: &mut Vec<usize>, replace: &mut Replace<'_>) -> Value {
+        if !Placeholder::is_in(value) {
+            return value.clone();
+        }
+        position.push(index);
+        let new = match value {
+            Value::Record(own) => Value::Record(fields(own, position, replace).into()),
+            Value::List(items) => {
+                Value::List(items.iter().enumerate().map(|(at, item)| inside(item, at, position, replace)).collect())
+            }
+            value => Placeholder::read(value).map_or_else(|| value.clone(), |found| replace(found, position)),
+        };
+        position.pop();
+        new
+    }
+    fn fields(own: &[Option<Value>], position: &mut Vec<usize>, replace: &mut Replace<'_>) -> Vec<Option<Value>> {
+        own.iter().enumerate().map(|(at, field)| Some(inside(field.as_ref()?, at, position, replace))).collect()
+    }
+    Row { key: row.key.clone(), state: row.state, fields: fields(&row.fields, &mut Vec::new(), replace) }
+}
+
+/// The part of a world that does not change while time passes, without the values of its slots.
+#[derive(Debug, PartialEq, Eq, Hash)]
+pub(super) struct Shape {
+    pub(super) rows: World,
+    /// The slots in ascending order, which is that of their variables.
+    pub(super) slots: Vec<SlotId>,
+}
+
+impl Shape {
+    /// Returns the number of variables of the shape's zones.
+    pub(super) fn size(&self) -> usize {
+        FIRST_SLOT + self.slots.len()
+    }
+
+    pub(super) fn variable(&self, slot: SlotId) -> Option<Variable> {
+        self.slots.binary_search(&slot).ok().map(|index| FIRST_SLOT + index)
+    }
+
+    /// Returns the rows at a point of a zone.
+    pub(super) fn rows_at(&self, point: &[i64]) -> World {
+        let mut value = |placeholder: Placeholder, _: &[usize]| {
+            let number = self.variable(placeholder.index).map_or(0, |variable| point[variable]);
+            if placeholder.is_instant { Value::instant(instant(number).into()) } else { Value::Int(number) }
+        };
+        let mut rows = self.rows.clone();
+        for (entity, row) in self.rows.all_rows() {
+            if row.fields.iter().flatten().any(Placeholder::is_in) {
+                rows.put(entity, replaced(row, &mut value));
+            }
+        }
+        rows
+    }
+}
+
+/// Converts the value of a variable to milliseconds since 1970.
+pub(super) fn instant(value: i64) -> i64 {
+    value.saturating_add(CLOCK_START)
+}
+
+/// The shapes and slots that a search has met.
+#[derive(Default)]
+pub(super) struct Shapes {
+    all: Vec<Rc<Shape>>,
+    ids: Map<Rc<Shape>, ShapeId>,
+    slots: Vec<TimeSlot>,
+    slot_ids: Map<TimeSlot, SlotId>,
+}
+
+impl Shapes {
+    pub(super) fn get(&self, id: ShapeId) -> &Rc<Shape> {
+        &self.all[id]
+    }
+
+    pub(super) fn slot(&self, id: SlotId) -> &TimeSlot {
+        &self.slots[id]
+    }
+
+    pub(super) fn number_shape(&mut self, shape: Shape) -> ShapeId {
+        *self.ids.entry(Rc::new(shape)).or_insert_with_key(|shape| {
+            self.all.push(Rc::clone(shape));
+            self.all.len() - 1
+        })
+    }
+
+    pub(super) fn number_slot(&mut self, slot: TimeSlot) -> SlotId {
+        *self.slot_ids.entry(slot).or_insert_with_key(|slot| {
+            self.slots.push(slot.clone());
+            self.slots.len() - 1
+        })
+    }
+}

@@ -1,0 +1,60 @@
+//! The built-in rule `time_passes`: timers without any delay do not keep each other due forever.
+//!
+//! That is the only way in which assumptions can stop time. A timer at the end of its delay can always fire, and its
+//! delay then starts again. So once each has fired, and no timer without delay is due, time can pass.
+
+use super::branch::{Branch, BranchOf};
+use super::model::TimedModel;
+use super::shape::ShapeId;
+use super::zone::Zone;
+use crate::support::fast_map::Set;
+use selvedge_spec::ir::Due;
+use std::rc::Rc;
+
+/// The number of steps in one instant after which the search suspects that they never end.
+const MAX_STEPS: usize = 100;
+
+/// A depth-first search over the steps of timers without delay, in which no time passes.
+#[derive(Default)]
+pub(super) struct Standstills {
+    /// The worlds that the search has left. It reports each cycle once.
+    done: Set<(ShapeId, Zone)>,
+    /// The worlds on the way to the current one, each with the step from it.
+    way: Vec<((ShapeId, Zone), Rc<Branch>)>,
+}
+
+impl Standstills {
+    /// Returns steps from a zone that may go on forever. They take a cycle twice: its first round may overwrite values.
+    pub(super) fn find(&mut self, model: &mut TimedModel<'_>, shape: ShapeId, zone: &Zone) -> Option<Vec<Rc<Branch>>> {
+        let timers = &model.input.timers;
+        if timers.iter().all(|timer| timer.limit > 0) {
+            return None;
+        }
+        let here = (shape, zone.clone().within(&model.location(shape).limits)?);
+        let again = self.way.iter().position(|(world, _)| *world == here);
+        if again.is_some() || self.way.len() == MAX_STEPS {
+            let steps = self.way.iter().chain(&self.way[again.unwrap_or(MAX_STEPS)..]);
+            return Some(steps.map(|(_, branch)| Rc::clone(branch)).collect());
+        }
+        if self.done.contains(&here) {
+            return None;
+        }
+        let found = model.branches(shape).iter().find_map(|branch| {
+            let is_prompt = timers.iter().any(|timer| timer.limit == 0 && branch.of == BranchOf::Command(timer.index));
+            if !is_prompt || branch.result.outcome.is_none_or(|outcome| outcome == Due::NOT_DUE) {
+                return None;
+            }
+            let part = branch.guard.part_of(&here.1)?;
+            let (shape, zone) = match &branch.result.arrival {
+                Some(arrival) => (arrival.shape, part.image(&arrival.values)),
+                None => (shape, part.without_unknowns(here.1.size())),
+            };
+            self.way.push((here.clone(), Rc::clone(branch)));
+            let found = self.find(model, shape, &zone);
+            self.way.pop();
+            found
+        });
+        self.done.insert(here);
+        found
+    }
+}

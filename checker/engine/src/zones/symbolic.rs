@@ -1,0 +1,378 @@
+//! Evaluates expressions on a shape, in one case of their comparisons.
+//!
+//! Paths are read by the interpreter, and parts are evaluated in its order. Instants count from the start of the clock:
+//! the language only adds durations to them and subtracts them from each other, so their origin does not matter.
+
+use super::cases::{NoValue, TimeCase, Unknown};
+use super::linear::Linear;
+use super::shape::{Placeholder, Shape};
+use super::zone::NOW;
+use selvedge_spec::interpret::{Scope, Value, World};
+use selvedge_spec::ir::{
+    Arithmetic, CLOCK_START, Comparison, Elements, EntityId, Expr, ListEdit, ListQuery, Literal, Path, Root, System,
+    Time, ValueExpr,
+};
+
+/// The most months that zones add to an instant: 10,000 years.
+const MAX_MONTHS: i128 = 120_000;
+
+/// The largest duration that may be added to a stored instant: 1,000 years. Zones do not know that an instant is
+/// clamped at the end of its range, which is nearly 8,000 years after the start of the clock.
+const MAX_SHIFT: i128 = 1_000 * 366 * 86_400_000;
+
+/// An evaluation in progress.
+pub(super) struct Symbolic<'a, 'c> {
+    system: &'a System,
+    shape: &'a Shape,
+    pub(super) case: &'a mut TimeCase<'c>,
+    /// The skew of the clock that `now` reads.
+    pub(super) skew: i64,
+    /// The values of the computed placeholders.
+    computed: Vec<Linear>,
+    /// The number of times that the clock or a placeholder was read.
+    reads: usize,
+}
+
+/// A scope, and the rows over which its quantifiers range.
+#[derive(Clone)]
+pub(super) struct Surroundings<'w> {
+    pub(super) scope: Scope<'w>,
+    pub(super) rows: &'w World,
+}
+
+impl Surroundings<'_> {
+    /// Iterates over the rows of an entity, each bound in surroundings of its own.
+    pub(super) fn each(&self, entity: EntityId) -> impl Iterator<Item = Self> {
+        let bind = move |row| Self { scope: self.scope.clone().with_bound_row(entity, row), rows: self.rows };
+        self.rows.rows(entity).map(bind)
+    }
+}
+
+impl<'a, 'c> Symbolic<'a, 'c> {
+    pub(super) fn new(system: &'a System, shape: &'a Shape, case: &'a mut TimeCase<'c>) -> Self {
+        Self { system, shape, case, skew: 0, computed: Vec::new(), reads: 0 }
+    }
+
+    /// Evaluates a condition.
+    pub(super) fn holds(&mut self, condition: &Expr, at: &Surroundings<'_>) -> Result<bool, NoValue> {
+        match condition {
+            Expr::Compare(comparison, left, right) if is_number(left) || is_number(right) => {
+                let left = self.number(left, at)?;
+                let right = self.number(right, at)?;
+                self.compare_numbers(*comparison, &left, &right)
+            }
+            Expr::Compare(comparison, left, right) => {
+                let left = self.operand(left, at)?;
+                let right = self.operand(right, at)?;
+                self.compare_values(*comparison, &left, &right)
+            }
+            Expr::Path(Path { root, .. })
+            | Expr::Is(Path { root, .. }, _)
+            | Expr::In(root, _)
+            | Expr::Exists(root, _) => {
+                self.check_root(root, at)?;
+                Ok(at.scope.holds(condition)?)
+            }
+            Expr::Literal(_) | Expr::Gone => Ok(at.scope.holds(condition)?),
+            Expr::Not(inner) => Ok(!self.holds(inner, at)?),
+            Expr::All(parts) => until(true, parts.iter().map(|part| self.holds(part, at))),
+            Expr::Any(parts) => until(false, parts.iter().map(|part| self.holds(part, at))),
+            Expr::Implies(premise, conclusion) => Ok(!self.holds(premise, at)? || self.holds(conclusion, at)?),
+            Expr::Quantified { all, entity, body } => until(*all, at.each(*entity).map(|at| self.holds(body, &at))),
+            Expr::Unique(path, rows) => {
+                let mut values = Vec::new();
+                for at in at.each(rows.entity) {
+                    if self.holds(&rows.condition, &at)? {
+                        values.push(self.present(path, &at)?);
+                    }
+                }
+                let pairs = (0..values.len()).flat_map(|later| (0..later).map(move |earlier| (earlier, later)));
+                until(true, pairs.map(|(one, other)| self.compare_values(Comparison::Ne, &values[one], &values[other])))
+            }
+            Expr::Elements(elements) if !elements.is_number() => {
+                Ok(self.over_elements(elements, at)?.as_constant() == Some(1))
+            }
+            Expr::Elements(_)
+            | Expr::Count(_)
+            | Expr::Sum(..)
+            | Expr::Arithmetic(..)
+            | Expr::Convert(..)
+            | Expr::Time(_) => Err(NoValue::Meaningless),
+        }
+    }
+
+    /// Evaluates a number or an instant.
+    pub(super) fn number(&mut self, number: &Expr, at: &Surroundings<'_>) -> Result<Linear, NoValue> {
+        match number {
+            Expr::Arithmetic(operator, left, right) => {
+                let left = self.number(left, at)?;
+                let right = self.number(right, at)?;
+                self.arithmetic(*operator, left, right)
+            }
+            Expr::Convert(_, inner) => self.number(inner, at),
+            Expr::Time(time) => self.time(time, at),
+            Expr::Count(rows) | Expr::Sum(_, rows) => {
+                let summand = if let Expr::Sum(path, _) = number { Some(path) } else { None };
+                let mut sum = Linear::default();
+                for at in at.each(rows.entity) {
+                    if self.holds(&rows.condition, &at)? {
+                        sum = sum.plus(&self.summand(summand, &at)?);
+                    }
+                }
+                Ok(within_64_bits(sum))
+            }
+            Expr::Elements(elements) => self.over_elements(elements, at),
+            operand => {
+                let value = self.operand(operand, at)?;
+                self.as_number(&value)
+            }
+        }
+    }
+
+    /// Evaluates a value that a step stores. A value that depends on the clock, and every computed instant, becomes a
+    /// placeholder: a deadline that a timer postpones again and again must not give new shapes.
+    pub(super) fn stored(&mut self, source: &ValueExpr, at: &Surroundings<'_>) -> Result<Option<Value>, NoValue> {
+        Ok(match source {
+            ValueExpr::Literal(literal) => Some(Value::from(literal)),
+            ValueExpr::Absent => None,
+            ValueExpr::Path(path) => self.find(path, at)?,
+            ValueExpr::Record(_, fields) => {
+                Some(Value::Record(fields.iter().map(|field| self.stored(field, at)).collect::<Result<_, _>>()?))
+            }
+            ValueExpr::Number(number) => {
+                let is_instant = matches!(**number, Expr::Time(Time::Instant(_)));
+                let sum = self.number(number, at)?;
+                if let Some(constant) = sum.as_constant().filter(|_| !is_instant) {
+                    return Ok(Some(Value::Int(i64::try_from(constant).map_err(|_| NoValue::Meaningless)?)));
+                }
+                if is_instant && !(-MAX_SHIFT..=MAX_SHIFT).contains(&sum.constant()) {
+                    return Err(NoValue::Undecidable("it moves an instant by more than 1,000 years"));
+                }
+                self.computed.push(sum);
+                Some(Placeholder { index: self.computed.len() - 1, is_computed: true, is_instant }.value())
+            }
+            ValueExpr::List(list, edits) => {
+                let mut list = self.stored(list, at)?.ok_or(NoValue::Meaningless)?;
+                for (edit, element) in edits {
+                    let element = self.stored(element, at)?.ok_or(NoValue::Meaningless)?;
+                    if *edit != ListEdit::Append && (Placeholder::is_in(&list) || Placeholder::is_in(&element)) {
+                        return Err(NoValue::Undecidable("it inserts or removes a value that depends on the clock"));
+                    }
+                    list = list.edited([(*edit, element)]).ok_or(NoValue::Meaningless)?;
+                }
+                Some(list)
+            }
+        })
+    }
+
+    /// Returns the sum for which a placeholder stands.
+    pub(super) fn value_of(&self, placeholder: Placeholder) -> Linear {
+        if placeholder.is_computed {
+            self.computed[placeholder.index].clone()
+        } else {
+            Linear::variable(self.shape.variable(placeholder.index).expect("a shape lists the slots of its rows"))
+        }
+    }
+
+    /// Reads the key of another row.
+    pub(super) fn key(&mut self, key: &Path, at: &Surroundings<'_>) -> Result<Option<Value>, NoValue> {
+        match self.find(key, at)? {
+            Some(key) if Placeholder::is_in(&key) => Err(KEY),
+            key => Ok(key),
+        }
+    }
+
+    /// Makes sure that the interpreter can find the row at which a path starts.
+    fn check_root(&mut self, root: &Root, at: &Surroundings<'_>) -> Result<(), NoValue> {
+        match root {
+            Root::Other(lookup) => self.key(&lookup.key, at).map(drop),
+            Root::Key(_, key) if !matches!(**key, Expr::Literal(_)) => {
+                let reads = self.reads;
+                self.number(key, at)?;
+                if self.reads == reads { Ok(()) } else { Err(KEY) }
+            }
+            Root::Key(..)
+            | Root::Input
+            | Root::Row
+            | Root::Before
+            | Root::After
+            | Root::Basis
+            | Root::Bound(_)
+            | Root::Element(_) => Ok(()),
+        }
+    }
+
+    fn find(&mut self, path: &Path, at: &Surroundings<'_>) -> Result<Option<Value>, NoValue> {
+        self.check_root(&path.root, at)?;
+        let value = at.scope.find(path)?.map(std::borrow::Cow::into_owned);
+        self.reads += usize::from(value.as_ref().is_some_and(Placeholder::is_in));
+        Ok(value)
+    }
+
+    fn present(&mut self, path: &Path, at: &Surroundings<'_>) -> Result<Value, NoValue> {
+        self.find(path, at)?.ok_or(NoValue::Meaningless)
+    }
+
+    fn operand(&mut self, operand: &Expr, at: &Surroundings<'_>) -> Result<Value, NoValue> {
+        match operand {
+            Expr::Literal(literal) => Ok(Value::from(literal)),
+            Expr::Path(path) => self.present(path, at),
+            condition => self.holds(condition, at).map(Value::Bool),
+        }
+    }
+
+    fn as_number(&self, value: &Value) -> Result<Linear, NoValue> {
+        if let Some(placeholder) = Placeholder::read(value) {
+            return Ok(self.value_of(placeholder));
+        }
+        let origin = if matches!(value, Value::Timestamp(_)) { CLOCK_START } else { 0 };
+        Ok(Linear::from(value.millis().ok_or(NoValue::Meaningless)?).shifted(-origin))
+    }
+
+    /// Evaluates the term of a sum for one row or element. Without a path, it counts.
+    fn summand(&mut self, path: Option<&Path>, at: &Surroundings<'_>) -> Result<Linear, NoValue> {
+        let Some(path) = path else { return Ok(1_i64.into()) };
+        let value = self.present(path, at)?;
+        self.as_number(&value)
+    }
+
+    /// Evaluates a query over a list. A condition gives 1 if it holds, and else 0.
+    fn over_elements(&mut self, elements: &Elements, at: &Surroundings<'_>) -> Result<Linear, NoValue> {
+        let Value::List(items) = self.present(&elements.list, at)? else { return Err(NoValue::Meaningless) };
+        let mut sum = Linear::from(i64::from(elements.query == ListQuery::All));
+        for item in items.iter() {
+            let at = Surroundings { scope: at.scope.clone().with_element(item), rows: at.rows };
+            match (&elements.query, self.holds(&elements.condition, &at)?) {
+                (ListQuery::All, holds @ false) | (ListQuery::Some, holds @ true) | (ListQuery::First, holds) => {
+                    return Ok(i64::from(holds).into());
+                }
+                (ListQuery::Count | ListQuery::Sum(_), true) => sum = sum.plus(&self.summand(elements.summand(), &at)?),
+                (ListQuery::All, true) | (ListQuery::Some | ListQuery::Count | ListQuery::Sum(_), false) => {}
+            }
+        }
+        Ok(within_64_bits(sum))
+    }
+
+    fn compare_values(&mut self, comparison: Comparison, left: &Value, right: &Value) -> Result<bool, NoValue> {
+        if !Placeholder::is_in(left) && !Placeholder::is_in(right) {
+            return Ok(comparison.holds(left.cmp(right)));
+        }
+        for side in [left, right] {
+            match side {
+                Value::Record(_) | Value::List(_) => {
+                    return Err(NoValue::Undecidable("it compares whole values that depend on the clock"));
+                }
+                Value::Timestamp(instant) if instant.subsec_nanosecond() % 1_000_000 != 0 => {
+                    return Err(NoValue::Undecidable("it compares an instant that is no whole millisecond"));
+                }
+                _ => {}
+            }
+        }
+        self.compare_numbers(comparison, &self.as_number(left)?, &self.as_number(right)?)
+    }
+
+    fn compare_numbers(&mut self, comparison: Comparison, left: &Linear, right: &Linear) -> Result<bool, NoValue> {
+        match comparison {
+            Comparison::Le => self.case.is_at_most(left, right),
+            Comparison::Ge => self.case.is_at_most(right, left),
+            Comparison::Eq => Ok(self.case.is_at_most(left, right)? && self.case.is_at_most(right, left)?),
+            Comparison::Lt | Comparison::Gt | Comparison::Ne => {
+                Ok(!self.compare_numbers(comparison.negated(), left, right)?)
+            }
+        }
+    }
+
+    fn arithmetic(&mut self, operator: Arithmetic, left: Linear, right: Linear) -> Result<Linear, NoValue> {
+        match (operator, left.as_constant(), right.as_constant()) {
+            (_, Some(left), Some(right)) => operator.apply(left, right).map(Linear::from).ok_or(NoValue::Meaningless),
+            (Arithmetic::Add, ..) => Ok(left.plus(&right)),
+            (Arithmetic::Sub, ..) => Ok(left.minus(&right)),
+            (Arithmetic::Mul, Some(factor), _) => Ok(right.times(factor)),
+            (Arithmetic::Mul, _, Some(factor)) => Ok(left.times(factor)),
+            (Arithmetic::Min, ..) => Ok(if self.case.is_at_most(&left, &right)? { left } else { right }),
+            (Arithmetic::Max, ..) => Ok(if self.case.is_at_most(&right, &left)? { left } else { right }),
+            (Arithmetic::Mul, ..) => Err(NoValue::Undecidable("it multiplies two numbers that depend on the clock")),
+            (Arithmetic::Div | Arithmetic::Rem, ..) => {
+                Err(NoValue::Undecidable("it divides a number that depends on the clock"))
+            }
+        }
+    }
+
+    fn time(&mut self, time: &Time, at: &Surroundings<'_>) -> Result<Linear, NoValue> {
+        match time {
+            Time::Now => Ok(Linear::variable(self.clock())),
+            Time::Millis(inner) | Time::Instant(inner) => self.number(inner, at),
+            Time::Months(from, count) => {
+                let from = self.number(from, at)?;
+                let count = self.number(count, at)?.as_constant().filter(|count| count.abs() <= MAX_MONTHS);
+                let count = count.and_then(|count| i64::try_from(count).ok());
+                let count =
+                    count.ok_or(NoValue::Undecidable("its number of months is too large or depends on the clock"))?;
+                match from.as_constant() {
+                    Some(from) => months(self.system, from, count).map(Linear::from).ok_or(NoValue::Meaningless),
+                    None if count == 0 => Ok(from),
+                    None => {
+                        let from = self.case.offset(&from)?;
+                        Ok(Linear::variable(self.case.unknown(Unknown::Months { from, count })))
+                    }
+                }
+            }
+            Time::Next(from, period) => {
+                let from = self.number(from, at)?;
+                let period = self.number(period, at)?;
+                self.next(&from, &period)
+            }
+        }
+    }
+
+    /// Evaluates `next(from, period)`. The result is exact unless a whole period was missed.
+    fn next(&mut self, from: &Linear, period: &Linear) -> Result<Linear, NoValue> {
+        if period.as_constant().is_none() {
+            return Err(NoValue::Undecidable("its period depends on the clock"));
+        }
+        let clock = self.clock();
+        for candidate in [from.clone(), from.clone().plus(period)] {
+            if !self.case.is_at_most(&candidate, &Linear::variable(clock))? {
+                return Ok(candidate);
+            }
+        }
+        let next = Unknown::Next { from: self.case.offset(from)?, period: self.case.offset(period)?.by, clock };
+        Ok(Linear::variable(self.case.unknown(next)))
+    }
+
+    /// Returns the variable that `now` reads.
+    fn clock(&mut self) -> usize {
+        self.reads += 1;
+        if self.skew == 0 { NOW } else { self.case.unknown(Unknown::Reading(self.skew)) }
+    }
+}
+
+const KEY: NoValue = NoValue::Undecidable("the key of a row depends on the clock");
+
+/// Returns `months(from, count)` as the interpreter computes it. Both instants count from the start of the clock.
+pub(super) fn months(system: &System, from: i128, count: i64) -> Option<i128> {
+    let from = i64::try_from(from).ok()?.checked_add(CLOCK_START)?;
+    let [from, count] = [from, count].map(|number| Box::new(Expr::Literal(Literal::Int(number))));
+    let instant = Scope::world(system, &World::empty(system)).exact(&Expr::Time(Time::Months(from, count)));
+    Some(instant.ok()? - i128::from(CLOCK_START))
+}
+
+/// Returns true if an operand is a computed number.
+fn is_number(operand: &Expr) -> bool {
+    match operand {
+        Expr::Elements(elements) => elements.is_number(),
+        _ => {
+            matches!(operand, Expr::Count(_) | Expr::Sum(..) | Expr::Arithmetic(..) | Expr::Convert(..) | Expr::Time(_))
+        }
+    }
+}
+
+/// Evaluates conditions until one differs from `usual`, and returns the last result.
+fn until(usual: bool, mut results: impl Iterator<Item = Result<bool, NoValue>>) -> Result<bool, NoValue> {
+    results.find(|result| *result != Ok(usual)).unwrap_or(Ok(usual))
+}
+
+/// Limits a sum of constants to 64 bits, as the language does.
+fn within_64_bits(sum: Linear) -> Linear {
+    sum.as_constant().map_or(sum, |sum| sum.clamp(i64::MIN.into(), i64::MAX.into()).into())
+}

@@ -1,0 +1,199 @@
+//! Widening: forgets the limits of a zone that no later comparison can read.
+//!
+//! The *age* of a variable is `now` minus its value. If no comparison asks for an age above some constant, a greater
+//! age can do nothing that this constant cannot, and likewise below. That is the extrapolation by lower and upper
+//! bounds of Behrmann, Bouyer, Larsen and Pelánek, here for ages that may be negative.
+//!
+//! The constants are learned from the branches that a search takes, and the search starts again when they grow. No
+//! verdict depends on their being right: [`Zone::loosened`] only adds points, and every finding is replayed.
+
+use super::branch::Branch;
+use super::cases::Unknown;
+use super::model::{Location, TimePlace};
+use super::zone::{Constraint, FIRST_SLOT, NOW, UNLIMITED, Variable, Zone, add};
+use std::collections::BTreeSet;
+
+/// The ages that comparisons distinguish in one place.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+struct ReadAges {
+    /// The largest `c` of a comparison `age > c`.
+    lower: Option<i64>,
+    /// The largest `c` of a comparison `age <= c`.
+    upper: Option<i64>,
+    /// True if the value is compared with another stored one, or enters a value that zones approximate.
+    is_related: bool,
+}
+
+impl ReadAges {
+    /// Adds the comparisons of a place that gets this value plus `by`.
+    fn inherit(&mut self, other: Self, by: i64, horizon: i64) {
+        let shifted = |limit: Option<i64>| limit.map(|limit| limit.saturating_add(by).min(horizon));
+        self.lower = self.lower.max(shifted(other.lower));
+        self.upper = self.upper.max(shifted(other.upper));
+        self.is_related |= other.is_related;
+    }
+}
+
+/// The constants of a search.
+pub(super) struct Widening {
+    /// The horizon, as a multiple of the largest constant. Differences beyond it are forgotten, so zones are finite
+    /// in number.
+    reach: i64,
+    largest: i64,
+    /// A common divisor of the constants.
+    grain: i64,
+    /// The comparisons in each place itself.
+    direct: Vec<ReadAges>,
+    /// Source, target and offset of each copy between places.
+    copies: BTreeSet<(TimePlace, TimePlace, i64)>,
+    is_learned: Vec<bool>,
+    has_news: bool,
+    /// The constants in use: the comparisons that can follow in each place, the horizon, and the grain.
+    used: (Vec<ReadAges>, i64, i64),
+}
+
+impl Widening {
+    pub(super) fn new(reach: i64) -> Self {
+        let grain = 86_400_000;
+        Self {
+            reach,
+            largest: 1,
+            grain,
+            direct: Vec::new(),
+            copies: BTreeSet::new(),
+            is_learned: Vec::new(),
+            has_news: false,
+            used: (Vec::new(), reach, grain),
+        }
+    }
+
+    /// Notes that a zone of this location was restricted by a constraint.
+    pub(super) fn learn_constraint(&mut self, at: &Location, Constraint { left, right, most }: Constraint) {
+        // A strict comparison has a constant that is one too small.
+        let is_strict = divisor(self.grain, most + 1) > divisor(self.grain, most);
+        self.learn_constant(most + i64::from(is_strict));
+        let size = at.places.len();
+        match (left, right) {
+            (NOW, other) if other < size => {
+                self.raise(at, other, ReadAges { upper: Some(most), ..ReadAges::default() })
+            }
+            (other, NOW) if other < size => {
+                self.raise(at, other, ReadAges { lower: Some(-most - 1), ..ReadAges::default() });
+            }
+            _ => [left, right].into_iter().for_each(|variable| self.relate(at, variable)),
+        }
+    }
+
+    /// Notes that a branch was taken. `to` is the location after it, if it changes something.
+    pub(super) fn learn_branch(&mut self, at: &Location, branch: &Branch, to: Option<&Location>) {
+        self.is_learned.resize(self.is_learned.len().max(branch.id + 1), false);
+        if std::mem::replace(&mut self.is_learned[branch.id], true) {
+            return;
+        }
+        branch.guard.constraints.iter().for_each(|constraint| self.learn_constraint(at, *constraint));
+        for (index, unknown) in branch.guard.unknowns.iter().enumerate() {
+            let all = Zone::all(at.places.len() + index + 1);
+            unknown.constraints(&all).into_iter().for_each(|constraint| self.learn_constraint(at, constraint));
+            match unknown {
+                Unknown::Sum(sum) => sum.terms().iter().for_each(|(variable, _)| self.relate(at, *variable)),
+                Unknown::Reading(_) | Unknown::Months { .. } | Unknown::Next { .. } => {}
+            }
+        }
+        let Some((arrival, to)) = branch.result.arrival.as_ref().zip(to) else { return };
+        for (value, target) in arrival.values.iter().zip(&to.places).skip(FIRST_SLOT) {
+            self.learn_constant(value.by);
+            if let Some(source) = at.places.get(value.variable).filter(|_| value.variable != NOW) {
+                self.has_news |= (source, value.by) != (target, 0) && self.copies.insert((*source, *target, value.by));
+            }
+        }
+    }
+
+    /// Notes a constant that a value or a comparison has.
+    pub(super) fn learn_constant(&mut self, constant: i64) {
+        let new = (self.largest.max(constant.abs()), divisor(self.grain, constant));
+        self.has_news |= new != (self.largest, self.grain);
+        (self.largest, self.grain) = new;
+    }
+
+    fn relate(&mut self, at: &Location, variable: Variable) {
+        if variable != NOW && variable < at.places.len() {
+            self.raise(at, variable, ReadAges { is_related: true, ..ReadAges::default() });
+        }
+    }
+
+    fn raise(&mut self, at: &Location, variable: Variable, ages: ReadAges) {
+        let place = at.places[variable];
+        self.direct.resize(self.direct.len().max(place + 1), ReadAges::default());
+        let old = self.direct[place];
+        self.direct[place].inherit(ages, 0, UNLIMITED);
+        self.has_news |= old != self.direct[place];
+    }
+
+    /// Begins to use what was learned. Returns true if earlier zones may have forgotten too much.
+    pub(super) fn update(&mut self) -> bool {
+        if !std::mem::take(&mut self.has_news) {
+            return false;
+        }
+        let horizon = self.largest.saturating_mul(self.reach).min(UNLIMITED / 8);
+        let mut ages = self.direct.clone();
+        let places = self.copies.iter().map(|(source, target, _)| source.max(target) + 1).max().unwrap_or(0);
+        ages.resize(ages.len().max(places), ReadAges::default());
+        for round in 0.. {
+            let old = ages.clone();
+            for &(source, target, by) in &self.copies {
+                // Only a cycle of copies that postpones a value takes so many rounds. It would end at the horizon.
+                let by = if round > ages.len() && by > 0 { horizon } else { by };
+                let inherited = ages[target];
+                ages[source].inherit(inherited, by, horizon);
+            }
+            if ages == old {
+                break;
+            }
+        }
+        for related in ages.iter_mut().filter(|ages| ages.is_related) {
+            *related = ReadAges { lower: Some(horizon), upper: Some(horizon), is_related: true };
+        }
+        let used = (ages, horizon, self.grain);
+        used != std::mem::replace(&mut self.used, used.clone())
+    }
+
+    /// Returns a zone that includes this one, and has the same futures unless they depend on differences beyond the
+    /// horizon.
+    pub(super) fn widen(&self, zone: &Zone, at: &Location) -> Zone {
+        let (ages, horizon, _) = &self.used;
+        let ages = |variable: Variable| ages.get(at.places[variable]).copied().unwrap_or_default();
+        let exceeds = |limit: i64, constant: Option<i64>| constant.is_none_or(|constant| limit > constant);
+        let least_age = |variable: Variable| -zone.most(variable, NOW);
+        // `left - right` is the age of `right` minus that of `left`.
+        zone.loosened(|Constraint { left, right, most }| {
+            let keeps_both = left != NOW && right != NOW && ages(left).is_related && ages(right).is_related;
+            if most > 2 * horizon {
+                return UNLIMITED;
+            }
+            if !keeps_both && right != NOW {
+                let greatest = if least_age(left) == -UNLIMITED { -UNLIMITED } else { add(most, least_age(left)) };
+                if exceeds(greatest.max(least_age(right)), ages(right).lower) {
+                    return UNLIMITED;
+                }
+            }
+            if !keeps_both && left != NOW && exceeds(least_age(left), ages(left).upper) {
+                return ages(left).upper.filter(|_| right == NOW).map_or(UNLIMITED, |upper| -upper - 1);
+            }
+            most.max(-2 * horizon)
+        })
+    }
+
+    /// Rounds each limit up to a multiple of the grain, or to one less. Without that, each strict comparison on a cycle
+    /// would give a new zone, one millisecond from the last.
+    pub(super) fn round(&self, zone: &Zone) -> Zone {
+        let grain = self.used.2;
+        zone.loosened(
+            |it| if it.most % grain == 0 { it.most } else { add(it.most - it.most.rem_euclid(grain), grain - 1) },
+        )
+    }
+}
+
+/// Returns the greatest common divisor.
+fn divisor(one: i64, other: i64) -> i64 {
+    if other == 0 { one.abs() } else { divisor(other, one % other) }
+}

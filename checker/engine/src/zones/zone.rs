@@ -1,0 +1,271 @@
+//! Zones: sets of integer points that are given by limits on the differences between their coordinates.
+//!
+//! A zone is stored as a difference bound matrix in which each entry is as small as the others allow. Time passes in
+//! whole milliseconds, so `a < b` is `a - b <= -1`, and every zone that is not empty has a point.
+
+use super::linear::Linear;
+
+/// The index of a coordinate. Instants count from the start of the clock.
+pub(super) type Variable = usize;
+
+/// The variable whose value is 0. A difference to it limits a single variable.
+pub(super) const ZERO: Variable = 0;
+
+/// The true time.
+pub(super) const NOW: Variable = 1;
+
+/// The first variable for a stored value.
+pub(super) const FIRST_SLOT: Variable = 2;
+
+/// The limit of a difference that has none.
+pub(super) const UNLIMITED: i64 = i64::MAX;
+
+/// `left - right <= most`
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Constraint {
+    pub(super) left: Variable,
+    pub(super) right: Variable,
+    pub(super) most: i64,
+}
+
+impl Constraint {
+    /// Returns the constraint that holds exactly where this one does not.
+    pub(super) fn negated(self) -> Self {
+        Self { left: self.right, right: self.left, most: -self.most - 1 }
+    }
+}
+
+/// `variable + by`
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Offset {
+    pub(super) variable: Variable,
+    pub(super) by: i64,
+}
+
+impl From<Variable> for Offset {
+    fn from(variable: Variable) -> Self {
+        Self { variable, by: 0 }
+    }
+}
+
+/// A zone that is not empty.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) struct Zone {
+    size: usize,
+    limits: Box<[i64]>,
+}
+
+/// Adds two limits. A sum beyond 64 bits is rounded up, which can only enlarge a zone.
+pub(super) fn add(one: i64, other: i64) -> i64 {
+    if one == UNLIMITED || other == UNLIMITED { UNLIMITED } else { one.saturating_add(other).max(-UNLIMITED) }
+}
+
+impl Zone {
+    /// Creates the zone of all points with this number of variables.
+    pub(super) fn all(size: usize) -> Self {
+        let mut limits = vec![UNLIMITED; size * size];
+        limits.iter_mut().step_by(size + 1).for_each(|limit| *limit = 0);
+        Self { size, limits: limits.into() }
+    }
+
+    /// Creates the zone at the start of the clock, without stored values.
+    pub(super) fn start() -> Self {
+        Self { size: FIRST_SLOT, limits: vec![0; FIRST_SLOT * FIRST_SLOT].into() }
+    }
+
+    /// Returns the number of variables.
+    pub(super) fn size(&self) -> usize {
+        self.size
+    }
+
+    /// Returns the largest value of `left - right`.
+    pub(super) fn most(&self, left: Variable, right: Variable) -> i64 {
+        self.limits[left * self.size + right]
+    }
+
+    /// Iterates over the limits of all differences that have one.
+    pub(super) fn constraints(&self) -> impl Iterator<Item = Constraint> {
+        let pairs = (0..self.size).flat_map(|left| (0..self.size).map(move |right| (left, right)));
+        let all = pairs.map(|(left, right)| Constraint { left, right, most: self.most(left, right) });
+        all.filter(|it| it.left != it.right && it.most != UNLIMITED)
+    }
+
+    /// Returns true if every point satisfies a constraint.
+    pub(super) fn implies(&self, constraint: Constraint) -> bool {
+        self.most(constraint.left, constraint.right) <= constraint.most
+    }
+
+    /// Returns true if the zone has every point of another.
+    pub(super) fn includes(&self, other: &Self) -> bool {
+        self.limits.iter().zip(&other.limits).all(|(own, other)| own >= other)
+    }
+
+    /// Removes the points that break a constraint. If no point would remain, returns false and changes nothing.
+    #[must_use]
+    pub(super) fn constrain(&mut self, constraint: Constraint) -> bool {
+        if self.implies(constraint) {
+            return true;
+        }
+        if self.implies(constraint.negated()) {
+            return false;
+        }
+        let Constraint { left, right, most } = constraint;
+        for from in 0..self.size {
+            let through = add(self.most(from, left), most);
+            if through < self.most(from, right) {
+                self.shorten(from, through, right);
+            }
+        }
+        true
+    }
+
+    /// Lowers the limits in the row `from` to those of the way over `via`, which has this length.
+    fn shorten(&mut self, from: Variable, length: i64, via: Variable) {
+        for to in 0..self.size {
+            let limit = add(length, self.most(via, to));
+            let own = &mut self.limits[from * self.size + to];
+            *own = limit.min(*own);
+        }
+    }
+
+    /// Returns the points that satisfy all constraints; `None` if there are none.
+    pub(super) fn within<'a>(mut self, constraints: impl IntoIterator<Item = &'a Constraint>) -> Option<Self> {
+        constraints.into_iter().all(|constraint| self.constrain(*constraint)).then_some(self)
+    }
+
+    /// Adds the points at which any time has passed.
+    pub(super) fn pass_time(&mut self) {
+        for other in (0..self.size).filter(|other| *other != NOW) {
+            self.limits[NOW * self.size + other] = UNLIMITED;
+        }
+    }
+
+    /// Returns the points one millisecond later.
+    pub(super) fn ticked(&self) -> Self {
+        let mut values: Vec<Offset> = (0..self.size).map(Offset::from).collect();
+        values[NOW].by = 1;
+        self.image(&values)
+    }
+
+    /// Returns the zone whose variables have these values.
+    pub(super) fn image(&self, values: &[Offset]) -> Self {
+        let mut limits = Vec::with_capacity(values.len() * values.len());
+        for left in values {
+            limits.extend(values.iter().map(|right| add(self.most(left.variable, right.variable), left.by - right.by)));
+        }
+        Self { size: values.len(), limits: limits.into() }
+    }
+
+    /// Returns the zone of the first variables.
+    pub(super) fn without_unknowns(&self, size: usize) -> Self {
+        self.image(&(0..size).map(Offset::from).collect::<Vec<_>>())
+    }
+
+    /// Returns the zone with one more variable, which can have any value.
+    pub(super) fn extended(&self) -> Self {
+        let mut extended = Self::all(self.size + 1);
+        for (row, own) in extended.limits.chunks_mut(self.size + 1).zip(self.limits.chunks(self.size)) {
+            row[..self.size].copy_from_slice(own);
+        }
+        extended
+    }
+
+    /// Returns the zone with the limits that `loosen` proposes. It ignores a tighter limit, so no point is ever lost.
+    pub(super) fn loosened(&self, loosen: impl Fn(Constraint) -> i64) -> Self {
+        let mut loose = self.clone();
+        for own in self.constraints() {
+            loose.limits[own.left * self.size + own.right] = loosen(own).max(own.most);
+        }
+        if loose != *self {
+            for via in 0..self.size {
+                for from in (0..self.size).filter(|from| *from != via) {
+                    let length = loose.most(from, via);
+                    if length != UNLIMITED {
+                        loose.shorten(from, length, via);
+                    }
+                }
+            }
+        }
+        loose
+    }
+
+    /// Returns a number that no value of a sum exceeds.
+    pub(super) fn above(&self, sum: &Linear) -> i64 {
+        let mut terms = sum.terms().to_vec();
+        terms.push((ZERO, -terms.iter().map(|(_, factor)| factor).sum::<i128>()));
+        let limit = self.above_pairs(&mut terms).and_then(|limit| limit.checked_add(sum.constant()));
+        limit.map_or(UNLIMITED, |limit| i64::try_from(limit.max((-UNLIMITED).into())).unwrap_or(UNLIMITED))
+    }
+
+    /// Writes terms whose factors add up to 0 as a sum of differences in several ways, and returns the best limit.
+    fn above_pairs(&self, terms: &mut [(Variable, i128)]) -> Option<i128> {
+        let Some(positive) = terms.iter().position(|(_, factor)| *factor > 0) else { return Some(0) };
+        let mut best = None;
+        for negative in 0..terms.len() {
+            let most = self.most(terms[positive].0, terms[negative].0);
+            let times = terms[positive].1.min(-terms[negative].1);
+            if times > 0 && most != UNLIMITED {
+                terms[positive].1 -= times;
+                terms[negative].1 += times;
+                let limit = self.above_pairs(terms).and_then(|rest| rest.checked_add(times.checked_mul(most.into())?));
+                best = best.into_iter().chain(limit).min();
+                terms[positive].1 += times;
+                terms[negative].1 -= times;
+            }
+        }
+        best
+    }
+
+    /// Returns a point. `choose` gets the least and the greatest value that each variable can still have.
+    pub(super) fn point(&self, mut choose: impl FnMut(Option<i64>, Option<i64>) -> i64) -> Vec<i64> {
+        let mut point = vec![0];
+        for variable in 1..self.size {
+            let known = || point.iter().copied().enumerate();
+            let below = known().map(|(other, value): (_, i64)| add(self.most(other, variable), -value)).min();
+            let above = known().map(|(other, value)| add(self.most(variable, other), value)).min();
+            let finite = |limit: Option<i64>| limit.filter(|limit| *limit != UNLIMITED);
+            point.push(choose(finite(below).map(|limit| -limit), finite(above)));
+        }
+        point
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const REACH: i64 = 4;
+
+    fn has(zone: &Zone, point: &[i64]) -> bool {
+        zone.constraints().all(|it| point[it.left] - point[it.right] <= it.most)
+    }
+
+    #[test]
+    fn a_zone_has_exactly_the_points_that_satisfy_its_constraints() {
+        let values = || -REACH..=REACH;
+        let points = values().flat_map(|a| values().flat_map(move |b| values().map(move |c| [0, a, b, c])));
+        let mut random = fastrand::Rng::with_seed(1);
+        for _ in 0..100 {
+            let mut constraints: Vec<_> = (1..4).map(|left| Constraint { left, right: ZERO, most: REACH }).collect();
+            constraints.extend((1..4).map(|right| Constraint { left: ZERO, right, most: REACH }));
+            for _ in 0..4 {
+                constraints.push(Constraint {
+                    left: random.usize(..4),
+                    right: random.usize(..4),
+                    most: random.i64(-3..4),
+                });
+            }
+            let satisfies = |point: &[i64; 4]| constraints.iter().all(|it| point[it.left] - point[it.right] <= it.most);
+            let inside: Vec<[i64; 4]> = points.clone().filter(satisfies).collect();
+            let Some(zone) = Zone::all(4).within(&constraints) else {
+                assert!(inside.is_empty());
+                continue;
+            };
+            assert!(points.clone().all(|point| has(&zone, &point) == satisfies(&point)));
+            assert!(has(&zone, &zone.point(|low, high| random.i64(low.unwrap()..=high.unwrap()))));
+            let sum = Linear::variable(1).plus(&Linear::variable(2)).minus(&Linear::variable(3).times(2));
+            assert!(inside.iter().all(|[_, a, b, c]| a + b - 2 * c <= zone.above(&sum)));
+            assert!(zone.loosened(|it| it.most + it.most % 2).includes(&zone));
+        }
+    }
+}

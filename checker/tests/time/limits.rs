@@ -1,0 +1,93 @@
+//! The built-in rules about timers, the assumptions, and what zones decline.
+
+use super::{edited, example, report};
+use crate::unbounded::support::{rule, shown};
+use selvedge_engine::verdict::Verdict;
+
+/// A declaration with one row. `TIMER`, `BOUND` and `RULE` are replaced.
+const ALARM: &str = "context small.alarm {
+    entity Alarm { key id: Int; at: Timestamp; states initial On, Off; move off: On -> Off; move on: Off -> On; }
+    command Set(id: Int) on Alarm[id] { made when absent => create, set { at = now - 1h }; again otherwise => keep; }
+    command Ring(id: Int) on Alarm[id] due self.at when in On { rang otherwise => move off; }
+    command Rearm(id: Int) on Alarm[id] due self.at when in Off { armed otherwise => move on, set { at = TIMER }; }
+    bound one { Alarm: 1; BOUND }
+    RULE
+}";
+
+fn alarm(timer: &str, bound: &str, rule: &str) -> String {
+    ALARM.replace("TIMER", timer).replace("BOUND", bound).replace("RULE", rule)
+}
+
+#[track_caller]
+fn assert_verdict(text: &str, name: &str, verdict: Verdict) {
+    let report = report(text);
+    assert_eq!(rule(&report, name).verdict, verdict, "{}", shown(&report));
+}
+
+#[test]
+fn timers_without_delay_must_not_stop_time() {
+    let prompt = "Ring.delay: 0ms; Rearm.delay: 0ms;";
+    assert_verdict(&alarm("now", prompt, ""), "time_passes", Verdict::Violated);
+    assert_verdict(&alarm("now + 1ms", prompt, ""), "time_passes", Verdict::Holds);
+    assert_verdict(&alarm("now", "Ring.delay: 0ms; Rearm.delay: 1ms;", ""), "time_passes", Verdict::Holds);
+}
+
+#[test]
+fn a_timer_must_end_or_postpone_itself() {
+    let staying = |value: &str| edited(&example("cycle"), "next(self.at, 5min)", value);
+    assert_verdict(&staying("now"), "timers_advance", Verdict::Violated);
+    assert_verdict(&staying("now + 1ms"), "timers_advance", Verdict::Holds);
+}
+
+#[test]
+fn the_delay_of_a_deadline_in_the_past_counts_from_the_step_that_sets_it() {
+    let with = |late: &str| {
+        let rule = format!("never r: some a in Alarm: a in On && now - a.at >= {late};");
+        alarm("now + 1s", "Ring.delay: 1min;", &rule)
+    };
+    assert_verdict(&with("61min"), "r", Verdict::Violated);
+    assert_verdict(&with("61min + 1ms"), "r", Verdict::Holds);
+}
+
+#[test]
+fn a_skew_widens_what_a_design_must_allow_for() {
+    let locked = |time: &str| edited(&example("skew"), "LOCKED = 10s", time);
+    assert_verdict(&edited(&locked("LOCKED = 2s"), "replica.skew: 3s;", ""), "twice", Verdict::Holds);
+    assert_verdict(&locked("LOCKED = 7s"), "twice", Verdict::Violated);
+    assert_verdict(&locked("LOCKED = 7001ms"), "twice", Verdict::Holds);
+}
+
+/// Validating again and again at one instant would keep the licence forever, but time has to pass.
+#[test]
+fn liveness_counts_only_runs_in_which_time_passes() {
+    assert_verdict(&example("grace"), "lapses", Verdict::Holds);
+    let renewed = edited(&example("grace"), "{ validated_at = now }", "{ ends = now + GRACE }");
+    assert_verdict(&renewed, "lapses", Verdict::Violated);
+}
+
+#[test]
+fn what_zones_cannot_decide_is_incomplete_and_named() {
+    let odd = "never r: some a in Alarm: Int(now - a.at) % 2 == 1;";
+    let cases = [
+        (alarm("now + 1s", "", odd), "% 2"),
+        (alarm("now + (now - self.at) / 2", "", ""), "/ 2"),
+        (alarm("now + 1s", "Alarm.late: 1;", ""), "`late`"),
+        // True, because no two months in a row have 28 days. Zones allow that.
+        (
+            edited(&example("month"), "s in Ended && now < s.anchor + 360d", "s.periods > 2 && now < s.anchor + 58d"),
+            "months(",
+        ),
+    ];
+    for (text, name) in cases {
+        let report = report(&text);
+        let is_named = report.incomplete.as_ref().is_some_and(|reason| reason.contains(name));
+        assert!(report.verdict == Verdict::Incomplete && is_named, "{}", shown(&report));
+    }
+}
+
+#[test]
+fn a_calendar_fault_is_shown_on_a_real_date() {
+    let short =
+        edited(&example("month"), "s in Ended && now < s.anchor + 360d", "s.periods > 1 && now < s.anchor + 30d");
+    assert_verdict(&short, "too_soon", Verdict::Violated);
+}
