@@ -2,10 +2,10 @@
 # Long versions of tests that run briefly after every change. Prints rows for the table in docs/testing.md: subject, number of runs,
 # result, name, seed, date, commit. A run that finds a fault fails and prints it.
 #
-#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|diff|clients|values|tables|kills|operator|operator-histories|agent|host|unbounded|migrations|keys]...     (all of them, if none is named)
+#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|diff|clients|values|tables|kills|operator|operator-histories|agent|host|unbounded|migrations|keys|zones]...     (all of them, if none is named)
 set -euo pipefail
 cd "$(dirname "$0")/.."
-known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs diff clients values tables kills operator operator-histories agent host unbounded migrations keys)
+known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs diff clients values tables kills operator operator-histories agent host unbounded migrations keys zones)
 asked=("${@:-${known[@]}}")
 for name in "${asked[@]}"; do
     [[ " ${known[*]} " == *" $name "* ]] || { echo "error: no long run is called \`$name\`; known are ${known[*]}" >&2; exit 2; }
@@ -84,6 +84,14 @@ for name in "${asked[@]}"; do
         variable=SELVEDGE_DECLARATIONS
         found=$(tried 4000 selvedge-checker checker soundness::keys::) || { echo "$found"; exit 1; }
         row "random declarations about keys: symmetry and the step cache against the walk; proofs of 1,000 against a wider bound" "4,000" "0 differences" "from 0"
+        ;;
+    zones)
+        variable=SELVEDGE_DECLARATIONS
+        found=$(tried 10000 selvedge-checker checker time::random::zones_agree) || { echo "$found"; exit 1; }
+        row "random declarations with time: zones, ticks of 1 ms" "10,000" "0 wrong verdicts ($(sed -n 's/.*timed: {\(.*\)}/\1/p' <<<"$found" | tr -d '"'))" "from 0"
+        variable=SELVEDGE_COMPILED
+        found=$(tried "${SELVEDGE_COMPILED:-10000}" selvedge-checker checker time::random::timed_paths) || { echo "$found"; exit 1; }
+        row "the same, compiled: generated code, interpreter" "${SELVEDGE_COMPILED:-10000}" "0 differences ($(sed -n 's/.*replayed: //p' <<<"$found"))" "from 0"
         ;;
     unbounded)
         variable=SELVEDGE_DECLARATIONS

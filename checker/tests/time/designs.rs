@@ -18,7 +18,7 @@ pub(super) const FAULTS: [[&str; 4]; 14] = [
     ["pause", "deadline = now + self.left", "left = self.left", "keeps_its_time"],
     ["cycle", "next(self.at, 5min)", "self.at + 5min", "burst"],
     ["backoff", "min(self.pause * 2, 1h)", "self.pause * 2", "out_of_range"],
-    ["month", "periods = self.periods + 1", "anchor = months(self.anchor, 1)", "month"],
+    ["month", "periods = self.periods + 1", "anchor = months(self.anchor, 1)", "month_drift"],
     ["skew", "LOCKED = 10s", "LOCKED = 2s", "twice"],
     ["keys", "FIRST_PAUSE = 30min", "FIRST_PAUSE = 2h", "once"],
     ["trial-view", "in Running && now < self.ends", "in Running", "free_ride"],
@@ -60,7 +60,7 @@ fn fischers_protocol_holds_exactly_if_the_wait_is_as_long_as_the_write() {
     assert_eq!(path.iter().filter(|step| step.passes_ms.is_none()).count(), 6, "{}", shown(&wrong));
 }
 
-/// TChecker stores as many zones. More would mean that widening or inclusion has become weaker.
+/// The model checker `TChecker` stores as many zones. More would mean that widening or inclusion has become weaker.
 #[test]
 fn fischers_protocol_for_six_processes_has_few_zones() {
     let text = edited(&example("fischer"), "Process: 8", "Process: 6");

@@ -83,8 +83,11 @@ impl<'a> ModelInput<'a> {
                 for outcome in command.outcomes.iter().skip(usize::from(command.due.is_some())) {
                     let guard = outcome.guard.iter().filter(|guard| guard.uses_time());
                     parts.extend(guard.map(|guard| printer.expr(guard)));
-                    if outcome.sources().any(|value| value.has_number(Expr::uses_time)) {
-                        parts.push(printer.effects(outcome).join(", "));
+                    // The values of an `also` may read its row, which this printer cannot name.
+                    let values = outcome.own_sources().filter(|value| value.has_number(Expr::uses_time));
+                    parts.extend(values.map(|value| printer.source(value)));
+                    if outcome.also.iter().any(|also| also.sources().any(|value| value.has_number(Expr::uses_time))) {
+                        parts.push(printer.effects_in_full(outcome).join(", "));
                     }
                 }
                 let parts: Vec<String> = parts.iter().map(|part| format!("`{part}`")).collect();

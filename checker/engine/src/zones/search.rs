@@ -155,8 +155,6 @@ impl ZoneSearch {
                     // The rules still apply to the other nodes at the limit of depth.
                     let is_last = stop != Some(Stop::Depth) || next + 1 == search.nodes.len();
                     search.stop = stop.filter(|_| is_last);
-                } else if next + 1 == search.nodes.len() {
-                    search.stop = model.input.task.limits.reached(depth, 0);
                 }
                 model.input.task.watch.expanded(1);
             }

@@ -87,9 +87,9 @@ impl ZoneCheck<'_> {
             }
             // Only a real run exercises a declared rule. An open built-in rule must not count as one without instances.
             let is_real = real.contains(&Observation::Exercises(rule));
-            let is_due = declared.is_none() && (ruling.decided.is_some() || self.summary.open.contains_key(&rule));
+            let is_listed = declared.is_none() && (ruling.decided.is_some() || self.summary.open.contains_key(&rule));
             let zones = if is_real || declared.is_none() { self.exercised[rule.0].min(self.zones) } else { 0 };
-            ruling.exercised = zones.max(u64::from(is_real || is_due));
+            ruling.exercised = zones.max(u64::from(is_real || is_listed));
         }
         Explored {
             worlds: self.zones,

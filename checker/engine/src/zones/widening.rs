@@ -10,7 +10,7 @@
 use super::branch::Branch;
 use super::cases::Unknown;
 use super::model::{Location, TimePlace};
-use super::zone::{Constraint, FIRST_SLOT, NOW, UNLIMITED, Variable, Zone, add};
+use super::zone::{Constraint, FIRST_SLOT, NOW, UNLIMITED, Variable, ZERO, Zone, add};
 use std::collections::BTreeSet;
 
 /// The ages that comparisons distinguish in one place.
@@ -95,7 +95,11 @@ impl Widening {
             let all = Zone::all(at.places.len() + index + 1);
             unknown.constraints(&all).into_iter().for_each(|constraint| self.learn_constraint(at, constraint));
             match unknown {
-                Unknown::Sum(sum) => sum.terms().iter().for_each(|(variable, _)| self.relate(at, *variable)),
+                Unknown::Sum(sum) => {
+                    sum.terms().iter().for_each(|(variable, _)| self.relate(at, *variable));
+                    // The limits of a stored duration are those of its difference to 0.
+                    self.relate(at, ZERO);
+                }
                 Unknown::Reading(_) | Unknown::Months { .. } | Unknown::Next { .. } => {}
             }
         }
