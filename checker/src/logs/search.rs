@@ -49,7 +49,8 @@ impl<'a> Search<'a> {
         while let Some((number, partition)) = self.waiting.pop_front_if(|(number, _)| *number <= last) {
             let Some(histories) = self.histories.get_mut(&partition) else { continue };
             histories.explain(number, &mut self.findings);
-            if partition.is_some() && histories.is_empty() {
+            // With `--midway`, a row without a history would be unknown again instead of absent.
+            if partition.is_some() && !self.setup.options.midway && histories.is_empty() {
                 self.histories.remove(&partition);
             }
         }

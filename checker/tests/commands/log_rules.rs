@@ -223,3 +223,17 @@ fn a_signal_ends_the_check_of_an_agent_with_a_partial_report() -> io::Result<()>
     assert!(report["rounds"].as_u64() > Some(0) && report["interrupted"] == true, "{report}");
     Ok(())
 }
+
+/// A stay cannot begin with `left_at`, so only a row that existed before the log can have it in its first line.
+#[test]
+fn a_deleted_row_stays_absent_under_every_option() {
+    let declaration = hotel(UNIQUE);
+    let left = stay(1, 1, 5).replace(r#""guests""#, r#""left_at":"2026-01-01T00:00:00Z","guests""#);
+    let others = [room(1, 1), room(2, 1), room(3, 1)];
+    let deleted = gone("Stay", 1);
+    let lines = [&*deleted, &others[0], &others[1], &others[2], &left];
+    for options in [&["--midway"][..], &["--midway", "--reordered", "1"], &["--midway", "--reordered", "2"]] {
+        assert_exit(&declaration, &lines, options, 1);
+        assert_exit(&declaration, &lines[1..], options, 0);
+    }
+}
