@@ -30,7 +30,7 @@ impl SymbolicStep<'_, '_, '_> {
         match self.execute() {
             Ok(()) => {}
             Err(NoValue::Meaningless) => {
-                self.result.observations = vec![Observation::Decides(Builtin::OneOutcome.into())]
+                self.result.observations = vec![Observation::Decides(Builtin::OneOutcome.into())];
             }
             Err(NoValue::Undecidable(reason)) => {
                 let text = self.input.cannot_decide(BranchOf::Command(self.index), reason);

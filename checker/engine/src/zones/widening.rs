@@ -75,7 +75,7 @@ impl Widening {
         let size = at.places.len();
         match (left, right) {
             (NOW, other) if other < size => {
-                self.raise(at, other, ReadAges { upper: Some(most), ..ReadAges::default() })
+                self.raise(at, other, ReadAges { upper: Some(most), ..ReadAges::default() });
             }
             (other, NOW) if other < size => {
                 self.raise(at, other, ReadAges { lower: Some(-most - 1), ..ReadAges::default() });
