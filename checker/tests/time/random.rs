@@ -184,6 +184,6 @@ fn source(batch: &[(u64, Declaration)]) -> String {
     let texts = || batch.iter().map(|(seed, declaration)| (seed, &declaration.text));
     let modules: String =
         texts().map(|(seed, text)| format!("pub mod drawn{seed} {{ selvedge::lifecycle!({text}); }}\n")).collect();
-    let calls: String = texts().map(|(seed, text)| format!("compare::<drawn{seed}::Rows>({text:?}),\n")).collect();
+    let calls: String = texts().map(|(seed, text)| format!("compare::<drawn{seed}::RowStore>({text:?}),\n")).collect();
     format!("{modules}{COMPARE}fn main() {{ print!(\"{{}}\", [{calls}].iter().sum::<usize>()); }}\n")
 }
