@@ -2,9 +2,11 @@
 
 use rustix::process::{Pid, Signal, geteuid, kill_process};
 use std::fs;
+use std::os::unix::fs::DirBuilderExt;
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command};
+use std::sync::OnceLock;
 use std::time::{Duration, Instant};
 use tempfile::TempDir;
 
@@ -14,6 +16,12 @@ const DATA: [&str; 2] = ["-D", "data"];
 /// Killed processes lose no data without `fsync`; only a failing machine would.
 const SETTINGS: [&str; 5] =
     ["--listen_addresses=", "--port=5432", "--fsync=off", "--shared_buffers=32MB", "--dynamic_shared_memory_type=mmap"];
+
+/// A file with its content, or a directory.
+type Entry = (PathBuf, Option<Vec<u8>>);
+
+/// The result of `initdb`, which takes longer than most tests. A directory comes before its entries.
+static NEW_CLUSTER: OnceLock<Vec<Entry>> = OnceLock::new();
 
 /// A running server. Dropping it stops the server and removes its data.
 #[derive(Debug)]
@@ -35,15 +43,16 @@ impl Server {
             selvedge_tests::skip("PostgreSQL is missing; on Debian, `apt install postgresql` installs it");
             return None;
         };
-        // `TMPDIR` may be closed to other users, or too long for the name of a socket.
-        let folder = tempfile::Builder::new().prefix("selvedge-postgres").tempdir_in("/tmp").expect("a folder");
-        if geteuid().is_root() {
-            std::os::unix::fs::chown(&folder, Some(NOBODY), Some(NOBODY)).expect("root can give the folder away");
+        let folder = temporary_folder();
+        for (path, content) in NEW_CLUSTER.get_or_init(|| new_cluster(&programs)) {
+            let path = folder.path().join(path);
+            let created = match content {
+                Some(bytes) => fs::write(&path, bytes),
+                None => fs::DirBuilder::new().mode(0o700).create(&path),
+            };
+            created.expect("the folder is ours");
+            give_away(&path);
         }
-        let options = ["--username=test", "--auth=trust", "--no-sync", "--no-locale", "--encoding=UTF8"];
-        let status =
-            command(&programs.join("initdb"), folder.path()).args(DATA).args(options).status().expect("initdb runs");
-        assert!(status.success(), "{}", log(folder.path()));
         Some(Self { process: launch(&programs, folder.path(), &[]), programs, folder, more_settings: Vec::new() })
     }
 
@@ -112,6 +121,35 @@ impl Drop for Server {
         let _ = kill_process(Pid::from_child(&self.process), Signal::QUIT);
         let _ = self.process.wait();
     }
+}
+
+fn temporary_folder() -> TempDir {
+    // `TMPDIR` may be closed to other users, or too long for the name of a socket.
+    let folder = tempfile::Builder::new().prefix("selvedge-postgres").tempdir_in("/tmp").expect("a folder");
+    give_away(folder.path());
+    folder
+}
+
+fn give_away(path: &Path) {
+    if geteuid().is_root() {
+        std::os::unix::fs::chown(path, Some(NOBODY), Some(NOBODY)).expect("root can give a file away");
+    }
+}
+
+fn new_cluster(programs: &Path) -> Vec<Entry> {
+    let folder = temporary_folder();
+    let options = ["--username=test", "--auth=trust", "--no-sync", "--no-locale", "--encoding=UTF8", "--wal-segsize=4"];
+    let status =
+        command(&programs.join("initdb"), folder.path()).args(DATA).args(options).status().expect("initdb runs");
+    assert!(status.success(), "{}", log(folder.path()));
+    let mut entries = Vec::new();
+    let mut open = vec![PathBuf::from("data")];
+    while let Some(path) = open.pop() {
+        let full = folder.path().join(&path);
+        open.extend(fs::read_dir(&full).into_iter().flatten().flatten().map(|entry| path.join(entry.file_name())));
+        entries.push((path, full.is_file().then(|| fs::read(&full).expect("a file of initdb"))));
+    }
+    entries
 }
 
 fn log(folder: &Path) -> String {

@@ -25,25 +25,48 @@ pub async fn run(server: &Server, rounds: usize) -> String {
     }
     let mut firsts = (0..).step_by(EACH as usize);
     let mut rates = vec![[0.0; WAYS.len()]; rounds];
+    let mut nanoseconds = [0; WAYS.len()];
     for (round, rates) in rates.iter_mut().enumerate() {
         for way in (0..WAYS.len()).map(|way| (way + round) % WAYS.len()) {
+            let used = processor_time(database.pool()).await;
             let started = Instant::now();
             let clients = firsts.by_ref().take(CLIENTS as usize).map(|first| client(database.clone(), way, first));
             clients.collect::<JoinSet<_>>().join_all().await;
             rates[way] = f64::from(2 * CLIENTS * EACH) / started.elapsed().as_secs_f64();
+            // The first round opens the connections, and prepares the statements.
+            if round > 0 {
+                nanoseconds[way] += processor_time(database.pool()).await.saturating_sub(used);
+            }
         }
     }
     let median = |figure: &dyn Fn(&[f64; WAYS.len()]) -> f64| {
         let mut figures: Vec<f64> = rates.iter().map(figure).collect();
         *figures.select_nth_unstable_by(rounds / 2, f64::total_cmp).1
     };
+    let commands = u64::from(2 * CLIENTS * EACH) * (rounds as u64 - 1).max(1);
     let row = |way: usize| {
-        format!("| {} | {:.0} | {:.2} |\n", WAYS[way], median(&|it| it[way]), median(&|it| it[0] / it[way]))
+        let (rate, ratio) = (median(&|it| it[way]), median(&|it| it[0] / it[way]));
+        format!("| {} | {rate:.0} | {ratio:.2} | {} |\n", WAYS[way], nanoseconds[way] / commands / 1000)
     };
     format!(
-        "| code | commands a second | `Database::run` divided by it |\n| --- | ---: | ---: |\n{}",
+        "| code | commands a second | `Database::run` divided by it | processor time of a command, µs |\n\
+         | --- | ---: | ---: | ---: |\n{}",
         (0..WAYS.len()).map(row).collect::<String>()
     )
+}
+
+/// The nanoseconds for which this thread and the processes of the server have run. Other load changes them little.
+async fn processor_time(pool: &PgPool) -> u64 {
+    let servers: Vec<String> =
+        query_scalar("SELECT pid::text FROM pg_stat_activity WHERE backend_type = 'client backend'")
+            .fetch_all(pool)
+            .await
+            .expect("valid SQL");
+    let used = |process: &str| {
+        let statistics = std::fs::read_to_string(format!("/proc/{process}/schedstat")).ok()?;
+        statistics.split(' ').next()?.parse::<u64>().ok()
+    };
+    servers.iter().map(String::as_str).chain(["thread-self"]).filter_map(used).sum()
 }
 
 async fn client(database: StockDatabase, way: usize, first: u32) {
