@@ -2,10 +2,10 @@
 # Long versions of tests that run briefly after every change. Prints rows for the table in docs/testing.md: subject, number of runs,
 # result, name, seed, date, commit. A run that finds a fault fails and prints it.
 #
-#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|diff|clients|values|tables|kills|operator|operator-histories|agent|host|unbounded|migrations|keys|zones]...     (all of them, if none is named)
+#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|diff|clients|values|tables|rollout|kills|operator|operator-histories|agent|host|unbounded|migrations|keys|zones]...     (all of them, if none is named)
 set -euo pipefail
 cd "$(dirname "$0")/.."
-known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs diff clients values tables kills operator operator-histories agent host unbounded migrations keys zones)
+known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs diff clients values tables rollout kills operator operator-histories agent host unbounded migrations keys zones)
 asked=("${@:-${known[@]}}")
 for name in "${asked[@]}"; do
     [[ " ${known[*]} " == *" $name "* ]] || { echo "error: no long run is called \`$name\`; known are ${known[*]}" >&2; exit 2; }
@@ -132,6 +132,14 @@ for name in "${asked[@]}"; do
         variable=SELVEDGE_WORLDS
         found=$(tried 5000 selvedge-sql-testing databases existing::audit::) || { echo "$found"; exit 1; }
         row "random databases: audit on PostgreSQL and SQLite, interpreter" "20,000" "0 differences" "0 to 4,999"
+        ;;
+    rollout)
+        variable=SELVEDGE_BOOKINGS
+        found=$(tried 1000000 selvedge-sql-testing databases rollout::) || { echo "$found"; exit 1; }
+        figures=$(sed -n 's/.*rollout: //p' <<<"$found")
+        longest=$(sed 's/.*longest \([0-9]*\) ms.*/\1/' <<<"$figures")
+        ((longest <= 2000)) || { echo "error: a command took more than two seconds: $figures" >&2; exit 1; }
+        row "bookings that two online migrations convert, under 16 clients of both versions and a long reader" "1,000,000" "0 commands failed, 0 rules broken ($figures)" none
         ;;
     kills)
         found=$(cargo run --quiet --release --package selvedge-sql-testing -- kills 1000)

@@ -8,7 +8,7 @@ use crate::read::{Query, REQUEST, RowLock, VERSION, tag_index};
 use crate::statement::MOST_PARTS;
 use crate::transaction::{Guard, Owner};
 use crate::write::Writes;
-use crate::{Error, cell, error, schema};
+use crate::{Error, cell, error, read_back, schema};
 use selvedge::storage::{Execution, Footprint, Isolation, Persistent, RowChange, Selection, Table};
 use selvedge::wire::{self, Decode};
 use serde_json::Value;
@@ -17,6 +17,11 @@ const ENCODES: &str = "generated types always encode";
 const MOST_KEY_BYTES: usize = 1000;
 /// An entry of an index of `PostgreSQL` has at most 2,704 bytes, so a value of this size fits with its state.
 const INDEXABLE_BYTES: usize = 2000;
+
+/// The first words of the row of `selvedge_schema` that stands for the triggers of a backfill.
+const CONVERTING: &str = "converting to ";
+/// Its last words, if these triggers read or write what the locks of a command do not cover.
+const SERIAL: &str = ", one command at a time";
 
 /// The use of the table `selvedge_history`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -32,12 +37,16 @@ pub(crate) struct Request<'a, S: Persistent> {
     pub(crate) key: Option<&'a str>,
     pub(crate) history: History,
     pub(crate) owner: Owner,
+    /// True if the written rows are to be read again and compared.
+    pub(crate) reads_back: bool,
 }
 
 /// The reason for which an attempt ends without a reply.
 enum Stop {
-    /// A lock that the attempt must not wait for was not free.
+    /// The attempt needs a lock that it must not wait for.
     LockTaken,
+    /// A primary key refused a row that the attempt had not seen, although it reads the latest commits.
+    KeyTaken(sqlx::Error),
     Failed(Error),
 }
 
@@ -57,6 +66,7 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
             });
         }
         let mut locks = Locks::new(B::DIALECT, S::SYSTEM, S::LAYOUT, self.key);
+        let mut was_key_taken = false;
         loop {
             let mut execution = Execution::<S>::new(self.command.clone());
             let selections = execution.next_selections().expect("every command reads its row");
@@ -69,6 +79,10 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
             match self.attempt::<B>(guard.connection(), &mut locks, execution, selections).await {
                 Ok(reply) => return guard.commit().await.map(|()| reply),
                 Err(Stop::Failed(error)) => return Err(error),
+                // A hand-written statement has inserted the row meanwhile. If the next attempt does not see it either,
+                // the primary key is narrower than the declared one, or a policy hides the row.
+                Err(Stop::KeyTaken(error)) if was_key_taken => return Err(Error::Refused(error)),
+                Err(Stop::KeyTaken(_)) => was_key_taken = true,
                 Err(Stop::LockTaken) => {}
             }
         }
@@ -84,6 +98,8 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
     ) -> Result<S::Reply, Stop> {
         let addressed = selections[0].clone();
         let mut is_first = true;
+        let mut is_converting = false;
+        let mut has_snapshot = false;
         loop {
             for chunk in selections.chunks(MOST_PARTS) {
                 let mut query = Query::new(B::DIALECT, S::LAYOUT);
@@ -93,7 +109,16 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
                 }
                 let rows = fetch::<B>(connection, Self::select(query, chunk)?.statement).await?;
                 if std::mem::take(&mut is_first) {
-                    self.check_transaction(execution.footprint(), &rows)?;
+                    has_snapshot = self.check_transaction(execution.footprint(), &rows)?;
+                    let mut versions = tagged(&rows, VERSION).map(|(version, _)| version);
+                    let backfill = versions.find(|version| version.starts_with(CONVERTING));
+                    is_converting = backfill.is_some();
+                    if backfill.is_some_and(|it| it.ends_with(SERIAL))
+                        && B::DIALECT == Dialect::Postgres
+                        && !locks.want_system()
+                    {
+                        return Err(Stop::LockTaken);
+                    }
                     if let Some(stored) = tagged(&rows, REQUEST).next() {
                         return Ok(self.stored_reply(stored)?);
                     }
@@ -120,7 +145,11 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
             take::<B>(connection, &std::mem::take(&mut last_locks)).await?;
         }
         let written = writes.execute::<B>(connection, &last_locks).await;
-        written.map_err(|error| Self::explain(error, &addressed, &changes))?;
+        written.map_err(|error| Self::explain(error, &addressed, &changes, has_snapshot))?;
+        // The triggers of a backfill change rows on purpose.
+        if self.reads_back && !is_converting {
+            read_back::check::<B>(connection, S::LAYOUT, &changes).await?;
+        }
         Ok(reply)
     }
 
@@ -136,20 +165,20 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
         Ok(query)
     }
 
-    /// Checks the version of the schema and the isolation level.
+    /// Checks the version of the schema and the isolation level. Returns true if the transaction reads a snapshot.
     ///
     /// A snapshot can be older than the locks. For the addressed row that is safe: if it has changed since, its row lock
     /// fails, and if it has appeared since, its primary key refuses the insertion. Nothing protects other rows so.
-    fn check_transaction(&self, footprint: &Footprint, rows: &[Cells]) -> Result<(), Error> {
+    fn check_transaction(&self, footprint: &Footprint, rows: &[Cells]) -> Result<bool, Error> {
         schema::check_version::<S>(tagged(rows, VERSION).map(|(version, _)| version))?;
-        match tagged(rows, VERSION).next() {
-            Some((_, level @ ("repeatable read" | "serializable")))
-                if footprint.isolation > Isolation::Row || self.history == History::Recorded =>
-            {
-                Err(Error::Isolation { command: footprint.command, level: level.to_owned() })
-            }
-            _ => Ok(()),
+        let Some((_, level @ ("repeatable read" | "serializable"))) = tagged(rows, VERSION).next() else {
+            return Ok(false);
+        };
+        let is_serial = tagged(rows, VERSION).any(|(version, _)| version.ends_with(SERIAL));
+        if footprint.isolation > Isolation::Row || self.history == History::Recorded || is_serial {
+            return Err(Error::Isolation { command: footprint.command, level: level.to_owned() });
         }
+        Ok(true)
     }
 
     fn stored_reply(&self, (command, reply): (&str, &str)) -> Result<S::Reply, Error> {
@@ -223,26 +252,26 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
     }
 
     /// Classifies the failure of a write.
-    fn explain(error: sqlx::Error, addressed: &Selection, changes: &[RowChange]) -> Error {
+    fn explain(error: sqlx::Error, addressed: &Selection, changes: &[RowChange], has_snapshot: bool) -> Stop {
         let Some(refusal) = error.as_database_error() else { return error.into() };
         if refusal.is_check_violation() {
             let (table, key) = Self::row(addressed);
             let problem = format!("a constraint refuses the result of the command: {}", refusal.message());
-            return Error::Row { table: table.name, key: key.to_string(), problem };
+            return Error::Row { table: table.name, key: key.to_string(), problem }.into();
         }
-        // A row or an idempotency key has appeared that the command did not see. The next attempt will see it.
+        // A row or an idempotency key has appeared that the command did not see.
         let is_read = |name| name == "selvedge_requests" || S::LAYOUT.tables.iter().any(|table| table.name == name);
         if refusal.is_unique_violation()
             && refusal.constraint().is_some_and(|name| name.ends_with("_pkey"))
             && refusal.table().is_some_and(is_read)
         {
-            return Error::Conflict(error);
+            return if has_snapshot { Error::Conflict(error).into() } else { Stop::KeyTaken(error) };
         }
         // The code stands for any limit of the server, and does not name the column.
         if error::code(&error).as_deref() == Some("54000")
             && let Some(column) = changes.iter().find_map(Self::long_indexed_column)
         {
-            return Error::Value { column, problem: "it is too long for an index: use at most 2000 bytes" };
+            return Error::Value { column, problem: "it is too long for an index: use at most 2000 bytes" }.into();
         }
         error.into()
     }

@@ -57,7 +57,8 @@ impl<T: Schema> InSqlite<T> {
             writes.insert(table.expect("every entity has a table"), &row)?;
         }
         writes.execute::<Sqlite>(&mut transaction, &[]).await?;
-        let request = Request::<T::Store> { command, key: None, history: History::Off, owner: Owner::Caller };
+        let request =
+            Request::<T::Store> { command, key: None, history: History::Off, owner: Owner::Caller, reads_back: false };
         let reply = request.execute::<Sqlite>(&mut transaction).await?;
         self.0 = all_rows::<T::Store, Sqlite>(&mut transaction).await?;
         let outbox: Vec<String> =
@@ -78,7 +79,7 @@ impl<T: Schema> Store for InSqlite<T> {
     const SYSTEM: &'static str = T::Store::SYSTEM;
 
     fn execute(&mut self, command: Self::Command) -> Self::Reply {
-        futures_executor::block_on(self.step(command)).unwrap_or_else(|error| panic!("{error}"))
+        crate::block::block_on(self.step(command)).unwrap_or_else(|error| panic!("{error}"))
     }
 
     fn rows(&self) -> Vec<(&'static str, Value)> {

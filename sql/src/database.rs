@@ -5,7 +5,7 @@ use crate::backend::{Backend, fetch};
 use crate::filter::Filter;
 use crate::read::{self, Query, RowLock};
 use crate::transaction::{Guard, Owner};
-use crate::{Error, cell, schema, search_path};
+use crate::{Error, cell, read_back, schema, search_path};
 use selvedge::storage::Persistent;
 use selvedge::wire::{self, Decode};
 use serde_json::Value;
@@ -23,6 +23,8 @@ const RETRIES: usize = 8;
 pub struct Database<S, B: Backend> {
     pool: Pool<B>,
     history: History,
+    /// True if triggers of the user could change what a command writes.
+    reads_back: bool,
     store: PhantomData<fn() -> S>,
 }
 
@@ -38,8 +40,13 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
     /// # Errors
     /// If the schema is missing, has another version, or lacks a declared column.
     pub async fn open(pool: Pool<B>) -> Result<Self, Error> {
-        Self::verify(&mut *pool.acquire().await?).await?;
-        Ok(Self { pool, history: History::Off, store: PhantomData })
+        let reads_back = {
+            let mut connection = pool.acquire().await?;
+            let mut guard = Guard::<B>::for_reading(&mut connection).await?;
+            schema::verify::<S, B>(guard.connection()).await?;
+            read_back::is_needed::<B>(guard.connection(), S::LAYOUT).await?
+        };
+        Ok(Self { pool, history: History::Off, reads_back, store: PhantomData })
     }
 
     /// Opens a database. If it has no schema of this system, this first runs `schema`, the output of
@@ -146,7 +153,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
     }
 
     fn request<'a>(&self, owner: Owner, key: Option<&'a str>, command: S::Command) -> Request<'a, S> {
-        Request { command, key, history: self.history, owner }
+        Request { command, key, history: self.history, owner, reads_back: self.reads_back }
     }
 
     async fn run_alone(&self, request: Request<'_, S>) -> Result<S::Reply, Error> {

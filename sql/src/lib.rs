@@ -14,6 +14,7 @@
 
 mod attempt;
 mod backend;
+mod block;
 mod cell;
 #[cfg(feature = "check")]
 pub mod check;
@@ -24,6 +25,7 @@ mod locks;
 mod mapping;
 mod outbox;
 mod read;
+mod read_back;
 mod schema;
 mod search_path;
 mod statement;
@@ -35,5 +37,5 @@ pub use cell::now;
 pub use database::Database;
 pub use error::Error;
 pub use outbox::Message;
-pub use schema::migrate;
+pub use schema::{backfill, migrate};
 pub use sqlx;

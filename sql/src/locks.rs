@@ -2,7 +2,7 @@
 //!
 //! | a command | locks | mode |
 //! |---|---|---|
-//! | always | the system | shared |
+//! | always | the system | shared; exclusive while a backfill asks for that |
 //! | has an idempotency key | that key | exclusive |
 //! | reads a row by key, present or not | the key | exclusive if it may change the row, else shared |
 //! | reads a set | the table, column and value | exclusive |
@@ -139,6 +139,12 @@ impl Locks {
     pub(crate) fn start(&mut self) {
         self.held.clear();
         self.starts += 1;
+    }
+
+    /// Makes the next attempt run alone. Returns true if this one does already.
+    pub(crate) fn want_system(&mut self) -> bool {
+        self.wanted.insert(self.system, Mode::Exclusive);
+        self.held.get(&self.system) == Some(&Mode::Exclusive)
     }
 
     pub(crate) fn want_reads(&mut self, selections: &[Selection]) {

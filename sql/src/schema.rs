@@ -19,6 +19,15 @@ pub async fn migrate<B: Backend>(pool: &Pool<B>, step: &str) -> Result<(), Error
     Ok(transaction.commit().await?)
 }
 
+/// Runs the `backfill.sql` of a migration, which converts the rows of `PostgreSQL` in many short transactions.
+///
+/// # Errors
+/// If `before.sql` has not run, or a lock is not free in time. The rows so far stay converted; call this again.
+pub async fn backfill<B: Backend>(pool: &Pool<B>, step: &str) -> Result<(), Error> {
+    B::fetch(&mut *pool.acquire().await?, step.to_owned(), Vec::new()).await?;
+    Ok(())
+}
+
 /// Runs the script unless the system has a schema.
 pub(crate) async fn create<S: Persistent, B: Backend>(pool: &Pool<B>, script: &str) -> Result<(), Error> {
     let mut transaction = begin_change(pool).await?;

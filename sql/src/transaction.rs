@@ -8,10 +8,14 @@
 //!   caller's transaction. So [`Guard`] calls the driver itself, and takes over only when that has returned.
 //! - While `RELEASE` is on its way to `PostgreSQL`, the rollback follows it, and goes to an older savepoint of the same
 //!   name if one is left. So [`Guard`] sets its savepoint twice, and the rollback finds the spare one.
+//!
+//! `SQLite` can roll back the whole transaction when a statement fails, for example on a full disk. The driver then counts
+//! no level, and its `commit` succeeds. So after its rollback, [`Guard`] looks whether the caller's transaction is left.
 
 use crate::Error;
 use crate::backend::Backend;
 use crate::backend::driver::Dialect;
+use crate::block::block_on;
 use sqlx::{AssertSqlSafe, Connection, SqlSafeStr};
 use sqlx_core::transaction::{TransactionManager, begin_ansi_transaction_sql, commit_ansi_transaction_sql};
 
@@ -29,7 +33,8 @@ pub(crate) enum Owner {
 enum Open {
     Nothing,
     Transaction,
-    Savepoint,
+    /// A savepoint inside this number of levels.
+    Savepoint(usize),
 }
 
 /// A connection with the transaction or the savepoint of one call.
@@ -80,7 +85,7 @@ impl<'c, B: Backend> Guard<'c, B> {
         B::TransactionManager::begin(connection, None).await.map_err(|error| {
             if crate::error::code(&error).as_deref() == Some("25P01") { Error::NoTransaction } else { error.into() }
         })?;
-        let guard = Self { connection, open: Open::Savepoint };
+        let guard = Self { connection, open: Open::Savepoint(depth) };
         // If `SQLite` has rolled back by itself, the driver has now started a new transaction.
         if B::TransactionManager::get_transaction_depth(guard.connection) != depth + 1 {
             return Err(Error::NoTransaction);
@@ -101,7 +106,9 @@ impl<'c, B: Backend> Guard<'c, B> {
         let depth = B::TransactionManager::get_transaction_depth(self.connection);
         let classify = if self.open == Open::Transaction { Error::of_commit } else { Error::from };
         B::TransactionManager::commit(self.connection).await.map_err(classify)?;
-        if std::mem::replace(&mut self.open, Open::Nothing) == Open::Savepoint && B::DIALECT == Dialect::Postgres {
+        if matches!(std::mem::replace(&mut self.open, Open::Nothing), Open::Savepoint(_))
+            && B::DIALECT == Dialect::Postgres
+        {
             // If the call is dropped here, the spare savepoint may stay. It ends with the transaction around it.
             B::fetch(self.connection, commit_ansi_transaction_sql(depth).as_str().to_owned(), Vec::new()).await?;
         }
@@ -114,5 +121,32 @@ impl<B: Backend> Drop for Guard<'_, B> {
         if self.open != Open::Nothing {
             B::TransactionManager::start_rollback(self.connection);
         }
+        if let (Open::Savepoint(levels), Dialect::Sqlite) = (self.open, B::DIALECT) {
+            // This waits for the statement that the connection's own thread may still execute. If that thread has
+            // ended, the caller's commit fails too.
+            let _ = block_on(replace_lost_transaction::<B>(self.connection, levels));
+        }
     }
+}
+
+/// If `SQLite` has rolled back the caller's transaction, starts one that cannot commit. It takes the caller's later writes.
+async fn replace_lost_transaction<B: Backend>(connection: &mut B::Connection, levels: usize) -> sqlx::Result<()> {
+    const DANGLING_REFERENCE: &str = "
+        CREATE TEMPORARY TABLE selvedge_lost (id integer PRIMARY KEY, other REFERENCES selvedge_lost DEFERRABLE INITIALLY DEFERRED);
+        INSERT INTO selvedge_lost VALUES (1, 2);
+        SELECT CAST(foreign_keys AS text) FROM pragma_foreign_keys";
+    connection.ping().await?;
+    if B::TransactionManager::get_transaction_depth(connection) > 0 {
+        return Ok(());
+    }
+    B::TransactionManager::begin(connection, None).await?;
+    let result = B::fetch(connection, DANGLING_REFERENCE.into(), Vec::new()).await;
+    if !result.is_ok_and(|rows| rows == [[Some("1".to_owned())]]) {
+        // The driver still counts a level, so its commit fails for lack of a transaction.
+        return B::fetch(connection, "ROLLBACK".into(), Vec::new()).await.map(drop);
+    }
+    for _ in 1..levels {
+        B::TransactionManager::begin(connection, None).await?;
+    }
+    Ok(())
 }

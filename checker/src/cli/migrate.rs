@@ -17,6 +17,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 #[derive(Debug, Args)]
+#[expect(clippy::struct_excessive_bools, reason = "flags")]
 pub(super) struct MigrateArgs {
     /// The old declaration: a file, a compiled system, or a file in a git revision, such as `HEAD:src/order.life`
     old: String,
@@ -41,8 +42,14 @@ pub(super) struct MigrateArgs {
     /// Stay online with a new state, variant or range: the schema refuses such rows until the old code has stopped
     #[arg(long, conflicts_with = "offline")]
     hold_back: bool,
+    /// Stay online with computed defaults and split or merged states: convert the rows while the old code runs
+    #[arg(long, conflicts_with_all = ["offline", "hold_back"])]
+    backfill: bool,
+    /// Keep this new field equal to its default until the old code has stopped, instead of filling it once; repeatable
+    #[arg(long, value_name = "ENTITY.FIELD", requires = "backfill")]
+    recompute: Vec<String>,
     /// Write the step although a rule is undecided or some old row could be illegal; it fails if such a row exists
-    #[arg(long, requires = "offline")]
+    #[arg(long, requires = "offline", conflicts_with_all = ["hold_back", "backfill"])]
     unproved: bool,
     /// Do not judge this rule; repeatable
     #[arg(long, value_name = "RULE")]
@@ -99,6 +106,8 @@ pub(super) fn migrate(args: MigrateArgs, targets: Targets<'_>) -> Result<Exit, C
         },
         dialect: args.dialect.into(),
         hold_back: args.hold_back,
+        backfill: args.backfill,
+        recomputed: args.recompute,
         unproved: args.unproved,
         skipped_rules: args.skip_rule,
         check: Options { bound: args.bound, limits, watch: signals.watch(), unbounded, ..Options::default() },
@@ -130,7 +139,9 @@ fn write(planned: &Migration, folder: &Path) -> Result<String, CommandError> {
     }
     let after = planned.after.iter().map(|sql| ("after.sql", sql, "after the old code has stopped"));
     let undo = planned.undo.iter().map(|sql| ("undo.sql", sql, "instead, to withdraw the new code"));
-    let steps = [("before.sql", &planned.before, "before the new code starts")].into_iter().chain(after).chain(undo);
+    let backfill = planned.backfill.iter().map(|sql| ("backfill.sql", sql, "next, outside a transaction"));
+    let before = [("before.sql", &planned.before, "before the new code starts")];
+    let steps = before.into_iter().chain(backfill).chain(after).chain(undo);
     let written = steps.map(|(file, sql, when)| {
         let path = folder.join(file);
         output::write(&path, sql).map(|()| format!("  run {} {when}\n", path.display()))

@@ -64,7 +64,9 @@ impl<'a> BoundBuilder<'a> {
         let commands = 0..self.union.system.commands.len();
         let mut inputs: Vec<_> = commands.map(|command| self.inputs(command, &keys, &samples)).collect();
         keys.push(vec![Literal::Int(1)]);
-        inputs.push(vec![vec![Some(Literal::Int(1))]]);
+        // The commands of the migration itself have no input but a key.
+        let own = phased.commands[inputs.len()..].iter();
+        inputs.extend(own.map(|command| vec![keys[command.entity.0].iter().cloned().map(Some).collect()]));
         let mut late = vec![0; keys.len()];
         for rule in &phased.rules {
             if let RuleBody::Step(step) = &rule.body

@@ -13,8 +13,6 @@ use selvedge_sql_schema::{DefaultValue, FieldDefault, RowConversion};
 /// The most cases into which the step may divide the rows of one state.
 const MOST_CASES: usize = 256;
 
-const ROW: Root = Root::Bound(0);
-
 /// Rows that the step changes alike.
 #[derive(Clone)]
 struct ConversionCase {
@@ -26,6 +24,10 @@ struct ConversionCase {
 pub(super) struct Conversion<'a> {
     union: &'a Union<'a>,
     system: &'a mut System,
+    /// The converted row: that of an `also each`, or the addressed one.
+    row: Root,
+    /// True if the rows have been converted before, and new code may have written them.
+    pub(super) is_repeated: bool,
     /// The equations of the fields that stand for counts and sums, if those are to be replaced.
     pub(super) equations: Option<Vec<Expr>>,
 }
@@ -35,28 +37,39 @@ impl<'a> Conversion<'a> {
     /// which nothing else reads or writes. Every world has a variant in which these fields satisfy their equations, so
     /// assuming the equations loses no step.
     pub(super) fn new(union: &'a Union<'a>, system: &'a mut System, names_sums: bool) -> Self {
-        Self { union, system, equations: names_sums.then(Vec::new) }
+        Self { union, system, row: Root::Bound(0), is_repeated: false, equations: names_sums.then(Vec::new) }
+    }
+
+    /// The conversion of the row that a command addresses.
+    pub(super) fn of_addressed_row(union: &'a Union<'a>, system: &'a mut System) -> Self {
+        Self { union, system, row: Root::Row, is_repeated: true, equations: None }
     }
 
     /// Returns changes whose conditions exclude each other.
     pub(super) fn changes(&mut self) -> Result<Vec<RelatedChange>, String> {
         let mut changes = Vec::new();
         for conversion in self.union.conversions {
-            let states = &self.union.entities[conversion.old.0].states;
-            for (index, from) in states.iter().enumerate() {
-                let mut rest = vec![Expr::In(ROW, [*from].into())];
-                for split in conversion.splits.iter().filter(|split| split.from.0 == index) {
-                    let condition = self.expr(conversion, &split.condition);
-                    let selected = [&rest[..], std::slice::from_ref(&condition)].concat();
-                    changes.extend(self.convert(conversion, selected, [*from, split.to])?);
-                    rest.push(Expr::Not(condition.into()));
-                }
-                changes.extend(self.convert(
-                    conversion,
-                    rest,
-                    [*from, conversion.states[index].unwrap_or_else(|| self.foreign(conversion, *from))],
-                )?);
+            if conversion.is_backfilled || !self.is_repeated {
+                changes.extend(self.changes_of(conversion)?);
             }
+        }
+        Ok(changes)
+    }
+
+    /// The same for one entity.
+    pub(super) fn changes_of(&mut self, conversion: &RowConversion) -> Result<Vec<RelatedChange>, String> {
+        let mut changes = Vec::new();
+        let states = &self.union.entities[conversion.old.0].states;
+        for (index, from) in states.iter().enumerate() {
+            let mut rest = vec![Expr::In(self.row.clone(), [*from].into())];
+            for split in conversion.splits.iter().filter(|split| split.from.0 == index) {
+                let condition = self.expr(conversion, &split.condition);
+                let selected = [&rest[..], std::slice::from_ref(&condition)].concat();
+                changes.extend(self.convert(conversion, selected, [*from, split.to])?);
+                rest.push(Expr::Not(condition.into()));
+            }
+            let to = conversion.states[index].unwrap_or_else(|| self.foreign(conversion, *from));
+            changes.extend(self.convert(conversion, rest, [*from, to])?);
         }
         Ok(changes)
     }
@@ -114,12 +127,17 @@ impl<'a> Conversion<'a> {
         let defaults: Vec<_> = conversion.defaults.iter().filter(applies).collect();
         let mut cases = Vec::new();
         let mut rest = Vec::new();
-        if let Some(source) = source {
-            if defaults.is_empty() || !source.optional {
+        // A backfill can have filled a new field earlier.
+        let is_filled_once = conversion.is_backfilled
+            && !conversion.recomputed.contains(&field)
+            && (self.is_repeated || conversion.defaults.iter().any(|it| it.field == field));
+        if source.is_some() || is_filled_once {
+            if defaults.is_empty() || source.is_some_and(|source| !source.optional) {
                 return vec![ConversionCase { conditions: Vec::new(), sets: Vec::new() }];
             }
-            cases.push(ConversionCase { conditions: vec![Expr::Is(field_path(&ROW, field), true)], sets: Vec::new() });
-            rest.push(Expr::Is(field_path(&ROW, field), false));
+            let is_present = |truth| Expr::Is(field_path(&self.row, field), truth);
+            cases.push(ConversionCase { conditions: vec![is_present(true)], sets: Vec::new() });
+            rest.push(is_present(false));
         }
         for default in defaults {
             let condition = default.condition.as_ref().map(|it| self.expr(conversion, it));
@@ -142,6 +160,9 @@ impl<'a> Conversion<'a> {
     }
 
     fn expr(&mut self, conversion: &RowConversion, expr: &Expr) -> Expr {
+        if self.row == Root::Row {
+            return Renumber::addressing(self.union, conversion.old).expr(expr);
+        }
         let mut own = Renumber::new(self.union).bind(conversion.old).expr(expr);
         if self.equations.is_some() {
             self.name_sums(conversion.new, &mut own);
@@ -160,7 +181,8 @@ impl<'a> Conversion<'a> {
                 field.optional = true;
                 own.fields.push(field);
                 // As a computed number, it is never absent.
-                let named = Expr::Convert(None, Expr::Path(field_path(&ROW, FieldId(own.fields.len() - 1))).into());
+                let named =
+                    Expr::Convert(None, Expr::Path(field_path(&self.row, FieldId(own.fields.len() - 1))).into());
                 let sum = std::mem::replace(expr, named.clone());
                 let equation = all_rows(entity, Expr::Compare(Comparison::Eq, named.into(), sum.into()));
                 self.equations.iter_mut().for_each(|all| all.push(equation.clone()));

@@ -1,5 +1,6 @@
 //! Runs the searches and the induction of the engine on phased systems, within one time limit.
 
+use super::backfill::ROW_COMMAND;
 use super::bounds::{BoundBuilder, BoundChoice};
 use super::influence::Cone;
 use super::phases::{MIGRATION, Phases};
@@ -128,16 +129,21 @@ impl Engine<'_> {
     }
 
     fn describe_step(&self, step: &StepReport) -> Option<String> {
+        if step.command.starts_with(ROW_COMMAND) {
+            return Some(step.command.clone());
+        }
         if step.entity != MIGRATION {
             return Some(format!("{}: {}", step.command, step.outcome_text()));
         }
         match (step.from.as_str(), step.to.as_str()) {
-            ("Old", "Converted") => {
+            ("Old" | "Written", "Converted") => {
                 let rows: Vec<_> = step.others.iter().filter_map(|row| self.describe_row(row)).collect();
-                Some(format!(
-                    "before.sql changes {}",
-                    if rows.is_empty() { "no row".to_owned() } else { rows.join(", ") }
-                ))
+                let changed = if rows.is_empty() { "no row".to_owned() } else { rows.join(", ") };
+                match (step.from.as_str(), self.union.has_backfill()) {
+                    ("Written", _) => (!rows.is_empty()).then(|| format!("a trigger changes {changed}")),
+                    (_, true) => Some(format!("the backfill changes {changed}")),
+                    (_, false) => Some(format!("before.sql changes {changed}")),
+                }
             }
             ("Both", "New") => Some("the old code stops".to_owned()),
             _ => None,

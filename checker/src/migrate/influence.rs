@@ -84,6 +84,10 @@ impl<'a> Cone<'a> {
         self.columns.insert((entity, Slot::State));
     }
 
+    pub(super) fn has(&self, entity: EntityId, slot: Slot) -> bool {
+        self.columns.contains(&(entity, slot))
+    }
+
     /// Adds what the step reads.
     pub(super) fn add_conversions(&mut self) {
         for conversion in self.union.conversions {
@@ -157,7 +161,7 @@ impl<'a> Cone<'a> {
     }
 
     fn is_relevant(&self, change: Change<'_>) -> bool {
-        let has = |slot| self.columns.contains(&(change.entity, slot));
+        let has = |slot| self.has(change.entity, slot);
         let mut fields = change.sets.iter().map(|set| &set.field).chain(change.clears);
         self.watched.contains(&change.entity)
             || matches!(change.effect, Effect::Create | Effect::Move(_) | Effect::Delete) && has(Slot::State)

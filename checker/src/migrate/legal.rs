@@ -74,7 +74,7 @@ fn if_present(path: &Path, condition: Expr) -> Expr {
     if condition == all([]) { condition } else { Expr::Any(vec![Expr::Is(path.clone(), false), condition]) }
 }
 
-fn field_has_type(system: &System, field: &Field, path: &Path) -> Expr {
+pub(super) fn field_has_type(system: &System, field: &Field, path: &Path) -> Expr {
     let value = has_type(system, &field.ty, path);
     if field.optional { if_present(path, value) } else { all([Expr::Is(path.clone(), true), value]) }
 }

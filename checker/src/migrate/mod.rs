@@ -7,16 +7,19 @@
 //! |---|---|
 //! | `union`, `renumber` | one system with the rows and commands of both versions |
 //! | `legal`, `conversion`, `phases` | the constraints, the step, and the order of events |
+//! | `backfill` | the conversion of rows while the old code runs |
 //! | `namesakes` | the old steps that a rule about one command judges |
 //! | `samples`, `bounds` | the bound of a search |
 //! | `influence` | rules that the migration cannot affect |
-//! | `engine`, `rules` | the searches and the induction, and the finding for each rule |
+//! | `engine`, `lemmas`, `rules` | the searches and the induction, and the finding for each rule |
 
+mod backfill;
 mod bounds;
 mod conversion;
 mod engine;
 mod influence;
 mod legal;
+mod lemmas;
 mod namesakes;
 mod phases;
 mod renumber;
@@ -37,6 +40,7 @@ const DATA: &str = "the steps keep all data";
 const ROWS: &str = "old rows are legal in the new version";
 const OVERLAP: &str = "old and new code can run at once";
 const MEANING: &str = "stored values keep their meaning";
+const SETTLED: &str = "the triggers keep what new code writes";
 const EVERYWHERE: &str = "for every value and any number of rows";
 
 /// The options of `selvedge migrate`.
@@ -48,6 +52,10 @@ pub struct MigrateOptions {
     pub dialect: Dialect,
     /// Lets the schema refuse, until the second step, the rows that old code cannot read.
     pub hold_back: bool,
+    /// Converts the rows while the old code runs.
+    pub backfill: bool,
+    /// The new fields that a backfill keeps equal to their defaults, as `Entity.field`.
+    pub recomputed: Vec<String>,
     /// Accepts rows that may be illegal, and rules that are neither established nor refuted.
     pub unproved: bool,
     /// The names of rules to leave out.
@@ -76,14 +84,23 @@ pub fn judge_migration(
     new: &Declaration,
     options: &MigrateOptions,
 ) -> Result<JudgedMigration, CommandError> {
-    let request =
-        MigrationRequest { options: &options.migration, old_text: Some(&old.text), hold_back: options.hold_back };
+    let request = MigrationRequest {
+        options: &options.migration,
+        old_text: Some(&old.text),
+        hold_back: options.hold_back,
+        backfill: options.backfill,
+        recomputed: &options.recomputed,
+    };
     let steps = plan_migration(&old.system, &new.system, request, options.dialect)?;
     let mut checklist = Checklist::default();
     let data = checklist.add(DATA);
     let rows = checklist.add(ROWS);
     let overlap = (!options.migration.offline).then(|| checklist.add(OVERLAP));
     let mut claims = rules::RuleClaims::list(new, options, &mut checklist)?;
+
+    if steps.conversions.iter().any(|conversion| conversion.is_backfilled) {
+        claims.add_settled(checklist.add(SETTLED));
+    }
 
     let describe = |kind| {
         let problems = steps.problems.iter().filter(|problem| problem.kind == kind);
@@ -147,6 +164,9 @@ impl JudgedMigration {
             }
             Verdict::Violated if is_refuted(OVERLAP) => {
                 "refused: old and new code cannot run at once; pass `--offline`"
+            }
+            Verdict::Violated if is_refuted(SETTLED) => {
+                "refused: the triggers would change what new code writes; pass `--offline`"
             }
             Verdict::Violated => "refused: a rule can break; see `--default`, `--rename` and `--skip-rule`",
             Verdict::Incomplete | Verdict::Vacuous => "undecided: see `--bound`, `--skip-rule` and `--unproved`",

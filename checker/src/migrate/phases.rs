@@ -8,19 +8,21 @@
 //! | `Converted` | none | the commit of the step, which needs legal rows |
 //! | `Both` (online only) | old and new | the end of the old code |
 //! | `New` | new | |
+//!
+//! A [backfill](super::backfill) adds the phase `Written`, and commands.
 
+use super::backfill;
 use super::conversion::{Conversion, constant};
-use super::legal::{all_rows, field_path, invariant, legal_row, legal_world};
+use super::legal::{all_rows, invariant, legal_row, legal_world};
 use super::namesakes::{Namesake, namesake};
 use super::renumber::Renumber;
 use super::union::{Union, as_old};
 use selvedge_spec::ir::{
-    Answers, Assignment, Command, CommandId, Comparison, Effect, EntityId, ExemptPart, Exemption, Expr, Fact, Facts,
-    Fairness, Known, Literal, Lookup, Name, Outcome, OutcomeId, Path, Presence, RelatedChange, Root, Rule, RuleBody,
-    RuleKind, RunBody, Slot, SpanId, StateId, Step, StepBody, System, Target,
+    Answers, Assignment, Command, CommandId, Effect, EntityId, ExemptPart, Exemption, Expr, Fact, Facts, Fairness,
+    Known, Literal, Lookup, Move, MoveId, Name, Outcome, OutcomeId, Path, Presence, RelatedChange, Root, Rule,
+    RuleBody, RuleKind, RunBody, Slot, SpanId, State, StateId, Step, StepBody, System, Target,
 };
 use selvedge_spec::{declare_model, source};
-use selvedge_sql_schema::{DefaultValue, is_constraint};
 
 const TEMPLATE: &str = "context phases {
     entity Phase {
@@ -46,6 +48,12 @@ pub(super) const OLD: StateId = StateId(0);
 const CONVERTED: StateId = StateId(1);
 const BOTH: StateId = StateId(2);
 const NEW: StateId = StateId(3);
+pub(super) const WRITTEN: StateId = StateId(4);
+/// The moves into `Written` and out of it.
+const WRITE: MoveId = MoveId(3);
+const CONVERT_AGAIN: MoveId = MoveId(4);
+/// The outcome that stops the old code.
+const SWITCHED: OutcomeId = OutcomeId(4);
 
 /// The use of a phased system.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -60,7 +68,7 @@ pub(super) enum Purpose {
 
 /// The builder of a phased system.
 pub(super) struct Phases<'a> {
-    union: &'a Union<'a>,
+    pub(super) union: &'a Union<'a>,
     purpose: Purpose,
     old_legal: Expr,
     new_legal: Expr,
@@ -78,7 +86,7 @@ impl<'a> Phases<'a> {
         Lookup { entity, key: Path { root: key, steps: vec![Step::Slot(Slot::Key)] } }
     }
 
-    fn is_in<const N: usize>(&self, phases: [StateId; N]) -> Expr {
+    pub(super) fn is_in<const N: usize>(&self, phases: [StateId; N]) -> Expr {
         Expr::In(Root::Other(self.row().into()), phases.into())
     }
 
@@ -100,7 +108,7 @@ impl<'a> Phases<'a> {
     }
 
     /// The condition that the step has been committed, or is about to be.
-    fn has_started(&self) -> Expr {
+    pub(super) fn has_started(&self) -> Expr {
         // A claim about all converted worlds is stronger, and simpler for the solver. It is too strong only if the user
         // expects the step to fail on some of them.
         if self.purpose == Purpose::Induction && !self.union.options.unproved {
@@ -116,20 +124,39 @@ impl<'a> Phases<'a> {
         let mut system = self.union.system.clone();
         let mut phase = template.entities.remove(0);
         MIGRATION.clone_into(&mut phase.name.text);
+        if self.union.has_backfill() {
+            let name = Name { text: "Written".to_owned(), at: SpanId::default() };
+            phase.states.push(State { wire: name.text.clone(), name, ..phase.state(BOTH).clone() });
+            for (from, to) in [(BOTH, WRITTEN), (WRITTEN, CONVERTED)] {
+                phase.moves.push(Move { from: [from].into(), to, ..phase.moves[0].clone() });
+            }
+        }
         system.entities.push(phase);
         let advance = self.advance(template.commands.remove(0), &mut system)?;
+        let mut row_commands = backfill::row_commands(self.union, &mut system, &advance)?;
         let closed = advance.outcomes.last().expect("the template has outcomes");
         let judged: Vec<_> = rules.iter().filter_map(|rule| Some((rule.clone(), self.namesake(rule)?))).collect();
         let watches_steps = rules.iter().any(|it| matches!(&it.body, RuleBody::Step(step) if step.command.is_none()));
+        let has_step_rules = rules.iter().any(|it| matches!(it.body, RuleBody::Step(_)));
         for (index, command) in system.commands.iter_mut().enumerate() {
             if self.union.is_old(index) {
                 self.gate_old(command, closed, watches_steps);
-            } else {
-                command.name.text.insert_str(0, "new ");
-                command.outcomes.insert(0, guarded(closed, Expr::Not(self.is_running().into())));
+                continue;
+            }
+            command.name.text.insert_str(0, "new ");
+            command.outcomes.insert(0, guarded(closed, Expr::Not(self.is_running().into())));
+            if self.union.has_backfill() {
+                let is_refused = if has_step_rules { self.is_in([WRITTEN]) } else { Expr::Any(Vec::new()) };
+                command.outcomes.insert(0, self.ending(closed, is_refused));
             }
         }
+        for command in &mut row_commands {
+            let is_refused = Expr::Not(self.assuming(self.is_in([OLD]), &[&self.old_legal]).into());
+            command.outcomes.insert(0, guarded(closed, is_refused.clone()));
+            command.outcomes.splice(..0, watches_steps.then(|| self.ending(closed, is_refused)));
+        }
         system.commands.push(advance);
+        system.commands.append(&mut row_commands);
         system.rules = rules;
         // A copy for each old outcome, under the same name. The outcomes that the gate has put on top are no steps.
         for (rule, Namesake { command, outcomes }) in judged {
@@ -177,6 +204,16 @@ impl<'a> Phases<'a> {
         };
         overlapping.guard = Some(overlaps);
         switched.guard = Some(switches);
+        if self.union.has_backfill() {
+            let mut conversion = Conversion::new(self.union, system, self.purpose == Purpose::Induction);
+            conversion.is_repeated = true;
+            let also = conversion.changes()?;
+            let equations = Expr::All(conversion.equations.unwrap_or_default());
+            let guard = Some(self.assuming(is(WRITTEN), &[&self.old_legal, &equations]));
+            let wire = "converted again".to_owned();
+            let again = Outcome { guard, effect: Effect::Move(CONVERT_AGAIN), also, wire, ..converted.clone() };
+            command.outcomes.insert(SWITCHED.0 + 1, again);
+        }
         command.entity = self.row().entity;
         MIGRATION.clone_into(&mut command.name.text);
         Ok(command)
@@ -195,33 +232,43 @@ impl<'a> Phases<'a> {
                 for also in &mut outcome.also {
                     self.add_column_defaults(also.entity(), &also.effect, &mut also.sets);
                 }
+                if self.union.has_backfill()
+                    && outcome.changes(command.entity).any(|it| !matches!(it.effect, Effect::Keep))
+                {
+                    let condition = Expr::In(Root::Bound(0), [BOTH].into());
+                    outcome
+                        .also
+                        .push(change(Target::Each { entity: self.row().entity, condition }, Effect::Move(WRITE)));
+                }
             }
         }
         let is_refused = Expr::Not(Expr::Any(runs).into());
         command.outcomes.insert(0, guarded(closed, is_refused.clone()));
-        // A refused command is no step, but a rule over steps would take it for one that changes nothing. So it ends
-        // the run: without the row of the phase, no rule applies and no command executes.
-        if watches_steps && !self.stays_legal_for_old_code() {
-            let mut ends =
-                guarded(closed, Expr::All(vec![Expr::Exists(Root::Row, true), self.is_in([BOTH, NEW]), is_refused]));
-            let (sets, clears, emits, at) = Default::default();
-            ends.effect = Effect::Update;
-            ends.also = vec![RelatedChange {
-                target: Target::One(self.row()),
-                effect: Effect::Delete,
-                sets,
-                clears,
-                emits,
-                at,
-            }];
-            command.outcomes.insert(0, ends);
+        if watches_steps && (!self.stays_legal_for_old_code() || self.union.has_backfill()) {
+            command.outcomes.insert(0, self.ending(closed, is_refused));
         }
+    }
+
+    /// A refused command is no step, but a rule over steps would take it for one that changes nothing. So this outcome
+    /// ends the run: without the row of the phase, no rule applies and no command executes.
+    fn ending(&self, closed: &Outcome, is_refused: Expr) -> Outcome {
+        let is_judged =
+            if self.union.has_backfill() { self.is_in([BOTH, NEW, WRITTEN]) } else { self.is_in([BOTH, NEW]) };
+        let mut ends = guarded(closed, Expr::All(vec![Expr::Exists(Root::Row, true), is_judged, is_refused]));
+        ends.effect = Effect::Update;
+        ends.also = vec![change(Target::One(self.row()), Effect::Delete)];
+        ends
+    }
+
+    /// The id of an outcome of a new command, which has got more at its top.
+    fn after_gates(&self, outcome: OutcomeId) -> OutcomeId {
+        OutcomeId(outcome.0 + 1 + usize::from(self.union.has_backfill()))
     }
 
     /// Gives a row that old code creates the defaults of the new columns, as the schema does.
     fn add_column_defaults(&self, entity: EntityId, effect: &Effect, sets: &mut Vec<Assignment>) {
         let creates = matches!(effect, Effect::Create);
-        for conversion in self.union.conversions.iter().filter(|it| creates && it.new == entity) {
+        for conversion in self.union.conversions.iter().filter(|it| creates && it.new == entity && !it.is_backfilled) {
             for default in &conversion.defaults {
                 let value = constant(self.union, conversion, default);
                 sets.push(Assignment { field: default.field, value, at: SpanId::default() });
@@ -246,13 +293,14 @@ impl<'a> Phases<'a> {
     }
 
     fn step_rule(&self, step: &StepBody, kind: RuleKind) -> StepBody {
-        let mut premise = vec![self.is_running()];
+        let written = self.union.has_backfill().then(|| self.is_in([WRITTEN]));
+        let mut premise = vec![written.map_or_else(|| self.is_running(), |it| Expr::Any(vec![self.is_running(), it]))];
         // The new code can have based a command only on a row that it can read.
         premise.extend(step.reads_basis().then(|| legal_row(self.union.new, step.entity, &Root::Basis)));
         let claim =
             if kind == RuleKind::Always { step.condition.clone() } else { Expr::Not(step.condition.clone().into()) };
         let condition = Expr::Implies(Expr::All(premise).into(), claim.into());
-        StepBody { condition, outcome: step.outcome.map(after_gate), ..step.clone() }
+        StepBody { condition, outcome: step.outcome.map(|it| self.after_gates(it)), ..step.clone() }
     }
 
     fn run_rule(&self, run: &RunBody) -> RunBody {
@@ -264,12 +312,14 @@ impl<'a> Phases<'a> {
         let has_failed = Expr::All(vec![self.is_in([CONVERTED]), Expr::Not(self.new_legal.clone().into())]);
         own.goal = Expr::Any(vec![own.goal, has_failed]);
         for fair in &mut own.fair {
-            fair.outcome = fair.outcome.map(after_gate);
-            fair.alternatives.iter_mut().for_each(|(_, outcome)| *outcome = outcome.map(after_gate));
+            fair.outcome = fair.outcome.map(|it| self.after_gates(it));
+            fair.alternatives.iter_mut().for_each(|(_, outcome)| *outcome = outcome.map(|it| self.after_gates(it)));
         }
         // The migration does not stop halfway.
         let command = CommandId(self.union.system.commands.len());
-        own.fair.push(Fairness { strong: false, command, outcome: None, alternatives: Vec::new(), any_row: false });
+        let advances = Fairness { strong: false, command, outcome: None, alternatives: Vec::new(), any_row: false };
+        let stops = Fairness { strong: true, outcome: Some(SWITCHED), ..advances.clone() };
+        own.fair.extend([advances].into_iter().chain(self.union.has_backfill().then_some(stops)));
         own
     }
 
@@ -278,40 +328,13 @@ impl<'a> Phases<'a> {
         always(name, self.is_in([CONVERTED, BOTH]), self.new_legal.clone())
     }
 
-    /// Guesses that can help an induction, which proves each before it relies on it: the rules of both versions, and that
-    /// a computed default stays equal to its expression.
-    pub(super) fn lemmas(&self, is_listed: &dyn Fn(&Rule) -> bool) -> Vec<Rule> {
-        let Union { old, new, .. } = self.union;
-        let renumber = Renumber::new(self.union);
-        let is_useful = |system, rule: &Rule| rule.within.is_empty() && !is_constraint(system, rule);
-        let mut started: Vec<Expr> =
-            new.rules.iter().filter(|it| is_useful(new, it) && !is_listed(it)).filter_map(invariant).collect();
-        let mut lemmas = Vec::new();
-        for claim in old.rules.iter().filter(|it| is_useful(old, it)).filter_map(invariant) {
-            let claim = renumber.expr(&claim);
-            lemmas.push((self.is_in([OLD]), claim.clone()));
-            if !new.rules.iter().filter_map(invariant).any(|it| it == claim) {
-                started.push(claim);
-            }
-        }
-        for conversion in self.union.conversions {
-            for default in conversion.defaults.iter().filter(|it| it.condition.is_none() && it.state.is_none()) {
-                let DefaultValue::Computed(value, _) = &default.value else { continue };
-                let field = Expr::Path(field_path(&Root::Bound(0), default.field));
-                let value = renumber.bind(conversion.old).expr(value);
-                started.push(all_rows(conversion.new, Expr::Compare(Comparison::Eq, field.into(), value.into())));
-            }
-        }
-        lemmas.extend(started.into_iter().map(|claim| (self.has_started(), claim)));
-        lemmas
-            .into_iter()
-            .enumerate()
-            .map(|(index, (when, claim))| always(&format!("lemma {index}"), when, claim))
-            .collect()
+    /// The rule that the triggers of a backfill find nothing to convert, except after an old command.
+    pub(super) fn settled(&self, name: &str) -> Option<Rule> {
+        Some(always(name, self.has_started(), backfill::settled(self.union)?))
     }
 }
 
-fn always(name: &str, when: Expr, claim: Expr) -> Rule {
+pub(super) fn always(name: &str, when: Expr, claim: Expr) -> Rule {
     let name = Name { text: name.to_owned(), at: SpanId::default() };
     let body = RuleBody::World(Expr::Implies(when.into(), claim.into()));
     Rule { name, docs: String::new(), kind: RuleKind::Always, within: Vec::new(), body }
@@ -321,9 +344,9 @@ fn guarded(outcome: &Outcome, guard: Expr) -> Outcome {
     Outcome { guard: Some(guard), ..outcome.clone() }
 }
 
-/// The id of an outcome of a new command, which has got one more at its top.
-fn after_gate(outcome: OutcomeId) -> OutcomeId {
-    OutcomeId(outcome.0 + 1)
+fn change(target: Target, effect: Effect) -> RelatedChange {
+    let (sets, clears, emits, at) = Default::default();
+    RelatedChange { target, effect, sets, clears, emits, at }
 }
 
 /// Replaces the results of the static analysis, which hold for one version only, by ones that claim nothing.

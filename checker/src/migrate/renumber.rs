@@ -17,11 +17,13 @@ pub(super) struct Renumber<'a> {
     inputs: &'a [Field],
     bound: Vec<EntityId>,
     elements: Vec<&'a Type>,
+    /// True if the outermost bound row becomes the addressed one.
+    addresses: bool,
 }
 
 impl<'a> Renumber<'a> {
     pub(super) fn new(union: &'a Union<'a>) -> Self {
-        Self { union, entity: EntityId(0), inputs: &[], bound: Vec::new(), elements: Vec::new() }
+        Self { union, entity: EntityId(0), inputs: &[], bound: Vec::new(), elements: Vec::new(), addresses: false }
     }
 
     /// Binds another row, as a quantifier does.
@@ -29,6 +31,11 @@ impl<'a> Renumber<'a> {
         let mut inner = self.clone();
         inner.bound.push(entity);
         inner
+    }
+
+    /// The scope of an option, whose row is to be the addressed one of a command.
+    pub(super) fn addressing(union: &'a Union<'a>, entity: EntityId) -> Self {
+        Self { addresses: true, ..Self::new(union).bind(entity) }
     }
 
     fn place(&self, entity: EntityId) -> &'a EntityPlace {
@@ -101,6 +108,7 @@ impl<'a> Renumber<'a> {
         match root {
             Root::Other(lookup) => Root::Other(self.lookup(lookup).into()),
             Root::Key(entity, key) => Root::Key(self.place(*entity).id, self.expr(key).into()),
+            Root::Bound(depth) if self.addresses => depth.checked_sub(1).map_or(Root::Row, Root::Bound),
             same => same.clone(),
         }
     }

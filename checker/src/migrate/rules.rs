@@ -8,20 +8,21 @@
 //!    by `--bound`, by `within`, or because induction cannot prove the rule for a new database either.
 //! 4. A constraint enforces it.
 
+use super::backfill;
 use super::bounds::BoundChoice;
 use super::engine::{Engine, SearchExtent};
 use super::influence::{Cone, is_unaffected, keeps_resettable};
 use super::namesakes::namesake;
 use super::phases::{MIGRATION, Phases, Purpose};
 use super::union::Union;
-use super::{MigrateOptions, everywhere};
+use super::{MigrateOptions, SETTLED, everywhere};
 use selvedge_engine::checklist::{Checklist, EntryId, Finding};
 use selvedge_engine::declaration::{CommandError, Declaration};
 use selvedge_engine::report::{Report, RuleReport};
 use selvedge_engine::unbounded::Induction;
 use selvedge_engine::verdict::Verdict;
 use selvedge_spec::ir::{Rule, RuleKind};
-use selvedge_sql_schema::{Migration, is_constraint};
+use selvedge_sql_schema::{Dialect, Migration, is_constraint};
 use std::time::Instant;
 
 /// The built-in rule for entities that are `resettable`.
@@ -42,6 +43,8 @@ enum ClaimSubject<'a> {
     Resettable,
     /// The legality of the converted rows, where the proof about single rows could not decide it.
     LegalRows,
+    /// That the triggers of a backfill leave the writes of new code as they are.
+    Settled,
 }
 
 struct RuleClaim<'a> {
@@ -67,6 +70,7 @@ impl RuleClaim<'_> {
             ClaimSubject::Rule(_, rule) => rule.name.as_str(),
             ClaimSubject::Resettable => RESETTABLE,
             ClaimSubject::LegalRows => LEGAL_ROWS,
+            ClaimSubject::Settled => SETTLED,
         }
     }
 
@@ -88,6 +92,7 @@ impl RuleClaim<'_> {
             ClaimSubject::Rule(_, rule) => Some(phases.rule(rule)),
             ClaimSubject::Resettable => None,
             ClaimSubject::LegalRows => Some(phases.legal_rows(LEGAL_ROWS)),
+            ClaimSubject::Settled => phases.settled(SETTLED),
         }
     }
 }
@@ -129,6 +134,11 @@ impl<'a> RuleClaims<'a> {
     pub(super) fn add_legal_rows(&mut self, entry: EntryId, problems: String) {
         self.undecided_rows = problems;
         self.add(entry, ClaimSubject::LegalRows);
+    }
+
+    /// Takes over the entry of the triggers.
+    pub(super) fn add_settled(&mut self, entry: EntryId) {
+        self.add(entry, ClaimSubject::Settled);
     }
 
     fn add(&mut self, entry: EntryId, subject: ClaimSubject<'a>) {
@@ -195,11 +205,17 @@ impl<'a> RuleClaims<'a> {
 
     fn decide(&mut self, engine: &Engine<'_>) {
         for claim in self.all.iter_mut().filter(|claim| claim.finding.is_none()) {
-            if let ClaimSubject::Rule(_, rule) = claim.subject
-                && let Err(cause) = namesake(engine.union, rule)
-            {
-                claim.finding = Some(Finding::NotExamined { cause });
-            }
+            claim.finding = match claim.subject {
+                ClaimSubject::Rule(_, rule) if backfill::reads_converted_columns(engine.union, rule) => {
+                    let cause = "it judges steps, and reads what the backfill converts; pass `--offline`".to_owned();
+                    Some(Finding::NotExamined { cause })
+                }
+                ClaimSubject::Rule(_, rule) => {
+                    namesake(engine.union, rule).err().map(|cause| Finding::NotExamined { cause })
+                }
+                ClaimSubject::Settled => backfill::settled(engine.union).is_none().then(everywhere),
+                ClaimSubject::Resettable | ClaimSubject::LegalRows => None,
+            };
         }
         let first = self.default_bound.map_or(BoundChoice::Small(2), BoundChoice::Declared);
         let default_bound = self.default_bound;
@@ -210,7 +226,7 @@ impl<'a> RuleClaims<'a> {
             let is_unaffected = match claim.subject {
                 ClaimSubject::Rule(_, rule) => is_unaffected(engine.union, rule),
                 ClaimSubject::Resettable => keeps_resettable(engine.union),
-                ClaimSubject::LegalRows => false,
+                ClaimSubject::LegalRows | ClaimSubject::Settled => false,
             };
             let scope = "as in the old version, because the migration changes nothing that it depends on".to_owned();
             claim.finding = is_unaffected.then_some(Finding::Established { scope });
@@ -245,8 +261,11 @@ impl<'a> RuleClaims<'a> {
         for (index, claim) in open.iter_mut().enumerate() {
             match results.as_ref().map(|results| &results[index]) {
                 Ok(Induction::Proved) => claim.finding = Some(everywhere()),
-                Ok(Induction::Failed { numbers, .. }) => {
-                    claim.doubt = Some("induction does not prove it; a rule about the old rows may help".to_owned());
+                Ok(Induction::Failed { numbers, reason }) => {
+                    let usual = "induction does not prove it; a rule about the old rows may help";
+                    let is_inexpressible = reason.contains("does not cover");
+                    claim.doubt =
+                        Some(if is_inexpressible { format!("{reason}; see `--bound`") } else { usual.to_owned() });
                     hints.extend(numbers.iter().filter(|number| !(0..=2).contains(*number)));
                 }
                 Err(reason) => claim.doubt = Some(reason.clone()),
@@ -270,7 +289,7 @@ impl<'a> RuleClaims<'a> {
             for claim in &due {
                 match claim.subject {
                     ClaimSubject::Rule(_, rule) => cone.add_rule(rule),
-                    ClaimSubject::Resettable | ClaimSubject::LegalRows => cone.add_everything(),
+                    ClaimSubject::Resettable | ClaimSubject::LegalRows | ClaimSubject::Settled => cone.add_everything(),
                 }
             }
             cone.add_conversions();
@@ -293,6 +312,7 @@ impl<'a> RuleClaims<'a> {
         match (claim.subject, bound) {
             (ClaimSubject::LegalRows, _) => false,
             (_, BoundChoice::Small(_)) => claim.bound.is_none() && claim.purpose() == Purpose::Runs,
+            (ClaimSubject::Settled, _) => self.options.check.bound.is_some(),
             (ClaimSubject::Rule(index, _), _) if claim.wants_proof() && self.options.check.bound.is_none() => {
                 matches!(provable.as_ref().map(|results| results.get(index)), Ok(Some(Induction::Failed { .. })))
             }
@@ -306,8 +326,10 @@ impl<'a> RuleClaims<'a> {
         let is_done = claim.bound.is_none() && searched.is_some();
         let mut reasons: Vec<_> = searched.into_iter().chain(claim.doubt.clone()).collect();
         reasons.extend(claim.obstacle.clone().filter(|reason| !is_done && !reasons.contains(reason)));
+        // With a backfill, `SQLite` gets the new constraints only in the second step.
+        let has_constraints = !self.options.backfill || self.options.dialect == Dialect::Postgres;
         let cause = match claim.subject {
-            ClaimSubject::Rule(_, rule) if is_constraint(system, rule) => {
+            ClaimSubject::Rule(_, rule) if has_constraints && is_constraint(system, rule) => {
                 return Finding::Established {
                     scope: "holds for all stored rows, because a constraint enforces it".to_owned(),
                 };

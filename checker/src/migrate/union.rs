@@ -234,6 +234,15 @@ impl<'a> Union<'a> {
         conversion.splits.is_empty() && places.all(|(place, target)| Some(*place) == *target)
     }
 
+    /// The conversions that happen while the old code runs.
+    pub(super) fn backfilled(&self) -> impl Iterator<Item = &'a RowConversion> + use<'a> {
+        self.conversions.iter().filter(|conversion| conversion.is_backfilled)
+    }
+
+    pub(super) fn has_backfill(&self) -> bool {
+        self.backfilled().next().is_some()
+    }
+
     /// Returns true if a command of the union belongs to the old version.
     pub(super) fn is_old(&self, command: usize) -> bool {
         command >= self.new.commands.len()

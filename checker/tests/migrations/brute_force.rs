@@ -5,6 +5,9 @@ use selvedge_spec::interpret::{self, Input, Row, Scope, Value, World};
 use selvedge_spec::ir::{CommandId, EntityId, RuleBody, RuleKind, StateId, System, TypeKind};
 use std::collections::BTreeSet;
 
+/// The claim that the triggers of a backfill find nothing to convert, except after an old command.
+pub(super) const TRIGGERS: &str = "the triggers keep what new code writes";
+
 /// A stored pool, with the columns of both versions.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Pool {
@@ -171,15 +174,19 @@ pub(super) trait Steps {
 
     /// Completes the writes of an old command that runs after the conversion. `None` if no old command does.
     fn complete<'a>(&self, tables: Tables<'a>) -> Option<Tables<'a>>;
+
+    /// The tables after a backfill has converted one row. There are none without a backfill.
+    fn batches<'a>(&self, tables: Tables<'a>) -> Vec<Tables<'a>>;
 }
 
 /// The rules of the new version that some order of commands and the steps breaks.
 pub(super) fn broken_rules<'a>([old, new]: [&Code<'a>; 2], steps: &impl Steps) -> BTreeSet<&'a str> {
     let mut broken = BTreeSet::new();
-    let before = reachable([Tables::default()], |tables| old.successors(tables));
+    let before = reachable([Tables::default()], |tables| [old.successors(tables), steps.batches(*tables)].concat());
     reachable(before.into_iter().map(|tables| steps.convert(tables)), |tables| {
         let mut successors = new.successors(tables);
-        if steps.complete(*tables).is_some() {
+        if let Some(completed) = steps.complete(*tables) {
+            broken.extend((completed != *tables).then_some(TRIGGERS));
             successors.extend(old.successors(tables).into_iter().filter_map(|after| steps.complete(after)));
         }
         new.add_broken(tables, &successors, &mut broken);

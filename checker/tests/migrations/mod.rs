@@ -2,6 +2,7 @@
 
 mod brute_force;
 mod cases;
+mod pairs;
 mod random;
 mod versions;
 
@@ -30,6 +31,8 @@ fn options(words: &[impl AsRef<str>]) -> MigrateOptions {
         migration,
         dialect: Dialect::Postgres,
         hold_back: has("hold back"),
+        backfill: has("backfill"),
+        recomputed: given("recompute"),
         unproved: has("unproved"),
         skipped_rules: given("skip"),
         check,

@@ -69,14 +69,15 @@ fn the_page_names_code_and_pairs_that_exist() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
     let page = std::fs::read_to_string(root.join("docs/soundness.md")).expect("the page exists");
     let own = pairs(PAIRS).map(|(title, _)| title.split_once(": ").expect("a title begins with its kind").1);
-    let own: Vec<&str> = own.collect();
+    let migrations = std::fs::read_to_string(root.join("checker/tests/migrations/pairs.txt")).expect("the file exists");
+    let own: Vec<&str> = own.chain(pairs(&migrations).skip(1).map(|(title, _)| title)).collect();
     let unbounded: Vec<&str> = pairs(include_str!("../unbounded/pairs.txt")).map(|(title, _)| title).collect();
     let mut named = Vec::new();
     for row in page.lines().filter(|line| line.starts_with("| ") && line.contains(".rs`")) {
         let [_, code, tests] = row.trim_matches('|').split(" | ").collect::<Vec<_>>()[..] else { panic!("{row}") };
         for place in code.split("; ").chain(tests.split("; ").filter(|test| test.contains(".rs`"))) {
             let words: Vec<&str> = place.split('`').skip(1).step_by(2).collect();
-            let folders = ["checker/engine/src", "spec/src", "checker"];
+            let folders = ["checker/engine/src", "spec/src", "checker", "checker/src", "sql/schema/src", "sql"];
             let text = folders.iter().find_map(|folder| std::fs::read_to_string(root.join(folder).join(words[0])).ok());
             let text = text.unwrap_or_else(|| panic!("no file {place}"));
             assert!(words[1..].iter().all(|name| text.contains(&format!("fn {name}"))), "no function {place}");

@@ -200,10 +200,13 @@ impl<'a> Mapper<'a> {
             self.refuse(decl.entity.at, message, "give each entity a table of its own");
         }
         let mut seen = BTreeMap::new();
-        for column in storage::columns(self.system, entity).iter().flat_map(storage::StoredColumn::leaves) {
+        let columns = storage::columns(self.system, entity);
+        for (whole, column) in columns.iter().flat_map(|whole| whole.leaves().iter().map(move |leaf| (whole, leaf))) {
+            let own =
+                if whole.parts.is_empty() { column.wire.clone() } else { format!("{}.{}", whole.wire, column.wire) };
             // `SQLite` ignores the case of names.
-            if let Some(first) = seen.insert(column.name.to_ascii_lowercase(), column.wire.clone()) {
-                let message = format!("`{first}` and `{}` are both in the column `{}`", column.wire, column.name);
+            if let Some(first) = seen.insert(column.name.to_ascii_lowercase(), own.clone()) {
+                let message = format!("`{first}` and `{own}` are both in the column `{}`", column.name);
                 self.refuse(decl.entity.at, message, "give each a column of its own");
             }
         }

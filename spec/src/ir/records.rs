@@ -35,7 +35,8 @@ impl Expr {
     }
 
     /// The operator and the operands of a comparison as it was written, of scalars or of records.
-    pub(crate) fn as_comparison(&self) -> Option<(Comparison, [Self; 2])> {
+    #[must_use]
+    pub fn as_comparison(&self) -> Option<(Comparison, [Self; 2])> {
         if let Self::Compare(comparison, left, right) = self {
             return Some((*comparison, [(**left).clone(), (**right).clone()]));
         }

@@ -38,7 +38,7 @@ pub fn adoption(system: &System, created: &[String], dialect: Dialect) -> Result
     let names: Vec<String> = adopted.iter().map(|table| name(&table.name)).collect();
     sql += &dialect.choose(
         format!(
-            "SET LOCAL lock_timeout = '5s';\nSET LOCAL jit = off;\n\
+            "SET LOCAL lock_timeout = '5s';\nSET LOCAL jit = off;\nSET LOCAL row_security = off;\n\
              -- Writers wait from here on. Readers wait only for the last statements, which read no rows.\n\
              LOCK TABLE {} IN SHARE ROW EXCLUSIVE MODE;\n",
             names.join(", ")
@@ -47,7 +47,7 @@ pub fn adoption(system: &System, created: &[String], dialect: Dialect) -> Result
     );
     sql += &ddl::own_tables(dialect);
     sql += &format!(
-        "\nCREATE TEMPORARY TABLE selvedge_problems (problem text);\n\
+        "\nCREATE TEMPORARY TABLE selvedge_problems (problem text NOT NULL);\n\
          INSERT INTO selvedge_problems SELECT 'the database has a schema of this system already: use `selvedge migrate`'\n    \
          FROM selvedge_schema WHERE system = {} LIMIT 1;\n",
         text(system.name.as_str())
@@ -58,16 +58,19 @@ pub fn adoption(system: &System, created: &[String], dialect: Dialect) -> Result
     // The indexes come first, because the rules that relate rows need them.
     sql.extend(adopted.iter().flat_map(|it| it.set_columns().into_iter().map(|column| ddl::create_index(it, &column))));
     sql += &format!(
-        "\nINSERT INTO selvedge_problems SELECT coalesce(entity || ' ' || key, 'the database') || ' ' || problem FROM (\n\
+        "\nINSERT INTO selvedge_problems SELECT coalesce(entity || ' ' || key, entity, 'the database') || ' ' || problem FROM (\n\
          {}\n) AS illegal LIMIT {MOST_ROWS};\n",
         union(&queries)
     );
     sql += &refuse("stored rows are illegal; the query of `selvedge export audit` lists all", dialect);
-    sql += "DROP TABLE selvedge_problems;\n";
+    sql += dialect.choose("DROP TABLE selvedge_problems;\n", "");
     sql.extend(adopted.iter().map(|table| ddl::create_trigger(table, &table.moves(), dialect)));
     sql += &ddl::accept_version(system);
     sql.extend(adopted.iter().map(|table| add_checks(table, dialect)));
-    Ok(Script { sql: sql + dialect.choose("", "RELEASE selvedge_adoption;\n"), unchecked })
+    // Without `-bail`, the program `sqlite3` goes on after a refusal. Then this takes everything back.
+    let end = "INSERT OR ROLLBACK INTO selvedge_problems SELECT NULL FROM selvedge_problems;\n\
+               DROP TABLE selvedge_problems;\nRELEASE selvedge_adoption;\n";
+    Ok(Script { sql: sql + dialect.choose("", end), unchecked })
 }
 
 /// Adds the constraints. The audit has checked the rows, and the lock has kept them as they were, so `PostgreSQL` need
@@ -120,7 +123,7 @@ fn mismatches(table: &Table<'_>, dialect: Dialect) -> String {
     UNION ALL SELECT 'requires the column `' || name || '`: map a field to it, or give it a default'
         FROM found WHERE {creates} AND is_required AND NOT has_default AND name NOT IN (SELECT name FROM declared)
     UNION ALL SELECT CASE WHEN NOT EXISTS (SELECT 1 FROM found) THEN 'is missing'
-        WHEN NOT ({is_unique}) THEN {no_key} END{labels}
+        WHEN NOT ({is_unique}) THEN {no_key} END{labels}{clauses}
 )
 INSERT INTO selvedge_problems SELECT {subject} || problem FROM problems WHERE problem IS NOT NULL;\n",
         declared = declared.collect::<Vec<_>>().join(",\n    "),
@@ -129,7 +132,20 @@ INSERT INTO selvedge_problems SELECT {subject} || problem FROM problems WHERE pr
         is_unique = is_unique(&table.name, &key, dialect),
         no_key = text(&format!("has no primary key or unique index on `{}`", key.join("`, `"))),
         labels = labels.collect::<String>(),
+        clauses = dialect.choose(String::new(), conflict_clauses(&table.name)),
         subject = text(&format!("the table `{}` ", table.name)),
+    )
+}
+
+/// The part of a union that lists the clauses with which `SQLite` skips a write, or deletes another row, without an error.
+fn conflict_clauses(table: &str) -> String {
+    let words =
+        [32, 9, 10, 13].iter().fold("sql".to_owned(), |sql, space| format!("replace({sql}, char({space}), '')"));
+    format!(
+        "\n    UNION ALL SELECT 'has the clause ON CONFLICT ' || column1 || ', which hides a lost row from a command'
+        FROM (VALUES ('REPLACE'), ('IGNORE')), sqlite_master
+        WHERE type = 'table' AND name = {} COLLATE NOCASE AND {words} LIKE '%onconflict' || column1 || '%'",
+        text(table)
     )
 }
 

@@ -3,6 +3,7 @@
 use crate::column::spelled;
 use crate::condition::Condition;
 use crate::dialect::{Dialect, name, text, texts};
+use crate::searched::canonical_record;
 use crate::table::{Table, tables, unenforced};
 use selvedge_spec::export::Unexportable;
 use selvedge_spec::ir::{EntityId, SqlType, System};
@@ -165,7 +166,14 @@ pub(crate) fn checks(table: &Table<'_>, dialect: Dialect) -> Vec<(String, String
         let sql = format!("CONSTRAINT {} CHECK (({}) IS TRUE)", name(&it.name), table.sql(&condition, dialect)?);
         Some((name(&it.name), sql))
     });
-    checks.collect()
+    // Another program may write a mapped table, and spell a record so that commands do not find it.
+    let spellings = table.searched_texts(dialect).into_iter().filter(|_| table.is_mapped()).map(|(_, field)| {
+        let column = name(&column_name(field));
+        let own = name(&format!("spelling_of_{}", column_name(field)));
+        let canonical = canonical_record(table.system, &field.ty, &column);
+        (own.clone(), format!("CONSTRAINT {own} CHECK ({column} = {canonical})"))
+    });
+    checks.chain(spellings).collect()
 }
 
 /// Adds the constraints. Both databases test the existing rows.

@@ -30,6 +30,15 @@ pub(crate) fn texts(all: &[impl AsRef<str>]) -> String {
     all.iter().map(|it| text(it.as_ref())).collect::<Vec<_>>().join(", ")
 }
 
+/// Quotes the code of a function for `PostgreSQL`, with a tag that the code does not contain.
+pub(crate) fn dollar_quoted(code: &str) -> String {
+    let mut tag = "$code".to_owned();
+    while code.contains(&tag) {
+        tag.push('_');
+    }
+    format!("{tag}${code}{tag}$")
+}
+
 pub(crate) fn sqlite_path(path: &[String]) -> String {
     text(&format!("${}", path.iter().map(|key| format!(".{}", Value::from(key.as_str()))).collect::<String>()))
 }

@@ -13,6 +13,7 @@ mod ddl;
 mod dialect;
 mod migration;
 mod query;
+mod searched;
 mod solver;
 mod table;
 

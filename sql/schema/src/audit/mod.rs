@@ -8,10 +8,12 @@ mod types;
 
 use crate::dialect::{Dialect, name, text};
 use crate::query::{Row, Translator};
+use crate::searched::canonical_record;
 use crate::table::{Table, tables};
 use selvedge_spec::export::Unexportable;
 use selvedge_spec::ir::{RuleBody, RuleKind, Slot, System};
 use selvedge_spec::print::Printer;
+use selvedge_spec::storage::StoredType;
 
 /// `SQLite` refuses a `UNION ALL` of more than 500 queries.
 const MOST_PARTS: usize = 400;
@@ -107,9 +109,34 @@ impl Checks {
                 list(text(&format!("breaks the facts of `{declared}` ({words})")), Some(&among), &legal.join(" AND "));
             }
         }
-        // Only a table that Selvedge did not create can lack a primary key.
+        for (slot, field) in table.searched_texts(dialect) {
+            let value = row.value(slot);
+            let canonical = canonical_record(table.system, &field.ty, &value.json(dialect));
+            let problem = text(&format!("spells `{}` so that no command finds it; write ", field.name));
+            let is_typed = translator.has_type(&value, field, &mut Vec::new()).ok().map(|it| format!("({it})"));
+            let legal = format!("{0} IS NULL OR {0} = {canonical}", value.presence());
+            list(format!("{problem} || {canonical}"), is_typed.as_deref(), &legal);
+        }
+        let mut doubt = |words: &str, condition: String| {
+            let select = select(&text(table.entity.name.as_str()), "NULL", &text(words));
+            self.queries.push(format!("{select}\n    WHERE {condition}"));
+        };
+        if dialect == Dialect::Postgres {
+            let words = "has rows that row-level security can hide: use a role with BYPASSRLS";
+            doubt(words, format!("row_security_active({})", text(&name(&table.name))));
+        }
+        // Only a table that Selvedge did not create can have other collations, or lack a primary key.
         if table.is_mapped() {
-            let key = table.columns[0].leaves().iter().map(|column| format!("{}.{}", row.alias, name(&column.name)));
+            for column in table.compared_texts() {
+                let words = format!("has a collation in `{}` that takes different texts for equal", column.name);
+                doubt(&words, table.is_inexact(&column, dialect));
+            }
+            let key = table.columns[0].leaves().iter().map(|column| {
+                let stored = format!("{}.{}", row.alias, name(&column.name));
+                // `SQLite` can hold one instant with different numbers of zeros.
+                let has_spellings = dialect == Dialect::Sqlite && column.ty == StoredType::Timestamp;
+                if has_spellings { dialect.decoded(column, &stored) } else { stored }
+            });
             let key = key.collect::<Vec<_>>().join(", ");
             let select = select_rows(&row, "'has the key of another row'");
             self.queries.push(format!("{select}\n    GROUP BY {key} HAVING count(*) > 1"));

@@ -38,6 +38,7 @@ impl<'a> TableMapping<'a> {
                 _ if place.column.starts_with(UNKNOWN) => return Some(Operand::Place(place.clone())),
                 Some("state") => return Some(Operand::Constant(StoredType::Text, name.into())),
                 Some(column) => column.to_owned(),
+                None if self.is_filled_before(&place.column) => return Some(Operand::Place(place.clone())),
                 None => column_name(self.source(&place.column)?),
             };
             let old = Place { column, ..place.clone() };
@@ -48,6 +49,12 @@ impl<'a> TableMapping<'a> {
             Condition::Present(place) => Condition::Present(self.with_old_type(place)),
             other => other.clone(),
         })
+    }
+
+    /// Returns true for a new column that keeps the value of an earlier conversion.
+    fn is_filled_before(&self, column: &str) -> bool {
+        let is_recomputed = self.recomputed.iter().any(|id| column_name(self.new.entity.field(*id)) == column);
+        self.converts_again && self.source(column).is_none() && !is_recomputed
     }
 
     fn with_old_type(&self, place: &Place) -> Place {
@@ -77,7 +84,8 @@ impl<'a> TableMapping<'a> {
                 let applies = default.condition.as_ref().map_or(Condition::TRUE, |it| self.old_condition(it, &name));
                 filled = choice(applies, self.with_value(&condition, &place, default, &name), filled);
             }
-            let has_value = self.source(&place.column).map_or(Condition::FALSE, |_| Condition::Present(place.clone()));
+            let is_stored = self.source(&place.column).is_some() || self.is_filled_before(&place.column);
+            let has_value = if is_stored { Condition::Present(place.clone()) } else { Condition::FALSE };
             condition = choice(has_value, condition, filled);
         }
         condition

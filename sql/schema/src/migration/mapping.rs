@@ -8,9 +8,9 @@ use crate::table::Table;
 use selvedge_spec::export::Unexportable;
 use selvedge_spec::interpret::wire::encode_value;
 use selvedge_spec::ir::{Field, FieldId, StateId};
-use selvedge_spec::storage::column_name;
+use selvedge_spec::storage::{StoredType, column_name};
 use serde_json::Value;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 pub(super) struct Mapping<'a> {
     pub(super) old_tables: &'a [Table<'a>],
@@ -19,6 +19,7 @@ pub(super) struct Mapping<'a> {
     pub(super) removed: Vec<&'a Table<'a>>,
 }
 
+#[derive(Clone)]
 pub(super) struct TableMapping<'a> {
     pub(super) old: &'a Table<'a>,
     pub(super) new: &'a Table<'a>,
@@ -28,6 +29,12 @@ pub(super) struct TableMapping<'a> {
     pub(super) renamed_states: BTreeMap<&'a str, &'a str>,
     /// True if the old constraints stay until the second step.
     pub(super) holds_back: bool,
+    /// True if triggers and a backfill convert the rows.
+    pub(super) backfills: bool,
+    /// The new fields that the triggers keep equal to their defaults.
+    pub(super) recomputed: BTreeSet<FieldId>,
+    /// True if the rows have been converted before, so that the other new columns can have values.
+    pub(super) converts_again: bool,
     pub(super) splits: Vec<StateSplit>,
     /// The defaults in the order in which they are tried: those for one state first, and constants last.
     pub(super) defaults: Vec<FieldDefault>,
@@ -70,6 +77,30 @@ impl<'a> Mapping<'a> {
         }
     }
 
+    /// Marks `Entity.field` as recomputed.
+    pub(super) fn recompute(&mut self, text: &str) -> Result<(), String> {
+        let mut defaults = self.kept.iter().enumerate().flat_map(|(index, table)| {
+            table
+                .defaults
+                .iter()
+                .filter(move |it| table.new.describe(table.filled(it)) == text)
+                .map(move |it| (index, it.field))
+        });
+        let (index, id) = defaults.next().ok_or("expected an `Entity.field` that has a `--default`")?;
+        let table = &mut self.kept[index];
+        let field = table.new.entity.field(id);
+        if !table.backfills {
+            Err("only `--backfill` makes triggers".to_owned())
+        } else if table.source(&column_name(field)).is_some() {
+            Err("old code writes this field too; add a new one".to_owned())
+        } else if table.new.place(field).ty == StoredType::Json {
+            Err("records, lists and `Json` cannot be recomputed".to_owned())
+        } else {
+            table.recomputed.insert(id);
+            Ok(())
+        }
+    }
+
     /// The name of each entity and field whose data the migration deletes, with its table.
     pub(super) fn lost(&self) -> Vec<(String, &'a Table<'a>, Option<&'a Field>)> {
         let fields =
@@ -87,8 +118,18 @@ impl<'a> Mapping<'a> {
 
 impl<'a> TableMapping<'a> {
     pub(super) fn by_name(old: &'a Table<'a>, new: &'a Table<'a>) -> Self {
-        let (renamed_columns, renamed_states) = Default::default();
-        Self { old, new, renamed_columns, renamed_states, holds_back: false, splits: Vec::new(), defaults: Vec::new() }
+        Self {
+            old,
+            new,
+            renamed_columns: BTreeMap::new(),
+            renamed_states: BTreeMap::new(),
+            holds_back: false,
+            backfills: false,
+            recomputed: BTreeSet::new(),
+            converts_again: false,
+            splits: Vec::new(),
+            defaults: Vec::new(),
+        }
     }
 
     fn rename(&mut self, from: &str, to: &str, reader: &OptionReader<'_>) -> Result<(), String> {
@@ -148,6 +189,8 @@ impl<'a> TableMapping<'a> {
             states: self.old.states().map(|old| Some(new_state(self.new, self.state(old)).ok()?.0)).collect(),
             splits: self.splits.clone(),
             defaults: self.defaults.clone(),
+            is_backfilled: self.backfills,
+            recomputed: self.recomputed.clone(),
             is_proved_legal,
         }
     }
@@ -174,7 +217,8 @@ impl<'a> TableMapping<'a> {
     /// The value that the schema gives a new column in rows that old code creates.
     pub(super) fn column_default(&self, field: &Field) -> Option<Value> {
         let mut defaults = self.defaults.iter().filter(|it| std::ptr::eq(self.filled(it), field) && it.state.is_none());
-        Some(encode_value(self.new.system, &field.ty, defaults.find_map(FieldDefault::constant)?))
+        let value = defaults.find_map(FieldDefault::constant).filter(|_| !self.backfills)?;
+        Some(encode_value(self.new.system, &field.ty, value))
     }
 
     pub(super) fn added(&self) -> impl Iterator<Item = &'a Field> {

@@ -1,5 +1,6 @@
 //! The migration from one declaration to the next.
 
+mod backfill;
 mod converted;
 mod data;
 mod mapping;
@@ -46,6 +47,19 @@ pub struct MigrationRequest<'a> {
     /// Keeps the old constraints until the second step. New code may then have states, variants and values that old code
     /// cannot read, and a command that writes one too early fails.
     pub hold_back: bool,
+    /// Converts the rows while the old code runs, by triggers and [`Migration::backfill`]. Only `selvedge migrate` shows
+    /// that the triggers leave the writes of new code as they are. `hold_back` and an offline migration override this.
+    pub backfill: bool,
+    /// `Entity.field`: new fields that the triggers keep equal to their defaults, instead of filling them once.
+    pub recomputed: &'a [String],
+}
+
+impl<'a> MigrationRequest<'a> {
+    /// A request with nothing but the options.
+    #[must_use]
+    pub fn new(options: &'a MigrationOptions) -> Self {
+        Self { options, old_text: None, hold_back: false, backfill: false, recomputed: &[] }
+    }
 }
 
 /// The steps of a migration, and the reasons not to run them.
@@ -53,6 +67,8 @@ pub struct MigrationRequest<'a> {
 pub struct Migration {
     /// The script to run before the new code starts.
     pub before: String,
+    /// The script to run next, outside a transaction, if the rows of `PostgreSQL` need a backfill.
+    pub backfill: Option<String>,
     /// The script to run after the old code has stopped. An offline migration has none.
     pub after: Option<String>,
     /// The script that takes `before` back, as long as `after` has not run. An offline migration has none.
@@ -120,7 +136,7 @@ pub fn migration(
     options: &MigrationOptions,
     dialect: Dialect,
 ) -> Result<Migration, Unexportable> {
-    plan_migration(old, new, MigrationRequest { options, old_text: None, hold_back: false }, dialect)
+    plan_migration(old, new, MigrationRequest::new(options), dialect)
 }
 
 /// Does the same as [`migration`], with all that `selvedge migrate` can ask for.
@@ -133,7 +149,7 @@ pub fn plan_migration(
     request: MigrationRequest<'_>,
     dialect: Dialect,
 ) -> Result<Migration, Unexportable> {
-    let MigrationRequest { options, old_text, hold_back } = request;
+    let MigrationRequest { options, old_text, hold_back, backfill, recomputed } = request;
     let refuse = |words| Err(Unexportable { place: format!("context {}", new.name), words });
     if old.name.text != new.name.text {
         return refuse(format!("the old context is `{}`: keep this name, which identifies the schema", old.name));
@@ -150,8 +166,15 @@ pub fn plan_migration(
     for table in mapping.kept.iter_mut().filter(|_| hold_back && !options.offline) {
         table.holds_back = table.removed().count() == 0;
     }
+    for table in mapping.kept.iter_mut().filter(|_| backfill && !hold_back && !options.offline) {
+        table.backfills = table.converts_rows();
+    }
+    for text in recomputed {
+        mapping.recompute(text).map_err(|words| Unexportable { place: format!("--recompute {text}"), words })?;
+    }
     storage::check(&mapping, dialect)?;
-    let steps::Scripts { before, after, undo } = steps::scripts([old, new], &mapping, options.offline, dialect)?;
+    let steps::Scripts { before, backfill, after, undo } =
+        steps::scripts([old, new], &mapping, options.offline, dialect)?;
     let meaning = |system, rule: &Rule| (rule.kind, Printer::new(system).rule(&rule.body));
     let uncovered = unenforced(new, &new_tables)
         .into_iter()
@@ -161,5 +184,5 @@ pub fn plan_migration(
     let conversions = mapping.kept.iter().map(|table| table.conversion(proved.contains(&table.new.id))).collect();
     let held_back = mapping.kept.iter().filter(|table| table.holds_back).flat_map(proof::unreadable_rows).collect();
     let advice = mapping.kept.iter().flat_map(|table| proof::advice(table, &problems)).collect();
-    Ok(Migration { before, after, undo, held_back, conversions, problems, advice, uncovered_rules })
+    Ok(Migration { before, backfill, after, undo, held_back, conversions, problems, advice, uncovered_rules })
 }

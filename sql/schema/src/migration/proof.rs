@@ -4,6 +4,7 @@
 //! legal for both: so the reverse must hold too, and a step of one version must keep a row legal for the other,
 //! although it leaves the other's columns as they are.
 
+use super::backfill;
 use super::converted::{has_64_bits, reads_other_rows};
 use super::mapping::{Mapping, TableMapping};
 use super::values::{misfit, row, simple};
@@ -45,8 +46,11 @@ pub(super) fn problems(
             }
             problems.extend(illegal);
         }
-        let overlap = mapping.kept.iter().filter(|_| !options.offline).flat_map(overlap_problems);
-        problems.extend(overlap.map(|problem| Problem { kind: ProblemKind::Overlap, ..problem }));
+        let serial = backfill::serial_tables(mapping);
+        for table in mapping.kept.iter().filter(|_| !options.offline) {
+            let reasons = if table.backfills { backfill::obstacles(mapping, table) } else { needs_backfill(table) };
+            problems.extend(overlap_problems(table, reasons, serial.contains(&table.old.id)));
+        }
     }
     (problems, proved)
 }
@@ -182,7 +186,9 @@ fn illegal_steps(mapping: &TableMapping<'_>, [writer, reader]: [&str; 2]) -> Vec
     if mapping.added().next().is_none() {
         return Vec::new();
     }
-    let mut steps = BTreeSet::new();
+    // A write to another row can make a trigger convert this one.
+    let unchanged = old.entity.state_ids().filter(|_| mapping.backfills).map(|state| ([state; 2], Vec::new()));
+    let mut steps: BTreeSet<_> = unchanged.collect();
     for change in old.system.changes().filter(|change| change.entity == old.id) {
         let fields = change.sets.iter().map(|set| &set.field).chain(change.clears);
         let written: Vec<_> = fields.map(|id| column_name(old.entity.field(*id))).collect();
@@ -192,15 +198,18 @@ fn illegal_steps(mapping: &TableMapping<'_>, [writer, reader]: [&str; 2]) -> Vec
                 Effect::Update => from,
                 _ => continue,
             };
-            steps.insert(([from, to].map(|state| old.entity.state(state).name.as_str()), written.clone()));
+            steps.insert(([from, to], written.clone()));
         }
     }
-    let each = steps.into_iter().filter_map(|([from, to], written)| {
+    let again = TableMapping { converts_again: true, ..mapping.clone() };
+    let each = steps.into_iter().filter_map(|(ids, written)| {
+        let [from, to] = ids.map(|state| old.entity.state(state).name.as_str());
+        let goal = |it: &Condition| if mapping.backfills { again.on_old_row(it, ids[1], to) } else { it.in_state(to) };
         let before = Condition::all([old.legal(), new.legal()]).in_state(from).substitute(&|place| {
             let mark = if written.contains(&place.column) { " before" } else { "" };
             Some(Operand::Place(Place { column: format!("{}{mark}", place.column), ..place.clone() }))
         });
-        let (words, model) = violation(new, Condition::all([before, old.legal().in_state(to)]), |it| it.in_state(to))?;
+        let (words, model) = violation(new, Condition::all([before, old.legal().in_state(to)]), goal)?;
         let subject = format!("{}, after {writer} code takes it from `{from}` to `{to}`,", old.entity.name);
         Some(row_problem(&subject, &words, reader, model.map(|model| row(new, to, &model))))
     });
@@ -212,7 +221,7 @@ pub(super) fn unreadable_rows(mapping: &TableMapping<'_>) -> Vec<Problem> {
     illegal_rows(&TableMapping::by_name(mapping.new, mapping.old), ["new", "old"])
 }
 
-/// Names the remedies for the two common changes that are not online by themselves.
+/// Names the remedies for the common changes that are not online by themselves.
 pub(super) fn advice(mapping: &TableMapping<'_>, problems: &[Problem]) -> Vec<String> {
     let TableMapping { old, new, .. } = mapping;
     let has = |kind| problems.iter().any(|problem| problem.kind == kind);
@@ -231,23 +240,29 @@ pub(super) fn advice(mapping: &TableMapping<'_>, problems: &[Problem]) -> Vec<St
         }
     }
     let could_hold_back = || {
-        let held =
-            TableMapping { holds_back: true, defaults: mapping.defaults.clone(), ..TableMapping::by_name(old, new) };
-        let is_plain =
-            mapping.renamed_states.is_empty() && mapping.splits.is_empty() && held.removed().next().is_none();
-        is_plain && !overlap_problems(mapping).is_empty() && overlap_problems(&held).is_empty()
+        let held = TableMapping { holds_back: true, ..mapping.clone() };
+        let is_online = |table: &TableMapping<'_>| overlap_problems(table, needs_backfill(table), false).is_empty();
+        !mapping.backfills && mapping.removed().next().is_none() && !is_online(mapping) && is_online(&held)
     };
     if has(ProblemKind::Overlap) && !has(ProblemKind::IllegalRow) && could_hold_back() {
         advice
             .push(format!("pass `--hold-back` if new code need not write such rows of `{}` at once", new.entity.name));
     }
+    if has(ProblemKind::Overlap)
+        && !has(ProblemKind::IllegalRow)
+        && !mapping.backfills
+        && mapping.renamed_columns.is_empty()
+        && !needs_backfill(mapping).is_empty()
+    {
+        advice.push(format!("pass `--backfill` to convert the rows of `{}` while old code runs", new.entity.name));
+    }
     advice
 }
 
-fn overlap_problems(mapping: &TableMapping<'_>) -> Vec<Problem> {
-    let TableMapping { old, new, .. } = mapping;
+/// The conversions that old code would not make in the rows that it writes.
+fn needs_backfill(mapping: &TableMapping<'_>) -> Vec<String> {
+    let old = mapping.old;
     let mut reasons = Vec::new();
-    reasons.extend(mapping.renamed_columns.values().map(|column| format!("old code needs the column `{column}`")));
     reasons.extend(mapping.renamed_states.keys().map(|state| format!("old code needs the state `{state}`")));
     let split: BTreeSet<_> = mapping.splits.iter().map(|split| old.entity.state(split.from).name.as_str()).collect();
     reasons.extend(split.iter().map(|state| format!("old code does not split the state `{state}`")));
@@ -257,8 +272,18 @@ fn overlap_problems(mapping: &TableMapping<'_>) -> Vec<Problem> {
             reasons.push(format!("old code does not write the default of `{column}`"));
         }
     }
+    reasons
+}
+
+/// Finds the problems of two versions that run at once. `is_serial` is true if the writers of the table run alone.
+fn overlap_problems(mapping: &TableMapping<'_>, known: Vec<String>, is_serial: bool) -> Vec<Problem> {
+    let TableMapping { old, new, .. } = mapping;
+    let renamed = mapping.renamed_columns.values().map(|column| format!("old code needs the column `{column}`"));
+    let mut reasons: Vec<_> = renamed.chain(known).collect();
     reasons.dedup();
-    for column in old.set_columns().symmetric_difference(&new.set_columns()) {
+    // Writers that run alone need no locks on sets. A new set still needs an index, which a step cannot build online.
+    let new_sets = new.set_columns();
+    for column in old.set_columns().symmetric_difference(&new_sets).filter(|it| !is_serial || new_sets.contains(*it)) {
         reasons.push(format!("only one version reads and locks sets of rows by `{column}`"));
     }
     let problem =
@@ -268,12 +293,19 @@ fn overlap_problems(mapping: &TableMapping<'_>) -> Vec<Problem> {
     if problems.is_empty() {
         problems = type_problems(&reverse, "old");
     }
+    let mut undecided = Vec::new();
     if problems.is_empty() {
         if !mapping.holds_back {
             problems = unreadable_rows(mapping);
         }
-        problems.extend(illegal_steps(mapping, ["old", "new"]));
+        // As for the first conversion, `selvedge migrate` takes over what depends on other rows.
+        let is_left_open = |it: &Problem| mapping.backfills && it.kind == ProblemKind::Undecided;
+        let refuted: Vec<_>;
+        (undecided, refuted) = illegal_steps(mapping, ["old", "new"]).into_iter().partition(is_left_open);
+        problems.extend(refuted);
         problems.extend(illegal_steps(&reverse, ["new", "old"]));
     }
+    problems.iter_mut().for_each(|problem| problem.kind = ProblemKind::Overlap);
+    problems.extend(undecided);
     problems
 }

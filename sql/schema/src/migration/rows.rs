@@ -2,6 +2,7 @@
 
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{EntityId, Expr, FieldId, StateId, Type};
+use std::collections::BTreeSet;
 
 /// The conversion of the rows of an entity that both declarations have.
 ///
@@ -21,6 +22,10 @@ pub struct RowConversion {
     pub splits: Vec<StateSplit>,
     /// The values for fields that a row lacks. The first that applies counts.
     pub defaults: Vec<FieldDefault>,
+    /// True if triggers and a backfill convert the rows while the old code runs.
+    pub is_backfilled: bool,
+    /// The new fields that these triggers keep equal to their defaults.
+    pub recomputed: BTreeSet<FieldId>,
     /// True if the proof about single rows shows that every converted row is legal.
     pub is_proved_legal: bool,
 }

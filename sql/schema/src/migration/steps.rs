@@ -3,21 +3,24 @@
 //! On `PostgreSQL` an online step reads no rows while commands wait: `before` adds the changed constraints as `NOT VALID`,
 //! and `after` validates them before it takes a lock that commands need.
 
+use super::backfill::{self, Trigger};
 use super::data::{convert_rows, save_results};
 use super::mapping::{Mapping, TableMapping};
 use crate::ddl::{self, version};
-use crate::dialect::{Dialect, name, text, texts};
+use crate::dialect::{Dialect, dollar_quoted, name, text, texts};
 use crate::table::Table;
 use selvedge_spec::export::Unexportable;
 use selvedge_spec::ir::{Field, System};
 use selvedge_spec::storage::{self, column_name};
+use std::collections::BTreeSet;
 
 /// The longest wait for a lock, during which commands wait too. `PostgreSQL` cancels an autovacuum that is in the way
 /// only after a second.
-const LOCK_TIMEOUT: &str = "1200ms";
+pub(super) const LOCK_TIMEOUT: &str = "1200ms";
 
 pub(super) struct Scripts {
     pub(super) before: String,
+    pub(super) backfill: Option<String>,
     pub(super) after: Option<String>,
     pub(super) undo: Option<String>,
 }
@@ -32,40 +35,62 @@ pub(super) fn scripts(
         ddl::create_table(it.old, dialect) != ddl::create_table(it.new, dialect) || it.converts_rows()
     };
     let changed: Vec<_> = mapping.kept.iter().filter(is_changed).collect();
-    let lock = wait_for_commands(new, dialect);
-    let mut before = header(new, &[old], "before the new code starts", dialect) + &lock;
-    for table in &changed {
-        before += &save_results(mapping, table, dialect).map_err(|reason| Unexportable {
-            place: format!("the options for `{}`", table.new.entity.name),
-            words: format!("a step cannot compute them, because {reason}"),
-        })?;
+    let lock = dialect.choose(format!("SELECT pg_advisory_xact_lock({});\n", system_lock(new)), String::new());
+    let [from, to] = [old, new].map(version);
+    let cannot_compute = |place: String, reason: &str| Unexportable {
+        place,
+        words: format!("a step cannot compute them, because {reason}"),
+    };
+    let in_options = |reason: &str| cannot_compute("the options".to_owned(), reason);
+    let mut before = header(new, &[from], None, "before the new code starts", dialect) + &lock;
+    for table in changed.iter().filter(|table| !table.backfills) {
+        let place = || format!("the options for `{}`", table.new.entity.name);
+        before += &save_results(mapping, table, dialect).map_err(|reason| cannot_compute(place(), reason))?;
     }
     before.extend(changed.iter().map(|table| expand(table, offline, dialect)));
     before.extend(mapping.added.iter().map(|table| ddl::create_table(table, dialect)));
-    before += &ddl::accept_version(new);
+    let triggers = backfill::triggers(mapping, dialect).map_err(in_options)?;
+    before.extend(triggers.iter().map(|Trigger { create, .. }| create.as_str()));
+    let mut drop_triggers: String = triggers.iter().map(|Trigger { drop, .. }| drop.as_str()).collect();
+    let marker = (!triggers.is_empty()).then(|| backfill::marker(new, mapping));
+    if let Some(marker) = &marker {
+        before += &format!("INSERT INTO selvedge_schema VALUES ({});\n", texts(&[new.name.as_str(), marker]));
+        drop_triggers += &delete_version(new, marker);
+    }
+    // On `SQLite` every step keeps all commands out while it reads the table, so batches would gain nothing.
+    let has_batches = marker.is_some() && dialect == Dialect::Postgres;
+    let batches = has_batches.then(|| backfill::batches(new, mapping)).transpose().map_err(in_options)?;
+    if !has_batches {
+        before += &(backfill::convert_all(mapping, dialect).map_err(in_options)? + &ddl::accept_version(new));
+    }
     let mut contraction: String = changed.iter().map(|table| contract(table, offline, dialect)).collect();
     contraction += &(drop_tables(&mapping.removed, dialect) + &refuse_version(old));
+    let end = dialect.choose("", "RELEASE selvedge_step;\n");
     if offline {
-        return Ok(Scripts { before: before + &contraction, after: None, undo: None });
+        return Ok(Scripts { before: before + &contraction + end, backfill: None, after: None, undo: None });
     }
-    let mut after = header(new, &[old, new], "after the old code has stopped", dialect);
+    let mut after = header(new, &[from, to], marker.as_deref(), "after the old code has stopped", dialect);
     after.extend(changed.iter().filter(|_| dialect == Dialect::Postgres).map(|table| validate(table)));
-    after += &(lock.clone() + &contraction);
-    let mut undo = header(old, &[old, new], "after the new code has stopped", dialect) + &lock;
+    after.extend([lock.as_str(), &drop_triggers, &contraction, end]);
+    // A backfill can be taken back before it has accepted the new version.
+    let needed = [from, marker.as_deref().unwrap_or(to)];
+    let mut undo = header(old, &needed, marker.as_ref().map(|_| to), "after the new code has stopped", dialect);
+    undo.extend([lock, drop_triggers]);
     undo.extend(changed.iter().map(|table| restore(table, dialect)));
-    undo += &(drop_tables(&mapping.added, dialect) + &refuse_version(new));
-    Ok(Scripts { before, after: Some(after), undo: Some(undo) })
+    undo += &(drop_tables(&mapping.added, dialect) + &refuse_version(new) + end);
+    Ok(Scripts { before: before + end, backfill: batches, after: Some(after), undo: Some(undo) })
 }
 
-/// Waits for other steps of the system, and fails unless the schema accepts exactly these versions.
-fn header(target: &System, accepted: &[&System], when: &str, dialect: Dialect) -> String {
-    let versions: Vec<_> = accepted.iter().map(|system| version(system)).collect();
+/// Waits for other steps of the system, and fails unless the schema has exactly these versions, apart from `ignored`.
+fn header(target: &System, versions: &[&str], ignored: Option<&str>, when: &str, dialect: Dialect) -> String {
+    let others = ignored.map(|version| format!(" AND version != {}", text(version))).unwrap_or_default();
     let constraint = name(&format!("this step needs the schema of version {}", versions.join(" and ")));
     let system = text(target.name.as_str());
     // `LOCK` fails outside a transaction, and this mode keeps out no command. Deferred triggers of the user's own
-    // constraints would forbid `ALTER TABLE` after an update.
+    // constraints would forbid `ALTER TABLE` after an update. A statement fails if a policy would hide rows from it.
     let settings = format!(
         "SET LOCAL lock_timeout = '{LOCK_TIMEOUT}';
+SET LOCAL row_security = off;
 SET CONSTRAINTS ALL IMMEDIATE;
 LOCK TABLE selvedge_schema IN ROW EXCLUSIVE MODE;
 SELECT FROM selvedge_schema WHERE system = {system} FOR UPDATE;
@@ -75,29 +100,33 @@ SELECT FROM selvedge_schema WHERE system = {system} FOR UPDATE;
         "-- Migrates {} to version {:?}, written by `selvedge migrate`. Run it in one transaction, {when}.
 {}CREATE TEMPORARY TABLE selvedge_guard (fits boolean CONSTRAINT {constraint} CHECK (fits));
 INSERT INTO selvedge_guard SELECT count(*) = {} AND count(*) = count(*) FILTER (WHERE version IN ({}))
-    FROM selvedge_schema WHERE system = {system};
+    FROM selvedge_schema WHERE system = {system}{others};
 DROP TABLE selvedge_guard;
 
 ",
         target.name,
         version(target),
-        dialect.choose(settings.as_str(), ""),
+        dialect.choose(settings.as_str(), "SAVEPOINT selvedge_step;\n"),
         versions.len(),
-        texts(&versions),
+        texts(versions),
     )
 }
 
-/// Takes the advisory lock that every command of the system shares before it reads the version.
-fn wait_for_commands(system: &System, dialect: Dialect) -> String {
+/// The number of the advisory lock that every command of the system shares before it reads the version.
+pub(super) fn system_lock(system: &System) -> u64 {
     // The number that `selvedge-sql` gives this lock in every release (FNV-1a).
     let bytes = ["system", system.name.as_str()].into_iter().flat_map(|part| part.bytes().chain([0]));
     let hash =
         bytes.fold(0xcbf2_9ce4_8422_2325_u64, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x100_0000_01b3));
-    dialect.choose(format!("SELECT pg_advisory_xact_lock({});\n", hash >> 1), String::new())
+    hash >> 1
 }
 
-fn refuse_version(system: &System) -> String {
-    let (name, version) = (text(system.name.as_str()), text(version(system)));
+pub(super) fn refuse_version(system: &System) -> String {
+    delete_version(system, version(system))
+}
+
+fn delete_version(system: &System, version: &str) -> String {
+    let [name, version] = [system.name.as_str(), version].map(text);
     format!("DELETE FROM selvedge_schema WHERE system = {name} AND version = {version};\n")
 }
 
@@ -127,23 +156,48 @@ fn replace_checks(from: &Table<'_>, to: &Table<'_>, offline: bool, dialect: Dial
     [dropped.iter().chain(&added).map(drop).collect(), added.iter().map(add).collect()]
 }
 
-/// The columns that were optional and become required, each with the name of a constraint that stands in for `NOT NULL` until it
+/// The columns that were optional or get a backfill, and become required, each with the name of a constraint that stands in for `NOT NULL` until it
 /// has been validated. `SET NOT NULL` alone would read the table while commands wait.
 fn newly_required(mapping: &TableMapping<'_>) -> Vec<(String, String)> {
-    let was_optional = |field: &Field| mapping.source(&column_name(field)).is_some_and(|source| source.optional);
+    let was_optional = |field: &Field| mapping.source(&column_name(field)).map_or(mapping.backfills, |it| it.optional);
     let columns = mapping.new.fields().filter(|field| !field.optional && was_optional(field)).map(column_name);
     columns.map(|column| (name(&column), name(&format!("selvedge_has_{column}")))).collect()
+}
+
+/// Returns true if a table keeps its old constraints until the second step, because it stores rows before it converts them.
+fn checks_come_late(mapping: &TableMapping<'_>, dialect: Dialect) -> bool {
+    mapping.backfills && dialect == Dialect::Sqlite
+}
+
+/// The changes of state that are allowed between the steps. A backfill can convert a row at the end of a move.
+fn overlap_moves<'a>(mapping: &TableMapping<'a>) -> BTreeSet<(&'a str, &'a str)> {
+    let declared = &mapping.new.moves() | &mapping.old.moves();
+    let mut moves = declared.clone();
+    for (source, target) in backfill::conversions(mapping).into_iter().filter(|_| mapping.backfills) {
+        let starts = declared.iter().filter(|(_, to)| *to == source).map(|(from, _)| *from);
+        moves.extend(starts.chain([source]).map(|from| (from, target)));
+    }
+    moves
+}
+
+/// Drops the indexes of the sets that only old code reads.
+fn drop_indexes(mapping: &TableMapping<'_>) -> String {
+    let TableMapping { old, new, .. } = mapping;
+    let unread = &old.set_columns() - &new.set_columns();
+    unread.iter().map(|column| format!("DROP INDEX IF EXISTS {};\n", ddl::index_name(old, column))).collect()
 }
 
 /// Makes a table fit the new code.
 fn expand(mapping: &TableMapping<'_>, offline: bool, dialect: Dialect) -> String {
     let TableMapping { old, new, .. } = mapping;
     let is_postgres = dialect == Dialect::Postgres;
-    let [drop_checks, add_checks] = replace_checks(old, new, offline, dialect);
+    let [drop_checks, add_checks] = if checks_come_late(mapping, dialect) {
+        Default::default()
+    } else {
+        replace_checks(old, new, offline, dialect)
+    };
     let mut sql = ddl::drop_trigger(old, dialect) + &drop_checks;
-    for column in old.set_columns().difference(&new.set_columns()) {
-        sql += &format!("DROP INDEX IF EXISTS {};\n", ddl::index_name(old, column));
-    }
+    sql.extend(offline.then(|| drop_indexes(mapping)));
     for (to, from) in &mapping.renamed_columns {
         sql += &alter(new, &format!("RENAME COLUMN {} TO {}", name(from), name(to)));
     }
@@ -158,7 +212,7 @@ fn expand(mapping: &TableMapping<'_>, offline: bool, dialect: Dialect) -> String
         if let Some(value) = mapping.column_default(field).filter(|_| !offline) {
             column += &format!(" DEFAULT {}", dialect.stored_constant(&stored, &value));
         }
-        if is_postgres && !offline && !field.optional {
+        if is_postgres && !offline && !field.optional && !mapping.backfills {
             column += " NOT NULL";
         }
         sql += &alter(new, &format!("ADD COLUMN {column}"));
@@ -178,9 +232,12 @@ fn expand(mapping: &TableMapping<'_>, offline: bool, dialect: Dialect) -> String
         sql += &alter(new, &format!("ADD CONSTRAINT {check} CHECK ({column} IS NOT NULL) NOT VALID"));
     }
     sql.extend(new.set_columns().difference(&old.set_columns()).map(|column| ddl::create_index(new, column)));
-    let moves = if offline { new.moves() } else { &new.moves() | &old.moves() };
+    let moves = if offline { new.moves() } else { overlap_moves(mapping) };
+    // Until the second step, rows can be in states that only the old version spells.
+    let mut both = Table { name: new.name.clone(), columns: new.columns.clone(), ..**new };
+    both.columns[1].spellings.extend(old.columns[1].spellings.iter().filter(|_| !offline).cloned());
     let [hold_back, _] = old_checks(mapping, dialect);
-    sql + &add_checks + &hold_back + &ddl::create_trigger(new, &moves, dialect)
+    sql + &add_checks + &hold_back + &ddl::create_trigger(&both, &moves, dialect)
 }
 
 /// The statements that keep the old constraints in force under other names, and those that drop them.
@@ -212,7 +269,10 @@ fn validate(mapping: &TableMapping<'_>) -> String {
 fn contract(mapping: &TableMapping<'_>, offline: bool, dialect: Dialect) -> String {
     let TableMapping { old, new, .. } = mapping;
     let [_, mut sql] = old_checks(mapping, dialect);
-    sql.extend(mapping.removed().map(|field| drop_column(old, field)));
+    let [drop_checks, add_checks] =
+        if checks_come_late(mapping, dialect) { replace_checks(old, new, false, dialect) } else { Default::default() };
+    sql.extend((!offline).then(|| drop_indexes(mapping)));
+    sql.extend([drop_checks, drop_columns(old, mapping.removed(), dialect), add_checks]);
     if !offline && dialect == Dialect::Postgres {
         for field in mapping.added().filter(|field| mapping.column_default(field).is_some()) {
             sql += &alter(new, &format!("ALTER COLUMN {} DROP DEFAULT", name(&column_name(field))));
@@ -222,7 +282,7 @@ fn contract(mapping: &TableMapping<'_>, offline: bool, dialect: Dialect) -> Stri
             sql += &alter(new, &format!("DROP CONSTRAINT {check}"));
         }
     }
-    if !offline && !old.moves().is_subset(&new.moves()) {
+    if !offline && overlap_moves(mapping) != new.moves() {
         sql += &(ddl::drop_trigger(new, dialect) + &ddl::create_trigger(new, &new.moves(), dialect));
     }
     sql
@@ -231,23 +291,37 @@ fn contract(mapping: &TableMapping<'_>, offline: bool, dialect: Dialect) -> Stri
 /// Takes an online [`expand`] back.
 fn restore(mapping: &TableMapping<'_>, dialect: Dialect) -> String {
     let TableMapping { old, new, .. } = mapping;
-    let [drop_checks, add_checks] = replace_checks(new, old, false, dialect);
+    let [drop_checks, add_checks] =
+        if checks_come_late(mapping, dialect) { Default::default() } else { replace_checks(new, old, false, dialect) };
     let [_, drop_old_checks] = old_checks(mapping, dialect);
     let mut sql = ddl::drop_trigger(new, dialect) + &drop_checks + &drop_old_checks;
-    sql.extend(mapping.added().map(|field| drop_column(new, field)));
     if dialect == Dialect::Postgres {
         sql.extend(newly_required(mapping).iter().map(|(_, check)| alter(old, &format!("DROP CONSTRAINT {check}"))));
         for (column, _) in newly_required(&TableMapping::by_name(new, old)) {
             sql += &alter(old, &format!("ALTER COLUMN {column} SET NOT NULL"));
         }
     }
-    sql + &add_checks + &ddl::create_trigger(old, &old.moves(), dialect)
+    sql + &drop_columns(new, mapping.added(), dialect) + &add_checks + &ddl::create_trigger(old, &old.moves(), dialect)
 }
 
-fn drop_column(table: &Table<'_>, field: &Field) -> String {
-    table
-        .column_names(&column_name(field))
-        .iter()
-        .map(|column| alter(table, &format!("DROP COLUMN {column}")))
-        .collect()
+/// Drops columns, unless an index or a constraint of the user covers them together with others. `PostgreSQL` would drop
+/// that too, and `SQLite` refuses by itself.
+fn drop_columns<'a>(table: &Table<'_>, fields: impl Iterator<Item = &'a Field>, dialect: Dialect) -> String {
+    let columns: Vec<_> = fields.flat_map(|field| storage::column(table.system, field).leaves().to_vec()).collect();
+    let drops: String = columns.iter().map(|it| alter(table, &format!("DROP COLUMN {}", name(&it.name)))).collect();
+    if columns.is_empty() || dialect == Dialect::Sqlite {
+        return drops;
+    }
+    let guard = format!(
+        " DECLARE shared text := (SELECT string_agg(object, ', ') FROM (
+    SELECT pg_describe_object(classid, objid, 0) AS object FROM pg_depend JOIN pg_attribute ON (attrelid, attnum) = (refobjid, refobjsubid)
+    WHERE refclassid = 'pg_class'::regclass AND refobjid = {table}::regclass AND classid IN ('pg_class'::regclass, 'pg_constraint'::regclass)
+    GROUP BY classid, objid HAVING count(DISTINCT attname IN ({names})) = 2) AS objects);
+BEGIN
+    IF shared IS NOT NULL THEN RAISE 'dropping a column would drop %: drop or replace that first', shared; END IF;
+END ",
+        table = text(&name(&table.name)),
+        names = texts(&columns.iter().map(|it| &it.name).collect::<Vec<_>>()),
+    );
+    format!("DO {};\n{drops}", dollar_quoted(&guard))
 }

@@ -2,12 +2,14 @@
 //! only if both versions store equal values in the same way.
 
 use super::mapping::{Mapping, TableMapping};
-use super::rows::DefaultValue;
+use super::rows::{DefaultValue, FieldDefault};
+use crate::condition::Operand;
 use crate::ddl::new_labels;
 use crate::dialect::Dialect;
+use crate::table::{range, stored};
 use selvedge_spec::export::Unexportable;
 use selvedge_spec::interpret::wire::encode_value;
-use selvedge_spec::ir::{Field, SqlType};
+use selvedge_spec::ir::{Field, IntRange, SqlType};
 use selvedge_spec::storage::{StoredColumn, column, column_name};
 use serde_json::Value;
 
@@ -86,6 +88,25 @@ fn field_change(table: &TableMapping<'_>, field: &Field, dialect: Dialect) -> Op
         || !matches!(new.sql_type, None | Some(SqlType::Integer(_) | SqlType::Text | SqlType::Varchar(_)));
     if is_converted && defaults.clone().any(|it| matches!(it.value, DefaultValue::Computed(..))) {
         return Some("compute a default for a column of this type or with spellings: give constants, each with `if`");
+    }
+    // `PostgreSQL` cuts spaces that do not fit. A number that does not fit fails the step, but online it fails commands.
+    let limit = |column: &StoredColumn| match column.sql_type {
+        Some(SqlType::Varchar(length)) => length,
+        Some(SqlType::Integer(bits @ ..64)) if table.backfills => Some(bits),
+        _ => None,
+    };
+    let may_be_too_wide = |default: &FieldDefault| {
+        let (Some(most), DefaultValue::Computed(value, _)) = (limit(&new), &default.value) else { return false };
+        let IntRange { low, high } = range(table.new.system, &field.ty);
+        let fits_range = new.sql_type.as_ref().and_then(SqlType::range).is_some_and(|it| it.0 <= low && high <= it.1);
+        let source = match table.old.operand(value) {
+            Some(Operand::Place(place)) => stored(&table.old.columns, &place).filter(|it| it.spellings.is_empty()),
+            _ => None,
+        };
+        !fits_range && source.and_then(limit).is_none_or(|own| own > most)
+    };
+    if defaults.clone().any(may_be_too_wide) {
+        return Some("show that its default fits the SQL type: copy a column that is no wider, or widen the type");
     }
     let constants =
         defaults.filter_map(|it| if let DefaultValue::Constant(value) = &it.value { Some(value) } else { None });

@@ -9,7 +9,7 @@ mod stored;
 pub(crate) use stored::{Row, Stored, Translated, Translator};
 
 use crate::column::are_alike;
-use crate::dialect::{Dialect, sqlite_failure};
+use crate::dialect::Dialect;
 use selvedge_spec::interpret::wire::encode_value;
 use selvedge_spec::ir::{
     Arithmetic, Comparison, Elements, EntityId, Expr, ListQuery, Path, Root, Rows, Slot, Step, Type,
@@ -39,6 +39,13 @@ impl<'a> Scope<'a> {
         (inner, row)
     }
 
+    /// The scope in which one more row is bound, which has this name in SQL already.
+    pub(crate) fn bind_as(&self, entity: EntityId, alias: &str) -> Self {
+        let mut inner = self.clone();
+        inner.rows.push(Row { table: &self.translator.tables[entity.0], alias: alias.to_owned(), filter: None });
+        inner
+    }
+
     /// A condition that is true exactly if `condition` has the value `truth`.
     pub(crate) fn is(&self, condition: &Expr, truth: bool) -> Translated {
         let dialect = self.translator.dialect;
@@ -49,14 +56,15 @@ impl<'a> Scope<'a> {
         };
         let each = |parts: &[Expr]| parts.iter().map(|part| self.is(part, truth)).collect::<Translated<Vec<_>>>();
         Ok(match condition {
+            // This includes whole records, which an index can find, unlike their fields.
+            _ if let Some((comparison, [a, b])) = condition.as_comparison() => {
+                self.compare(if truth { comparison } else { comparison.negated() }, &a, &b)?
+            }
             Expr::Not(inner) => self.is(inner, !truth)?,
             Expr::All(parts) => chain(each(parts)?, truth),
             Expr::Any(parts) => chain(each(parts)?, !truth),
             Expr::Implies(premise, conclusion) => {
                 chain(vec![self.is(premise, !truth)?, self.is(conclusion, truth)?], !truth)
-            }
-            Expr::Compare(comparison, a, b) => {
-                self.compare(if truth { *comparison } else { comparison.negated() }, a, b)?
             }
             Expr::Is(path, is_some) => {
                 format!("{} IS {}NULL", self.path(path)?.0.presence(), if *is_some == truth { "NOT " } else { "" })
@@ -179,7 +187,8 @@ impl<'a> Scope<'a> {
         if self.translator.dialect == Dialect::Postgres || !is_computed(operand) {
             return Ok(sql);
         }
-        let failure = sqlite_failure("'integer overflow: ' || n || ' is beyond 64 bits'");
+        // `abs` of the least integer fails with "integer overflow", as `sum` does.
+        let failure = format!("abs({} - (n IS NOT NULL))", -i64::MAX);
         Ok(format!("(SELECT CASE WHEN typeof(n) = 'real' THEN {failure} ELSE n END FROM (SELECT {sql} AS n))"))
     }
 

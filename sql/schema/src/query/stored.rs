@@ -25,7 +25,9 @@ impl<'a> Translator<'a> {
 
     fn alias(&self, letter: char) -> String {
         self.aliases.set(self.aliases.get() + 1);
-        format!("{letter}{}", self.aliases.get())
+        let alias = format!("{letter}{}", self.aliases.get());
+        // A trigger refers to its row by the name of the table, which no alias may hide.
+        if self.tables.iter().any(|table| table.name.eq_ignore_ascii_case(&alias)) { self.alias(letter) } else { alias }
     }
 
     /// A value that SQL compares as the language does.

@@ -121,7 +121,17 @@ impl Solver {
                 {
                     return None;
                 }
-                Variable::Computed(..) => {}
+                // The definitions of the others are inequalities, which the values satisfy.
+                Variable::Computed(
+                    Arithmetic::Add
+                    | Arithmetic::Sub
+                    | Arithmetic::Mul
+                    | Arithmetic::Div
+                    | Arithmetic::Rem
+                    | Arithmetic::Min
+                    | Arithmetic::Max,
+                    ..,
+                ) => {}
             }
         }
         Some(model)
@@ -177,7 +187,8 @@ impl Solver {
             }
             Operand::Constant(_, Value::String(text)) => return self.text(text),
             Operand::Constant(_, Value::Bool(value)) => return Some(Sum::constant((*value).into())),
-            Operand::Constant(_, number) => return Some(Sum::constant(number.as_i64()?.into())),
+            Operand::Constant(_, Value::Number(number)) => return Some(Sum::constant(number.as_i64()?.into())),
+            Operand::Constant(_, Value::Null | Value::Array(_) | Value::Object(_)) => return None,
             Operand::Computed(operation, a, b) => (*operation, self.sum(a)?, self.sum(b)?),
         };
         match operation {
@@ -188,7 +199,9 @@ impl Solver {
             Arithmetic::Rem => {
                 Sum::of(&[(1, &a), (-b.constant, &self.variable(Variable::Computed(Arithmetic::Div, a.clone(), b))?)])
             }
-            _ => self.variable(Variable::Computed(operation, a, b)),
+            Arithmetic::Mul | Arithmetic::Div | Arithmetic::Min | Arithmetic::Max => {
+                self.variable(Variable::Computed(operation, a, b))
+            }
         }
     }
 
@@ -214,7 +227,12 @@ impl Solver {
                 let equals_one = Formula::Any(vec![compare(order, a, &own)?, compare(order, b, &own)?]);
                 vec![compare(order, &own, a)?, compare(order, &own, b)?, equals_one]
             }
-            _ => Vec::new(),
+            // A variable without a definition admits more rows, so it can cost a proof but cannot produce one.
+            Variable::Present(_)
+            | Variable::Value(Place { ty: StoredType::Text | StoredType::Timestamp | StoredType::Json, .. })
+            | Variable::Computed(Arithmetic::Add | Arithmetic::Sub | Arithmetic::Mul | Arithmetic::Rem, ..) => {
+                Vec::new()
+            }
         });
         self.variables.push(variable);
         Some(own)

@@ -12,6 +12,7 @@ use std::collections::BTreeSet;
 use std::future::{poll_fn, ready};
 use std::sync::{Arc, Mutex};
 use std::task::Poll;
+use std::time::{Duration, Instant};
 use tokio::net::{UnixListener, UnixStream};
 
 /// The thread of `SQLite` needs this lock to end a statement. While a poll holds it, no await point can be skipped.
@@ -82,7 +83,7 @@ impl<B: Backend> Fixture<B> {
     async fn reset(&self) -> Stored {
         // A connection returns to its pool in the background. Waiting for that would shift the points.
         while self.database.pool().num_idle() == 0 {
-            tokio::time::sleep(std::time::Duration::from_millis(1)).await;
+            tokio::time::sleep(Duration::from_millis(1)).await;
         }
         sql(self.observer.pool(), ROWS).await;
         self.stored().await
@@ -249,17 +250,82 @@ fn one_connection<B: Backend>() -> PoolOptions<B> {
     PoolOptions::new().max_connections(1).test_before_acquire(false)
 }
 
+/// A poll that ends a savepoint waits for the thread of `SQLite`, so that gives up on a gate which stays closed.
+async fn gate_of(pool: &SqlitePool) -> Gate {
+    let gate = Gate::default();
+    let copy = gate.clone();
+    let mut has_given_up = false;
+    pool.acquire().await.unwrap().lock_handle().await.unwrap().set_progress_handler(1, move || {
+        let started = Instant::now();
+        while copy.try_lock().is_err() {
+            has_given_up |= started.elapsed() > Duration::from_millis(100);
+            if has_given_up {
+                return true;
+            }
+            std::thread::sleep(Duration::from_micros(50));
+        }
+        has_given_up = false;
+        true
+    });
+    gate
+}
+
+/// A full disk and a trigger make `SQLite` roll back the caller's whole transaction, perhaps after the call was dropped.
+#[tokio::test]
+async fn a_transaction_that_sqlite_has_rolled_back_cannot_commit() {
+    const FULL_DISK: &str = "PRAGMA max_page_count = 1";
+    const TRIGGER: &str = "CREATE TRIGGER own AFTER INSERT ON reservation BEGIN SELECT RAISE(ROLLBACK, 'no'); END";
+    for (cause, has_foreign_keys, is_nested) in
+        [(FULL_DISK, true, false), (TRIGGER, true, true), (TRIGGER, false, false)]
+    {
+        let options = SqliteConnectOptions::new().foreign_keys(has_foreign_keys).page_size(512);
+        let pool = one_connection().connect_with(options).await.unwrap();
+        let database: Database<StockStore, _> = open(&pool, STOCK).await;
+        let fixture = Fixture { observer: database.clone(), database, gate: gate_of(&pool).await };
+        fixture.reset().await;
+        sql(&pool, cause).await;
+        let mut silent_rollbacks = 0;
+        for point in points() {
+            sql(&pool, "UPDATE item SET stock = 0 WHERE item > 1").await;
+            let mut outer = fixture.begin_and_write().await;
+            let key = "k".repeat(1000);
+            let run = async |transaction: &mut Transaction<'_, _>| {
+                let result = fixture.until(point, fixture.run_in(transaction, Some(&key), RESERVE.into())).await;
+                sqlx::query("UPDATE item SET stock = 1 WHERE item = 3").execute(&mut **transaction).await.unwrap();
+                result
+            };
+            let result = if is_nested {
+                let mut inner = Acquire::begin(&mut outer).await.unwrap();
+                let result = run(&mut inner).await;
+                inner.commit().await.unwrap();
+                result
+            } else {
+                run(&mut outer).await
+            };
+            let commits = outer.commit().await.is_ok();
+            let stocks: Vec<bool> = sqlx::query_scalar("SELECT stock FROM item WHERE item > 1 ORDER BY item")
+                .fetch_all(&pool)
+                .await
+                .unwrap();
+            assert_eq!(stocks, [commits, commits || !has_foreign_keys], "{cause} at {point:?}");
+            silent_rollbacks += usize::from(result.is_none() && !commits);
+            if let Some(result) = result {
+                assert!(result.is_err() && !commits && silent_rollbacks > 0, "{cause}: {result:?}");
+                break;
+            }
+        }
+    }
+}
+
 #[tokio::test]
 #[ignore = "slow: needs a thousand transactions"]
 async fn on_sqlite() {
     let folder = tempfile::tempdir().unwrap();
     let file = SqliteConnectOptions::new().filename(folder.path().join("db")).create_if_missing(true);
     let file = file.journal_mode(SqliteJournalMode::Wal).synchronous(SqliteSynchronous::Off);
-    let file = file.busy_timeout(std::time::Duration::from_mins(2));
+    let file = file.busy_timeout(Duration::from_mins(2));
     let pool: SqlitePool = one_connection().connect_with(file.clone()).await.unwrap();
-    let gate = Gate::default();
-    let copy = gate.clone();
-    pool.acquire().await.unwrap().lock_handle().await.unwrap().set_progress_handler(1, move || copy.lock().is_ok());
+    let gate = gate_of(&pool).await;
     drop_every_call(pool, SqlitePool::connect_with(file).await.unwrap(), gate).await;
 }
 

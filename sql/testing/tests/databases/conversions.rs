@@ -5,7 +5,7 @@ use selvedge_sql::{Backend, migrate};
 use selvedge_sql_schema::{Dialect, Migration, MigrationOptions, MigrationRequest, ProblemKind, plan_migration};
 use sqlx::Pool;
 
-const OLD: &str = r#"context test.loans @ "1" {
+pub(crate) const OLD: &str = r#"context test.loans @ "1" {
     newtype Days(Int in 0..=90);
     record Card { number: Int, owner: String? }
     entity Reader { key id: Int; mail: String; card: Card; since: Timestamp; states initial final Known; }
@@ -24,13 +24,13 @@ const OLD: &str = r#"context test.loans @ "1" {
     }
 }"#;
 
-const ROWS: &str = r#"
+pub(crate) const ROWS: &str = r#"
     INSERT INTO reader VALUES (1, 'Known', 'a@x', '{"number":7,"owner":"Ann"}', '2026-01-02T03:04:05.000000000Z'),
         (2, 'Known', 'b@x', '{"number":-7}', '2026-01-02T03:04:06.000000000Z');
     INSERT INTO loan VALUES (1, 'Out', 1, 10, 'n'), (2, 'Late', 1, 40, NULL), (3, 'Back', 1, 90, NULL), (4, 'Out', 9, 31, NULL);"#;
 
 /// The entity, the type of its new field `added`, the options, and the values of the field in the order of the keys.
-const DEFAULTS: [(&str, &str, &[&str], &[&str]); 12] = [
+pub(crate) const DEFAULTS: [(&str, &str, &[&str], &[&str]); 12] = [
     ("Reader", "String", &["Reader.added=self.mail"], &["'a@x'", "'b@x'"]),
     ("Reader", "Timestamp", &["Reader.added=self.since"], &["since", "since"]),
     ("Reader", "Card", &["Reader.added=self.card"], &["card", "card"]),
@@ -61,7 +61,7 @@ const DEFAULTS: [(&str, &str, &[&str], &[&str]); 12] = [
 
 on_both!(defaults_are_computed_from_the_old_rows, states_are_split_by_the_old_rows, inexact_numbers_change_nothing);
 
-fn with_field(entity: &str, ty: &str) -> String {
+pub(crate) fn with_field(entity: &str, ty: &str) -> String {
     let (fields, inputs, sets) = match entity {
         "Reader" => ("since: Timestamp;", "Join(id: Int,", "set { mail,"),
         _ => ("note: String?;", "Advance(id: Int,", "set { reader,"),
@@ -76,11 +76,11 @@ fn plan(new: &str, renames: &[&str], defaults: &[&str], dialect: Dialect) -> Res
     let options =
         MigrationOptions { renames: owned(renames), defaults: owned(defaults), drops: Vec::new(), offline: true };
     let new = declare(&new.replace("@ \"1\"", "@ \"2\""));
-    let request = MigrationRequest { options: &options, old_text: Some(OLD), hold_back: false };
+    let request = MigrationRequest { old_text: Some(OLD), ..MigrationRequest::new(&options) };
     plan_migration(&declare(OLD).system, &new.system, request, dialect).map_err(|error| error.to_string())
 }
 
-async fn reset<B: Backend>(pool: &Pool<B>) {
+pub(crate) async fn reset<B: Backend>(pool: &Pool<B>) {
     sql(pool, "DROP TABLE IF EXISTS loan; DROP TABLE IF EXISTS reader; DROP TABLE IF EXISTS selvedge_schema").await;
     if B::NAME != "SQLite" {
         sql(pool, "DROP SCHEMA public CASCADE; CREATE SCHEMA public").await;
@@ -88,7 +88,7 @@ async fn reset<B: Backend>(pool: &Pool<B>) {
     sql(pool, &(schema(OLD, dialect::<B>()) + ROWS)).await;
 }
 
-async fn has_values<B: Backend>(pool: &Pool<B>, table: &str, column: &str, values: &[&str]) {
+pub(crate) async fn has_values<B: Backend>(pool: &Pool<B>, table: &str, column: &str, values: &[&str]) {
     for (id, value) in (1..).zip(values) {
         holds(pool, &format!("(SELECT {column} = {value} FROM {table} WHERE id = {id})")).await;
     }

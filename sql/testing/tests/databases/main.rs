@@ -1,5 +1,6 @@
 //! `selvedge-sql` and its schemas on `SQLite` and on a real `PostgreSQL`.
 
+mod backfills;
 mod cancellation;
 mod columns;
 mod commands;
@@ -11,6 +12,7 @@ mod existing;
 mod explored;
 mod failures;
 mod footprints;
+mod rollout;
 mod steps;
 mod support;
 mod tenant_keys;

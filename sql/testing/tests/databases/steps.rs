@@ -13,11 +13,12 @@ mod grown {
     selvedge::lifecycle!(file = "tests/databases/bill_grown.life");
 }
 
-on_both!(a_new_state_and_a_late_field_come_online, undo_restores_the_old_schema);
+on_both!(a_new_state_and_a_late_field_come_online, a_new_variant_is_held_back, undo_restores_the_old_schema);
 
 async fn a_new_state_and_a_late_field_come_online<B: Backend>(pool: Pool<B>) {
     let plan = |text: &str, hold_back| {
-        let request = MigrationRequest { options: &MigrationOptions::default(), old_text: None, hold_back };
+        let options = MigrationOptions::default();
+        let request = MigrationRequest { hold_back, ..MigrationRequest::new(&options) };
         plan_migration(&declare(OLD).system, &declare(text).system, request, dialect::<B>()).unwrap()
     };
     let text = include_str!("bill_grown.life");
@@ -47,6 +48,38 @@ async fn a_new_state_and_a_late_field_come_online<B: Backend>(pool: Pool<B>) {
     if B::NAME != "SQLite" {
         sql(&pool, "DROP SCHEMA public CASCADE; CREATE SCHEMA public").await;
     }
+}
+
+async fn a_new_variant_is_held_back<B: Backend>(pool: Pool<B>) {
+    let old = r#"context test.paint @ "1" {
+        enum Colour { Red, Green }
+        record Trim { colour: Colour }
+        entity Wall { key id: Int; colour: Colour; trim: Int; states initial final Painted; }
+        command Paint(id: Int, colour: Colour, trim: Trim) on Wall[id] {
+            painted when absent && input.trim.colour == Red => create, set { colour, trim = input.id };
+            kept when absent || present => keep;
+        }
+    }"#;
+    let plan = |old: &str, hold_back| {
+        let new = declare(&old.replace("\"1\"", "\"2\"").replace("Green", "Green, Blue"));
+        let options = MigrationOptions::default();
+        let request = MigrationRequest { hold_back, ..MigrationRequest::new(&options) };
+        plan_migration(&declare(old).system, &new.system, request, dialect::<B>()).unwrap()
+    };
+    assert!(plan(old, false).advice[0].contains("--hold-back"));
+    // Constraints do not cover all that is inside JSON, so they cannot hold it back.
+    let stored_record = old.replace("trim: Int", "trim: Trim").replace("trim = input.id", "trim");
+    assert!(plan(&stored_record, true).problems[0].message.contains("`Wall.trim` cannot hold"));
+    let planned = plan(old, true);
+    assert_eq!(planned.problems, []);
+    assert_eq!(planned.held_back[0].row.as_ref().unwrap()["colour"], "Blue");
+
+    sql(&pool, &(schema(old, dialect::<B>()) + &planned.before)).await;
+    sql(&pool, "INSERT INTO wall VALUES (1, 'Painted', 'Green', 0)").await;
+    fails(migrate(&pool, "UPDATE wall SET colour = 'Blue'").await, "until after.sql");
+    sql(&pool, &planned.after.unwrap()).await;
+    sql(&pool, "UPDATE wall SET colour = 'Blue'").await;
+    fails(migrate(&pool, "UPDATE wall SET colour = 'Black'").await, "type_of_colour");
 }
 
 async fn undo_restores_the_old_schema<B: Backend>(pool: Pool<B>) {

@@ -12,7 +12,7 @@ use sqlx::{PgPool, Pool};
 use tickets::{Command, Outcome, TicketsStore};
 
 #[allow(dead_code, unreachable_pub)]
-mod tickets {
+pub(crate) mod tickets {
     selvedge::lifecycle!(file = "tests/databases/tickets.life");
 }
 

@@ -1,7 +1,7 @@
 //! Tables of Django, Rails and Prisma are adopted as they are. `SELVEDGE_ROWS` sets their size.
 
-use super::{Readable, count, outcome, rows};
-use crate::support::{declare, dialect, fails, on_both, sql};
+use super::{Readable, outcome, rows};
+use crate::support::{count, declare, dialect, fails, on_both, sql};
 use selvedge::storage::Persistent;
 use selvedge::wire::Decode;
 use selvedge_sql::{Database, migrate};
@@ -16,7 +16,7 @@ pub(super) mod django {
 }
 
 #[allow(dead_code, unreachable_pub)]
-mod rails {
+pub(super) mod rails {
     selvedge::lifecycle!(file = "tests/databases/existing/rails.life");
 }
 
@@ -93,7 +93,7 @@ impl Application {
         rows(pool, &format!("SELECT {}{version} FROM {} ORDER BY id", self.columns, self.table)).await
     }
 
-    fn reserve(&self, number: usize, room: usize) -> Value {
+    pub(super) fn reserve(&self, number: usize, room: usize) -> Value {
         json!({ "Reserve": {
             "id": (self.key)(number), "email": "new@example.org", "room": room, "board": "Breakfast",
             "now": "2026-03-01T09:30:00Z",
@@ -197,7 +197,7 @@ async fn other_tables_are_created<B: Readable>(pool: Pool<B>) {
 }
 
 /// Runs a step that must fail with all of these words and change nothing.
-async fn is_refused<B: Readable>(pool: &Pool<B>, step: &str, words: &[&str]) {
+pub(super) async fn is_refused<B: Readable>(pool: &Pool<B>, step: &str, words: &[&str]) {
     let catalog = match dialect::<B>() {
         Dialect::Postgres => "SELECT (SELECT count(*) FROM pg_class), (SELECT count(*) FROM pg_constraint)",
         Dialect::Sqlite => "SELECT sql FROM sqlite_master",

@@ -1,7 +1,7 @@
 //! The audit lists what the interpreter refuses, on random rows. `SELVEDGE_WORLDS` sets the number of random databases.
 
-use super::{Readable, count, rows};
-use crate::support::{declare, dialect, on_both, schema, sql};
+use super::{Readable, rows};
+use crate::support::{count, declare, dialect, on_both, schema, sql};
 use fastrand::Rng;
 use selvedge_checker::engine::rules::facts::contradiction;
 use selvedge_spec::interpret::wire::decode_row;
@@ -284,7 +284,9 @@ async fn an_overflow_never_passes<B: Readable>(pool: Pool<B>) {
         let script = audit(&declare(&declaration(rule)).system, dialect::<B>()).unwrap();
         match B::query(&pool, &script.sql).await {
             Ok(found) => assert_eq!(found, [["N", "9223372036854775807", "breaks the rule `exact`"]]),
-            Err(error) => assert!(dialect::<B>() == Dialect::Sqlite && error.to_string().contains("beyond 64 bits")),
+            Err(error) => {
+                assert!(dialect::<B>() == Dialect::Sqlite && error.to_string().ends_with(") integer overflow"));
+            }
         }
     }
 }

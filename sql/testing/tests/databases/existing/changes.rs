@@ -31,7 +31,7 @@ fn offline(renames: &[&str], defaults: &[&str]) -> MigrationOptions {
 }
 
 fn plan(old: &str, new: &str, options: &MigrationOptions, dialect: Dialect) -> Result<Migration, Unexportable> {
-    let request = MigrationRequest { options, old_text: Some(old), hold_back: false };
+    let request = MigrationRequest { old_text: Some(old), ..MigrationRequest::new(options) };
     plan_migration(&declare(old).system, &declare(new).system, request, dialect)
 }
 
@@ -127,7 +127,7 @@ async fn records_in_columns_are_read_and_added<B: Readable>(pool: Pool<B>) {
 fn other_changes_of_a_mapping_are_refused() {
     let (django, prisma) = (DJANGO.declaration, PRISMA.declaration);
     let optional = ("email: String;", "email: String?;");
-    let cases: [(&str, Edits<'_>, &[&str], &str); 12] = [
+    let cases: [(&str, Edits<'_>, &[&str], &str); 13] = [
         (django, &[("\"hotel_reservation\"", "\"other\"")], &[], "cannot rename its table"),
         (django, &[("\"status\"", "\"phase\"")], &[], "rename the column of the state"),
         (django, &[("varchar(254)", "varchar(300)")], &[], "change the SQL type"),
@@ -139,6 +139,16 @@ fn other_changes_of_a_mapping_are_refused() {
         (TENANTS, &[], &["Booking.second_choice=self.show"], "a column for each part"),
         (prisma, &[], &["Reservation.confirmed_at=self.booked_at"], "compute a default"),
         (prisma, &[], &["Reservation.confirmed_at=2026-01-01T00:00:00.0001Z"], "too wide"),
+        (
+            django,
+            &[
+                ("email: String;", "email: String; short: String?;"),
+                ("booked_at: timestamptz;", "booked_at: timestamptz; short: varchar(253);"),
+                ("booked_at = input.now", "booked_at = input.now, short = input.email"),
+            ],
+            &["Reservation.short=self.email"],
+            "fits the SQL type",
+        ),
         (django, &[optional], &[], "SQLite cannot drop `NOT NULL`"),
     ];
     for (old, edits, defaults, words) in cases {

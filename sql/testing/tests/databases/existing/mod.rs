@@ -5,6 +5,7 @@ mod audit;
 mod changes;
 mod parts;
 mod stale;
+mod surprises;
 
 use selvedge::storage::Persistent;
 use selvedge::wire::{self, Decode};
@@ -44,9 +45,4 @@ async fn outcome<S: Persistent<Reply: Decode>, B: Backend>(
 ) -> Result<String, Error> {
     let reply = database.run(wire::from_value::<S::Command>(&command).unwrap()).await?;
     Ok(wire::to_value(&reply).unwrap()["outcome"].as_str().unwrap().to_owned())
-}
-
-/// The value of an environment variable that raises the size of a test.
-fn count(variable: &str, default: usize) -> usize {
-    std::env::var(variable).map_or(default, |text| text.parse().expect("a number"))
 }

@@ -1,0 +1,145 @@
+//! The parts of a phased system that stand for a backfill and its triggers.
+//!
+//! | in the database | in the system |
+//! |---|---|
+//! | batches and triggers convert rows while only old code runs | in the phase `Old`, any row can be converted at any time |
+//! | triggers convert what old code writes | an old command leads from `Both` to `Written`, and the conversion on to `Converted` |
+//! | triggers convert what new code writes | nothing, because [`settled`] claims that they find nothing to convert |
+//!
+//! Rules are not judged in `Written`, which no transaction can see. `selvedge-sql-schema` refuses the conversions for
+//! which triggers that fire row by row could end otherwise than one conversion after the command.
+
+use super::conversion::Conversion;
+use super::influence::Cone;
+use super::legal::{all_rows, field_has_type, field_path};
+use super::renumber::Renumber;
+use super::samples::literal;
+use super::union::Union;
+use selvedge_spec::ir::{
+    Command, Comparison, Effect, Expr, FieldId, Outcome, Root, Rule, RuleBody, Slot, Step, System, Target,
+};
+use selvedge_sql_schema::{DefaultValue, RowConversion};
+
+/// The first words in the name of a command that converts one row.
+pub(super) const ROW_COMMAND: &str = "the backfill converts";
+
+const ROW: Root = Root::Bound(0);
+
+fn not(condition: Expr) -> Expr {
+    Expr::Not(condition.into())
+}
+
+/// One command for each backfilled entity, which converts the addressed row. `template` has one input, and its last
+/// outcome changes nothing.
+pub(super) fn row_commands(union: &Union<'_>, system: &mut System, template: &Command) -> Result<Vec<Command>, String> {
+    let otherwise = template.outcomes.last().expect("the template has outcomes");
+    let mut commands = Vec::new();
+    for conversion in union.backfilled() {
+        let mut command = Command { entity: conversion.new, outcomes: Vec::new(), ..template.clone() };
+        let entity = system.entity(conversion.new);
+        command.name.text = format!("{ROW_COMMAND} {}", entity.name);
+        command.inputs[0].ty = entity.key.ty.clone();
+        for change in Conversion::of_addressed_row(union, system).changes_of(conversion)? {
+            let Target::Each { condition, .. } = change.target else { unreachable!("a conversion has conditions") };
+            let guard = Some(Expr::All(vec![Expr::Exists(Root::Row, true), condition]));
+            let mut outcome = Outcome { guard, effect: change.effect, sets: change.sets, ..otherwise.clone() };
+            "converted".clone_into(&mut outcome.name.text);
+            outcome.wire = format!("converted {}", command.outcomes.len());
+            command.outcomes.push(outcome);
+        }
+        command.outcomes.push(Outcome { effect: Effect::Keep, ..otherwise.clone() });
+        commands.push(command);
+    }
+    Ok(commands)
+}
+
+/// The condition that the conversion would change no row. `None` if all legal rows of the new version satisfy it.
+pub(super) fn settled(union: &Union<'_>) -> Option<Expr> {
+    let each = union.backfilled().filter_map(|conversion| {
+        let fields = (0..conversion.sources.len()).flat_map(|field| settled_field(union, conversion, FieldId(field)));
+        let parts: Vec<_> = settled_states(union, conversion).into_iter().chain(fields).collect();
+        (!parts.is_empty()).then(|| all_rows(conversion.new, Expr::All(parts)))
+    });
+    each.reduce(|first, second| Expr::All(vec![first, second]))
+}
+
+fn settled_states(union: &Union<'_>, conversion: &RowConversion) -> Vec<Expr> {
+    let renumber = Renumber::new(union).bind(conversion.old);
+    let mut parts = Vec::new();
+    for (index, split) in conversion.splits.iter().enumerate() {
+        let from = union.entities[conversion.old.0].states[split.from.0];
+        // No legal row is in a state that the new version lacks.
+        if from != split.to && conversion.states[split.from.0] == Some(from) {
+            let earlier = conversion.splits[..index].iter().filter(|it| it.from == split.from);
+            let applies = Expr::All(vec![Expr::In(ROW, [from].into()), renumber.expr(&split.condition)]);
+            let others = earlier.map(|it| Expr::All(vec![Expr::In(ROW, [from].into()), renumber.expr(&it.condition)]));
+            parts.push(Expr::Any(others.chain([not(applies)]).collect()));
+        }
+    }
+    parts
+}
+
+fn settled_field(union: &Union<'_>, conversion: &RowConversion, id: FieldId) -> Vec<Expr> {
+    let field = union.new.entity(conversion.new).field(id);
+    let is_recomputed = conversion.recomputed.contains(&id);
+    if !is_recomputed && !field.optional {
+        return Vec::new();
+    }
+    let renumber = Renumber::new(union).bind(conversion.old);
+    let path = field_path(&ROW, id);
+    let mut parts = Vec::new();
+    let mut earlier = Vec::new();
+    for default in conversion.defaults.iter().filter(|it| it.field == id) {
+        let state = default.state.map(|state| Expr::In(ROW, [state].into()));
+        let applies =
+            Expr::All(state.into_iter().chain(default.condition.iter().map(|it| renumber.expr(it))).collect());
+        let mut claim = vec![Expr::Is(path.clone(), true)];
+        if is_recomputed {
+            let value = match &default.value {
+                DefaultValue::Constant(value) => Expr::Literal(literal(union.new, &field.ty, value)),
+                DefaultValue::Computed(value, _) => renumber.expr(value),
+            };
+            claim.push(Expr::Compare(Comparison::Eq, Expr::Path(path.clone()).into(), value.into()));
+        }
+        parts.push(Expr::Any([&earlier[..], &[not(applies.clone()), Expr::All(claim)]].concat()));
+        earlier.push(applies);
+    }
+    parts.extend(is_recomputed.then(|| Expr::Any([&earlier[..], &[Expr::Is(path, false)]].concat())));
+    parts
+}
+
+/// Guesses about the fields that are filled once, for the phases in which rows need not be legal in the new version:
+/// that they have their types, and that they still equal their defaults.
+pub(super) fn guesses(union: &Union<'_>) -> Vec<Expr> {
+    let mut guesses = Vec::new();
+    for conversion in union.backfilled() {
+        for default in conversion.defaults.iter().filter(|it| !conversion.recomputed.contains(&it.field)) {
+            let path = field_path(&ROW, default.field);
+            let mut claims =
+                vec![field_has_type(union.new, union.new.entity(conversion.new).field(default.field), &path)];
+            if let (DefaultValue::Computed(value, _), None) = (&default.value, &default.condition) {
+                let value = Renumber::new(union).bind(conversion.old).expr(value);
+                claims.push(Expr::Compare(Comparison::Eq, Expr::Path(path.clone()).into(), value.into()));
+            }
+            let if_present = |claim| all_rows(conversion.new, Expr::Any(vec![Expr::Is(path.clone(), false), claim]));
+            guesses.extend(claims.into_iter().map(if_present));
+        }
+    }
+    guesses.dedup();
+    guesses
+}
+
+/// Returns true for a rule over steps that may read what the triggers change. The system shows it the old command and
+/// the conversion as two steps, so it would not be judged on their joint result.
+pub(super) fn reads_converted_columns(union: &Union<'_>, rule: &Rule) -> bool {
+    let RuleBody::Step(step) = &rule.body else { return false };
+    let mut reads_states = step.condition.contains(|part| matches!(part, Expr::In(..)));
+    step.condition.visit_paths(&mut |path| reads_states |= path.steps[0] == Step::Slot(Slot::State));
+    let mut cone = Cone::new(union);
+    cone.add_rule(rule);
+    union.backfilled().any(|conversion| {
+        let is_read = |slot| cone.has(conversion.new, slot);
+        reads_states && is_read(Slot::State) && !union.keeps_states(conversion)
+            || conversion.defaults.iter().any(|it| is_read(Slot::Field(it.field)))
+    })
+}

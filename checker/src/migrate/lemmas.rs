@@ -1,0 +1,53 @@
+//! The lemmas for an induction over a phased system.
+
+use super::backfill;
+use super::legal::{all_rows, field_path, invariant};
+use super::phases::{OLD, Phases, WRITTEN, always};
+use super::renumber::Renumber;
+use super::union::Union;
+use selvedge_spec::ir::{Comparison, Expr, Root, Rule};
+use selvedge_sql_schema::{DefaultValue, is_constraint};
+
+impl Phases<'_> {
+    /// Guesses that can help an induction, which proves each before it relies on it: the rules of both versions, and that
+    /// a computed default stays equal to its expression.
+    pub(super) fn lemmas(&self, is_listed: &dyn Fn(&Rule) -> bool) -> Vec<Rule> {
+        let Union { old, new, .. } = self.union;
+        let renumber = Renumber::new(self.union);
+        let is_useful = |system, rule: &Rule| rule.within.is_empty() && !is_constraint(system, rule);
+        let mut started: Vec<Expr> =
+            new.rules.iter().filter(|it| is_useful(new, it) && !is_listed(it)).filter_map(invariant).collect();
+        let mut lemmas = Vec::new();
+        for claim in old.rules.iter().filter(|it| is_useful(old, it)).filter_map(invariant) {
+            let claim = renumber.expr(&claim);
+            lemmas.push((self.is_in([OLD]), claim.clone()));
+            if !new.rules.iter().filter_map(invariant).any(|it| it == claim) {
+                started.push(claim);
+            }
+        }
+        for conversion in self.union.conversions {
+            for default in conversion.defaults.iter().filter(|it| it.condition.is_none() && it.state.is_none()) {
+                let DefaultValue::Computed(value, _) = &default.value else { continue };
+                let field = Expr::Path(field_path(&Root::Bound(0), default.field));
+                let value = renumber.bind(conversion.old).expr(value);
+                started.push(all_rows(conversion.new, Expr::Compare(Comparison::Eq, field.into(), value.into())));
+            }
+        }
+        if self.union.has_backfill() {
+            let mut written: Vec<_> = lemmas.iter().map(|(_, claim)| claim.clone()).collect();
+            written.extend(new.rules.iter().filter(|it| it.within.is_empty()).filter_map(invariant));
+            written.sort();
+            written.dedup();
+            lemmas.extend(written.into_iter().map(|claim| (self.is_in([WRITTEN]), claim)));
+            for guess in backfill::guesses(self.union) {
+                lemmas.extend([OLD, WRITTEN].map(|phase| (self.is_in([phase]), guess.clone())));
+            }
+        }
+        lemmas.extend(started.into_iter().map(|claim| (self.has_started(), claim)));
+        lemmas
+            .into_iter()
+            .enumerate()
+            .map(|(index, (when, claim))| always(&format!("lemma {index}"), when, claim))
+            .collect()
+    }
+}

@@ -1,0 +1,33 @@
+//! The assumptions of `selvedge migrate`, as `docs/soundness.md` lists them. `pairs.txt` describes its own format.
+
+use super::{judge, options, printed};
+use crate::unbounded::support::pairs;
+use selvedge_engine::verdict::Exit;
+
+/// Returns the exit code and the output.
+fn migrate(text: &str) -> (Exit, String) {
+    let [_, words, both] = text.splitn(3, '\n').collect::<Vec<_>>()[..] else { panic!("{text}") };
+    let [old, new] = [0, 1].map(|version| {
+        let body: String = both.split(['‹', '›']).map(|part| part.split('¬').nth(version).unwrap_or(part)).collect();
+        format!("context test.pair @ \"{}\" {{\n{body}}}", version + 1)
+    });
+    let judged = judge(&old, &new, &options(&words.split("; ").collect::<Vec<_>>()));
+    (judged.checklist.exit(), printed(&judged))
+}
+
+#[test]
+fn each_assumption_is_made_only_where_it_is_true() {
+    if !selvedge_tests::is_installed("z3", "z3") {
+        return;
+    }
+    let text = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/migrations/pairs.txt"));
+    let mut failures = Vec::new();
+    for (title, sides) in pairs(&text.expect("the file exists")).skip(1) {
+        let refusal = sides[0].lines().next().expect("a line");
+        let [(first, broken), (second, kept)] = sides.each_ref().map(|side| migrate(side));
+        if first == Exit::Holds || !broken.contains(refusal) || second != Exit::Holds {
+            failures.push(format!("{title}:\n{broken}{kept}"));
+        }
+    }
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
+}

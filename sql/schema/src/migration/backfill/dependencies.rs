@@ -1,0 +1,127 @@
+//! The other rows that the conversion of a row reads.
+
+use crate::migration::mapping::TableMapping;
+use crate::migration::rows::{DefaultValue, FieldDefault};
+use selvedge_spec::ir::{Comparison, EntityId, Expr, Path, Root, Slot, StateId, Step};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The converted row.
+const OWN: Root = Root::Bound(0);
+/// The row that it reads, in a link.
+const OTHER: Root = Root::Bound(1);
+
+/// The reads of one entity.
+#[derive(Default)]
+pub(super) struct Dependency {
+    /// The keys and fields.
+    pub(super) slots: BTreeSet<Slot>,
+    /// The sets of states for which rows are tested.
+    pub(super) state_tests: BTreeSet<BTreeSet<StateId>>,
+    /// For each read, a *link*: equalities that hold between the converted row and each row that matters to it. A read
+    /// without any has `None`.
+    pub(super) links: BTreeSet<Option<Expr>>,
+}
+
+/// The reads of some expressions, by the entities of the old declaration.
+#[derive(Default)]
+pub(super) struct Dependencies(pub(super) BTreeMap<EntityId, Dependency>);
+
+impl Dependencies {
+    /// The reads of the splits of a table, and of some of its defaults.
+    pub(super) fn of(table: &TableMapping<'_>, counts: impl Fn(&FieldDefault) -> bool) -> Self {
+        let mut all = Self::default();
+        let mut add = |expr| all.add(expr, &[table.old.id]);
+        table.splits.iter().for_each(|split| add(&split.condition));
+        for default in table.defaults.iter().filter(|it| counts(it)) {
+            default.condition.iter().for_each(&mut add);
+            if let DefaultValue::Computed(value, _) = &default.value {
+                add(value);
+            }
+        }
+        all
+    }
+
+    /// The reads whose changes can make a converted row need the conversion again. A required field keeps its value.
+    pub(super) fn followed(table: &TableMapping<'_>) -> Self {
+        Self::of(table, |it| table.filled(it).optional || table.recomputed.contains(&it.field))
+    }
+
+    fn add(&mut self, expr: &Expr, bound: &[EntityId]) {
+        match expr {
+            Expr::Path(path) | Expr::Is(path, _) => self.add_path(path, bound),
+            Expr::In(root, states) => {
+                if let Some(dependency) = self.add_row(root, bound) {
+                    dependency.state_tests.insert(states.clone());
+                }
+            }
+            Expr::Exists(root, _) => _ = self.add_row(root, bound),
+            // Only counterexamples matter to `all`.
+            Expr::Quantified { all, entity, body } => self.add_set(*entity, body, !all, bound),
+            Expr::Count(rows) => self.add_set(rows.entity, &rows.condition, true, bound),
+            Expr::Sum(path, rows) | Expr::Unique(path, rows) => {
+                self.add_set(rows.entity, &rows.condition, true, bound);
+                self.add_path(path, &[bound, &[rows.entity]].concat());
+            }
+            Expr::Elements(elements) => elements.paths().for_each(|path| self.add_path(path, bound)),
+            Expr::Literal(_)
+            | Expr::Gone
+            | Expr::Compare(..)
+            | Expr::Not(_)
+            | Expr::All(_)
+            | Expr::Any(_)
+            | Expr::Implies(..)
+            | Expr::Arithmetic(..)
+            | Expr::Convert(..)
+            | Expr::Time(_) => {}
+        }
+        expr.for_each_child(|child, role| self.add(child, &[bound, role.bound.as_slice()].concat()));
+    }
+
+    fn add_path(&mut self, path: &Path, bound: &[EntityId]) {
+        if let (Some(dependency), Step::Slot(slot)) = (self.add_row(&path.root, bound), path.steps[0]) {
+            dependency.slots.insert(slot);
+        }
+    }
+
+    /// Returns the reads of the entity, if the root is another row than the converted one.
+    fn add_row(&mut self, root: &Root, bound: &[EntityId]) -> Option<&mut Dependency> {
+        match root {
+            Root::Bound(depth @ 1..) => Some(self.0.entry(bound[*depth]).or_default()),
+            Root::Other(lookup) => {
+                self.add_path(&lookup.key, bound);
+                let key = Expr::Path(Path { root: OTHER, steps: vec![Step::Slot(Slot::Key)] });
+                let link = Expr::Compare(Comparison::Eq, key.into(), Expr::Path(lookup.key.clone()).into());
+                let dependency = self.0.entry(lookup.entity).or_default();
+                dependency.links.insert((lookup.key.root == OWN).then_some(link));
+                Some(dependency)
+            }
+            _ => None,
+        }
+    }
+
+    /// Adds a read of the rows for which a condition has the value `truth`.
+    fn add_set(&mut self, entity: EntityId, condition: &Expr, truth: bool, bound: &[EntityId]) {
+        let link = Some(equalities(condition, truth)).filter(|all| bound.len() == 1 && !all.is_empty());
+        self.0.entry(entity).or_default().links.insert(link.map(Expr::All));
+    }
+}
+
+/// The equalities between both rows that hold whenever a condition has the value `truth`.
+fn equalities(condition: &Expr, truth: bool) -> Vec<Expr> {
+    if let Some((comparison, [a, b])) = condition.as_comparison() {
+        let roots = [&a, &b].map(|it| if let Expr::Path(path) = it { Some(path.root.clone()) } else { None });
+        let is_equality = comparison == if truth { Comparison::Eq } else { Comparison::Ne };
+        let is_link = is_equality && roots.contains(&Some(OWN)) && roots.contains(&Some(OTHER));
+        return Vec::from_iter(is_link.then(|| Expr::Compare(Comparison::Eq, a.into(), b.into())));
+    }
+    match (condition, truth) {
+        (Expr::All(parts), true) | (Expr::Any(parts), false) => {
+            parts.iter().flat_map(|part| equalities(part, truth)).collect()
+        }
+        (Expr::Implies(premise, conclusion), false) => {
+            [equalities(premise, true), equalities(conclusion, false)].concat()
+        }
+        (Expr::Not(inner), _) => equalities(inner, !truth),
+        _ => Vec::new(),
+    }
+}
