@@ -4,6 +4,7 @@ use super::{
     Action, Container, ContainerId, ContainerState, DesiredState, Engine, Memory, Plan, Policy, RoundError, Step,
     Version, WorkloadSpec,
 };
+use std::collections::BTreeSet;
 
 /// An agent: its policy, and its memory between rounds.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -11,6 +12,10 @@ pub struct Agent {
     policy: Policy,
     memory: Memory,
     applied: Option<Version>,
+    /// The listed containers that have ever failed.
+    failed: BTreeSet<ContainerId>,
+    /// True if the last round was the first to see one of them fail.
+    has_new_failure: bool,
 }
 
 /// The result of a round.
@@ -61,7 +66,8 @@ impl Agent {
     }
 
     /// Returns true if another round soon after this one, the agent's last, can get further: the round changed
-    /// something, or a desired container is still starting. A container that has failed twice does not count.
+    /// something, a container of a desired workload is still starting, or one has just failed, which may have undone an
+    /// update. A container that has failed twice does not count.
     #[must_use]
     pub fn is_busy<E>(&self, desired: &DesiredState, round: &Round<E>) -> bool {
         let has_hope = |id: &ContainerId| self.memory.restarts(id).0 <= 1;
@@ -70,9 +76,11 @@ impl Agent {
             let is_planned = round.plan.steps.iter().any(|step| step.container.as_ref() == Some(&it.id));
             let is_current = |spec: &WorkloadSpec| spec.id == it.workload && !it.is_stale(&spec.image, &spec.version());
             let is_starting = it.state == ContainerState::Starting && has_hope(&it.id);
-            !is_planned && (is_starting || self.memory.is_stuck(&it.id)) && desired.distinct().any(is_current)
+            // An outdated one counts too: while it cannot be replaced, its failure brings its predecessor back.
+            (is_starting && desired.distinct().any(|spec| spec.id == it.workload))
+                || (!is_planned && self.memory.is_stuck(&it.id) && desired.distinct().any(is_current))
         };
-        round.done().any(is_progress) || round.listed.iter().any(is_awaited)
+        self.has_new_failure || round.done().any(is_progress) || round.listed.iter().any(is_awaited)
     }
 
     /// Executes one round: lists the containers, plans, and carries the plan out (RC-28).
@@ -89,12 +97,17 @@ impl Agent {
         engine: &mut E,
         show: impl FnOnce(&Plan),
     ) -> Round<E::Error> {
+        self.has_new_failure = false;
         let listed = match engine.begin_round(desired) {
             Ok(listed) => listed,
             Err(error) => {
                 return Round { listed: Vec::new(), plan: Plan::default(), result: Err(RoundError::List(error)) };
             }
         };
+        self.failed.retain(|id| listed.iter().any(|it| it.id == *id));
+        for failed in listed.iter().filter(|it| it.failed()) {
+            self.has_new_failure |= self.failed.insert(failed.id.clone());
+        }
         let (plan, memory) = self.policy.plan(desired, &listed, &self.memory);
         self.memory = memory;
         show(&plan);

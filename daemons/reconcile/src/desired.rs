@@ -47,7 +47,8 @@ pub struct WorkloadSpec {
     pub container_name: Option<Arc<str>>,
     /// The seconds that a container has to stop before it is killed. By default the image decides, or 10.
     pub stop_timeout: Option<u32>,
-    /// The seconds that a container has to pass its first health check. By default 120.
+    /// The seconds that a container has to pass its first health check. Without a check, an update is undone if the
+    /// container exits within them. By default 120.
     pub start_period: Option<u32>,
     /// An arbitrary text. Changing it replaces the containers, even if nothing else has changed.
     pub revision: Option<Arc<str>>,

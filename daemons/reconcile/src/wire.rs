@@ -97,9 +97,6 @@ impl Decode for WorkloadSpec {
         if let Some((field, _)) = needs_port.iter().find(|(_, given)| *given && spec.port.is_none()) {
             return Err(WireError::new("needs a `port` beside it").under(field));
         }
-        if spec.start_period.is_some() && spec.health_check_path.is_none() {
-            return Err(WireError::new("needs a `healthCheckPath`").under("startPeriod"));
-        }
         if spec.replicas > MOST_REPLICAS {
             return Err(WireError::new(format!("more than {MOST_REPLICAS} replicas")).under("replicas"));
         }

@@ -142,7 +142,6 @@ fn duplicates_negative_replicas_and_options_in_a_path_are_rejected() {
             r#""volumes":[{"name":"v","target":"/v:ro"}]"#,
             "at `workloads[0].volumes`: the target \"/v:ro\" contains a colon",
         ),
-        (r#""startPeriod":5"#, "at `workloads[0].startPeriod`: needs a `healthCheckPath`"),
     ] {
         let file =
             format!(r#"{{"host":"h","version":"1","workloads":[{{"id":"a","image":"a","replicas":1,{field}}}]}}"#);

@@ -19,6 +19,9 @@ pub trait Api {
     /// Returns true if a container has this name, with or without the agent's labels.
     async fn has_name(&self, name: &str) -> Result<bool, DockerError>;
 
+    /// Returns true if containers in this network can have ports of the host.
+    async fn publishes_ports(&self, network: &str) -> Result<bool, DockerError>;
+
     /// Fetches an image unless it is available.
     async fn ensure_image(&self, image: &ImageRef) -> Result<(), DockerError>;
 
@@ -33,6 +36,9 @@ pub trait Api {
 
     /// Stops a container, and kills it after these seconds; by default after those that it was created with.
     async fn stop(&self, container: &ContainerId, seconds: Option<u32>) -> Result<(), DockerError>;
+
+    /// Gives a container these seconds to exit, because an earlier agent may have begun to stop it, and then stops it.
+    async fn finish_stop(&self, container: &ContainerId, seconds: Option<u32>) -> Result<(), DockerError>;
 
     /// Stops a container in the same way, and starts it again.
     async fn restart(&self, container: &ContainerId, seconds: Option<u32>) -> Result<(), DockerError>;
@@ -63,11 +69,37 @@ pub struct Inspected {
     pub env: Vec<String>,
     /// The network given at its creation; `None` for the engine's default one.
     pub network: Option<String>,
+    /// The port of the host given at its creation. It does not hold the port while it is stopped.
+    pub port: Option<u16>,
     /// The seconds that it has to stop, if they were given at its creation.
     pub stop_timeout: Option<u32>,
-    /// True while a call that stops it is in progress.
+    /// True while a call of this agent that stops it is in progress.
     pub is_stopping: bool,
+    /// The evidence that it works, or worked until it stopped.
+    pub evidence: Evidence,
+    /// True if it was created for another workload than the one whose slot it fills.
+    pub is_inherited: bool,
 }
+
+/// The evidence that a container works, from the weakest to the strongest.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Evidence {
+    /// It was never healthy.
+    None,
+    /// It has no health check, and has run for long enough to count as healthy.
+    ShortRun,
+    /// It has passed its health check.
+    PassedCheck,
+    /// It has no health check, and has run for its whole start period.
+    LongRun,
+}
+
+/// The seconds that the engine gives a container to stop, unless it was created with others.
+pub(super) const DEFAULT_STOP_TIMEOUT: u32 = 10;
+
+/// The end of the name of a live container that an agent has decided to stop. The engine does not show that a stop has
+/// begun, so without it the next agent would count the container as healthy.
+const STOPPING: &str = ".selvedge-stopping";
 
 /// The part that a container has in the replacement of its slot's container.
 ///
@@ -79,7 +111,7 @@ pub(super) enum Role {
     Live,
     /// A successor that the engine has accepted, and that was never started.
     Next,
-    /// A stopped predecessor, kept until its successor is healthy.
+    /// A stopped predecessor, kept until its successor has shown that it works.
     Previous,
     /// A successor that failed. While it exists, no container is stopped for the same settings again.
     Failed,
@@ -118,7 +150,31 @@ impl Inspected {
 
     /// The name that it has while it fills its slot.
     pub(super) fn live_name(&self) -> &str {
-        self.name.strip_suffix(self.role().suffix()).unwrap_or(&self.name)
+        self.name.strip_suffix(STOPPING).or(self.name.strip_suffix(self.role().suffix())).unwrap_or(&self.name)
+    }
+
+    /// The name that marks it before it is stopped.
+    pub(super) fn marked_name(&self) -> String {
+        format!("{}{STOPPING}", self.live_name())
+    }
+
+    pub(super) fn is_marked(&self) -> bool {
+        self.name.ends_with(STOPPING)
+    }
+
+    /// Returns true if it still runs, although an earlier agent decided to stop it.
+    pub(super) fn has_unfinished_stop(&self) -> bool {
+        self.is_marked() && self.container.runs() && !self.is_stopping
+    }
+
+    /// Returns true if it is healthy, and nobody is stopping it.
+    pub(super) fn is_in_service(&self) -> bool {
+        self.role() == Role::Live && self.container.serves() && !self.is_stopping && !self.is_marked()
+    }
+
+    /// Returns true if it fills its slot, or may do so again.
+    pub(super) fn may_run(&self) -> bool {
+        matches!(self.role(), Role::Live | Role::Previous)
     }
 
     /// Returns true if it has exactly the settings of the order.

@@ -1,6 +1,6 @@
 //! The single calls of a real engine.
 
-use super::api::{Api, Inspected, Mounts};
+use super::api::{Api, DEFAULT_STOP_TIMEOUT, Inspected, Mounts};
 use super::connection::Client;
 use super::error::{found, gone_or};
 use super::{DockerEngine, DockerError, create, images, state};
@@ -9,8 +9,11 @@ use bollard::query_parameters::{
     CreateContainerOptionsBuilder, ListContainersOptionsBuilder, RemoveContainerOptionsBuilder, RenameContainerOptions,
     RestartContainerOptions, StopContainerOptions,
 };
+use futures_util::StreamExt;
 use futures_util::future::join_all;
 use std::collections::BTreeMap;
+use std::pin::pin;
+use std::time::Duration;
 
 /// An engine with an open connection.
 pub(super) struct Calls<'a> {
@@ -41,6 +44,16 @@ impl Api for Calls<'_> {
         Ok(inspected.and_then(|it| it.name).is_some_and(|other| other.trim_start_matches('/') == name))
     }
 
+    async fn publishes_ports(&self, network: &str) -> Result<bool, DockerError> {
+        if network.starts_with("container:") {
+            return Ok(false);
+        }
+        let inspected = found(self.client.convert(self.client.docker.inspect_network(network, None).await))?;
+        Ok(inspected.is_some_and(|it| {
+            it.internal != Some(true) && !matches!(it.driver.as_deref(), Some("null" | "host" | "macvlan" | "ipvlan"))
+        }))
+    }
+
     async fn ensure_image(&self, image: &ImageRef) -> Result<(), DockerError> {
         let (client, name, logins) = (self.client.clone(), image.to_string(), self.engine.logins.clone());
         let what = format!("image `{name}` is being fetched");
@@ -68,8 +81,22 @@ impl Api for Calls<'_> {
     }
 
     async fn stop(&self, container: &ContainerId, seconds: Option<u32>) -> Result<(), DockerError> {
+        if self.engine.background.is_running(&removing(container)) {
+            return Err(DockerError::in_progress(removing(container)));
+        }
         let stop = stop(self.client.waiting(seconds), container.clone(), seconds);
         self.engine.background.run(&stopping(container), stop).await
+    }
+
+    async fn finish_stop(&self, container: &ContainerId, seconds: Option<u32>) -> Result<(), DockerError> {
+        let (client, id) = (self.client.waiting(seconds), container.clone());
+        let time = Duration::from_secs(seconds.unwrap_or(DEFAULT_STOP_TIMEOUT).into());
+        let finish = async move {
+            // The stop is right whatever the result is: it has no effect on a container that has exited.
+            let _ = tokio::time::timeout(time, pin!(client.docker.wait_container(id.as_str(), None)).next()).await;
+            stop(client, id, seconds).await
+        };
+        self.engine.background.run(&stopping(container), finish).await
     }
 
     async fn restart(&self, container: &ContainerId, seconds: Option<u32>) -> Result<(), DockerError> {

@@ -10,14 +10,15 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::runtime::{Builder, Runtime};
 
-/// The time limit for an answer in seconds.
-const TIMEOUT: u64 = 120;
+/// The default time limit for an answer.
+const TIMEOUT: Duration = Duration::from_mins(2);
 
 /// A connection to the engine's socket, opened on first use.
 #[derive(Debug)]
 pub(super) struct Connection {
     socket: Arc<Path>,
     pub(super) runtime: Runtime,
+    pub(super) timeout: Duration,
     client: Option<Client>,
 }
 
@@ -32,7 +33,7 @@ impl Connection {
     pub(super) fn new(socket: &Path) -> io::Result<Self> {
         // One thread continues long operations.
         let runtime = Builder::new_multi_thread().worker_threads(1).enable_all().build()?;
-        Ok(Self { socket: PathBuf::from(socket).into(), runtime, client: None })
+        Ok(Self { socket: PathBuf::from(socket).into(), runtime, timeout: TIMEOUT, client: None })
     }
 
     /// Returns the open connection.
@@ -41,12 +42,12 @@ impl Connection {
             return Ok(client.clone());
         }
         let opened = self.runtime.block_on(async {
-            Docker::connect_with_unix(&self.socket.to_string_lossy(), TIMEOUT, API_DEFAULT_VERSION)?
+            Docker::connect_with_unix(&self.socket.to_string_lossy(), TIMEOUT.as_secs(), API_DEFAULT_VERSION)?
                 .negotiate_version()
                 .await
         });
         let docker = opened.map_err(|cause| DockerError::new(&self.socket, &cause))?;
-        let docker = docker.with_request_modifier(|mut request| {
+        let docker = docker.with_timeout(self.timeout).with_request_modifier(|mut request| {
             if let Some(login) = request.headers_mut().get_mut("x-registry-auth") {
                 use_url_alphabet(login);
             }
@@ -68,7 +69,7 @@ fn use_url_alphabet(login: &mut HeaderValue) {
 impl Client {
     /// The same connection for a call that the engine answers only after a container has had these seconds to stop.
     pub(super) fn waiting(&self, seconds: Option<u32>) -> Self {
-        let timeout = Duration::from_secs(TIMEOUT + u64::from(seconds.unwrap_or(0)));
+        let timeout = self.docker.timeout().saturating_add(Duration::from_secs(seconds.unwrap_or(0).into()));
         Self { docker: self.docker.clone().with_timeout(timeout), ..self.clone() }
     }
 

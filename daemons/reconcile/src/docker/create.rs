@@ -20,8 +20,8 @@ const SHARES: i64 = 1024;
 /// Bytes in a mebibyte.
 const MEBIBYTE: i64 = 1024 * 1024;
 
-/// The seconds in which failed health checks of a starting container do not count, unless its workload says otherwise.
-const START_PERIOD: u32 = 120;
+/// The seconds that a container has to show that it works, unless its workload says otherwise.
+pub(super) const START_PERIOD: u32 = 120;
 
 /// The body of the request. `mounts` are the volumes that only the image declares.
 pub(super) fn body(order: &Order<'_>, mounts: &Mounts, driver: &Driver, host: Option<&HostId>) -> ContainerCreateBody {

@@ -1,6 +1,7 @@
 //! Carries out the calls of a plan with the single calls of an engine.
 
 use super::api::{Api, Inspected, Role};
+use super::inherit::inherit;
 use super::settings::compare;
 use super::slot::Slot;
 use super::{DockerError, Labels};
@@ -14,7 +15,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 /// Carries out plans on an [`Api`], so that no step destroys data or a container that works.
 ///
 /// A plan only says that a container ends and another starts. The driver has the engine create the successor first,
-/// keeps the stopped predecessor until the successor is healthy, and starts it again if the successor fails.
+/// keeps the stopped predecessor until the successor has shown that it works, and starts it again if the successor fails.
 #[derive(Debug)]
 pub struct Driver {
     pub(super) labels: Labels,
@@ -163,15 +164,28 @@ impl Driver {
         self.desired.as_ref()?.workloads.iter().find(|spec| spec.id == *workload)
     }
 
+    pub(super) fn is_desired(&self, workload: &WorkloadId, replica: i32) -> bool {
+        self.spec(workload).is_some_and(|spec| (0..spec.replicas).contains(&replica))
+    }
+
     /// The desired container of a slot; `None` if the slot is not desired.
     fn order(&self, workload: &WorkloadId, replica: i32, others: Others) -> Option<Order<'_>> {
-        let spec = self.spec(workload).filter(|spec| (0..spec.replicas).contains(&replica))?;
+        let spec = self.spec(workload).filter(|_| self.is_desired(workload, replica))?;
         Some(Order { spec, version: spec.version(), replica, others })
     }
 
     async fn inspect(&self, api: &impl Api) -> Result<Vec<Inspected>, DockerError> {
         let mut all = api.list().await?;
+        if let Some(desired) = &self.desired {
+            inherit(&mut all, desired, &self.labels);
+        }
         for found in &mut all {
+            // It counts as failed, so that every plan has a step for it, and each step finishes the stop.
+            if found.has_unfinished_stop() {
+                found.container.state = ContainerState::Running;
+                found.container.healthy = false;
+                found.container.trouble = Some("an earlier agent began to stop it".into());
+            }
             if let Some(spec) = self.spec(&found.container.workload) {
                 compare(found, spec, self.network.as_deref());
             }

@@ -22,6 +22,8 @@ enum Kind {
     InProgress,
     /// The engine did not answer, so the result of the call is unknown.
     Unanswered,
+    /// Another container holds something that the call needs.
+    Occupied,
     Other,
 }
 
@@ -64,6 +66,14 @@ impl DockerError {
     /// The error of a call that continues in the background.
     pub fn in_progress(message: impl Into<String>) -> Self {
         Self { kind: Kind::InProgress, message: message.into() }
+    }
+
+    pub(super) fn occupied(message: String) -> Self {
+        Self { kind: Kind::Occupied, message }
+    }
+
+    pub(super) fn is_occupied(&self) -> bool {
+        self.kind == Kind::Occupied
     }
 
     /// Adds a consequence to the error.

@@ -95,6 +95,7 @@ impl Labels {
         ];
         labels.extend(host.map(|host| ("host", host.to_string())));
         labels.extend(spec.port.map(|port| ("port", port.to_string())));
+        labels.extend(spec.start_period.map(|seconds| ("startperiod", seconds.to_string())));
         labels.extend(spec.health_check_path.as_ref().map(|path| ("healthpath", path.to_string())));
         labels.into_iter().map(|(name, value)| (self.key(name), value)).collect()
     }

@@ -14,12 +14,14 @@ mod create;
 mod driver;
 mod error;
 mod images;
+mod inherit;
 mod labels;
+mod obstacles;
 mod settings;
 mod slot;
 mod state;
 
-pub use api::{Api, Inspected, Mounts};
+pub use api::{Api, Evidence, Inspected, Mounts};
 pub use driver::Driver;
 pub use error::DockerError;
 pub use labels::Labels;
@@ -83,6 +85,14 @@ impl DockerEngine {
     #[must_use]
     pub fn with_patience(mut self, patience: Duration) -> Self {
         self.background.patience = Some(patience);
+        self
+    }
+
+    /// Limits the time to wait for an answer of the engine, by default two minutes. A call that stops a container gets
+    /// the container's time to stop in addition.
+    #[must_use]
+    pub fn with_timeout(mut self, timeout: Duration) -> Self {
+        self.connection.timeout = timeout;
         self
     }
 

@@ -22,11 +22,13 @@ fn in_order_of(found: &Inspected, spec: &WorkloadSpec) -> WorkloadSpec {
     spec
 }
 
+/// The engine's name of a network, which may be its default one.
+pub(super) fn network_name(network: Option<&str>) -> &str {
+    network.filter(|network| *network != "default").unwrap_or("bridge")
+}
+
 fn other_network(found: &Inspected, wanted: Option<&str>) -> Option<String> {
-    let [actual, wanted] = [found.network.as_deref(), wanted].map(|network| match network {
-        None | Some("default") => "bridge",
-        Some(network) => network,
-    });
+    let [actual, wanted] = [found.network.as_deref(), wanted].map(network_name);
     (actual != wanted).then(|| format!("is in the network `{actual}`, not in `{wanted}`"))
 }
 

@@ -3,20 +3,19 @@
 //! A replacement moves containers through their [roles](Role):
 //!
 //! 1. The successor is created as `Next`. So the engine has accepted its image and settings before anything stops.
-//! 2. The old container is stopped, and becomes `Previous`.
+//! 2. The old container is marked and stopped, and becomes `Previous`.
 //! 3. The successor becomes `Live`, and is started.
-//! 4. If it becomes healthy, `Previous` is removed. If it fails first, it becomes `Failed`, and `Previous` runs again.
+//! 4. If it shows that it works, `Previous` is removed. If it fails first, it becomes `Failed`, and `Previous` runs
+//!    again.
 //!
 //! Every method continues from the roles that it finds, so it can be interrupted after any call and repeated.
 
 use super::DockerError;
-use super::api::{Api, Inspected, Mounts, Role};
+use super::api::{Api, DEFAULT_STOP_TIMEOUT, Evidence, Inspected, Mounts, Role};
 use super::driver::{Driver, slot_of};
+use super::error::gone_or;
 use crate::{Container, ContainerId, ContainerState, ImageRef, Order, Others, WorkloadId};
 use std::collections::BTreeSet;
-
-/// The seconds that the engine gives a container to stop, unless it was created with others.
-const DEFAULT_STOP_TIMEOUT: u32 = 10;
 
 /// While the old container fails as well, every third repair tries the failed successor again.
 const TURNS: u32 = 3;
@@ -39,11 +38,12 @@ impl<'a, A: Api> Slot<'a, A> {
 
     /// Removes the containers that no replacement needs any more. Without an order, the slot is not desired.
     pub(super) async fn tidy(&mut self, order: Option<&Order<'_>>) -> Result<(), DockerError> {
-        let serving = self.find(Role::Live, |it| it.container.serves() && !it.is_stopping);
+        let serving = self.find(Role::Live, Inspected::is_in_service);
+        let has_lasted = self.find(Role::Live, |it| it.evidence == Evidence::LongRun).is_some();
         let is_done = order.is_none_or(|order| serving.as_ref().is_some_and(|it| order.is_met_by(&it.container)));
         self.remove_all(|it| match it.role() {
             Role::Live => false,
-            Role::Previous => order.is_none() || serving.is_some(),
+            Role::Previous => order.is_none() || has_lasted || serving.as_ref().is_some_and(|live| !needs(live, it)),
             Role::Next | Role::Failed => is_done || order.is_none_or(|order| !it.fulfils(order)),
         })
         .await
@@ -58,22 +58,65 @@ impl<'a, A: Api> Slot<'a, A> {
         ending: &BTreeSet<&ContainerId>,
     ) -> Result<(), DockerError> {
         let Some(old) = self.get(id) else { return Ok(()) };
-        let stays = |it: &Inspected| it.id() != id && !it.is_stopping && !ending.contains(it.id());
-        if self.find(Role::Live, |it| it.container.serves() && stays(it)).is_some() {
-            return self.remove(id).await;
+        let stays = |it: &Inspected| it.id() != id && it.is_in_service() && !ending.contains(it.id());
+        if let Some(live) = self.find(Role::Live, stays) {
+            let is_needed = order.is_met_by(&live.container) && needs(&live, &old);
+            return if is_needed { self.retire(&old, order).await } else { self.remove(id).await };
         }
         let repair = self.driver.repair_due(&old.container);
         if let Err(error) = self.prepare_roll(order, repair, ending).await {
+            // An outdated successor that was never started is not worth a trial.
+            if old.container.state == ContainerState::Pending && self.needs_predecessor(Some(id)) {
+                return Err(self.fall_back(Some(old), error).await);
+            }
+            // An earlier agent stopped it in favour of another container of the slot.
+            if old.is_marked() && self.find(Role::Live, |it| it.id() != id).is_some() {
+                return Err(error.followed_by(self.retire(&old, order).await.err()));
+            }
+            // The old container lies beyond the slots, and an interrupted update has left this one empty.
+            if self.needs_predecessor(None) && self.find(Role::Live, |_| true).is_none() {
+                return Err(self.fall_back(None, error).await);
+            }
             let restarted = if repair.is_some() && !old.is_stopping { self.restart(id).await } else { Ok(()) };
             return Err(error.followed_by(restarted.err()));
         }
-        // The slot keeps one predecessor: the last one that was seen to work.
-        if old.container.replica != order.replica || (self.has(Role::Previous) && !old.container.serves()) {
-            return self.remove(id).await;
+        self.retire(&old, order).await
+    }
+
+    /// Step 2. The slot keeps one predecessor: the one with the strongest evidence that it works, or else the last one
+    /// that was seen to work.
+    async fn retire(&mut self, old: &Inspected, order: &Order<'_>) -> Result<(), DockerError> {
+        let has_failed = !old.container.serves() && !old.is_marked();
+        let is_better = |it: &Inspected| it.evidence > old.evidence || (it.evidence == old.evidence && has_failed);
+        if old.container.replica != order.replica || self.find(Role::Previous, is_better).is_some() {
+            return self.remove(old.id()).await;
         }
         self.remove_all(|it| it.role() == Role::Previous).await?;
-        self.api.stop(id, self.stop_timeout(&old)).await?;
-        self.give(&old, Role::Previous).await
+        self.stop_marked(old, self.api.stop(old.id(), self.stop_timeout(old))).await?;
+        self.give(old, Role::Previous).await
+    }
+
+    /// Marks a live container, and makes a call that stops it. A second SIGTERM makes many programs exit at once, so a
+    /// container with the mark of an earlier agent first gets its time to stop.
+    async fn stop_marked(
+        &self,
+        found: &Inspected,
+        call: impl Future<Output = Result<(), DockerError>>,
+    ) -> Result<(), DockerError> {
+        if found.has_unfinished_stop() {
+            self.api.finish_stop(found.id(), self.stop_timeout(found)).await?;
+        }
+        if found.is_marked() || !found.container.runs() {
+            return call.await;
+        }
+        gone_or(self.api.rename(found.id(), &found.marked_name()).await)?;
+        match call.await {
+            // The container stays in service, and others find it by its name.
+            Err(error) if !error.is_unanswered() && !error.is_in_progress() => {
+                Err(error.followed_by(self.api.rename(found.id(), &found.name).await.err()))
+            }
+            result => result,
+        }
     }
 
     /// Removes a container whose successor is unknown, except for its image.
@@ -99,8 +142,10 @@ impl<'a, A: Api> Slot<'a, A> {
         if error.is_unanswered() || (error.is_in_progress() && successor.is_some()) {
             return Err(error);
         }
-        if self.has(Role::Previous) {
-            return Err(self.fall_back(successor, error).await);
+        if self.needs_predecessor(successor.as_ref().map(Inspected::id)) {
+            // A successor that finds its name or port taken has not failed, and can wait without an outage.
+            let failed = successor.filter(|_| !error.is_occupied());
+            return Err(self.fall_back(failed, error).await);
         }
         let removed = match successor.filter(|it| it.role() == Role::Live) {
             Some(unstarted) if unstarted.container.state == ContainerState::Pending => {
@@ -114,7 +159,13 @@ impl<'a, A: Api> Slot<'a, A> {
     /// Starts a container again, or for the first time. For a successor that has failed, this is step 4.
     pub(super) async fn restart(&mut self, id: &ContainerId) -> Result<(), DockerError> {
         let Some(found) = self.get(id) else { return self.api.restart(id, None).await };
-        let is_successor = self.has(Role::Previous) && self.own.iter().any(|it| it.id() == id);
+        // It has not failed: an agent stopped it.
+        if found.is_marked() {
+            self.stop_marked(&found, self.api.stop(id, self.stop_timeout(&found))).await?;
+            self.give(&found, Role::Live).await?;
+            return self.api.start(id).await;
+        }
+        let is_successor = self.needs_predecessor(Some(id)) && self.own.iter().any(|it| it.id() == id);
         let error = match found.container.state {
             ContainerState::Pending => match self.api.start(id).await {
                 Err(error) if is_successor && !error.is_unanswered() => error,
@@ -129,9 +180,9 @@ impl<'a, A: Api> Slot<'a, A> {
     /// Stops and removes a container.
     pub(super) async fn remove(&mut self, id: &ContainerId) -> Result<(), DockerError> {
         let Some(found) = self.get(id) else { return self.api.remove(id, None).await };
-        self.api.remove(id, self.stop_timeout(&found)).await?;
+        self.stop_marked(&found, self.api.remove(id, self.stop_timeout(&found))).await?;
         self.own.retain(|it| it.id() != id);
-        if found.container.has_image_volumes && matches!(found.role(), Role::Live | Role::Previous) {
+        if found.container.has_image_volumes && found.may_run() {
             let is_mounted = |volume| self.own.iter().any(|it| it.mounts.values().any(|other| other == volume));
             for (path, volume) in found.mounts.iter().filter(|(_, volume)| !is_mounted(*volume)) {
                 let Container { workload, replica, .. } = &found.container;
@@ -153,17 +204,19 @@ impl<'a, A: Api> Slot<'a, A> {
         if repair.is_none_or(|count| count % TURNS != 0) {
             self.has_not_failed(order)?;
         }
+        self.driver.can_publish(self.api, order, &self.own).await?;
         self.prepare(order).await?;
-        self.is_free(order, ending).await
+        self.driver.is_free(self.api, order, self.listed, ending).await
     }
 
     async fn launch(&mut self, order: &Order<'_>) -> Result<ContainerId, DockerError> {
-        if self.has(Role::Previous) {
+        if self.own.iter().any(Inspected::may_run) {
             self.has_not_failed(order)?;
         }
+        self.driver.can_publish(self.api, order, &self.own).await?;
         let successor = self.prepare(order).await?;
         if successor.role() == Role::Next {
-            self.is_free(order, &BTreeSet::new()).await?;
+            self.driver.is_free(self.api, order, self.listed, &BTreeSet::new()).await?;
             if order.others == Others::Replace {
                 self.remove_all(|it| it.role() == Role::Live).await?;
             }
@@ -191,9 +244,12 @@ impl<'a, A: Api> Slot<'a, A> {
             image: order.spec.image.to_string(),
             mounts,
             env: Vec::new(),
-            network: None,
+            network: self.driver.network.clone(),
+            port: order.spec.publish_port,
             stop_timeout: order.spec.stop_timeout,
             is_stopping: false,
+            evidence: Evidence::None,
+            is_inherited: false,
         };
         self.own.push(successor.clone());
         Ok(successor)
@@ -207,8 +263,8 @@ impl<'a, A: Api> Slot<'a, A> {
         let paths = paths.iter().map(|path| path.trim_end_matches('/'));
         let is_declared = |path: &str| order.spec.volumes.iter().any(|it| it.target.trim_end_matches('/') == path);
         let volume = |path: &str| {
-            let inherited = self.own.iter().filter_map(|it| it.mounts.get(path)).find(|name| !labels.has_named(name));
-            inherited.cloned().unwrap_or_else(|| labels.image_volume(order, path))
+            let mut mounted = self.own.iter().filter(|it| !it.is_inherited).filter_map(|it| it.mounts.get(path));
+            mounted.find(|name| !labels.has_named(name)).cloned().unwrap_or_else(|| labels.image_volume(order, path))
         };
         Ok(paths.filter(|path| !is_declared(path)).map(|path| (path.to_owned(), volume(path))).collect())
     }
@@ -221,37 +277,6 @@ impl<'a, A: Api> Slot<'a, A> {
             "the update failed and was undone{}; to try it again, change the workload or run `docker rm {name}`",
             cause(&container)
         )))
-    }
-
-    /// Checks that no container outside the slot holds the name, the port or a volume that an order needs.
-    async fn is_free(&self, order: &Order<'_>, ending: &BTreeSet<&ContainerId>) -> Result<(), DockerError> {
-        let labels = &self.driver.labels;
-        let name = labels.name(order);
-        let volumes: Vec<_> = order.spec.volumes.iter().map(|volume| labels.volume(order, &volume.name)).collect();
-        let held_by = |other: &Inspected| {
-            let runs = other.container.runs() || other.container.paused;
-            let port = order.spec.publish_port.filter(|port| runs && other.container.published_port == Some(*port));
-            let volume = other.mounts.values().find(|volume| runs && volumes.contains(volume));
-            (other.name == name)
-                .then(|| format!("the name `{name}`"))
-                .or(port.map(|port| format!("the port {port}")))
-                .or(volume.map(|volume| format!("the volume `{volume}`")))
-        };
-        let is_outside =
-            |it: &&Inspected| !labels.owns(it) || slot_of(&it.container) != (order.spec.id.clone(), order.replica);
-        let mut others = self.listed.iter().filter(is_outside).filter(|it| !ending.contains(it.id()));
-        if let Some((other, what)) = others.find_map(|other| Some((other, held_by(other)?))) {
-            let message = format!("the container `{}` holds {what}", other.name);
-            return Err(if other.is_stopping {
-                DockerError::in_progress(message)
-            } else {
-                DockerError::refused(message)
-            });
-        }
-        if self.listed.iter().all(|it| it.name != name) && self.api.has_name(&name).await? {
-            return Err(DockerError::refused(format!("a container of somebody else has the name `{name}`")));
-        }
-        Ok(())
     }
 
     /// Puts the predecessor back into service. Returns the successor's error, with the result.
@@ -303,13 +328,23 @@ impl<'a, A: Api> Slot<'a, A> {
         self.own.iter().chain(self.listed).find(|it| it.id() == id).cloned()
     }
 
-    fn has(&self, role: Role) -> bool {
-        self.own.iter().any(|it| it.role() == role)
+    /// Returns true if the slot has a predecessor, and no container but the failed one is healthy or starting.
+    fn needs_predecessor(&self, failed: Option<&ContainerId>) -> bool {
+        let is_up = |it: &Inspected| {
+            Some(it.id()) != failed && it.container.runs() && !it.container.failed() && !it.is_marked()
+        };
+        self.own.iter().any(|it| it.role() == Role::Previous) && self.find(Role::Live, is_up).is_none()
     }
 
     fn find(&self, role: Role, is_such: impl Fn(&Inspected) -> bool) -> Option<Inspected> {
         self.own.iter().find(|it| it.role() == role && is_such(it)).cloned()
     }
+}
+
+/// Returns true if a healthy container still needs its predecessor. Without a health check, it may yet exit within its
+/// start period. A predecessor that was never healthy would be no better then.
+fn needs(live: &Inspected, predecessor: &Inspected) -> bool {
+    live.evidence <= Evidence::ShortRun && predecessor.evidence > Evidence::None
 }
 
 /// The engine's reason for the failure of a container, as the end of a sentence.

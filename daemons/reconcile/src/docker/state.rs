@@ -1,6 +1,7 @@
 //! Converts the engine's description of a container.
 
-use super::{Inspected, Labels};
+use super::create::START_PERIOD;
+use super::{Evidence, Inspected, Labels};
 use crate::{Container, ContainerState};
 use bollard::models::{
     ContainerInspectResponse, ContainerState as State, ContainerStateStatusEnum as Status, HealthStatusEnum,
@@ -28,6 +29,10 @@ pub(super) fn inspected(labels: &Labels, inspected: ContainerInspectResponse) ->
         has_image_volumes: config.volumes.is_some_and(|volumes| !volumes.is_empty()),
         ..labels.container(inspected.id.unwrap_or_default(), &labelled)
     };
+    let start_period = labels.get(&labelled, "startperiod").and_then(|seconds| seconds.parse().ok());
+    let evidence = inspected.state.as_ref().map(|state| evidence(state, start_period.unwrap_or(START_PERIOD)));
+    let host_config = inspected.host_config.unwrap_or_default();
+    let mut requested = host_config.port_bindings.into_iter().flatten().filter_map(|(_, bindings)| bindings).flatten();
     let mounts = inspected.mounts.into_iter().flatten();
     Inspected {
         container,
@@ -37,9 +42,32 @@ pub(super) fn inspected(labels: &Labels, inspected: ContainerInspectResponse) ->
         image: config.image.unwrap_or_default(),
         mounts: mounts.filter_map(|mount| Some((mount.destination?, mount.name?))).collect(),
         env: config.env.unwrap_or_default(),
-        network: inspected.host_config.and_then(|config| config.network_mode),
+        network: host_config.network_mode,
+        port: requested.find_map(|binding| binding.host_port?.parse().ok()),
         stop_timeout: config.stop_timeout.and_then(|seconds| seconds.try_into().ok()),
         is_stopping: false,
+        evidence: evidence.unwrap_or(Evidence::None),
+        is_inherited: false,
+    }
+}
+
+/// The engine keeps the last results of the health check, and the times of the last run, after a container has stopped.
+fn evidence(inspected: &State, start_period: u32) -> Evidence {
+    if let Some(health) = inspected.health.as_ref().filter(|health| health.status != Some(HealthStatusEnum::NONE)) {
+        let has_passed = health.status == Some(HealthStatusEnum::HEALTHY)
+            || health.log.iter().flatten().any(|check| check.exit_code == Some(0));
+        return if has_passed { Evidence::PassedCheck } else { Evidence::None };
+    }
+    let time = |text: &Option<String>| text.as_ref()?.parse::<Timestamp>().ok();
+    let end = match inspected.status {
+        Some(Status::RUNNING | Status::PAUSED) => Some(Timestamp::now()),
+        Some(Status::EXITED) => time(&inspected.finished_at),
+        _ => None,
+    };
+    match end.zip(time(&inspected.started_at)).map(|(end, start)| end.duration_since(start)) {
+        Some(run) if run >= PROBATION && run.as_secs() >= start_period.into() => Evidence::LongRun,
+        Some(run) if run >= PROBATION => Evidence::ShortRun,
+        _ => Evidence::None,
     }
 }
 

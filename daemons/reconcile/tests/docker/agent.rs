@@ -264,8 +264,18 @@ impl Scenario {
         // A line that is just being written is not one yet.
         let whole = trace.rfind('\n').map_or("", |end| &trace[..end]);
         let checked = check(whole, &self.desired).unwrap_or_else(|error| panic!("{error}\n{trace}"));
-        // On a busy machine a call can take longer than a round waits, and the next round repeats it.
-        Checked { calls: checked.calls - whole.matches(" s so far").count(), ..checked }
+        // On a busy machine a call can take longer than a round waits, and the next round may repeat it.
+        let rounds: Vec<&str> = whole.split("{\"listed\":").collect();
+        let call = |line: &str| {
+            let mut line: serde_json::Value = serde_json::from_str(line).ok()?;
+            line.get_mut("called")?.as_object_mut()?.remove("error");
+            Some(line)
+        };
+        let repeated = |pair: &[&str]| {
+            let later: Vec<_> = pair[1].lines().map(call).collect();
+            pair[0].lines().filter(|line| line.contains(" s so far") && later.contains(&call(line))).count()
+        };
+        Checked { calls: checked.calls - rounds.windows(2).map(repeated).sum::<usize>(), ..checked }
     }
 
     /// Removes what the scenario leaves, after a look at what nobody should have touched.

@@ -90,7 +90,7 @@ fn a_long_outage_is_survived() {
     scenario.hurry("restarted", &agent, &container, |_| raw.running_since(container.as_str()).is_some());
     let checked = scenario.end(agent);
     assert_eq!(checked.end[0].id, container);
-    assert!(checked.calls > restarts, "{}", checked.calls);
+    assert!(scenario.trace().matches(r#""call":"restart""#).count() > restarts);
 }
 
 /// Somebody makes a snapshot.

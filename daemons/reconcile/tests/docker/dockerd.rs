@@ -110,7 +110,7 @@ impl Dockerd {
         Err(format!("it does not answer: {}", fs::read_to_string(folder.join("log")).unwrap_or_default()))
     }
 
-    /// `app:1` and `app:2`; `app:crash`, which ends badly at once; `app:needs`, which does so until it finds a file;
+    /// `app:1`, `app:2` and `app:doomed`, which serve; `app:crash`, which ends badly at once; `app:needs`, which does so until it finds a file;
     /// `app:slow`, which takes three seconds to end; `app:late`, `app:mute`, and `app:empty`, whose program is missing.
     /// `db` has the same tags, and declares the volume `/data`.
     fn load_images(&self, folder: &Path) {
@@ -128,6 +128,7 @@ impl Dockerd {
         let images = [
             ("1", vec!["sh", "-c", SERVE]),
             ("2", vec!["sh", "-c", SERVE]),
+            ("doomed", vec!["sh", "-c", SERVE]),
             ("needs", vec!["sh", "-c", NEEDS]),
             ("slow", vec!["sh", "-c", SLOW]),
             ("late", vec!["sh", "-c", LATE]),

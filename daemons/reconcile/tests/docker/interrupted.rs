@@ -21,6 +21,26 @@ fn an_agent_that_is_killed_in_a_round_is_taken_up_by_the_next() {
     assert!(checked.broken_off > 0, "no agent was killed in a round");
 }
 
+#[test]
+#[ignore = "slow: needs Docker"]
+fn the_next_agent_finishes_a_stop_before_it_reports_success() {
+    let Some(mut scenario) = Scenario::new("resumed", Policy::Published) else { return };
+    scenario.want("db:slow", 1);
+    assert!(scenario.run("--once").status.success());
+    let id = scenario.containers().remove(0).id.to_string();
+    let raw = scenario.raw();
+    let started = raw.running_since(&id);
+    scenario.want("db:slow", 0);
+    let agent = scenario.start();
+    scenario.wait("being stopped", |containers| containers.iter().all(|it| !it.serves()));
+    agent.kill();
+    scenario.want("db:slow", 1);
+    assert!(scenario.run("--once").status.success());
+    let now = raw.running_since(scenario.containers()[0].id.as_str());
+    assert!(now.is_some() && now != started, "{now:?}");
+    scenario.clean();
+}
+
 /// RD-1, on a real engine: an agent dies between creating a container and starting it.
 #[test]
 #[ignore = "slow: needs Docker"]

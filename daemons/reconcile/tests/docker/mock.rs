@@ -4,6 +4,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::{STANDARD, URL_SAFE};
 use selvedge_reconcile::docker::{DockerEngine, Labels};
 use selvedge_reconcile::{Call, ContainerId, Engine, ImageRef};
+use serde_json::json;
 use std::fs;
 use std::io::{BufRead, BufReader, Write};
 use std::os::unix::net::{UnixListener, UnixStream};
@@ -25,6 +26,11 @@ struct Mock {
 
 impl Mock {
     fn start() -> Self {
+        Self::with_container(None)
+    }
+
+    /// The engine has a running container with this name, which has ten minutes to stop and takes two seconds.
+    fn with_container(name: Option<&'static str>) -> Self {
         let folder = tempfile::tempdir().expect("a folder can be made");
         let listener = UnixListener::bind(folder.path().join("engine")).expect("a socket can be made");
         let asked = Arc::new(Mutex::new(Vec::new()));
@@ -32,7 +38,7 @@ impl Mock {
         thread::spawn(move || {
             for stream in listener.incoming().map_while(Result::ok) {
                 let asked = Arc::clone(&asked);
-                thread::spawn(move || answer(&stream, &asked));
+                thread::spawn(move || answer(&stream, &asked, name));
             }
         });
         mock
@@ -52,13 +58,21 @@ impl Mock {
 }
 
 /// Answers one request.
-fn answer(stream: &UnixStream, asked: &Mutex<Vec<String>>) -> Option<()> {
+fn answer(stream: &UnixStream, asked: &Mutex<Vec<String>>, name: Option<&str>) -> Option<()> {
     let head: Vec<String> =
         BufReader::new(stream).lines().map_while(Result::ok).take_while(|line| !line.is_empty()).collect();
     let login = head.iter().find(|line| line.to_lowercase().starts_with("x-registry-auth:"));
     let first = head.first()?;
     asked.lock().ok()?.push(format!("{first} {}", login.map_or("", |login| login)));
+    let config = json!({ "StopTimeout": 600, "Labels": { "dev.selvedge.name": "db" } });
+    let container = json!({ "Id": "1", "Name": name, "State": { "Status": "running" }, "Config": config }).to_string();
     let (status, body) = match first {
+        first if name.is_some() && first.contains("/containers/json") => ("200 OK", r#"[{"Id":"1"}]"#),
+        first if first.contains("/containers/1/json") => ("200 OK", container.as_str()),
+        first if name.is_some() && ["/stop", "/restart", "/wait"].iter().any(|call| first.contains(call)) => {
+            thread::sleep(Duration::from_secs(2));
+            ("204 No Content", "")
+        }
         first if first.contains("/version") => ("200 OK", r#"{"ApiVersion":"1.41"}"#),
         first if first.contains("/containers/json") => ("200 OK", "[]"),
         first if first.contains("/images/create") && first.contains("slow") => {
@@ -124,7 +138,7 @@ fn every_form_of_a_login_reaches_the_engine() {
     for (image, key) in places {
         for password in ["~~~", "???", ">>>", "plain"] {
             let auth = STANDARD.encode(format!("me:{password}"));
-            fs::write(&file, serde_json::json!({ "auths": { key: { "auth": auth } } }).to_string()).unwrap();
+            fs::write(&file, json!({ "auths": { key: { "auth": auth } } }).to_string()).unwrap();
             engine.ensure_image(&ImageRef::new(image)).unwrap();
             let asked = mock.asked("/images/create").pop().unwrap();
             let login = URL_SAFE.decode(asked.rsplit(' ').next().unwrap()).expect(&asked);
@@ -153,6 +167,32 @@ fn containers_end_side_by_side_in_their_own_time() {
     let results = mock.engine().make_all(&calls);
     assert!(results.iter().all(Result::is_ok), "{results:?}");
     assert!(mock.asked("/stop").iter().all(|line| !line.contains("t=")), "{:?}", mock.asked("/stop"));
+}
+
+/// A call that is given up is repeated in the next round, and many programs exit at once on a second SIGTERM.
+#[test]
+fn a_stop_may_take_longer_than_the_time_limit_of_other_calls() {
+    let id = ContainerId::new("1");
+    for (call, path) in [(Call::Stop(&id), "/stop"), (Call::Restart(&id), "/restart")] {
+        let mock = Mock::with_container(Some("db"));
+        let mut engine = mock.engine().with_timeout(Duration::from_secs(1));
+        // On a busy machine, an earlier call may miss this short limit.
+        let mut attempts = (0..100).map(|_| engine.make_all(std::slice::from_ref(&call)).remove(0));
+        attempts.find(|_| !mock.asked(path).is_empty()).expect("the engine is asked").expect(path);
+        assert!(matches!(&mock.asked(path)[..], [only] if only.contains("t=600")), "{:?}", mock.asked(""));
+    }
+}
+
+#[test]
+fn a_container_is_marked_before_it_stops_and_the_next_agent_waits_for_its_end() {
+    let id = ContainerId::new("1");
+    for (name, first) in [("db", "/rename?name=db.selvedge-stopping"), ("db.selvedge-stopping", "/wait")] {
+        let mock = Mock::with_container(Some(name));
+        let mut engine = mock.engine();
+        assert_eq!(engine.list().unwrap()[0].serves(), name == "db");
+        engine.stop(&id).unwrap();
+        assert!(mock.asked("POST")[0].contains(first), "{:?}", mock.asked(""));
+    }
 }
 
 /// A registry that does not answer holds up no other workload.

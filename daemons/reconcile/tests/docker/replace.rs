@@ -97,6 +97,50 @@ fn a_refused_or_failed_update_leaves_the_old_container_in_service_and_names_its_
     });
 }
 
+/// The network `none` has its own driver, `host` discards ports, and the last one does not exist.
+#[test]
+#[ignore = "slow: needs Docker"]
+fn a_port_that_the_network_cannot_publish_replaces_nothing() {
+    let Some(mut scenario) = Scenario::new("unpublished", Policy::Published) else { return };
+    scenario.want("app:1", 1);
+    once(scenario.command(), true);
+    let before = scenario.containers();
+    scenario.want_with("app:mute", 1, &json!({ "publishPort": 18084 }));
+    for network in ["none", "host", "container:other", "missing"] {
+        let mut command = scenario.command();
+        command.args(["--network", network]);
+        assert!(once(command, false).contains(&format!("the network `{network}` cannot publish the port 18084")));
+        assert_eq!(scenario.containers(), before);
+    }
+    scenario.clean();
+}
+
+/// The engine reports the port of a stopped container elsewhere than that of a running one.
+#[test]
+#[ignore = "slow: needs Docker"]
+fn a_renamed_workload_that_crashes_within_its_start_period_gives_the_port_back() {
+    let Some(mut scenario) = Scenario::new("renamed", Policy::Published) else { return };
+    let run = |scenario: &mut Scenario, id: &str, start_period: u32, succeeds| {
+        scenario.want_with("app:1", 1, &json!({ "id": id, "publishPort": 18085, "startPeriod": start_period }));
+        let mut command = scenario.command();
+        command.args(["--network", NETWORK]);
+        once(command, succeeds);
+        scenario.containers().remove(0).id
+    };
+    let first = run(&mut scenario, "first", 3600, true);
+    let second = run(&mut scenario, "second", 3600, true);
+    scenario.raw().kill(second.as_str());
+    scenario.wait("crashed", |containers| containers[0].failed());
+    assert_eq!(run(&mut scenario, "second", 3600, false), first);
+    scenario.wait("healthy", |containers| containers[0].serves());
+    // After its start period, a crash undoes nothing.
+    let third = run(&mut scenario, "third", 0, true);
+    scenario.raw().kill(third.as_str());
+    scenario.wait("crashed", |containers| containers[0].failed());
+    assert_eq!(run(&mut scenario, "third", 0, true), third);
+    scenario.clean();
+}
+
 #[test]
 #[ignore = "slow: needs Docker"]
 fn a_program_that_starts_slowly_behind_a_proxy_is_not_restarted() {

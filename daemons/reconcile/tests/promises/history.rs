@@ -25,8 +25,8 @@ pub(super) fn policy(seed: u64) -> Policy {
 pub(super) fn run(machine: &mut impl Machine, seed: u64, operations: u64) -> Result<(), String> {
     let wishes: Vec<_> = WORKLOADS.map(Wish::new).into();
     let rng = Rng::with_seed(seed);
-    let mut history =
-        History { machine, rng, earlier: wishes.clone(), wishes, oracle: Oracle::default(), log: Vec::new() };
+    let oracle = Oracle::new(machine.has_ports());
+    let mut history = History { machine, rng, earlier: wishes.clone(), wishes, oracle, log: Vec::new() };
     let result = history.begin().and_then(|()| (0..operations).try_for_each(|_| history.step()));
     result.map_err(|broken| {
         let seen: Vec<_> = history.machine.look().iter().map(|seen| format!("{seen:?}")).collect();
@@ -46,8 +46,10 @@ impl<M: Machine> History<'_, M> {
 
     /// One operation of a user or one fault, and then perhaps a run of the agent.
     fn step(&mut self) -> Result<(), String> {
-        match self.rng.u8(..12) {
+        self.let_time_pass();
+        match self.rng.u8(..14) {
             0..=4 => self.change(Self::update),
+            12 | 13 => self.change(Self::rename),
             5 | 6 => self.change(|history, wish| wish.replicas = history.rng.i32(0..=most_replicas(wish))),
             7 => self.revert(),
             8 => self.kill(),
@@ -55,10 +57,30 @@ impl<M: Machine> History<'_, M> {
             10 => self.take_name(),
             _ => self.bad_file()?,
         }
+        // A predecessor is kept for a late crash only if it has been healthy.
+        if self.wishes.iter().any(|wish| wish.kind == Kind::CrashesLate) {
+            self.machine.wait(2);
+        }
         match self.rng.u8(..10) {
             0..=2 => self.interrupt(),
             3 => self.refuse(),
             _ => self.once(),
+        }
+    }
+
+    /// The programs that crash late do so. Sometimes every start period ends.
+    fn let_time_pass(&mut self) {
+        let seen = self.machine.look();
+        for doomed in
+            seen.iter().filter(|it| it.running_since.is_some() && Kind::of(&it.env) == Some(Kind::CrashesLate))
+        {
+            self.log.push(format!("{} crashes", doomed.name));
+            self.machine.kill(&doomed.id);
+            self.oracle.crashed(doomed, &seen);
+        }
+        if self.rng.u8(..4) == 0 {
+            self.log.push("time passes".to_owned());
+            self.machine.wait(1000);
         }
     }
 
@@ -69,22 +91,37 @@ impl<M: Machine> History<'_, M> {
         self.log.push(format!("want {wish:?}"));
         self.earlier = self.wishes.clone();
         self.wishes[index] = wish;
-        self.oracle.wanted(&self.wishes);
+        self.oracle.wanted(&self.wishes, &self.machine.look());
     }
 
     fn update(&mut self, wish: &mut Wish) {
-        let index = WORKLOADS.iter().position(|id| *id == wish.id).and_then(|index| u16::try_from(index).ok());
         wish.kind = Kind::random(&mut self.rng);
         wish.revision = self.log.len();
-        wish.name = (self.rng.u8(..5) == 0).then(|| self.own_name(wish.id));
-        wish.port = index.filter(|_| self.rng.u8(..5) == 0 && M::HAS_PORTS).map(|index| 8000 + index);
+        // Names and ports pass from one workload to another.
+        let name = self.rng.choice(WORKLOADS).filter(|_| self.rng.u8(..3) == 0).map(|id| self.own_name(id));
+        let port = (self.rng.u8(..4) == 0).then(|| self.rng.u16(8000..8002));
+        let others = || self.wishes.iter().filter(|other| other.id != wish.id);
+        let name = name.filter(|name| others().all(|other| other.name.as_ref() != Some(name)));
+        let port = port.filter(|port| others().all(|other| other.port != Some(*port)));
+        wish.name = name;
+        wish.port = port;
         wish.replicas = wish.replicas.min(most_replicas(wish));
+    }
+
+    /// Gives a workload another `id` and a new version, with the same name and port. One without either gets an update.
+    fn rename(&mut self, wish: &mut Wish) {
+        if wish.name.is_none() && wish.port.is_none() {
+            return self.update(wish);
+        }
+        wish.is_renamed = !wish.is_renamed;
+        wish.kind = Kind::random(&mut self.rng);
+        wish.revision = self.log.len();
     }
 
     fn revert(&mut self) {
         std::mem::swap(&mut self.wishes, &mut self.earlier);
         self.log.push("undo the last change".to_owned());
-        self.oracle.wanted(&self.wishes);
+        self.oracle.wanted(&self.wishes, &self.machine.look());
     }
 
     fn own_name(&self, workload: &str) -> String {

@@ -12,8 +12,8 @@ use selvedge_reconcile::WorkloadSpec;
 
 /// A host with a container engine and an agent.
 trait Machine {
-    /// True if containers can publish ports.
-    const HAS_PORTS: bool;
+    /// Returns true if the agent's network can publish ports.
+    fn has_ports(&self) -> bool;
 
     /// The agent's prefix.
     fn prefix(&self) -> String;
@@ -31,6 +31,9 @@ trait Machine {
     fn look(&mut self) -> Vec<Seen>;
 
     fn kill(&mut self, container: &str);
+
+    /// Lets at least two seconds pass, and this many if that costs nothing.
+    fn wait(&mut self, seconds: usize);
 
     /// Makes an image of a container, and runs a container of it with this name.
     fn copy(&mut self, container: &str, name: &str);

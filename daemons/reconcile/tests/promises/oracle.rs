@@ -1,23 +1,27 @@
 //! The four promises, in terms of what a user sees. The oracle uses no code of the agent.
 
-use super::wish::{Kind, Wish};
+use super::wish::{Kind, Wish, id_of};
 use super::{Machine, Seen};
 use std::collections::{BTreeMap, BTreeSet};
 
+/// A workload and a replica.
 type Slot = (String, i32);
 
 #[derive(Default)]
 pub(super) struct Oracle {
+    has_ports: bool,
     /// The text that was written to each volume.
     written: BTreeMap<String, String>,
     /// The volume with the data of each slot.
     data: BTreeMap<Slot, String>,
-    /// The slots that worked after a whole run, and have been desired since.
+    /// The slots that worked after a whole run, and have been desired since. A renamed workload keeps its slots.
     worked: BTreeSet<Slot>,
     /// The containers of other people, as they were started.
     foreign: Vec<Seen>,
     /// The workloads in which a fault may have made a good update fail, since they were last as desired.
     disturbed: BTreeSet<String>,
+    /// The containers that have crashed late, and left their slots down, since the file last changed.
+    crashed: BTreeSet<String>,
 }
 
 /// Fails with a message unless a condition holds.
@@ -31,6 +35,10 @@ macro_rules! promise {
 }
 
 impl Oracle {
+    pub(super) fn new(has_ports: bool) -> Self {
+        Self { has_ports, ..Self::default() }
+    }
+
     pub(super) fn is_managed(&self, seen: &Seen) -> bool {
         seen.slot.is_some() && self.foreign.iter().all(|it| it.id != seen.id)
     }
@@ -40,14 +48,27 @@ impl Oracle {
     }
 
     pub(super) fn disturbed(&mut self, workload: &str) {
-        self.disturbed.insert(workload.to_owned());
+        self.disturbed.insert(id_of(workload).to_owned());
+    }
+
+    pub(super) fn crashed(&mut self, doomed: &Seen, seen: &[Seen]) {
+        let running = |slot| self.in_slot(seen, slot).filter(|it| it.running_since.is_some()).count();
+        if doomed.slot.as_ref().map(running) == Some(1) {
+            self.crashed.insert(doomed.id.clone());
+        }
     }
 
     /// Forgets the slots that the user has given up. Their data stays, and returns with them unless the engine chose the
     /// name of its volume.
-    pub(super) fn wanted(&mut self, wishes: &[Wish]) {
+    pub(super) fn wanted(&mut self, wishes: &[Wish], seen: &[Seen]) {
         self.worked.retain(|slot| wish_for(wishes, slot).is_some());
-        self.data.retain(|slot, volume| wish_for(wishes, slot).is_some() || volume.contains('-'));
+        for given_up in seen.iter().filter(|it| may_run(it) && successor_of(wishes, it).is_none()) {
+            if let Some(slot) = given_up.slot.as_ref().filter(|_| self.is_managed(given_up)) {
+                self.worked.remove(&first_name(slot));
+            }
+        }
+        self.data.retain(|slot, volume| is_in_file(wishes, slot) || volume.contains('-'));
+        self.crashed.clear();
     }
 
     /// Checks what holds at every moment, even after a killed agent. Returns the containers.
@@ -69,16 +90,18 @@ impl Oracle {
             let is_own = self.written.get(volume).is_none_or(|text| *text == text_of(slot));
             promise!(is_own, "promise 4: {} has the data of another slot", seen.name);
         }
-        for (seen, slot) in self.running(before).filter(|(seen, _)| works(seen)) {
+        for (seen, slot) in self.running(before).filter(|(seen, _)| works(seen) && !seen.name.ends_with("-stopping")) {
             let is_alone = self.in_slot(before, slot).count() == 1;
-            let Some(wish) = wish_for(wishes, slot).filter(|_| is_alone) else { continue };
+            let Some(wish) = successor_of(wishes, seen).filter(|_| is_alone) else { continue };
             if seen.env.contains(&wish.mark()) {
                 promise!(
                     after.contains(seen),
                     "promise 4: {} was touched, and its workload has not changed",
                     seen.name
                 );
-            } else if self.is_refused(wish) {
+            } else if self.is_refused(wish)
+                && wish.port_mark().is_none_or(|port| self.has_ports || !seen.env.contains(&port))
+            {
                 promise!(after.contains(seen), "promise 2: {} was touched for a refused update", seen.name);
             }
         }
@@ -104,10 +127,18 @@ impl Oracle {
         after: &[Seen],
         succeeded: bool,
     ) -> Result<(), String> {
-        let working = self.running(after).filter(|(seen, slot)| works(seen) && wish_for(wishes, slot).is_some());
-        let working: BTreeMap<Slot, &Seen> = working.map(|(seen, slot)| (slot.clone(), seen)).collect();
-        for slot in &self.worked {
-            promise!(working.contains_key(slot), "promise 2: {slot:?} worked, and is down");
+        let working = self.running(after).filter(|(seen, _)| works(seen) && successor_of(wishes, seen).is_some());
+        let working: BTreeMap<&Slot, &Seen> = working.map(|(seen, slot)| (slot, seen)).collect();
+        for slot in self.worked.clone().iter().filter(|slot| working.keys().all(|other| first_name(other) != **slot)) {
+            let doomed = self.in_slot(after, slot).find(|it| it.running_since.is_some() && crashes_late(it));
+            let Some(doomed) = doomed else { return Err(format!("promise 2: {slot:?} worked, and is down")) };
+            let can_be_undone = self.in_slot(after, slot).any(|it| works(it) && may_run(it));
+            if can_be_undone && !self.crashed.contains(&doomed.id) {
+                continue;
+            }
+            // No agent can distinguish a program that crashes late from a good one that somebody has killed.
+            promise!(self.disturbed.contains(&slot.0), "promise 2: {slot:?} worked, and has only {}", doomed.name);
+            self.worked.remove(slot);
         }
         for wish in wishes {
             if self.is_met(wish, after) {
@@ -117,35 +148,48 @@ impl Oracle {
             let was_undone = self.of_workload(after, wish.id).any(|it| it.name.ends_with(".selvedge-failed"));
             let is_excused =
                 !wish.kind.works() || self.is_refused(wish) || (was_undone && self.disturbed.contains(wish.id));
-            promise!(is_excused && wish.replicas > 0, "promise 2: {} can work, and is not as desired", wish.id);
+            let waits = wishes.iter().filter(|other| other.id != wish.id).any(|other| {
+                let holds = |holder: &Wish, needy: &Wish| {
+                    self.of_workload(after, holder.id).any(|it| may_run(it) && needy.competes_with(it))
+                };
+                // In the second case, the other workload has inherited the container, and its successor has failed.
+                (wish.replicas > 0 && holds(other, wish)) || (holds(wish, other) && !self.is_met(other, after))
+            });
+            promise!(
+                (is_excused && wish.replicas > 0) || waits,
+                "promise 2: {} can work, and is not as desired",
+                wish.id
+            );
         }
         promise!(
             succeeded || !wishes.iter().all(|wish| self.is_met(wish, after)),
             "promise 3: failure without a cause"
         );
         for (slot, seen) in working {
-            if let Some(volume) = &seen.volume {
-                machine.write(volume, &text_of(&slot));
-                self.written.insert(volume.clone(), text_of(&slot));
+            if let Some(volume) = seen.volume.as_ref().filter(|_| is_in_file(wishes, slot)) {
+                machine.write(volume, &text_of(slot));
+                self.written.insert(volume.clone(), text_of(slot));
                 self.data.insert(slot.clone(), volume.clone());
             }
-            self.worked.insert(slot);
+            self.worked.insert(first_name(slot));
         }
         Ok(())
     }
 
     /// Returns true if exactly the desired containers of a workload run, and work.
     fn is_met(&self, wish: &Wish, seen: &[Seen]) -> bool {
-        let running: Vec<_> = self.running(seen).filter(|(_, slot)| slot.0 == wish.id).collect();
+        let running: Vec<_> = self.running(seen).filter(|(_, slot)| id_of(&slot.0) == wish.id).collect();
         let mut replicas: Vec<i32> = running.iter().map(|(_, slot)| slot.1).collect();
         replicas.sort_unstable();
         replicas.into_iter().eq(0..wish.replicas)
-            && running.iter().all(|(it, _)| works(it) && it.env.contains(&wish.mark()))
+            && running.iter().all(|(it, _)| (works(it) || crashes_late(it)) && it.env.contains(&wish.mark()))
+            && (self.has_ports || wish.port.is_none() || wish.replicas == 0)
     }
 
     /// Returns true if the failure of a version can be known before anything stops.
     fn is_refused(&self, wish: &Wish) -> bool {
         matches!(wish.kind, Kind::MissingImage | Kind::RefusedSetting)
+            || (wish.port.is_some() && !self.has_ports)
             || self.foreign.iter().any(|it| Some(&it.name) == wish.name.as_ref())
     }
 
@@ -155,11 +199,13 @@ impl Oracle {
     }
 
     fn of_workload<'a>(&self, seen: &'a [Seen], workload: &str) -> impl Iterator<Item = &'a Seen> {
-        seen.iter().filter(move |it| self.is_managed(it) && it.slot.as_ref().is_some_and(|slot| slot.0 == workload))
+        seen.iter().filter(move |it| {
+            self.is_managed(it) && it.slot.as_ref().is_some_and(|slot| id_of(&slot.0) == id_of(workload))
+        })
     }
 
     fn in_slot<'a>(&self, seen: &'a [Seen], slot: &Slot) -> impl Iterator<Item = &'a Seen> {
-        self.of_workload(seen, &slot.0).filter(move |it| it.slot.as_ref() == Some(slot))
+        self.of_workload(seen, &slot.0).filter(move |it| it.slot.as_ref().is_some_and(|other| other.1 == slot.1))
     }
 }
 
@@ -167,8 +213,32 @@ fn works(seen: &Seen) -> bool {
     Kind::of(&seen.env).is_some_and(Kind::works)
 }
 
+fn crashes_late(seen: &Seen) -> bool {
+    Kind::of(&seen.env) == Some(Kind::CrashesLate)
+}
+
+/// Returns false for a successor that was never started, or has failed.
+fn may_run(seen: &Seen) -> bool {
+    !seen.name.ends_with(".selvedge-next") && !seen.name.ends_with(".selvedge-failed")
+}
+
+/// The slot under the name that its workload had at first.
+fn first_name((workload, replica): &Slot) -> Slot {
+    (id_of(workload).to_owned(), *replica)
+}
+
 fn wish_for<'a>(wishes: &'a [Wish], (workload, replica): &Slot) -> Option<&'a Wish> {
-    wishes.iter().find(|wish| wish.id == workload && *replica < wish.replicas)
+    wishes.iter().find(|wish| wish.id == id_of(workload) && *replica < wish.replicas)
+}
+
+fn is_in_file(wishes: &[Wish], slot: &Slot) -> bool {
+    wish_for(wishes, slot).is_some_and(|wish| wish.workload() == slot.0)
+}
+
+/// The workload that is to replace a container: its own, or a renamed one that needs its name or its port.
+fn successor_of<'a>(wishes: &'a [Wish], seen: &Seen) -> Option<&'a Wish> {
+    let slot = seen.slot.as_ref()?;
+    wish_for(wishes, slot).filter(|wish| wish.competes_with(seen) || wish.workload() == slot.0)
 }
 
 fn text_of((workload, replica): &Slot) -> String {

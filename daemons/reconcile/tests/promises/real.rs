@@ -60,7 +60,9 @@ impl Host {
 }
 
 impl Machine for Host {
-    const HAS_PORTS: bool = false;
+    fn has_ports(&self) -> bool {
+        false
+    }
 
     fn prefix(&self) -> String {
         self.0.prefix().to_owned()
@@ -108,6 +110,10 @@ impl Machine for Host {
         while self.0.raw().running_since(container).is_some() {
             thread::sleep(Duration::from_millis(20));
         }
+    }
+
+    fn wait(&mut self, _: usize) {
+        thread::sleep(Duration::from_secs(2));
     }
 
     fn copy(&mut self, container: &str, name: &str) {

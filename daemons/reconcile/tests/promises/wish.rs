@@ -1,5 +1,6 @@
 //! The workloads of a history, good and bad.
 
+use super::Seen;
 use fastrand::Rng;
 use serde_json::{Value, json};
 
@@ -17,16 +18,24 @@ pub(super) enum Kind {
     /// The engine creates the container, and cannot start it.
     MissingProgram,
     Crashes,
+    /// It has no health check, and runs until the next step of the history.
+    CrashesLate,
     NeverHealthy,
 }
 
 impl Kind {
     const GOOD: [Self; 5] = [Self::Fine, Self::Fine, Self::Fine, Self::StartsSlowly, Self::StopsSlowly];
-    const BAD: [Self; 5] =
-        [Self::MissingImage, Self::RefusedSetting, Self::MissingProgram, Self::Crashes, Self::NeverHealthy];
+    const BAD: [Self; 6] = [
+        Self::MissingImage,
+        Self::RefusedSetting,
+        Self::MissingProgram,
+        Self::Crashes,
+        Self::CrashesLate,
+        Self::NeverHealthy,
+    ];
 
     pub(super) fn random(rng: &mut Rng) -> Self {
-        let kinds = if rng.bool() { Self::GOOD } else { Self::BAD };
+        let kinds: &[Self] = if rng.bool() { &Self::GOOD } else { &Self::BAD };
         kinds[rng.usize(..kinds.len())]
     }
 
@@ -49,6 +58,7 @@ impl Kind {
             Self::RefusedSetting => "2",
             Self::MissingProgram => "empty",
             Self::Crashes => "crash",
+            Self::CrashesLate => "doomed",
             Self::NeverHealthy => "mute",
         }
     }
@@ -57,7 +67,10 @@ impl Kind {
 /// A workload as the user wants it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Wish {
+    /// One of [`WORKLOADS`].
     pub(super) id: &'static str,
+    /// True if the file calls it by its second name.
+    pub(super) is_renamed: bool,
     pub(super) replicas: i32,
     pub(super) kind: Kind,
     /// Differs between all versions of a history.
@@ -68,12 +81,30 @@ pub(super) struct Wish {
 
 impl Wish {
     pub(super) fn new(id: &'static str) -> Self {
-        Self { id, replicas: 1, kind: Kind::Fine, revision: 0, name: None, port: None }
+        Self { id, is_renamed: false, replicas: 1, kind: Kind::Fine, revision: 0, name: None, port: None }
     }
 
     /// The variable that identifies the containers of this version.
     pub(super) fn mark(&self) -> String {
         format!("REVISION={}", self.revision)
+    }
+
+    /// Its name in the file.
+    pub(super) fn workload(&self) -> String {
+        format!("{}{}", self.id, if self.is_renamed { "2" } else { "" })
+    }
+
+    fn name_mark(&self) -> Option<String> {
+        self.name.as_ref().map(|name| format!("NAME={name}"))
+    }
+
+    pub(super) fn port_mark(&self) -> Option<String> {
+        self.port.map(|port| format!("PORT={port}"))
+    }
+
+    /// Returns true if a container was created with the name or the port that this workload needs.
+    pub(super) fn competes_with(&self, seen: &Seen) -> bool {
+        self.name_mark().into_iter().chain(self.port_mark()).any(|mark| seen.env.contains(&mark))
     }
 
     pub(super) fn to_json(&self) -> Value {
@@ -83,9 +114,10 @@ impl Wish {
             "db" => "db",
             _ => "app",
         };
+        let env = [Some(self.mark()), Some(format!("KIND={}", self.kind.tag())), self.name_mark(), self.port_mark()];
         let mut fields = json!({
-            "id": self.id, "image": format!("{repository}:{}", self.kind.tag()), "replicas": self.replicas, "port": 8080,
-            "env": [self.mark(), format!("KIND={}", self.kind.tag())],
+            "id": self.workload(), "image": format!("{repository}:{}", self.kind.tag()), "replicas": self.replicas,
+            "port": 8080, "env": env.into_iter().flatten().collect::<Value>(),
         });
         let has_check = matches!(self.kind, Kind::StartsSlowly | Kind::NeverHealthy);
         let optional = [
@@ -93,6 +125,7 @@ impl Wish {
             ("limits", (self.kind == Kind::RefusedSetting).then(|| json!({ "memoryMb": 4 }))),
             ("healthCheckPath", has_check.then(|| json!("/healthy"))),
             ("startPeriod", (self.kind == Kind::NeverHealthy).then(|| json!(1))),
+            ("startPeriod", (self.kind == Kind::CrashesLate).then(|| json!(3600))),
             ("containerName", self.name.as_ref().map(|name| json!(name))),
             ("publishPort", self.port.map(|port| json!(port))),
         ];
@@ -105,8 +138,13 @@ impl Wish {
     }
 }
 
+/// The entry of [`WORKLOADS`] for a name in the file.
+pub(super) fn id_of(workload: &str) -> &str {
+    workload.trim_end_matches('2')
+}
+
 /// The file with these workloads.
 pub(super) fn file(wishes: &[Wish]) -> String {
-    json!({ "host": "here", "version": "1", "workloads": wishes.iter().map(Wish::to_json).collect::<Vec<_>>() })
-        .to_string()
+    let workloads: Value = wishes.iter().map(Wish::to_json).collect();
+    format!(r#"{{"host":"here","version":"1","workloads":{workloads}}}"#)
 }

@@ -2,7 +2,7 @@
 
 use crate::promises::Seen;
 use crate::promises::wish::Kind;
-use selvedge_reconcile::docker::{Api, DockerError, Inspected, Labels, Mounts};
+use selvedge_reconcile::docker::{Api, DockerError, Evidence, Inspected, Labels, Mounts};
 use selvedge_reconcile::{Container, ContainerId, ContainerState, ImageRef, Order, Others, WorkloadSpec};
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
@@ -17,6 +17,8 @@ pub(super) enum Fault {
 
 #[derive(Default)]
 pub(super) struct Simulated {
+    /// True if the network publishes no ports.
+    pub(super) is_isolated: bool,
     /// The newest container comes first, as in the engine's listing.
     containers: RefCell<Vec<Instance>>,
     pub(super) volumes: BTreeMap<String, String>,
@@ -26,6 +28,9 @@ pub(super) struct Simulated {
     fault: Cell<Option<Fault>>,
 }
 
+/// The start period in ticks.
+const START_PERIOD: usize = 1000;
+
 #[derive(Clone)]
 struct Instance {
     inspected: Inspected,
@@ -34,6 +39,8 @@ struct Instance {
     started: usize,
     /// The ticks since its start.
     age: usize,
+    /// True if it has received SIGTERM, and still runs. The engine does not show that.
+    is_ending: bool,
     /// True if it is removed once it has stopped.
     is_doomed: bool,
 }
@@ -42,7 +49,33 @@ impl Instance {
     fn set(&mut self, state: ContainerState, healthy: bool) {
         self.inspected.container.state = state;
         self.inspected.container.healthy = healthy;
-        self.inspected.is_stopping &= self.inspected.container.runs();
+        self.inspected.is_stopping &= self.runs();
+        self.is_ending &= self.runs();
+    }
+
+    fn grow_older(&mut self, ticks: usize) {
+        let has_check = matches!(self.kind, Some(Kind::StartsSlowly | Kind::NeverHealthy));
+        self.age += ticks;
+        match (self.kind, self.age) {
+            (Some(Kind::Crashes), _) => return self.set(ContainerState::Crashed, false),
+            (_, age) if age < if has_check { 4 } else { 2 } => return,
+            (kind, _) => self.set(ContainerState::Running, kind != Some(Kind::NeverHealthy)),
+        }
+        self.inspected.evidence = match self.age {
+            _ if self.kind == Some(Kind::NeverHealthy) => Evidence::None,
+            _ if has_check => Evidence::PassedCheck,
+            ..START_PERIOD => Evidence::ShortRun,
+            _ => Evidence::LongRun,
+        };
+    }
+
+    /// The oracle cannot see signals, so this part of promise 1 is checked here.
+    fn expect_no_stop_of_an_earlier_agent(&self) {
+        assert!(
+            !self.is_ending || self.inspected.is_stopping,
+            "promise 1: {} gets a second SIGTERM",
+            self.inspected.name
+        );
     }
 
     fn runs(&self) -> bool {
@@ -55,32 +88,23 @@ impl Simulated {
     pub(super) fn connect(&self, fault: Option<Fault>) {
         self.calls.set(0);
         self.fault.set(fault);
+        for it in self.containers.borrow_mut().iter_mut() {
+            it.inspected.is_stopping = false;
+            it.is_doomed = false;
+        }
     }
 
     pub(super) fn has_killed(&self) -> bool {
         matches!(self.fault.get(), Some(Fault::Kill(call)) if self.calls.get() > call)
     }
 
-    /// Lets the time between two rounds pass.
-    pub(super) fn tick(&self) {
-        self.finish_stops();
-        for it in self.containers.borrow_mut().iter_mut().filter(|it| it.runs()) {
-            it.age += 1;
-            match (it.kind, it.age) {
-                (Some(Kind::Crashes), _) => it.set(ContainerState::Crashed, false),
-                (Some(Kind::StartsSlowly | Kind::NeverHealthy), ..4) | (_, ..2) => {}
-                (kind, _) => it.set(ContainerState::Running, kind != Some(Kind::NeverHealthy)),
-            }
-        }
-    }
-
-    pub(super) fn finish_stops(&self) {
+    /// Lets time pass. A tick is the time between two rounds.
+    pub(super) fn pass(&self, ticks: usize) {
         let mut containers = self.containers.borrow_mut();
         containers.retain(|it| !it.is_doomed);
-        containers
-            .iter_mut()
-            .filter(|it| it.inspected.is_stopping)
-            .for_each(|it| it.set(ContainerState::Stopped, false));
+        for it in containers.iter_mut().filter(|it| it.runs()) {
+            if it.is_ending { it.set(ContainerState::Stopped, false) } else { it.grow_older(ticks) }
+        }
     }
 
     pub(super) fn look(&self) -> Vec<Seen> {
@@ -91,7 +115,7 @@ impl Simulated {
                 name: name.clone(),
                 slot: it.has_labels.then(|| (container.workload.to_string(), container.replica)),
                 env: env.clone(),
-                running_since: it.runs().then(|| it.started.to_string()),
+                running_since: (it.runs() && !it.is_ending).then(|| it.started.to_string()),
                 volume: mounts.get("/data").cloned(),
             }
         };
@@ -106,6 +130,7 @@ impl Simulated {
         let mut copy = self.change(&id.into(), |it| it.clone()).expect("it exists");
         copy.inspected.container.id = self.next().to_string().as_str().into();
         copy.inspected.container.published_port = None;
+        copy.inspected.port = None;
         name.clone_into(&mut copy.inspected.name);
         "snapshot".clone_into(&mut copy.inspected.image);
         copy.inspected.mounts.clear();
@@ -124,7 +149,7 @@ impl Simulated {
         let id = self.add(&order(spec), &format!("dev.selvedge-{}-0", spec.id), Mounts::new());
         self.change(&id, |it| {
             it.inspected.labelled_name = None;
-            it.set(ContainerState::Running, true);
+            it.grow_older(START_PERIOD);
         });
     }
 
@@ -142,6 +167,7 @@ impl Simulated {
         let inspected = Inspected {
             container: Container {
                 has_image_volumes,
+                published_port: spec.publish_port.filter(|_| !self.is_isolated),
                 ..Container::created(id.clone(), spec, &order.version, order.replica)
             },
             name: name.to_owned(),
@@ -151,10 +177,14 @@ impl Simulated {
             mounts,
             env,
             network: None,
+            port: spec.publish_port,
             stop_timeout: None,
             is_stopping: false,
+            evidence: Evidence::None,
+            is_inherited: false,
         };
-        let added = Instance { inspected, has_labels: true, kind, started: 0, age: 0, is_doomed: false };
+        let added =
+            Instance { inspected, has_labels: true, kind, started: 0, age: 0, is_ending: false, is_doomed: false };
         self.containers.borrow_mut().insert(0, added);
         id
     }
@@ -204,6 +234,9 @@ impl Simulated {
         self.change(id, |it| {
             it.started = self.next();
             it.age = 0;
+            if it.inspected.evidence != Evidence::PassedCheck {
+                it.inspected.evidence = Evidence::None;
+            }
             it.set(ContainerState::Starting, false);
         });
         Ok(())
@@ -212,9 +245,11 @@ impl Simulated {
     fn halt(&self, id: &ContainerId, is_doomed: bool) -> Result<(), DockerError> {
         let is_impatient = matches!(self.fault.get(), Some(Fault::Kill(_)));
         let halt = |it: &mut Instance| {
+            it.expect_no_stop_of_an_earlier_agent();
             it.is_doomed |= is_doomed;
             if it.runs() && it.kind == Some(Kind::StopsSlowly) && is_impatient {
                 it.inspected.is_stopping = true;
+                it.is_ending = true;
                 return Err(DockerError::in_progress("it is being stopped"));
             }
             if it.runs() {
@@ -234,6 +269,10 @@ impl Api for Simulated {
 
     async fn has_name(&self, name: &str) -> Result<bool, DockerError> {
         self.call().map(|()| self.name_is_free(name).is_err())
+    }
+
+    async fn publishes_ports(&self, _: &str) -> Result<bool, DockerError> {
+        self.call().map(|()| !self.is_isolated)
     }
 
     async fn ensure_image(&self, image: &ImageRef) -> Result<(), DockerError> {
@@ -264,8 +303,15 @@ impl Api for Simulated {
         self.halt(container, false)
     }
 
+    async fn finish_stop(&self, container: &ContainerId, _: Option<u32>) -> Result<(), DockerError> {
+        self.call()?;
+        self.change(container, |it| it.inspected.is_stopping = true);
+        self.halt(container, false)
+    }
+
     async fn restart(&self, container: &ContainerId, _: Option<u32>) -> Result<(), DockerError> {
         self.call()?;
+        self.change(container, |it| it.expect_no_stop_of_an_earlier_agent());
         self.change(container, |it| it.set(ContainerState::Stopped, false)).map_or(Ok(()), |()| self.launch(container))
     }
 

@@ -14,10 +14,16 @@ use selvedge_reconcile::{
 #[test]
 fn random_histories_keep_the_promises() {
     let histories = count("SELVEDGE_HISTORIES", 300);
-    for seed in 0..histories {
+    let first = count("SELVEDGE_SEED", 0);
+    let run = |seed: u64| {
         let mut host = Host { policy: history::policy(seed), engine: Simulated::default() };
-        history::run(&mut host, seed, 12).unwrap_or_else(|broken| panic!("{broken}"));
-    }
+        host.engine.is_isolated = seed.is_multiple_of(5);
+        history::run(&mut host, seed, 12).err()
+    };
+    let mut reports: Vec<String> = (first..first + histories).filter_map(run).take(20).collect();
+    reports.sort_by_key(String::len);
+    let headlines: Vec<&str> = reports.iter().filter_map(|report| report.lines().next()).collect();
+    assert!(reports.is_empty(), "{headlines:#?}\n{}", reports[0]);
     println!("{histories} histories");
 }
 
@@ -40,6 +46,54 @@ fn a_container_that_is_being_stopped_is_not_the_desired_state() {
                 assert!(!agent.has_converged(&desired, &round), "{policy:?}, {change:?}");
             }
             assert!(host.once(&first), "{policy:?}, {change:?}");
+        }
+    }
+}
+
+/// The histories let a program crash before its workload changes again, so they do not reach these cases.
+#[test]
+fn the_predecessor_that_has_lasted_stays_until_a_successor_has() {
+    let version = |revision, kind| [Wish { kind, revision, ..Wish::new("web") }];
+    let running = |host: &mut Host| -> Vec<String> {
+        host.look().into_iter().filter(|it| it.running_since.is_some()).map(|mut it| it.env.remove(0)).collect()
+    };
+    for policy in Policy::ALL {
+        let mut host = Host { policy, engine: Simulated::default() };
+        let crash_and_run = |host: &mut Host, file: &str| {
+            let newest = host.look().into_iter().find(|it| it.running_since.is_some()).expect("one runs");
+            host.kill(&newest.id);
+            host.once(file)
+        };
+        assert!(host.once(&file(&version(1, Kind::Fine))));
+        host.wait(1000);
+        assert!(host.once(&file(&version(2, Kind::CrashesLate))));
+        let third = file(&version(3, Kind::CrashesLate));
+        assert!(host.once(&third));
+        assert!(!crash_and_run(&mut host, &third));
+        assert_eq!(running(&mut host), ["REVISION=1"], "{policy:?}");
+        // No agent sees this one while its start period ends. Its crash after that undoes nothing.
+        host.wait(1000);
+        let fourth = file(&version(4, Kind::Fine));
+        assert!(host.once(&fourth));
+        host.wait(1000);
+        assert!(crash_and_run(&mut host, &fourth));
+        assert_eq!((running(&mut host), host.look().len()), (vec!["REVISION=4".to_owned()], 1), "{policy:?}");
+    }
+}
+
+#[test]
+fn a_run_waits_for_an_outdated_container_whose_failure_brings_its_predecessor_back() {
+    let version = |revision, kind| file(&[Wish { kind, revision, ..Wish::new("store") }]);
+    for policy in Policy::ALL {
+        for refused in [Kind::RefusedSetting, Kind::MissingImage] {
+            for when in 0..=30 {
+                let mut host = Host { policy, engine: Simulated::default() };
+                assert!(host.once(&version(1, Kind::Fine)));
+                host.interrupt(&version(2, Kind::NeverHealthy), when);
+                assert!(!host.once(&version(3, refused)));
+                let running = host.look().into_iter().find(|it| it.running_since.is_some());
+                assert_eq!(running.and_then(|it| Kind::of(&it.env)), Some(Kind::Fine), "{policy:?}, {when}");
+            }
         }
     }
 }
@@ -69,7 +123,9 @@ impl Host {
             } else {
                 agent.is_busy(&desired, &round)
             };
-            self.engine.tick();
+            if !self.engine.has_killed() {
+                self.engine.pass(1);
+            }
             if !goes_on {
                 return false;
             }
@@ -79,7 +135,9 @@ impl Host {
 }
 
 impl Machine for Host {
-    const HAS_PORTS: bool = true;
+    fn has_ports(&self) -> bool {
+        !self.engine.is_isolated
+    }
 
     fn prefix(&self) -> String {
         "dev.selvedge".to_owned()
@@ -95,7 +153,10 @@ impl Machine for Host {
 
     fn interrupt(&mut self, file: &str, when: usize) {
         self.run(file, Some(Fault::Kill(when)));
-        self.engine.finish_stops();
+        // Otherwise the next agent comes while the stops of this one go on.
+        if when.is_multiple_of(2) {
+            self.engine.pass(1);
+        }
     }
 
     fn look(&mut self) -> Vec<Seen> {
@@ -104,6 +165,10 @@ impl Machine for Host {
 
     fn kill(&mut self, container: &str) {
         self.engine.kill(container);
+    }
+
+    fn wait(&mut self, seconds: usize) {
+        self.engine.pass(seconds);
     }
 
     fn copy(&mut self, container: &str, name: &str) {
