@@ -22,6 +22,8 @@ pub const RECORDED: &str = "loom.beyond10x.dev/recorded";
 pub(crate) const STOPPED: &str = "loom.beyond10x.dev/stopped";
 /// The annotation with the reason why an operator has given up a workload.
 pub(crate) const CAUSE: &str = "loom.beyond10x.dev/cause";
+/// The annotation on a paused workload, with the time at which an operator began to create its successor.
+pub const RESERVED: &str = "loom.beyond10x.dev/reserved";
 
 /// The time for which a server must be ready before it counts as available, unless an option sets another.
 const MIN_READY_SECONDS: u32 = 10;
@@ -73,6 +75,16 @@ pub(crate) fn pod_template(workload: &Value) -> &Value {
     &workload["spec"].get("jobTemplate").unwrap_or(workload)["spec"]["template"]
 }
 
+/// The claim that the pods of a workload mount.
+pub(crate) fn claim_of(workload: &Value) -> Option<&str> {
+    items(&pod_template(workload)["spec"]["volumes"]).find_map(|it| it["persistentVolumeClaim"]["claimName"].as_str())
+}
+
+/// Returns true if a workload starts no pods, whoever caused that.
+pub(crate) fn is_idle(workload: &Value) -> bool {
+    workload["spec"]["suspend"] == true || workload["spec"]["replicas"] == 0
+}
+
 pub(crate) fn is_suspended(spec: &LoomAgentSpec) -> bool {
     spec.schedule.as_ref().is_some_and(|schedule| schedule.suspend == Some(true))
 }
@@ -106,6 +118,11 @@ impl Agent {
     /// A pod as this workload would create it, for a dry run.
     pub(crate) fn trial_pod(&self, workload: &Value) -> Value {
         json!({ "metadata": self.child_metadata(), "spec": pod_template(workload)["spec"] })
+    }
+
+    /// A Job as this `CronJob` would create it, for a dry run.
+    pub(crate) fn trial_job(&self, cron_job: &Value) -> Value {
+        json!({ "metadata": self.child_metadata(), "spec": cron_job["spec"]["jobTemplate"]["spec"] })
     }
 
     pub(crate) fn config_map(&self, spec: &LoomAgentSpec) -> Value {

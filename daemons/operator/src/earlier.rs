@@ -1,36 +1,29 @@
-//! Reads the children of earlier generations, and executes the steps that [`plan`] returns for them.
+//! Executes the steps that [`plan`] returns for the children of earlier generations.
 
-use crate::api::{ApiError, Kind, Request, Server, items};
-use crate::children::{self, CAUSE, GENERATION, RECORDED, STOPPED, UID, is_controlled_by, pod_template, workload_kind};
-use crate::observe::{Start, has_been_available, has_ended, serves};
+use crate::api::{ApiError, Kind, Request, Server};
+use crate::children::{self, CAUSE, GENERATION, STOPPED, is_controlled_by};
+use crate::observe::has_ended;
 use crate::reconcile::Pass;
+use crate::reservation::Reservation;
 use crate::status::Notice;
-use crate::succession::{Earlier, Health, Role, Step, Stop, Successor, plan};
+use crate::succession::{Earlier, Health, Step, Stop, Successor, plan};
+use crate::survey::{Survey, Trial};
 use crate::watch::Watched;
 use kube::ResourceExt;
 use selvedge_model::loom_agent::LoomAgentSpec;
 use serde::de::IgnoredAny;
 use serde_json::{Value, json};
 
-/// The workloads of earlier generations, as the API server has them now.
-#[derive(Default)]
-struct Survey {
-    workloads: Vec<Earlier>,
-    /// The object of each workload.
-    objects: Vec<(Kind, Value)>,
-    /// The Jobs of earlier schedules whose ends are reported.
-    history: Vec<Value>,
-}
-
 /// The time that a successor gets before the workload that was paused for it comes back, if its pod cannot start. It
 /// covers the termination of the earlier pod, and moving a volume to another node.
 const SECONDS_IF_STUCK: i64 = 120;
 
 impl<S: Server> Pass<'_, S> {
-    /// Stops what must not run at the same time as the successor. Returns the reason if the successor has to wait.
-    pub(crate) async fn make_way(&self, spec: &LoomAgentSpec) -> Result<Option<Notice>, ApiError> {
+    /// Stops what must not run at the same time as the successor, and keeps it stopped. Returns the reason instead if the
+    /// successor has to wait.
+    pub(crate) async fn make_way(&self, spec: &LoomAgentSpec) -> Result<Result<Reservation, Notice>, ApiError> {
         if self.agent.metadata.generation == 1 {
-            return Ok(None);
+            return Ok(Ok(Reservation::default()));
         }
         let mut survey = self.survey(Some(spec)).await?;
         // A server is paused only after the runs have gone, and a schedule may start a run just before it is paused.
@@ -40,11 +33,18 @@ impl<S: Server> Pass<'_, S> {
             }
             survey = self.survey(Some(spec)).await?;
         }
-        let blocking = survey.workloads.iter().zip(&survey.objects).filter(|(it, _)| it.blocks());
-        Ok(blocking.max_by_key(|(it, _)| it.is_run()).map(|(_, (kind, object))| {
-            let name = children::name_of(object);
-            Notice::new("EarlierRunActive", format!("the {kind} `{name}` has to end first: wait, or delete it"))
-        }))
+        let all = || survey.workloads.iter().zip(&survey.objects);
+        if let Some((_, (kind, object))) = all().filter(|(it, _)| it.blocks()).max_by_key(|(it, _)| it.is_run()) {
+            let message = format!("the {kind} `{}` has to end first: wait, or delete it", children::name_of(object));
+            return Ok(Err(Notice::new("EarlierRunActive", message)));
+        }
+        if let Some((_, (kind, object))) = all().find(|(it, _)| it.is_reserved) {
+            let message =
+                format!("an operator may be creating a successor of the {kind} `{}`", children::name_of(object));
+            return Ok(Err(Notice::new("ChildReserved", message)));
+        }
+        let paused = all().filter(|(it, _)| it.conflicts && it.stop == Some(Stop::Paused));
+        self.reserve(paused.map(|(_, (kind, object))| (*kind, object)).collect()).await.map(Ok)
     }
 
     /// Removes what the successor has made needless, and brings back what a failed successor has displaced.
@@ -53,13 +53,24 @@ impl<S: Server> Pass<'_, S> {
         if earlier.is_empty() {
             return Ok(());
         }
-        let survey = self.survey(spec).await?;
-        if survey.workloads.iter().any(|it| it.stop == Some(Stop::Paused)) && self.give_up_if_late().await? {
+        let mut survey = self.survey(spec).await?;
+        if let Some(cause) = self.judge_successor(&survey).await?
+            && let Some((kind, object)) = &self.workload
+            && survey.workloads.iter().any(|it| it.conflicts && it.stop == Some(Stop::Paused))
+        {
+            self.set_stop(*kind, object, Some(Stop::Retired), Some(&cause)).await?;
             self.successor = Successor::Absent;
+            survey = self.survey(spec).await?;
+        }
+        // The kinds are listed one after another. A second reading finds a successor that was created between two lists.
+        if plan(self.successor, &survey.workloads).contains(&Some(Step::Resume))
+            && self.survey(spec).await?.objects != survey.objects
+        {
+            return Err(ApiError::outdated());
         }
         self.execute(self.successor, &survey).await?;
-        // No watch reports that a pod cannot start.
-        self.is_starting |= survey.workloads.iter().any(|it| it.health == Health::Starting);
+        // No watch reports that a pod cannot start, or that a reservation has expired.
+        self.is_starting |= survey.workloads.iter().any(|it| it.health == Health::Starting || it.is_reserved);
         for (kind, name, generation) in earlier {
             if kind == Kind::ConfigMap && survey.workloads.iter().all(|it| it.generation != generation) {
                 self.namespace.delete(kind, &name).await?;
@@ -92,65 +103,6 @@ impl<S: Server> Pass<'_, S> {
         let generation = child.annotations().get(GENERATION)?.parse().ok()?;
         let is_child = child.name_any() == self.agent.child_name_of(generation);
         (is_child && child.is_owned_by(&self.agent.metadata.uid)).then_some(generation)
-    }
-
-    /// Reads the workloads from the API server: a cache may not have a run that has just begun.
-    async fn survey(&self, spec: Option<&LoomAgentSpec>) -> Result<Survey, ApiError> {
-        let agent = &self.agent.metadata;
-        let mut survey = Survey::default();
-        let mut schedules: Vec<(String, i64)> = Vec::new();
-        // Jobs are read after their schedules, so a schedule that is seen suspended has no further Jobs.
-        for (kind, role) in
-            [(Kind::Deployment, Role::Server), (Kind::CronJob, Role::Schedule), (Kind::Job, Role::Command)]
-        {
-            let is_unknown = self.progress.workload == Some(kind) && self.workload.is_none();
-            for object in self.namespace.list(kind, &format!("{UID}={}", agent.uid)).await? {
-                let schedule = schedules.iter().find(|(uid, _)| is_controlled_by(&object, uid));
-                let (role, generation) = match (schedule, self.agent.generation_of(&object)) {
-                    _ if !object["metadata"]["deletionTimestamp"].is_null() => continue,
-                    (Some((_, generation)), _) if kind == Kind::Job => (Role::ScheduledRun, *generation),
-                    (_, Some(generation)) if generation < agent.generation => (role, generation),
-                    // Another operator is ahead of this pass, and the two must not undo each other's steps.
-                    (_, Some(generation)) if generation > agent.generation || is_unknown => {
-                        return Err(ApiError::outdated());
-                    }
-                    _ => continue,
-                };
-                if role == Role::Schedule {
-                    schedules.push((children::uid_of(&object).to_owned(), generation));
-                }
-                if role == Role::ScheduledRun && object["metadata"]["annotations"].get(RECORDED).is_some() {
-                    survey.history.push(object);
-                    continue;
-                }
-                let stop = children::stop_of(&object);
-                survey.workloads.push(Earlier {
-                    role,
-                    generation,
-                    health: self.health(kind, &object, stop).await?,
-                    stop,
-                    is_idle: object["spec"]["suspend"] == true || object["spec"]["replicas"] == 0,
-                    conflicts: spec.is_some_and(|spec| conflicts(spec, role, pod_template(&object))),
-                });
-                survey.objects.push((kind, object));
-            }
-        }
-        Ok(survey)
-    }
-
-    async fn health(&self, kind: Kind, object: &Value, stop: Option<Stop>) -> Result<Health, ApiError> {
-        Ok(match kind {
-            Kind::CronJob => Health::Working,
-            Kind::Job if has_ended(object) => Health::Ended,
-            Kind::Deployment if stop.is_some() => Health::Interrupted,
-            Kind::Deployment if serves(object) => Health::Working,
-            Kind::Deployment if has_been_available(object) => Health::Interrupted,
-            _ => match self.start(kind, object).await? {
-                Start::Done => Health::Working,
-                Start::Pending => Health::Starting,
-                Start::Stuck(_) => Health::Stuck,
-            },
-        })
     }
 
     /// Executes the plan. Returns false if it has no step.
@@ -188,7 +140,7 @@ impl<S: Server> Pass<'_, S> {
         self.namespace.send::<IgnoredAny>(kind, Request::Delete(name, version)).await?;
         if kind == Kind::Job && !has_ended(object) {
             let notice =
-                Notice::new("RunReplaced", format!("the Job `{name}` gave way to a later spec before its end"));
+                Notice::new("RunReplaced", format!("the Job `{name}` gave way to another spec before its end"));
             self.publish_end(children::uid_of(object), &notice, true).await?;
         }
         Ok(())
@@ -221,30 +173,28 @@ impl<S: Server> Pass<'_, S> {
         Ok(())
     }
 
-    /// Stops a successor that has had its time. Returns true if it did so.
-    async fn give_up_if_late(&self) -> Result<bool, ApiError> {
+    /// Judges a successor that is starting by its runs, if it is a schedule. Returns the cause if it has had its time.
+    async fn judge_successor(&mut self, survey: &Survey) -> Result<Option<String>, ApiError> {
         let Some((kind, object)) = self.workload.as_ref().filter(|_| self.successor == Successor::Starting) else {
-            return Ok(false);
+            return Ok(None);
         };
+        if *kind == Kind::CronJob {
+            return Ok(match self.trial(object, &Vec::from_iter(&survey.current_runs)).await? {
+                Trial::Passed => {
+                    self.successor = Successor::Working;
+                    None
+                }
+                Trial::Failed(job, cause) if has_ended(job) || self.age(job) >= SECONDS_IF_STUCK => {
+                    Some(format!("the pod of the Job `{}` cannot start: {cause}", children::name_of(job)))
+                }
+                Trial::Open | Trial::Failed(..) => None,
+            });
+        }
         let deadline = object["spec"]["progressDeadlineSeconds"].as_i64().unwrap_or(children::PROGRESS_SECONDS.into());
         let (seconds, cause) = match &self.progress.obstacle {
             Some(obstacle) => (SECONDS_IF_STUCK, obstacle.message.as_str()),
             None => (deadline, "its pod did not become ready in time"),
         };
-        let is_late = self.age(object) >= seconds;
-        if is_late {
-            self.set_stop(*kind, object, Some(Stop::Retired), Some(cause)).await?;
-        }
-        Ok(is_late)
+        Ok((self.age(object) >= seconds).then(|| cause.to_owned()))
     }
-}
-
-/// Returns true if an earlier workload must not run at the same time as the workload of this spec: both are schedules,
-/// which run one Job at a time, or they mount the same claim, which may admit only one pod.
-fn conflicts(spec: &LoomAgentSpec, role: Role, template: &Value) -> bool {
-    let claim = spec.workspace.as_ref().and_then(|workspace| workspace.claim_name.as_deref());
-    let mut claims = items(&template["spec"]["volumes"]).map(|volume| &volume["persistentVolumeClaim"]["claimName"]);
-    let share_a_claim = claim.is_some_and(|claim| claims.any(|other| other == claim));
-    let are_schedules = workload_kind(spec) == Kind::CronJob && matches!(role, Role::Schedule | Role::ScheduledRun);
-    (share_a_claim || are_schedules) && !children::is_suspended(spec)
 }

@@ -2,12 +2,12 @@
 //!
 //! ```text
 //! watch -> reconcile: agent (read) -> observe -> decide -> provision (check, children) -> status (write) -> events
-//!                     -> earlier (read) -> succession (plan) -> earlier (stop, resume, delete)
+//!                     -> survey (read) -> succession (plan) -> earlier (stop, resume, delete)
 //! ```
 //!
 //! Any number of operators may run at once, and each may be killed at any time. The name of a child follows from the uid
 //! and the generation of its agent, so only one creation succeeds. A status is written only over the version of the agent
-//! from which it was computed.
+//! from which it was computed. A paused workload is reserved while its successor is being created.
 
 mod agent;
 pub mod api;
@@ -25,9 +25,11 @@ mod options;
 mod pod;
 mod provision;
 pub mod reconcile;
+mod reservation;
 mod runs;
 mod status;
 mod succession;
+mod survey;
 pub mod watch;
 
 pub use operator::{Settings, run};

@@ -78,6 +78,18 @@ impl<S: Server> Pass<'_, S> {
         Ok(cause.map_or(Start::Pending, Start::Stuck))
     }
 
+    /// The same for a Job that may have ended. Without its pod, only a success proves that its program started.
+    pub(crate) async fn start_of_run(&self, job: &Value) -> Result<Start, ApiError> {
+        if end_of(job).is_some_and(|(phase, _)| phase == RunPhase::Succeeded) {
+            return Ok(Start::Done);
+        }
+        match run_end(self.namespace, job).await? {
+            None => self.start(Kind::Job, job).await,
+            Some(end) if proves_start(end.exit_code, end.reason.as_deref()) => Ok(Start::Done),
+            Some(end) => Ok(Start::Stuck(end.reason.unwrap_or_else(|| "it has failed".to_owned()))),
+        }
+    }
+
     /// The reason why a pod does not run; `None` if it may be only slow.
     fn cause(&self, pod: &Value) -> Option<String> {
         let status = &pod["status"];
@@ -94,7 +106,17 @@ impl<S: Server> Pass<'_, S> {
 
     /// Creates the pod of a workload in a dry run, because Pod Security and quotas judge only pods. Returns the refusal.
     pub(crate) async fn refusal_of_pod(&self, workload: &Value) -> Result<Option<String>, ApiError> {
-        match self.namespace.validate(Kind::Pod, &self.agent.trial_pod(workload)).await {
+        self.refusal(Kind::Pod, &self.agent.trial_pod(workload)).await
+    }
+
+    /// The same for the Job of a `CronJob`, whose status does not show that its Jobs are refused.
+    pub(crate) async fn refusal_of_job(&self, cron_job: &Value) -> Result<Option<Notice>, ApiError> {
+        let refusal = self.refusal(Kind::Job, &self.agent.trial_job(cron_job)).await?;
+        Ok(refusal.map(|refusal| Notice::new("CreateFailed", format!("the schedule cannot start a run: {refusal}"))))
+    }
+
+    async fn refusal(&self, kind: Kind, object: &Value) -> Result<Option<String>, ApiError> {
+        match self.namespace.validate(kind, object).await {
             // A name that is taken is noticed after admission. The rights of earlier releases do not permit the trial.
             Err(error) if error.is_conflict() || error.message.contains("cannot create resource") => Ok(None),
             Err(error) if error.is_denial() => Ok(Some(error.message)),

@@ -104,12 +104,20 @@ impl<S: Server> Pass<'_, S> {
             created.push(Kind::ConfigMap.to_string());
         }
         let Some(workload) = workload else { return Ok(()) };
-        if let Some(wait) = self.make_way(spec).await? {
-            self.successor = Successor::Starting;
-            return Err(ProvisionError::Obstacle(wait));
+        let reservation = match self.make_way(spec).await? {
+            Ok(reservation) => reservation,
+            Err(wait) => {
+                self.successor = Successor::Starting;
+                return Err(ProvisionError::Obstacle(wait));
+            }
+        };
+        let answer = self.namespace.send(kind, Request::Create(&workload)).await;
+        // Without an answer, the workload may still appear.
+        if answer.as_ref().err().is_none_or(|error| error.is_denial() || error.is_conflict()) {
+            self.release(reservation).await;
         }
-        self.workload = Some((kind, self.namespace.send(kind, Request::Create(&workload)).await?));
-        self.successor = if kind == Kind::CronJob { Successor::Working } else { Successor::Starting };
+        self.workload = Some((kind, answer?));
+        self.successor = if children::is_suspended(spec) { Successor::Working } else { Successor::Starting };
         self.is_starting |= kind != Kind::CronJob;
         created.push(kind.to_string());
         Ok(())
@@ -155,6 +163,11 @@ impl<S: Server> Pass<'_, S> {
             }
             if let Some(refusal) = self.refusal_of_pod(&workload).await? {
                 return Err(creation_failed(&refusal));
+            }
+            if workload_kind(spec) == Kind::CronJob
+                && let Some(refusal) = self.refusal_of_job(&workload).await?
+            {
+                return Err(ProvisionError::Obstacle(refusal));
             }
         }
         Ok(workload)

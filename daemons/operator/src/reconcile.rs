@@ -19,13 +19,14 @@ use selvedge_model::loom_agent::{
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 /// The reason of a run whose Job was deleted before it ended.
 const JOB_DELETED: &str = "JobDeleted";
 /// The shortest and the longest pause between two looks at a pod that is starting.
 const STARTING_SECONDS: (u64, u64) = (20, 120);
-/// The pause between two looks at the Secrets and other objects that a workload needs.
+/// The pause between two looks at the Secrets and other objects that a workload needs, and at the admission of a
+/// schedule's Jobs.
 const REFERENCE_PAUSE: Duration = Duration::from_mins(5);
 
 /// The result of a pass.
@@ -73,6 +74,7 @@ pub struct Memory {
 /// One reconciliation of one agent.
 pub(crate) struct Pass<'a, S> {
     pub(crate) context: Context<'a>,
+    pub(crate) begun: Instant,
     pub(crate) namespace: &'a Namespace<S>,
     pub(crate) agent: Agent,
     pub(crate) row: AnyLoomAgent,
@@ -83,6 +85,8 @@ pub(crate) struct Pass<'a, S> {
     pub(crate) successor: Successor,
     /// True if a pod has not started yet, and no cause is known.
     pub(crate) is_starting: bool,
+    /// True if a Job of the current schedule has not ended.
+    pub(crate) has_active_run: bool,
     /// The Job of the schedule that this pass records, and its end.
     pub(crate) scheduled_run: Option<(Value, LastRun)>,
 }
@@ -108,6 +112,7 @@ pub async fn reconcile<S: Server>(
     }
     let pass = Pass {
         context,
+        begun: Instant::now(),
         namespace,
         row: pending(&agent),
         agent,
@@ -116,6 +121,7 @@ pub async fn reconcile<S: Server>(
         workload: None,
         successor: Successor::Absent,
         is_starting: false,
+        has_active_run: false,
         scheduled_run: None,
     };
     pass.run().await
@@ -172,9 +178,15 @@ impl<S: Server> Pass<'_, S> {
                 let seconds = now.duration_since(since).unsigned_abs().as_secs();
                 Reconciled::Polling(Duration::from_secs(seconds.clamp(STARTING_SECONDS.0, STARTING_SECONDS.1)))
             }
-            None if spec.is_some_and(|spec| self.needs_references(spec)) => Reconciled::Polling(REFERENCE_PAUSE),
+            None if self.starts_runs() || spec.is_some_and(|spec| self.needs_references(spec)) => {
+                Reconciled::Polling(REFERENCE_PAUSE)
+            }
             None => Reconciled::Done,
         }
+    }
+
+    fn starts_runs(&self) -> bool {
+        self.workload.as_ref().is_some_and(|(kind, it)| *kind == Kind::CronJob && !children::is_idle(it))
     }
 
     /// Returns true if the workload will start further pods that need other objects.
@@ -205,7 +217,7 @@ impl<S: Server> Pass<'_, S> {
     }
 
     /// Finds out how far the workload of the current generation has come.
-    async fn assess(&mut self, kind: Kind, workload: &Value) -> Result<Successor, ApiError> {
+    async fn assess(&mut self, spec: &LoomAgentSpec, kind: Kind, workload: &Value) -> Result<Successor, ApiError> {
         if let Some(cause) = workload["metadata"]["annotations"][CAUSE].as_str() {
             let message = format!("stopped the {kind} to let the earlier workload run again: {cause}: change the spec");
             self.progress.obstacle = Some(Notice::new("RolledBack", message));
@@ -213,7 +225,9 @@ impl<S: Server> Pass<'_, S> {
         }
         let has_failed = matches!(self.row, AnyLoomAgent::Failed(_));
         let works = match self.row.row().run() {
-            _ if kind == Kind::CronJob || serves(workload) => true,
+            // The runs of a schedule are examined only if an earlier workload depends on them.
+            _ if kind == Kind::CronJob => children::is_suspended(spec),
+            _ if serves(workload) => true,
             Some(run) if has_failed && !proves_start(run.exit_code, run.reason.as_deref()) => {
                 return Ok(Successor::Absent);
             }
@@ -259,11 +273,15 @@ impl<S: Server> Pass<'_, S> {
         }
         if let Some(workload) = workload {
             self.workload = Some((kind, workload.clone()));
-            self.successor = self.assess(kind, workload).await?;
+            self.successor = self.assess(spec, kind, workload).await?;
             if kind == Kind::CronJob {
                 self.check_suspension(spec, workload);
             }
             self.recheck_references(spec).await?;
+            // An active run may itself fill the quota, and no further one is due before its end.
+            if self.starts_runs() && !self.has_active_run && self.progress.obstacle.is_none() {
+                self.progress.obstacle = self.refusal_of_job(workload).await?;
+            }
         }
         if matches!(self.row, AnyLoomAgent::Refused(_) | AnyLoomAgent::Completed(_) | AnyLoomAgent::Failed(_)) {
             return Ok(());

@@ -30,7 +30,10 @@ impl<S: Server> Pass<'_, S> {
                 && let Some(job) = self.namespace.get::<Value>(*kind, &cached.name_any()).await?
             {
                 match run_end(self.namespace, &job).await? {
-                    None => drop(self.watch_start(*kind, &job).await?),
+                    None => {
+                        self.has_active_run = true;
+                        self.watch_start(*kind, &job).await?;
+                    }
                     Some(end) if job["metadata"]["annotations"].get(RECORDED).is_none() => unrecorded.push((job, end)),
                     Some(end) => recorded.extend(is_own.then_some(end)),
                 }

@@ -23,9 +23,11 @@ pub(crate) enum Health {
     /// It has never worked, and its pod cannot start.
     Stuck,
     Starting,
-    /// A server that is not available now, but has been.
+    /// A schedule that has had no occasion to start a run.
+    Untried,
+    /// A server that is not available now, but has been, or a paused schedule without a run.
     Interrupted,
-    /// A server is available, the program of a run has started, or a schedule exists.
+    /// A server is available, the program of a run has started, or that of one of a schedule's runs has.
     Working,
 }
 
@@ -38,8 +40,23 @@ pub(crate) enum Stop {
     Retired,
 }
 
-/// A workload of an earlier generation.
-#[derive(Clone, Copy)]
+/// The things of a workload that another one may need too.
+pub(crate) struct Needs {
+    /// True for a schedule and its runs. An agent has one scheduled run at a time.
+    pub(crate) is_scheduled: bool,
+    /// The claim that it mounts, which may admit only one pod.
+    pub(crate) claim: Option<String>,
+}
+
+impl Needs {
+    /// Returns true if the two workloads must not run at the same time.
+    pub(crate) fn exclude(&self, other: &Self) -> bool {
+        (self.is_scheduled && other.is_scheduled) || (self.claim.is_some() && self.claim == other.claim)
+    }
+}
+
+/// A workload of an earlier generation, or a run of a current schedule that was given up.
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub(crate) struct Earlier {
     pub(crate) role: Role,
     pub(crate) generation: i64,
@@ -47,6 +64,11 @@ pub(crate) struct Earlier {
     pub(crate) stop: Option<Stop>,
     /// True if it starts no pods: it is suspended or has no replicas, whoever caused that.
     pub(crate) is_idle: bool,
+    /// True if an operator may be creating a successor for which it was paused.
+    pub(crate) is_reserved: bool,
+    /// True for a schedule that has Jobs, active or not.
+    pub(crate) has_jobs: bool,
+    pub(crate) needs: Needs,
     /// True if it must not run at the same time as the successor.
     pub(crate) conflicts: bool,
 }
@@ -82,24 +104,39 @@ pub(crate) fn plan(successor: Successor, all: &[Earlier]) -> Vec<Option<Step>> {
     let has_runs =
         |it: &Earlier| all.iter().any(|run| run.role == Role::ScheduledRun && run.generation == it.generation);
     let waits_for_a_run = all.iter().any(|it| it.is_run() && it.blocks());
+    // The first run of a schedule may be days away. Until then, a spec that cannot run is no reason to go back to the
+    // incumbent. Once that run is starting, even a successor waits for the result.
+    let awaits_trial = |it: &Earlier| {
+        incumbent < Some(it.generation)
+            && match successor {
+                Successor::Absent | Successor::NeedsRoom => true,
+                Successor::Starting => has_runs(it),
+                Successor::Working => false,
+            }
+    };
     let step = |it: &Earlier| {
         let is_incumbent = incumbent == Some(it.generation);
         let must_yield = it.conflicts && successor == Successor::Starting;
         match it.role {
             Role::ScheduledRun if it.health == Health::Ended => Some(Step::Record),
             // It does nothing, and may hold the room or the turn that the successor needs.
-            _ if it.health == Health::Stuck && successor != Successor::Absent => Some(Step::Delete),
+            Role::Server | Role::Command | Role::ScheduledRun
+                if it.health == Health::Stuck && (successor != Successor::Absent || !is_incumbent) =>
+            {
+                Some(Step::Delete)
+            }
             Role::ScheduledRun => None,
+            Role::Schedule if it.health == Health::Untried && it.stop.is_none() && awaits_trial(it) => None,
             // Its Jobs would be deleted with it, so it first stops creating them, and then waits for them.
             Role::Schedule if !is_incumbent && it.stop != Some(Stop::Retired) => Some(Step::Stop(Stop::Retired)),
-            // Only a successor that exists can inherit the finished Jobs.
+            // Only a successor that stays can inherit the finished Jobs.
             Role::Schedule if !is_incumbent => {
-                (successor == Successor::Working && !has_runs(it)).then_some(Step::Delete)
+                (!it.has_jobs || (successor == Successor::Working && !has_runs(it))).then_some(Step::Delete)
             }
             _ if !is_incumbent => Some(Step::Delete),
             // A run cannot be paused, so the successor waits for its end.
             Role::Command => None,
-            _ if it.stop == Some(Stop::Paused) => (!must_yield).then_some(Step::Resume),
+            _ if it.stop == Some(Stop::Paused) => (!must_yield && !it.is_reserved).then_some(Step::Resume),
             _ if !must_yield || it.is_idle => None,
             // Kubernetes calls a Deployment without replicas complete, so it would afterwards seem to have worked.
             Role::Server if it.health == Health::Starting => Some(Step::Delete),
@@ -107,7 +144,19 @@ pub(crate) fn plan(successor: Successor, all: &[Earlier]) -> Vec<Option<Step>> {
             _ => Some(Step::Stop(Stop::Paused)),
         }
     };
-    all.iter().map(step).collect()
+    let mut steps: Vec<_> = all.iter().map(step).collect();
+    // A workload is resumed only after everything that it excludes has gone. A schedule that is being stopped may still
+    // start a run.
+    let staying = all.iter().zip(&steps).filter(|(it, step)| it.is_live() && **step != Some(Step::Delete));
+    let staying: Vec<_> = staying.map(|(it, _)| it).collect();
+    for (it, step) in all.iter().zip(&mut steps) {
+        let is_excluded =
+            || staying.iter().any(|other| other.generation != it.generation && other.needs.exclude(&it.needs));
+        if *step == Some(Step::Resume) && is_excluded() {
+            *step = None;
+        }
+    }
+    steps
 }
 
 impl Earlier {
@@ -117,6 +166,11 @@ impl Earlier {
 
     /// Returns true if the successor must not be created yet.
     pub(crate) fn blocks(&self) -> bool {
-        self.conflicts && if self.is_run() { self.health != Health::Ended } else { !self.is_idle }
+        self.conflicts && self.is_live()
+    }
+
+    /// Returns true if it has a pod, or may start one.
+    fn is_live(&self) -> bool {
+        if self.is_run() { self.health != Health::Ended } else { !self.is_idle }
     }
 }

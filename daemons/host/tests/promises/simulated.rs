@@ -11,7 +11,8 @@ use std::collections::{BTreeMap, BTreeSet};
 #[test]
 fn random_histories_keep_the_promises() {
     let histories = count("SELVEDGE_HISTORIES", 60);
-    for seed in 0..histories {
+    let first = count("SELVEDGE_SEED", 0);
+    for seed in first..first + histories {
         let hands = Hands::default();
         let host = Host::open(Memory::default(), hands.clone()).unwrap();
         let mut machine =
@@ -126,7 +127,9 @@ impl Machine for Simulated {
     }
 
     fn restart(&mut self, file: &str, _: bool) {
-        self.open(self.host.journal().clone(), file);
+        let empty = Host::open(Memory::default(), self.hands.clone()).unwrap();
+        let journal = std::mem::replace(&mut self.host, empty).into_journal();
+        self.open(journal, file);
     }
 
     /// The check of a file needs the file system, so here it only repeats the result of the reload.

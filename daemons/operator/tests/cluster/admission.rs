@@ -76,6 +76,34 @@ fn a_wrong_annotation_refuses_no_generation() {
 
 #[test]
 #[ignore = "slow: needs Kubernetes"]
+fn a_schedule_is_not_ready_while_a_quota_refuses_its_jobs() {
+    let Some((tenant, _operator)) = operated("jobless") else { return };
+    let agent = tenant.agent("a", json!({ "schedule": { "cron": "@daily" } }), "Running Scheduled");
+    tenant.cluster.run(
+        "kubectl create quota jobs --hard count/jobs.batch=0 --namespace jobless
+         kubectl patch quota jobs -n jobless --subresource status -p 'status: {hard: {count/jobs.batch: 0}, used: {count/jobs.batch: 0}}'",
+    );
+    // Any change causes a pass, which would otherwise come after five minutes.
+    let mut changes = 0..;
+    eventually(|| {
+        tenant.patch(
+            LoomAgent,
+            "a",
+            &json!({ "metadata": { "labels": { "change": changes.next().map(|it| format!("{it}")) } } }),
+        );
+        let status = &tenant.get(LoomAgent, "a")["status"];
+        if condition(status, "Ready")["status"] == "False" { Ok(()) } else { Err(status.to_string()) }
+    });
+    complains(&tenant, "a", "CreateFailed", "exceeded quota: jobs");
+    tenant.change("a", &json!({ "routes": 2 }));
+    tenant.reaches("a", "Pending CreateFailed");
+    assert_ne!(tenant.child(CronJob, &agent)["spec"]["suspend"], true);
+    tenant.cluster.run("kubectl delete quota jobs --namespace jobless");
+    tenant.reaches("a", "Running Scheduled");
+}
+
+#[test]
+#[ignore = "slow: needs Kubernetes"]
 fn the_denial_of_a_policy_is_retried() {
     let Some((tenant, _operator)) = operated("frozen") else { return };
     let object = |kind: &str, spec: Value| json!({ "apiVersion": "admissionregistration.k8s.io/v1", "kind": kind, "metadata": { "name": "freeze" }, "spec": spec });

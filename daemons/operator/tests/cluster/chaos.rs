@@ -154,7 +154,7 @@ fn operate(tenant: &Tenant, random: &mut Rng, number: u32) -> bool {
 }
 
 /// Succeeds if the agent is at its generation, its state agrees with its workload, and no earlier Job or schedule
-/// outlives a successor that is ready.
+/// outlives a successor that is ready and, if it is a schedule, has had a run.
 fn settled(tenant: &Tenant, agent: &Value) -> Result<(), String> {
     let (kind, status) = (workload_kind(agent), &agent["status"]);
     let child = tenant.get(kind, &child_name(agent));
@@ -180,6 +180,7 @@ fn settled(tenant: &Tenant, agent: &Value) -> Result<(), String> {
     };
     let is_clean = workloads.iter().all(|it| owner(it) != agent["metadata"]["uid"] || name(it) == child_name(agent));
     let is_clean = is_clean || child.is_null() || condition(status, "Ready")["status"] != "True";
+    let is_clean = is_clean || (kind == CronJob && workloads.iter().all(|job| owner(job) != child["metadata"]["uid"]));
     let is_current = status["observedGeneration"] == agent["metadata"]["generation"];
     if agrees && is_clean && is_current { Ok(()) } else { Err(format!("{agent}\n{}", child["status"])) }
 }

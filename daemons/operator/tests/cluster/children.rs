@@ -193,11 +193,13 @@ fn a_changed_schedule_lets_its_run_finish_and_keeps_its_history() {
     tenant.finish(&active, 2, 20);
     tenant.event("a", "ScheduledRunFailed: the Job `active` ended with exit code 2");
     let agent = tenant.reaches("a", "Running Scheduled");
+    tenant.finish(&tenant.start_scheduled_run(&tenant.child(CronJob, &agent), "first"), 0, 15);
     tenant.has_children(CronJob, &[&agent]);
     for job in ["failed", "active"] {
         assert_eq!(tenant.get(Job, job)["metadata"]["ownerReferences"][0]["name"], child_name(&agent));
     }
-    assert!(tenant.get(LoomAgent, "a")["status"]["lastRun"].is_null(), "an earlier generation changes no status");
+    // The run of the earlier generation has ended later, and changes no status.
+    tenant.until("a", |status| status["lastRun"]["reason"] == "first");
 
     let last = tenant.child(CronJob, &agent);
     tenant.start_scheduled_run(&last, "deleted");

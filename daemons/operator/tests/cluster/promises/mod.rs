@@ -4,6 +4,7 @@
 //! Each request is judged before it takes effect, and each agent whenever the operator has nothing left to do. A pass
 //! may be killed, lose an answer, see an old cache, or be overtaken by an operation and by a second operator.
 
+mod objects;
 mod oracle;
 mod scenarios;
 mod store;
@@ -80,6 +81,8 @@ enum Fault {
     Overtaken,
     /// An operation and a pass of another operator happen first.
     OvertakenByRival,
+    /// A pass of another operator happens first, and meets an obstacle that is gone afterwards.
+    ContradictedByRival,
 }
 
 impl Operator {
@@ -115,12 +118,20 @@ impl Operator {
     }
 
     fn disturbed_pass(&mut self, world: &RefCell<World>) -> Result<(), String> {
-        let faults = [Fault::Killed, Fault::Failed, Fault::AnswerLost, Fault::Overtaken, Fault::OvertakenByRival];
+        let faults = [
+            Fault::Killed,
+            Fault::Failed,
+            Fault::AnswerLost,
+            Fault::Overtaken,
+            Fault::OvertakenByRival,
+            Fault::ContradictedByRival,
+        ];
         let (fault, has_old_cache) = {
             let world = &mut *world.borrow_mut();
-            let fault = (faults[world.random.usize(..faults.len())], world.random.u32(1..18));
+            let fault = (faults[world.random.usize(..faults.len())], world.random.u32(1..22));
             let has_old_cache = world.one_in(3);
             world.log.push(format!("a pass with {fault:?}, old cache {has_old_cache}"));
+            world.ledger.has_lost_request |= matches!(fault.0, Fault::Killed | Fault::Failed | Fault::AnswerLost);
             world.begin_pass();
             (fault, has_old_cache)
         };
@@ -136,6 +147,7 @@ impl Operator {
         if waits {
             let world = &mut *world.borrow_mut();
             world.store.now += LONG_SECONDS;
+            world.ledger.has_lost_request = false;
             world.log.push("time passes".to_owned());
         }
         for agent in AGENTS {
@@ -216,10 +228,15 @@ impl Connection<'_> {
         match fault {
             Some(Fault::Killed | Fault::Failed) => return Err(unanswered()),
             Some(Fault::Overtaken) => self.world.borrow_mut().operate(),
-            Some(Fault::OvertakenByRival) => {
-                self.world.borrow_mut().operate();
+            Some(fault @ (Fault::OvertakenByRival | Fault::ContradictedByRival)) => {
+                if fault == Fault::OvertakenByRival {
+                    self.world.borrow_mut().operate();
+                }
+                let was_frozen = self.world.borrow().is_frozen;
+                self.world.borrow_mut().is_frozen |= fault == Fault::ContradictedByRival;
                 judge(Operator::default().pass(self.world, AGENTS[0], None, false).map(drop))?;
                 let world = &mut *self.world.borrow_mut();
+                world.is_frozen = was_frozen;
                 world.changed.insert(AGENTS[0]);
                 world.log.push("the other operator's pass has ended".to_owned());
             }

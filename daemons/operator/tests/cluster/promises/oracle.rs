@@ -1,11 +1,12 @@
 //! The four promises of `docs/operator.md`. They are judged by what the world knows, not by the operator's own marks.
 
+use super::objects::{has_claim, has_ended, holds, is_broken, is_idle, is_live, owner, pod_spec, uid};
 use super::store::Store;
-use super::world::{WORKLOADS, World, has_ended, holds, is_broken, is_idle, owner, pod_spec, uid};
+use super::world::{WORKLOADS, World};
 use crate::tenant::{name, text};
 use selvedge_operator::api::Kind::{self, ConfigMap, CronJob, Deployment, Event, Job, LoomAgent, Pod, Secret};
-use selvedge_operator::api::{Request, condition, items};
-use selvedge_operator::children::{self, GENERATION, UID};
+use selvedge_operator::api::{Request, condition};
+use selvedge_operator::children::{self, GENERATION, RESERVED, UID};
 use serde_json::Value;
 use std::collections::BTreeSet;
 
@@ -31,8 +32,8 @@ pub(super) struct Ledger {
     shown: BTreeSet<Version>,
     /// The workloads that the operator has stopped.
     stopped: BTreeSet<String>,
-    /// True if an operator has resumed a workload during the current pass.
-    has_resumed_in_pass: bool,
+    /// True if a request has failed since the last long wait, so that a reservation may have been left behind.
+    pub(super) has_lost_request: bool,
 }
 
 impl Ledger {
@@ -41,6 +42,10 @@ impl Ledger {
         let is_known = |agent: &Value| holds(agent, "Provisioned") && version(child) == Some(observed(agent));
         if kind == Job && owner(child)["kind"] == "LoomAgent" && !store.all(LoomAgent).any(is_known) {
             self.commands.retain(|it| Some(it) != version(child).as_ref());
+        }
+        // Only its Jobs show that a schedule has worked.
+        if kind == Job && is_scheduled(child) {
+            self.proven.remove(text(&owner(child)["uid"]));
         }
     }
 }
@@ -79,12 +84,9 @@ fn is_foreign(object: &Value) -> bool {
     object["metadata"]["labels"]["foreign"].is_string()
 }
 
-fn works(kind: Kind, workload: &Value) -> bool {
-    match kind {
-        Deployment => workload["status"]["availableReplicas"] == 1,
-        Job => workload["status"]["ready"] == 1 || (has_ended(workload) && !is_broken(workload)),
-        _ => true,
-    }
+/// Returns true if the manual says that these two workloads do not run at once.
+fn are_rivals(both: [(Kind, &Value); 2]) -> bool {
+    both.iter().all(|(kind, it)| *kind == CronJob || is_scheduled(it)) || both.iter().all(|(_, it)| has_claim(it))
 }
 
 fn kind_of(spec: &Value) -> Kind {
@@ -98,9 +100,8 @@ fn is_invalid(spec: &Value) -> bool {
 
 /// Returns true if the manual says that this workload and that of the spec do not run at once.
 fn excludes(spec: &Value, kind: Kind, workload: &Value) -> bool {
-    let has_claim = items(&pod_spec(workload)["volumes"]).any(|volume| volume["persistentVolumeClaim"].is_object());
     let are_schedules = kind_of(spec) == CronJob && (kind == CronJob || is_scheduled(workload));
-    (are_schedules || (has_claim && spec["workspace"].is_object())) && spec["schedule"]["suspend"] != true
+    (are_schedules || (has_claim(workload) && spec["workspace"].is_object())) && spec["schedule"]["suspend"] != true
 }
 
 impl World {
@@ -109,12 +110,38 @@ impl World {
         all.filter_map(|(kind, it)| Some((kind, it, version(it)?)))
     }
 
+    /// The Jobs that a schedule has started itself.
+    fn runs(&self, cron_job: &Value) -> impl Iterator<Item = &Value> {
+        let generation = |it: &'_ Value| it["metadata"]["annotations"][GENERATION].clone();
+        self.store
+            .all(Job)
+            .filter(move |job| owner(job)["uid"] == uid(cron_job) && generation(job) == generation(cron_job))
+    }
+
+    fn works(&self, kind: Kind, workload: &Value) -> bool {
+        match kind {
+            Deployment => workload["status"]["availableReplicas"] == 1,
+            Job => workload["status"]["ready"] == 1 || (has_ended(workload) && !is_broken(workload)),
+            _ if is_idle(workload) && !self.ledger.stopped.contains(uid(workload)) => true,
+            _ => self.runs(workload).any(|job| self.works(Job, job)),
+        }
+    }
+
+    /// Returns true if a workload is active, and has not had its chance yet.
+    fn is_hopeful(&self, kind: Kind, workload: &Value, has_waited: bool) -> bool {
+        let is_young = |it: &Value| !has_waited || self.store.age(it) < LONG_SECONDS;
+        // The operator waits until the Job of a failed pod has ended too.
+        let is_ending = |job: &Value| self.pod_of(job).is_some_and(|pod| pod["status"]["phase"] == "Failed");
+        let may_start = |job: &Value| self.works(Job, job) || (!has_ended(job) && (is_young(job) || is_ending(job)));
+        is_live(workload) && if kind == CronJob { self.runs(workload).all(may_start) } else { is_young(workload) }
+    }
+
     /// A word of the reason why the pod of a workload cannot start.
     fn cause(&self, kind: Kind, workload: &Value) -> Option<&str> {
         let has_user = pod_spec(workload)["securityContext"]["runAsNonRoot"] == true;
         let is_late = |object: &Value| self.store.age(object) >= 300;
         match self.pod_of(workload) {
-            _ if kind == CronJob || works(kind, workload) => None,
+            _ if kind == CronJob || self.works(kind, workload) => None,
             Some(pod) if pod["status"]["phase"] == "Failed" => None,
             Some(pod) => {
                 let waiting = pod["status"]["containerStatuses"][0]["state"]["waiting"]["reason"].as_str();
@@ -128,19 +155,22 @@ impl World {
     pub(super) fn begin_pass(&mut self) {
         self.ledger.worked_in_pass.clear();
         self.ledger.stuck_in_pass.clear();
-        self.ledger.has_resumed_in_pass = false;
         self.note_facts();
     }
 
     pub(super) fn note_facts(&mut self) {
-        let mut ledger = std::mem::take(&mut self.ledger);
+        let stopped = self.ledger.stopped.clone();
+        let mut ledger = std::mem::replace(&mut self.ledger, Ledger { stopped, ..Ledger::default() });
         for (kind, workload, version) in self.workloads() {
             if kind == Job && self.cause(kind, workload).is_some() {
                 ledger.stuck_in_pass.insert(uid(workload).to_owned());
             }
-            if works(kind, workload) && !is_scheduled(workload) {
+            if self.works(kind, workload) && !is_scheduled(workload) {
                 ledger.succeeded.extend(holds(workload, "Complete").then(|| version.clone()));
-                ledger.proven.insert(uid(workload).to_owned());
+                // The first run of a schedule may begin just as an operator stops it.
+                if kind != CronJob || !ledger.stopped.contains(uid(workload)) {
+                    ledger.proven.insert(uid(workload).to_owned());
+                }
                 ledger.worked.insert(version.clone());
                 ledger.worked_in_pass.insert(version);
             }
@@ -174,9 +204,9 @@ impl World {
         match patch {
             None if kind == ConfigMap => {
                 let is_used = WORKLOADS.iter().any(|kind| {
-                    self.store
-                        .get(*kind, target)
-                        .is_some_and(|it| works(*kind, it) && !has_ended(it) && !is_foreign(it))
+                    self.store.get(*kind, target).is_some_and(|it| {
+                        (*kind == CronJob || self.works(*kind, it)) && !has_ended(it) && !is_foreign(it)
+                    })
                 });
                 promise!(2, !is_used, "the ConfigMap of the working {target} is deleted");
             }
@@ -184,14 +214,19 @@ impl World {
             Some(patch) if is_idle(patch) => {
                 let is_reversible =
                     kind != Job && excludes(&agent["spec"], kind, &object) && !is_invalid(&agent["spec"]);
-                if !is_reversible && works(kind, &object) {
+                if !is_reversible && self.works(kind, &object) {
                     self.judge_loss(kind, &object)?;
                 }
                 self.ledger.stopped.insert(uid(&object).to_owned());
             }
             Some(patch) if patch.get("spec").is_some() => {
                 self.ledger.stopped.remove(uid(&object));
-                self.ledger.has_resumed_in_pass = true;
+                for (other_kind, other, own) in
+                    self.workloads().filter(|(_, other, own)| own.0 == uid(agent) && is_live(other))
+                {
+                    let overlaps = Some(own) != version(&object) && are_rivals([(kind, &object), (other_kind, other)]);
+                    promise!(1, !overlaps, "the resumed {target} overlaps with {}", name(other));
+                }
             }
             Some(_) => {}
         }
@@ -207,18 +242,11 @@ impl World {
         let is_genuine = self.store.get(ConfigMap, child).is_none_or(|config| !is_foreign(config));
         promise!(4, is_genuine, "{child} mounts somebody else's configuration");
         promise!(1, kind != Job || self.ledger.commands.insert(current(agent)), "the command {child} runs twice");
-        // The manual's limit: a second operator may resume what this pass has just paused.
-        let is_current = self.store.get(LoomAgent, name(agent)).is_some_and(|stored| current(stored) == current(agent));
-        if is_current && !self.ledger.has_resumed_in_pass {
-            for (kind, other, _) in self.workloads().filter(|(.., version)| version.0 == uid(agent)) {
-                let is_live = !has_ended(other) && !is_idle(other);
-                promise!(
-                    1,
-                    !is_live || !excludes(&agent["spec"], kind, other),
-                    "{child} overlaps with {}",
-                    name(other)
-                );
-            }
+        // The manual's limit: a second operator may have created the workload of a later generation during this pass.
+        let own = current(agent);
+        for (kind, other, _) in self.workloads().filter(|(.., version)| version.0 == own.0 && version.1 <= own.1) {
+            let overlaps = is_live(other) && excludes(&agent["spec"], kind, other);
+            promise!(1, !overlaps, "{child} overlaps with {}", name(other));
         }
         Ok(())
     }
@@ -240,9 +268,9 @@ impl World {
         if has_ended(object) {
             promise!(1, self.is_reported(object), "the Job {name} is deleted, and its end was never reported");
         } else if is_scheduled(object) {
-            let is_stuck = !works(Job, object) && ledger.stuck_in_pass.contains(uid(object));
+            let is_stuck = !self.works(Job, object) && ledger.stuck_in_pass.contains(uid(object));
             promise!(1, is_stuck, "the scheduled run {name} is interrupted");
-        } else if kind != CronJob && works(kind, object) {
+        } else if kind != CronJob && self.works(kind, object) {
             promise!(
                 2,
                 has_later(&ledger.worked_in_pass, &own),
@@ -287,7 +315,11 @@ impl World {
 
         let has_user = agent["metadata"]["annotations"]["pod.loom.beyond10x.dev/user"] == "1000";
         let is_taken = [kind, ConfigMap].iter().any(|kind| self.store.get(*kind, &child).is_some_and(is_foreign));
-        let has_pod = self.pod_denial(has_user).is_none() && (spec["secretRef"].is_null() || self.has_secret());
+        let has_pod = self.pod_denial(has_user).is_none()
+            && (spec["secretRef"].is_null() || self.has_secret())
+            && (kind == Deployment || !self.refuses_jobs());
+        let is_reserved = self.ledger.has_lost_request
+            && earlier.iter().any(|(_, it, _)| it["metadata"]["annotations"][RESERVED].is_string());
         let is_due = !is_invalid(spec)
             && !is_taken
             && !self.is_frozen
@@ -297,19 +329,26 @@ impl World {
             earlier.iter().any(|(kind, job, _)| *kind == Job && !has_ended(job) && excludes(spec, Job, job));
         promise!(
             2,
-            workload.is_some() || !is_due || waits_for_a_run,
+            workload.is_some() || !is_due || waits_for_a_run || is_reserved,
             "nothing prevents {child}, but it is not created"
         );
 
-        let is_hopeful =
-            |it: &Value| !is_idle(it) && !has_ended(it) && (!has_waited || self.store.age(it) < LONG_SECONDS);
-        let may_displace = workload.map_or(is_due && waits_for_a_run, is_hopeful);
-        let is_replaced = workload.is_some_and(|it| works(kind, it));
+        let may_displace = workload.map_or(is_due && waits_for_a_run, |it| self.is_hopeful(kind, it, has_waited));
+        let is_replaced = workload.is_some_and(|it| self.works(kind, it));
         for (kind, other, version) in earlier {
-            let is_down = self.ledger.stopped.contains(uid(other)) && !has_later(&self.ledger.worked, &version);
-            promise!(2, !is_down || may_displace, "{} does not come back", name(other));
-            let is_live = !is_idle(other) && !is_scheduled(other);
-            promise!(2, !is_live || !is_replaced, "the {kind} {} outlives its replacement", name(other));
+            let is_down = self.ledger.stopped.contains(uid(other))
+                && (kind != CronJob || self.ledger.proven.contains(uid(other)))
+                && !has_later(&self.ledger.worked, &version);
+            // A later schedule waits for its first run, or one that was given up for the end of its last.
+            let is_displaced =
+                self.workloads().filter(|(.., own)| own.0 == now.0 && *own != version).any(|(rival, it, _)| {
+                    (rival == CronJob || is_scheduled(it))
+                        && are_rivals([(kind, other), (rival, it)])
+                        && (self.is_hopeful(rival, it, has_waited) || (is_live(it) && self.works(rival, it)))
+                });
+            promise!(2, !is_down || may_displace || is_displaced || is_reserved, "{} does not come back", name(other));
+            let stays = !is_idle(other) && !is_scheduled(other);
+            promise!(2, !stays || !is_replaced, "the {kind} {} outlives its replacement", name(other));
         }
         Ok(())
     }
@@ -327,8 +366,12 @@ impl World {
             (Job, Some(job)) => {
                 (holds(job, "Complete"), holds(job, "Complete") && status["run"]["reason"] != "JobDeleted")
             }
-            (Deployment, Some(deployment)) => (works(kind, deployment), works(kind, deployment)),
-            _ => (!(has_waited && lacks_secret), !lacks_secret && runs().all(|job| works(Job, job) || has_ended(job))),
+            (Deployment, Some(deployment)) => (self.works(kind, deployment), self.works(kind, deployment)),
+            (_, Some(cron_job)) if self.ledger.stopped.contains(uid(cron_job)) => (false, false),
+            (_, Some(cron_job)) => {
+                let is_blocked = lacks_secret || (self.refuses_jobs() && !is_idle(cron_job) && runs().all(has_ended));
+                (!(has_waited && is_blocked), !is_blocked && runs().all(|job| self.works(Job, job) || has_ended(job)))
+            }
         };
         promise!(
             3,

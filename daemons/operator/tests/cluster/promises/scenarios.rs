@@ -1,17 +1,19 @@
-//! Fixed histories in the simulated server: the cost of an agent, and the objects of an earlier release.
+//! Fixed histories in the simulated server: the cost of an agent, successors that cannot start, and the objects of an earlier release.
 
-use super::Operator;
+use super::objects::{has_ended, is_idle};
 use super::store::Store;
 use super::world::{SHARED, WORKLOADS, World};
+use super::{Fault, Operator};
 use crate::tenant::{name, text};
 use fastrand::Rng;
-use selvedge_operator::api::Kind::{ConfigMap, CronJob, Deployment, Job, LoomAgent, PersistentVolumeClaim, Pod};
+use selvedge_operator::api::Kind::{self, ConfigMap, CronJob, Deployment, Job, LoomAgent, PersistentVolumeClaim, Pod};
 use selvedge_operator::api::{Request, condition, items};
+use selvedge_operator::children::GENERATION;
 use serde_json::{Value, json};
 use std::cell::RefCell;
 
 #[test]
-fn an_agent_costs_at_most_20_requests_until_it_works_and_none_at_rest() {
+fn an_agent_costs_at_most_20_requests_until_it_works_and_few_at_rest() {
     for (kind, field) in [(Deployment, "routes"), (Job, "command"), (CronJob, "schedule")] {
         let world = RefCell::new(World::new(Store::default(), Rng::with_seed(1)));
         let mut spec = json!({ "routes": {}, "image": { "repository": "agent", "tag": "1" } });
@@ -26,7 +28,10 @@ fn an_agent_costs_at_most_20_requests_until_it_works_and_none_at_rest() {
         operator.come_to_rest(&world, false).expect("no promise is broken");
         let requests = operator.requests;
         operator.come_to_rest(&world, true).expect("no promise is broken");
-        assert!(requests <= 20 && operator.requests == requests, "{kind}: {requests}, then {}", operator.requests);
+        // A schedule is read, and its Job tried in a dry run, every five minutes.
+        let at_rest = if kind == CronJob { 3 } else { 0 };
+        let total = operator.requests;
+        assert!(requests <= 20 && total == requests + at_rest, "{kind}: {requests}, then {total}");
     }
 }
 
@@ -57,6 +62,103 @@ fn a_schedule_is_not_ready_while_its_cron_job_is_suspended_or_its_claim_is_being
     let deletion = json!({ "metadata": { "deletionTimestamp": "2026-01-01T00:00:00Z" } });
     send(PersistentVolumeClaim, Request::Patch(SHARED, &deletion));
     assert_eq!(ready(), "False MissingPersistentVolumeClaim");
+}
+
+/// Gives the agent `a` a workload of this kind and image that mounts the claim.
+fn apply(world: &RefCell<World>, kind: Kind, tag: &str) {
+    let world = &mut *world.borrow_mut();
+    let spec = json!({
+        "routes": world.log.len(),
+        "image": { "repository": "agent", "tag": tag },
+        "command": (kind == Job).then(|| json!({})),
+        "schedule": (kind == CronJob).then(|| json!({ "cron": "@daily", "suspend": false })),
+        "workspace": { "mountPath": "/w", "claimName": SHARED },
+    });
+    let metadata = json!({ "name": "a", "annotations": { "pod.loom.beyond10x.dev/user": "1000" } });
+    let agent = json!({ "metadata": metadata, "spec": spec });
+    let request =
+        if world.store.get(LoomAgent, "a").is_some() { Request::Patch("a", &agent) } else { Request::Create(&agent) };
+    world.send(false, LoomAgent, request).expect("a valid agent");
+}
+
+/// Takes the pod of the workload of a generation as far as it gets; for a schedule, that of a new run.
+fn advance(world: &RefCell<World>, operator: &mut Operator, kind: Kind, generation: &str) {
+    let find = |kind| {
+        let world = world.borrow();
+        let mut all = world.store.all(kind).filter(|it| it["metadata"]["annotations"][GENERATION] == generation);
+        all.find(|it| !has_ended(it)).cloned()
+    };
+    if kind == CronJob {
+        let cron_job = find(kind).expect("it is created");
+        world.borrow_mut().tick(&cron_job).expect("it starts a run");
+    }
+    let kind = if kind == CronJob { Job } else { kind };
+    for _ in 0..8 {
+        let Some(workload) = find(kind).filter(|it| it["status"]["availableReplicas"] != 1) else { break };
+        world.borrow_mut().next_stage(kind, &workload);
+        operator.come_to_rest(world, false).unwrap_or_else(|broken| panic!("{broken}"));
+    }
+}
+
+/// An operator whose agent has a working server or schedule.
+fn with_incumbent(kind: Kind) -> (RefCell<World>, Operator) {
+    let world = RefCell::new(World::new(Store::default(), Rng::with_seed(1)));
+    let mut operator = Operator::default();
+    apply(&world, kind, "1");
+    operator.come_to_rest(&world, false).expect("no promise is broken");
+    advance(&world, &mut operator, kind, "1");
+    (world, operator)
+}
+
+/// The generations whose workloads have a pod, or may start one.
+fn live(world: &RefCell<World>) -> Vec<Value> {
+    let world = world.borrow();
+    let all = WORKLOADS.into_iter().flat_map(|kind| world.store.all(kind)).filter(|it| !has_ended(it) && !is_idle(it));
+    all.map(|it| it["metadata"]["annotations"][GENERATION].clone()).collect()
+}
+
+#[test]
+fn a_successor_without_its_image_or_its_program_does_not_cost_the_predecessor() {
+    for incumbent in [Deployment, CronJob] {
+        for (kind, tag) in WORKLOADS.into_iter().flat_map(|kind| [(kind, "missing"), (kind, "broken")]) {
+            let (world, mut operator) = with_incumbent(incumbent);
+            apply(&world, kind, tag);
+            operator.come_to_rest(&world, false).expect("no promise is broken");
+            assert_eq!(live(&world), ["2"]);
+            advance(&world, &mut operator, kind, "2");
+            operator.come_to_rest(&world, true).expect("no promise is broken");
+            assert_eq!(live(&world), ["1"], "{incumbent}, then {kind} {tag}");
+        }
+    }
+}
+
+#[test]
+fn a_schedule_before_its_first_run_outlasts_a_refused_spec_and_still_has_its_predecessor() {
+    for (tag, winner) in [("1", "2"), ("missing", "1"), ("broken", "1")] {
+        let (world, mut operator) = with_incumbent(CronJob);
+        for tag in [tag, "a b"] {
+            apply(&world, CronJob, tag);
+            operator.come_to_rest(&world, true).expect("no promise is broken");
+            assert_eq!(live(&world), ["2"]);
+        }
+        advance(&world, &mut operator, CronJob, "2");
+        operator.come_to_rest(&world, true).expect("no promise is broken");
+        assert_eq!(live(&world), [winner], "{tag}");
+    }
+}
+
+#[test]
+fn no_operator_resumes_a_workload_while_another_creates_its_successor() {
+    for (incumbent, kind) in [(Deployment, Deployment), (Deployment, Job), (CronJob, Deployment), (CronJob, CronJob)] {
+        for request in 1..30 {
+            let (world, mut operator) = with_incumbent(incumbent);
+            apply(&world, kind, "1");
+            let fault = Some((Fault::ContradictedByRival, request));
+            operator.pass(&world, "a", fault, false).expect("no promise is broken");
+            operator.come_to_rest(&world, false).expect("no promise is broken");
+            assert_eq!(live(&world), ["2"], "{incumbent}, {kind}, {request}");
+        }
+    }
 }
 
 /// The recording has an available server, a command and a scheduled run that are active, and runs that have ended.

@@ -1,8 +1,9 @@
 //! Everybody but the operator: users, admission control, the built-in controllers and the kubelet.
 
+use super::objects::{has_ended, is_broken, is_idle, owner, uid};
 use super::oracle::Ledger;
 use super::store::{Store, refusal};
-use crate::tenant::{name, owned_by, text, time};
+use crate::tenant::{name, owned_by, time};
 use fastrand::Rng;
 use selvedge_operator::api::Kind::{self, ConfigMap, CronJob, Deployment, Job, LoomAgent, Pod, Secret};
 use selvedge_operator::api::{ApiError, Request, condition};
@@ -16,6 +17,7 @@ pub(super) const WORKLOADS: [Kind; 3] = [Deployment, Job, CronJob];
 /// The name of the Secret and of the claim.
 pub(super) const SHARED: &str = "shared";
 
+#[expect(clippy::struct_excessive_bools, reason = "independent faults")]
 pub(super) struct World {
     pub(super) store: Store,
     pub(super) random: Rng,
@@ -27,39 +29,12 @@ pub(super) struct World {
     /// An admission policy denies new workloads.
     pub(super) is_frozen: bool,
     is_quota_full: bool,
+    /// A quota has no room for further Jobs.
+    has_too_many_jobs: bool,
     is_restricted: bool,
     /// Each history prefers one kind of workload, and has its own share of claims, so that rare sequences occur.
     favourite: Kind,
     claims_in_four: u8,
-}
-
-pub(super) fn uid(object: &Value) -> &str {
-    text(&object["metadata"]["uid"])
-}
-
-pub(super) fn owner(object: &Value) -> &Value {
-    &object["metadata"]["ownerReferences"][0]
-}
-
-pub(super) fn holds(object: &Value, name: &str) -> bool {
-    condition(&object["status"], name)["status"] == "True"
-}
-
-pub(super) fn is_idle(workload: &Value) -> bool {
-    workload["spec"]["replicas"] == 0 || workload["spec"]["suspend"] == true
-}
-
-pub(super) fn has_ended(job: &Value) -> bool {
-    holds(job, "Complete") || holds(job, "Failed")
-}
-
-/// Returns true if the image lacks the program, so that the container of the workload never starts.
-pub(super) fn is_broken(workload: &Value) -> bool {
-    pod_spec(workload)["containers"][0]["image"] == "agent:broken"
-}
-
-pub(super) fn pod_spec(workload: &Value) -> &Value {
-    &workload["spec"].get("jobTemplate").unwrap_or(workload)["spec"]["template"]["spec"]
 }
 
 impl World {
@@ -71,6 +46,7 @@ impl World {
             log: Vec::new(),
             is_frozen: false,
             is_quota_full: false,
+            has_too_many_jobs: false,
             is_restricted: random.u8(..4) == 0,
             favourite: WORKLOADS[random.usize(..3)],
             claims_in_four: [0, 0, 2, 4][random.usize(..4)],
@@ -131,9 +107,14 @@ impl World {
     pub(super) fn denial(&self, kind: Kind, object: &Value) -> Option<ApiError> {
         match kind {
             Deployment | Job | CronJob if self.is_frozen => Some(refusal(422, "denied request: no releases today")),
+            Job if self.has_too_many_jobs => Some(refusal(403, "forbidden: exceeded quota of Jobs")),
             Pod => self.pod_denial(object["spec"]["securityContext"]["runAsNonRoot"] == true),
             _ => None,
         }
+    }
+
+    pub(super) fn refuses_jobs(&self) -> bool {
+        self.denial(Job, &Value::Null).is_some()
     }
 
     pub(super) fn pod_denial(&self, has_user: bool) -> Option<ApiError> {
@@ -148,15 +129,15 @@ impl World {
     pub(super) fn operate(&mut self) {
         let agent = AGENTS[usize::from(self.one_in(10))];
         let operation = loop {
-            let stored = self.store.get(LoomAgent, agent).cloned();
-            let done = match (self.random.u8(..100), stored) {
-                (0..26, stored) | (_, stored @ None) => Some(self.apply(agent, stored.as_ref())),
-                (26..67, _) => self.pick(agent, &[Deployment, Job]).and_then(|(kind, it)| self.advance(kind, &it)),
-                (67..82, _) => self.pick(agent, &[CronJob]).and_then(|(_, cron_job)| self.tick(&cron_job)),
-                (82..86, Some(stored)) => self.toggle_suspension(&stored),
-                (86..93, _) => Some(self.change_surroundings()),
-                (93..96, Some(stored)) => self.forge(&stored),
-                (96..99, _) => self.pick(agent, &[Deployment, Job, CronJob, ConfigMap]).map(|(kind, child)| {
+            let exists = self.store.get(LoomAgent, agent).is_some();
+            let done = match self.random.u8(..100) {
+                choice if choice < 26 || !exists => Some(self.apply(agent, exists)),
+                26..67 => self.pick(agent, &[Deployment, Job]).and_then(|(kind, it)| self.advance(kind, &it)),
+                67..82 => self.pick(agent, &[CronJob]).and_then(|(_, cron_job)| self.tick(&cron_job)),
+                82..86 => self.toggle_suspension(agent),
+                86..93 => Some(self.change_surroundings()),
+                93..96 => self.forge(agent),
+                96..99 => self.pick(agent, &[Deployment, Job, CronJob, ConfigMap]).map(|(kind, child)| {
                     self.ledger.deleted_by_user(&self.store, kind, &child);
                     self.delete(kind, name(&child));
                     format!("delete the {kind} {}", name(&child))
@@ -181,7 +162,7 @@ impl World {
     }
 
     /// Creates an agent or gives it a new spec, which is good, is invalid, needs the Secret, or lacks its image or program.
-    fn apply(&mut self, agent: &str, stored: Option<&Value>) -> String {
+    fn apply(&mut self, agent: &str, exists: bool) -> String {
         let kind = if self.one_in(5) { WORKLOADS[self.random.usize(..3)] } else { self.favourite };
         let flaw = self.random.u8(..12);
         let schedule = json!({ "cron": "@daily", "timeZone": (flaw == 0).then_some("Mars/Base"), "suspend": false });
@@ -196,7 +177,7 @@ impl World {
         });
         let annotations = json!({ "pod.loom.beyond10x.dev/user": if self.one_in(5) { "" } else { "1000" } });
         let mut object = json!({ "metadata": { "name": agent, "annotations": annotations }, "spec": spec });
-        if stored.is_some() {
+        if exists {
             self.send(false, LoomAgent, Request::Patch(agent, &object)).expect("a valid agent");
         } else {
             object["apiVersion"] = LoomAgent.resource().api_version.into();
@@ -207,22 +188,29 @@ impl World {
         format!("apply generation {generation} of {agent}: {kind}, flaw {flaw}, claim {has_claim}")
     }
 
-    fn toggle_suspension(&mut self, agent: &Value) -> Option<String> {
-        let suspend = !agent["spec"]["schedule"]["suspend"].as_bool()?;
+    fn toggle_suspension(&mut self, agent: &str) -> Option<String> {
+        let suspend = !self.store.get(LoomAgent, agent)?["spec"]["schedule"]["suspend"].as_bool()?;
         let patch = json!({ "spec": { "schedule": { "suspend": suspend } } });
-        self.send(false, LoomAgent, Request::Patch(name(agent), &patch)).expect("a valid agent");
-        Some(format!("suspend {}: {suspend}", name(agent)))
+        self.send(false, LoomAgent, Request::Patch(agent, &patch)).expect("a valid agent");
+        Some(format!("suspend {agent}: {suspend}"))
     }
 
     fn change_surroundings(&mut self) -> String {
-        match self.random.u8(..4) {
-            _ if self.is_frozen || self.is_quota_full => (self.is_frozen, self.is_quota_full) = (false, false),
+        match self.random.u8(..5) {
+            _ if self.is_frozen || self.is_quota_full || self.has_too_many_jobs => {
+                (self.is_frozen, self.is_quota_full, self.has_too_many_jobs) = (false, false, false);
+            }
+            2 => self.has_too_many_jobs = true,
             0 => self.is_frozen = true,
             1 => self.is_quota_full = true,
             _ if self.has_secret() => self.delete(Secret, SHARED),
             _ => drop(self.create(Secret, &json!({ "metadata": { "name": SHARED } }))),
         }
-        format!("frozen {}, quota full {}, Secret {}", self.is_frozen, self.is_quota_full, self.has_secret())
+        let Self { is_frozen, is_quota_full, has_too_many_jobs, .. } = *self;
+        format!(
+            "frozen {is_frozen}, full of pods {is_quota_full}, of Jobs {has_too_many_jobs}, Secret {}",
+            self.has_secret()
+        )
     }
 
     pub(super) fn has_secret(&self) -> bool {
@@ -230,7 +218,8 @@ impl World {
     }
 
     /// Creates somebody else's object under the name of the next generation's children, or of the agent.
-    fn forge(&mut self, agent: &Value) -> Option<String> {
+    fn forge(&mut self, agent: &str) -> Option<String> {
+        let agent = self.store.get(LoomAgent, agent)?;
         let next = agent["metadata"]["generation"].as_i64()? + 1;
         let child = children::name(name(agent), uid(agent), next);
         let pod = json!({ "spec": { "restartPolicy": "Never", "containers": [{ "name": "other", "image": "a" }] } });
@@ -249,8 +238,9 @@ impl World {
     }
 
     /// Starts a run as the controller of `CronJob`s does.
-    fn tick(&mut self, cron_job: &Value) -> Option<String> {
-        if is_idle(cron_job) || self.store.all(Job).any(|job| owner(job)["uid"] == uid(cron_job) && !has_ended(job)) {
+    pub(super) fn tick(&mut self, cron_job: &Value) -> Option<String> {
+        let is_active = |job: &Value| owner(job)["uid"] == uid(cron_job) && !has_ended(job);
+        if is_idle(cron_job) || self.refuses_jobs() || self.store.all(Job).any(is_active) {
             return None;
         }
         let mut job = cron_job["spec"]["jobTemplate"].clone();
