@@ -2,10 +2,10 @@
 # Long versions of tests that run briefly after every change. Prints rows for the table in docs/testing.md: subject, number of runs,
 # result, name, seed, date, commit. A run that finds a fault fails and prints it.
 #
-#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|diff|clients|values|tables|rollout|kills|operator|operator-histories|agent|host|unbounded|migrations|keys|zones]...     (all of them, if none is named)
+#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|diff|clients|values|tables|rollout|kills|operator|operator-histories|agent|host|unbounded|trades|migrations|keys|zones]...     (all of them, if none is named)
 set -euo pipefail
 cd "$(dirname "$0")/.."
-known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs diff clients values tables rollout kills operator operator-histories agent host unbounded migrations keys zones)
+known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs diff clients values tables rollout kills operator operator-histories agent host unbounded trades migrations keys zones)
 asked=("${@:-${known[@]}}")
 for name in "${asked[@]}"; do
     [[ " ${known[*]} " == *" $name "* ]] || { echo "error: no long run is called \`$name\`; known are ${known[*]}" >&2; exit 2; }
@@ -97,9 +97,15 @@ for name in "${asked[@]}"; do
         variable=SELVEDGE_DECLARATIONS
         found=$(tried 10000 selvedge-checker checker unbounded::random::) || { echo "$found"; exit 1; }
         row "random declarations: without a bound; three engines in a bound with 12 values and one with 4 or 5 rows" "10,000" "0 contradictions ($(sed -n 's/.*compared: //p' <<<"$found"))" "from 0"
+        row "random declarations that need inferred invariants, against two bounds" "1,000" "0 contradictions ($(sed -n 's/.*compared accounts: //p' <<<"$found"))" "from 0"
         variable=SELVEDGE_COMPILED
         found=$(tried "${SELVEDGE_COMPILED:-10000}" selvedge-checker checker unbounded::compiled::) || { echo "$found"; exit 1; }
-        row "the same, compiled: generated code, interpreter" "${SELVEDGE_COMPILED:-10000}" "0 differences ($(sed -n 's/.*replayed: //p' <<<"$found"))" "from 0"
+        row "random declarations without a bound, compiled: generated code, interpreter" "${SELVEDGE_COMPILED:-10000}" "0 differences ($(sed -n 's/.*replayed: //p' <<<"$found"))" "from 0"
+        ;;
+    trades)
+        variable=SELVEDGE_TRADES
+        found=$(tried 24 selvedge-checker checker unbounded::inference::the_rules) || { echo "$found"; exit 1; }
+        row "declarations without auxiliary rules, each with a faulty twin" "24" "all hold, all twins violated ($(sed -n 's/.*proved: //p' <<<"$found"))" fixed
         ;;
     migrations)
         variable=SELVEDGE_MIGRATIONS

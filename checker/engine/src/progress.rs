@@ -36,6 +36,8 @@ pub enum Stage {
     Levels,
     /// Checks liveness: searches the state graph for fair cycles.
     Runs,
+    /// Infers invariants: drops the candidates that are not inductive. The counters count candidates, not worlds.
+    Invariants,
 }
 
 /// The progress of a search.
@@ -83,6 +85,7 @@ impl Watch {
             Stage::Orbits,
             Stage::Levels,
             Stage::Runs,
+            Stage::Invariants,
         ];
         // Read before `found`, so that the frontier is never too small: a world is found before it is expanded.
         let expanded = self.expanded.load(Ordering::Relaxed);

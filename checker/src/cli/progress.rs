@@ -95,6 +95,14 @@ fn describe(progress: Progress, took: Duration, bytes: u64) -> String {
         Stage::Orbits => "combinations up to names",
         Stage::Levels => "level by level",
         Stage::Runs => "fair runs",
+        Stage::Invariants => {
+            let total = grouped(progress.total.unwrap_or(0));
+            return format!(
+                "invariants: {} of {total} candidates dropped · {} MiB",
+                grouped(progress.found),
+                grouped(bytes >> 20)
+            );
+        }
     };
     let of = progress.total.map_or(String::new(), |total| format!(" of {}", grouped(total)));
     let rate = u128::from(progress.found) * 1000 / took.as_millis().max(1);
@@ -137,6 +145,8 @@ mod tests {
         assert_eq!(line, expected);
         let unknown = describe(Progress { total: None, stage: Stage::Worlds, ..progress }, Duration::from_secs(2), 0);
         assert_eq!(unknown, "world by world: 3,000 worlds, 1,500/s · frontier 70 · depth 5 · 0 MiB");
+        let inferring = describe(Progress { stage: Stage::Invariants, ..progress }, Duration::ZERO, 0);
+        assert_eq!(inferring, "invariants: 3,000 of 9,001 candidates dropped · 0 MiB");
         let at_once = describe(Progress { found: 0, ..progress }, Duration::ZERO, 0);
         assert!(!at_once.contains("left"), "{at_once}");
     }

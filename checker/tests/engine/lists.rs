@@ -55,16 +55,6 @@ fn the_events_of_each_row_must_rebuild_it() {
 }
 
 #[test]
-fn a_check_without_a_bound_names_what_needs_one() {
-    for (text, words) in [(PRINTER, "`Install` needs a bound"), (REVIEW, "test.life:9: `approvals` needs a bound")] {
-        let mut options = engine::Options::default();
-        options.unbounded.enabled = true;
-        let refusal = engine::check_interpreted(&declared(text), &options).expect_err("no verdict").message;
-        assert!(refusal.contains(words), "{refusal}");
-    }
-}
-
-#[test]
 fn both_decoders_accept_the_same_replies() {
     let system = declared(REVIEW).system;
     let event = |approvals| json!({ "Released": { "document": 1, "approvals": approvals } });

@@ -3,6 +3,8 @@
 mod command;
 mod compiled;
 mod draw;
+mod draw_accounts;
+mod inference;
 mod pairs;
 mod random;
 pub(crate) mod support;

@@ -32,8 +32,10 @@ fn no_false_rule_holds() {
             if title.starts_with("only the bound") {
                 return !is_proved(report, name) && report.verdict == Verdict::Incomplete;
             }
-            let expected = if title.starts_with("beyond the search") { Verdict::Incomplete } else { Verdict::Violated };
-            rule(report, name).verdict == expected && report.verdict == expected
+            // A random run can find what no search does.
+            let is_open = report.verdict == Verdict::Incomplete && !is_proved(report, name);
+            let is_violated = rule(report, name).verdict == Verdict::Violated && report.verdict == Verdict::Violated;
+            is_violated || is_open && title.starts_with("beyond the search")
         });
     }
 }

@@ -2,8 +2,10 @@
 //!
 //! `SELVEDGE_DECLARATIONS=10000` sets their number. A failing test names the seed.
 
-use crate::unbounded::draw;
-use crate::unbounded::support::{certificate, checked, confirm, declared, has_z3, shown, unbounded};
+use crate::unbounded::support::{
+    certificate, checked, confirm, declared, has_z3, invariants, shown, unbounded, with_rules,
+};
+use crate::unbounded::{draw, draw_accounts};
 use selvedge_engine::check::{EngineChoice, Options};
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::limits::Limits;
@@ -43,7 +45,8 @@ fn no_bound_contradicts_a_proof() {
         options.unbounded.solver = (!uses_solver).then(|| "./no-solver".into());
         options.unbounded.certificate = uses_solver;
         let report = checked(&declaration, &options);
-        let mut result = compare_with_bounds(&report, &declared(&with_bounds), &mut count);
+        let mut result =
+            compare_with_bounds(&report, &declared(&with_rules(&with_bounds, invariants(&report))), &mut count);
         if uses_solver {
             result = result.and(confirm(certificate(&report)).map(|questions| count("questions to Z3", questions)));
         }
@@ -54,6 +57,33 @@ fn no_bound_contradicts_a_proof() {
     let summary: Vec<_> = counts.iter().map(|(what, count)| format!("{count} {what}")).collect();
     println!("compared: {}", summary.join(", "));
     assert!(counts["proofs that a whole bound confirms"] >= 50 && counts["paths"] >= 50, "{counts:?}");
+}
+
+#[test]
+#[ignore = "slow: needs Z3"]
+fn no_bound_contradicts_a_proof_with_inferred_invariants() {
+    if !has_z3() {
+        return;
+    }
+    let mut counts = BTreeMap::new();
+    let mut count = |what: &str, number| *counts.entry(what.to_owned()).or_insert(0) += number;
+    // One of these takes as long as ten of the other declarations with Z3.
+    let asked = std::env::var("SELVEDGE_DECLARATIONS")
+        .map_or(4, |it| it.parse::<u64>().expect("the variable is a number") / 10);
+    for seed in 0..asked {
+        let (text, with_bounds) = draw_accounts::declaration(seed);
+        let mut options = Options { limits: limits(ARRANGEMENTS), ..unbounded() };
+        options.unbounded.certificate = seed % 10 == 0;
+        let report = checked(&declared(&text), &options);
+        let result =
+            compare_with_bounds(&report, &declared(&with_rules(&with_bounds, invariants(&report))), &mut count);
+        if let Err(fault) = result.and(confirm(certificate(&report))) {
+            panic!("seed {seed}: {fault}\n{with_bounds}\n{}", shown(&report));
+        }
+    }
+    let summary: Vec<_> = counts.iter().map(|(what, count)| format!("{count} {what}")).collect();
+    println!("compared accounts: {}", summary.join(", "));
+    assert!(counts["inferred invariants"] > 0 && counts["proofs that a whole bound confirms"] > 0, "{counts:?}");
 }
 
 #[test]
@@ -99,11 +129,13 @@ fn compare_with_bounds(
             others.extend(bounded.rules);
         }
     }
+    count("inferred invariants", invariants(report).len());
     count("paths", report.rules.iter().filter(|rule| rule.path.is_some()).count());
     for rule in report.rules.iter().filter(|rule| rule.kind != Kind::Builtin && rule.path.is_none()) {
         let scope = report.scope(&rule.name).expect("each rule has a scope");
         if scope.extent == Extent::Unbounded {
             count(if scope.reason.contains("induction") { "proofs by induction" } else { "proofs by search" }, 1);
+            count("proofs with inferred invariants", scope.reason.contains("inferred").into());
             let is_confirmed = others.iter().any(|other| other.name == rule.name && other.verdict == rule.verdict);
             count("proofs that a whole bound confirms", is_confirmed.into());
         } else {
@@ -117,6 +149,9 @@ fn compare(report: &Report, bounded: &Report) -> Result<(), String> {
     let Declaration { system, text, .. } = &report.declaration;
     let has_shortest_paths = !system.computes_numbers() && !text.contains("y in E") && !system.relates_rows();
     for other in &bounded.rules {
+        if other.name.starts_with("inferred_") && other.path.is_some() {
+            return Err(format!("the bound contradicts `{}`", other.name));
+        }
         let Some(rule) = report.rules.iter().find(|rule| rule.name == other.name) else { continue };
         if report.scope(&rule.name).is_some_and(|scope| scope.extent == Extent::Unbounded) {
             let is_unreached = matches!(rule.verdict, Verdict::Vacuous | Verdict::Violated);

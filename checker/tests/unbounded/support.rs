@@ -83,6 +83,15 @@ pub(crate) fn certificate(report: &Report) -> &str {
     &report.unbounded.as_ref().expect("the check had no bound").certificate
 }
 
+pub(crate) fn invariants(report: &Report) -> &[String] {
+    &report.unbounded.as_ref().expect("the check had no bound").invariants
+}
+
+/// Adds rules at the end of a declaration.
+pub(crate) fn with_rules(text: &str, rules: &[String]) -> String {
+    format!("{}\n{}\n}}", text.trim_end().strip_suffix('}').expect("the context ends"), rules.join("\n"))
+}
+
 /// Returns false if Z3 is not installed, which is an error in continuous integration.
 pub(crate) fn has_z3() -> bool {
     selvedge_tests::is_installed("z3", "z3")

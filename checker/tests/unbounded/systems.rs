@@ -113,11 +113,12 @@ fn too_many_arrangements_are_incomplete_and_name_their_fields() {
 
 #[test]
 fn a_failed_induction_shows_the_smallest_world_before_the_step() {
-    let short = "fields a: Int; b: Int;\nmake(a: Int) when input.a % 2 == 0 => set { a, b = input.a }
+    let short = "fields a: Int; b: Int;\nmake(a: Int) => set { a = 0, b = input.a % 50 * 2 }
         step() => set { a = self.b }\nalways r: all x in E: x.a != 77;";
     if has_z3() {
         let report = checked(&declared(&expanded(short)), &unbounded());
         let reason = &report.scope("r").expect("a scope").reason;
+        assert!(reason.starts_with("induction fails"), "{reason}");
         assert!(reason.matches("E(").count() == 1 && reason.contains("b: 77") && reason.contains("C2("), "{reason}");
         let helped = format!("{short}\nalways even: all x in E: x.b % 2 == 0;");
         assert!(is_proved(&checked(&declared(&expanded(&helped)), &unbounded()), "r"));

@@ -117,7 +117,7 @@ fn annotation(level: &'static str, report: &Report, rule: &RuleReport, word: &st
 fn message(report: &Report, rule: &RuleReport) -> String {
     let mut lines = vec![on_one_line(&rule.says), reason(report, rule)];
     if let Some(path) = rule.path.as_ref().filter(|path| !path.is_empty()) {
-        let title = if rule.loop_from.is_some() { "Run" } else { "Shortest path" };
+        let title = if rule.loop_from.is_some() { "Run" } else { report.path_title(&rule.name) };
         lines.push(format!("{title}: {}", path.iter().map(short_step).collect::<Vec<_>>().join(" → ")));
     }
     lines.retain(|line| !line.is_empty());

@@ -54,6 +54,8 @@ struct SystemEntry<'a> {
     findings: Vec<FindingEntry<'a>>,
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     notes: &'a [String],
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    invariants: &'a [String],
     worlds_per_second: f64,
     peak_bytes: u64,
 }
@@ -156,6 +158,7 @@ fn system(report: &Report) -> SystemEntry<'_> {
         checklist: report.checklist(),
         findings: report.findings.iter().map(finding).collect(),
         notes: report.unbounded.as_ref().map_or(&[], |unbounded| &unbounded.notes),
+        invariants: report.invariants(),
         worlds_per_second: rate(report),
         peak_bytes: report.peak_bytes,
     }

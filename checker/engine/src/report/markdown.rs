@@ -1,7 +1,7 @@
 //! The report as Markdown, for the summary of a job or a comment on a pull request.
 
 use crate::report::phrases::{field_change, on_one_line, reason, short_step, sizes, step_result, undecided_reason};
-use crate::report::scope::NumberedGrounds;
+use crate::report::scope::{INVARIANTS, NumberedGrounds};
 use crate::report::{Report, RuleReport, Share, StepReport, code_spans};
 use crate::rules::Kind;
 use crate::support::numbers::{grouped, plural};
@@ -163,6 +163,10 @@ fn rules(out: &mut String, report: &Report) {
         table.write(out);
         for line in grounds.lines(report) {
             let _ = writeln!(out, "{}\n", prose(&line));
+        }
+        if !report.invariants().is_empty() {
+            // An indented block of code needs no escapes.
+            let _ = writeln!(out, "{INVARIANTS}:\n\n    {}\n", report.invariants().join("\n    "));
         }
     });
 }

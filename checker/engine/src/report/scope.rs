@@ -27,7 +27,8 @@ pub struct VerdictScope {
     /// The name of the bound, for [`Extent::Bound`].
     #[serde(skip_serializing_if = "Option::is_none")]
     pub bound: Option<String>,
-    /// The grounds of the verdict, and the reasons why it reaches no further. Empty for [`Extent::Example`].
+    /// The grounds of the verdict, and the reasons why it reaches no further. For [`Extent::Example`], the origin of a
+    /// path that no search found.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub reason: String,
 }
@@ -54,6 +55,8 @@ pub struct UnboundedReport {
     pub notes: Vec<String>,
     /// The proofs as an SMT-LIB script, if the options asked for it. Empty if no proof has a certificate.
     pub certificate: String,
+    /// The invariants that the checker inferred and proved, because a proof needed them. Each is the text of a rule.
+    pub invariants: Vec<String>,
 }
 
 impl Report {
@@ -62,7 +65,21 @@ impl Report {
     pub fn scope(&self, rule: &str) -> Option<&VerdictScope> {
         self.unbounded.as_ref()?.scopes.iter().find(|(name, _)| name == rule).map(|(_, scope)| scope)
     }
+
+    /// Returns the title of a rule's path. Only a search finds the shortest.
+    pub(super) fn path_title(&self, rule: &str) -> &'static str {
+        let has_origin = self.scope(rule).is_some_and(|it| it.extent == Extent::Example && !it.reason.is_empty());
+        if has_origin { "Path" } else { "Shortest path" }
+    }
+
+    /// Returns the inferred invariants; none in a check within a bound.
+    pub(super) fn invariants(&self) -> &[String] {
+        self.unbounded.as_ref().map_or(&[], |unbounded| &unbounded.invariants)
+    }
 }
+
+/// The title of the inferred invariants.
+pub(super) const INVARIANTS: &str = "Inferred invariants, proved with the rules that need them";
 
 /// The grounds of the verdicts written so far, to which these refer by number.
 #[derive(Default)]

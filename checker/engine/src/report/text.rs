@@ -1,7 +1,7 @@
 //! The report as text for people.
 
 use crate::report::phrases::{describe_run, describe_start, field_change, short_step, step_result};
-use crate::report::scope::NumberedGrounds;
+use crate::report::scope::{INVARIANTS, NumberedGrounds};
 use crate::report::{Report, RuleReport, Share, StepReport};
 use crate::rules::Kind;
 use crate::support::numbers::{grouped, plural};
@@ -205,6 +205,14 @@ impl Page {
         for line in self.grounds.lines(report) {
             self.line(INDENT, &line);
         }
+        if !report.invariants().is_empty() {
+            self.out.push('\n');
+            self.line(2, &self.inked(Ink::Strong, INVARIANTS));
+        }
+        // A break could fall into a string, and the pasted rule would then be another.
+        for invariant in report.invariants() {
+            let _ = writeln!(self.out, "{}{invariant}", " ".repeat(INDENT));
+        }
     }
 
     fn rule(&mut self, report: &Report, rule: &RuleReport) {
@@ -215,7 +223,7 @@ impl Page {
         };
         self.row(rule.verdict, &kind_and_name(rule), RULES, &extent);
         if rule.verdict != Verdict::Holds {
-            self.explain(rule, scope.is_none_or(|scope| scope.bound.is_some()));
+            self.explain(report, rule, scope.is_none_or(|scope| scope.bound.is_some()));
         }
     }
 
@@ -252,7 +260,7 @@ impl Page {
     }
 
     /// Writes why a rule does not hold.
-    fn explain(&mut self, rule: &RuleReport, is_bounded: bool) {
+    fn explain(&mut self, report: &Report, rule: &RuleReport, is_bounded: bool) {
         let indent = INDENT + 4;
         if !rule.says.is_empty() {
             self.line(indent, &rule.says.replace('\n', " "));
@@ -271,7 +279,7 @@ impl Page {
             }
             Some(path) if path.is_empty() => self.line(indent, "In the initial world, before any command."),
             Some(path) => {
-                self.line(indent, &format!("Shortest path, {}:", plural(path.len(), "step")));
+                self.line(indent, &format!("{}, {}:", report.path_title(&rule.name), plural(path.len(), "step")));
                 self.path(indent, path);
             }
             None if rule.kind.is_search() && rule.verdict == Verdict::Violated => {

@@ -222,7 +222,6 @@ impl<'a> ValueClasses<'a> {
         for constant in class.constants.iter().filter_map(number) {
             samples.extend_from_slice(&[constant, constant - 1, constant + 1]);
         }
-        samples.extend_from_slice(&plan.hints);
         samples.extend_from_slice(&[class.range.0, class.range.1]);
         for sample in samples {
             let value = class.sort.value(sample.clamp(class.range.0, class.range.1));

@@ -4,7 +4,6 @@
 //! breaks the rule too, if each guard and the rule keep their values without the other rows. The *support* of a
 //! condition is the rows that have to stay for that.
 
-use super::lists::NEEDS_A_BOUND;
 use super::places::{PathRoots, ValuePlaces};
 use selvedge_spec::ir::{
     Command, CommandId, Comparison, Effect, EntityId, Expr, FieldId, Literal, Lookup, Outcome, Path, Root, Rows, Rule,
@@ -293,11 +292,11 @@ impl<'a> RowCutoffs<'a> {
     fn source(&self, source: &ValueExpr) -> Supported {
         match source {
             ValueExpr::Literal(_) | ValueExpr::Absent => Ok(self.none()),
-            ValueExpr::List(..) => unreachable!("{NEEDS_A_BOUND}"),
             ValueExpr::Path(path) => self.root(&path.root, true),
             ValueExpr::Number(number) => self.operand(number),
-            ValueExpr::Record(_, fields) => {
-                fields.iter().try_fold(self.none(), |support, field| Ok(support.with(&self.source(field)?, true)))
+            ValueExpr::Record(..) | ValueExpr::List(..) => {
+                let mut parts = source.parts().into_iter();
+                parts.try_fold(self.none(), |support, part| Ok(support.with(&self.source(part)?, true)))
             }
         }
     }

@@ -32,11 +32,27 @@ pub(super) struct RuleEvidence {
     pub(super) stop: Option<String>,
     /// True if induction proved the rule, which does not show whether its premise ever holds.
     pub(super) is_inductive: bool,
+    /// The reason why induction did not prove the rule.
+    pub(super) failed_induction: Option<String>,
+    /// The origin of the rule's path, unless a search found it.
+    pub(super) path_origin: Option<&'static str>,
+}
+
+/// The description of a search that reached no limit of the check.
+struct SearchResult {
+    text: String,
+    /// True if the search ended at its own limit of steps. It tried samples or too few rows, so it was a test anyway.
+    is_cut: bool,
 }
 
 impl RuleEvidence {
     pub(super) fn is_proof(&self) -> bool {
         !self.grounds.is_empty() && self.obstacles.is_empty() && self.stop.is_none()
+    }
+
+    /// Describes the evidence. The step that the induction cannot exclude comes first, because the user can act on it.
+    pub(super) fn describe(&self) -> String {
+        [self.failed_induction.as_slice(), &self.grounds, self.stop.as_slice(), &self.obstacles].concat().join("; ")
     }
 }
 
@@ -55,14 +71,15 @@ impl UnboundedCheck<'_> {
     /// returns the reason why there is none.
     pub(super) fn carry_out(&mut self, plan: &SearchPlan) -> Result<String, String> {
         if plan.has_cutoff {
-            return self.search(plan);
+            return self.search(plan).map(|searched| searched.text);
         }
         let (mut plan, mut largest) = (plan.clone(), None);
         plan.rows = self.first_row_counts();
         for _ in 0..TRIAL_ROWS {
             plan.rows.iter_mut().for_each(|rows| *rows += 1);
             match self.search(&plan) {
-                Ok(searched) => largest = Some(searched),
+                Ok(searched) if searched.is_cut => return Ok(largest.unwrap_or(searched.text)),
+                Ok(searched) => largest = Some(searched.text),
                 Err(stop) => return largest.ok_or(stop),
             }
         }
@@ -74,7 +91,7 @@ impl UnboundedCheck<'_> {
         ValueClasses::new(self.places, plan, &system.rules, self.first).sampled.len() > classes.sampled.len()
     }
 
-    fn search(&mut self, plan: &SearchPlan) -> Result<String, String> {
+    fn search(&mut self, plan: &SearchPlan) -> Result<SearchResult, String> {
         let mut system = self.places.system.clone();
         system.rules = plan.rules.iter().map(|rule| system.rules[*rule].clone()).collect();
         let system = &Arc::new(system);
@@ -110,9 +127,13 @@ impl UnboundedCheck<'_> {
                 {
                     return self.search(&sampling);
                 }
+                Err(SearchBreak::Steps(limit)) if !is_proof => {
+                    let text = format!("searched {} until {limit}", plural(reached.len(), "arrangement"));
+                    Ok(SearchResult { text, is_cut: true })
+                }
                 Err(SearchBreak::Limit(limit) | SearchBreak::Steps(limit)) => Err(limit + &classes.causes(&reached)),
                 Err(SearchBreak::Failed(reason) | SearchBreak::Inputs(reason)) => Err(reason),
-                Ok(()) => Ok(classes.describe(plan, reached.len())),
+                Ok(()) => Ok(SearchResult { text: classes.describe(plan, reached.len()), is_cut: false }),
             };
             self.found.worlds += reached.len() as u64;
             self.found.depth = self.found.depth.max(reached.last().map_or(0, |last| last.depth));

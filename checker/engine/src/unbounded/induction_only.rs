@@ -4,6 +4,8 @@ use super::{UnboundedCheck, with_check};
 use crate::declaration::Declaration;
 use crate::options::Options;
 use crate::rules::RuleId;
+use crate::subject::{Interpreted, Opaque};
+use std::sync::Arc;
 
 /// The result of an induction for one rule.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -19,19 +21,22 @@ pub enum Induction {
     },
 }
 
-/// Tries to prove each declared rule by induction, from the first worlds of the bound that the options name.
+/// Tries to prove each declared rule by induction, from the first worlds of the bound that the options name. It infers
+/// the invariants that the rules need.
 ///
 /// # Errors
 /// If the solver is missing or fails, or a limit ends the work. Nothing is proved then.
 pub fn prove_by_induction(declaration: &Declaration, options: &Options) -> Result<Vec<Induction>, String> {
-    let no_subject = |_: &_, _: &_| Err("induction executes no system".to_owned());
-    with_check(declaration, options, &no_subject, results).unwrap_or_else(|refusal| {
+    let interpreter =
+        |system: &Arc<_>, commands: &[_]| Ok(Opaque::new(Interpreted::new(Arc::clone(system), commands.into())));
+    with_check(declaration, options, &interpreter, results).unwrap_or_else(|refusal| {
         let failed = Induction::Failed { reason: refusal.message, numbers: Vec::new() };
         Ok(vec![failed; declaration.system.rules.len()])
     })
 }
 
 fn results(mut check: UnboundedCheck<'_>) -> Result<Vec<Induction>, String> {
+    check.has_report = false;
     let hints = check.prove_alone()?;
     let result = |rule: usize| {
         let evidence = &check.evidence[RuleId::declared(rule).0];
@@ -40,7 +45,7 @@ fn results(mut check: UnboundedCheck<'_>) -> Result<Vec<Induction>, String> {
         }
         let numbers = hints.iter().filter(|(of, _)| *of == rule).flat_map(|(_, numbers)| numbers);
         let numbers = numbers.filter_map(|number| i64::try_from(*number).ok()).collect();
-        Induction::Failed { reason: evidence.obstacles.join("; "), numbers }
+        Induction::Failed { reason: evidence.describe(), numbers }
     };
     Ok((0..check.places.system.rules.len()).map(result).collect())
 }

@@ -5,12 +5,13 @@
 //!
 //! | modules | job |
 //! |---|---|
-//! | `lists` | refuse declarations that look into lists |
+//! | `lists` | find the rules that no search can decide, because they depend on a list |
 //! | `places`, `place_id`, `usage`, `classes` | find the distinctions between values that the declaration makes |
 //! | `cutoff`, `plan` | find the number of rows that each rule needs |
 //! | `arrangement`, `search`, `evidence` | explore one representative of each arrangement |
 //! | `concrete`, `replay` | turn a path into a real one, and execute it |
-//! | `smt` | induction for the remaining rules, and certificates (feature `solver`) |
+//! | `goals`, `runs`, `run_inputs` | find further paths and worlds by random runs |
+//! | `smt` | induction for the remaining rules, inference of invariants, paths, and certificates (feature `solver`) |
 //! | `induction_only` | the induction without the searches, for `selvedge migrate` |
 //! | `fixed_rows`, `verdicts` | the scope of each verdict, and the report |
 //!
@@ -22,6 +23,7 @@ mod concrete;
 mod cutoff;
 mod evidence;
 mod fixed_rows;
+mod goals;
 #[cfg(feature = "solver")]
 mod induction_only;
 mod lists;
@@ -29,6 +31,8 @@ mod place_id;
 mod places;
 mod plan;
 mod replay;
+mod run_inputs;
+mod runs;
 mod search;
 #[cfg(feature = "solver")]
 mod smt;
@@ -40,14 +44,17 @@ pub use crate::options::UnboundedOptions;
 pub use smt::{ConditionSolver, Satisfiability};
 
 use crate::declaration::{CommandError, Declaration};
+use crate::limits::Stop;
 use crate::options::Options;
 use crate::progress::Stage;
 use crate::report::{Report, UnboundedReport};
 use crate::rules::{Builtin, RuleId, Ruling};
 use crate::search::{Explored, Method};
 use crate::subject::Opaque;
+use crate::support::numbers::plural;
 use evidence::RuleEvidence;
 use places::{MAX_PLACES, ValuePlaces};
+use runs::RandomRuns;
 use selvedge_spec::interpret::{self, Input, World};
 use selvedge_spec::ir::{Bound, CommandId, System};
 use std::collections::BTreeSet;
@@ -77,12 +84,25 @@ struct UnboundedCheck<'a> {
     /// The evidence for each rule, by [`RuleId`].
     evidence: Vec<RuleEvidence>,
     report: UnboundedReport,
+    /// False if the caller takes only the results of the induction.
+    #[cfg(feature = "solver")]
+    has_report: bool,
+    /// True if the declaration has sets or operations on lists. Random runs then take the place of most searches.
+    uses_elements: bool,
+    runs: RandomRuns,
+}
+
+impl UnboundedCheck<'_> {
+    /// Returns the reason to start nothing more, if there is one.
+    fn stop(&self) -> Option<Stop> {
+        self.options.limits.over(self.started, &self.options.watch)
+    }
 }
 
 /// Checks a subject for every value and any number of rows.
 ///
 /// # Errors
-/// If the options name an unknown bound, or the declaration is too large or has operations on lists.
+/// If the options name an unknown bound, or the declaration is too large.
 pub fn check_unbounded(
     declaration: &Declaration,
     options: &Options,
@@ -111,13 +131,6 @@ fn with_check<T>(
             )));
         }
     };
-    if let Some(item) = lists::item_with_elements(system) {
-        let place = format!("{}:{}", declaration.path, declaration.line(item.at).0);
-        let help = "declare a `bound`, and check within it";
-        return Err(CommandError::usage(format!(
-            "{place}: `{item}` needs a bound, because lists and sets can have any length\n  help: {help}"
-        )));
-    }
     let Some(places) = &ValuePlaces::new(system) else {
         let message = format!("`{}` has more than {MAX_PLACES} fields and inputs", declaration.path);
         return Err(CommandError::usage(format!("{message}, counting those of records: check it within a bound")));
@@ -136,6 +149,10 @@ fn with_check<T>(
         commands: Vec::new(),
         evidence: vec![RuleEvidence::default(); rules],
         report: UnboundedReport::default(),
+        #[cfg(feature = "solver")]
+        has_report: true,
+        uses_elements: lists::uses_elements(system),
+        runs: RandomRuns::default(),
     }))
 }
 
@@ -165,8 +182,17 @@ fn search_and_prove(mut check: UnboundedCheck<'_>) -> Result<Report, CommandErro
             }
         }
     }
+    if check.uses_elements {
+        check.run_randomly();
+        let stop = check.stop().map(|stop| stop.reason().to_owned());
+        for rule in Builtin::ALL {
+            check.evidence[rule.index()].grounds.push(format!("tried {}", plural(check.runs.count, "random run")));
+            check.evidence[rule.index()].stop.clone_from(&stop);
+        }
+    }
     #[cfg(feature = "solver")]
-    check.use_solver(&plans);
+    check.use_solver();
+    check.run_randomly();
     #[cfg(not(feature = "solver"))]
     if check.has_open_rule() {
         check

@@ -1,6 +1,6 @@
 //! The places at which values occur: keys, fields, inputs and payloads, with records taken apart.
 
-use super::lists::NEEDS_A_BOUND;
+use super::lists::NOT_SEARCHED;
 use super::place_id::{PerPlace, PlaceId, PlaceRange};
 use jiff::Timestamp;
 use selvedge_spec::interpret::{Row, Value};
@@ -85,7 +85,7 @@ impl PathRoots {
             Root::Bound(depth) => self.bound[*depth],
             Root::Other(lookup) => lookup.entity,
             Root::Key(entity, _) => *entity,
-            Root::Element(_) => unreachable!("{NEEDS_A_BOUND}"),
+            Root::Element(_) => unreachable!("{NOT_SEARCHED}"),
             Root::Input | Root::Row | Root::Before | Root::After | Root::Basis => self.entity,
         }
     }
@@ -158,6 +158,14 @@ impl<'a> ValuePlaces<'a> {
         self.sibling(self.commands[command.0].start, index)
     }
 
+    /// Returns the type of the elements, if the value at a place is a list or a set.
+    pub(super) fn element_type(&self, place: PlaceId) -> Option<&Type> {
+        match self.system.underlying_type(&self.all[place].ty) {
+            Type::List(item) | Type::Set(item) => Some(item),
+            _ => None,
+        }
+    }
+
     /// Returns the place at which a path ends; `None` for the state of a row.
     pub(super) fn of_path(&self, path: &Path, roots: &PathRoots) -> Option<PlaceId> {
         let entity = roots.entity_of(&path.root);
@@ -167,7 +175,7 @@ impl<'a> ValuePlaces<'a> {
                 Step::Slot(Slot::State) => return None,
                 Step::Slot(Slot::Key) => self.key(entity),
                 Step::Slot(Slot::Field(field)) => self.field(entity, field),
-                Step::Element => unreachable!("{NEEDS_A_BOUND}"),
+                Step::Element => unreachable!("{NOT_SEARCHED}"),
                 Step::Input(index) => self.input(roots.command, index),
                 Step::Field(index) => self.record_field(place, index),
             };
@@ -226,14 +234,14 @@ impl<'a> ValuePlaces<'a> {
     }
 }
 
-fn example(system: &System, ty: &Type, seed: usize, is_in_list: bool) -> Value {
+pub(super) fn example(system: &System, ty: &Type, seed: usize, is_in_list: bool) -> Value {
     let (sort, (low, high)) = sort_of(system, ty);
     match (system.underlying_type(ty), system.underlying_kind(ty)) {
         (_, Some(TypeKind::Record(fields))) => {
             Value::Record(fields.iter().map(|field| Some(example(system, &field.ty, seed, is_in_list))).collect())
         }
-        (Type::List(_), _) if is_in_list => Value::List(Vec::new().into()),
-        (Type::List(item), _) => Value::List(vec![example(system, item, seed, true)].into()),
+        (Type::List(_) | Type::Set(_), _) if is_in_list => Value::List(Vec::new().into()),
+        (Type::List(item) | Type::Set(item), _) => Value::List(vec![example(system, item, seed, true)].into()),
         (Type::String, _) if seed < 26 => Value::text(&"abcdefghijklmnopqrstuvwxyz"[seed..=seed]),
         (Type::String, _) => Value::text(&format!("a{seed}")),
         (Type::Timestamp, _) => sort.value(EXAMPLE_INSTANT + seed as i128 * SECOND),
@@ -242,7 +250,7 @@ fn example(system: &System, ty: &Type, seed: usize, is_in_list: bool) -> Value {
     }
 }
 
-fn sort_of(system: &System, ty: &Type) -> (ValueSort, (i128, i128)) {
+pub(super) fn sort_of(system: &System, ty: &Type) -> (ValueSort, (i128, i128)) {
     let whole = (i64::MIN.into(), i64::MAX.into());
     match ty {
         Type::Bool => (ValueSort::Bool, (0, 1)),

@@ -3,6 +3,7 @@
 
 use super::UnboundedCheck;
 use super::cutoff::RowCutoffs;
+use super::lists::{ANY_LENGTH, depends_on_lists};
 use crate::rules::{Builtin, Kind, RuleId};
 use selvedge_spec::ir::{EntityId, Expr, Rule, RuleBody};
 
@@ -34,8 +35,6 @@ pub(super) struct SearchPlan {
     pub(super) computes: bool,
     /// The values to try for computed inputs.
     pub(super) inputs: ComputedInputs,
-    /// Further samples for computed numbers.
-    pub(super) hints: Vec<i128>,
 }
 
 impl SearchPlan {
@@ -77,6 +76,10 @@ impl UnboundedCheck<'_> {
         let mut plans = Vec::new();
         for entity in 0..system.entities.len() {
             let plan = SearchPlan { builtin: true, ..SearchPlan::default() };
+            if self.uses_elements {
+                self.obstruct(&plan, ANY_LENGTH);
+                break;
+            }
             let plan = self.with_cutoff(plan, cutoffs().and_then(|cutoffs| cutoffs.of_entity(EntityId(entity))));
             if !plan.has_cutoff {
                 plans = vec![plan];
@@ -87,6 +90,10 @@ impl UnboundedCheck<'_> {
         for (index, rule) in system.rules.iter().enumerate() {
             let Some(condition) = searched_condition(rule) else { continue };
             let mut plan = SearchPlan { rules: vec![index], ..SearchPlan::default() };
+            if self.uses_elements && depends_on_lists(self.places, rule) {
+                self.obstruct(&plan, ANY_LENGTH);
+                continue;
+            }
             condition.visit(&mut |part| {
                 plan.computes |= matches!(part, Expr::Arithmetic(..) | Expr::Count(_) | Expr::Sum(..));
             });

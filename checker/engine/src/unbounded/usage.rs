@@ -5,7 +5,7 @@
 //!
 //! Joining too many places, or marking a use as too demanding, only makes the search larger. Missing one is unsound.
 
-use super::lists::NEEDS_A_BOUND;
+use super::lists::NOT_SEARCHED;
 use super::place_id::{PerPlace, PlaceId};
 use super::places::{PathRoots, ValuePlaces};
 use super::plan::SearchPlan;
@@ -145,7 +145,11 @@ impl<'a> PlaceUsage<'a> {
 
     fn copy(&mut self, target: Option<PlaceId>, source: &ValueExpr, roots: &PathRoots) {
         let operand = match source {
-            ValueExpr::List(..) => unreachable!("{NEEDS_A_BOUND}"),
+            // A list is searched only if nothing reads it, so its new elements go nowhere.
+            ValueExpr::List(list, edits) => {
+                edits.iter().for_each(|(_, element)| self.copy(None, element, roots));
+                return self.copy(target, list, roots);
+            }
             ValueExpr::Absent => return,
             ValueExpr::Record(_, fields) => {
                 for (index, field) in fields.iter().enumerate() {
@@ -162,7 +166,7 @@ impl<'a> PlaceUsage<'a> {
 
     fn condition(&mut self, condition: &Expr, roots: &PathRoots) {
         match condition {
-            Expr::Elements(_) => unreachable!("{NEEDS_A_BOUND}"),
+            Expr::Elements(_) => unreachable!("{NOT_SEARCHED}"),
             Expr::Time(_) => unreachable!("a check without a bound gets no declaration with time"),
             Expr::Gone => {}
             Expr::Compare(Comparison::Eq | Comparison::Ne, left, right) => {

@@ -14,6 +14,9 @@ use selvedge_spec::ir::{Bound, Name, RuleBody, RuleKind};
 const METHOD: &str = "explored one world for each arrangement (order type) of the values; this assumes that the code, \
                       like its declaration, uses no other constants, operations and rows";
 
+const METHOD_WITH_LISTS: &str = "executed random runs, because lists and sets can have any length; the grounds name \
+                                 each proof";
+
 /// The kind of evidence that decides a rule.
 #[derive(Clone, Copy, PartialEq)]
 enum RuleForm {
@@ -205,7 +208,7 @@ impl UnboundedCheck<'_> {
         let run = CheckRun { declaration, bound, commands: &self.commands, engine, subject, symmetry: false, took };
         Report {
             bound: "none".to_owned(),
-            method: METHOD.to_owned(),
+            method: if self.uses_elements { METHOD_WITH_LISTS } else { METHOD }.to_owned(),
             factors: Vec::new(),
             commands: 0,
             findings: Vec::new(),
@@ -219,12 +222,12 @@ impl UnboundedCheck<'_> {
         let form = self.form(id);
         let evidence = &self.evidence[id.0];
         let mut extent = if evidence.is_proof() { Extent::Unbounded } else { Extent::Tried };
-        let mut reason = [&evidence.grounds, evidence.stop.as_slice(), &evidence.obstacles].concat().join("; ");
+        let mut reason = evidence.describe();
         let Some(rule) = rule else { return VerdictScope { extent, bound: None, reason } };
         if let RuleForm::Bounded(why) = form {
             (rule.verdict, extent, reason) = (Verdict::Incomplete, Extent::Tried, why.to_owned());
         } else if rule.path.is_some() || form == RuleForm::Reachability && rule.verdict == Verdict::Holds {
-            (extent, reason) = (Extent::Example, String::new());
+            (extent, reason) = (Extent::Example, evidence.path_origin.unwrap_or_default().to_owned());
         } else if extent == Extent::Tried {
             let is_tested = rule.kind == Kind::Builtin && form == RuleForm::Safety && evidence.stop.is_none();
             rule.verdict = if is_tested { Verdict::Holds } else { Verdict::Incomplete };

@@ -3,7 +3,7 @@
 use crate::report::html::markup::{HtmlTable, code, codes, number, plain, prose, text, verdict};
 use crate::report::html::path::{PathEnd, path_section};
 use crate::report::phrases::{on_one_line, reason, short_step, undecided_reason};
-use crate::report::scope::NumberedGrounds;
+use crate::report::scope::{INVARIANTS, NumberedGrounds};
 use crate::report::{Report, RuleReport, StepReport};
 use crate::rules::Kind;
 use crate::support::numbers::plural;
@@ -38,7 +38,10 @@ pub(super) fn table(report: &Report) -> String {
         table.row(&code(name), [plain("not applicable"), plain(""), plain(""), plain(reason)]);
     }
     let grounds: String = grounds.lines(report).iter().map(|line| format!("<p>{}</p>\n", prose(line))).collect();
-    table.finish() + &grounds
+    let invariants: String = report.invariants().iter().map(|rule| format!("<li>{}</li>\n", code(rule))).collect();
+    let invariants =
+        if invariants.is_empty() { invariants } else { format!("<p>{INVARIANTS}:</p>\n<ul>\n{invariants}</ul>\n") };
+    table.finish() + &grounds + &invariants
 }
 
 /// A rule's description and its declared condition.
@@ -119,7 +122,10 @@ fn failure(out: &mut String, report: &Report, rule: &RuleReport, twin: Option<&R
         let _ = writeln!(out, "<p>The path is the same as for {} above.</p>", code(&twin.name));
     } else if let Some(path) = path {
         let (title, text) = match rule.loop_from {
-            None => (format!("Shortest path that violates {}", rule.name), format!("{} is violated here", rule.name)),
+            None => (
+                format!("{} that violates {}", report.path_title(&rule.name), rule.name),
+                format!("{} is violated here", rule.name),
+            ),
             Some(start) if start == path.len() => {
                 (format!("A run that violates {}", rule.name), "from here on nothing changes".into())
             }
@@ -147,7 +153,11 @@ pub(super) fn hazards(report: &Report) -> String {
             short(&finding.path)
         );
         let ending = PathEnd { class: "danger", text: format!("here: {}", finding.name), again: None };
-        out.push_str(&path_section(&finding.path, &format!("Shortest path to {}", finding.name), &ending));
+        out.push_str(&path_section(
+            &finding.path,
+            &format!("{} to {}", report.path_title(&finding.name), finding.name),
+            &ending,
+        ));
         out.push_str("</details>\n");
     }
     out

@@ -27,7 +27,8 @@ impl UnboundedCheck<'_> {
             return;
         }
         let mut script = SmtScript::new(self.places, Some(&plan.rows));
-        let is_single = plan.rows.iter().sum::<usize>() == 1 && plan.basis.is_none() && script.unsupported.is_none();
+        let is_encoded = plan.basis.is_none() && script.unsupported.is_none() && !script.has_lists;
+        let is_single = plan.rows.iter().sum::<usize>() == 1 && is_encoded;
         let starts_empty = self.first_row_counts().iter().all(|rows| *rows == 0);
         if let Some(entity) = plan.rows.iter().position(|rows| *rows == 1).filter(|_| is_single && starts_empty) {
             script.define_invariant(EntityId(entity), classes, reached);

@@ -46,7 +46,8 @@ impl<'a> ConditionSolver<'a> {
     ) -> Result<Satisfiability, String> {
         let mut command = command.clone();
         let condition = without_lists(condition, &mut command, &mut Vec::new());
-        let system = System { commands: vec![command.with_only_guard(condition)], ..system.clone() };
+        let commands = vec![command.with_only_guard(condition)];
+        let system = System { commands, views: Vec::new(), rules: Vec::new(), ..system.clone() };
         let places = ValuePlaces::new(&system).ok_or(format!("Z3 is not asked about more than {MAX_PLACES} fields"))?;
         let any = encode(&places, None);
         if let Some(construct) = any.unsupported {

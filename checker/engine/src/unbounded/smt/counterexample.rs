@@ -2,34 +2,46 @@
 
 use super::apply;
 use super::formula::Moment;
-use super::induction::{FailedInduction, InductiveClaim};
+use super::induction::FailedClaim;
+use super::lists::ListTerm;
 use super::script::{RowFunction, SmtScript};
 use super::solver::SmtSolver;
 use crate::report::{FirstRowReport, describe_path, first_rows_text};
 use crate::state_graph::{Action, Delivery, PathStep};
 use crate::unbounded::UnboundedCheck;
-use crate::unbounded::place_id::PlaceId;
-use crate::unbounded::places::{FlatValues, PRESENT, ValuePlaces, ValueSort};
+use crate::unbounded::place_id::{PlaceId, PlaceRange};
+use crate::unbounded::places::{FlatValues, PRESENT, ValueSort, example, sort_of};
 use selvedge_spec::interpret::{Input, Value, World};
-use selvedge_spec::ir::{CommandId, EntityId, OutcomeId, StateId};
+use selvedge_spec::ir::{CommandId, EntityId, StateId, Type};
 use std::sync::Arc;
 
 /// The most rows of each entity in a world that is shown.
 const MAX_SHOWN: usize = 3;
 
-impl<'a> UnboundedCheck<'a> {
+/// The most times that one value occurs in a list that is read from a model.
+const MAX_OCCURRENCES: usize = 100;
+
+/// A step that breaks a rule, from a world that may be unreachable.
+pub(super) struct ShownStep {
+    pub(super) text: String,
+    /// The integers of the world and of the input.
+    pub(super) numbers: Vec<i128>,
+}
+
+impl UnboundedCheck<'_> {
     /// Describes a world with as few rows as possible from which a step breaks a claim; `None` if there is no small one.
     pub(super) fn counterexample(
         &self,
         solver: &mut SmtSolver<'_>,
-        claim: &InductiveClaim<'a>,
-        step: (CommandId, OutcomeId),
-        all: &[InductiveClaim<'a>],
-    ) -> Result<Option<FailedInduction>, String> {
+        failure: &FailedClaim<'_>,
+    ) -> Result<Option<ShownStep>, String> {
+        let Some(step) = failure.step else { return Ok(None) };
         let rows = vec![MAX_SHOWN; self.places.entities.len()];
-        let Some(mut script) = claim.broken_by(SmtScript::new(self.places, Some(&rows)), step, all) else {
+        let script = failure.claim.broken_by(SmtScript::new(self.places, Some(&rows)), step);
+        let Some(mut script) = script.filter(|it| it.approximated.or(it.unsupported).is_none()) else {
             return Ok(None);
         };
+        script.assume(&failure.assumed);
         let mut counted = Vec::new();
         for (entity, keys) in script.named.clone().iter().enumerate() {
             for key in keys {
@@ -41,10 +53,10 @@ impl<'a> UnboundedCheck<'a> {
         }
         let mut smallest = None;
         while solver.is_satisfiable(&script.text)? == Some(true) {
-            let mut model = SolverModel { solver, script: &mut script, others: Vec::new(), numbers: Vec::new() };
-            let Some((world, input)) = model.world().zip(model.input(step.0)) else { break };
+            let mut model = SolverModel::new(solver, &mut script);
+            let Some((world, input)) = model.world().zip(model.input(step.0, 0)) else { break };
             let (numbers, count) = (model.numbers, world.all_rows().count());
-            smallest = Some(FailedInduction { reason: self.describe_step(world, (step.0, input)), numbers });
+            smallest = Some(ShownStep { text: self.describe_step(world, (step.0, input)), numbers });
             script.assert(&format!("(< {} {count})", apply("+", "0", &counted)));
         }
         Ok(smallest)
@@ -63,25 +75,8 @@ impl<'a> UnboundedCheck<'a> {
     }
 }
 
-/// Returns the integers of some small world and input for which an outcome answers.
-pub(super) fn numbers_for(
-    solver: &mut SmtSolver<'_>,
-    places: &ValuePlaces<'_>,
-    step: (CommandId, OutcomeId),
-) -> Result<Vec<i128>, String> {
-    let mut script = SmtScript::new(places, Some(&vec![1; places.entities.len()]));
-    let scope = script.step(step);
-    script.assert_answers(step.1, &scope);
-    if script.unsupported.is_some() || solver.is_satisfiable(&script.text)? != Some(true) {
-        return Ok(Vec::new());
-    }
-    let mut model = SolverModel { solver, script: &mut script, others: Vec::new(), numbers: Vec::new() };
-    let is_read = model.world().is_some() && model.input(step.0).is_some();
-    Ok(if is_read { model.numbers } else { Vec::new() })
-}
-
 /// The solver's values for a script with finitely many rows.
-struct SolverModel<'m, 's, 'p> {
+pub(super) struct SolverModel<'m, 's, 'p> {
     solver: &'m mut SmtSolver<'s>,
     script: &'m mut SmtScript<'p>,
     /// The codes of the strings that are no constants.
@@ -90,65 +85,109 @@ struct SolverModel<'m, 's, 'p> {
     numbers: Vec<i128>,
 }
 
-impl SolverModel<'_, '_, '_> {
+impl<'m, 's, 'p> SolverModel<'m, 's, 'p> {
+    pub(super) fn new(solver: &'m mut SmtSolver<'s>, script: &'m mut SmtScript<'p>) -> Self {
+        Self { solver, script, others: Vec::new(), numbers: Vec::new() }
+    }
+
+    pub(super) fn index(&mut self, term: &str) -> Option<usize> {
+        self.solver.evaluate(term)?.try_into().ok()
+    }
+
     fn world(&mut self) -> Option<World> {
         let places = self.script.places;
         let mut world = World::empty(places.system);
         for (index, keys) in self.script.named.clone().iter().enumerate() {
             let entity = EntityId(index);
             for key in keys {
-                let mut read = |function| self.script.read(entity, function, key, Moment::Before);
-                if self.solver.evaluate(&read(RowFunction::Exists))? == 1 {
-                    let state = StateId(self.solver.evaluate(&read(RowFunction::State))?.try_into().ok()?);
-                    let terms =
-                        places.entities[index].iter().map(|at| (read(RowFunction::Has(at)), read(RowFunction::At(at))));
-                    let terms: Vec<_> = terms.collect();
-                    world.put(entity, places.row(entity, state, &self.values(places.key(entity), &terms)?));
+                let exists = self.script.read(entity, RowFunction::Exists, key, Moment::Before);
+                if self.solver.evaluate(&exists)? != 1 {
+                    continue;
                 }
+                let state = self.script.read(entity, RowFunction::State, key, Moment::Before);
+                let state = StateId(self.index(&state)?);
+                let values = self.values(places.entities[index], &|script, place| PlaceTerms {
+                    has: script.read(entity, RowFunction::Has(place), key, Moment::Before),
+                    value: script.read(entity, RowFunction::At(place), key, Moment::Before),
+                    list: script.is_list(place).then(|| script.stored_list(entity, place, key, Moment::Before)),
+                })?;
+                world.put(entity, places.row(entity, state, &values));
             }
         }
         Some(world)
     }
 
-    fn input(&mut self, command: CommandId) -> Option<Input> {
+    /// Reads the input of a command in the step that has `time` steps before it.
+    pub(super) fn input(&mut self, command: CommandId, time: usize) -> Option<Input> {
         let places = self.script.places;
         let inputs = places.commands[command.0];
-        let terms: Vec<_> = inputs.iter().map(|place| self.script.input(place)).collect();
-        Some(Input(places.nest(inputs.start, &self.values(inputs.start, &terms)?)))
+        let last = std::mem::replace(&mut self.script.time, time);
+        let values = self.values(inputs, &|script, place| {
+            let (has, value) = script.input(place);
+            PlaceTerms { has, value, list: script.is_list(place).then(|| script.input_list(place)) }
+        });
+        self.script.time = last;
+        Some(Input(places.nest(inputs.start, &values?)))
     }
 
     /// Evaluates the presence and the value of consecutive places.
-    fn values(&mut self, first: PlaceId, terms: &[(String, String)]) -> Option<FlatValues> {
+    fn values(
+        &mut self,
+        range: PlaceRange,
+        terms: &dyn Fn(&mut SmtScript<'p>, PlaceId) -> PlaceTerms,
+    ) -> Option<FlatValues> {
+        let places = self.script.places;
         let mut values = Vec::new();
-        for (place, (has, value)) in first.onwards().zip(terms) {
-            let number = self.solver.evaluate(value)?;
-            values.push(if self.solver.evaluate(has)? == 1 { Some(self.value(place, number)?) } else { None });
+        for place in range.iter() {
+            let PlaceTerms { has, value, list } = terms(self.script, place);
+            values.push(match list {
+                _ if self.solver.evaluate(&has)? != 1 => None,
+                _ if places.all[place].sort == ValueSort::Record => Some(PRESENT),
+                Some(list) => Some(self.list(places.element_type(place)?, &list)?),
+                None => Some(self.value(&places.all[place].ty, &value)?),
+            });
         }
         Some(values)
     }
 
-    fn value(&mut self, place: PlaceId, number: i128) -> Option<Value> {
-        let (places, strings) = (self.script.places, &self.script.strings);
-        match places.all[place].sort {
-            ValueSort::Record => Some(PRESENT),
-            ValueSort::Unordered => {
-                let constant = usize::try_from(number).ok().and_then(|index| strings.get(index));
-                if constant.is_some() && matches!(places.example(place, 0), Value::Text(_)) {
-                    return constant.cloned();
-                }
-                if !self.others.contains(&number) {
-                    self.others.push(number);
-                }
-                let index = self.others.iter().position(|other| *other == number)?;
-                (0..=index + strings.len())
-                    .map(|seed| places.example(place, seed))
-                    .filter(|value| !strings.contains(value))
-                    .nth(index)
-            }
-            sort => {
-                self.numbers.extend((sort == ValueSort::Int).then_some(number));
-                Some(sort.value(number))
+    /// Reads a list in ascending order, which suits a set too.
+    fn list(&mut self, element_type: &Type, list: &ListTerm) -> Option<Value> {
+        let mut items = Vec::new();
+        for element in self.script.elements.clone() {
+            let count = self.index(&list.count(&element)).filter(|count| *count <= MAX_OCCURRENCES)?;
+            if count > 0 {
+                items.extend(std::iter::repeat_n(self.value(element_type, &element)?, count));
             }
         }
+        items.sort();
+        Some(Value::List(items.into()))
     }
+
+    fn value(&mut self, ty: &Type, term: &str) -> Option<Value> {
+        let number = self.solver.evaluate(term)?;
+        let system = self.script.places.system;
+        let strings = &self.script.strings;
+        let (sort, (low, high)) = sort_of(system, ty);
+        if !matches!(sort, ValueSort::Record | ValueSort::Unordered) {
+            self.numbers.extend((sort == ValueSort::Int).then_some(number));
+            return (low..=high).contains(&number).then(|| sort.value(number));
+        }
+        let constant = usize::try_from(number).ok().and_then(|index| strings.get(index));
+        if let (Some(Value::Text(_)), Type::String) = (constant, system.underlying_type(ty)) {
+            return constant.cloned();
+        }
+        if !self.others.contains(&number) {
+            self.others.push(number);
+        }
+        let index = self.others.iter().position(|other| *other == number)?;
+        let examples = (0..=index + strings.len()).map(|seed| example(system, ty, seed, false));
+        examples.filter(|value| !strings.contains(value)).nth(index)
+    }
+}
+
+/// The terms for the value at one place.
+struct PlaceTerms {
+    has: String,
+    value: String,
+    list: Option<ListTerm>,
 }

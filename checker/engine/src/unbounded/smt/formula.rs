@@ -39,13 +39,15 @@ pub(super) struct TermScope {
     pub(super) key: String,
     /// The keys of the bound rows.
     pub(super) keys: Vec<String>,
+    /// The values of the bound elements of lists.
+    pub(super) elements: Vec<String>,
     /// The world that the condition reads.
     pub(super) moment: Moment,
 }
 
 impl TermScope {
     pub(super) fn world(moment: Moment) -> Self {
-        Self { roots: PathRoots::new(None, None), key: String::new(), keys: Vec::new(), moment }
+        Self { roots: PathRoots::new(None, None), key: String::new(), keys: Vec::new(), elements: Vec::new(), moment }
     }
 
     pub(super) fn bind(&self, entity: EntityId, key: &str) -> Self {
@@ -100,6 +102,7 @@ impl SmtScript<'_> {
                     })
                 })
             }
+            Expr::Elements(elements) => self.over_elements(elements, value, scope),
             atom => has_value(self.atom(atom, scope), value),
         }
     }
@@ -156,11 +159,16 @@ impl SmtScript<'_> {
             self.name_key(entity, &key);
             return instance(self, &key);
         }
-        let key = format!("k{}", self.depth);
+        self.with_variable(all, &instance)
+    }
+
+    /// States that all integers, or some integer, satisfy a formula.
+    pub(super) fn with_variable(&mut self, all: bool, body: &dyn Fn(&mut Self, &str) -> String) -> String {
+        let variable = format!("k{}", self.depth);
         self.depth += 1;
-        let formula = instance(self, &key);
+        let formula = body(self, &variable);
         self.depth -= 1;
-        format!("({} (({key} Int)) {formula})", if all { "forall" } else { "exists" })
+        format!("({} (({variable} Int)) {formula})", if all { "forall" } else { "exists" })
     }
 
     pub(super) fn operand(&mut self, operand: &Expr, scope: &TermScope) -> String {
@@ -188,12 +196,14 @@ impl SmtScript<'_> {
                 let sum = self.sum(Some(path), rows, scope);
                 select("<", select(">", sum, integer(i64::MIN.into())), integer(i64::MAX.into()))
             }
+            Expr::Elements(elements) if elements.is_number() => self.number_of_elements(elements, scope),
             _ => self.refuse("conditions as operands"),
         }
     }
 
     fn scalar(&mut self, path: &Path, scope: &TermScope) -> String {
-        if self.places.of_path(path, &scope.roots).is_some_and(|place| self.places.with_fields(place).len() > 1) {
+        let place = if matches!(path.root, Root::Element(_)) { None } else { self.places.of_path(path, &scope.roots) };
+        if place.is_some_and(|place| self.places.with_fields(place).len() > 1) {
             return self.refuse("comparisons of records");
         }
         self.path(path, 0, scope).1
@@ -201,6 +211,9 @@ impl SmtScript<'_> {
 
     /// Returns the presence and the value at the place that is `offset` places after the end of a path.
     pub(super) fn path(&mut self, path: &Path, offset: usize, scope: &TermScope) -> (String, String) {
+        if let Root::Element(depth) = path.root {
+            return (and(&[]), scope.elements[depth].clone());
+        }
         match (&path.root, self.places.of_path(path, &scope.roots).map(|place| place.plus(offset))) {
             (Root::Key(_, key), _) => (and(&[]), self.operand(key, scope)),
             (root, None) => (and(&[]), self.at_root(root, RowFunction::State, scope)),
@@ -221,7 +234,7 @@ impl SmtScript<'_> {
     }
 
     /// Returns the entity and the key of a row, and the world in which it is read.
-    fn row(&mut self, root: &Root, scope: &TermScope) -> (EntityId, String, Moment) {
+    pub(super) fn row(&mut self, root: &Root, scope: &TermScope) -> (EntityId, String, Moment) {
         let entity = scope.roots.entity_of(root);
         let key = match root {
             Root::Basis => self.refuse("`basis`"),

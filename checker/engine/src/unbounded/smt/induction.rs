@@ -20,13 +20,17 @@ use selvedge_spec::ir::{
 };
 
 /// A statement that the induction tries to prove.
+#[derive(Clone)]
 pub(super) struct InductiveClaim<'a> {
-    name: String,
+    pub(super) name: String,
     /// The index of the declared rule, unless the claim only helps to prove others.
-    rule: Option<usize>,
+    pub(super) rule: Option<usize>,
+    /// True if a search or an earlier induction has proved the claim.
+    pub(super) is_proved: bool,
     body: ClaimBody<'a>,
 }
 
+#[derive(Clone)]
 enum ClaimBody<'a> {
     /// The condition has this value in every world.
     World(Expr, bool),
@@ -37,9 +41,18 @@ enum ClaimBody<'a> {
     Step(&'a Rule),
 }
 
-impl InductiveClaim<'_> {
+impl<'a> InductiveClaim<'a> {
+    fn auxiliary(name: String, body: ClaimBody<'a>) -> Self {
+        Self { name, rule: None, is_proved: false, body }
+    }
+
+    /// Claims that a condition holds in every world.
+    pub(super) fn invariant(name: String, condition: Expr) -> Self {
+        Self::auxiliary(name, ClaimBody::World(condition, true))
+    }
+
     /// States that the claim holds before the step; `None` for a claim about steps.
-    fn assumption(&self, script: &mut SmtScript<'_>) -> Option<String> {
+    pub(super) fn assumption(&self, script: &mut SmtScript<'_>) -> Option<String> {
         match &self.body {
             ClaimBody::World(condition, value) => {
                 Some(script.condition(condition, *value, &TermScope::world(Moment::Before)))
@@ -50,7 +63,7 @@ impl InductiveClaim<'_> {
         }
     }
 
-    fn holds_in(&self, system: &System, world: &World) -> bool {
+    pub(super) fn holds_in(&self, system: &System, world: &World) -> bool {
         match &self.body {
             ClaimBody::World(condition, value) => Scope::world(system, world).holds(condition).ok() == Some(*value),
             ClaimBody::Facts(entity) => {
@@ -63,104 +76,126 @@ impl InductiveClaim<'_> {
         }
     }
 
-    /// Asks for a step that breaks the claim from a world that satisfies all claims; `None` if the step does not
-    /// concern the claim.
-    pub(super) fn broken_by<'s>(
+    /// States that the step of a script breaks the claim; `None` if the step does not concern it.
+    pub(super) fn violation(
         &self,
-        mut script: SmtScript<'s>,
-        step: (CommandId, OutcomeId),
-        all: &[Self],
-    ) -> Option<SmtScript<'s>> {
-        let scope = script.step(step);
+        script: &mut SmtScript<'_>,
+        outcome: OutcomeId,
+        scope: &TermScope,
+    ) -> Option<String> {
+        script.reads_changes = false;
         let broken = match &self.body {
             ClaimBody::World(condition, value) => script.condition(condition, !value, &TermScope::world(Moment::After)),
             ClaimBody::Types(entity) => script.breaks_types(*entity),
             ClaimBody::Facts(entity) => script.facts(*entity, false, Moment::After),
-            ClaimBody::Step(rule) => script.breaks(rule, step.1, &scope)?,
+            ClaimBody::Step(rule) => return script.breaks(rule, outcome, scope),
         };
         // A claim about worlds holds before the step, and so after it if it reads nothing that the step writes.
-        if !matches!(self.body, ClaimBody::Step(_)) && !script.reads_changes && script.unsupported.is_none() {
-            return None;
-        }
+        (script.reads_changes || script.unsupported.is_some()).then_some(broken)
+    }
+
+    /// Asks for a step that breaks the claim, from any world; `None` if the step does not concern the claim.
+    pub(super) fn broken_by<'s>(
+        &self,
+        mut script: SmtScript<'s>,
+        step: (CommandId, OutcomeId),
+    ) -> Option<SmtScript<'s>> {
+        let scope = script.step(step);
+        let broken = self.violation(&mut script, step.1, &scope)?;
         script.assert(&broken);
         script.assert_answers(step.1, &scope);
-        // Assumptions come last, because they are instantiated with the keys named so far. Leaving out one
-        // that cannot be expressed only admits more worlds.
-        for claim in all {
-            let mut assuming = script.clone();
-            if let Some(formula) = claim.assumption(&mut assuming).filter(|_| assuming.unsupported.is_none()) {
-                assuming.assert(&formula);
-                script = assuming;
-            }
-        }
-        script.relate_sums();
         Some(script)
     }
 }
 
-/// The reason why induction does not prove a claim.
-pub(super) struct FailedInduction {
+impl SmtScript<'_> {
+    /// Asserts that the world before the step satisfies some claims. This comes last, because they are instantiated with
+    /// the keys named so far. Leaving out one that cannot be expressed only admits more worlds.
+    pub(super) fn assume(&mut self, claims: &[InductiveClaim<'_>]) {
+        for claim in claims {
+            if let Some(formula) = self.attempt(|script| claim.assumption(script)).flatten() {
+                self.assert(&formula);
+            }
+        }
+        self.relate_sums();
+    }
+}
+
+/// A rule that induction does not prove.
+#[derive(Clone)]
+pub(super) struct FailedClaim<'a> {
+    pub(super) rule: usize,
+    pub(super) claim: InductiveClaim<'a>,
     pub(super) reason: String,
-    /// The integers of the step that breaks the claim.
-    pub(super) numbers: Vec<i128>,
+    /// The step that may break the rule; `None` if the encoding does not cover the rule or a step.
+    pub(super) step: Option<(CommandId, OutcomeId)>,
+    /// The claims that were assumed of the world before that step.
+    pub(super) assumed: Vec<InductiveClaim<'a>>,
+}
+
+/// The reason why a claim fails, with the step if the encoding covers it.
+type Obstacle = (String, Option<(CommandId, OutcomeId)>);
+
+/// Lists all outcomes of all commands.
+pub(super) fn steps_of(system: &System) -> impl Iterator<Item = (CommandId, OutcomeId)> {
+    let commands = system.commands.iter().enumerate();
+    commands.flat_map(|(index, command)| command.outcome_ids().map(move |outcome| (CommandId(index), outcome)))
 }
 
 impl<'a> UnboundedCheck<'a> {
-    /// Tries to prove the rules that the searches left open. Adds each rule that fails to `hints`, with the integers of
-    /// the step that breaks it.
+    /// Drops claims until the rest are inductive together, and records the proofs of the open rules among them. Returns
+    /// false, and proves nothing, if no such rule remains.
     pub(super) fn prove_all(
         &mut self,
         solver: &mut SmtSolver<'_>,
-        hints: &mut Vec<(usize, Vec<i128>)>,
-    ) -> Result<(), String> {
-        let mut claims = self.claims();
+        claims: &mut Vec<InductiveClaim<'a>>,
+        failures: &mut Vec<FailedClaim<'a>>,
+    ) -> Result<bool, String> {
+        // The base case of the induction.
+        claims.retain(|claim| self.first.iter().all(|world| claim.holds_in(self.places.system, world)));
         let (mut next, mut proofs) = (0, Vec::new());
-        while proofs.len() < claims.len() {
-            if !claims.iter().any(|claim| claim.rule.is_some_and(|rule| self.is_open(rule))) {
-                return Ok(());
+        loop {
+            if !claims.iter().any(|claim| claim.rule.is_some() && !claim.is_proved) {
+                return Ok(false);
+            }
+            if proofs.len() == claims.len() {
+                break;
             }
             next %= claims.len();
-            match self.prove(solver, &claims[next], &claims)? {
+            match self.prove(solver, &claims[next], claims)? {
                 Ok(proof) => {
                     proofs.push(proof);
                     next += 1;
                 }
-                Err(FailedInduction { reason, numbers }) => {
+                Err((reason, step)) => {
+                    let assumed = claims.clone();
                     let claim = claims.remove(next);
                     // The proofs so far assumed this claim, unless it is about steps.
                     if !matches!(claim.body, ClaimBody::Step(_)) {
                         proofs.clear();
                     }
-                    let Some(rule) = claim.rule else { continue };
-                    let evidence = &mut self.evidence[RuleId::declared(rule).0];
-                    evidence.obstacles.push(reason);
-                    if evidence.stop.is_none() && !numbers.is_empty() {
-                        hints.push((rule, numbers));
-                    }
+                    failures.extend(claim.rule.map(|rule| FailedClaim { rule, claim, reason, step, assumed }));
                 }
             }
         }
-        for rule in claims.iter().filter_map(|claim| claim.rule) {
-            if self.is_open(rule) {
-                let grounds = vec!["Z3 proved it by induction over the steps of the declaration".to_owned()];
-                self.evidence[RuleId::declared(rule).0] =
-                    RuleEvidence { grounds, is_inductive: true, ..RuleEvidence::default() };
-            }
+        for rule in claims.iter().filter(|claim| !claim.is_proved).filter_map(|claim| claim.rule) {
+            let grounds = vec!["Z3 proved it by induction over the steps of the declaration".to_owned()];
+            self.evidence[RuleId::declared(rule).0] =
+                RuleEvidence { grounds, is_inductive: true, ..RuleEvidence::default() };
         }
         if self.options.unbounded.certificate {
             self.report.certificate += &proofs.concat();
         }
-        Ok(())
+        Ok(true)
     }
 
-    /// Lists the claims that hold in the first worlds: the types, that each reference leads to a row, the rules, and
-    /// the facts.
-    fn claims(&self) -> Vec<InductiveClaim<'a>> {
+    /// Lists the claims of the declaration: the types, that each reference leads to a row, the rules, and the facts.
+    pub(super) fn claims(&self) -> Vec<InductiveClaim<'a>> {
         let system = self.places.system;
         let mut claims = Vec::new();
         for (index, entity) in system.entities.iter().enumerate() {
             let name = format!("the types of {}", entity.name);
-            claims.push(InductiveClaim { name, rule: None, body: ClaimBody::Types(EntityId(index)) });
+            claims.push(InductiveClaim::auxiliary(name, ClaimBody::Types(EntityId(index))));
         }
         for (index, entity) in system.entities.iter().enumerate() {
             for (field, declared) in entity.fields.iter().enumerate() {
@@ -169,12 +204,11 @@ impl<'a> UnboundedCheck<'a> {
                 let is_none = Expr::Is(key.clone(), false);
                 let exists = Expr::Exists(Root::Other(Box::new(Lookup { entity: target, key })), true);
                 let body = Box::new(Expr::Any(vec![is_none, exists]));
-                let body = ClaimBody::World(Expr::Quantified { all: true, entity: EntityId(index), body }, true);
-                claims.push(InductiveClaim {
-                    name: format!("the reference {}.{}", entity.name, declared.name),
-                    rule: None,
-                    body,
-                });
+                let name = format!("the reference {}.{}", entity.name, declared.name);
+                claims.push(InductiveClaim::invariant(
+                    name,
+                    Expr::Quantified { all: true, entity: EntityId(index), body },
+                ));
             }
         }
         for (index, rule) in system.rules.iter().enumerate().filter(|(index, _)| self.is_unbroken(*index)) {
@@ -182,14 +216,17 @@ impl<'a> UnboundedCheck<'a> {
                 RuleBody::World(condition) => ClaimBody::World(condition.clone(), rule.kind == RuleKind::Always),
                 _ => ClaimBody::Step(rule),
             };
-            claims.push(InductiveClaim { name: rule.name.text.clone(), rule: Some(index), body });
+            claims.push(InductiveClaim {
+                name: rule.name.text.clone(),
+                rule: Some(index),
+                is_proved: !self.is_open(index),
+                body,
+            });
         }
         for (index, entity) in system.entities.iter().enumerate() {
             let name = format!("the facts of {}", entity.name);
-            claims.push(InductiveClaim { name, rule: None, body: ClaimBody::Facts(EntityId(index)) });
+            claims.push(InductiveClaim::auxiliary(name, ClaimBody::Facts(EntityId(index))));
         }
-        // The base case of the induction.
-        claims.retain(|claim| self.first.iter().all(|world| claim.holds_in(system, world)));
         claims
     }
 
@@ -199,32 +236,33 @@ impl<'a> UnboundedCheck<'a> {
         solver: &mut SmtSolver<'_>,
         claim: &InductiveClaim<'a>,
         all: &[InductiveClaim<'a>],
-    ) -> Result<Result<String, FailedInduction>, String> {
-        if claim.rule.is_some_and(|rule| !self.is_open(rule)) {
-            return Ok(Ok(format!("; The induction assumes {}, which a search proved.\n", claim.name)));
+    ) -> Result<Result<String, Obstacle>, String> {
+        if claim.is_proved {
+            return Ok(Ok(format!(
+                "; The induction assumes {}, which a search or an earlier induction proved.\n",
+                claim.name
+            )));
         }
+        let system = self.places.system;
         let world = SmtScript::untyped(self.places, None);
         let mut proof = String::new();
-        let fail = |reason| FailedInduction { reason, numbers: Vec::new() };
-        for (index, command) in self.places.system.commands.iter().enumerate() {
-            for outcome in command.outcome_ids() {
-                let (step, name) =
-                    ((CommandId(index), outcome), format!("{}.{}", command.name, command.outcome(outcome).name));
-                let Some(script) = claim.broken_by(world.clone(), step, all) else { continue };
-                if let Some(construct) = script.unsupported {
-                    return Ok(Err(fail(format!("induction does not cover {construct}"))));
-                }
-                // Only `unsat` is a proof; `unknown` is none.
-                if !solver.is_unsatisfiable(&script.text)? {
-                    let shown =
-                        if claim.rule.is_some() { self.counterexample(solver, claim, step, all)? } else { None };
-                    return Ok(Err(
-                        shown.unwrap_or_else(|| fail(format!("Z3 could not prove that `{name}` keeps the rule")))
-                    ));
-                }
-                proof +=
-                    &format!("(reset)\n{}{}", script.text, question("unsat", &format!("{name} breaks {}", claim.name)));
+        for step in steps_of(system) {
+            let command = system.command(step.0);
+            let name = format!("{}.{}", command.name, command.outcome(step.1).name);
+            let Some(mut script) = claim.broken_by(world.clone(), step) else { continue };
+            if let Some(construct) = script.unsupported {
+                return Ok(Err((format!("induction does not cover {construct}"), None)));
             }
+            let approximated = script.approximated.map(|construct| format!(": induction does not cover {construct}"));
+            script.assume(all);
+            // Only `unsat` is a proof; `unknown` is none.
+            if !solver.is_unsatisfiable(&script.text)? {
+                let reason =
+                    format!("Z3 could not prove that `{name}` keeps the rule{}", approximated.unwrap_or_default());
+                return Ok(Err((reason, Some(step))));
+            }
+            proof +=
+                &format!("(reset)\n{}{}", script.text, question("unsat", &format!("{name} breaks {}", claim.name)));
         }
         Ok(Ok(proof))
     }

@@ -1,4 +1,4 @@
-//! Questions for an SMT solver: induction, and certificates of searches.
+//! Questions for an SMT solver: induction, inference of invariants, paths, and certificates of searches.
 //!
 //! A world is a set of functions from keys to integers, one for each place. The encoding shares no code with the
 //! interpreter, so a solver that confirms a certificate confirms the search independently.
@@ -7,11 +7,16 @@ mod certificate;
 mod condition;
 mod counterexample;
 mod formula;
-mod hints;
 mod induction;
+mod inference;
+mod lists;
+mod paths;
 mod rows;
 mod script;
+mod session;
 mod solver;
+mod step;
+mod strategy;
 
 pub use condition::{ConditionSolver, Satisfiability};
 

@@ -40,6 +40,7 @@ pub(super) struct SmtSolver<'a> {
     started: Instant,
     /// True if the solver is set up for first tries, and has no assertions.
     is_prepared: bool,
+    has_timed_out: bool,
 }
 
 impl<'a> SmtSolver<'a> {
@@ -58,7 +59,8 @@ impl<'a> SmtSolver<'a> {
         thread::spawn(move || {
             BufReader::new(output).lines().map_while(Result::ok).try_for_each(|line| sender.send(line))
         });
-        let mut solver = Self { child, input, output: lines, options, started, is_prepared: false };
+        let mut solver =
+            Self { child, input, output: lines, options, started, is_prepared: false, has_timed_out: false };
         if solver.send("(check-sat)").is_ok_and(|answer| answer == ["sat"]) {
             Ok(solver)
         } else {
@@ -74,7 +76,7 @@ impl<'a> SmtSolver<'a> {
     }
 
     /// The commands that clear the solver, and limit its work for each question.
-    fn reset(&self, work: u32) -> String {
+    pub(super) fn reset(&self, work: u32) -> String {
         let mebibytes = (self.options.limits.max_bytes() >> 20).clamp(MIN_MEBIBYTES, u32::MAX.into());
         format!(
             "(reset)\n(set-option :rlimit {work})\n(set-option :timeout {MAX_MILLISECONDS})\n\
@@ -100,12 +102,31 @@ impl<'a> SmtSolver<'a> {
     /// Returns true if a script can be satisfied, and `None` if the solver gives up.
     pub(super) fn is_satisfiable(&mut self, script: &str) -> Result<Option<bool>, String> {
         self.is_prepared = false;
+        self.ask(&format!("{}{script}(check-sat)", self.reset(MAX_WORK)))
+    }
+
+    /// Sends commands that end with a question, and returns its answer.
+    pub(super) fn ask(&mut self, commands: &str) -> Result<Option<bool>, String> {
+        let asked = Instant::now();
         // Z3 skips a command that it cannot read, so any further line makes the answer worthless.
-        match self.send(&format!("{}{script}(check-sat)", self.reset(MAX_WORK)))?.join(" ").as_str() {
+        match self.send(commands)?.join(" ").as_str() {
             "sat" => Ok(Some(true)),
             "unsat" => Ok(Some(false)),
-            "unknown" => Ok(None),
+            "unknown" => {
+                self.has_timed_out |= asked.elapsed().as_millis() >= MAX_MILLISECONDS.into();
+                Ok(None)
+            }
             other => Err(format!("the solver answered `{other}`")),
+        }
+    }
+
+    /// Fails if Z3 has given up on a question because of the time. A faster machine might have got an answer.
+    pub(super) fn check_time(&self) -> Result<(), String> {
+        let seconds = MAX_MILLISECONDS / 1000;
+        if self.has_timed_out {
+            Err(format!("Z3 reached its time limit of {seconds} seconds for one question"))
+        } else {
+            Ok(())
         }
     }
 
@@ -118,7 +139,7 @@ impl<'a> SmtSolver<'a> {
         }
     }
 
-    fn send(&mut self, commands: &str) -> Result<Vec<String>, String> {
+    pub(super) fn send(&mut self, commands: &str) -> Result<Vec<String>, String> {
         self.check_limits()?;
         let written = self.input.write_all(format!("{commands}\n(echo \"{END}\")\n").as_bytes());
         written.map_err(|error| format!("the solver ended: {error}"))?;

@@ -1,0 +1,94 @@
+//! What a path could still show after the searches.
+
+use super::UnboundedCheck;
+use super::plan::searched_condition;
+use crate::rules::{Builtin, Kind, RuleId};
+use crate::state_graph::Cell;
+use selvedge_spec::ir::{CommandId, Effect, EntityId, MoveId, OutcomeId};
+
+/// Something that a path can reach.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum PathGoal {
+    /// An outcome answers, in any state.
+    Outcome(CommandId, OutcomeId),
+    Cell(Cell),
+    /// An `also` takes a move.
+    Move(EntityId, MoveId),
+    /// The premise of the declared rule with this index holds.
+    Premise(usize),
+    /// That rule is broken, or has the example that it asks for.
+    Decision(usize),
+}
+
+impl UnboundedCheck<'_> {
+    /// Returns true if a path from outside the searches may decide a rule. A search that tries every value and enough
+    /// rows finds the shortest path, so a rule of such a search waits for it, even if a limit has ended it.
+    pub(super) fn accepts_path(&self, rule: RuleId) -> bool {
+        let evidence = &self.evidence[rule.0];
+        self.path_length(rule) == usize::MAX && (evidence.stop.is_none() || !evidence.obstacles.is_empty())
+    }
+
+    fn needs_path(&self, rule: RuleId) -> bool {
+        self.accepts_path(rule) && !self.evidence[rule.0].is_proof()
+    }
+
+    /// Lists what the coverage lacks. A bound has the user's own values for that, so nothing is lacking then.
+    pub(super) fn coverage_goals(&self) -> Vec<PathGoal> {
+        let system = self.places.system;
+        let mut goals = Vec::new();
+        if self.bound.is_some() || !self.needs_path(Builtin::EveryOutcomeReached.into()) {
+            return goals;
+        }
+        for (index, command) in system.commands.iter().enumerate() {
+            let id = CommandId(index);
+            let entity = system.entity(command.entity);
+            let is_due = |outcome| !system.is_exempt(Builtin::EveryOutcomeReached.name(), id, outcome);
+            let mut guards = command.outcomes.iter().filter_map(|outcome| outcome.guard.as_ref());
+            if guards.any(|guard| guard.relates_rows() || guard.reads_elements()) {
+                let missed = command.outcome_ids().filter(|it| is_due(*it) && !self.is_reached((id, *it)));
+                goals.extend(missed.map(|outcome| PathGoal::Outcome(id, outcome)));
+            } else {
+                let states = entity.state_ids().filter(|state| entity.facts[state.0].is_some()).map(Some);
+                for place in states.chain([None]) {
+                    let cells = command.answers.at(place).iter().filter(|it| is_due(**it)).map(|it| (id, place, *it));
+                    goals.extend(cells.filter(|cell| !self.found.cells.contains(cell)).map(PathGoal::Cell));
+                }
+            }
+            for also in command.outcomes.iter().flat_map(|outcome| &outcome.also) {
+                if let Effect::Move(taken) = also.effect
+                    && !self.found.moves.contains(&(also.entity().0, taken))
+                    && !goals.contains(&PathGoal::Move(also.entity(), taken))
+                {
+                    goals.push(PathGoal::Move(also.entity(), taken));
+                }
+            }
+        }
+        goals
+    }
+
+    /// Lists the paths that declared rules lack: a counterexample of each open rule, and without a bound also the
+    /// examples for `reach` and `hazard`, and for the premises of rules that induction proved.
+    pub(super) fn rule_goals(&self) -> Vec<PathGoal> {
+        let mut goals = Vec::new();
+        for (index, rule) in self.places.system.rules.iter().enumerate() {
+            let id = RuleId::declared(index);
+            let is_example = Kind::from(rule.kind).is_search();
+            if searched_condition(rule).is_none() {
+                continue;
+            }
+            if self.needs_path(id) && (!is_example || self.bound.is_none()) {
+                goals.push(PathGoal::Decision(index));
+            } else if self.evidence[id.0].is_inductive
+                && self.found.rulings[id.0].exercised == 0
+                && self.bound.is_none()
+            {
+                goals.push(PathGoal::Premise(index));
+            }
+        }
+        goals
+    }
+
+    pub(super) fn is_reached(&self, step: (CommandId, OutcomeId)) -> bool {
+        self.found.cells.iter().any(|cell| (cell.0, cell.2) == step)
+    }
+}

@@ -1,0 +1,210 @@
+//! Tests guesses in the worlds of the random runs. That costs far less than a question to the solver.
+
+use super::equations;
+use super::restated::restate;
+use super::templates::{Guesses, Vocabulary};
+use super::terms::{BoundRow, conjunction, not};
+use crate::unbounded::UnboundedCheck;
+use crate::unbounded::lists::has_list_operations;
+use selvedge_spec::interpret::Scope;
+use selvedge_spec::ir::{EntityId, Expr, Path, Root, RuleBody, RuleKind, StateId, System};
+use std::collections::BTreeSet;
+
+/// The most candidates that the solver gets.
+pub(super) const MAX_CANDIDATES: usize = 1_500;
+
+/// The most rows in one state, and the most worlds, in which a guess is tested.
+const MAX_OBSERVATIONS: usize = 200;
+
+/// The fewest rows that satisfy a premise. With fewer, nearly every guess would hold under it.
+const MIN_SUPPORT: usize = 4;
+
+/// The range of guesses. The wide ones are many, so they are tried only if the plain ones are not enough.
+#[derive(Clone, Copy, PartialEq)]
+pub(in crate::unbounded::smt) enum Breadth {
+    Plain,
+    Wide,
+}
+
+/// A guess that no observed world refutes.
+#[derive(Clone)]
+pub(super) struct Candidate {
+    /// The rows that satisfy the condition; `None` if it is about the whole world.
+    pub(super) rows: Option<CandidateRows>,
+    pub(super) condition: Expr,
+}
+
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct CandidateRows {
+    pub(super) entity: EntityId,
+    pub(super) premise: Option<Expr>,
+    pub(super) states: BTreeSet<StateId>,
+}
+
+impl Candidate {
+    /// Returns the body of the rule that states the candidate.
+    pub(super) fn invariant(&self, system: &System) -> Expr {
+        let Some(CandidateRows { entity, premise, states }) = &self.rows else { return self.condition.clone() };
+        let row = BoundRow { system, entity: *entity, depth: 0 };
+        let selection = row.selection(states, premise.as_ref().as_slice(), Some(&self.condition));
+        Expr::Quantified { all: true, entity: *entity, body: implication(selection, &self.condition).into() }
+    }
+}
+
+fn implication(premises: Vec<Expr>, conclusion: &Expr) -> Expr {
+    if premises.is_empty() {
+        conclusion.clone()
+    } else {
+        Expr::Implies(conjunction(premises).into(), conclusion.clone().into())
+    }
+}
+
+pub(super) struct Candidates {
+    pub(super) list: Vec<Candidate>,
+    /// True if a budget left out some guesses.
+    pub(super) is_cut: bool,
+}
+
+impl UnboundedCheck<'_> {
+    pub(super) fn candidates(&self, breadth: Breadth) -> Candidates {
+        let system = self.places.system;
+        let has_lists = has_list_operations(system);
+        let restated = restate(system).into_iter().enumerate();
+        let all: Vec<_> = restated.map(|(index, it)| Vocabulary::new(system, EntityId(index), it, has_lists)).collect();
+        let mut list = Vec::new();
+        let mut is_cut = false;
+        for vocabulary in all.iter().take_while(|_| self.stop().is_none()) {
+            let states = self.observed_rows(vocabulary.row.entity);
+            let mut guesses = Guesses::default();
+            equations::guess_for_rows(vocabulary, &all, &states, &mut guesses);
+            vocabulary.guess(&all, breadth, &mut guesses);
+            is_cut |= guesses.is_full();
+            list.extend(test_on_rows(vocabulary.row, &guesses.list, &vocabulary.premises(breadth), &states, breadth));
+        }
+        let worlds = [spread(self.runs.worlds.iter().map(|world| Scope::world(system, world)).collect())];
+        let mut guesses = Guesses::default();
+        all.iter().for_each(|vocabulary| vocabulary.guess_unique(&mut guesses));
+        if breadth == Breadth::Wide {
+            guess_wider_rules(system, &mut guesses);
+            equations::guess_for_worlds(&all, &worlds, &mut guesses);
+        }
+        is_cut |= guesses.is_full();
+        let holds = |guess: &Expr| self.stop().is_none() && worlds[0].iter().all(|it| it.holds(guess).unwrap_or(false));
+        list.extend(guesses.list.into_iter().filter(holds).map(|condition| Candidate { rows: None, condition }));
+        // The budget takes those with a premise first.
+        list.sort_by_key(|candidate| candidate.rows.as_ref().is_some_and(|rows| rows.premise.is_some()));
+        is_cut |= list.len() > MAX_CANDIDATES;
+        list.truncate(MAX_CANDIDATES);
+        Candidates { list, is_cut }
+    }
+
+    /// Returns, for each state, some rows in it, each as the scope in which it is bound.
+    fn observed_rows(&self, entity: EntityId) -> Vec<Vec<Scope<'_>>> {
+        let system = self.places.system;
+        let mut states = vec![Vec::new(); system.entity(entity).states.len()];
+        for world in self.first.iter().chain(self.runs.worlds.iter().map(|world| &**world)) {
+            world.rows(entity).for_each(|row| states[row.state.0].push((world, row)));
+        }
+        let bind = |(world, row)| Scope::world(system, world).with_bound_row(entity, row);
+        states.into_iter().map(|rows| spread(rows).into_iter().map(bind).collect()).collect()
+    }
+}
+
+/// Takes observations at even distances.
+fn spread<T>(all: Vec<T>) -> Vec<T> {
+    let distance = all.len().div_ceil(MAX_OBSERVATIONS).max(1);
+    all.into_iter().step_by(distance).collect()
+}
+
+/// Returns a candidate for each guess and each state in which it holds: for all rows, or else under some premises.
+fn test_on_rows(
+    row: BoundRow<'_>,
+    guesses: &[Expr],
+    premises: &[Expr],
+    states: &[Vec<Scope<'_>>],
+    breadth: Breadth,
+) -> Vec<Candidate> {
+    let entity = row.system.entity(row.entity);
+    let any_state = entity.state_ids().collect();
+    // A set of premises is a set of bits. Bit 0 stands for no premise.
+    let premises = &premises[..premises.len().min(u128::BITS as usize - 1)];
+    let tests: Vec<_> = premises.iter().map(|it| Expr::All(row.selection(&any_state, &[it], None))).collect();
+    let bits = |is_set: &dyn Fn(usize) -> bool| {
+        (0..premises.len()).fold(1, |bits, it| bits | u128::from(is_set(it)) << (it + 1))
+    };
+    let satisfied = |scope: &Scope<'_>| bits(&|premise| scope.holds(&tests[premise]).unwrap_or(false));
+    let masks: Vec<Vec<u128>> = states.iter().map(|rows| rows.iter().map(satisfied).collect()).collect();
+    let support = |masks: &[u128], premise: usize| masks.iter().filter(|mask| *mask >> (premise + 1) & 1 == 1).count();
+    let supported: Vec<_> = masks.iter().map(|masks| bits(&|premise| support(masks, premise) >= MIN_SUPPORT)).collect();
+    let mut candidates = Vec::new();
+    for guess in guesses {
+        let readable = implication(row.selection(&any_state, &[], Some(guess)), guess);
+        let useful = bits(&|premise| subject(&premises[premise]) != subject(guess));
+        let first = candidates.len();
+        for state in entity.state_ids().filter(|state| entity.facts[state.0].is_some()) {
+            let mut unrefuted = supported[state.0] & useful;
+            for (scope, mask) in states[state.0].iter().zip(&masks[state.0]) {
+                if unrefuted & mask != 0 && !scope.holds(&readable).unwrap_or(false) {
+                    unrefuted &= !mask;
+                }
+            }
+            let cases = [None].into_iter().chain(premises.iter().map(Some)).enumerate();
+            let cases = cases.filter(|(bit, _)| unrefuted >> bit & 1 == 1).take(if unrefuted & 1 == 1 {
+                1
+            } else {
+                usize::MAX
+            });
+            for (_, premise) in cases {
+                let rows = CandidateRows { entity: row.entity, premise: premise.cloned(), states: [state].into() };
+                candidates.push(Candidate { rows: Some(rows), condition: guess.clone() });
+            }
+        }
+        // Every guess holds in a state that no run has reached. Those that hold in no other are the least likely.
+        let is_observed =
+            |it: &Candidate| it.rows.iter().flat_map(|rows| &rows.states).any(|it| !states[it.0].is_empty());
+        if breadth == Breadth::Plain && !candidates[first..].iter().any(is_observed) {
+            candidates.truncate(first);
+        }
+    }
+    candidates
+}
+
+/// The part of a row about which a condition speaks. A premise implies nothing new about its own subject.
+#[derive(PartialEq)]
+enum Subject<'e> {
+    Row(&'e Root),
+    Values(&'e Expr, Option<&'e Expr>),
+    Presence(&'e Path),
+}
+
+fn subject(condition: &Expr) -> Subject<'_> {
+    match condition {
+        Expr::Not(inner) => subject(inner),
+        Expr::In(root, _) | Expr::Exists(root, _) => Subject::Row(root),
+        Expr::Is(path, _) => Subject::Presence(path),
+        Expr::Compare(_, left, right) if matches!(**right, Expr::Literal(_)) => Subject::Values(left, None),
+        Expr::Compare(_, left, right) => Subject::Values(left.min(right), Some(left.max(right))),
+        other => Subject::Values(other, None),
+    }
+}
+
+/// Guesses that a rule about several rows also holds for rows in one more state. Rows that exclude each other often do
+/// so in the state before, too.
+fn guess_wider_rules(system: &System, guesses: &mut Guesses) {
+    fn widened(expr: &Expr, bound: &[EntityId], added: (EntityId, StateId)) -> Expr {
+        match expr {
+            Expr::In(Root::Bound(depth), states) if bound[*depth] == added.0 => {
+                Expr::In(Root::Bound(*depth), states.iter().copied().chain([added.1]).collect())
+            }
+            _ => expr.map_children(|child, role| widened(child, &[bound, role.bound.as_slice()].concat(), added)),
+        }
+    }
+    for rule in system.rules.iter().filter(|rule| matches!(rule.kind, RuleKind::Always | RuleKind::Never)) {
+        let RuleBody::World(body) = &rule.body else { continue };
+        for (index, entity) in system.entities.iter().enumerate() {
+            let wider =
+                entity.state_ids().map(|state| widened(body, &[], (EntityId(index), state))).filter(|it| it != body);
+            guesses.add(wider.map(|it| if rule.kind == RuleKind::Always { it } else { not(it) }));
+        }
+    }
+}

@@ -1,0 +1,111 @@
+//! Finds the auxiliary invariants that make a true rule inductive.
+//!
+//! | module | job |
+//! |---|---|
+//! | `terms` | the values and links of a row, and the conditions under which they can be read |
+//! | `restated`, `templates`, `equations` | guess conditions: from the declaration's own, from templates, and from worlds |
+//! | `candidates` | keep the guesses that hold in the worlds of the random runs |
+//! | `screening` | keep those that are inductive in small worlds |
+//! | `merging` | join them into fewer and stronger invariants |
+//! | `selection` | choose the few that the open rules need |
+//!
+//! None of this has to be right. Its result is a list of further claims for [`UnboundedCheck::prove_all`], which proves
+//! them like declared rules, or drops them.
+
+mod candidates;
+mod equations;
+mod merging;
+mod restated;
+mod screening;
+mod selection;
+mod templates;
+mod terms;
+
+pub(super) use candidates::Breadth;
+
+use super::induction::{FailedClaim, InductiveClaim};
+use super::session::SmtSession;
+use super::solver::SmtSolver;
+use crate::progress::Stage;
+use crate::rules::RuleId;
+use crate::support::numbers::grouped;
+use crate::unbounded::UnboundedCheck;
+use candidates::MAX_CANDIDATES;
+use selvedge_spec::ir::Expr;
+use selvedge_spec::print::Printer;
+use templates::MAX_GUESSES;
+
+/// The work that Z3 may spend on one round of inference, in its own units.
+const MAX_WORK: u64 = 30_000_000;
+
+impl<'a> UnboundedCheck<'a> {
+    /// Tries to prove the rules that failed, with inferred invariants, and adds those to the `proved` ones of earlier
+    /// rounds. A rule that still fails gets a step that the candidates do not exclude, if there is one. Returns false
+    /// if the round reached its budget.
+    pub(super) fn infer_invariants(
+        &mut self,
+        breadth: Breadth,
+        solver: &mut SmtSolver<'_>,
+        failures: &mut [FailedClaim<'a>],
+        proved: &mut Vec<InductiveClaim<'a>>,
+    ) -> Result<bool, String> {
+        let has_hope = |check: &Self, failures: &[FailedClaim<'_>]| {
+            failures.iter().any(|failure| failure.step.is_some() && check.is_open(failure.rule))
+        };
+        if !has_hope(self, failures) {
+            return Ok(true);
+        }
+        let mut session = SmtSession::start(self.options, self.started, MAX_WORK)?;
+        let candidates = self.candidates(breadth);
+        self.options.watch.begin(Stage::Invariants, Some(candidates.list.len() as u64));
+        let mut claims = [self.claims(), proved.clone()].concat();
+        let pool = self.screen(&mut session, &mut claims, &candidates.list, failures)?;
+        let chosen = selection::select(&mut session, self.places, &mut claims, &pool)?;
+        proved.extend(self.confirm(solver, claims, chosen)?);
+        self.options.watch.begin(Stage::Worlds, None);
+        let is_cut = candidates.is_cut || session.is_exhausted();
+        if is_cut && has_hope(self, failures) {
+            self.report.notes.push(format!(
+                "Inference reached its budget: {} guesses for each entity, {} candidates, or {} units of Z3's work.",
+                grouped(MAX_GUESSES as u64),
+                grouped(MAX_CANDIDATES as u64),
+                grouped(MAX_WORK)
+            ));
+        }
+        Ok(!is_cut)
+    }
+
+    /// Runs the induction with some further invariants, and reports those that it proves. Returns them as claims.
+    fn confirm(
+        &mut self,
+        solver: &mut SmtSolver<'_>,
+        mut claims: Vec<InductiveClaim<'a>>,
+        invariants: Vec<Expr>,
+    ) -> Result<Vec<InductiveClaim<'a>>, String> {
+        let system = self.places.system;
+        let is_free = |name: &String| {
+            system.rules.iter().all(|rule| rule.name.text != *name) && claims.iter().all(|claim| claim.name != *name)
+        };
+        let names = (1..=usize::MAX).map(|number| format!("inferred_{number}")).filter(is_free);
+        let named: Vec<(String, Expr)> = names.zip(invariants).collect();
+        claims.extend(named.iter().map(|(name, condition)| InductiveClaim::invariant(name.clone(), condition.clone())));
+        if !self.prove_all(solver, &mut claims, &mut Vec::new())? {
+            return Ok(Vec::new());
+        }
+        for rule in claims.iter().filter(|claim| !claim.is_proved).filter_map(|claim| claim.rule) {
+            self.evidence[RuleId::declared(rule).0].grounds.push("it needs the inferred invariants".to_owned());
+        }
+        let mut proved = Vec::new();
+        for mut claim in claims {
+            let Some((name, condition)) = named.iter().find(|(name, _)| *name == claim.name) else { continue };
+            let rule = format!("always {name}: {};", Printer::new(system).expr(condition));
+            if self.options.unbounded.certificate {
+                self.report.certificate += &format!("; {rule}\n");
+            }
+            self.report.invariants.push(rule);
+            claim.is_proved = true;
+            proved.push(claim);
+        }
+        Ok(proved)
+    }
+}

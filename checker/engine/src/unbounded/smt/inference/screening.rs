@@ -1,0 +1,178 @@
+//! Drops the candidates that are not inductive in small worlds (the Houdini algorithm).
+//!
+//! With few rows the formulas need no quantifiers, so the solver answers quickly, and each of its worlds refutes many
+//! candidates at once. A candidate that fails here would fail for any number of rows too.
+
+use super::candidates::Candidate;
+use super::merging::merge;
+use crate::unbounded::UnboundedCheck;
+use crate::unbounded::smt::induction::{FailedClaim, InductiveClaim, steps_of};
+use crate::unbounded::smt::script::SmtScript;
+use crate::unbounded::smt::session::SmtSession;
+use selvedge_spec::ir::{CommandId, Effect, Expr, OutcomeId};
+use std::collections::VecDeque;
+
+/// The rows of each entity.
+const ROWS: usize = 2;
+
+/// The work for one question. It is hardest to show that no claim breaks, and giving up has the same effect.
+const WORK: u64 = 400_000;
+
+/// The questions about one outcome.
+struct StepQuestion {
+    step: (CommandId, OutcomeId),
+    /// Defines `b7` as "the step breaks claim 7", and asserts that it breaks a claim that is assumed.
+    text: String,
+    /// The claims that it can break.
+    concerned: Vec<usize>,
+}
+
+/// The claims of the declaration, followed by the candidates.
+struct Screening<'s, 'a> {
+    claims: &'s [InductiveClaim<'a>],
+    is_alive: Vec<bool>,
+    /// Each declared rule that was dropped, with its step and the claims that were alive then.
+    dropped: Vec<(usize, (CommandId, OutcomeId), Vec<bool>)>,
+}
+
+impl<'a> UnboundedCheck<'a> {
+    /// Keeps the claims that are inductive in small worlds together with some candidates, and returns those candidates
+    /// as invariants.
+    pub(super) fn screen(
+        &self,
+        session: &mut SmtSession<'_>,
+        claims: &mut Vec<InductiveClaim<'a>>,
+        candidates: &[Candidate],
+        failures: &mut [FailedClaim<'a>],
+    ) -> Result<Vec<Expr>, String> {
+        let system = self.places.system;
+        let as_claim = |invariant| InductiveClaim::invariant(String::new(), invariant);
+        let own = claims.len();
+        let all: Vec<_> = claims.drain(..).chain(candidates.iter().map(|it| as_claim(it.invariant(system)))).collect();
+        let is_alive = all.iter().map(|claim| self.first.iter().all(|world| claim.holds_in(system, world))).collect();
+        let mut screening = Screening { claims: &all, is_alive, dropped: Vec::new() };
+        let mut world = SmtScript::small(self.places, ROWS, &self.first[..1]);
+        screening.assume_all(&mut world);
+        let text = std::mem::take(&mut world.text);
+        session.with(&text, |session| self.drop_claims(session, &world, &mut screening))?;
+        let survivors = |is_alive: &[bool]| {
+            let kept = all[..own].iter().zip(is_alive).filter(|it| *it.1).map(|it| it.0.clone());
+            let merged = merge(system, candidates.iter().zip(&is_alive[own..]).filter(|it| *it.1).map(|it| it.0));
+            (kept.collect::<Vec<_>>(), merged)
+        };
+        for (rule, step, is_alive) in &screening.dropped {
+            if let Some(failure) = failures.iter_mut().find(|failure| failure.rule == *rule && failure.step.is_some()) {
+                let (kept, invariants) = survivors(is_alive);
+                failure.step = Some(*step);
+                failure.assumed = kept.into_iter().chain(invariants.into_iter().map(as_claim)).collect();
+            }
+        }
+        let (kept, invariants) = survivors(&screening.is_alive);
+        *claims = kept;
+        Ok(invariants)
+    }
+
+    /// Asks about each outcome in turn, until none breaks a claim or no open rule is left.
+    fn drop_claims(
+        &self,
+        session: &mut SmtSession<'_>,
+        world: &SmtScript<'_>,
+        screening: &mut Screening<'_, 'a>,
+    ) -> Result<(), String> {
+        let system = self.places.system;
+        let changes_rows = |step: &(CommandId, OutcomeId)| {
+            !matches!(system.command(step.0).outcome(step.1).effect, Effect::Keep | Effect::Reject { .. })
+        };
+        let mut steps: VecDeque<_> = steps_of(system).filter(changes_rows).collect();
+        // The steps that break nothing under the present assumptions.
+        let mut settled = Vec::new();
+        while let Some(step) = steps.pop_front().filter(|_| screening.has_open_rule() && !session.is_exhausted()) {
+            let before = screening.count();
+            let Some(question) = screening.question(world.clone(), step) else { continue };
+            let is_settled = session.with(&question.text, |session| screening.ask(session, &question))?;
+            self.options.watch.found((before - screening.count()) as u64, 0);
+            if screening.count() < before {
+                steps.extend(settled.drain(..));
+            }
+            // A step about which the solver has given up is not asked about again. The selection examines it anyway.
+            settled.extend(is_settled.then_some(step));
+        }
+        Ok(())
+    }
+}
+
+impl Screening<'_, '_> {
+    fn count(&self) -> usize {
+        self.is_alive.iter().filter(|is_alive| **is_alive).count()
+    }
+
+    fn has_open_rule(&self) -> bool {
+        self.claims
+            .iter()
+            .zip(&self.is_alive)
+            .any(|(claim, is_alive)| *is_alive && claim.rule.is_some() && !claim.is_proved)
+    }
+
+    /// Lets `a7` stand for "claim 7 is assumed".
+    fn assume_all(&mut self, script: &mut SmtScript<'_>) {
+        for (index, claim) in self.claims.iter().enumerate() {
+            script.text += &format!("(declare-const a{index} Bool)\n");
+            match script.attempt(|script| claim.assumption(script)) {
+                Some(Some(formula)) => script.assert(&format!("(=> a{index} {formula})")),
+                Some(None) => {}
+                None => self.is_alive[index] = false,
+            }
+        }
+    }
+
+    fn question(&mut self, mut script: SmtScript<'_>, step: (CommandId, OutcomeId)) -> Option<StepQuestion> {
+        let scope = script.attempt(|script| {
+            let scope = script.step(step);
+            script.assert_answers(step.1, &scope);
+            scope
+        })?;
+        let mut concerned = Vec::new();
+        for (index, claim) in self.claims.iter().enumerate() {
+            if !self.is_alive[index] || claim.is_proved {
+                continue;
+            }
+            let broken = claim.violation(&mut script, step.1, &scope);
+            // Finitely many rows declare nothing that a failed encoding could leave behind.
+            if script.unsupported.take().is_some() {
+                self.is_alive[index] = false;
+            } else if let Some(formula) = broken {
+                script.text += &format!("(declare-const b{index} Bool)\n(assert (= b{index} {formula}))\n");
+                concerned.push(index);
+            }
+        }
+        let cases: String = concerned.iter().map(|index| format!(" (and a{index} b{index})")).collect();
+        script.assert(&format!("(or false{cases})"));
+        (!concerned.is_empty()).then_some(StepQuestion { step, text: script.text, concerned })
+    }
+
+    /// Drops claims until the step breaks none. Returns false if the solver gives up; the rest then stay.
+    fn ask(&mut self, session: &mut SmtSession<'_>, question: &StepQuestion) -> Result<bool, String> {
+        let names: Vec<_> = question.concerned.iter().map(|index| format!("b{index}")).collect();
+        while self.has_open_rule() {
+            let literal = |(index, is_alive): (usize, &bool)| {
+                if *is_alive { format!("a{index}") } else { format!("(not a{index})") }
+            };
+            let literals: Vec<_> = self.is_alive.iter().enumerate().map(literal).collect();
+            let answer = session.check(&literals, WORK)?;
+            if answer != Some(true) {
+                return Ok(answer.is_some());
+            }
+            let before = self.is_alive.clone();
+            for (index, is_broken) in question.concerned.iter().zip(session.values(&names)?) {
+                if is_broken && std::mem::take(&mut self.is_alive[*index]) {
+                    self.dropped.extend(self.claims[*index].rule.map(|rule| (rule, question.step, before.clone())));
+                }
+            }
+            // A model that shows no broken claim would come again and again.
+            if before == self.is_alive {
+                break;
+            }
+        }
+        Ok(false)
+    }
+}

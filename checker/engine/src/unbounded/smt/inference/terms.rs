@@ -1,0 +1,267 @@
+//! The values of a row as expressions, and the conditions under which an expression can be read.
+
+use crate::unbounded::places::{ValueSort, sort_of};
+use selvedge_spec::ir::{
+    Arithmetic, Comparison, Elements, EntityId, Expr, Field, FieldId, ListQuery, Literal, Lookup, Path, Root, Rows,
+    Slot, StateId, Step, System, Type, TypeKind,
+};
+use std::collections::BTreeSet;
+
+/// The row about which a guess speaks.
+pub(super) const ROW: Root = Root::Bound(0);
+
+/// A value that conditions can compare.
+#[derive(Clone, PartialEq)]
+pub(super) struct Term {
+    pub(super) expr: Expr,
+    /// The type; `None` for a count, which can be compared with every number.
+    pub(super) ty: Option<Type>,
+    pub(super) sort: ValueSort,
+    pub(super) range: (i128, i128),
+    /// True for a key or a reference, with which nothing computes.
+    pub(super) is_identity: bool,
+}
+
+impl Term {
+    pub(super) fn count(expr: Expr) -> Self {
+        Self { expr, ty: None, sort: ValueSort::Int, range: (0, i64::MAX.into()), is_identity: false }
+    }
+
+    pub(super) fn is_number(&self) -> bool {
+        self.sort == ValueSort::Int && !self.is_identity
+    }
+
+    pub(super) fn path(&self) -> Option<&Path> {
+        if let Expr::Path(path) = &self.expr { Some(path) } else { None }
+    }
+
+    /// Lists the comparisons that the language allows between two terms, the strongest first.
+    pub(super) fn comparisons(&self, other: &Self, system: &System) -> &'static [Comparison] {
+        match (&self.ty, &other.ty) {
+            _ if self.expr == other.expr => &[],
+            (Some(one), Some(two)) if !system.are_interchangeable(one, two) => &[],
+            (Some(Type::Ref(_)), Some(_)) | (Some(_), Some(Type::Ref(_))) => &COMPARISONS[..2],
+            (Some(_), Some(_)) if matches!(self.sort, ValueSort::Int | ValueSort::Instant) => &COMPARISONS,
+            (Some(_), Some(_)) => &COMPARISONS[..2],
+            _ if self.is_number() && other.is_number() => &COMPARISONS,
+            _ => &[],
+        }
+    }
+}
+
+pub(super) const COMPARISONS: [Comparison; 6] =
+    [Comparison::Eq, Comparison::Ne, Comparison::Le, Comparison::Ge, Comparison::Lt, Comparison::Gt];
+
+pub(super) fn compare(comparison: Comparison, left: &Expr, right: &Expr) -> Expr {
+    Expr::Compare(comparison, left.clone().into(), right.clone().into())
+}
+
+pub(super) fn compute(operator: Arithmetic, left: Expr, right: Expr) -> Expr {
+    Expr::Arithmetic(operator, left.into(), right.into())
+}
+
+pub(super) fn int(number: i64) -> Expr {
+    Expr::Literal(Literal::Int(number))
+}
+
+pub(super) fn not(condition: Expr) -> Expr {
+    if let Expr::Not(inner) = condition { *inner } else { Expr::Not(condition.into()) }
+}
+
+pub(super) fn conjunction(mut parts: Vec<Expr>) -> Expr {
+    if parts.len() == 1 { parts.remove(0) } else { Expr::All(parts) }
+}
+
+pub(super) fn lookup(entity: EntityId, key: &Path) -> Root {
+    Root::Other(Lookup { entity, key: key.clone() }.into())
+}
+
+pub(super) fn column(root: Root, slot: Slot) -> Path {
+    Path { root, steps: vec![Step::Slot(slot)] }
+}
+
+pub(super) fn is_aggregate(expr: &Expr) -> bool {
+    matches!(expr, Expr::Count(_) | Expr::Sum(..))
+}
+
+/// Lists the key and the fields of a row, and the fields of the records among them.
+pub(super) fn fields_of<'s>(system: &'s System, entity: EntityId, root: &Root) -> Vec<(Path, &'s Field)> {
+    let declared = system.entity(entity);
+    let mut all = vec![(column(root.clone(), Slot::Key), &declared.key)];
+    let fields = declared.fields.iter().enumerate();
+    all.extend(fields.map(|(index, field)| (column(root.clone(), Slot::Field(FieldId(index))), field)));
+    let mut next = 0;
+    while let Some((path, field)) = all.get(next).cloned() {
+        if let Some(TypeKind::Record(fields)) = system.underlying_kind(&field.ty) {
+            for (index, field) in fields.iter().enumerate() {
+                let steps = [path.steps.as_slice(), &[Step::Field(index)]].concat();
+                all.push((Path { root: root.clone(), steps }, field));
+            }
+        }
+        next += 1;
+    }
+    all
+}
+
+/// Lists the values of a row that conditions can compare, and the lengths of its lists if the script encodes them.
+pub(super) fn terms_of(system: &System, entity: EntityId, root: &Root, has_lists: bool) -> Vec<Term> {
+    let mut terms = Vec::new();
+    for (path, field) in fields_of(system, entity, root) {
+        let (sort, range) = sort_of(system, &field.ty);
+        match (system.underlying_type(&field.ty), sort) {
+            (Type::List(_) | Type::Set(_), _) => {
+                terms.extend(has_lists.then(|| Term::count(Elements::length(path).into())));
+            }
+            (ty, ValueSort::Record | ValueSort::Unordered) if *ty != Type::String => {}
+            _ => {
+                let is_identity = matches!(field.ty, Type::Ref(_)) || path.steps[0] == Step::Slot(Slot::Key);
+                terms.push(Term { expr: Expr::Path(path), ty: Some(field.ty.clone()), sort, range, is_identity });
+            }
+        }
+    }
+    terms
+}
+
+/// Lists the conditions that divide rows into kinds: the value of each Boolean and enum, and the presence of each
+/// optional field. The conditions of one list exclude each other.
+pub(super) fn flags_of(system: &System, entity: EntityId, root: &Root) -> Vec<Vec<Expr>> {
+    let mut flags = Vec::new();
+    for (path, field) in fields_of(system, entity, root) {
+        let value = Expr::Path(path.clone());
+        let equals = |literal| compare(Comparison::Eq, &value, &Expr::Literal(literal));
+        if field.optional {
+            flags.push(vec![Expr::Is(path.clone(), true), Expr::Is(path, false)]);
+        }
+        match (system.underlying_type(&field.ty), system.underlying_kind(&field.ty)) {
+            (Type::Bool, _) if field.ty == Type::Bool => flags.push(vec![value.clone(), not(value)]),
+            (Type::Bool, _) => flags.push(vec![equals(Literal::Bool(true)), equals(Literal::Bool(false))]),
+            (Type::Named(id), Some(TypeKind::Enum(variants))) => {
+                flags.push((0..variants.len()).map(|index| equals(Literal::Variant(*id, index))).collect());
+            }
+            _ => {}
+        }
+    }
+    flags
+}
+
+/// A condition on the elements of a list, which reads each as [`element`].
+pub(super) fn over(query: ListQuery, list: &Path, condition: Expr) -> Expr {
+    Elements { query, list: list.clone(), condition }.into()
+}
+
+pub(super) fn element(depth: usize) -> Path {
+    Path { root: Root::Element(depth), steps: vec![Step::Element] }
+}
+
+/// Returns the same path from another row.
+pub(super) fn moved(path: &Path, root: Root) -> Path {
+    Path { root, steps: path.steps.clone() }
+}
+
+/// A bound row, for which expressions are built.
+#[derive(Clone, Copy)]
+pub(super) struct BoundRow<'s> {
+    pub(super) system: &'s System,
+    pub(super) entity: EntityId,
+    pub(super) depth: usize,
+}
+
+impl BoundRow<'_> {
+    pub(super) fn root(self) -> Root {
+        Root::Bound(self.depth)
+    }
+
+    /// Returns the conjunction that the row is in some states and satisfies some conditions, with the tests that make
+    /// these conditions and `read` readable.
+    pub(super) fn selection(self, states: &BTreeSet<StateId>, conditions: &[&Expr], read: Option<&Expr>) -> Vec<Expr> {
+        let mut parts = Vec::new();
+        if states.len() < self.system.entity(self.entity).states.len() {
+            parts.push(Expr::In(self.root(), states.clone()));
+        }
+        for condition in conditions {
+            self.require(condition, &mut parts);
+            add_new(&mut parts, (*condition).clone());
+        }
+        read.into_iter().for_each(|read| self.require(read, &mut parts));
+        parts
+    }
+
+    pub(super) fn rows(self, states: &BTreeSet<StateId>, conditions: &[&Expr], read: Option<&Expr>) -> Rows {
+        Rows { entity: self.entity, condition: conjunction(self.selection(states, conditions, read)).into() }
+    }
+
+    /// Adds the tests that the optional values and other rows are present which an expression reads through this row.
+    pub(super) fn require(self, expr: &Expr, tests: &mut Vec<Expr>) {
+        expr.visit(&mut |part| match part {
+            Expr::Path(path) | Expr::Sum(path, _) | Expr::Unique(path, _) => _ = self.require_path(path, true, tests),
+            Expr::Is(path, _) => _ = self.require_path(path, false, tests),
+            Expr::In(Root::Other(lookup), _) | Expr::Exists(Root::Other(lookup), _) => {
+                self.require_path(&lookup.key, true, tests);
+            }
+            Expr::Elements(elements) => _ = self.require_path(&elements.list, true, tests),
+            _ => {}
+        });
+    }
+
+    /// Adds the tests for the way to a value, and for the value itself if it `is_read`. Returns false if the path starts
+    /// at another variable, whose quantifier has its own tests.
+    fn require_path(self, path: &Path, is_read: bool, tests: &mut Vec<Expr>) -> bool {
+        let entity = match &path.root {
+            Root::Key(..) => return true,
+            Root::Other(lookup) if self.require_path(&lookup.key, true, tests) => {
+                add_new(tests, Expr::Exists(path.root.clone(), true));
+                lookup.entity
+            }
+            root if *root == self.root() => self.entity,
+            _ => return false,
+        };
+        let entity = self.system.entity(entity);
+        let mut field = &entity.key;
+        for (index, step) in path.steps.iter().enumerate() {
+            field = match (step, self.system.underlying_kind(&field.ty)) {
+                (Step::Slot(Slot::Field(id)), _) => entity.field(*id),
+                (Step::Field(index), Some(TypeKind::Record(fields))) => &fields[*index],
+                _ => field,
+            };
+            if field.optional && (is_read || index + 1 < path.steps.len()) {
+                add_new(tests, Expr::Is(Path { root: path.root.clone(), steps: path.steps[..=index].to_vec() }, true));
+            }
+        }
+        true
+    }
+}
+
+pub(super) fn add_new<T: PartialEq>(list: &mut Vec<T>, item: T) {
+    if !list.contains(&item) {
+        list.push(item);
+    }
+}
+
+/// A count or a sum over some rows of an entity.
+#[derive(Clone, PartialEq)]
+pub(super) struct Aggregate {
+    pub(super) entity: EntityId,
+    /// The depth of its variable: 1 inside a guess about a row, and 0 in one about the world.
+    pub(super) depth: usize,
+    pub(super) states: BTreeSet<StateId>,
+    /// Further conditions: that the row names the one of the guess, and a flag.
+    pub(super) conditions: Vec<Expr>,
+    /// The value to add up; `None` for a count.
+    pub(super) summand: Option<Term>,
+}
+
+impl Aggregate {
+    pub(super) fn rows(&self, system: &System) -> Rows {
+        let row = BoundRow { system, entity: self.entity, depth: self.depth };
+        let conditions: Vec<_> = self.conditions.iter().collect();
+        row.rows(&self.states, &conditions, self.summand.as_ref().map(|summand| &summand.expr))
+    }
+
+    pub(super) fn term(&self, system: &System) -> Term {
+        let rows = self.rows(system);
+        match self.summand.as_ref().and_then(|summand| Some((summand, summand.path()?))) {
+            Some((summand, path)) => Term { expr: Expr::Sum(path.clone(), rows), ..summand.clone() },
+            None => Term::count(Expr::Count(rows)),
+        }
+    }
+}

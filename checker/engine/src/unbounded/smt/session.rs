@@ -1,0 +1,96 @@
+//! Many related questions to one solver, within one budget of work.
+//!
+//! No answer from a session is a proof. Sessions only suggest invariants, which the induction confirms, and paths, which
+//! the system executes.
+
+use super::script::SmtScript;
+use super::solver::{LOGIC, SmtSolver};
+use crate::options::Options;
+use std::time::Instant;
+
+/// Z3 instantiates quantifiers only with terms that occur, and a few times in a row. It then gives up at once on most
+/// questions without a proof. Its older solver for arithmetic takes half the time on these questions.
+const SETTINGS: &str = "(set-option :produce-unsat-cores true)
+(set-option :smt.mbqi false)
+(set-option :smt.qi.eager_threshold 5)
+(set-option :smt.qi.lazy_threshold 5)
+(set-option :smt.arith.solver 2)
+";
+
+pub(super) struct SmtSession<'a> {
+    pub(super) solver: SmtSolver<'a>,
+    /// The work that Z3 may spend on all questions, in its own units.
+    budget: u64,
+    spent: u64,
+}
+
+impl<'a> SmtSession<'a> {
+    pub(super) fn start(options: &'a Options, started: Instant, budget: u64) -> Result<Self, String> {
+        let mut session = Self { solver: SmtSolver::start(options, started)?, budget, spent: 0 };
+        let reset = session.solver.reset(0);
+        session.execute(&format!("{reset}{SETTINGS}{LOGIC}"))?;
+        Ok(session)
+    }
+
+    pub(super) fn is_exhausted(&self) -> bool {
+        self.spent >= self.budget
+    }
+
+    /// Sends commands that have no answer.
+    pub(super) fn execute(&mut self, commands: &str) -> Result<(), String> {
+        match self.solver.send(commands)?.first() {
+            Some(answer) => Err(format!("the solver answered `{answer}`")),
+            None => Ok(()),
+        }
+    }
+
+    /// Sends what a script has gained since the last time.
+    pub(super) fn add(&mut self, script: &mut SmtScript<'_>) -> Result<(), String> {
+        let text = std::mem::take(&mut script.text);
+        self.execute(text.strip_prefix(LOGIC).unwrap_or(&text))
+    }
+
+    /// Runs `work` with some further commands, which the solver then forgets.
+    pub(super) fn with<T>(
+        &mut self,
+        commands: &str,
+        work: impl FnOnce(&mut Self) -> Result<T, String>,
+    ) -> Result<T, String> {
+        self.execute(&format!("(push)\n{}", commands.strip_prefix(LOGIC).unwrap_or(commands)))?;
+        let result = work(self)?;
+        self.execute("(pop)")?;
+        Ok(result)
+    }
+
+    /// Returns true if the assertions can be satisfied together with some literals. Returns `None` if that takes more
+    /// than this work, or than is left.
+    pub(super) fn check(&mut self, literals: &[String], work: u64) -> Result<Option<bool>, String> {
+        if self.is_exhausted() {
+            return Ok(None);
+        }
+        // A limit that is set during a `push` would apply to the whole scope.
+        let work = work.min(self.budget - self.spent);
+        let question = format!("(set-option :rlimit {work})\n(check-sat-assuming ({}))", literals.join(" "));
+        let answer = self.solver.ask(&question)?;
+        self.solver.check_time()?;
+        let count = self.solver.send("(set-option :rlimit 0)\n(get-info :rlimit)")?.concat();
+        self.spent = numbers(&count).next().ok_or_else(|| format!("the solver answered `{count}`"))? as u64;
+        Ok(answer)
+    }
+
+    /// Returns the numbers in the names of the literals that the last proof used.
+    pub(super) fn core(&mut self) -> Result<Vec<usize>, String> {
+        Ok(numbers(&self.solver.send("(get-unsat-core)")?.join(" ")).collect())
+    }
+
+    /// Returns the values of some Boolean constants in the last model.
+    pub(super) fn values(&mut self, names: &[String]) -> Result<Vec<bool>, String> {
+        let answer = self.solver.send(&format!("(get-value ({}))", names.join(" ")))?.join(" ");
+        let values: Vec<bool> = answer.split([' ', '(', ')']).filter_map(|word| word.parse().ok()).collect();
+        if values.len() == names.len() { Ok(values) } else { Err(format!("the solver answered `{answer}`")) }
+    }
+}
+
+fn numbers(text: &str) -> impl Iterator<Item = usize> {
+    text.split(|letter: char| !letter.is_ascii_digit()).filter_map(|digits| digits.parse().ok())
+}
