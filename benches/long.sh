@@ -150,6 +150,8 @@ for name in "${asked[@]}"; do
     kills)
         found=$(cargo run --quiet --release --package selvedge-sql-testing -- kills 1000)
         row "kills of PostgreSQL or its client" "1,000" "0 lost, 0 doubled, outbox in order ($found)" 1
+        found=$(cargo run --quiet --release --package selvedge-sql-testing -- timer-kills 1000 1000000)
+        row "kills of PostgreSQL or one of four workers for timers" "1,000" "0 lost, 0 doubled, 0 early ($found)" 1
         ;;
     threads)
         # A factor for the number of schedules in the tests. Exhaustive tests are not repeated.

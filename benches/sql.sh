@@ -8,3 +8,5 @@ cd "$(dirname "$0")/.."
 rounds=${1:-101}
 result=$(cargo run --quiet --release --package selvedge-sql-testing -- throughput "$rounds")
 benches/publish.sh sql "benches/sql.sh $rounds" <<<"$result"
+result=$(cargo run --quiet --release --package selvedge-sql-testing -- timer-throughput $((rounds / 5 + 1)) 1000000)
+benches/publish.sh timers "benches/sql.sh $rounds" <<<"$result"

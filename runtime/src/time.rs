@@ -150,6 +150,8 @@ impl PartialEq for Clock {
     }
 }
 
+impl Eq for Clock {}
+
 impl Hash for Clock {
     fn hash<H: Hasher>(&self, _: &mut H) {}
 }

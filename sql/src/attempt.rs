@@ -2,10 +2,12 @@
 
 use crate::backend::driver::Dialect;
 use crate::backend::{Backend, Cells, fetch};
+use crate::clock::Clock;
 use crate::filter::{Filter, is_indexed};
 use crate::locks::{self, LockCall, Locks};
 use crate::read::{Query, REQUEST, RowLock, VERSION, tag_index};
 use crate::statement::MOST_PARTS;
+use crate::timers;
 use crate::transaction::{Guard, Owner};
 use crate::write::Writes;
 use crate::{Error, cell, error, read_back, schema};
@@ -33,6 +35,9 @@ pub(crate) enum History {
 /// A command with the options of its call.
 pub(crate) struct Request<'a, S: Persistent> {
     pub(crate) command: S::Command,
+    pub(crate) clock: &'a Clock,
+    /// True if the command comes from [`Timers`](crate::Timers).
+    pub(crate) is_timer: bool,
     /// The idempotency key.
     pub(crate) key: Option<&'a str>,
     pub(crate) history: History,
@@ -73,7 +78,10 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
             locks.start();
             locks.want_reads(&selections);
             // The attempt holds no locks yet, so it may wait for all of these, and their results need no test.
-            let first_locks = locks::statement(&locks.take_missing());
+            let mut first_locks = locks::statement(&locks.take_missing());
+            if self.is_timer && B::DIALECT == Dialect::Postgres {
+                first_locks.insert_str(0, timers::LOCK_TIMEOUT);
+            }
             // Every exit but the commit drops the guard. That rolls back, and frees the locks of the attempt.
             let mut guard = Guard::<B>::begin(connection, self.owner, &first_locks).await?;
             match self.attempt::<B>(guard.connection(), &mut locks, execution, selections).await {
@@ -96,6 +104,7 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
         mut execution: Execution<S>,
         mut selections: Vec<Selection>,
     ) -> Result<S::Reply, Stop> {
+        let mut now = None;
         let addressed = selections[0].clone();
         let mut is_first = true;
         let mut is_converting = false;
@@ -107,7 +116,12 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
                     query.versions(S::SYSTEM, self.owner);
                     self.key.inspect(|key| query.request(S::SYSTEM, key));
                 }
-                let rows = fetch::<B>(connection, Self::select(query, chunk)?.statement).await?;
+                let mut query = Self::select(query, chunk)?;
+                if S::READS_CLOCK {
+                    self.clock.ask(&mut query);
+                }
+                let mut rows = fetch::<B>(connection, query.statement).await?;
+                now = S::READS_CLOCK.then(|| self.clock.take(&mut rows));
                 if std::mem::take(&mut is_first) {
                     has_snapshot = self.check_transaction(execution.footprint(), &rows)?;
                     let mut versions = tagged(&rows, VERSION).map(|(version, _)| version);
@@ -136,10 +150,19 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
             take::<B>(connection, &locks.take_missing()).await?;
             selections = next;
         }
+        now.inspect(|now| execution.advance_clock(*now));
         let (reply, changes) = execution.finish();
-        let writes = self.writes(B::DIALECT, &addressed, &reply, &changes)?;
+        if self.is_timer && timers::is_not_due::<S>(&reply) {
+            return Ok(reply);
+        }
+        let writes = self.writes(Writes::at(B::DIALECT, now), &addressed, &reply, &changes)?;
         locks.want_writes(&changes);
         let mut last_locks = locks.take_missing();
+        // Of two commands that conflict, the later must not read the earlier instant. So a command reads the clock while
+        // it holds all its locks, which the next attempt takes at its start.
+        if S::READS_CLOCK && !last_locks.is_empty() {
+            return Err(Stop::LockTaken);
+        }
         // The order of the history is a serial order only if a command draws its number while it holds all its locks.
         if self.history == History::Recorded || !last_locks.iter().all(LockCall::may_accompany_writes) {
             take::<B>(connection, &std::mem::take(&mut last_locks)).await?;
@@ -200,13 +223,12 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
     /// The statements that store a result. Fails if a part of it could not be read back.
     fn writes(
         &self,
-        dialect: Dialect,
+        mut writes: Writes,
         addressed: &Selection,
         reply: &S::Reply,
         changes: &[RowChange],
     ) -> Result<Writes, Error> {
         let (table, key) = Self::row(addressed);
-        let mut writes = Writes::new(dialect);
         for change in changes {
             let table = &S::LAYOUT.tables[change.table];
             if let Some(row) = &change.after {
@@ -237,11 +259,11 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
         if self.history == History::Recorded {
             cell::check_depth("command", &wire::to_value(&self.command).expect(ENCODES))?;
             let values = [S::SYSTEM, &command, &reply];
-            writes.record_with_time("selvedge_history (system, command, reply, created_at)", &values);
+            writes.record_with_time("selvedge_history (system, command, reply, created_at)", &values)?;
         }
         if let Some(key) = self.key {
             let values = [S::SYSTEM, key, &command, &reply];
-            writes.record_with_time("selvedge_requests (system, key, command, reply, created_at)", &values);
+            writes.record_with_time("selvedge_requests (system, key, command, reply, created_at)", &values)?;
         }
         Ok(writes)
     }

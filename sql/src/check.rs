@@ -3,12 +3,14 @@
 use crate::Error;
 use crate::attempt::{History, Request, events};
 use crate::backend::driver::{Dialect, Driver};
+use crate::clock::Clock;
 use crate::read::all_rows;
 use crate::transaction::Owner;
 use crate::write::Writes;
-use selvedge::Store;
+use selvedge::__private::time;
 use selvedge::storage::Persistent;
 use selvedge::wire::{self, Decode, WireError};
+use selvedge::{Store, Timer, Timestamp};
 use serde_json::Value;
 use sqlx::{Connection, Sqlite, SqliteConnection};
 use std::any::TypeId;
@@ -32,7 +34,7 @@ pub trait Schema: Clone + Default + Eq + Hash + Debug + 'static {
 /// [`Database::run_in`](crate::Database::run_in) does, reads all tables, and rolls back. It panics if the database
 /// refuses something or the outbox lacks an event; the checker reports that with a path.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct InSqlite<T: Schema>(T::Store);
+pub struct InSqlite<T: Schema>(T::Store, time::Clock);
 
 thread_local! {
     static CONNECTIONS: RefCell<BTreeMap<TypeId, SqliteConnection>> = RefCell::default();
@@ -51,16 +53,26 @@ impl<T: Schema> InSqlite<T> {
     async fn step(&mut self, command: <Self as Store>::Command) -> Result<<Self as Store>::Reply, Error> {
         let mut connection = Self::connect().await?;
         let mut transaction = connection.begin().await?;
-        let mut writes = Writes::new(Dialect::Sqlite);
+        let mut writes = Writes::at(Dialect::Sqlite, None);
         for (entity, row) in self.0.rows() {
             let table = T::Store::LAYOUT.tables.iter().find(|table| table.entity == entity);
             writes.insert(table.expect("every entity has a table"), &row)?;
         }
         writes.execute::<Sqlite>(&mut transaction, &[]).await?;
-        let request =
-            Request::<T::Store> { command, key: None, history: History::Off, owner: Owner::Caller, reads_back: false };
+        let now = if Self::READS_CLOCK { self.1.read() } else { Timestamp::from_millis(0) };
+        let clock = &Clock::new(Some(Box::new(move || now)));
+        let request = Request::<T::Store> {
+            command,
+            clock,
+            is_timer: false,
+            key: None,
+            history: History::Off,
+            owner: Owner::Caller,
+            reads_back: false,
+        };
         let reply = request.execute::<Sqlite>(&mut transaction).await?;
         self.0 = all_rows::<T::Store, Sqlite>(&mut transaction).await?;
+        self.0.set_clock(now);
         let outbox: Vec<String> =
             sqlx::query_scalar("SELECT event FROM selvedge_outbox ORDER BY seq").fetch_all(&mut *transaction).await?;
         let encoded = wire::to_value(&reply).unwrap_or_default();
@@ -80,6 +92,21 @@ impl<T: Schema> Store for InSqlite<T> {
 
     fn execute(&mut self, command: Self::Command) -> Self::Reply {
         crate::block::block_on(self.step(command)).unwrap_or_else(|error| panic!("{error}"))
+    }
+
+    const READS_CLOCK: bool = T::Store::READS_CLOCK;
+
+    fn advance_clock(&mut self, now: Timestamp) {
+        self.0.set_clock(self.1.advance(now));
+    }
+
+    fn set_clock(&mut self, now: Timestamp) {
+        self.1 = time::Clock::UNSET;
+        self.advance_clock(now);
+    }
+
+    fn timers(&self) -> Vec<Timer<Self::Command>> {
+        self.0.timers()
     }
 
     fn rows(&self) -> Vec<(&'static str, Value)> {

@@ -2,15 +2,18 @@
 
 use crate::attempt::{History, Request};
 use crate::backend::{Backend, fetch};
+use crate::clock::Clock;
 use crate::filter::Filter;
 use crate::read::{self, Query, RowLock};
 use crate::transaction::{Guard, Owner};
 use crate::{Error, cell, read_back, schema, search_path};
+use selvedge::Timestamp;
 use selvedge::storage::Persistent;
 use selvedge::wire::{self, Decode};
 use serde_json::Value;
 use sqlx::{Pool, Transaction};
 use std::marker::PhantomData;
+use std::sync::Arc;
 
 /// The number of times that a call repeats its own transaction after a conflict.
 const RETRIES: usize = 8;
@@ -21,6 +24,7 @@ const RETRIES: usize = 8;
 /// earlier writes of your transaction stay.
 #[derive(Debug)]
 pub struct Database<S, B: Backend> {
+    pub(crate) clock: Arc<Clock>,
     pool: Pool<B>,
     history: History,
     /// True if triggers of the user could change what a command writes.
@@ -30,7 +34,7 @@ pub struct Database<S, B: Backend> {
 
 impl<S, B: Backend> Clone for Database<S, B> {
     fn clone(&self) -> Self {
-        Self { pool: self.pool.clone(), ..*self }
+        Self { clock: self.clock.clone(), pool: self.pool.clone(), ..*self }
     }
 }
 
@@ -46,7 +50,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
             schema::verify::<S, B>(guard.connection()).await?;
             read_back::is_needed::<B>(guard.connection(), S::LAYOUT).await?
         };
-        Ok(Self { pool, history: History::Off, reads_back, store: PhantomData })
+        Ok(Self { clock: Arc::new(Clock::new(None)), pool, history: History::Off, reads_back, store: PhantomData })
     }
 
     /// Opens a database. If it has no schema of this system, this first runs `schema`, the output of
@@ -64,6 +68,13 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
     #[must_use]
     pub fn with_history(self) -> Self {
         Self { history: History::Recorded, ..self }
+    }
+
+    /// Takes `now` from a function, as tests need to. Without this it is the clock of the `PostgreSQL` server, and for
+    /// `SQLite` that of the process.
+    #[must_use]
+    pub fn with_clock(self, read: impl Fn() -> Timestamp + Send + Sync + 'static) -> Self {
+        Self { clock: Arc::new(Clock::new(Some(Box::new(read)))), ..self }
     }
 
     /// The pool, for your own statements.
@@ -144,7 +155,11 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
     pub async fn snapshot(&self) -> Result<S, Error> {
         let mut connection = self.pool.acquire().await?;
         let mut guard = Guard::<B>::for_reading(&mut connection).await?;
-        read::all_rows::<S, B>(guard.connection()).await
+        let mut store = read::all_rows::<S, B>(guard.connection()).await?;
+        if S::READS_CLOCK {
+            store.advance_clock(self.clock.read::<S, B>(guard.connection()).await?);
+        }
+        Ok(store)
     }
 
     async fn verify(connection: &mut B::Connection) -> Result<(), Error> {
@@ -152,8 +167,16 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
         schema::verify::<S, B>(guard.connection()).await
     }
 
-    fn request<'a>(&self, owner: Owner, key: Option<&'a str>, command: S::Command) -> Request<'a, S> {
-        Request { command, key, history: self.history, owner, reads_back: self.reads_back }
+    pub(crate) fn request<'a>(&'a self, owner: Owner, key: Option<&'a str>, command: S::Command) -> Request<'a, S> {
+        Request {
+            command,
+            clock: &self.clock,
+            is_timer: false,
+            key,
+            history: self.history,
+            owner,
+            reads_back: self.reads_back,
+        }
     }
 
     async fn run_alone(&self, request: Request<'_, S>) -> Result<S::Reply, Error> {
@@ -166,7 +189,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
         }
     }
 
-    async fn run_on(connection: &mut B::Connection, request: &Request<'_, S>) -> Result<S::Reply, Error> {
+    pub(crate) async fn run_on(connection: &mut B::Connection, request: &Request<'_, S>) -> Result<S::Reply, Error> {
         let result = request.execute::<B>(connection).await;
         // A changed schema explains a failed statement better than the statement's own error.
         if matches!(result, Err(Error::Database(sqlx::Error::Database(_)) | Error::Refused(_)))

@@ -18,6 +18,7 @@ mod block;
 mod cell;
 #[cfg(feature = "check")]
 pub mod check;
+mod clock;
 mod database;
 mod error;
 mod filter;
@@ -29,6 +30,7 @@ mod read_back;
 mod schema;
 mod search_path;
 mod statement;
+mod timers;
 mod transaction;
 mod write;
 
@@ -39,3 +41,4 @@ pub use error::Error;
 pub use outbox::Message;
 pub use schema::{backfill, migrate};
 pub use sqlx;
+pub use timers::{TimerFailure, TimerRound, Timers};

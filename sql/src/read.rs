@@ -2,11 +2,12 @@
 
 use crate::backend::driver::Dialect;
 use crate::backend::{Backend, fetch};
+use crate::clock::CLOCK;
 use crate::filter::{Filter, state_column};
 use crate::statement::Statement;
 use crate::transaction::Owner;
 use crate::{Error, cell, mapping};
-use selvedge::storage::{ColumnType, Persistent, SqlType, StorageLayout, Table};
+use selvedge::storage::{Column, ColumnType, Persistent, SqlType, StorageLayout, Table};
 
 /// The tag of a row with an accepted version and the isolation level.
 pub(crate) const VERSION: &str = "version";
@@ -55,6 +56,12 @@ impl Query {
         self.pad(2).push(" FROM selvedge_requests WHERE system = ").bind(system).push(" AND key = ").bind(key);
     }
 
+    /// Selects the clock of `PostgreSQL`. Its `now()` would be the start of the transaction, before the wait for locks.
+    pub(crate) fn clock(&mut self) {
+        self.select().push(CLOCK).push("', CAST(floor(extract(epoch FROM clock_timestamp()) * 1000) AS text)");
+        self.pad(1);
+    }
+
     pub(crate) fn rows(
         &mut self,
         tag: usize,
@@ -65,16 +72,7 @@ impl Query {
     ) -> Result<(), Error> {
         let is_postgres = self.statement.dialect == Dialect::Postgres;
         let sql = self.select().number(tag).push("'");
-        // Names are qualified, because SQLite takes an unknown name in quotes for a string.
-        for column in mapping::all_leaves(table) {
-            if is_postgres && column.ty == ColumnType::Timestamp {
-                let has_zone = !matches!(mapping::sql_type(column), Some(SqlType::Timestamp(_)));
-                sql.push(", (to_json(t.").name(column.name).push(if has_zone { " AT TIME ZONE 'UTC'" } else { "" });
-                sql.push(") #>> '{}') || 'Z'");
-            } else {
-                sql.push(", CAST(t.").name(column.name).push(" AS text)");
-            }
-        }
+        mapping::all_leaves(table).for_each(|column| select_cell(sql, column));
         let sql =
             self.pad(mapping::all_leaves(table).count()).push(" FROM (SELECT * FROM ").name(table.name).push(" r");
         let equal = filter.equality(table);
@@ -90,6 +88,18 @@ impl Query {
         }
         sql.push(if lock == RowLock::ForUpdate && is_postgres { " FOR NO KEY UPDATE) t" } else { ") t" });
         Ok(())
+    }
+}
+
+/// Appends a comma and a column of the row `t` as text.
+pub(crate) fn select_cell(sql: &mut Statement, column: &Column) {
+    // Names are qualified, because SQLite takes an unknown name in quotes for a string.
+    if sql.dialect == Dialect::Postgres && column.ty == ColumnType::Timestamp {
+        let has_zone = !matches!(mapping::sql_type(column), Some(SqlType::Timestamp(_)));
+        sql.push(", (to_json(t.").name(column.name).push(if has_zone { " AT TIME ZONE 'UTC'" } else { "" });
+        sql.push(") #>> '{}') || 'Z'");
+    } else {
+        sql.push(", CAST(t.").name(column.name).push(" AS text)");
     }
 }
 

@@ -45,6 +45,16 @@ impl Statement {
     /// Appends a parameter with the type of a column.
     pub(crate) fn value(&mut self, column: &Column, value: Option<&Value>) -> Result<&mut Self, Error> {
         let text = value.map(|value| cell::encode(self.dialect, column, value)).transpose()?;
+        Ok(self.cell(column, text))
+    }
+
+    /// Appends an integer parameter.
+    pub(crate) fn integer(&mut self, number: i64) -> &mut Self {
+        self.parameter(Parameter::Integer(Some(number)))
+    }
+
+    /// Appends a parameter with the type of a column, from the text that the column stores.
+    pub(crate) fn cell(&mut self, column: &Column, text: Option<String>) -> &mut Self {
         self.parameter(match column.ty {
             // Only the key of `get` can be another number than an `i64`, and no row has it.
             ColumnType::Int => Parameter::Integer(text.and_then(|text| text.parse().ok())),
@@ -52,9 +62,9 @@ impl Statement {
         });
         // SQLite converts the text by the affinity of the column.
         match (self.dialect, mapping::sql_type(column), column.ty) {
-            (Dialect::Sqlite, ..) | (_, None | Some(SqlType::Text | SqlType::Varchar(_)), ColumnType::Text) => Ok(self),
-            (_, Some(SqlType::Enum(name)), _) => Ok(self.push("::").name(name)),
-            _ => Ok(self.push("::").push(&mapping::type_name(Dialect::Postgres, column))),
+            (Dialect::Sqlite, ..) | (_, None | Some(SqlType::Text | SqlType::Varchar(_)), ColumnType::Text) => self,
+            (_, Some(SqlType::Enum(name)), _) => self.push("::").name(name),
+            _ => self.push("::").push(&mapping::type_name(Dialect::Postgres, column)),
         }
     }
 

@@ -6,18 +6,21 @@ use crate::filter::key_column;
 use crate::locks::LockCall;
 use crate::statement::{MOST_PARTS, Statement};
 use crate::{Error, mapping};
-use selvedge::storage::{RowChange, Table};
+use selvedge::Timestamp;
+use selvedge::storage::{Column, ColumnType, Mapping, RowChange, Table};
 use serde_json::Value;
 
 pub(crate) struct Writes {
     dialect: Dialect,
     statements: Vec<Statement>,
     count: usize,
+    /// The instant that the command has read, for `created_at`.
+    now: Option<Timestamp>,
 }
 
 impl Writes {
-    pub(crate) fn new(dialect: Dialect) -> Self {
-        Self { dialect, statements: Vec::new(), count: 0 }
+    pub(crate) fn at(dialect: Dialect, now: Option<Timestamp>) -> Self {
+        Self { dialect, statements: Vec::new(), count: 0, now }
     }
 
     /// The statement to which the next write is appended.
@@ -78,12 +81,18 @@ impl Writes {
 
     /// Like [`record`](Self::record), for a `target` whose last column is `created_at`. The default of that column has
     /// another format than all other timestamps in `SQLite` files of the first release.
-    pub(crate) fn record_with_time(&mut self, target: &'static str, values: &[&str]) {
+    pub(crate) fn record_with_time(&mut self, target: &'static str, values: &[&str]) -> Result<(), Error> {
+        if let Some(now) = self.now {
+            let column = Column { name: "created_at", wire: "", ty: ColumnType::Timestamp, mapping: Mapping::Plain };
+            self.open_values(target, values).push(", ").value(&column, Some(&now.to_string().into()))?.push(")");
+            return Ok(());
+        }
         let now = match self.dialect {
             Dialect::Postgres => ", DEFAULT)",
             Dialect::Sqlite => ", strftime('%Y-%m-%dT%H:%M:%f000000Z'))",
         };
         self.open_values(target, values).push(now);
+        Ok(())
     }
 
     fn open_values(&mut self, target: &'static str, values: &[&str]) -> &mut Statement {

@@ -8,6 +8,7 @@ mod rows;
 mod schema;
 mod several;
 mod shared;
+mod time;
 mod values;
 mod valve;
 mod wire;

@@ -39,7 +39,6 @@ pub(super) struct DiffArgs {
 pub(super) fn diff(args: &DiffArgs, targets: Targets<'_>) -> Result<Exit, CommandError> {
     let old = read_declaration(&args.old, targets)?;
     let new = read_declaration(&args.new, targets)?;
-    [&old, &new].into_iter().try_for_each(|version| version.refuse_time("`selvedge diff`"))?;
     let signals = CaughtSignals::new()?;
     let options = Options {
         limits: Limits { worlds: args.max_worlds, time: args.timeout.map(Duration::from_secs), ..Limits::default() },

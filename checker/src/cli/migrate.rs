@@ -89,7 +89,6 @@ impl From<DialectChoice> for Dialect {
 /// Judges a migration and writes its steps.
 pub(super) fn migrate(args: MigrateArgs, targets: Targets<'_>) -> Result<Exit, CommandError> {
     let (old, new) = (read_declaration(&args.old, targets)?, read_declaration(&args.new, targets)?);
-    [&old, &new].into_iter().try_for_each(|version| version.refuse_time("`selvedge migrate`"))?;
     let signals = CaughtSignals::new()?;
     let limits = Limits {
         time: args.timeout.map(Duration::from_secs),

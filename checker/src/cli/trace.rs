@@ -50,7 +50,6 @@ const BUFFER: usize = 1 << 16;
 /// Checks a log against a declaration.
 pub(super) fn trace(args: &TraceArgs, targets: Targets<'_>) -> Result<Exit, CommandError> {
     let target = targets.find(&args.target)?;
-    target.declaration.refuse_time("`selvedge trace`")?;
     let cannot = |error: io::Error| CommandError::usage(format!("cannot read `{}`: {error}", args.log));
     if args.follow && target.is_loop() {
         return Err(CommandError::usage(

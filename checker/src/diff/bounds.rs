@@ -65,11 +65,13 @@ pub(super) struct Extent {
     starts: Vec<FirstWorlds>,
     /// The values of each dimension, such as the keys of an entity or an input of a command.
     values: BTreeMap<String, BTreeSet<String>>,
+    /// The greatest delay of each timer and the greatest skew of each actor.
+    tolerances: BTreeMap<String, i64>,
 }
 
 impl Extent {
     pub(super) fn new(versions: Versions<'_>, system: &System, bound: &Bound) -> Self {
-        let Bound { keys, inputs, late, start, delay: _, skew: _, name: _, docs: _ } = bound;
+        let Bound { keys, inputs, late, start, delay, skew, name: _, docs: _ } = bound;
         let text = |ty: &Type, value: Option<&Literal>| {
             value.map_or(String::new(), |value| wire::encode_value(system, ty, &Value::from(value)).to_string())
         };
@@ -87,12 +89,18 @@ impl Extent {
         }
         let mut starts: Vec<_> = start.iter().map(|start| FirstWorlds::new(versions, system, start)).collect();
         starts.extend(start.is_empty().then(|| FirstWorlds(Vec::new())));
-        Self { starts, values: extent }
+        let delays = system.commands.iter().zip(delay);
+        let delays = delays.map(|(command, delay)| (format!("{}.delay", command.name), delay.unwrap_or(i64::MAX)));
+        let skews = system.actors.iter().zip(skew).map(|(actor, skew)| (format!("{}.skew", actor.name), *skew));
+        Self { starts, values: extent, tolerances: delays.chain(skews).collect() }
     }
 
     /// Returns true if this bound allows all that another does, in the dimensions that both have.
     pub(super) fn covers(&self, other: &Self) -> bool {
         let has = |(name, values)| self.values.get::<String>(name).is_none_or(|own| own.is_superset(values));
-        other.values.iter().all(has) && world_outside(&other.starts, &self.starts).is_none()
+        let tolerates = |(name, most)| self.tolerances.get::<String>(name).is_none_or(|own| own >= most);
+        other.values.iter().all(has)
+            && other.tolerances.iter().all(tolerates)
+            && world_outside(&other.starts, &self.starts).is_none()
     }
 }

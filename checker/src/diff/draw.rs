@@ -58,7 +58,7 @@ pub(super) struct Habits<'a> {
     commands: Vec<CommandId>,
     /// The chance in 64 that a command is sent again after it has changed a row.
     insists: u8,
-    constants: &'a Candidates,
+    pub(super) constants: &'a Candidates,
     /// Values of fields with which Z3 satisfies the condition for a difference.
     hints: &'a [(String, Value)],
     /// The number of different keys.

@@ -11,7 +11,7 @@
 //! | `behaviour` | compare commands and the rows of views: by a proof, or else by an example |
 //! | `logic`, `translate`, `outcomes` | write both declarations in one normal form, and state when they differ |
 //! | `proof` | show that they never do, by the analysis of guards or by Z3 |
-//! | `walk`, `draw`, `observe` | search for a run after which they do, on the interpreter |
+//! | `walk`, `draw`, `clock`, `observe` | search for a run after which they do, on the interpreter |
 //! | `render` | text and JSON |
 //!
 //! Structs of the declaration are destructured without `..`, so a new field does not compile until it is compared.
@@ -19,6 +19,7 @@
 mod behaviour;
 mod bounds;
 mod claims;
+mod clock;
 mod draw;
 mod logic;
 mod observe;

@@ -18,6 +18,8 @@ pub(super) enum ComparedItem<'a> {
 pub(super) struct Worlds {
     pub(super) old: World,
     pub(super) new: World,
+    /// The instant of the next step.
+    pub(super) now: i64,
 }
 
 /// A difference that the interpreter has shown.
@@ -160,9 +162,9 @@ fn observe_step(
 ) -> Option<ObservedResult> {
     let command = old.command(before);
     let converted = Input(convert((old, &command.inputs), &input.0, (new, &new.command(after).inputs))?);
-    let step = interpret::step(old, &worlds.old, before, input).ok()?;
+    let step = interpret::step_at(old, &worlds.old, before, input, worlds.now).ok()?;
     let one = Visible::new(versions, old, &worlds.old, &step);
-    let other = interpret::step(new, &worlds.new, after, &converted);
+    let other = interpret::step_at(new, &worlds.new, after, &converted, worlds.now);
     let other = other.map(|step| Visible::new(versions, new, &worlds.new, &step));
 
     let outcome = &one.reply["outcome"];
@@ -204,7 +206,7 @@ fn observe_view(
     let is_shared = |wire: &str| [before, after].iter().all(|view| view.fields.iter().any(|field| field.wire == wire));
     let rows = |system: &System, view: &View, world: &World| {
         let mut rows = Vec::new();
-        for row in interpret::view_rows(system, view, world).ok()? {
+        for row in interpret::view_rows_at(system, view, world, worlds.now).ok()? {
             let json = wire::encode_view_row(system, view, &row);
             let decoded = wire::decode_view_row(old, before, &json);
             let mut json = decoded.map_or(json, |row| wire::encode_view_row(old, before, &row));

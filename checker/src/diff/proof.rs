@@ -98,6 +98,9 @@ impl<'a> Prover<'a> {
             if open.is_empty() {
                 continue;
             }
+            if open.iter().any(Expr::uses_time) {
+                return ProofResult::Unknown("Z3 is not asked about conditions that compute with time".to_owned());
+            }
             method = Method::Solver;
             let answer = match self.solver.get_or_insert_with(|| ConditionSolver::start(options, started)) {
                 Ok(solver) => solver.satisfiability(system, command, &Expr::Any(open)),

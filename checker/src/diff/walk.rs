@@ -5,6 +5,7 @@
 //! that suits the rules is often too small for a changed limit. The seed is fixed, so the output repeats.
 
 use super::claims::Notes;
+use super::clock::{instant_json, next_instant};
 use super::draw::{Habits, constants};
 use super::observe::{
     ComparedItem, ObservedResult, Worlds, changed_rows, convert_row, convert_value, entity_named, rows_json,
@@ -13,7 +14,7 @@ use super::{Comparison, Deadline, Versions};
 use fastrand::Rng;
 use selvedge_engine::support::numbers::grouped;
 use selvedge_spec::interpret::{self, Input, RowChange, Value, World, wire};
-use selvedge_spec::ir::{Bound, CommandId, EntityId, System};
+use selvedge_spec::ir::{Bound, CLOCK_START, CommandId, EntityId, System, Type};
 
 /// The number of worlds in which a search tries its subject, unless the options say otherwise.
 const DEFAULT_WORLDS: usize = 100_000;
@@ -34,6 +35,10 @@ struct Run<'a> {
     first: World,
     /// The commands that changed a row.
     path: Vec<(CommandId, Input)>,
+    /// The instant of each of them.
+    instants: Vec<i64>,
+    /// The instant at which the subject is tried.
+    now: i64,
 }
 
 pub(super) struct ExampleSearch<'a> {
@@ -67,7 +72,8 @@ impl<'a> ExampleSearch<'a> {
             let (bound, first) = &starts[random.usize(..starts.len())];
             let bound = bound.filter(|_| random.bool());
             let hints = random.choice(hints).filter(|_| random.bool()).copied().unwrap_or_default();
-            let run = Run { leader, first: first[random.usize(..first.len())].clone(), path: Vec::new() };
+            let first = first[random.usize(..first.len())].clone();
+            let run = Run { leader, first, path: Vec::new(), instants: Vec::new(), now: CLOCK_START };
             self.left -= 1;
             self.walk(run, bound, &mut Habits::new(random.fork(), leader, &constants, hints, length), notes);
         }
@@ -89,7 +95,12 @@ impl<'a> ExampleSearch<'a> {
         let is_old = self.is_old(leader);
         let mut worlds = self.replay(&run)?;
         let mut has_changed = false;
+        let numbers = self.versions.read_clock().then(|| habits.constants.values(leader, &Type::Int));
         for _ in 0..habits.length {
+            if let Some(numbers) = numbers.as_ref().filter(|_| habits.random.bool()) {
+                run.now = next_instant(self.versions, &worlds, numbers, &mut habits.random);
+                worlds.now = run.now;
+            }
             let last = run.path.last().filter(|_| has_changed);
             let next = habits.command(leader, bound, last, if is_old { &worlds.old } else { &worlds.new });
             let input = match (self.subject, &next) {
@@ -114,6 +125,7 @@ impl<'a> ExampleSearch<'a> {
             self.left = self.left.checked_sub(1).filter(|_| self.deadline.stop().is_none())?;
             has_changed = self.advance(leader, &mut worlds, next.as_ref()?)?;
             run.path.extend(next.filter(|_| has_changed));
+            run.instants.resize(run.path.len(), run.now);
         }
         Some(())
     }
@@ -133,6 +145,7 @@ impl<'a> ExampleSearch<'a> {
                 let start = end.saturating_sub(width);
                 let mut shorter = run.clone();
                 shorter.path.drain(start..end);
+                shorter.instants.drain(start..end);
                 spent += shorter.path.len();
                 let again =
                     self.replay(&shorter).and_then(|worlds| self.subject.observe(self.versions, &worlds, input));
@@ -152,6 +165,10 @@ impl<'a> ExampleSearch<'a> {
         }
         let path = run.path.iter().map(|(id, input)| wire::encode_command(run.leader, *id, input));
         seen.witness["path"] = path.collect();
+        if self.versions.read_clock() {
+            seen.witness["path_at"] = run.instants.iter().copied().map(instant_json).collect();
+            seen.witness["at"] = instant_json(run.now);
+        }
         if run.first.all_rows().next().is_some() {
             seen.witness["first_rows"] = rows_json(run.leader, &run.first);
         }
@@ -163,20 +180,22 @@ impl<'a> ExampleSearch<'a> {
 
     /// Returns the worlds at the end of a run; `None` if the other declaration cannot read a row.
     fn replay(&self, run: &Run<'_>) -> Option<Worlds> {
-        let mut worlds = Worlds { old: World::empty(self.versions.old), new: World::empty(self.versions.new) };
+        let mut worlds =
+            Worlds { old: World::empty(self.versions.old), new: World::empty(self.versions.new), now: run.now };
         for (entity, row) in run.first.all_rows() {
             self.change(run.leader, &mut worlds, (entity, &row.key, &RowChange::Created(row.clone())))?;
         }
-        for command in &run.path {
+        for (command, instant) in run.path.iter().zip(&run.instants) {
+            worlds.now = *instant;
             self.advance(run.leader, &mut worlds, command)?;
         }
-        Some(worlds)
+        Some(Worlds { now: run.now, ..worlds })
     }
 
     /// Executes a command of the leader. Returns true if it changed a row, and `None` if the run cannot go on.
     fn advance(&self, leader: &System, worlds: &mut Worlds, (id, input): &(CommandId, Input)) -> Option<bool> {
         let world = if self.is_old(leader) { &worlds.old } else { &worlds.new };
-        let step = interpret::step(leader, world, *id, input).ok()?;
+        let step = interpret::step_at(leader, world, *id, input, worlds.now).ok()?;
         changed_rows(&step).try_fold(false, |_, change| self.change(leader, worlds, change).map(|()| true))
     }
 

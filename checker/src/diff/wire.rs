@@ -143,8 +143,8 @@ fn refused((writer, written): (&System, &Field), (reader, read): (&System, &Fiel
     samples.iter().map(|value| wire::encode_value(writer, &written.ty, value)).filter_map(decode).collect()
 }
 
-/// Finds a place at which two types can have equal values with different meanings: references to different entities, or
-/// different external types. Returns both types in words.
+/// Finds a place at which two types can have equal values with different meanings: references to different entities,
+/// different external types, or a number and a duration. Returns both types in words.
 pub(crate) fn exchanged_meaning(
     (one, first): (&System, &Type),
     (other, second): (&System, &Type),
@@ -159,6 +159,10 @@ pub(crate) fn exchanged_meaning(
         (one.underlying_type(first), other.underlying_type(second))
     {
         return exchanged_meaning((one, first), (other, second));
+    }
+    let units = [one.is_duration(first), other.is_duration(second)];
+    if units[0] != units[1] && [one.underlying_type(first), other.underlying_type(second)] == [&Type::Int; 2] {
+        return Some(units.map(|is_duration| if is_duration { "milliseconds" } else { "a number" }.to_owned()).into());
     }
     match (one.underlying_kind(first)?, other.underlying_kind(second)?) {
         (TypeKind::External(first), TypeKind::External(second)) if first != second => {

@@ -3,10 +3,11 @@
 use super::judge::Subject;
 use super::knowledge::has_first_rows;
 use super::standing::{Standing, Standings};
+use super::timeline::{Timeline, greatest_delay};
 use super::{TraceOptions, Traced};
 use selvedge_engine::checklist::{Checklist, EntryId, Finding};
 use selvedge_engine::support::numbers::{grouped, plural};
-use selvedge_spec::ir::{EntityId, Rule, RuleKind, System};
+use selvedge_spec::ir::{CommandId, EntityId, Rule, RuleKind, System};
 
 /// The facts about a log that limit what it can show.
 #[derive(Default)]
@@ -42,7 +43,13 @@ impl<'a> Claims<'a> {
         Self { system, options, list, lines, rules }
     }
 
-    pub(super) fn conclude(mut self, traced: &Traced, coverage: &Coverage, standings: &Standings) -> Checklist {
+    pub(super) fn conclude(
+        mut self,
+        traced: &Traced,
+        coverage: &Coverage,
+        standings: &Standings,
+        timeline: &Timeline,
+    ) -> Checklist {
         let stop = coverage.interrupted_after.map(|line| format!("interrupted after line {line}"));
         self.list.record(self.lines, lines(traced, stop.clone()));
         for (id, entry) in std::mem::take(&mut self.rules) {
@@ -60,6 +67,15 @@ impl<'a> Claims<'a> {
                 _ if traced.read == 0 => Finding::Vacuous { cause: "the log has no valid line".to_owned() },
                 (Some(subject), standing, _) => self.unbroken(subject, standing, traced, coverage),
             };
+            self.list.record(entry, finding);
+        }
+        for (index, command) in self.system.commands.iter().enumerate().filter(|(_, command)| command.due.is_some()) {
+            let finding = match (timeline.overdue.get(&CommandId(index)), &stop) {
+                (Some(words), _) => Finding::Refuted { example: words.clone() },
+                (_, Some(stop)) => Finding::NotExamined { cause: stop.clone() },
+                _ => self.in_time(CommandId(index), traced, coverage, timeline),
+            };
+            let entry = self.list.add(format!("the delay of `{}`", command.name));
             self.list.record(entry, finding);
         }
         if coverage.without_reply > 0 {
@@ -90,6 +106,32 @@ impl<'a> Claims<'a> {
         self.list
     }
 
+    /// The finding for a command none of whose timers was found overdue.
+    fn in_time(&self, command: CommandId, traced: &Traced, coverage: &Coverage, timeline: &Timeline) -> Finding {
+        let entity = self.system.command(command).entity;
+        let outcomes = self.system.commands.iter().flat_map(|command| &command.outcomes);
+        let has_also = outcomes.flat_map(|outcome| &outcome.also).any(|also| also.entity() == entity);
+        match greatest_delay(self.system, command) {
+            None => left_out("no bound states a `delay`"),
+            _ if !self.options.is_complete() => left_out("the log may lack steps, or have them in another order"),
+            _ if traced.read == 0 => Finding::Vacuous { cause: "the log has no valid line".to_owned() },
+            _ if !traced.unreadable.is_empty() => {
+                Finding::NotExamined { cause: "some lines could not be checked".to_owned() }
+            }
+            _ if coverage.commands < traced.read => {
+                left_out("`row` lines show only the timers that are still overdue at them")
+            }
+            _ if has_also
+                || self.options.midway
+                || timeline.unknown.is_some()
+                || has_first_rows(self.system, entity) =>
+            {
+                left_out("evaluated only for known rows that a line addresses")
+            }
+            Some(_) => Finding::Established { scope: "until the last line".to_owned() },
+        }
+    }
+
     /// The finding for a rule that no line breaks. Parts that the user's options or the form of the log hide are left
     /// out; any other gap is not examined.
     fn unbroken(&self, subject: Subject, standing: Standing, traced: &Traced, coverage: &Coverage) -> Finding {
@@ -110,6 +152,9 @@ impl<'a> Claims<'a> {
             }
             (Subject::Step(_) | Subject::World(_), Some(cause), ..) | (_, _, Some(_), Some(cause)) => {
                 left_out(&format!("evaluated only as far as the log shows the rows ({cause})"))
+            }
+            (Subject::Row(_, body) | Subject::World(body), ..) if body.reads_clock() => {
+                left_out("it reads `now`, and was evaluated only when a line changed or showed its rows")
             }
             _ => {
                 let lines =

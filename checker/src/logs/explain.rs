@@ -2,13 +2,14 @@
 
 use super::index::IndexPlans;
 use super::knowledge::Knowledge;
-use super::line::Observation;
-use super::symbolic::{Evaluator, Possibility, RowRef, Satisfiable, Solver, Term, Variables};
+use super::line::{Exchange, Observation};
+use super::symbolic::{Evaluator, Possibility, RowRef, Satisfiable, Solver, Term, Variables, Window};
 use selvedge_engine::support::fast_map::Set;
-use selvedge_spec::interpret::{Row, Value};
+use selvedge_spec::interpret::{EvalError, Row, StepResult, Value, step_by_at};
 use selvedge_spec::ir::{
     Change, Command, Effect, EntityId, Outcome, OutcomeId, Path, RelatedChange, Root, Step, System, ValueExpr,
 };
+use std::cell::Cell;
 
 /// The greatest number of intermediate rows between two observations.
 const MOST_ROWS: usize = 20_000;
@@ -23,6 +24,8 @@ pub(super) struct Explainer<'a> {
     pub(super) is_indexed: Vec<bool>,
     /// True if some step changes several rows.
     pub(super) has_also: bool,
+    /// The instants of the steps that lead to the current line.
+    pub(super) window: Cell<Window>,
 }
 
 /// An outcome with one of its changes.
@@ -55,11 +58,23 @@ impl<'a> Explainer<'a> {
             let indexes: usize = guards.map(|guard| plans.add(guard, false).len()).sum();
             indexes > 0 && command.outcomes.iter().all(|outcome| outcome.also.is_empty())
         });
-        Self { system, causes, relates: relates.collect(), is_indexed: is_indexed.collect(), has_also }
+        Self {
+            system,
+            causes,
+            relates: relates.collect(),
+            is_indexed: is_indexed.collect(),
+            has_also,
+            window: Cell::default(),
+        }
     }
 
     pub(super) fn causes(&self, entity: EntityId) -> &[Cause<'a>] {
         &self.causes[entity.0]
+    }
+
+    /// Executes a command on known rows. Fails if it reads the clock and the line has no exact instant.
+    pub(super) fn interpret(&self, knowledge: &Knowledge, exchange: &Exchange) -> Result<StepResult, EvalError> {
+        step_by_at(self.system, &knowledge.world, exchange.command, None, &exchange.input, self.window.get().exact())
     }
 
     /// The causes that lead from the state of `before` to the observed state.
@@ -74,7 +89,7 @@ impl<'a> Explainer<'a> {
         let fits = |cause: &&Cause| cause.also.is_none() && cause.unexplained_fields(before, after).next().is_none();
         for cause in self.leading(before.into(), seen).filter(fits) {
             let input = cause.input(&mut Variables::new(self.system), (&seen.key).into(), after);
-            let step = Evaluator::new(self.system, others, &input, before.into());
+            let step = Evaluator::new(self.system, others, &input, before.into()).during(self.window.get());
             let condition = step.answers(cause.command, cause.id).and(|| step.sets(cause.change, after));
             best = best.max(solver.solve(&condition));
             if best == Satisfiable::Yes {
@@ -92,7 +107,7 @@ impl<'a> Explainer<'a> {
         for depth in 1..=most {
             for before in &frontier {
                 for cause in self.leading(before.row(), seen) {
-                    for after in self.successors(&mut variables, cause, &seen.key, before) {
+                    for after in self.successors(&mut variables, (cause, depth), &seen.key, before) {
                         best = best.max(solver.solve(&after.is(seen.row.as_ref())));
                         if best == Satisfiable::Yes {
                             return best;
@@ -105,7 +120,9 @@ impl<'a> Explainer<'a> {
             }
             for before in std::mem::take(&mut frontier) {
                 let causes = self.causes(seen.entity).iter();
-                for after in causes.flat_map(|cause| self.successors(&mut variables, cause, &seen.key, &before)) {
+                for after in
+                    causes.flat_map(|cause| self.successors(&mut variables, (cause, depth), &seen.key, &before))
+                {
                     let after = match solver.solve(&after.condition) {
                         Satisfiable::No => continue,
                         Satisfiable::Undecided => after,
@@ -127,14 +144,14 @@ impl<'a> Explainer<'a> {
     fn successors(
         &self,
         variables: &mut Variables,
-        cause: &Cause,
+        (cause, depth): (&Cause, u32),
         key: &Value,
         before: &Possibility,
     ) -> Vec<Possibility> {
         let (key, row) = (Term::from(key), before.row());
         let Some(also) = cause.also else {
             let input = cause.input(variables, key.clone(), None);
-            let step = Evaluator::new(self.system, None, &input, row);
+            let step = Evaluator::new(self.system, None, &input, row).as_step(depth, self.window.get());
             let condition = step.answers(cause.command, cause.id).and(|| before.condition.clone());
             return step.apply(cause.change, &key, row, condition).into_iter().collect();
         };
@@ -143,6 +160,7 @@ impl<'a> Explainer<'a> {
         let input = cause.input(variables, addressed_key.clone(), None);
         let after = |addressed: &Possibility| {
             let step = Evaluator::new(self.system, None, &input, addressed.row()).with_target(also, row);
+            let step = step.as_step(depth, self.window.get());
             let (selected, inner) = step.selects(also, &key, row);
             let answers = step.answers(cause.command, cause.id);
             let condition = Term::all([selected, answers, addressed.condition.clone(), before.condition.clone()]);

@@ -4,7 +4,7 @@
 use super::index::{IndexPlans, Meter, Reads};
 use super::knowledge::Knowledge;
 use super::standing::{Doubt, Standings};
-use super::symbolic::{Evaluator, RowRef, Term};
+use super::symbolic::{Evaluator, RowRef, Term, Window};
 use selvedge_spec::interpret::Input;
 use selvedge_spec::ir::{Change, CommandId, EntityId, Expr, OutcomeId, Rule, RuleBody, RuleKind, StepBody, System};
 use std::cell::Cell;
@@ -77,6 +77,8 @@ pub(super) struct Judge<'a> {
     system: &'a System,
     pub(super) rules: Vec<Watched<'a>>,
     pub(super) standings: Standings<'a>,
+    /// The instants of the step of the current line.
+    pub(super) window: Cell<Window>,
 }
 
 impl<'a> Judge<'a> {
@@ -103,7 +105,7 @@ impl<'a> Judge<'a> {
             })
         };
         let rules = system.rules.iter().enumerate().filter_map(watch).collect();
-        Self { system, rules, standings: Standings::new(system) }
+        Self { system, rules, standings: Standings::new(system), window: Cell::default() }
     }
 
     /// The rules that read several rows.
@@ -168,7 +170,7 @@ impl<'a> Judge<'a> {
         if matches!(row, RowRef::Absent) {
             return;
         }
-        let outside = Evaluator::new(self.system, None, &[], RowRef::Unknown);
+        let outside = Evaluator::new(self.system, None, &[], RowRef::Unknown).during(self.window.get().end());
         for rule in &self.rules {
             match rule.subject {
                 Subject::Row(own, _) if own == entity && row.state().is_none() => failures.push((rule, false)),
@@ -209,13 +211,14 @@ impl<'a> Judge<'a> {
                 continue;
             }
             let step = Evaluator::new(self.system, Some(knowledge), &input, before).with_after(after);
+            let step = step.during(self.window.get());
             self.evaluate(rule, line, &step, &body.condition, failures);
         }
     }
 
     /// Evaluates the rules over several rows.
     pub(super) fn world(&'a self, line: u64, knowledge: &Knowledge, failures: &mut Failures<'a>) {
-        let world = Evaluator::new(self.system, Some(knowledge), &[], RowRef::Unknown);
+        let world = Evaluator::new(self.system, Some(knowledge), &[], RowRef::Unknown).during(self.window.get().end());
         for rule in &self.rules {
             if let Subject::World(body) = rule.subject {
                 self.evaluate(rule, line, &world, body, failures);

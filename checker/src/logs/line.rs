@@ -1,5 +1,6 @@
 //! The content of a line: a command with its reply, an observed row, or a deletion.
 
+use super::symbolic::Window;
 use selvedge_engine::rules::facts::contradiction;
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{Input, Row, Value};
@@ -11,6 +12,8 @@ pub(super) struct LogLine {
     pub(super) number: u64,
     pub(super) record: LogRecord,
     pub(super) at: Option<jiff::Timestamp>,
+    /// The instants of the steps that the line shows.
+    pub(super) window: Window,
 }
 
 /// The content of a line.

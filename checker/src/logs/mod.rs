@@ -29,6 +29,7 @@ mod search;
 mod spelling;
 mod standing;
 mod symbolic;
+mod timeline;
 mod track;
 mod whole_step;
 mod why;
@@ -69,6 +70,11 @@ impl TraceOptions {
     fn hides_steps(self) -> bool {
         self.gaps || self.coalesced.is_some_and(|most| most > 1)
     }
+
+    /// Returns true if the log has every step, in their order.
+    fn is_complete(self) -> bool {
+        !self.hides_steps() && self.reordered == 0
+    }
 }
 
 /// The result of checking a log.
@@ -92,6 +98,8 @@ pub struct Traced {
     pub further_unreadable: u64,
     /// The declared rules that the log violates and the hazards that occur, each with its first line.
     pub broken: Vec<Broken>,
+    /// The first timer of each command that is later than the bounds assume, in words.
+    pub overdue: Vec<String>,
     /// True if rules over worlds that relate several rows were not evaluated at each line.
     pub skipped_world_rules: bool,
     /// The deviations from the wire format in valid lines.
@@ -118,6 +126,8 @@ pub(crate) enum LogFinding {
     /// The line is invalid or could not be decided.
     Unchecked(u64, String),
     Broken(Broken),
+    /// A timer is later than the bounds assume.
+    Overdue(String),
     /// The rule of this name is not decided, for this reason.
     Doubted(String, String),
     /// Only missing lines explain the line.
@@ -146,6 +156,7 @@ impl Traced {
             }
             LogFinding::Unchecked(..) => self.further_unreadable += 1,
             LogFinding::Broken(broken) => self.broken.push(broken),
+            LogFinding::Overdue(words) => self.overdue.push(words),
             LogFinding::Doubted(..) => {}
             LogFinding::Gap => self.gaps += 1,
         }

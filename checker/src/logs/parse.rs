@@ -171,7 +171,7 @@ impl<'a> LineParts<'a> {
         let record = self.record(system)?;
         let at = self.at.as_ref().map(spelling::instant).transpose().map_err(|problem| format!("`at`: {problem}"))?;
         passed_over.add(&self.passed_over);
-        Ok(LogLine { number, record, at })
+        Ok(LogLine { number, record, at, window: super::symbolic::Window::default() })
     }
 
     fn parse(&mut self, system: &System, text: &'a str, decodes: bool) -> serde_json::Result<()> {

@@ -10,6 +10,8 @@ use super::line::{LogLine, LogRecord};
 use super::records::{self, LONGEST, RecordEnd};
 use super::search::Search;
 use super::standing::Doubt;
+use super::symbolic::Window;
+use super::timeline::Timeline;
 use super::track::{Searched, TraceSetup};
 use super::{LogFinding, TraceOptions, Traced};
 use selvedge_engine::progress::Watch;
@@ -44,6 +46,7 @@ pub(crate) fn trace_live(
         lines: LineReader::new(system, entity),
         header: None,
         latest: None,
+        timeline: Timeline::new(system, options.is_complete()),
         coverage: Coverage::default(),
         traced: Traced::default(),
     };
@@ -64,8 +67,8 @@ pub(crate) fn trace_live(
     } else {
         reader.finish(last, notify);
     }
-    let LogReader { traced, coverage, lines, .. } = reader;
-    let checklist = claims.conclude(&traced, &coverage, &judge.standings);
+    let LogReader { traced, coverage, lines, timeline, .. } = reader;
+    let checklist = claims.conclude(&traced, &coverage, &judge.standings, &timeline);
     let skipped_world_rules = judge.rules.iter().any(|rule| judge.standings.get(rule.id).was_skipped);
     Ok(Traced { skipped_world_rules, checklist, passed_over: lines.passed_over, ..traced })
 }
@@ -79,6 +82,7 @@ struct LogReader<'a> {
     lines: LineReader<'a>,
     header: Option<Header>,
     latest: Option<jiff::Timestamp>,
+    timeline: Timeline<'a>,
     coverage: Coverage,
     traced: Traced,
 }
@@ -93,8 +97,12 @@ impl LogReader<'_> {
         self.traced.lines += 1;
         let problem = match (end, self.read(number, bytes)) {
             (RecordEnd::TooLong, _) => format!("it is longer than {LONGEST} bytes"),
-            (_, Ok(Some(line))) => {
+            (_, Ok(Some(mut line))) => {
                 self.count(&line);
+                if !self.timeline.place(&mut line) {
+                    let problem = "it has no `at`, and the declaration reads `now`".to_owned();
+                    self.search.findings.push(LogFinding::Unchecked(number, problem));
+                }
                 return self.add(line);
             }
             (_, Ok(None)) => {
@@ -106,7 +114,8 @@ impl LogReader<'_> {
             (RecordEnd::Cut, Err(problem)) => format!("the log ends in the middle of a line: {problem}"),
         };
         self.search.findings.push(LogFinding::Unchecked(number, problem));
-        self.add(LogLine { number, record: LogRecord::Unreadable(envelope::row_of(system, bytes)), at: None });
+        let record = LogRecord::Unreadable(envelope::row_of(system, bytes));
+        self.add(LogLine { number, record, at: None, window: Window::default() });
     }
 
     fn read(&mut self, number: u64, bytes: &[u8]) -> Result<Option<LogLine>, String> {
@@ -131,7 +140,10 @@ impl LogReader<'_> {
 
     fn add(&mut self, line: LogLine) {
         let line = Rc::new(line);
+        let mut overdue = self.timeline.before(&line, self.search.certain());
         self.search.add(&line);
+        overdue.extend(self.timeline.after(&line, self.search.certain()));
+        self.search.findings.extend(overdue.into_iter().map(LogFinding::Overdue));
         self.for_rules.iter_mut().for_each(|search| search.add(&line));
     }
 

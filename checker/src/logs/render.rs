@@ -26,6 +26,9 @@ pub fn text(traced: &Traced, system: &str, log: &str) -> String {
     for rule in &traced.broken {
         let _ = writeln!(out, "  {}", broken(rule));
     }
+    for words in &traced.overdue {
+        let _ = writeln!(out, "  {words}");
+    }
     for same in traced.unreadable.chunk_by(|(_, one), (_, next)| one == next) {
         let _ = writeln!(out, "  line {}: {}", same[0].0, same[0].1);
         if same.len() > 1 {
@@ -61,9 +64,11 @@ fn headline(traced: &Traced) -> String {
     };
     let words = lines.detail();
     let gaps = list.gaps().map_or(String::new(), |gaps| format!("; of {} checks, {gaps}", list.entries().len()));
+    let is_only_late = !traced.overdue.is_empty() && traced.broken.iter().all(|rule| rule.is_hazard);
+    let fault = if is_only_late { "a timer is overdue" } else { "a declared rule is broken" };
     match (lines, list.verdict()) {
-        (Finding::Established { .. }, Verdict::Violated) => format!("{words}, and a declared rule is broken"),
-        (Finding::NotExamined { .. }, Verdict::Violated) => "a declared rule is broken".to_owned(),
+        (Finding::Established { .. }, Verdict::Violated) => format!("{words}, and {fault}"),
+        (Finding::NotExamined { .. }, Verdict::Violated) => fault.to_owned(),
         (Finding::Established { .. }, Verdict::Holds) => format!("{words}{gaps}"),
         (Finding::Established { .. }, _) => format!("undecided: {words}{gaps}"),
         (Finding::NotExamined { .. }, _) if !traced.is_of_another_system() => format!("undecided: {words}"),
@@ -101,6 +106,7 @@ pub(crate) fn finding(finding: &LogFinding) -> String {
         }
         LogFinding::Unchecked(number, problem) => format!("line {number}: {problem}\n"),
         LogFinding::Broken(rule) => broken(rule) + "\n",
+        LogFinding::Overdue(words) => format!("{words}\n"),
         LogFinding::Doubted(rule, cause) => format!("not examined: rule `{rule}`: {cause}\n"),
         LogFinding::Gap => String::new(),
     }

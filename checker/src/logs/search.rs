@@ -1,6 +1,7 @@
 //! Feeds the lines of a log to its possible explanations: to those of each row, or to those of all rows together.
 
 use super::LogFinding;
+use super::knowledge::Knowledge;
 use super::line::{LogLine, LogRecord};
 use super::order::Histories;
 use super::track::{Searched, TraceSetup, Tracker};
@@ -83,6 +84,11 @@ impl<'a> Search<'a> {
         for (rule, _) in tracker.breaches.iter().filter(|(_, breach)| breach.doubt.is_none()) {
             self.setup.judge.standings.broken(*rule, line);
         }
+    }
+
+    /// The rows, if the lines are in order and have one explanation.
+    pub(super) fn certain(&self) -> Option<&Knowledge<'a>> {
+        self.histories.get(&None)?.certain()
     }
 
     /// Returns true if the last step lacks the lines of some rows that it changed.

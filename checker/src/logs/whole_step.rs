@@ -26,7 +26,8 @@ pub(super) fn search(explainer: &Explainer, knowledge: &Knowledge, shown: &[Obse
     for cause in explainer.leading(before.into(), first).filter(fits) {
         for (key, addressed) in addressed_rows(explainer, knowledge, &mut variables, cause, shown) {
             let input = cause.input(&mut variables, key.clone(), after);
-            let evaluator = Evaluator::new(system, Some(knowledge), &input, addressed.row());
+            let evaluator =
+                Evaluator::new(system, Some(knowledge), &input, addressed.row()).during(explainer.window.get());
             let step = AssumedStep { knowledge, shown, cause, evaluator, key: key.value(), addressed: &addressed };
             let own_is_shown = step.own_is_shown();
             if found.partial == Satisfiable::Yes && own_is_shown.is(false) {

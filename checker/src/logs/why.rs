@@ -4,9 +4,11 @@ use super::explain::{Cause, Explainer, own_change};
 use super::knowledge::Knowledge;
 use super::line::{Exchange, Observation};
 use super::symbolic::{Evaluator, Satisfiable, Solver, Variables};
+use super::timeline::instant;
 use selvedge_spec::interpret::wire::{self, Reply};
-use selvedge_spec::interpret::{self, Value};
-use selvedge_spec::ir::{Change, EntityId, StateId, System};
+use selvedge_spec::interpret::{self, Row, Value};
+use selvedge_spec::ir::{Change, Command, CommandId, EntityId, StateId, System};
+use selvedge_spec::print::duration;
 use serde::Serialize;
 use std::collections::BTreeSet;
 
@@ -56,7 +58,7 @@ pub(super) fn no_step(explainer: &Explainer, knowledge: &Knowledge, seen: &Obser
         let before = knowledge.row(entity, key);
         let each = explainer
             .leading(before, seen)
-            .filter_map(|cause| Some((cause, mismatch(system, knowledge, cause, seen)?)));
+            .filter_map(|cause| Some((cause, mismatch(explainer, knowledge, cause, seen)?)));
         let nearest = each.min_by_key(|(_, (distance, _))| *distance);
         why.nearest = nearest.map(|(cause, (_, words))| format!("{}: {words}", outcome_name(cause)));
         why.instead = instead(explainer, entity, before.state());
@@ -83,7 +85,7 @@ pub(super) fn other_reply(explainer: &Explainer, knowledge: &Knowledge, exchange
         return Why { found: format!("no outcome of `{name}` answers on a row that was {was}"), ..why };
     };
     let reply = wire::encode_reply(system, found);
-    let step = is_known.then(|| interpret::step(system, &knowledge.world, exchange.command, &exchange.input));
+    let step = is_known.then(|| explainer.interpret(knowledge, exchange));
     let Some(Ok(step)) = step else {
         let found = format!("it was {was}, and no row that fits the earlier lines gives the reply {reply}");
         return Why { found, ..why };
@@ -96,9 +98,19 @@ pub(super) fn other_reply(explainer: &Explainer, knowledge: &Knowledge, exchange
         let (log, declared) = (&command.outcome(found.outcome).wire, &outcome.wire);
         format!("the outcome of `{name}` on a row that was {was} is `{log}`, but the declaration requires `{declared}`")
     };
+    let row = knowledge.world.row(command.entity, key);
+    let found = early(explainer, command, row).map_or_else(|| found.clone(), |early| format!("{found}: {early}"));
     let to = left_by(system, own_change(command, outcome), knowledge.row(command.entity, key).state());
     let instead = to.map(|to| Instead { to, by: vec![format!("{name}.{}", outcome.name)] });
     Why { found, instead: instead.into_iter().collect(), ..why }
+}
+
+/// Describes a timer that becomes due only after the current line.
+fn early(explainer: &Explainer, command: &Command, row: Option<&Row>) -> Option<String> {
+    let id = explainer.system.commands.iter().position(|own| own.name.text == command.name.text)?;
+    let due = interpret::due_at(explainer.system, CommandId(id), row?).ok()??;
+    let gap = Some(due - explainer.window.get().last).filter(|gap| *gap > 0)?;
+    Some(format!("it is {} early, because the timer is due at {}", duration(gap), instant(due)))
 }
 
 fn named(system: &System, entity: EntityId, key: &Value) -> Why {
@@ -129,7 +141,13 @@ fn possible_states(system: &System, knowledge: &Knowledge, entity: EntityId, key
 }
 
 /// The reason why a cause does not explain an observation, with the number of differences.
-fn mismatch(system: &System, knowledge: &Knowledge, cause: &Cause, seen: &Observation) -> Option<(usize, String)> {
+fn mismatch(
+    explainer: &Explainer,
+    knowledge: &Knowledge,
+    cause: &Cause,
+    seen: &Observation,
+) -> Option<(usize, String)> {
+    let system = explainer.system;
     let (before, after) = (knowledge.world.row(seen.entity, &seen.key), seen.row.as_ref());
     let fields = cause.unexplained_fields(before, after).map(|index| {
         let field = &system.entity(seen.entity).fields[index];
@@ -145,10 +163,13 @@ fn mismatch(system: &System, knowledge: &Knowledge, cause: &Cause, seen: &Observ
         return (!fields.is_empty()).then(|| (fields.len(), fields.join("; ")));
     }
     let input = cause.input(&mut Variables::new(system), (&seen.key).into(), after);
-    let step = Evaluator::new(system, Some(knowledge), &input, before.into());
+    let step = Evaluator::new(system, Some(knowledge), &input, before.into()).during(explainer.window.get());
     let (writes, mut solver) = (step.leaves(cause.change, before.into(), after), Solver::default());
     let answers = |id: &_| solver.solve(&writes.clone().and(|| step.answers(cause.command, *id))) != Satisfiable::No;
     let answering: Vec<_> = cause.command.outcome_ids().filter(answers).collect();
+    if let Some(early) = early(explainer, cause.command, before) {
+        return Some((1, early));
+    }
     // Outcomes are tried in order, so the last one that answers is the closest.
     let words = answering.last().map_or("no input writes these values".to_owned(), |other| {
         format!("`{}` answers instead, with every input that writes these values", cause.command.outcome(*other).name)

@@ -75,7 +75,7 @@ impl DefinitionCollector<'_> {
     }
 
     fn types(&mut self, system: &System) {
-        for def in &system.types {
+        for def in system.types.iter().filter(|def| !def.is_built_in()) {
             let name = &def.name;
             let signature = match &def.kind {
                 TypeKind::Newtype(base, range) => {
@@ -125,9 +125,10 @@ impl DefinitionCollector<'_> {
         let (name, entity) = (&command.name, &system.entity(command.entity).name);
         let key = command.inputs.get(command.key_input).map_or("", |input| input.name.as_str());
         let inputs = self.list(&command.inputs);
-        self.add(name, format!("command {name}({inputs}) on {entity}[{key}]"), &command.docs);
-        self.fields(&command.inputs, &format!("an input of {name}"));
         let printer = self.printer.clone().in_command(command);
+        let timer = command.due.as_ref().map_or(String::new(), |due| format!(" {}", printer.due(due)));
+        self.add(name, format!("command {name}({inputs}) on {entity}[{key}]{timer}"), &command.docs);
+        self.fields(&command.inputs, &format!("an input of {name}"));
         for outcome in &command.outcomes {
             let guard =
                 outcome.guard.as_ref().map_or("otherwise".to_owned(), |guard| format!("when {}", printer.expr(guard)));

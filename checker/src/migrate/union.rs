@@ -45,6 +45,9 @@ impl<'a> Union<'a> {
         conversions: &'a [RowConversion],
         options: &'a MigrateOptions,
     ) -> Result<Self, String> {
+        if let Some(item) = old.item_with_time().or(new.item_with_time()) {
+            return Err(format!("`{item}` computes with time, which the search over two versions cannot do"));
+        }
         let offline = options.migration.offline;
         let mut system = new.clone();
         (system.events, system.errors, system.views, system.bounds, system.rules, system.exemptions) =

@@ -17,4 +17,5 @@ mod released;
 mod shell;
 mod support;
 mod trace;
+mod trace_time;
 mod whole_tables;

@@ -5,6 +5,7 @@ mod brute_force;
 mod edits;
 mod pairs;
 mod random;
+mod time;
 
 use selvedge_checker::declaration::Declaration;
 use selvedge_checker::diff::{Compared, compare_with};

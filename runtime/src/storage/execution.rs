@@ -70,6 +70,11 @@ impl<S: Persistent> Execution<S> {
         Ok(())
     }
 
+    /// Gives the command its instant. A store that [reads the clock](crate::Store::READS_CLOCK) needs one.
+    pub fn advance_clock(&mut self, now: crate::Timestamp) {
+        self.store.advance_clock(now);
+    }
+
     /// Calls the dispatcher. Returns its reply and the changed rows.
     ///
     /// # Panics

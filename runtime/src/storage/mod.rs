@@ -13,6 +13,24 @@ use crate::Store;
 pub trait Persistent: Store {
     /// The tables, and the reads of each command.
     const LAYOUT: &'static StorageLayout;
+
+    /// One entry for each command with `due`, in declared order.
+    const TIMERS: &'static [TimerView] = &[];
+}
+
+/// The SQL view that lists the timers of a command: the key of each row, and the instant as `selvedge_due`.
+#[derive(Debug)]
+pub struct TimerView {
+    /// The name of the view.
+    pub name: &'static str,
+    /// The name of the command.
+    pub command: &'static str,
+    /// The wire name of its only input, the key.
+    pub input: &'static str,
+    /// The index of its table.
+    pub table: usize,
+    /// The wire name of its outcome `not_due`.
+    pub not_due: &'static str,
 }
 
 /// The tables of a system, and the reads of each command.

@@ -69,7 +69,7 @@ pub struct Edge {
 pub struct Taker {
     /// The command.
     pub command: String,
-    /// The outcome, as named in reports.
+    /// The outcome, as named in reports, followed by `when due` if a timer sends the command.
     pub outcome: String,
 }
 
@@ -161,9 +161,11 @@ impl<'a> Draft<'a> {
     fn takers(&self, takes: impl Fn(&Command, OutcomeId, &Outcome) -> bool) -> Vec<Taker> {
         let commands = self.system.commands_on(self.id).map(|(_, command)| command);
         let all = commands.flat_map(|command| command.outcome_ids().map(move |id| (command, id, command.outcome(id))));
-        all.filter(|(command, id, outcome)| takes(command, *id, outcome))
-            .map(|(command, _, outcome)| Taker { command: command.name.text.clone(), outcome: outcome.wire.clone() })
-            .collect()
+        let taker = |(command, _, outcome): (&Command, OutcomeId, &Outcome)| {
+            let timer = if command.due.is_some() { " when due" } else { "" };
+            Taker { command: command.name.text.clone(), outcome: format!("{}{timer}", outcome.wire) }
+        };
+        all.filter(|(command, id, outcome)| takes(command, *id, outcome)).map(taker).collect()
     }
 
     /// Returns the node of this kind, and adds it if necessary.

@@ -31,11 +31,26 @@ pub fn fingerprint(system: &System, id: EntityId) -> String {
     add_facts(system, entity, &mut parts);
     parts.extend(moves(entity).iter().map(|(from, to)| format!("move {from} {to}")));
     parts.extend(rules(system, id));
-    // FNV-1a.
-    let bytes = parts.iter().flat_map(|part| part.bytes().chain([0]));
-    let hash =
-        bytes.fold(0xcbf2_9ce4_8422_2325_u64, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x100_0000_01b3));
-    format!("{REVISION}-{hash:016x}")
+    format!("{REVISION}-{:016x}", hash(parts.iter().map(String::as_str)))
+}
+
+/// The hash of some texts, which is the same in every release (FNV-1a).
+pub fn hash<'a>(parts: impl IntoIterator<Item = &'a str>) -> u64 {
+    let bytes = parts.into_iter().flat_map(|part| part.bytes().chain([0]));
+    bytes.fold(0xcbf2_9ce4_8422_2325_u64, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x100_0000_01b3))
+}
+
+/// The name of the SQL view that lists the timers of a command, if it has `due`.
+///
+/// It depends on the version, so that two versions can run at once, and on the text of the timer, so that a program
+/// never waits for the instants of another declaration.
+#[must_use]
+pub fn timer_view(system: &System, command: &crate::ir::Command) -> Option<String> {
+    let timer = crate::print::Printer::new(system).in_command(command).due(command.due.as_ref()?);
+    let version = system.version.as_deref().unwrap_or_default();
+    let hash = hash([system.name.as_str(), version, command.name.as_str(), &timer]);
+    let name = crate::spelling::snake(command.name.as_str());
+    Some(format!("selvedge_due_{}_{:08x}", &name[..name.floor_char_boundary(40)], hash >> 32))
 }
 
 /// Adds the types in a column. Constraints do not look into lists, so this does not either. It enters each record type

@@ -5,7 +5,7 @@ mod fingerprint;
 mod reads;
 
 pub use columns::{Spelling, StoredColumn, column, columns, state_column};
-pub use fingerprint::fingerprint;
+pub use fingerprint::{fingerprint, hash, timer_view};
 pub use reads::{IsolationNeed, ReadValue, RowRead, isolation, reads, whole_table_notes};
 
 use crate::ir::{Entity, Field, System, Type, TypeKind};

@@ -16,7 +16,7 @@ const CHECKS_COLUMN: &str = "selvedge_checks";
 /// The script that creates the schema of a system. Run it in one transaction.
 ///
 /// # Errors
-/// If the name of a table or a column cannot be used in SQL.
+/// If the name of a table or a column cannot be used in SQL, or no index can sort a timer.
 pub fn schema(system: &System, dialect: Dialect) -> Result<String, Unexportable> {
     let tables = tables(system)?;
     let mut sql =
@@ -30,6 +30,7 @@ pub fn schema(system: &System, dialect: Dialect) -> Result<String, Unexportable>
     for table in &tables {
         sql += &format!("\n{}", create_table(table, dialect));
     }
+    sql += &crate::timers::create(system, dialect)?;
     Ok(format!("{sql}\n{}{}", own_tables(dialect), accept_version(system)))
 }
 

@@ -16,6 +16,7 @@ mod query;
 mod searched;
 mod solver;
 mod table;
+mod timers;
 
 pub use adoption::adoption;
 pub use audit::{Script, audit};

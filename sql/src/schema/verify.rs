@@ -3,7 +3,7 @@
 use crate::backend::driver::Dialect;
 use crate::backend::{Backend, Cells};
 use crate::{Error, mapping};
-use selvedge::storage::{Column, ColumnType, Persistent, SqlType, Table};
+use selvedge::storage::{Column, ColumnType, Persistent, SqlType, Table, TimerView};
 use std::collections::BTreeSet;
 
 /// `PostgreSQL` cuts longer names, so the schema shortens them.
@@ -20,6 +20,13 @@ pub(super) async fn tables<S: Persistent, B: Backend>(connection: &mut B::Connec
             problems.extend(staleness::<B>(connection, table, stored).await?);
         }
         found.extend(problems.into_iter().map(|problem| (table.name, problem)));
+    }
+    for view in S::TIMERS {
+        if columns::<B>(connection, view.name).await?.is_empty() {
+            let TimerView { name, command, table, .. } = view;
+            let problem = format!("lacks the view `{name}` for the timer of `{command}`, which is new or has changed");
+            found.push((S::LAYOUT.tables[*table].name, problem));
+        }
     }
     let mut found = found.into_iter();
     let Some((table, first)) = found.next() else { return Ok(()) };

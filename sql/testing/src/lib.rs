@@ -6,6 +6,7 @@ pub mod load;
 mod pgbouncer;
 mod server;
 pub mod throughput;
+pub mod timers;
 
 pub use pgbouncer::PgBouncer;
 pub use server::Server;

@@ -1,6 +1,6 @@
 //! The long runs of `benches/long.sh` and `benches/sql.sh`, and the client that one of them kills.
 
-use selvedge_sql_testing::{Server, kills, load, throughput};
+use selvedge_sql_testing::{Server, kills, load, throughput, timers};
 use std::error::Error;
 
 #[tokio::main(flavor = "current_thread")]
@@ -12,7 +12,23 @@ async fn main() -> Result<(), Box<dyn Error>> {
         ["kills", count] => println!("{}", kills::run(&mut server()?, &std::env::current_exe()?, count.parse()?).await),
         ["throughput", rounds] => print!("{}", throughput::run(&server()?, rounds.parse()?).await),
         ["client", url, first] => kills::client(url, first.parse()?).await,
-        _ => return Err("expected `load COMMANDS`, `kills COUNT` or `throughput ROUNDS`".into()),
+        ["timer-kills", count, pending] => {
+            println!(
+                "{}",
+                timers::kills(&mut server()?, &std::env::current_exe()?, count.parse()?, pending.parse()?).await
+            );
+        }
+        ["timer-throughput", rounds, pending] => {
+            print!("{}", timers::throughput(&server()?, rounds.parse()?, pending.parse()?).await);
+        }
+        ["timer-worker", url] => timers::worker(url).await,
+        _ => {
+            return Err(
+                "expected `load COMMANDS`, `kills COUNT`, `throughput ROUNDS`, `timer-kills COUNT PENDING` or \
+                        `timer-throughput ROUNDS PENDING`"
+                    .into(),
+            );
+        }
     }
     Ok(())
 }

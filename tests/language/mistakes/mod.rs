@@ -2,6 +2,7 @@
 
 mod alone;
 mod several;
+mod time;
 mod together;
 
 use selvedge_spec::source::{byte_range, lifecycles};

@@ -4,5 +4,6 @@
 pub mod checkout;
 pub mod fleet;
 pub mod parcels;
+pub mod plans;
 pub mod shop;
 pub mod subscription;

@@ -1,6 +1,7 @@
 //! Comparisons of terms. Where it is possible, a comparison of a computed number becomes one of its variable.
 
 use super::term::{Operator, Term, Variable, VariableDomain};
+use super::time::TimeOperator;
 use selvedge_spec::ir::Arithmetic::{Add, Div, Max, Min, Mul, Rem, Sub};
 use selvedge_spec::ir::Comparison::{self, Eq, Ge, Gt, Le, Lt, Ne};
 
@@ -24,6 +25,9 @@ impl Term {
             (_, Self::Node(Operator::Cases, _)) => other.compare(comparison.mirrored(), self),
             (Self::Absent, Self::Absent) => Self::Bool(comparison == Eq),
             (Self::Absent, _) | (_, Self::Absent) => Self::Bool(comparison == Ne),
+            (Self::Node(Operator::Time(TimeOperator::Instant), number), _) => {
+                number[0].compare_as_instant(comparison, other)
+            }
             _ if self.is_constant() && !other.is_constant() => other.compare(comparison.mirrored(), self),
             (Self::Variable(left), Self::Variable(right)) if left == right => {
                 Self::Bool(matches!(comparison, Eq | Le | Ge))
@@ -73,6 +77,9 @@ impl Term {
 
     /// `self <= number` as a condition on the operands, if the result grows with them.
     fn at_most(&self, number: i128) -> Option<Self> {
+        if let Self::Node(Operator::Time(TimeOperator::Millis), instant) = self {
+            return Some(instant[0].is_until(number));
+        }
         let Self::Node(Operator::Arithmetic(operator), sides) = self else { return None };
         let at_most = |side: &Self, number| side.compare(Le, &Self::Int(number));
         match (operator, &sides[..]) {

@@ -5,12 +5,13 @@ mod lists;
 
 use super::row::{Possibility, RowRef, SymbolicRow};
 use super::term::Term;
+use super::time::{TimeOperator, Window};
 use crate::logs::index::{IndexSource, Meter};
 use crate::logs::knowledge::Knowledge;
 use selvedge_spec::interpret::{Row, Value};
 use selvedge_spec::ir::{
     Change, Command, Effect, Expr, FieldId, Lookup, OutcomeId, Path, RelatedChange, Root, Slot, StateId, Step, System,
-    Target, ValueExpr,
+    Target, Time, ValueExpr,
 };
 
 /// The rows and the input that a condition can read.
@@ -31,6 +32,8 @@ pub(in crate::logs) struct Evaluator<'a> {
     target: Option<(&'a Lookup, RowRef<'a>)>,
     /// Rows that the meter refuses are unknown.
     meter: Option<&'a Meter>,
+    /// The instants of the step, and its number on the way to a line. Without them `now` is unknown.
+    clock: Option<(Window, u32)>,
 }
 
 impl<'a> Evaluator<'a> {
@@ -50,7 +53,18 @@ impl<'a> Evaluator<'a> {
             elements: &[],
             target: None,
             meter: None,
+            clock: None,
         }
+    }
+
+    /// Gives `now` a value in a window.
+    pub(in crate::logs) fn during(self, window: Window) -> Self {
+        self.as_step(0, window)
+    }
+
+    /// The same for one of several steps in a window.
+    pub(in crate::logs) fn as_step(self, number: u32, window: Window) -> Self {
+        Self { clock: Some((window, number)), ..self }
     }
 
     pub(in crate::logs) fn with_after(self, after: RowRef<'a>) -> Self {
@@ -204,7 +218,8 @@ impl<'a> Evaluator<'a> {
             }
             Expr::Exists(root, exists) => self.read(root, |row| Term::Bool(row.state().is_some() == *exists)),
             Expr::Elements(elements) => self.over_elements(elements),
-            Expr::Gone | Expr::Time(_) => Term::Unknown,
+            Expr::Gone => Term::Unknown,
+            Expr::Time(time) => self.instant(time),
             Expr::Not(inner) => self.holds(inner).negated(),
             Expr::All(parts) => Term::all(parts.iter().map(|part| self.holds(part))),
             Expr::Any(parts) => Term::any(parts.iter().map(|part| self.holds(part))),
@@ -215,6 +230,19 @@ impl<'a> Evaluator<'a> {
             Expr::Arithmetic(operator, left, right) => Term::compute(*operator, self.term(left), self.term(right)),
             Expr::Convert(_, inner) => self.term(inner),
         }
+    }
+
+    fn instant(&self, time: &Time) -> Term {
+        let now = || self.clock.map_or(Term::Unknown, |(window, step)| window.now(step));
+        let operator = match time {
+            Time::Now => return now(),
+            Time::Millis(_) => TimeOperator::Millis,
+            Time::Instant(_) => TimeOperator::Instant,
+            Time::Months(..) => TimeOperator::Months,
+            Time::Next(..) => TimeOperator::Next,
+        };
+        let operands = time.operands().map(|operand| self.term(operand));
+        Term::time(operator, operands.chain((operator == TimeOperator::Next).then(now)).collect())
     }
 
     /// The value at a path in a known row, without copies of the records around it.

@@ -8,8 +8,10 @@ mod evaluate;
 mod row;
 mod solve;
 mod term;
+mod time;
 
 pub(super) use evaluate::Evaluator;
 pub(super) use row::{Possibility, RowRef, Variables};
 pub(super) use solve::{Satisfiable, Solver};
 pub(super) use term::Term;
+pub(super) use time::Window;

@@ -1,5 +1,6 @@
 //! Terms over variables. Every constructor folds constants, so a term without variables is a value.
 
+use super::time::TimeOperator;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{Arithmetic, Comparison};
 use std::rc::Rc;
@@ -51,6 +52,7 @@ pub(in crate::logs) enum Operator {
     Any,
     Arithmetic(Arithmetic),
     Sum,
+    Time(TimeOperator),
 }
 
 impl From<&Value> for Term {
@@ -235,6 +237,7 @@ impl Term {
             Operator::Any => Self::any(each),
             Operator::Arithmetic(operator) => Self::compute(operator, part(0), part(1)),
             Operator::Sum => Self::sum(each),
+            Operator::Time(operator) => Self::time(operator, each.collect()),
         }
     }
 

@@ -9,7 +9,7 @@ use crate::logs::knowledge::anything;
 use crate::logs::line::Exchange;
 use crate::logs::symbolic::{Evaluator, Possibility, RowRef, Satisfiable, Solver, Term};
 use selvedge_spec::interpret::wire::Reply;
-use selvedge_spec::interpret::{self, RowChange, StepResult, Value};
+use selvedge_spec::interpret::{RowChange, StepResult, Value};
 use selvedge_spec::ir::{Effect, EntityId, Outcome, OutcomeId, Target};
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -42,13 +42,16 @@ impl<'a> Tracker<'a> {
         let branches = exchange.is_uncertain && may_branch && (setup.explainer.relates.contains(&true) || has_rules());
         let without_effect = branches.then(|| Box::new(self.clone()));
         let is_optional = exchange.is_uncertain && !branches;
+        let knows_now =
+            setup.explainer.window.get().exact().is_some() || !system.command(exchange.command).reads_clock();
         // The interpreter has no indexes.
-        if self.knows_all_for(exchange) && !is_optional && !setup.explainer.is_indexed[exchange.command.0] {
+        if self.knows_all_for(exchange) && knows_now && !is_optional && !setup.explainer.is_indexed[exchange.command.0]
+        {
             let is_reply = |step: &StepResult, reply: &Reply| {
                 (step.outcome, &step.event, &step.error) == (reply.outcome, &reply.event, &reply.error)
                     && step.more_events == reply.more_events
             };
-            match interpret::step(system, &self.knowledge.world, exchange.command, &exchange.input) {
+            match setup.explainer.interpret(&self.knowledge, exchange) {
                 Ok(step) if exchange.reply.as_ref().is_none_or(|reply| is_reply(&step, reply)) => {
                     self.apply(step, exchange);
                 }
@@ -63,6 +66,10 @@ impl<'a> Tracker<'a> {
             }
         }
         without_effect.map_or(LineResult::Explained, LineResult::Ambiguous)
+    }
+
+    fn evaluator<'e>(&'e self, input: &'e [Term], row: RowRef<'e>) -> Evaluator<'e> {
+        Evaluator::new(self.setup.system, self.others(), input, row).during(self.setup.explainer.window.get())
     }
 
     pub(super) fn knows_all_for(&self, exchange: &Exchange) -> bool {
@@ -130,7 +137,7 @@ impl<'a> Tracker<'a> {
         let (mut solver, mut best, mut executions) = (Solver::default(), Satisfiable::No, Vec::new());
         for possibility in before {
             let before = possibility.row();
-            let step = Evaluator::new(system, self.others(), &input, before);
+            let step = self.evaluator(&input, before);
             for id in command.outcome_ids().filter(|id| reply.is_none_or(|reply| reply.outcome == *id)) {
                 let outcome = command.outcome(id);
                 let condition = possibility.condition.clone().and(|| step.answers(command, id));
@@ -199,7 +206,7 @@ impl<'a> Tracker<'a> {
         let system = self.setup.system;
         let (mut rows, mut opened) = (BTreeSet::new(), Vec::new());
         for execution in executions {
-            let step = Evaluator::new(system, self.others(), input, execution.before.foreign());
+            let step = self.evaluator(input, execution.before.foreign());
             for also in &execution.outcome.also {
                 let entity = also.entity();
                 if let Target::One(lookup) = &also.target
@@ -241,7 +248,7 @@ impl<'a> Tracker<'a> {
         let (all, key) = (self.knowledge.possibilities(system, entity, key), Term::from(key));
         let mut after = if is_optional { all.to_vec() } else { Vec::new() };
         for (execution, before) in executions.iter().flat_map(|own| all.iter().map(move |before| (own, before))) {
-            let step = Evaluator::new(system, self.others(), input, execution.before.foreign());
+            let step = self.evaluator(input, execution.before.foreign());
             let mut untouched = before.clone();
             for also in execution.outcome.also.iter().filter(|also| also.entity() == entity) {
                 let (selected, inner) = step.selects(also, &key, before.row());

@@ -70,6 +70,11 @@ impl<'a> TraceSetup<'a> {
         }
     }
 
+    fn set_clock(&self, line: &LogLine) {
+        self.explainer.window.set(line.window);
+        self.judge.window.set(line.window);
+    }
+
     /// The greatest number of steps that may lead to the row of this line.
     pub(super) fn most_steps(&self, line: u64) -> u32 {
         self.options.coalesced.unwrap_or(u32::from(line < self.first_command.get()))
@@ -131,6 +136,7 @@ impl<'a> Tracker<'a> {
     /// Checks a line, and updates the rows if it is explained. With `may_branch`, a command of unknown effect is ambiguous.
     pub(super) fn check_line(&mut self, line: &LogLine, may_branch: bool) -> LineResult<'a> {
         self.line = line.number;
+        self.setup.set_clock(line);
         self.knowledge.refresh(self.setup.system, self.setup.guard_indexes.clone(), &Meter::new(usize::MAX));
         match &line.record {
             LogRecord::Row(seen) => self.observe(seen),
@@ -157,6 +163,7 @@ impl<'a> Tracker<'a> {
 
     /// Describes why a line is unexplained. A line that could not be read accuses nobody.
     pub(super) fn why(&self, line: &LogLine) -> Option<Why> {
+        self.setup.set_clock(line);
         let (explainer, most) = (self.setup.explainer, self.setup.most_steps(line.number));
         Some(match (self.shown.first(), &line.record) {
             (_, LogRecord::Unreadable(_)) => return None,
@@ -171,6 +178,7 @@ impl<'a> Tracker<'a> {
     /// Accepts an unexplained line, so that later lines are checked against it. Returns true if missing lines explain it.
     pub(super) fn accept(&mut self, line: &LogLine) -> bool {
         self.line = line.number;
+        self.setup.set_clock(line);
         self.store_lines();
         match &line.record {
             LogRecord::Row(seen) => self.accept_row(seen),

@@ -3,7 +3,7 @@
 use crate::expand::scope::Scope;
 use proc_macro2::{Ident, TokenStream};
 use quote::{format_ident, quote};
-use selvedge_spec::ir::{Command, EntityId, Literal, Slot, SqlType, System, TypeKind};
+use selvedge_spec::ir::{Command, Due, EntityId, Literal, Slot, SqlType, System, TypeKind};
 use selvedge_spec::storage::{self, ReadValue, RowRead, Spelling, StoredColumn};
 
 /// `impl Persistent for LoomAgents`.
@@ -12,6 +12,7 @@ pub(super) fn expand_layout(store: &Ident, scope: &Scope<'_>) -> TokenStream {
     let version = system.version.as_deref().unwrap_or_default();
     let tables = (0..system.entities.len()).map(|index| expand_table(EntityId(index), system));
     let commands = system.commands.iter().map(|command| expand_footprint(command, system));
+    let timers = expand_timers(scope);
     quote! {
         #[automatically_derived]
         impl #krate::storage::Persistent for #store {
@@ -19,8 +20,26 @@ pub(super) fn expand_layout(store: &Ident, scope: &Scope<'_>) -> TokenStream {
                 use #krate::storage as s;
                 &s::StorageLayout { version: #version, tables: &[#(#tables),*], commands: &[#(#commands),*] }
             };
+            #timers
         }
     }
+}
+
+/// `const TIMERS`, if a command has `due`.
+fn expand_timers(scope: &Scope<'_>) -> Option<TokenStream> {
+    let krate = scope.krate();
+    let views = scope.system.commands.iter().filter_map(|command| {
+        let name = storage::timer_view(scope.system, command)?;
+        let input = &command.inputs[command.key_input].wire;
+        let table = command.entity.0;
+        let not_due = &command.outcomes[Due::NOT_DUE.0].wire;
+        let command = command.name.as_str();
+        Some(quote! {
+            #krate::storage::TimerView { name: #name, command: #command, input: #input, table: #table, not_due: #not_due }
+        })
+    });
+    let views: Vec<_> = views.collect();
+    (!views.is_empty()).then(|| quote!(const TIMERS: &'static [#krate::storage::TimerView] = &[#(#views),*];))
 }
 
 fn expand_table(id: EntityId, system: &System) -> TokenStream {

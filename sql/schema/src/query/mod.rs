@@ -5,6 +5,7 @@
 //! in legal rows only a part whose value does not matter reads an absent value.
 
 mod stored;
+mod time;
 
 pub(crate) use stored::{Row, Stored, Translated, Translator};
 
@@ -184,7 +185,7 @@ impl<'a> Scope<'a> {
     /// An operand. `SQLite` continues in floating point after an overflow; then this makes the query fail.
     fn checked(&self, operand: &Expr) -> Translated {
         let sql = self.operand(operand)?;
-        if self.translator.dialect == Dialect::Postgres || !is_computed(operand) {
+        if self.translator.dialect == Dialect::Postgres || !is_computed(operand) || self.is_index() {
             return Ok(sql);
         }
         // `abs` of the least integer fails with "integer overflow", as `sum` does.
@@ -202,7 +203,7 @@ impl<'a> Scope<'a> {
             Expr::Path(Path { root: Root::Key(_, key), .. }) => self.checked(key)?,
             Expr::Path(path) => self.path(path).and_then(|(value, ty)| self.translator.exact(&value, ty))?,
             Expr::Convert(_, inner) => self.term(inner)?,
-            Expr::Time(_) => return Err("it computes with time"),
+            Expr::Time(time) => self.instant(time)?,
             // These two can drop a number that has overflowed.
             Expr::Arithmetic(operation @ (Arithmetic::Min | Arithmetic::Max), a, b) => {
                 let term = |it: &Expr| if is_computed(it) { self.checked(it) } else { self.term(it) };
@@ -260,6 +261,7 @@ impl<'a> Scope<'a> {
     fn row(&self, root: &Root) -> Translated<Row<'a>> {
         let lookup = match root {
             Root::Bound(depth) => return self.rows.get(*depth).cloned().ok_or(NO_WORLD),
+            Root::Row if self.is_index() => return Ok(self.rows[0].clone()),
             Root::Other(lookup) => lookup,
             _ => return Err(NO_WORLD),
         };

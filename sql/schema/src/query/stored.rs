@@ -100,7 +100,7 @@ impl<'a> Row<'a> {
             Slot::Field(id) => &self.table.columns[id.0 + 2],
         };
         let read = |column: &'a StoredColumn| {
-            let sql = format!("{}.{}", self.alias, name(&column.name));
+            let sql = format!("{}{}{}", self.alias, if self.alias.is_empty() { "" } else { "." }, name(&column.name));
             let looked_up = |filter| format!("(SELECT {sql} FROM {} WHERE {filter} LIMIT 1)", self.source());
             Stored::Column(column, self.filter.as_ref().map_or_else(|| sql.clone(), looked_up))
         };

@@ -16,5 +16,6 @@ mod rollout;
 mod steps;
 mod support;
 mod tenant_keys;
+mod timers;
 mod upgrades;
 mod values;

@@ -1,0 +1,42 @@
+//! The clock of a random walk. It jumps to the instants at which a guard can change its value.
+
+use super::Versions;
+use super::observe::Worlds;
+use fastrand::Rng;
+use selvedge_instant::millis::clamped;
+use selvedge_spec::interpret::{self, Row, Value};
+use selvedge_spec::ir::{CommandId, System};
+
+impl Versions<'_> {
+    pub(super) fn read_clock(self) -> bool {
+        self.old.reads_clock() || self.new.reads_clock()
+    }
+}
+
+/// Draws the instant of the next step: a stored instant, that of a timer or the present one, perhaps moved by one of
+/// the numbers that the declarations mention or the row stores.
+pub(super) fn next_instant(versions: Versions<'_>, worlds: &Worlds, numbers: &[Value], random: &mut Rng) -> i64 {
+    let (system, world) = if random.bool() { (versions.old, &worlds.old) } else { (versions.new, &worlds.new) };
+    let mut instants = vec![worlds.now];
+    let mut offsets: Vec<i64> = numbers.iter().filter_map(Value::millis).collect();
+    if let Some((entity, row)) = world.all_rows().nth(random.usize(..world.all_rows().count().max(1))) {
+        let commands = (0..system.commands.len()).map(CommandId).filter(|id| system.command(*id).entity == entity);
+        instants.extend(commands.filter_map(|id| due(system, id, row)));
+        for value in row.fields.iter().flatten() {
+            if matches!(value, Value::Timestamp(_)) { &mut instants } else { &mut offsets }.extend(value.millis());
+        }
+    }
+    let base = random.choice(instants).unwrap_or(worlds.now);
+    let offset = random.choice(offsets).filter(|_| random.bool()).unwrap_or(random.i64(-1..=1));
+    let sign = if random.u8(..4) == 0 { -1 } else { 1 };
+    clamped(i128::from(base) + sign * i128::from(offset)).max(worlds.now)
+}
+
+fn due(system: &System, command: CommandId, row: &Row) -> Option<i64> {
+    interpret::due_at(system, command, row).ok()?
+}
+
+/// An instant as JSON.
+pub(super) fn instant_json(millis: i64) -> serde_json::Value {
+    selvedge_instant::Instant::from_millis(millis.into()).to_string().into()
+}

@@ -1,0 +1,85 @@
+//! Terms for instants. A `Timestamp` is a constant or a variable of its own kind, and arithmetic uses its milliseconds.
+
+use super::term::{Operator, Term, Variable, VariableDomain};
+use selvedge_instant::millis::{FIRST, LAST, add_months, next_in_cycle};
+use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::{Arithmetic, Comparison};
+
+/// The first and the last millisecond in which a step may have read the clock.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::logs) struct Window {
+    pub(in crate::logs) first: i64,
+    pub(in crate::logs) last: i64,
+}
+
+impl Default for Window {
+    fn default() -> Self {
+        Self { first: FIRST, last: LAST }
+    }
+}
+
+impl Window {
+    /// The only instant, if there is no other.
+    pub(in crate::logs) fn exact(self) -> Option<i64> {
+        (self.first == self.last).then_some(self.last)
+    }
+
+    /// The last instant alone, at which the line shows its rows.
+    pub(in crate::logs) fn end(self) -> Self {
+        if self.last == LAST { self } else { Self { first: self.last, ..self } }
+    }
+
+    /// The instant of a step. Steps with different numbers have different variables.
+    pub(super) fn now(self, step: u32) -> Term {
+        let variable = Variable { id: u32::MAX - step, domain: VariableDomain::Int(self.first, self.last) };
+        self.exact().map_or(Term::Variable(variable), |now| Term::Int(now.into()))
+    }
+}
+
+/// The functions of [`Time`](selvedge_spec::ir::Time). The last operand of `Next` is `now`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(in crate::logs) enum TimeOperator {
+    Millis,
+    Instant,
+    Months,
+    Next,
+}
+
+impl Term {
+    pub(super) fn time(operator: TimeOperator, operands: Vec<Self>) -> Self {
+        use TimeOperator::{Instant, Millis, Months, Next};
+        match (operator, &operands[..]) {
+            _ if operands.iter().any(|it| matches!(it, Self::Unknown | Self::Absent)) => Self::Unknown,
+            (Millis, [Self::Constant(instant)]) => instant.millis().map_or(Self::Unknown, |it| Self::Int(it.into())),
+            (Millis, [Self::Node(Operator::Time(Instant), number)]) => number[0].clone(),
+            (Millis, [Self::Node(Operator::Cases, cases)]) => {
+                Self::cases(cases.chunks(2).map(|case| (case[0].clone(), Self::time(Millis, vec![case[1].clone()]))))
+            }
+            (Instant, [Self::Int(millis)]) => Self::Constant(Value::instant(*millis)),
+            (Months, [Self::Int(anchor), Self::Int(count)]) => Self::Int(add_months(*anchor, *count).into()),
+            (Next, [Self::Int(anchor), Self::Int(period), Self::Int(now)]) => {
+                Self::Int(next_in_cycle(*anchor, *period, selvedge_instant::millis::clamped(*now)).into())
+            }
+            _ => Self::Node(Operator::Time(operator), operands.into()),
+        }
+    }
+
+    /// Compares the instant that is nearest to this number with another instant.
+    pub(super) fn compare_as_instant(&self, comparison: Comparison, other: &Self) -> Self {
+        let other = Self::time(TimeOperator::Millis, vec![other.clone()]);
+        let own = match other {
+            Self::Int(limit) if limit == LAST.into() => Self::compute(Arithmetic::Min, self.clone(), other.clone()),
+            Self::Int(limit) if limit == FIRST.into() => Self::compute(Arithmetic::Max, self.clone(), other.clone()),
+            _ => self.clone(),
+        };
+        own.compare(comparison, &other)
+    }
+
+    /// The condition that this instant, rounded up, is at most a number of milliseconds.
+    pub(super) fn is_until(&self, millis: i128) -> Self {
+        if !(FIRST.into()..LAST.into()).contains(&millis) {
+            return Self::Bool(millis > 0);
+        }
+        self.compare(Comparison::Le, &Self::Constant(Value::instant(millis)))
+    }
+}

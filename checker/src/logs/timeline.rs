@@ -1,0 +1,153 @@
+//! The instants of a log: the window in which the step of each line read the clock, and the timers that are overdue.
+
+use super::knowledge::Knowledge;
+use super::line::{LogLine, LogRecord};
+use super::symbolic::Window;
+use selvedge_instant::Instant;
+use selvedge_instant::millis::clamped;
+use selvedge_spec::interpret::{self, Value, wire};
+use selvedge_spec::ir::{Command, CommandId, EntityId, Rule, System};
+use selvedge_spec::print::duration;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The timer of a command for the row with a key.
+type RowTimer = (CommandId, Value);
+
+pub(super) struct Timeline<'a> {
+    system: &'a System,
+    /// True if a command or a rule reads `now`.
+    reads_clock: bool,
+    /// The instant of the last line of each row that exists.
+    seen: BTreeMap<(EntityId, Value), i64>,
+    /// The commands whose delay is watched, with its limit.
+    watched: BTreeMap<CommandId, i64>,
+    /// The instant at which each timer is due, and the last at which it may fire.
+    timers: BTreeMap<RowTimer, (i64, i64)>,
+    by_limit: BTreeSet<(i64, RowTimer)>,
+    /// The first overdue timer of each command, in words.
+    pub(super) overdue: BTreeMap<CommandId, String>,
+    /// The first line after which the timers of a row were not known.
+    pub(super) unknown: Option<u64>,
+}
+
+impl<'a> Timeline<'a> {
+    /// Delays are watched only if `is_complete`, which says that the log has all steps in their order.
+    pub(super) fn new(system: &'a System, is_complete: bool) -> Self {
+        let commands = (0..system.commands.len()).map(CommandId).filter(|_| is_complete);
+        Self {
+            system,
+            reads_clock: system.commands.iter().any(Command::reads_clock) || system.rules.iter().any(Rule::uses_time),
+            seen: BTreeMap::new(),
+            watched: commands.filter_map(|id| Some((id, greatest_delay(system, id)?))).collect(),
+            timers: BTreeMap::new(),
+            by_limit: BTreeSet::new(),
+            overdue: BTreeMap::new(),
+            unknown: None,
+        }
+    }
+
+    /// Gives a line its window. Returns false if it needs an instant and has none.
+    pub(super) fn place(&mut self, line: &mut LogLine) -> bool {
+        let Some(now) = millis(line).filter(|_| self.reads_clock) else { return !self.reads_clock };
+        line.window = match &line.record {
+            // It may have been executed at any later instant.
+            LogRecord::Command(exchange) if exchange.is_uncertain => Window { first: now, ..Window::default() },
+            LogRecord::Row(seen) => {
+                let row = (seen.entity, seen.key.clone());
+                let previous = if seen.row.is_some() { self.seen.insert(row, now) } else { self.seen.remove(&row) };
+                let first = previous.filter(|previous| *previous <= now).unwrap_or(Window::default().first);
+                Window { first, last: now }
+            }
+            _ => Window { first: now, last: now },
+        };
+        true
+    }
+
+    /// Finds the timers that have not fired in time before a command. A log of commands shows every step.
+    pub(super) fn before(&mut self, line: &LogLine, rows: Option<&Knowledge>) -> Vec<String> {
+        let mut found = Vec::new();
+        let Some(now) = millis(line).filter(|_| matches!(line.record, LogRecord::Command(_))) else { return found };
+        while self.by_limit.first().is_some_and(|(limit, _)| *limit < now) {
+            let Some((_, timer)) = self.by_limit.pop_first() else { break };
+            // An `also` may have changed the row.
+            self.update(&timer, line.number, now, rows);
+            found.extend(self.report(&timer, line.number, now));
+        }
+        found
+    }
+
+    /// Takes the timers of a line's row. A row that is only observed may have changed long before its next line, so its
+    /// timer is overdue only if a line shows that it is still there.
+    pub(super) fn after(&mut self, line: &LogLine, rows: Option<&Knowledge>) -> Vec<String> {
+        let (Some(now), Some((entity, key))) = (millis(line), line.record.row(self.system)) else { return Vec::new() };
+        let commands = self.watched.keys().filter(|id| self.system.command(**id).entity == entity);
+        let timers: Vec<RowTimer> = commands.map(|id| (*id, key.clone())).collect();
+        let check = |timer: &RowTimer| {
+            // A timer that is due again after its own step starts anew.
+            if matches!(&line.record, LogRecord::Command(exchange) if exchange.command == timer.0) {
+                self.remove(timer);
+            }
+            self.update(timer, line.number, now, rows);
+            self.report(timer, line.number, now)
+        };
+        timers.iter().filter_map(check).collect()
+    }
+
+    fn remove(&mut self, timer: &RowTimer) {
+        if let Some((_, limit)) = self.timers.remove(timer) {
+            self.by_limit.remove(&(limit, timer.clone()));
+        }
+    }
+
+    /// Computes a timer from its row. The delay of a deadline in the past counts from the line that shows it.
+    fn update(&mut self, timer: &RowTimer, line: u64, now: i64, rows: Option<&Knowledge>) {
+        let (command, key) = timer;
+        let entity = self.system.command(*command).entity;
+        let rows = rows.filter(|rows| rows.knows_row(entity, key));
+        if rows.is_none() {
+            self.unknown.get_or_insert(line);
+        }
+        let row = rows.and_then(|rows| rows.world.row(entity, key));
+        let due = row.and_then(|row| interpret::due_at(self.system, *command, row).ok()?);
+        if due != self.timers.get(timer).map(|(due, _)| *due) {
+            self.remove(timer);
+            let Some(due) = due else { return };
+            let limit = due.max(now) + self.watched[command];
+            self.timers.insert(timer.clone(), (due, limit));
+            self.by_limit.insert((limit, timer.clone()));
+        }
+    }
+
+    /// Describes a timer that is overdue, if it is the first of its command.
+    fn report(&mut self, timer: &RowTimer, line: u64, now: i64) -> Option<String> {
+        let (id, key) = timer;
+        let (due, _) = self.timers.get(timer).filter(|(_, limit)| *limit < now && !self.overdue.contains_key(id))?;
+        let command = self.system.command(*id);
+        let entity = self.system.entity(command.entity);
+        let words = format!(
+            "at line {line} `{}` is overdue for {} {}: it has been due for {}, since {}, and the bounds assume at most {}",
+            command.name,
+            entity.name,
+            wire::encode_value(self.system, &entity.key.ty, key),
+            duration(now - due),
+            instant(*due),
+            duration(self.watched[id]),
+        );
+        self.overdue.insert(*id, words.clone());
+        Some(words)
+    }
+}
+
+/// The greatest delay of a timer that a bound states.
+pub(super) fn greatest_delay(system: &System, command: CommandId) -> Option<i64> {
+    system.bounds.iter().filter_map(|bound| *bound.delay.get(command.0)?).max()
+}
+
+/// The instant of a line, rounded down as a clock is.
+fn millis(line: &LogLine) -> Option<i64> {
+    line.at.map(|at| clamped(at.as_nanosecond().div_euclid(1_000_000)))
+}
+
+pub(super) fn instant(millis: i64) -> String {
+    Instant::from_millis(millis.into()).to_string()
+}

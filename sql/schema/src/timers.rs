@@ -1,0 +1,79 @@
+//! The view that lists the timers of a command, and the index that sorts it.
+//!
+//! The database computes both from the rows. So no command writes a timer, and no hand-written statement loses one.
+
+use crate::dialect::{Dialect, name};
+use crate::query::{Scope, Translated, Translator};
+use crate::table::{Table, tables};
+use selvedge_spec::export::Unexportable;
+use selvedge_spec::ir::{Due, Expr, SqlType, System};
+use selvedge_spec::storage::{self, StoredColumn};
+use std::collections::BTreeMap;
+
+/// The views and indexes for the timers of one version of a system.
+#[derive(Default)]
+pub(crate) struct TimerSchema {
+    /// The statement that creates each view, by its quoted name.
+    views: BTreeMap<String, String>,
+    /// The same for indexes. The name is a hash of the definition, so two versions share the index of an unchanged timer.
+    indexes: BTreeMap<String, String>,
+}
+
+impl TimerSchema {
+    /// Fails if SQL cannot compute a timer.
+    pub(crate) fn new(system: &System, dialect: Dialect) -> Result<Self, Unexportable> {
+        let tables = tables(system)?;
+        let translator = Translator::new(system, &tables, dialect);
+        let mut schema = Self::default();
+        for command in &system.commands {
+            let Some((due, view)) = command.due.as_ref().zip(storage::timer_view(system, command)) else { continue };
+            let scope = Scope::of_index(&translator, command.entity);
+            schema.add(&name(&view), due, &tables[command.entity.0], &scope).map_err(|reason| Unexportable {
+                place: format!("the timer of `{}`", command.name),
+                words: format!("no index can sort it, because {reason}: keep the value in a field of its own"),
+            })?;
+        }
+        Ok(schema)
+    }
+
+    fn add(&mut self, view: &str, due: &Due, table: &Table<'_>, scope: &Scope<'_>) -> Translated<()> {
+        let instant = scope.nearest_instant(&due.instant)?;
+        let mut filter = String::new();
+        if due.condition != Expr::All(Vec::new()) {
+            filter = format!("\n    WHERE {}", without_enum_casts(table, scope.is(&due.condition, true)?));
+        }
+        let key = table.column_names(&table.columns[0].name).join(", ");
+        let source = name(&table.name);
+        let definition = format!("{source} (({instant}), {key}){filter}");
+        let index = name(&format!("selvedge_timers_{:016x}", storage::hash([definition.as_str()])));
+        self.indexes.insert(index.clone(), format!("CREATE INDEX {index} ON {definition};\n"));
+        let query = format!("SELECT {key}, {instant} AS selvedge_due FROM {source}{filter}");
+        self.views.insert(view.to_owned(), format!("CREATE VIEW {view} AS\n    {query};\n"));
+        Ok(())
+    }
+
+    /// The statements that create what `existing` lacks.
+    pub(crate) fn create(&self, existing: &Self) -> String {
+        let indexes = self.indexes.iter().filter(|(index, _)| !existing.indexes.contains_key(*index));
+        indexes.chain(&self.views).map(|(_, sql)| sql.as_str()).collect()
+    }
+
+    /// The statements that drop what `kept` lacks.
+    pub(crate) fn drop(&self, kept: &Self) -> String {
+        let indexes = self.indexes.keys().filter(|index| !kept.indexes.contains_key(*index));
+        let views = self.views.keys().map(|view| format!("DROP VIEW {view};\n"));
+        views.chain(indexes.map(|index| format!("DROP INDEX {index};\n"))).collect()
+    }
+}
+
+/// The statements that create the views and indexes of a new schema.
+pub(crate) fn create(system: &System, dialect: Dialect) -> Result<String, Unexportable> {
+    Ok(TimerSchema::new(system, dialect)?.create(&TimerSchema::default()))
+}
+
+/// Compares enums of `PostgreSQL` with their labels directly. An index cannot cast them, because labels can be renamed.
+fn without_enum_casts(table: &Table<'_>, condition: String) -> String {
+    let columns = table.columns.iter().flat_map(StoredColumn::leaves);
+    let enums = columns.filter(|column| matches!(column.sql_type, Some(SqlType::Enum(_)))).map(|it| name(&it.name));
+    enums.fold(condition, |condition, column| condition.replace(&format!("CAST({column} AS text)"), &column))
+}
