@@ -39,7 +39,7 @@ pub(super) struct RuleEvidence {
 }
 
 /// The description of a search that reached no limit of the check.
-struct SearchResult {
+struct FinishedSearch {
     text: String,
     /// True if the search ended at its own limit of steps. It tried samples or too few rows, so it was a test anyway.
     is_cut: bool,
@@ -91,7 +91,7 @@ impl UnboundedCheck<'_> {
         ValueClasses::new(self.places, plan, &system.rules, self.first).sampled.len() > classes.sampled.len()
     }
 
-    fn search(&mut self, plan: &SearchPlan) -> Result<SearchResult, String> {
+    fn search(&mut self, plan: &SearchPlan) -> Result<FinishedSearch, String> {
         let mut system = self.places.system.clone();
         system.rules = plan.rules.iter().map(|rule| system.rules[*rule].clone()).collect();
         let system = &Arc::new(system);
@@ -129,11 +129,11 @@ impl UnboundedCheck<'_> {
                 }
                 Err(SearchBreak::Steps(limit)) if !is_proof => {
                     let text = format!("searched {} until {limit}", plural(reached.len(), "arrangement"));
-                    Ok(SearchResult { text, is_cut: true })
+                    Ok(FinishedSearch { text, is_cut: true })
                 }
                 Err(SearchBreak::Limit(limit) | SearchBreak::Steps(limit)) => Err(limit + &classes.causes(&reached)),
                 Err(SearchBreak::Failed(reason) | SearchBreak::Inputs(reason)) => Err(reason),
-                Ok(()) => Ok(SearchResult { text: classes.describe(plan, reached.len()), is_cut: false }),
+                Ok(()) => Ok(FinishedSearch { text: classes.describe(plan, reached.len()), is_cut: false }),
             };
             self.found.worlds += reached.len() as u64;
             self.found.depth = self.found.depth.max(reached.last().map_or(0, |last| last.depth));

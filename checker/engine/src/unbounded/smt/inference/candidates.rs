@@ -171,20 +171,20 @@ fn test_on_rows(
 
 /// The part of a row about which a condition speaks. A premise implies nothing new about its own subject.
 #[derive(PartialEq)]
-enum Subject<'e> {
+enum RowPart<'e> {
     Row(&'e Root),
     Values(&'e Expr, Option<&'e Expr>),
     Presence(&'e Path),
 }
 
-fn subject(condition: &Expr) -> Subject<'_> {
+fn subject(condition: &Expr) -> RowPart<'_> {
     match condition {
         Expr::Not(inner) => subject(inner),
-        Expr::In(root, _) | Expr::Exists(root, _) => Subject::Row(root),
-        Expr::Is(path, _) => Subject::Presence(path),
-        Expr::Compare(_, left, right) if matches!(**right, Expr::Literal(_)) => Subject::Values(left, None),
-        Expr::Compare(_, left, right) => Subject::Values(left.min(right), Some(left.max(right))),
-        other => Subject::Values(other, None),
+        Expr::In(root, _) | Expr::Exists(root, _) => RowPart::Row(root),
+        Expr::Is(path, _) => RowPart::Presence(path),
+        Expr::Compare(_, left, right) if matches!(**right, Expr::Literal(_)) => RowPart::Values(left, None),
+        Expr::Compare(_, left, right) => RowPart::Values(left.min(right), Some(left.max(right))),
+        other => RowPart::Values(other, None),
     }
 }
 

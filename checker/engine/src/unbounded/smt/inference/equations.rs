@@ -4,7 +4,7 @@
 //! limits their factors or the number of their terms.
 
 use super::templates::{Guesses, MAX_FACTOR, Vocabulary, times};
-use super::terms::{Aggregate, Term, add_new, compare, compute, flags_of, int, is_aggregate, terms_of};
+use super::terms::{Aggregate, RowValue, add_new, compare, compute, flags_of, int, is_aggregate, terms_of};
 use selvedge_spec::interpret::Scope;
 use selvedge_spec::ir::{Arithmetic, Comparison, Expr, Root, System};
 
@@ -17,7 +17,7 @@ const MAX_TERMS: usize = 8;
 /// A number that can occur in an equation.
 #[derive(Clone)]
 enum Column {
-    Term(Term),
+    RowValue(RowValue),
     Aggregate(Aggregate),
 }
 
@@ -30,17 +30,17 @@ pub(super) fn guess_for_rows(
     guesses: &mut Guesses,
 ) {
     let system = own.row.system;
-    let terms: Vec<_> = own.numbers().cloned().map(Column::Term).collect();
+    let terms: Vec<_> = own.numbers().cloned().map(Column::RowValue).collect();
     let referrers = own.referrers(all);
     let mut declared = Vec::new();
     for condition in &own.restated.conditions {
         outermost_aggregates(condition, &mut declared);
     }
     let declared = declared.into_iter().filter_map(|number| {
-        let Expr::Sum(path, rows) = &number else { return Some(Column::Term(Term::count(number))) };
+        let Expr::Sum(path, rows) = &number else { return Some(Column::RowValue(RowValue::count(number))) };
         let summands = terms_of(system, rows.entity, &Root::Bound(1), false);
         let summand = summands.into_iter().find(|term| term.path() == Some(path))?;
-        Some(Column::Term(Term { expr: number, ..summand }))
+        Some(Column::RowValue(RowValue { expr: number, ..summand }))
     });
     // An equation expresses a column by earlier ones, so their order decides which of the equivalent forms it takes.
     let mut tables = vec![terms.clone()];
@@ -177,9 +177,9 @@ fn equation(vocabulary: &Vocabulary<'_>, columns: &[Column], factors: &[i128]) -
 }
 
 impl Column {
-    fn term(&self, system: &System) -> Term {
+    fn term(&self, system: &System) -> RowValue {
         match self {
-            Self::Term(term) => term.clone(),
+            Self::RowValue(term) => term.clone(),
             Self::Aggregate(aggregate) => aggregate.term(system),
         }
     }

@@ -3,8 +3,8 @@
 use super::candidates::Breadth;
 use super::restated::Restated;
 use super::terms::{
-    Aggregate, BoundRow, COMPARISONS, ROW, Term, add_new, column, compare, compute, conjunction, element, fields_of,
-    flags_of, int, is_aggregate, lookup, moved, not, over, terms_of,
+    Aggregate, BoundRow, COMPARISONS, ROW, RowValue, add_new, column, compare, compute, conjunction, element,
+    fields_of, flags_of, int, is_aggregate, lookup, moved, not, over, terms_of,
 };
 use crate::unbounded::places::{ValueSort, number, sort_of};
 use selvedge_spec::ir::{
@@ -21,7 +21,7 @@ pub(super) const MAX_FACTOR: i64 = 1_000_000;
 /// What guesses can say about the rows of one entity.
 pub(super) struct Vocabulary<'s> {
     pub(super) row: BoundRow<'s>,
-    pub(super) terms: Vec<Term>,
+    pub(super) terms: Vec<RowValue>,
     /// The rows that a row names.
     pub(super) links: Vec<Lookup>,
     pub(super) restated: Restated,
@@ -52,7 +52,7 @@ impl Guesses {
         }
     }
 
-    fn add_comparisons(&mut self, system: &System, one: &Term, others: &[Term]) {
+    fn add_comparisons(&mut self, system: &System, one: &RowValue, others: &[RowValue]) {
         for other in others {
             self.add(one.comparisons(other, system).iter().map(|order| compare(*order, &one.expr, &other.expr)));
         }
@@ -82,7 +82,7 @@ impl<'s> Vocabulary<'s> {
         Self { row: BoundRow { system, entity, depth: 0 }, terms, links, restated, has_lists }
     }
 
-    pub(super) fn numbers(&self) -> impl Iterator<Item = &Term> + Clone {
+    pub(super) fn numbers(&self) -> impl Iterator<Item = &RowValue> + Clone {
         self.terms.iter().filter(|term| term.is_number())
     }
 
@@ -102,7 +102,7 @@ impl<'s> Vocabulary<'s> {
     /// Lists a count, and a sum of each number, over all rows that satisfy a condition.
     pub(super) fn aggregates(&self, depth: usize, condition: Option<&Expr>) -> Vec<Aggregate> {
         let BoundRow { system, entity, .. } = self.row;
-        let summands = terms_of(system, entity, &Root::Bound(depth), false).into_iter().filter(Term::is_number);
+        let summands = terms_of(system, entity, &Root::Bound(depth), false).into_iter().filter(RowValue::is_number);
         let states: BTreeSet<_> = system.entity(entity).state_ids().collect();
         let conditions: Vec<_> = condition.into_iter().cloned().collect();
         let aggregate =
@@ -269,11 +269,11 @@ impl<'s> Vocabulary<'s> {
     }
 
     /// Guesses that two numbers together are at most a third.
-    fn guess_total(&self, one: &Term, other: &Term, guesses: &mut Guesses) {
+    fn guess_total(&self, one: &RowValue, other: &RowValue, guesses: &mut Guesses) {
         if guesses.is_full() || one.ty.is_some() && other.ty.is_some() && one.ty != other.ty {
             return;
         }
-        let is_limit = |it: &&Term| ![one, other].contains(it) && it.ty == other.ty;
+        let is_limit = |it: &&RowValue| ![one, other].contains(it) && it.ty == other.ty;
         guesses.add(self.numbers().filter(is_limit).map(|limit| {
             let [one, other, limit] =
                 [one, other, limit].map(|it| if one.ty == other.ty { it.expr.clone() } else { self.as_int(&it.expr) });
@@ -355,7 +355,7 @@ impl<'s> Vocabulary<'s> {
 }
 
 /// Guesses each order of a number and a constant that the range of the number does not decide.
-fn guess_constant(term: &Term, constant: i64, guesses: &mut Guesses) {
+fn guess_constant(term: &RowValue, constant: i64, guesses: &mut Guesses) {
     let (low, high) = term.range;
     let orders: &[Comparison] = match i128::from(constant) {
         constant if constant == low => &[Comparison::Eq, Comparison::Gt],

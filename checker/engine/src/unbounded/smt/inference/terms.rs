@@ -12,7 +12,7 @@ pub(super) const ROW: Root = Root::Bound(0);
 
 /// A value that conditions can compare.
 #[derive(Clone, PartialEq)]
-pub(super) struct Term {
+pub(super) struct RowValue {
     pub(super) expr: Expr,
     /// The type; `None` for a count, which can be compared with every number.
     pub(super) ty: Option<Type>,
@@ -22,7 +22,7 @@ pub(super) struct Term {
     pub(super) is_identity: bool,
 }
 
-impl Term {
+impl RowValue {
     pub(super) fn count(expr: Expr) -> Self {
         Self { expr, ty: None, sort: ValueSort::Int, range: (0, i64::MAX.into()), is_identity: false }
     }
@@ -104,18 +104,18 @@ pub(super) fn fields_of<'s>(system: &'s System, entity: EntityId, root: &Root) -
 }
 
 /// Lists the values of a row that conditions can compare, and the lengths of its lists if the script encodes them.
-pub(super) fn terms_of(system: &System, entity: EntityId, root: &Root, has_lists: bool) -> Vec<Term> {
+pub(super) fn terms_of(system: &System, entity: EntityId, root: &Root, has_lists: bool) -> Vec<RowValue> {
     let mut terms = Vec::new();
     for (path, field) in fields_of(system, entity, root) {
         let (sort, range) = sort_of(system, &field.ty);
         match (system.underlying_type(&field.ty), sort) {
             (Type::List(_) | Type::Set(_), _) => {
-                terms.extend(has_lists.then(|| Term::count(Elements::length(path).into())));
+                terms.extend(has_lists.then(|| RowValue::count(Elements::length(path).into())));
             }
             (ty, ValueSort::Record | ValueSort::Unordered) if *ty != Type::String => {}
             _ => {
                 let is_identity = matches!(field.ty, Type::Ref(_)) || path.steps[0] == Step::Slot(Slot::Key);
-                terms.push(Term { expr: Expr::Path(path), ty: Some(field.ty.clone()), sort, range, is_identity });
+                terms.push(RowValue { expr: Expr::Path(path), ty: Some(field.ty.clone()), sort, range, is_identity });
             }
         }
     }
@@ -247,7 +247,7 @@ pub(super) struct Aggregate {
     /// Further conditions: that the row names the one of the guess, and a flag.
     pub(super) conditions: Vec<Expr>,
     /// The value to add up; `None` for a count.
-    pub(super) summand: Option<Term>,
+    pub(super) summand: Option<RowValue>,
 }
 
 impl Aggregate {
@@ -257,11 +257,11 @@ impl Aggregate {
         row.rows(&self.states, &conditions, self.summand.as_ref().map(|summand| &summand.expr))
     }
 
-    pub(super) fn term(&self, system: &System) -> Term {
+    pub(super) fn term(&self, system: &System) -> RowValue {
         let rows = self.rows(system);
         match self.summand.as_ref().and_then(|summand| Some((summand, summand.path()?))) {
-            Some((summand, path)) => Term { expr: Expr::Sum(path.clone(), rows), ..summand.clone() },
-            None => Term::count(Expr::Count(rows)),
+            Some((summand, path)) => RowValue { expr: Expr::Sum(path.clone(), rows), ..summand.clone() },
+            None => RowValue::count(Expr::Count(rows)),
         }
     }
 }
