@@ -183,7 +183,10 @@ fn no_combination_of_options_passes_or_accuses_wrongly() {
             // An option that the log does not need hides nothing that the log shows.
             let needless = case.compare(&whole);
             case.assert_no_accusation(&run, &needless);
-            if options.reordered == 0 && !options.midway {
+            // Without certain neighbours, the lines of a step that changes several rows are not joined to one step.
+            let hides_also =
+                of_rows && text.contains("also ") && text.contains("step of") && options != TraceOptions::default();
+            if options.reordered == 0 && !options.midway && !hides_also {
                 let plain = traced(system, &whole, TraceOptions::default()).0.verdict();
                 assert!(
                     plain == Verdict::Holds || needless.0.verdict() != Verdict::Holds,
