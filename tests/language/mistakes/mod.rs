@@ -85,6 +85,7 @@ fn every_code_is_given_by_some_text() {
         given.insert(code.name());
     }
     given.extend(alone::codes());
+    given.extend(time::EDITS.iter().map(|(.., code)| code.name()));
     for (code, text) in [(Code::NestingTooDeep, deep(200)), (Code::TooManyCases, wide(12))] {
         let found = diagnosed(&format!("lifecycle! {{ {text} }}"));
         assert_eq!(found.iter().map(|diagnosed| diagnosed.code).collect::<Vec<_>>(), [code]);

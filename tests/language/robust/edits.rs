@@ -193,15 +193,20 @@ fn edited(seed: u64, cases: usize) -> usize {
     sound
 }
 
+/// Few edited declarations are valid, so even the short form needs many.
+fn rarely_valid_cases() -> usize {
+    (cases() / 10).max(2_000)
+}
+
 #[test]
 fn declarations_with_random_edits() {
-    assert!(edited(1, cases() / 10) > 0, "no case reaches documents and interpreter");
+    assert!(edited(1, rarely_valid_cases()) > 0, "no case reaches documents and interpreter");
 }
 
 /// The same with another seed. The two tests run in parallel.
 #[test]
 fn declarations_with_other_random_edits() {
-    assert!(edited(5, cases() / 10) > 0, "no case reaches documents and interpreter");
+    assert!(edited(5, rarely_valid_cases()) > 0, "no case reaches documents and interpreter");
 }
 
 #[test]
