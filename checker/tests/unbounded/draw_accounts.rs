@@ -40,6 +40,7 @@ pub(crate) fn declaration(seed: u64) -> (String, String) {
             taken otherwise => create, set {{ f, w }}, also F[input.f] {{ set {{ used = min(F[input.f].used + {asked}, 1000){joins} }} }};
         }}
         command Settle(id: Int, keeps: Bool) on E[id] {{
+            unknown when absent => keep;
             kept when in Held && input.keeps => move keep{on_keeping};
             ended when in {{Held, Kept}} && F[self.f] is some => {ending}, also F[self.f] {{ set {{ used = max(F[self.f].used - {taken}{more}, 0){leaves} }} }};
             idle otherwise => keep;
