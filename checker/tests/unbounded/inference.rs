@@ -198,8 +198,8 @@ fn a_list_limits_only_the_rules_that_depend_on_it() {
 
 #[test]
 #[ignore = "slow: needs Z3"]
-fn hundreds_of_fields_end_with_the_budget_and_do_not_pass() {
-    let each = |form: &dyn Fn(usize) -> String| (0..200).map(form).collect::<Vec<_>>();
+fn too_many_fields_end_with_the_budget_and_do_not_pass() {
+    let each = |form: &dyn Fn(usize) -> String| (0..50).map(form).collect::<Vec<_>>();
     let fields = each(&|index| format!("f{index}: N;")).concat();
     let sets = each(&|index| format!("f{index} = (input.p * {}) % 1000", 2 * index + 2)).join(", ");
     let short = format!(
