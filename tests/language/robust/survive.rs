@@ -1,7 +1,7 @@
 //! Runs every stage on a text. None may panic.
 
-use selvedge_spec::interpret::{World, apply, commands, step, view_rows};
-use selvedge_spec::ir::{EntityId, System};
+use selvedge_spec::interpret::{World, apply, commands, step_at, view_rows_at};
+use selvedge_spec::ir::{CLOCK_START, EntityId, System};
 use selvedge_spec::{declare, docgen, render_plain, render_plain_lex_error, source};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
@@ -54,14 +54,15 @@ fn run(system: &System) {
     for bound in &system.bounds {
         let mut world = World::empty(system);
         for (command, input) in commands(system, bound).take(200) {
-            let step = step(system, &world, command, &input).expect("a sound declaration answers every command");
+            let step = step_at(system, &world, command, &input, CLOCK_START)
+                .expect("a sound declaration answers every command");
             let place = world.row(step.entity, &step.key).map(|row| row.state);
             let able = system.command(command).answers.at(place);
             assert!(able.contains(&step.outcome), "{:?} is not among {able:?}", step.outcome);
             apply(&mut world, &step);
         }
         for view in &system.views {
-            view_rows(system, view, &world).expect("a sound view shows every world");
+            view_rows_at(system, view, &world, CLOCK_START).expect("a sound view shows every world");
         }
     }
 }
