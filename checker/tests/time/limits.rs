@@ -91,3 +91,44 @@ fn a_calendar_fault_is_shown_on_a_real_date() {
         edited(&example("month"), "s in Ended && now < s.anchor + 360d", "s.periods > 1 && now < s.anchor + 30d");
     assert_verdict(&short, "too_soon", Verdict::Violated);
 }
+
+#[test]
+fn an_instant_that_can_reach_the_end_of_its_range_stops_there() {
+    let pass = |guard: &str, value: &str, claim: &str| {
+        format!(
+            "context small.pass {{
+    newtype Times(Int in 0..=12);
+    entity Pass {{ key id: Int; until: Timestamp; spare: Timestamp; times: Times; states initial final Sold; }}
+    command Sell(id: Int) on Pass[id] {{
+        sold when absent => create, set {{ until = now, spare = now, times = 0 }};
+        again otherwise => keep;
+    }}
+    command Shift(id: Int) on Pass[id] {{
+        shifted when present{guard} => set {{ {value} }};
+        no when absent || present => keep;
+    }}
+    bound one {{ Pass: 1; }}
+    always r: step of Pass by Shift.shifted: {claim};
+}}"
+        )
+    };
+    let later = "until = self.until + 30d";
+    let exactly = "after.until == before.until + 30d";
+    for (value, claim) in [
+        (later, exactly),
+        ("until = self.until - 1s", "after.until < before.until"),
+        ("until = self.spare + 1h, spare = self.until", "after.until > before.spare"),
+    ] {
+        let report = report(&pass("", value, claim));
+        assert_eq!(rule(&report, "r").verdict, Verdict::Incomplete, "{}", shown(&report));
+        assert!(report.incomplete.iter().any(|reason| reason.contains("end of the range")), "{}", shown(&report));
+    }
+    for text in [
+        pass("", later, "after.until >= before.until"),
+        pass(" && self.until < now + 365d", later, exactly),
+        pass(" && self.times < 12", &format!("{later}, times = self.times + 1"), exactly),
+        pass("", "until = self.spare + 30d", "after.until == before.spare + 30d"),
+    ] {
+        assert_verdict(&text, "r", Verdict::Holds);
+    }
+}

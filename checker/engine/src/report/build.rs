@@ -116,9 +116,13 @@ fn method(method: &Method) -> String {
     match method {
         Method::OneByOne => "executed every command in every world".to_owned(),
         Method::Zones(zones) if zones.separate_rows > 1 => {
-            format!("explored each identity alone, for every instant: each world is a zone; {assumption}")
+            format!(
+                "explored each identity alone, for every instant up to the year 4000: each world is a zone; {assumption}"
+            )
         }
-        Method::Zones(_) => "explored every command at every instant: each world is a zone".to_owned(),
+        Method::Zones(_) => {
+            "explored every command at every instant up to the year 4000: each world is a zone".to_owned()
+        }
         Method::Joined(executed) => format!(
             "visited every world, and reused the results of {executed} executed steps; this assumes that a command \
              depends only on the rows that its declaration names"

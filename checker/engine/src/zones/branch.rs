@@ -56,6 +56,10 @@ pub(super) struct BranchResult {
     /// The outcome, if the branch is a step that has one.
     pub(super) outcome: Option<OutcomeId>,
     pub(super) arrival: Option<Arrival>,
+    /// The instants that the step stores and that may lie outside the range of `Timestamp`.
+    pub(super) shifted: Vec<Offset>,
+    /// True if the step stores an end of that range in place of an instant beyond it.
+    pub(super) is_clamped: bool,
     pub(super) observations: Vec<Observation>,
     /// The values of conditions that separate branches but give no observation, such as the filter of a view.
     pub(super) conditions: Vec<bool>,

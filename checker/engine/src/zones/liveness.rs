@@ -99,7 +99,9 @@ impl ZoneCheck<'_> {
             let must_change = body.fair.iter().any(|assumption| assumption.strong);
             let Some(ruling) = is_known.then(|| endless_run(model, &route, &legs, must_change)).flatten() else {
                 let whole = Route { first: route.first, legs: [route.legs, legs].concat() };
-                return Some((Observation::Decides(rule), whole.doubt(model.input, "an endless run that violates it")));
+                let cause = "the checker only finds cycles whose rounds are equally long";
+                let reason = whole.doubt_or(model.input, "an endless run that violates it", cause);
+                return Some((Observation::Decides(rule), reason));
             };
             self.confirmed.offer(rule, ruling);
             self.confirmed.observations.extend([Observation::Decides(rule), Observation::Exercises(rule)]);

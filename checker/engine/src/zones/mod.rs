@@ -10,6 +10,7 @@
 //! | `zone`, `linear`, `shape` | the data of a world |
 //! | `cases`, `symbolic`, `step`, `branch`, `model` | split each step and each rule by its comparisons |
 //! | `search`, `widening`, `standstill` | find everything that a finite run may show |
+//! | `drift` | find the commands that may reach an end of the range of `Timestamp` |
 //! | `probe` | execute each branch at concrete instants, for the built-in rules |
 //! | `schedule`, `replay` | choose real instants for a finding, and execute them |
 //! | `run_graph`, `fair_runs`, `periodic`, `liveness` | the same for endless runs |
@@ -18,6 +19,7 @@
 
 mod branch;
 mod cases;
+mod drift;
 mod fair_runs;
 mod linear;
 mod liveness;
@@ -46,6 +48,7 @@ use crate::rules::{Builtin, RuleId, TimerRule};
 use crate::search::{Explored, is_decided_by_single_rows};
 use crate::task::Task;
 use branch::Observation;
+use drift::{Drifts, drifts};
 use model::{ModelInput, TimedModel};
 use probe::Prober;
 use replay::{Confirmed, RealRun};
@@ -107,18 +110,22 @@ pub(crate) fn explore(task: &Task, may_separate: bool) -> Result<Explored, Strin
     });
     let about_runs: Vec<(usize, &RunBody)> = about_runs.collect();
     let mut bystander = None;
+    let mut all_drifts = Drifts::new();
     for commands in groups {
         let input = ModelInput::new(task, &rules, commands);
         let mut model = TimedModel::new(&input, &first);
         bystander = check.check_finite_runs(&mut model, bystander)?;
         check.check_runs(&mut model, &about_runs)?;
+        all_drifts.append(&mut model.drifts);
     }
     // A run of one row is one of the system, in which no other row is created. But it is not fair if one has to be.
     let mut unfair = about_runs;
     unfair.retain(|(index, body)| {
         groups.len() > 1 && creates_rows(task, body) && check.withdraw(RuleId::declared(*index))
     });
-    check.check_runs(&mut TimedModel::new(&whole, &first), &unfair)?;
+    let mut model = TimedModel::new(&whole, &first);
+    model.add_drifts(&all_drifts);
+    check.check_runs(&mut model, &unfair)?;
     Ok(check.finish())
 }
 
@@ -192,7 +199,15 @@ impl ZoneCheck<'_> {
         let mut budget = usize::MAX;
         let mut best = None;
         for (level, reach) in REACHES.into_iter().enumerate() {
-            let search = ZoneSearch::run(model, &mut prober, &Precision { reach, doubted: &doubted, budget })?;
+            let search = loop {
+                let search = ZoneSearch::run(model, &mut prober, &Precision { reach, doubted: &doubted, budget })?;
+                // The first search has every real run, so the later ones can add no drift.
+                let may_drift = level == 0 && search.shifts && search.stop.is_none();
+                let found = if may_drift { drifts(model, &search.is_taken) } else { Drifts::new() };
+                if !model.add_drifts(&found) {
+                    break search;
+                }
+            };
             let (doubts, may_be_shorter) = self.confirm(model, &search);
             let is_settled = doubts.keys().all(|it| self.is_harmless(*it)) && (level > 0 || !may_be_shorter);
             let is_cut_off = search.stop.is_some();

@@ -2,6 +2,7 @@
 
 use super::branch::{Arrival, Branch, BranchOf, BranchResult, Observation, RuleParts};
 use super::cases::{Guard, NoValue, all_cases};
+use super::drift::Drifts;
 use super::shape::{Shape, ShapeId, Shapes, TimeSlot, instant};
 use super::step::SymbolicStep;
 use super::symbolic::{Surroundings, Symbolic};
@@ -128,6 +129,8 @@ pub(super) struct TimedModel<'a> {
     pub(super) shapes: Shapes,
     /// The first worlds, as arrivals from the start of the clock.
     pub(super) first: Rc<[Arrival]>,
+    /// The commands whose steps have a case for an end of the range of `Timestamp`.
+    pub(super) drifts: Drifts,
     locations: Map<ShapeId, Rc<Location>>,
     branches: Map<ShapeId, Rc<[Rc<Branch>]>>,
     places: Map<PlaceKey, TimePlace>,
@@ -155,11 +158,22 @@ impl<'a> TimedModel<'a> {
             input,
             shapes,
             first,
+            drifts: Drifts::new(),
             locations: Map::default(),
             branches: Map::default(),
             places: Map::default(),
             branch_count: 0,
         }
+    }
+
+    /// Adds drifts. Returns true if one is new: the branches have then changed.
+    pub(super) fn add_drifts(&mut self, drifts: &Drifts) -> bool {
+        let is_new = !drifts.is_subset(&self.drifts);
+        if is_new {
+            self.drifts.extend(drifts);
+            self.branches.clear();
+        }
+        is_new
     }
 
     pub(super) fn location(&mut self, id: ShapeId) -> Rc<Location> {
@@ -213,7 +227,9 @@ impl<'a> TimedModel<'a> {
         }
         for &index in input.commands {
             let cases = all_cases(shape.size(), |case| {
-                let symbolic = Symbolic::new(system, shape, case);
+                let mut symbolic = Symbolic::new(system, shape, case);
+                let own = self.drifts.iter().filter(|(command, _)| *command == input.task.commands[index].0);
+                symbolic.ends = own.map(|(_, end)| *end).collect();
                 let shapes = &mut self.shapes;
                 SymbolicStep { input, shapes, symbolic, from: (id, shape), index, result: BranchResult::default() }
                     .run()

@@ -89,9 +89,23 @@ impl Route {
 
     /// Says why a way for which no instants were found leaves a claim open.
     pub(super) fn doubt(&self, input: &ModelInput<'_>, claim: &str) -> String {
-        let cause = match self.approximated() {
-            Some(item) => format!("they only approximate {}", input.quote(item)),
-            None => "they forget distances far beyond the declared durations".to_owned(),
+        self.doubt_or(input, claim, "they forget distances far beyond the declared durations")
+    }
+
+    /// The same, with the cause to give if no step of the way has one.
+    pub(super) fn doubt_or(&self, input: &ModelInput<'_>, claim: &str, otherwise: &str) -> String {
+        let clamped = self.legs.iter().find_map(|leg| match leg {
+            Leg::Take(branch) if branch.result.is_clamped => Some(branch.of),
+            Leg::Take(_) | Leg::Wait | Leg::Tick | Leg::Require(_) => None,
+        });
+        let cause = match (clamped, self.approximated()) {
+            (Some(item), _) => format!(
+                "{} may move an instant to an end of the range of `Timestamp`, where it stays; limit it with a guard, \
+                 `min` or `max`",
+                input.quote(item)
+            ),
+            (None, Some(item)) => format!("they only approximate {}", input.quote(item)),
+            (None, None) => otherwise.to_owned(),
         };
         format!("zones allow {claim}, but no real instants were found for it: {cause}")
     }

@@ -116,6 +116,10 @@ pub(super) struct ZoneSearch {
     pub(super) declined: BTreeMap<Option<RuleId>, String>,
     /// The number of nodes in which an assumed delay limits time.
     pub(super) limited: u64,
+    /// For each branch, true if it was possible in some node.
+    pub(super) is_taken: Vec<bool>,
+    /// True if such a branch stores an instant that it computes from a stored value.
+    pub(super) shifts: bool,
     pub(super) steps: u64,
     pub(super) stop: Option<Stop>,
 }
@@ -195,6 +199,9 @@ impl ZoneSearch {
                 widening.learn_branch(&location, branch, to.as_deref());
             }
             self.steps += u64::from(is_step);
+            self.is_taken.resize(self.is_taken.len().max(branch.id + 1), false);
+            self.is_taken[branch.id] = true;
+            self.shifts |= !result.shifted.is_empty();
             result.observations.iter().for_each(|it| self.sight(*it, node, std::slice::from_ref(branch)));
             for (rule, text) in &result.declined {
                 self.declined.entry(*rule).or_insert_with(|| text.clone());

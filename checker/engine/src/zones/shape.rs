@@ -103,6 +103,18 @@ impl Shape {
         self.slots.binary_search(&slot).ok().map(|index| FIRST_SLOT + index)
     }
 
+    /// Returns true if a variable stands for an instant in a row.
+    pub(super) fn is_instant(&self, variable: Variable) -> bool {
+        let mut is_instant = false;
+        for (_, row) in self.rows.all_rows() {
+            replaced(row, &mut |placeholder, _| {
+                is_instant |= placeholder.is_instant && self.variable(placeholder.index) == Some(variable);
+                placeholder.value()
+            });
+        }
+        is_instant
+    }
+
     /// Returns the rows at a point of a zone.
     pub(super) fn rows_at(&self, point: &[i64]) -> World {
         let mut value = |placeholder: Placeholder, _: &[usize]| {

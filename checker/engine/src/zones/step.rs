@@ -56,6 +56,8 @@ impl SymbolicStep<'_, '_, '_> {
         let mut touched = vec![(command.entity, key.clone())];
         let changed = self.change_rows(outcome, &at, &mut touched)?;
         let after = changed.as_ref().unwrap_or(before);
+        self.result.shifted = std::mem::take(&mut self.symbolic.shifted);
+        self.result.is_clamped = self.symbolic.is_clamped;
         // Rules and assumptions read the true time.
         self.symbolic.skew = 0;
         self.step_rules(answer, &touched, after);

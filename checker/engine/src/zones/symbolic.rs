@@ -4,9 +4,10 @@
 //! the language only adds durations to them and subtracts them from each other, so their origin does not matter.
 
 use super::cases::{NoValue, TimeCase, Unknown};
+use super::drift::{LAST_CLOCK, MAX_SHIFT, RangeEnd};
 use super::linear::Linear;
 use super::shape::{Placeholder, Shape};
-use super::zone::NOW;
+use super::zone::{NOW, Offset, ZERO};
 use selvedge_spec::interpret::{Scope, Value, World};
 use selvedge_spec::ir::{
     Arithmetic, CLOCK_START, Comparison, Elements, EntityId, Expr, ListEdit, ListQuery, Literal, Path, Root, System,
@@ -16,10 +17,6 @@ use selvedge_spec::ir::{
 /// The most months that zones add to an instant: 10,000 years.
 const MAX_MONTHS: i128 = 120_000;
 
-/// The largest duration that may be added to a stored instant: 1,000 years. Zones do not know that an instant is
-/// clamped at the end of its range, which is nearly 8,000 years after the start of the clock.
-const MAX_SHIFT: i128 = 1_000 * 366 * 86_400_000;
-
 /// An evaluation in progress.
 pub(super) struct Symbolic<'a, 'c> {
     system: &'a System,
@@ -27,6 +24,12 @@ pub(super) struct Symbolic<'a, 'c> {
     pub(super) case: &'a mut TimeCase<'c>,
     /// The skew of the clock that `now` reads.
     pub(super) skew: i64,
+    /// The ends of the range of `Timestamp` at which a stored instant gets a case of its own.
+    pub(super) ends: Vec<RangeEnd>,
+    /// True if an instant was stored as such an end.
+    pub(super) is_clamped: bool,
+    /// The stored instants that were computed from other stored values.
+    pub(super) shifted: Vec<Offset>,
     /// The values of the computed placeholders.
     computed: Vec<Linear>,
     /// The number of times that the clock or a placeholder was read.
@@ -50,7 +53,17 @@ impl Surroundings<'_> {
 
 impl<'a, 'c> Symbolic<'a, 'c> {
     pub(super) fn new(system: &'a System, shape: &'a Shape, case: &'a mut TimeCase<'c>) -> Self {
-        Self { system, shape, case, skew: 0, computed: Vec::new(), reads: 0 }
+        Self {
+            system,
+            shape,
+            case,
+            skew: 0,
+            ends: Vec::new(),
+            is_clamped: false,
+            shifted: Vec::new(),
+            computed: Vec::new(),
+            reads: 0,
+        }
     }
 
     /// Evaluates a condition.
@@ -145,9 +158,7 @@ impl<'a, 'c> Symbolic<'a, 'c> {
                 if let Some(constant) = sum.as_constant().filter(|_| !is_instant) {
                     return Ok(Some(Value::Int(i64::try_from(constant).map_err(|_| NoValue::Meaningless)?)));
                 }
-                if is_instant && !(-MAX_SHIFT..=MAX_SHIFT).contains(&sum.constant()) {
-                    return Err(NoValue::Undecidable("it moves an instant by more than 1,000 years"));
-                }
+                let sum = if is_instant { self.within_range(sum)? } else { sum };
                 self.computed.push(sum);
                 Some(Placeholder { index: self.computed.len() - 1, is_computed: true, is_instant }.value())
             }
@@ -163,6 +174,37 @@ impl<'a, 'c> Symbolic<'a, 'c> {
                 Some(list)
             }
         })
+    }
+
+    /// Returns the value that is stored for a computed instant.
+    fn within_range(&mut self, instant: Linear) -> Result<Linear, NoValue> {
+        if instant.constant().abs() > MAX_SHIFT.into() {
+            return Err(NoValue::Undecidable("it computes an instant that is more than 1,000 years away"));
+        }
+        let offset = self.case.offset(&instant)?;
+        let is_copy = offset.by == 0 && offset.variable < self.shape.size();
+        // The clock plus `MAX_SHIFT` is within the range.
+        if is_copy || matches!(offset.variable, ZERO | NOW) {
+            return Ok(instant);
+        }
+        for end in self.ends.clone() {
+            // No run that counts has a stored instant outside the range, or a later clock. Any value will do there.
+            if self.is_beyond(&instant, end)?
+                && !(self.shape.is_instant(offset.variable)
+                    && self.is_beyond(&Linear::variable(offset.variable), end)?)
+                && self.case.is_at_most(&Linear::variable(NOW), &LAST_CLOCK.into())?
+            {
+                self.is_clamped = true;
+                return Ok(end.instant().into());
+            }
+        }
+        self.shifted.push(offset);
+        Ok(instant)
+    }
+
+    fn is_beyond(&mut self, instant: &Linear, end: RangeEnd) -> Result<bool, NoValue> {
+        let comparison = if end == RangeEnd::First { Comparison::Lt } else { Comparison::Gt };
+        self.compare_numbers(comparison, instant, &end.instant().into())
     }
 
     /// Returns the sum for which a placeholder stands.

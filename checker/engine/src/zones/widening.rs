@@ -9,6 +9,7 @@
 
 use super::branch::Branch;
 use super::cases::Unknown;
+use super::drift::MAX_SHIFT;
 use super::model::{Location, TimePlace};
 use super::zone::{Constraint, FIRST_SLOT, NOW, UNLIMITED, Variable, ZERO, Zone, add};
 use std::collections::BTreeSet;
@@ -69,6 +70,10 @@ impl Widening {
 
     /// Notes that a zone of this location was restricted by a constraint.
     pub(super) fn learn_constraint(&mut self, at: &Location, Constraint { left, right, most }: Constraint) {
+        // Telling apart all distances up to an end of the range of `Timestamp` could take billions of zones.
+        if most.abs() > MAX_SHIFT && (left == ZERO || right == ZERO) {
+            return;
+        }
         // A strict comparison has a constant that is one too small.
         let is_strict = divisor(self.grain, most + 1) > divisor(self.grain, most);
         self.learn_constant(most + i64::from(is_strict));
@@ -105,6 +110,9 @@ impl Widening {
         }
         let Some((arrival, to)) = branch.result.arrival.as_ref().zip(to) else { return };
         for (value, target) in arrival.values.iter().zip(&to.places).skip(FIRST_SLOT) {
+            if value.variable == ZERO && value.by.abs() > MAX_SHIFT {
+                continue;
+            }
             self.learn_constant(value.by);
             if let Some(source) = at.places.get(value.variable).filter(|_| value.variable != NOW) {
                 self.has_news |= (source, value.by) != (target, 0) && self.copies.insert((*source, *target, value.by));

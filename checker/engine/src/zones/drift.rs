@@ -1,0 +1,115 @@
+//! Finds the commands that may compute an instant beyond the range of `Timestamp`.
+//!
+//! Such an instant is stored as the nearest end of the range. Widening forgets where an instant lies, so if every step
+//! had a case for that, zones would take it in most declarations. A search therefore starts without these cases. This
+//! module then follows the branches that it took, and keeps for each stored value only its distances to `now` and to the
+//! start of the clock. Until an instant first leaves the range, a real run takes only those branches. So if none of them
+//! can leave it, no real run does.
+
+use super::branch::BranchOf;
+use super::model::TimedModel;
+use super::shape::ShapeId;
+use super::zone::{Constraint, FIRST_SLOT, NOW, Offset, UNLIMITED, ZERO, Zone, add};
+use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::{CLOCK_START, CommandId};
+use std::collections::{BTreeMap, BTreeSet};
+
+const DAY: i64 = 86_400_000;
+
+/// The largest duration that may be added to a stored instant: 1,000 years.
+pub(super) const MAX_SHIFT: i64 = 1_000 * 366 * DAY;
+
+/// 4000-01-01T00:00:00Z. Verdicts are about clocks up to here: at the very end of the range every deadline is cut short.
+pub(super) const LAST_CLOCK: i64 = 741_442 * DAY - CLOCK_START;
+
+/// The number of times that the distances of a shape grow exactly. After that they are rounded up, so that they settle.
+const EXACT_GROWTHS: usize = 8;
+
+/// An end of the range of `Timestamp`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum RangeEnd {
+    First,
+    Last,
+}
+
+impl RangeEnd {
+    /// Returns its instant, counted from the start of the clock.
+    pub(super) fn instant(self) -> i64 {
+        let beyond = if self == Self::First { i128::MIN } else { i128::MAX };
+        Value::instant(beyond).millis().expect("an instant has milliseconds") - CLOCK_START
+    }
+
+    /// Returns true if a value lies beyond this end at some point of a zone.
+    fn is_passed(self, zone: &Zone, Offset { variable, by }: Offset) -> bool {
+        match self {
+            Self::First => add(zone.most(ZERO, variable), -by) > -self.instant(),
+            Self::Last => add(zone.most(variable, ZERO), by) > self.instant(),
+        }
+    }
+}
+
+/// Commands, each with an end of the range that its instants may pass.
+pub(super) type Drifts = BTreeSet<(CommandId, RangeEnd)>;
+
+/// Limits on the distances of a shape's variables to `now` and to the start of the clock, at every arrival.
+struct Distances {
+    limits: Vec<Constraint>,
+    growths: usize,
+}
+
+impl Distances {
+    fn of(zone: &Zone) -> Self {
+        let pairs = (0..zone.size()).flat_map(|left| (0..zone.size()).map(move |right| (left, right)));
+        let pairs = pairs.filter(|(left, right)| left != right && *left.min(right) < FIRST_SLOT);
+        let limits = pairs.map(|(left, right)| Constraint { left, right, most: zone.most(left, right) });
+        Self { limits: limits.collect(), growths: 0 }
+    }
+
+    /// Makes room for the points of a zone. Returns true if a limit has grown.
+    fn include(&mut self, zone: &Zone) -> bool {
+        const STRIDE: i64 = MAX_SHIFT / 2;
+        let mut has_grown = false;
+        for limit in self.limits.iter_mut().filter(|limit| !zone.implies(**limit)) {
+            has_grown = true;
+            limit.most = match zone.most(limit.left, limit.right) {
+                most if self.growths < EXACT_GROWTHS => most,
+                most if most < 10 * MAX_SHIFT => (most.div_euclid(STRIDE) + 1) * STRIDE,
+                _ => UNLIMITED,
+            };
+        }
+        self.growths += usize::from(has_grown);
+        has_grown
+    }
+}
+
+/// Lists the drifts of a model, given for each branch whether a complete search took it.
+pub(super) fn drifts(model: &mut TimedModel<'_>, is_taken: &[bool]) -> Drifts {
+    let mut found = Drifts::new();
+    let mut known: BTreeMap<ShapeId, Distances> = BTreeMap::new();
+    let mut pending = BTreeSet::new();
+    let mut arrivals: Vec<_> = model.first.iter().map(|it| (it.shape, Zone::start().image(&it.values))).collect();
+    loop {
+        for (shape, mut zone) in arrivals.drain(..) {
+            zone.pass_time();
+            let Some(zone) = zone.within(&[Constraint { left: NOW, right: ZERO, most: LAST_CLOCK }]) else { continue };
+            let is_new = !known.contains_key(&shape);
+            if known.entry(shape).or_insert_with(|| Distances::of(&zone)).include(&zone) || is_new {
+                pending.insert(shape);
+            }
+        }
+        let Some(shape) = pending.pop_first() else { return found };
+        let location = model.location(shape);
+        let clock = [Constraint { left: NOW, right: ZERO, most: LAST_CLOCK }];
+        let limits = known[&shape].limits.iter().chain(&location.limits).chain(&clock);
+        let Some(zone) = Zone::all(location.shape.size()).within(limits) else { continue };
+        for branch in model.branches(shape).iter().filter(|branch| is_taken.get(branch.id) == Some(&true)) {
+            let (BranchOf::Command(index), Some(part)) = (branch.of, branch.guard.part_of(&zone)) else { continue };
+            for end in [RangeEnd::First, RangeEnd::Last] {
+                if branch.result.shifted.iter().any(|value| end.is_passed(&part, *value)) {
+                    found.insert((model.input.task.commands[index].0, end));
+                }
+            }
+            arrivals.extend(branch.result.arrival.iter().map(|arrival| (arrival.shape, part.image(&arrival.values))));
+        }
+    }
+}
