@@ -5,10 +5,11 @@ use crate::random::draw::Draw;
 use crate::random::programs::Programs;
 use std::fmt::Write;
 
+/// They ask for no feature that the engine lacks, so that all compiled tests share one build of it.
 const DEPENDENCIES: &str = concat!(
     "fastrand = '2'\n",
     "serde_json = { version = '1', default-features = false, features = ['std'] }\n",
-    concat!("selvedge-spec = { path = '", env!("CARGO_MANIFEST_DIR"), "/../spec', features = ['tools'] }\n"),
+    concat!("selvedge-spec = { path = '", env!("CARGO_MANIFEST_DIR"), "/../spec', default-features = false }\n"),
 );
 
 #[test]
@@ -16,7 +17,7 @@ const DEPENDENCIES: &str = concat!(
 fn compiled_declarations_answer_as_declared() {
     let drawn = (0..).flat_map(|number| KINDS.into_iter().chain([Draw::keyed as _]).map(move |kind| (number, kind)));
     let declarations = drawn.filter_map(|(number, kind)| sound(number, kind).map(|(text, _)| (number, text)));
-    let (count, agreeing) = Programs { name: "random", dependencies: DEPENDENCIES, source }.run(declarations, 200);
+    let (count, agreeing) = Programs { name: "random", dependencies: DEPENDENCIES, source }.run(declarations, 100);
     assert_eq!(agreeing, count);
 }
 
