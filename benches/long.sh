@@ -2,10 +2,10 @@
 # Long versions of tests that run briefly after every change. Prints rows for the table in docs/testing.md: subject, number of runs,
 # result, name, seed, date, commit. A run that finds a fault fails and prints it.
 #
-#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|diff|clients|values|tables|rollout|kills|operator|operator-histories|agent|host|unbounded|trades|migrations|keys|zones]...     (all of them, if none is named)
+#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|diff|clients|values|outbox|tables|rollout|kills|operator|operator-histories|agent|host|unbounded|trades|migrations|keys|zones]...     (all of them, if none is named)
 set -euo pipefail
 cd "$(dirname "$0")/.."
-known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs diff clients values tables rollout kills operator operator-histories agent host unbounded trades migrations keys zones)
+known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs diff clients values outbox tables rollout kills operator operator-histories agent host unbounded trades migrations keys zones)
 asked=("${@:-${known[@]}}")
 for name in "${asked[@]}"; do
     [[ " ${known[*]} " == *" $name "* ]] || { echo "error: no long run is called \`$name\`; known are ${known[*]}" >&2; exit 2; }
@@ -130,6 +130,14 @@ for name in "${asked[@]}"; do
         variable=SELVEDGE_SQL_VALUES
         found=$(tried 100000 selvedge-sql-testing databases values::) || { echo "$found"; exit 1; }
         row "random values on PostgreSQL and on SQLite: row, outbox, stored reply" "100,000" "0 differences" "from 0"
+        ;;
+    outbox)
+        variable=SELVEDGE_OUTBOX_MESSAGES
+        found=$(tried 1000000 selvedge-sql-testing databases outbox::scale::) || { echo "$found"; exit 1; }
+        row "messages that wait, or are held back by one row or by many, on PostgreSQL and SQLite" "1,000,000" "a round does at most 1.5 times the work" none
+        variable=SELVEDGE_OUTBOX_ROUNDS
+        found=$(tried 10000 selvedge-sql-testing databases outbox::sharing::random) || { echo "$found"; exit 1; }
+        row "steps of three senders that fail, die and are dropped, on PostgreSQL and SQLite" "60,000" "0 lost, 0 out of order" "0 to 2"
         ;;
     tables)
         variable=SELVEDGE_ROWS

@@ -10,3 +10,5 @@ result=$(cargo run --quiet --release --package selvedge-sql-testing -- throughpu
 benches/publish.sh sql "benches/sql.sh $rounds" <<<"$result"
 result=$(cargo run --quiet --release --package selvedge-sql-testing -- timer-throughput $((rounds / 5 + 1)) 1000000)
 benches/publish.sh timers "benches/sql.sh $rounds" <<<"$result"
+result=$(cargo run --quiet --release --package selvedge-sql-testing -- outbox-throughput $((rounds / 5 + 1)) 1000000)
+benches/publish.sh outbox "benches/sql.sh $rounds" <<<"$result"

@@ -4,6 +4,7 @@ use crate::attempt::{History, Request};
 use crate::backend::{Backend, fetch};
 use crate::clock::Clock;
 use crate::filter::Filter;
+use crate::outbox::FailedRows;
 use crate::read::{self, Query, RowLock};
 use crate::transaction::{Guard, Owner};
 use crate::{Error, cell, read_back, schema, search_path};
@@ -13,7 +14,7 @@ use selvedge::wire::{self, Decode};
 use serde_json::Value;
 use sqlx::{Pool, Transaction};
 use std::marker::PhantomData;
-use std::sync::Arc;
+use std::sync::{Arc, Mutex};
 
 /// The number of times that a call repeats its own transaction after a conflict.
 const RETRIES: usize = 8;
@@ -25,6 +26,8 @@ const RETRIES: usize = 8;
 #[derive(Debug)]
 pub struct Database<S, B: Backend> {
     pub(crate) clock: Arc<Clock>,
+    /// The rows that the next call of `deliver` tries last.
+    pub(crate) failed_rows: Arc<Mutex<FailedRows>>,
     pool: Pool<B>,
     history: History,
     /// True if triggers of the user could change what a command writes.
@@ -34,7 +37,7 @@ pub struct Database<S, B: Backend> {
 
 impl<S, B: Backend> Clone for Database<S, B> {
     fn clone(&self) -> Self {
-        Self { clock: self.clock.clone(), pool: self.pool.clone(), ..*self }
+        Self { clock: self.clock.clone(), failed_rows: self.failed_rows.clone(), pool: self.pool.clone(), ..*self }
     }
 }
 
@@ -50,7 +53,14 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
             schema::verify::<S, B>(guard.connection()).await?;
             read_back::is_needed::<B>(guard.connection(), S::LAYOUT).await?
         };
-        Ok(Self { clock: Arc::new(Clock::new(None)), pool, history: History::Off, reads_back, store: PhantomData })
+        Ok(Self {
+            clock: Arc::new(Clock::new(None)),
+            failed_rows: Arc::default(),
+            pool,
+            history: History::Off,
+            reads_back,
+            store: PhantomData,
+        })
     }
 
     /// Opens a database. If it has no schema of this system, this first runs `schema`, the output of

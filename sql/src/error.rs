@@ -71,6 +71,13 @@ pub enum Error {
         /// The schema that has the tables.
         found: String,
     },
+    /// The outbox is that of an earlier release, and the database refuses to upgrade it for [`Outbox`](crate::Outbox).
+    OutboxUpgrade {
+        /// The statements that the owner of the tables can run.
+        script: String,
+        /// The refusal.
+        error: sqlx::Error,
+    },
 }
 
 impl Error {
@@ -180,6 +187,11 @@ impl fmt::Display for Error {
                 "the schema `{first}` is empty, and the `search_path` finds `{system}` in `{found}`: remove `{found}` \
                  from the path to create separate tables, or call `open` to share those"
             ),
+            Self::OutboxUpgrade { script, error } => write!(
+                f,
+                "cannot upgrade the outbox for workers ({error}): use `deliver`, or run these statements as the owner of \
+                 the tables, and grant SELECT, INSERT, UPDATE and DELETE on all three\n{script}"
+            ),
         }
     }
 }
@@ -187,9 +199,11 @@ impl fmt::Display for Error {
 impl std::error::Error for Error {
     fn source(&self) -> Option<&(dyn std::error::Error + 'static)> {
         match self {
-            Self::Database(error) | Self::CommitUnknown(error) | Self::Conflict(error) | Self::Refused(error) => {
-                Some(error)
-            }
+            Self::Database(error)
+            | Self::CommitUnknown(error)
+            | Self::Conflict(error)
+            | Self::Refused(error)
+            | Self::OutboxUpgrade { error, .. } => Some(error),
             Self::Delivery(error) => Some(&**error),
             _ => None,
         }

@@ -38,7 +38,7 @@ pub use backend::Backend;
 pub use cell::now;
 pub use database::Database;
 pub use error::Error;
-pub use outbox::Message;
+pub use outbox::{Message, Outbox, OutboxFailure, OutboxRound, SetAsideMessage};
 pub use schema::{backfill, migrate};
 pub use sqlx;
 pub use timers::{TimerFailure, TimerRound, Timers};

@@ -1,15 +1,28 @@
 //! Delivers the events of committed commands.
 //!
 //! A command numbers its events while it holds the locks of their rows, so the events of a row commit in the order of their
-//! numbers. The reader deletes delivered events and keeps no cursor, which would skip an event that commits late.
+//! numbers. A message stays in `selvedge_outbox` until it is accepted or discarded, and every sender starts with the
+//! earliest message of a row. So the order holds for any mix of senders, those of earlier releases included. Nobody
+//! keeps a cursor, which would skip an event that commits late.
 
-use crate::backend::driver::Dialect;
-use crate::backend::{Backend, Cells};
+mod batch;
+mod claim;
+mod deliver;
+mod queue;
+mod set_aside;
+mod upgrade;
+mod worker;
+
+pub(crate) use deliver::FailedRows;
+pub use set_aside::SetAsideMessage;
+pub use worker::{Outbox, OutboxFailure, OutboxRound};
+
+use crate::backend::Cells;
 use crate::locks::lock_number;
-use crate::{Database, Error};
-use selvedge::storage::Persistent;
-use selvedge::wire::Decode;
+use crate::{Error, cell};
+use selvedge::wire::{self, Decode};
 use serde_json::Value;
+use std::fmt::Display;
 
 /// An event in the outbox.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -24,77 +37,70 @@ pub struct Message {
     pub event: Value,
 }
 
-impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
-    /// Passes up to `limit` messages to `send`, oldest first, and deletes those that it accepted. Returns their number.
-    ///
-    /// After a crash or a dropped call, messages are passed again. On `PostgreSQL` the call keeps one connection, and returns 0 while
-    /// another call is delivering.
-    ///
-    /// # Errors
-    /// [`Error::Delivery`] if `send` fails; the next call starts with that message.
-    pub async fn deliver<Sent, E>(&self, limit: u32, mut send: impl FnMut(Message) -> Sent) -> Result<usize, Error>
-    where
-        Sent: Future<Output = Result<(), E>>,
-        E: Into<Box<dyn std::error::Error + Send + Sync>>,
-    {
-        let select = format!(
-            "SELECT CAST(seq AS text), entity, key, event FROM selvedge_outbox o WHERE system = $1 ORDER BY o.seq LIMIT {limit}"
-        );
-        let system = vec![Some(S::SYSTEM.to_owned())];
-        // On SQLite a transaction would block all commands while `send` runs.
-        let (rows, transaction) = if B::DIALECT == Dialect::Postgres {
-            let mut transaction = self.begin().await?;
-            if B::fetch(&mut transaction, claim(S::SYSTEM), Vec::new()).await?.is_empty() {
-                return Ok(0);
-            }
-            (B::fetch(&mut transaction, select, system).await?, Some(transaction))
-        } else {
-            (B::fetch(&mut *self.pool().acquire().await?, select, system).await?, None)
-        };
-        let mut sent = Vec::new();
-        let sending = async {
-            for cells in rows {
-                let message = decode(&cells)?;
-                let seq = message.seq;
-                send(message).await.map_err(|error| Error::Delivery(error.into()))?;
-                sent.push(seq.to_string());
-            }
-            Ok(sent.len())
-        };
-        let result = sending.await;
-        let mut transaction = match transaction {
-            Some(transaction) => transaction,
-            None if sent.is_empty() => return result,
-            None => self.begin().await?,
-        };
-        if !sent.is_empty() {
-            let delete = format!("DELETE FROM selvedge_outbox WHERE seq IN ({})", sent.join(", "));
-            B::fetch(&mut transaction, delete, Vec::new()).await?;
-        }
-        transaction.commit().await?;
-        result
+/// A message before it is decoded.
+#[derive(Debug)]
+struct StoredMessage {
+    seq: i64,
+    /// A positive hash that stands for the row. Two rows with one hash only wait for each other. It is stored, so it
+    /// never changes.
+    row: i64,
+    entity: String,
+    key: String,
+    event: String,
+}
+
+impl StoredMessage {
+    /// The columns that [`new`](Self::new) takes, of the outbox `o`.
+    const COLUMNS: &str = "CAST(o.seq AS text), o.entity, o.key, o.event";
+
+    fn new(system: &str, mut cells: Cells) -> Self {
+        let seq = integer(&cells, 0);
+        let [entity, key, event] = [1, 2, 3].map(|index| cells[index].take().unwrap_or_default());
+        // The order of a record's fields depends on the features of `serde_json` in the program that wrote it.
+        let sorted = key.contains('{').then(|| key.parse().ok()).flatten().map(|key| cell::canonical(&key));
+        let row = lock_number(&[system, &entity, sorted.as_ref().unwrap_or(&key)]).max(1);
+        Self { seq, row, entity, key, event }
+    }
+
+    fn decode(&self) -> Result<Message, Error> {
+        let parse = |text: &str| text.parse::<Value>().map_err(|error| self.illegal(&error));
+        Ok(Message { seq: self.seq, entity: self.entity.clone(), key: parse(&self.key)?, event: parse(&self.event)? })
+    }
+
+    fn decode_with_event<Event: Decode>(&self) -> Result<(Message, Event), Error> {
+        let message = self.decode()?;
+        let event = wire::from_value(&message.event).map_err(|error| self.illegal(&error))?;
+        Ok((message, event))
+    }
+
+    fn illegal(&self, problem: &dyn Display) -> Error {
+        Error::Row { table: "selvedge_outbox", key: self.seq.to_string(), problem: problem.to_string() }
     }
 }
 
-/// The statements that return a row if no other call delivers from this outbox, and keep others out.
-///
-/// Advisory locks belong to the whole database, so the exclusive one contains the identity of the table: outboxes in
-/// other schemas stay free. The first release takes the plain number exclusively, and the shared lock excludes it.
-/// The transaction is idle while `send` runs, which must not end the session.
-fn claim(system: &str) -> String {
-    let number = lock_number(&["outbox", system]);
-    format!(
-        "SET LOCAL idle_in_transaction_session_timeout = 0; \
-         SELECT WHERE pg_try_advisory_xact_lock_shared({number}) \
-         AND pg_try_advisory_xact_lock({number} # 'selvedge_outbox'::regclass::oid::bigint)"
-    )
+/// The value of a cell from a column of integers; 0 for `NULL`.
+fn integer(cells: &Cells, index: usize) -> i64 {
+    cells[index].as_deref().and_then(|text| text.parse().ok()).unwrap_or_default()
 }
 
-fn decode(cells: &Cells) -> Result<Message, Error> {
-    let [seq, entity, key, event] = [0, 1, 2, 3].map(|index| cells[index].as_deref().unwrap_or_default());
-    let parse = || -> serde_json::Result<Message> {
-        let (seq, key, event) = (serde_json::from_str(seq)?, key.parse()?, event.parse()?);
-        Ok(Message { seq, entity: entity.to_owned(), key, event })
-    };
-    parse().map_err(|error| Error::Row { table: "selvedge_outbox", key: seq.to_owned(), problem: error.to_string() })
+/// The items with commas in between.
+fn list(items: impl IntoIterator<Item = impl ToString>) -> String {
+    items.into_iter().map(|item| item.to_string()).collect::<Vec<_>>().join(", ")
+}
+
+/// The number of the lock that `deliver` of the first release holds, exclusively.
+fn delivery_lock(system: &str) -> i64 {
+    lock_number(&["outbox", system])
+}
+
+/// The statement that returns a row if no call of `deliver` is running on this outbox, and keeps such calls out.
+///
+/// Advisory locks belong to the whole database, so the exclusive one contains the identity of the table: outboxes in
+/// other schemas stay free. The shared one excludes the first release.
+fn exclude_deliver(system: &str) -> String {
+    let number = delivery_lock(system);
+    format!(
+        "SELECT WHERE pg_try_advisory_xact_lock_shared({number}) \
+         AND pg_try_advisory_xact_lock({number} # 'selvedge_outbox'::regclass::oid::bigint)"
+    )
 }

@@ -2,6 +2,8 @@
 
 mod verify;
 
+pub(crate) use verify::columns;
+
 use crate::Error;
 use crate::backend::Backend;
 use crate::backend::driver::Dialect;
@@ -39,7 +41,7 @@ pub(crate) async fn create<S: Persistent, B: Backend>(pool: &Pool<B>, script: &s
 }
 
 /// Starts a transaction that waits for other programs that change the schema.
-async fn begin_change<B: Backend>(pool: &Pool<B>) -> sqlx::Result<Transaction<'static, B>> {
+pub(crate) async fn begin_change<B: Backend>(pool: &Pool<B>) -> sqlx::Result<Transaction<'static, B>> {
     let mut transaction = pool.begin_with(B::DIALECT.begin()).await?;
     if B::DIALECT == Dialect::Postgres {
         let lock = format!("SELECT pg_advisory_xact_lock({})", lock_number(&["schema"]));
@@ -63,7 +65,7 @@ pub(crate) fn check_version<'a, S: Persistent>(accepted: impl Iterator<Item = &'
 }
 
 async fn versions<B: Backend>(connection: &mut B::Connection, system: &str) -> sqlx::Result<Vec<String>> {
-    if verify::columns::<B>(connection, "selvedge_schema").await?.is_empty() {
+    if columns::<B>(connection, "selvedge_schema").await?.is_empty() {
         return Ok(Vec::new());
     }
     let text = "SELECT version FROM selvedge_schema WHERE system = $1 ORDER BY version";

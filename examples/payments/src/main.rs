@@ -1,6 +1,6 @@
 //! Serves payments on `ADDRESS` (default `127.0.0.1:3000`) from `DATABASE_URL` (default `sqlite:payments.db`).
 
-use selvedge_example_payments::{PaymentStore, http};
+use selvedge_example_payments::{Event, PaymentStore, http};
 use selvedge_sql::{Backend, Database, Message};
 use sqlx::sqlite::{SqliteConnectOptions, SqliteJournalMode, SqlitePoolOptions};
 use sqlx::{PgPool, Pool};
@@ -44,13 +44,16 @@ async fn serve<B: Backend>(pool: Pool<B>, schema: &str) -> Result<(), Box<dyn Er
 
 /// Prints the events of committed commands. A real service sends them to a broker here.
 async fn relay<B: Backend>(database: Database<PaymentStore, B>) {
-    let send = |message: Message| async move { writeln!(io::stdout(), "{}", message.event) };
+    let send = |message: Message, _: Event| async move { writeln!(io::stdout(), "{}", message.event) };
+    let mut outbox = database.outbox();
     loop {
-        match database.deliver(100, send).await {
-            Ok(0) => {}
-            Ok(_) => continue,
-            Err(error) => eprintln!("error: {error}"),
+        let Ok(round) = outbox.send_due(send).await.inspect_err(|error| eprintln!("error: {error}")) else {
+            tokio::time::sleep(Duration::from_secs(1)).await;
+            continue;
+        };
+        for failure in &round.failures {
+            eprintln!("message {}, attempt {}: {}", failure.seq, failure.attempts, failure.error);
         }
-        tokio::time::sleep(Duration::from_millis(200)).await;
+        tokio::time::sleep(round.pause).await;
     }
 }

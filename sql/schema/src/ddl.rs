@@ -38,13 +38,21 @@ pub fn schema(system: &System, dialect: Dialect) -> Result<String, Unexportable>
 pub(crate) fn own_tables(dialect: Dialect) -> String {
     let seq = dialect.choose("bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY", "integer PRIMARY KEY AUTOINCREMENT");
     let created = format!("created_at {} NOT NULL DEFAULT CURRENT_TIMESTAMP", dialect.choose("timestamptz", "text"));
-    // `UNIQUE` makes the index for `deliver`. `CREATE INDEX IF NOT EXISTS` would lock the outbox of the other systems.
+    // `UNIQUE` makes the indexes of the outbox. `CREATE INDEX IF NOT EXISTS` would lock the outbox of the other systems.
     format!(
         "CREATE TABLE IF NOT EXISTS selvedge_schema (system text NOT NULL, version text NOT NULL, PRIMARY KEY (system, version));
 CREATE TABLE IF NOT EXISTS selvedge_outbox (
     seq {seq},
-    system text NOT NULL, entity text NOT NULL, key text NOT NULL, event text NOT NULL,
-    UNIQUE (system, seq)
+    system text NOT NULL, entity text NOT NULL, key text NOT NULL, event text NOT NULL, backlog bigint NOT NULL DEFAULT 0,
+    UNIQUE (system, seq), UNIQUE (system, backlog, seq)
+);
+CREATE TABLE IF NOT EXISTS selvedge_backlogs (
+    id bigint PRIMARY KEY, system text NOT NULL, seq bigint NOT NULL, due bigint, attempts bigint NOT NULL DEFAULT 0, cause text,
+    UNIQUE (system, due, seq)
+);
+CREATE TABLE IF NOT EXISTS selvedge_leases (
+    system text NOT NULL, id bigint NOT NULL, until bigint NOT NULL, messages text NOT NULL,
+    PRIMARY KEY (system, id)
 );
 CREATE TABLE IF NOT EXISTS selvedge_requests (
     system text NOT NULL, key text NOT NULL, command text NOT NULL, reply text NOT NULL,

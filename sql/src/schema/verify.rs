@@ -17,6 +17,7 @@ pub(super) async fn tables<S: Persistent, B: Backend>(connection: &mut B::Connec
         let mut problems = column_problems::<B>(connection, table).await?;
         if problems.is_empty() {
             let stored = fingerprints.iter().find(|it| cell(it, 0) == table.name).map(|it| cell(it, 1));
+            problems.extend(missing_key::<B>(connection, table).await?);
             problems.extend(staleness::<B>(connection, table, stored).await?);
         }
         found.extend(problems.into_iter().map(|problem| (table.name, problem)));
@@ -93,6 +94,27 @@ async fn missing_labels<B: Backend>(connection: &mut B::Connection, column: &Col
     Ok(missing.map(|(_, stored)| format!("cannot store `{stored}` in the column `{}`", column.name)).collect())
 }
 
+/// Describes a table that could get two rows with one key. As for an adoption, a unique index on a part of the key will do.
+async fn missing_key<B: Backend>(connection: &mut B::Connection, table: &Table) -> sqlx::Result<Option<String>> {
+    // Each row has an index and one of its columns, which is `NULL` for an expression.
+    let text = match B::DIALECT {
+        Dialect::Postgres => {
+            "SELECT indexrelid::text, attname::text FROM pg_index CROSS JOIN unnest(indkey[0:indnkeyatts - 1]) AS number \
+             LEFT JOIN pg_attribute ON attrelid = indrelid AND attnum = number \
+             WHERE indrelid = to_regclass(quote_ident($1)) AND indisunique AND indisvalid AND indpred IS NULL"
+        }
+        Dialect::Sqlite => {
+            "SELECT '', name FROM pragma_table_info($1) WHERE pk > 0 UNION ALL SELECT i.name, c.name \
+             FROM pragma_index_list($1) i, pragma_index_info(i.name) c WHERE i.\"unique\" AND NOT i.partial"
+        }
+    };
+    let indexed = B::fetch(connection, text.into(), vec![Some(table.name.into())]).await?;
+    let key: Vec<_> = mapping::leaves(crate::filter::key_column(table)).iter().map(|column| column.name).collect();
+    let is_on_key = |index| indexed.iter().all(|it| cell(it, 0) != index || key.contains(&cell(it, 1)));
+    let is_missing = !indexed.iter().any(|it| is_on_key(cell(it, 0)));
+    Ok(is_missing.then(|| format!("has no primary key or unique index on `{}`", key.join("`, `"))))
+}
+
 /// Describes a table whose constraints or trigger were made from another declaration of the same version.
 ///
 /// Schemas of the first release have no fingerprint, and that of another revision says nothing. Their trigger still
@@ -153,7 +175,7 @@ async fn fingerprints<S: Persistent, B: Backend>(connection: &mut B::Connection)
 }
 
 /// The name and the type of each column of a table.
-pub(super) async fn columns<B: Backend>(connection: &mut B::Connection, table: &str) -> sqlx::Result<Vec<Cells>> {
+pub(crate) async fn columns<B: Backend>(connection: &mut B::Connection, table: &str) -> sqlx::Result<Vec<Cells>> {
     let text = match B::DIALECT {
         Dialect::Postgres => {
             "SELECT attname::text, format_type(atttypid, atttypmod) FROM pg_attribute \

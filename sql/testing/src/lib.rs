@@ -3,6 +3,7 @@
 
 pub mod kills;
 pub mod load;
+pub mod outbox;
 mod pgbouncer;
 mod server;
 pub mod throughput;

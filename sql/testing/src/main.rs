@@ -1,6 +1,6 @@
 //! The long runs of `benches/long.sh` and `benches/sql.sh`, and the client that one of them kills.
 
-use selvedge_sql_testing::{Server, kills, load, throughput, timers};
+use selvedge_sql_testing::{Server, kills, load, outbox, throughput, timers};
 use std::error::Error;
 
 #[tokio::main(flavor = "current_thread")]
@@ -21,13 +21,14 @@ async fn main() -> Result<(), Box<dyn Error>> {
         ["timer-throughput", rounds, pending] => {
             print!("{}", timers::throughput(&server()?, rounds.parse()?, pending.parse()?).await);
         }
+        ["outbox-throughput", rounds, waiting] => {
+            print!("{}", outbox::throughput(&server()?, rounds.parse()?, waiting.parse()?).await);
+        }
         ["timer-worker", url] => timers::worker(url).await,
         _ => {
-            return Err(
-                "expected `load COMMANDS`, `kills COUNT`, `throughput ROUNDS`, `timer-kills COUNT PENDING` or \
-                        `timer-throughput ROUNDS PENDING`"
-                    .into(),
-            );
+            return Err("expected `load COMMANDS`, `kills COUNT`, `throughput ROUNDS`, `timer-kills COUNT PENDING`, \
+                        `timer-throughput ROUNDS PENDING` or `outbox-throughput ROUNDS WAITING`"
+                .into());
         }
     }
     Ok(())

@@ -13,6 +13,7 @@ on_both!(
     events_of_several_rows,
     many_rows_in_one_step,
     changed_schemas,
+    a_key_needs_a_unique_index,
     illegal_rows
 );
 
@@ -74,6 +75,24 @@ async fn failed_delivery<B: Backend>(pool: Pool<B>) {
     let rest: Vec<_> = outbox(&database).await.iter().map(|it| it.event["Stocked"]["stock"].clone()).collect();
     assert_eq!(rest, (3..=12).collect::<Vec<_>>());
     assert_eq!(outbox(&database).await, []);
+}
+
+async fn a_key_needs_a_unique_index<B: Backend>(pool: Pool<B>) {
+    listed(&pool, 1).await;
+    let without_key = "CREATE TABLE copy AS SELECT * FROM item; DROP TABLE item; ALTER TABLE copy RENAME TO item";
+    // Without fingerprints, the trigger is not missed.
+    sql(&pool, &format!("{without_key}; DELETE FROM selvedge_fingerprints")).await;
+    for (number, index) in ["(stock)", "(item, stock)", "(item) WHERE stock > 0", "((item + stock))"].iter().enumerate()
+    {
+        sql(&pool, &format!("CREATE UNIQUE INDEX u{number} ON item {index}; CREATE INDEX i{number} ON item (item)"))
+            .await;
+        fails(
+            Database::<StockStore, B>::open(pool.clone()).await,
+            "`item` has no primary key or unique index on `item`",
+        );
+    }
+    sql(&pool, "CREATE UNIQUE INDEX by_key ON item (item)").await;
+    Database::<StockStore, B>::open(pool).await.unwrap();
 }
 
 /// The step needs more locks and writes than one statement takes.

@@ -12,6 +12,7 @@ mod existing;
 mod explored;
 mod failures;
 mod footprints;
+mod outbox;
 mod rollout;
 mod steps;
 mod support;

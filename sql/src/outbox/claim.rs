@@ -1,0 +1,210 @@
+//! The two transactions around a batch: one takes a lease on its messages, and the other stores what became of them.
+
+use super::batch::{Batch, RowBatch};
+use super::queue::{Queue, Waiting};
+use super::worker::Policy;
+use super::{StoredMessage, integer, list};
+use crate::Error;
+use crate::backend::Backend;
+use std::collections::{BTreeMap, BTreeSet};
+use std::hash::{BuildHasher, RandomState};
+
+/// The number of fresh messages that a claim looks at.
+pub(super) const WINDOW: usize = 1024;
+/// The greatest number of backlogs in a batch.
+const MOST_BACKLOGS: usize = 64;
+/// The greatest number of characters in a stored cause.
+const MOST_CAUSE_CHARS: usize = 2000;
+const COUNT_FAILURE: &str = "UPDATE selvedge_backlogs SET seq = CAST($2 AS bigint), attempts = CAST($3 AS bigint), \
+    due = CAST($4 AS bigint), cause = $5 WHERE id = CAST($1 AS bigint)";
+
+impl<B: Backend> Queue<'_, B> {
+    /// Takes a lease on up to `size` fresh messages, and as many from backlogs that are due. Returns `None` if there was
+    /// nothing to do. The batch is empty if the claim has only moved messages to backlogs, or removed empty ones.
+    pub(super) async fn claim(&mut self, size: usize, until: i64) -> Result<Option<Batch>, Error> {
+        let leased = self.leased().await?;
+        let (backlogs, is_any_due) = self.due_backlogs(size, until).await?;
+        let (fresh, is_any_fresh) = self.fresh(size, &leased).await?;
+        let id = RandomState::new().hash_one(until).cast_signed();
+        if !(backlogs.is_empty() && fresh.is_empty()) {
+            let pairs = list(fresh.iter().flat_map(|it| &it.messages).map(|it| format!("[{},{}]", it.seq, it.row)));
+            let insert = format!(
+                "INSERT INTO selvedge_leases (id, system, until, messages) VALUES ({id}, '{}', {until}, '[{pairs}]')",
+                self.system
+            );
+            self.run(insert).await?;
+        }
+        // The kinds alternate, and either can be first, so that slow sends of one do not use up every slice.
+        let kinds = if id < 0 { [backlogs, fresh] } else { [fresh, backlogs] };
+        let mut rows: Vec<_> = kinds.into_iter().flat_map(|kind| kind.into_iter().enumerate()).collect();
+        rows.sort_by_key(|(place, _)| *place);
+        let rows = rows.into_iter().map(|(_, row)| row).collect();
+        Ok((is_any_due || is_any_fresh).then_some(Batch { lease: id, until, rows }))
+    }
+
+    /// Removes the leases that have ended. Returns the fresh messages of the others, each with the end of its lease.
+    async fn leased(&mut self) -> Result<Vec<Waiting>, Error> {
+        let Self { system, now, .. } = *self;
+        let script = format!(
+            "DELETE FROM selvedge_leases WHERE system = '{system}' AND until <= {now};
+             SELECT CAST(until AS text), messages FROM selvedge_leases WHERE system = '{system}'"
+        );
+        let mut leased = Vec::new();
+        for cells in self.run(script).await? {
+            let due = integer(&cells, 0);
+            // Without its list, a lease causes repeats at worst.
+            let pairs: Vec<(i64, i64)> =
+                serde_json::from_str(cells[1].as_deref().unwrap_or_default()).unwrap_or_default();
+            leased.extend(pairs.into_iter().map(|(seq, row)| Waiting { seq, row, due }));
+        }
+        Ok(leased)
+    }
+
+    /// Takes the first messages of the backlogs that are due, and removes those that are empty. The flag is true if
+    /// any was due.
+    async fn due_backlogs(&mut self, size: usize, until: i64) -> Result<(Vec<RowBatch>, bool), Error> {
+        let Self { system, now, .. } = *self;
+        let select = format!(
+            "SELECT CAST(id AS text), CAST(seq AS text), CAST(attempts AS text) FROM selvedge_backlogs b
+             WHERE system = '{system}' AND due <= {now} ORDER BY b.due, b.seq LIMIT {}",
+            size.min(MOST_BACKLOGS)
+        );
+        let entries = self.run(select).await?;
+        if entries.is_empty() {
+            return Ok((Vec::new(), false));
+        }
+        let share = size / entries.len();
+        let selects: Vec<_> = entries.iter().map(|it| select_messages(system, integer(it, 0), "", share)).collect();
+        let found = self.run(selects.join("; ")).await?;
+        let mut found = found.into_iter().map(|it| (integer(&it, 4), StoredMessage::new(system, it))).peekable();
+        let mut rows = Vec::new();
+        let mut empty = Vec::new();
+        for entry in &entries {
+            let id = integer(entry, 0);
+            let own = std::iter::from_fn(|| found.next_if(|(backlog, _)| *backlog == id));
+            let messages: Vec<_> = own.map(|(_, message)| message).collect();
+            let Some(first) = messages.first() else {
+                empty.push(id);
+                continue;
+            };
+            let attempts = if first.seq == integer(entry, 1) { integer(entry, 2) } else { 0 };
+            rows.push(RowBatch::new(id, messages, attempts.try_into().unwrap_or_default()));
+        }
+        if !empty.is_empty() {
+            self.run(format!("DELETE FROM selvedge_backlogs WHERE id IN ({})", list(&empty))).await?;
+        }
+        let taken: Vec<_> = rows.iter().map(|it| it.row).collect();
+        self.set_due(&taken, until).await?;
+        Ok((rows, true))
+    }
+
+    /// Takes the oldest fresh messages, and holds back those whose row has a backlog or is in a lease. The flag is true if
+    /// there were any.
+    async fn fresh(&mut self, size: usize, leased: &[Waiting]) -> Result<(Vec<RowBatch>, bool), Error> {
+        let system = self.system;
+        let mut filter = String::new();
+        if !leased.is_empty() {
+            filter = format!("AND o.seq NOT IN ({})", list(leased.iter().map(|it| it.seq)));
+        }
+        let window = self.run(select_messages(system, 0, &filter, WINDOW)).await?;
+        let window: Vec<_> = window.into_iter().map(|cells| StoredMessage::new(system, cells)).collect();
+        if window.is_empty() {
+            return Ok((Vec::new(), false));
+        }
+        let met: BTreeSet<_> = window.iter().map(|it| it.row).collect();
+        // The leased messages of a row are its earliest, so they enter its backlog too.
+        let mut waiting: Vec<_> = leased.iter().copied().filter(|it| met.contains(&it.row)).collect();
+        let mut blocked = self.with_backlogs(&met).await?;
+        blocked.extend(waiting.iter().map(|it| it.row));
+        let mut rows: Vec<RowBatch> = Vec::new();
+        let mut places = BTreeMap::new();
+        let mut room = size;
+        for message in window {
+            let row = message.row;
+            if blocked.contains(&row) {
+                waiting.push(Waiting { seq: message.seq, row, due: self.now });
+            } else if room > 0 {
+                room -= 1;
+                let place = *places.entry(row).or_insert(rows.len());
+                if place == rows.len() {
+                    rows.push(RowBatch::new(row, Vec::with_capacity(1), 0));
+                }
+                rows[place].messages.push(message);
+            }
+        }
+        self.hold_back(&waiting).await?;
+        Ok((rows, true))
+    }
+
+    /// Those of the rows that have a backlog.
+    async fn with_backlogs(&mut self, rows: &BTreeSet<i64>) -> Result<BTreeSet<i64>, Error> {
+        // Usually there is none, and this is much cheaper than the list.
+        let any = format!("SELECT 'any' FROM selvedge_backlogs WHERE system = '{}' LIMIT 1", self.system);
+        if self.run(any).await?.is_empty() {
+            return Ok(BTreeSet::new());
+        }
+        let select = format!("SELECT CAST(id AS text) FROM selvedge_backlogs WHERE id IN ({})", list(rows));
+        Ok(self.run(select).await?.iter().map(|cells| integer(cells, 0)).collect())
+    }
+
+    /// Deletes the accepted messages, ends the lease, and counts the failures. Returns false if the lease was gone:
+    /// the other messages then belong to someone else. So a second call changes nothing.
+    pub(super) async fn settle(&mut self, batch: &Batch, policy: &Policy) -> Result<bool, Error> {
+        let Self { system, now, .. } = *self;
+        let accepted = list(batch.rows.iter().flat_map(|it| &it.messages[..it.accepted]).map(|it| it.seq));
+        if !accepted.is_empty() {
+            self.run(format!("DELETE FROM selvedge_outbox WHERE seq IN ({accepted})")).await?;
+        }
+        let end =
+            format!("DELETE FROM selvedge_leases WHERE system = '{system}' AND id = {} RETURNING system", batch.lease);
+        if self.run(end).await?.is_empty() {
+            return Ok(false);
+        }
+        // These include the backlogs that other workers have made for rows of this batch.
+        let select = format!(
+            "SELECT CAST(id AS text) FROM selvedge_backlogs WHERE system = '{system}' AND due = {}",
+            batch.until
+        );
+        let found: BTreeSet<_> = self.run(select).await?.iter().map(|cells| integer(cells, 0)).collect();
+        // Those that have not had their turn come first next time.
+        for (is_started, due) in [(false, now - 1), (true, now)] {
+            let own = batch.rows.iter().filter(|it| it.is_started == is_started && found.contains(&it.row));
+            self.set_due(&own.map(|it| it.row).collect::<Vec<_>>(), due).await?;
+        }
+        // A row that is only slow gets a backlog too, so that its many messages do not fill every window.
+        let mut waiting = Vec::new();
+        for row in batch.rows.iter().filter(|it| it.is_started) {
+            waiting.extend(row.rest().iter().map(|it| Waiting { seq: it.seq, row: row.row, due: now }));
+        }
+        self.hold_back(&waiting).await?;
+        for row in &batch.rows {
+            let Some(error) = &row.error else { continue };
+            let attempts = row.attempts();
+            let due = policy.pause(attempts, error).map(|pause| now.saturating_add(pause));
+            let numbers = [Some(row.row), Some(row.rest()[0].seq), Some(attempts.into()), due];
+            let parameters = numbers.map(|number| number.map(|it| it.to_string()));
+            let parameters = parameters.into_iter().chain([Some(cause(error))]).collect();
+            self.run_with(COUNT_FAILURE.to_owned(), parameters).await?;
+        }
+        Ok(true)
+    }
+}
+
+/// The query for the first messages of a backlog, or for the first fresh ones. Its last column is `backlog`.
+fn select_messages(system: &str, backlog: i64, filter: &str, limit: usize) -> String {
+    // With `=`, the order would be that of the primary key too, whose scan passes the messages of all backlogs.
+    format!(
+        "SELECT {}, CAST(o.backlog AS text) FROM selvedge_outbox o
+         WHERE o.system = '{system}' AND o.backlog BETWEEN {backlog} AND {backlog} {filter}
+         ORDER BY o.backlog, o.seq LIMIT {limit}",
+        StoredMessage::COLUMNS
+    )
+}
+
+/// An error with its sources, as a text that both databases store.
+fn cause(error: &Error) -> String {
+    let first: &dyn std::error::Error = if let Error::Delivery(error) = error { &**error } else { error };
+    let chain = std::iter::successors(Some(first), |error| error.source()).take(8);
+    let text = chain.map(ToString::to_string).collect::<Vec<_>>().join(": ");
+    text.replace('\0', "\u{fffd}").chars().take(MOST_CAUSE_CHARS).collect()
+}

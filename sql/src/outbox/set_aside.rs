@@ -1,0 +1,114 @@
+//! The messages that workers have given up: an operator lists them, and sends them again or discards them.
+
+use super::queue::Queue;
+use super::{Outbox, StoredMessage, integer, upgrade};
+use crate::Error;
+use crate::backend::Backend;
+use selvedge::storage::Persistent;
+use selvedge::wire::Decode;
+
+/// The number of such messages that one round looks for.
+const CHECKED: usize = 64;
+
+/// A message that no worker sends any more. It holds back the later messages of its row.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct SetAsideMessage {
+    /// The number of the message.
+    pub seq: i64,
+    /// The entity of its row.
+    pub entity: String,
+    /// The key of its row, as it is stored.
+    pub key: String,
+    /// The event, as it is stored.
+    pub event: String,
+    /// The number of its attempts.
+    pub attempts: u32,
+    /// The error of the last one.
+    pub cause: String,
+}
+
+impl<S: Persistent<Reply: Decode>, B: Backend> Outbox<S, B> {
+    /// Lists up to `limit` messages that are set aside, in the order of `seq`. `after` is 0, or the last `seq` of the
+    /// previous page.
+    ///
+    /// # Errors
+    /// If the database fails, and [`Error::OutboxUpgrade`].
+    pub async fn list_set_aside(&self, after: i64, limit: u32) -> Result<Vec<SetAsideMessage>, Error> {
+        upgrade::run(self.database.pool(), S::SYSTEM).await?;
+        let mut connection = self.database.pool().acquire().await?;
+        let mut queue = Queue::lock(&self.database, &mut connection).await?;
+        let select = format!(
+            "SELECT {}, CAST(b.attempts AS text), b.cause FROM selvedge_backlogs b CROSS JOIN selvedge_outbox o
+             WHERE o.seq = b.seq AND {} LIMIT {limit}",
+            StoredMessage::COLUMNS,
+            set_aside_after(S::SYSTEM, after)
+        );
+        let found = queue.run(select).await?;
+        queue.commit().await?;
+        let messages = found.into_iter().map(|mut cells| {
+            let attempts = integer(&cells, 4).try_into().unwrap_or_default();
+            let cause = cells[5].take().unwrap_or_default();
+            let StoredMessage { seq, entity, key, event, .. } = StoredMessage::new(S::SYSTEM, cells);
+            SetAsideMessage { seq, entity, key, event, attempts, cause }
+        });
+        Ok(messages.collect())
+    }
+
+    /// Makes a message that is set aside due, with all its attempts. Returns false if no such message is set aside.
+    ///
+    /// # Errors
+    /// As [`list_set_aside`](Self::list_set_aside).
+    pub async fn send_again(&self, seq: i64) -> Result<bool, Error> {
+        self.resume(seq, None).await
+    }
+
+    /// Deletes a message that is set aside, so that the later ones of its row are sent. Returns false, and deletes
+    /// nothing, if no such message is set aside.
+    ///
+    /// # Errors
+    /// As [`list_set_aside`](Self::list_set_aside).
+    pub async fn discard(&self, seq: i64) -> Result<bool, Error> {
+        self.resume(seq, Some(format!("DELETE FROM selvedge_outbox WHERE seq = {seq}"))).await
+    }
+
+    /// Makes the backlog due whose message is set aside, and runs a statement if there is one.
+    async fn resume(&self, seq: i64, statement: Option<String>) -> Result<bool, Error> {
+        upgrade::run(self.database.pool(), S::SYSTEM).await?;
+        let mut connection = self.database.pool().acquire().await?;
+        let mut queue = Queue::lock(&self.database, &mut connection).await?;
+        let update = format!(
+            "UPDATE selvedge_backlogs SET due = {}, attempts = 0
+             WHERE system = '{}' AND due IS NULL AND seq = {seq} RETURNING system",
+            queue.now,
+            S::SYSTEM
+        );
+        let is_found = !queue.run(update).await?.is_empty();
+        if is_found && let Some(statement) = statement {
+            queue.run(statement).await?;
+        }
+        queue.commit().await?;
+        Ok(is_found)
+    }
+}
+
+impl<B: Backend> Queue<'_, B> {
+    /// Looks for the next few messages that are set aside, and resumes the row of each that is gone: `deliver` or a
+    /// hand-written statement has deleted it. Returns `after` for the next call.
+    pub(super) async fn resume_after_deleted(&mut self, after: i64) -> Result<i64, Error> {
+        let select = format!(
+            "SELECT CAST(b.id AS text), CAST(b.seq AS text), (SELECT o.system FROM selvedge_outbox o WHERE o.seq = b.seq)
+             FROM selvedge_backlogs b WHERE {} LIMIT {CHECKED}",
+            set_aside_after(self.system, after)
+        );
+        let page = self.run(select).await?;
+        let gone: Vec<_> = page.iter().filter(|cells| cells[2].is_none()).map(|cells| integer(cells, 0)).collect();
+        self.set_due(&gone, self.now).await?;
+        Ok(page.get(CHECKED - 1).map_or(0, |last| integer(last, 1)))
+    }
+}
+
+/// The condition and the order for the backlogs `b` whose message is set aside.
+fn set_aside_after(system: &str, after: i64) -> String {
+    format!("b.system = '{system}' AND b.due IS NULL AND b.seq > {after} ORDER BY b.due, b.seq")
+}

@@ -1,0 +1,207 @@
+//! The worker that sends the outbox: claim a batch, send it outside any transaction, and settle it.
+
+use super::batch::{Batch, SLICE};
+use super::claim::WINDOW;
+use super::queue::Queue;
+use super::{Message, StoredMessage, exclude_deliver, upgrade};
+use crate::backend::Backend;
+use crate::backend::driver::Dialect;
+use crate::{Database, Error};
+use selvedge::storage::Persistent;
+use selvedge::wire::Decode;
+use std::time::Duration;
+
+/// The time between two rounds of an idle worker.
+const PAUSE: Duration = Duration::from_millis(250);
+/// The pause between two attempts stops growing here.
+const LONGEST_RETRY_PAUSE: Duration = Duration::from_hours(1);
+/// The part of a lease that is for its two transactions.
+const LEASE_MARGIN: Duration = Duration::from_secs(5);
+
+/// A worker that sends the messages of the outbox. Any number of them can run at once, in any processes.
+///
+/// Each message is sent at least once, and only after the earlier messages of its row were accepted. It can be repeated
+/// at any later time.
+#[derive(Debug)]
+pub struct Outbox<S, B: Backend> {
+    pub(super) database: Database<S, B>,
+    policy: Policy,
+    is_upgraded: bool,
+    /// The number of fresh messages to claim.
+    size: usize,
+    /// The last message that was set aside and has been looked for.
+    last_checked: i64,
+    /// The batch of the current round. The next call settles it if this one is dropped or fails.
+    batch: Option<Batch>,
+}
+
+/// The result of [`Outbox::send_due`].
+#[derive(Debug, Default)]
+#[non_exhaustive]
+pub struct OutboxRound {
+    /// The number of messages that were accepted and deleted.
+    pub sent: usize,
+    /// The messages that failed. Each holds back the later messages of its row.
+    pub failures: Vec<OutboxFailure>,
+    /// The time to wait before the next call. It is zero while more messages may be due.
+    pub pause: Duration,
+}
+
+/// A failed attempt to send a message.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct OutboxFailure {
+    /// The number of the message.
+    pub seq: i64,
+    /// The entity of its row.
+    pub entity: String,
+    /// The key of its row, as JSON.
+    pub key: String,
+    /// The number of its attempts, with this one.
+    pub attempts: u32,
+    /// True if it now waits for [`Outbox::send_again`] or [`Outbox::discard`].
+    pub is_set_aside: bool,
+    /// [`Error::Delivery`] with the error of your function, or [`Error::Row`] if the message does not decode.
+    pub error: Error,
+}
+
+/// The settings of a worker.
+#[derive(Debug)]
+pub(super) struct Policy {
+    pub(super) concurrency: usize,
+    pub(super) timeout: Duration,
+    attempts: u32,
+    first_pause: Duration,
+}
+
+impl Policy {
+    /// The milliseconds until the next attempt; `None` if the message is to be set aside.
+    pub(super) fn pause(&self, attempts: u32, error: &Error) -> Option<i64> {
+        let grown = self.first_pause.saturating_mul(2_u32.saturating_pow(attempts - 1));
+        let pause = grown.min(LONGEST_RETRY_PAUSE).max(self.first_pause);
+        (attempts < self.attempts && error.is_transient()).then(|| millis(pause))
+    }
+}
+
+fn millis(duration: Duration) -> i64 {
+    duration.as_millis().try_into().unwrap_or(i64::MAX)
+}
+
+impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
+    /// Creates a worker for the outbox.
+    #[must_use]
+    pub fn outbox(&self) -> Outbox<S, B> {
+        let policy = Policy {
+            concurrency: 16,
+            timeout: Duration::from_secs(30),
+            attempts: 20,
+            first_pause: Duration::from_secs(1),
+        };
+        Outbox { database: self.clone(), policy, is_upgraded: false, size: 0, last_checked: 0, batch: None }
+    }
+}
+
+impl<S: Persistent<Reply: Decode>, B: Backend> Outbox<S, B> {
+    /// Sets a message aside when it has failed this often. The default is 20.
+    #[must_use]
+    pub fn with_attempts(mut self, attempts: u32) -> Self {
+        self.policy.attempts = attempts;
+        self
+    }
+
+    /// Sets the pause after the first failure of a message. Each further one doubles it, up to an hour. The default is a
+    /// second.
+    #[must_use]
+    pub fn with_first_pause(mut self, pause: Duration) -> Self {
+        self.policy.first_pause = pause;
+        self
+    }
+
+    /// Drops a send after this time, and counts that as a failure. The default is 30 seconds. Other workers take over
+    /// the messages of one that has died about five seconds later than this.
+    #[must_use]
+    pub fn with_timeout(mut self, timeout: Duration) -> Self {
+        self.policy.timeout = timeout;
+        self
+    }
+
+    /// Sends the messages of up to this many rows at once, between 1 and 1,024. The default is 16.
+    #[must_use]
+    pub fn with_concurrency(mut self, rows: usize) -> Self {
+        self.policy.concurrency = rows.clamp(1, WINDOW);
+        self
+    }
+
+    /// Passes a batch of messages to `send`, each with its event as the generated enum `Event`, and deletes those that it
+    /// accepted. Call it in a loop, and wait for [`OutboxRound::pause`] in between. No connection is in use while `send`
+    /// runs. The call may be dropped.
+    ///
+    /// The first call upgrades an outbox that an earlier release created.
+    ///
+    /// # Errors
+    /// If the database fails, and [`Error::OutboxUpgrade`]. A message that fails is in [`OutboxRound::failures`].
+    pub async fn send_due<Event, Sent, E>(
+        &mut self,
+        mut send: impl FnMut(Message, Event) -> Sent,
+    ) -> Result<OutboxRound, Error>
+    where
+        Event: Decode,
+        Sent: Future<Output = Result<(), E>>,
+        E: Into<Box<dyn std::error::Error + Send + Sync>>,
+    {
+        if self.batch.is_none() {
+            self.claim().await?;
+            let Some(batch) = &mut self.batch else {
+                return Ok(OutboxRound { pause: PAUSE, ..OutboxRound::default() });
+            };
+            // The one place that decides where a message goes. An attempt may delete its message itself.
+            let attempt = |stored: &StoredMessage| {
+                let sent = stored.decode_with_event().map(|(message, event)| send(message, event));
+                async move { sent?.await.map_err(|error| Error::Delivery(error.into())) }
+            };
+            batch.send(&self.policy, attempt).await;
+        }
+        self.settle().await
+    }
+
+    async fn claim(&mut self) -> Result<(), Error> {
+        if !self.is_upgraded {
+            upgrade::run(self.database.pool(), S::SYSTEM).await?;
+            self.is_upgraded = true;
+        }
+        let mut connection = self.database.pool().acquire().await?;
+        let mut queue = Queue::lock(&self.database, &mut connection).await?;
+        // `deliver` takes no lease, so every message would go out twice.
+        if B::DIALECT == Dialect::Postgres && queue.run(exclude_deliver(S::SYSTEM)).await?.is_empty() {
+            return queue.commit().await;
+        }
+        self.last_checked = queue.resume_after_deleted(self.last_checked).await?;
+        self.size = self.size.clamp(self.policy.concurrency, WINDOW);
+        let until = queue.now.saturating_add(millis(self.policy.timeout.saturating_add(SLICE + LEASE_MARGIN)));
+        // If the result of the commit stays unknown, the next call ends the lease.
+        self.batch = queue.claim(self.size, until).await?;
+        queue.commit().await
+    }
+
+    async fn settle(&mut self) -> Result<OutboxRound, Error> {
+        let mut is_counted = false;
+        if let Some(batch) = self.batch.as_ref().filter(|batch| !batch.rows.is_empty()) {
+            let mut connection = self.database.pool().acquire().await?;
+            let mut queue = Queue::lock(&self.database, &mut connection).await?;
+            is_counted = queue.settle(batch, &self.policy).await?;
+            queue.commit().await?;
+            self.size = batch.next_size(self.size);
+        }
+        let mut round = OutboxRound::default();
+        for mut row in self.batch.take().into_iter().flat_map(|batch| batch.rows) {
+            round.sent += row.accepted;
+            let attempts = row.attempts();
+            if let Some(error) = row.error {
+                let StoredMessage { seq, entity, key, .. } = row.messages.swap_remove(row.accepted);
+                let is_set_aside = is_counted && self.policy.pause(attempts, &error).is_none();
+                round.failures.push(OutboxFailure { seq, entity, key, attempts, is_set_aside, error });
+            }
+        }
+        Ok(round)
+    }
+}

@@ -1,0 +1,83 @@
+//! The throughput of the outbox on `PostgreSQL` when nothing fails, compared with `deliver` of the first release.
+
+use crate::stock::Event;
+use crate::{Server, StockDatabase, open_stock};
+use serde_json::Value;
+use sqlx::{AssertSqlSafe, query_as, raw_sql};
+use std::fmt::Write;
+use std::future::ready;
+use std::hint::black_box;
+use std::time::Instant;
+
+/// The number of messages that each way sends in a round.
+const PER_ROUND: usize = 20_000;
+const WAYS: [&str; 3] = ["`deliver(100)` of the release 30538c1", "`deliver(100)`", "one `Outbox`, with typed events"];
+
+/// Adds messages. Each two neighbours come from one reservation.
+async fn add(database: &StockDatabase, count: usize) {
+    let script = format!(
+        "INSERT INTO selvedge_outbox (system, entity, key, event) SELECT 'shop.stock', 'Reservation', n / 2,
+         format('{{\"Reserved\":{{\"item\":1,\"reservation\":%s}}}}', n / 2) FROM generate_series(1, {count}) n"
+    );
+    for statement in [script, "VACUUM ANALYZE selvedge_outbox".to_owned()] {
+        raw_sql(AssertSqlSafe(statement)).execute(database.pool()).await.expect("it runs");
+    }
+}
+
+/// Executes the statements of `deliver(100)` in the release 30538c1, and passes each `seq` to `send`.
+pub async fn deliver_as_released(database: &StockDatabase, mut send: impl FnMut(i64)) -> usize {
+    let mut transaction = database.begin().await.expect("a transaction");
+    let lock = raw_sql("SELECT WHERE pg_try_advisory_xact_lock(5568097400151874048)");
+    if lock.fetch_all(&mut *transaction).await.expect("an answer").is_empty() {
+        return 0;
+    }
+    let select = "SELECT CAST(seq AS text), entity, key, event FROM selvedge_outbox o WHERE system = $1 ORDER BY o.seq LIMIT 100";
+    let rows: Vec<(String, String, String, String)> =
+        query_as(select).bind("shop.stock").fetch_all(&mut *transaction).await.expect("messages");
+    let mut sent = Vec::new();
+    for (seq, _, key, event) in rows {
+        black_box([key, event].map(|text| text.parse::<Value>().expect("JSON")));
+        send(seq.parse().expect("a number"));
+        sent.push(seq);
+    }
+    if !sent.is_empty() {
+        let delete = format!("DELETE FROM selvedge_outbox WHERE seq IN ({})", sent.join(", "));
+        raw_sql(AssertSqlSafe(delete)).execute(&mut *transaction).await.expect("a deletion");
+    }
+    transaction.commit().await.expect("a commit");
+    sent.len()
+}
+
+/// Returns a table with the medians of alternating rounds, during which at least `waiting` messages wait.
+pub async fn throughput(server: &Server, rounds: usize, waiting: usize) -> String {
+    let database = open_stock(&server.url(), 1).await;
+    let mut outbox = database.outbox();
+    let accept = || ready(Ok::<_, String>(()));
+    add(&database, waiting + PER_ROUND).await;
+    let mut rates = vec![[0.0; WAYS.len()]; rounds];
+    for (round, rates) in rates.iter_mut().enumerate() {
+        for way in (round..round + WAYS.len()).map(|way| way % WAYS.len()) {
+            let started = Instant::now();
+            let mut sent = 0;
+            while sent < PER_ROUND {
+                sent += match way {
+                    0 => deliver_as_released(&database, |_| ()).await,
+                    1 => database.deliver(100, |_| accept()).await.expect("a batch"),
+                    _ => outbox.send_due(|_, _: Event| accept()).await.expect("a round").sent,
+                };
+            }
+            rates[way] = f64::from(u32::try_from(sent).expect("one round")) / started.elapsed().as_secs_f64();
+            add(&database, sent).await;
+        }
+    }
+    let median = |figure: &dyn Fn(&[f64; WAYS.len()]) -> f64| {
+        let mut figures: Vec<f64> = rates.iter().map(figure).collect();
+        *figures.select_nth_unstable_by(rounds / 2, f64::total_cmp).1
+    };
+    let mut table = "| code | messages a second | divided by the first |\n| --- | ---: | ---: |\n".to_owned();
+    for (way, name) in WAYS.iter().enumerate() {
+        let row = writeln!(table, "| {name} | {:.0} | {:.2} |", median(&|it| it[way]), median(&|it| it[way] / it[0]));
+        row.expect("a string accepts any text");
+    }
+    format!("{table}\n{waiting} more messages were waiting.\n")
+}

@@ -1,0 +1,118 @@
+//! A message that fails holds back its own row, and no other.
+
+use super::{Answer, Receiver, Stopped, answer, assert_nothing_is_left, drain, emit, round};
+use crate::support::{fails, on_both, outbox, sql};
+use selvedge_sql::{Backend, Message};
+use sqlx::Pool;
+use std::time::Duration;
+
+on_both!(
+    pauses_grow_until_the_message_is_set_aside,
+    messages_that_do_not_decode_are_set_aside,
+    a_send_that_hangs_has_failed,
+    deliver_passes_any_number_of_failing_rows,
+    a_key_is_one_row_in_any_order_of_its_fields
+);
+
+async fn pauses_grow_until_the_message_is_set_aside<B: Backend>(pool: Pool<B>) {
+    let stopped = Stopped::open(&pool).await;
+    let mut worker = stopped.database.outbox().with_attempts(5).with_first_pause(Duration::from_mins(10));
+    emit(&pool, &[1, 1, 2, 1, 2, 1]).await;
+    assert_eq!(drain(&mut worker, &[2]).await, (vec![1, 3, 5], vec![(2, 1)]));
+    for (attempts, minutes) in [(2, 10), (3, 20), (4, 40), (5, 60)] {
+        assert!(!worker.discard(2).await.unwrap() && worker.list_set_aside(0, 9).await.unwrap().is_empty());
+        stopped.advance(minutes * 60_000 - 1);
+        assert_eq!(drain(&mut worker, &[2]).await, (vec![], vec![]));
+        stopped.advance(1);
+        assert_eq!(drain(&mut worker, &[2]).await, (vec![], vec![(2, attempts)]));
+    }
+    stopped.advance(1 << 40);
+    emit(&pool, &[1, 2]).await;
+    assert_eq!(drain(&mut worker, &[]).await, (vec![8], vec![]));
+    let [listed] = &worker.list_set_aside(0, 9).await.unwrap()[..] else { panic!("one is set aside") };
+    assert_eq!((listed.seq, &*listed.entity, &*listed.key, listed.attempts), (2, "Reservation", "1", 5));
+    assert_eq!(listed.cause, "the provider\u{fffd}is 'down'");
+
+    assert_eq!([worker.send_again(4).await.unwrap(), worker.send_again(2).await.unwrap()], [false, true]);
+    assert_eq!(drain(&mut worker, &[2]).await, (vec![], vec![(2, 1)]));
+    stopped.advance(600_000);
+    assert_eq!(drain(&mut worker, &[6]).await, (vec![2, 4], vec![(6, 1)]));
+    stopped.advance(600_000);
+    assert_eq!(drain(&mut worker, &[]).await, (vec![6, 7], vec![]));
+    assert_nothing_is_left(&pool).await;
+}
+
+async fn messages_that_do_not_decode_are_set_aside<B: Backend>(pool: Pool<B>) {
+    let mut worker = Stopped::open(&pool).await.database.outbox();
+    emit(&pool, &[1, 2, 3, 1, 2, 3, 4]).await;
+    let events = [(1, "{"), (2, r#"{"Gone":{}}"#), (3, r#"{"Ended":{"reservation":"3"}}"#)];
+    for (seq, event) in events {
+        sql(&pool, &format!("UPDATE selvedge_outbox SET event = '{event}' WHERE seq = {seq}")).await;
+    }
+    let first = round(&mut worker, &mut |_| answer(true)).await.unwrap();
+    assert_eq!(first.failures.iter().map(|it| it.is_set_aside).collect::<Vec<_>>(), [true; 3]);
+    drain(&mut worker, &[]).await;
+    let mut after = 0;
+    for ((seq, event), words) in events.into_iter().zip(["EOF", "Gone", "reservation"]) {
+        let [listed] = &worker.list_set_aside(after, 1).await.unwrap()[..] else { panic!("a page of one") };
+        assert!(listed.seq == seq && listed.event == event && listed.cause.contains(words), "{listed:?}");
+        after = listed.seq;
+    }
+    assert!(worker.discard(1).await.unwrap());
+    assert_eq!(drain(&mut worker, &[]).await.0, [4]);
+    sql(&pool, r#"UPDATE selvedge_outbox SET event = '{"Ended":{"reservation":2}}' WHERE seq = 2"#).await;
+    assert!(worker.send_again(2).await.unwrap());
+    assert_eq!(drain(&mut worker, &[]).await.0, [2, 5]);
+    sql(&pool, "DELETE FROM selvedge_outbox WHERE seq = 3").await;
+    assert_eq!(drain(&mut worker, &[]).await.0, [6]);
+    assert_nothing_is_left(&pool).await;
+}
+
+async fn a_send_that_hangs_has_failed<B: Backend>(pool: Pool<B>) {
+    let mut worker = Stopped::open(&pool).await.database.outbox().with_timeout(Duration::from_millis(1));
+    emit(&pool, &[1, 2, 1]).await;
+    let mut receive =
+        |it: Message| -> Answer { if it.seq == 1 { Box::pin(std::future::pending()) } else { answer(true) } };
+    let round = round(&mut worker, &mut receive).await.unwrap();
+    assert_eq!((round.sent, round.failures.len()), (1, 1));
+    assert!(round.failures[0].error.to_string().contains("no answer within 1ms"));
+}
+
+async fn deliver_passes_any_number_of_failing_rows<B: Backend>(pool: Pool<B>) {
+    let database = Stopped::open(&pool).await.database;
+    let blocked = [1, 1, 1, 1, 1, 1, 1, 2, 3, 4, 5, 6, 7, 2];
+    emit(&pool, &blocked).await;
+    sql(&pool, "UPDATE selvedge_outbox SET event = '{' WHERE seq = 9").await;
+    for limit in [1, 2, 3, 8, 99] {
+        emit(&pool, &[8, 9, 8, 1]).await;
+        let mut accepted = Vec::new();
+        for _ in 0..=24 / limit {
+            let mut passed = 0;
+            let receive: Receiver<'_> = &mut |message| {
+                passed += 1;
+                let is_accepted = message.key.as_i64() > Some(7);
+                assert!(is_accepted || message.seq == 1 || (8..=13).contains(&message.seq), "{message:?}");
+                accepted.extend(is_accepted.then_some(message.key));
+                answer(is_accepted)
+            };
+            let result = database.deliver(limit, receive).await;
+            assert!(passed <= limit && (result.is_err() || limit < 4));
+        }
+        assert_eq!(accepted, [8, 9, 8], "{limit}");
+    }
+    let receive: Receiver<'_> = &mut |_| answer(true);
+    fails(database.deliver(99, receive).await, "row 9 of the table `selvedge_outbox`");
+    sql(&pool, "DELETE FROM selvedge_outbox WHERE seq = 9").await;
+    assert_eq!(outbox(&database).await, []);
+}
+
+async fn a_key_is_one_row_in_any_order_of_its_fields<B: Backend>(pool: Pool<B>) {
+    let database = Stopped::open(&pool).await.database;
+    emit(&pool, &[1, 2]).await;
+    let keys = r#"CASE seq WHEN 1 THEN '{"a":1,"b":"''"}' ELSE '{"b":"''","a":1}' END"#;
+    sql(&pool, &format!("UPDATE selvedge_outbox SET key = {keys}")).await;
+    assert_eq!(drain(&mut database.outbox(), &[1]).await, (vec![], vec![(1, 1)]));
+    let receive: Receiver<'_> = &mut |message| answer(message.seq != 1);
+    fails(database.deliver(2, receive).await, "down");
+    assert_eq!(outbox(&database).await.len(), 2);
+}
