@@ -67,6 +67,7 @@ pub(crate) struct WireSetting {
 pub(crate) struct ConstDecl {
     pub(crate) attributes: Attributes,
     pub(crate) name: Name,
+    pub(crate) value: Operand,
 }
 
 /// `actor name;`.

@@ -26,6 +26,9 @@ pub(super) fn definitions(system: &System, uses: &Uses) -> BTreeMap<At, Definiti
     let version = system.version.as_ref().map_or(String::new(), |version| format!(" @ {version:?}"));
     found.add(&system.name, format!("context {}{version}", system.name), &system.docs);
     system.actors.iter().for_each(|actor| found.add(&actor.name, format!("actor {}", actor.name), &actor.docs));
+    for (name, value, docs) in &uses.constants {
+        found.add(name, format!("const {name} = {value};"), docs);
+    }
     found.types(system);
     (0..system.entities.len()).for_each(|id| found.entity(system, EntityId(id)));
     for (word, payloads) in [("error", &system.errors), ("event", &system.events)] {

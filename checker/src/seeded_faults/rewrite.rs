@@ -1,8 +1,9 @@
 //! Rewrites of conditions that change one part.
 
 use selvedge_spec::ir::{
-    Arithmetic, Comparison, Elements, Entity, EntityId, Expr, ListQuery, Literal, Root, StateId, System, TypeKind,
+    Arithmetic, Comparison, Elements, Entity, EntityId, Expr, ListQuery, Literal, Root, StateId, System, Time, TypeKind,
 };
+use selvedge_spec::print::duration;
 use std::collections::BTreeSet;
 
 /// A rewritten condition: the mutation operator, the changed part in words, and the condition.
@@ -155,6 +156,14 @@ pub(super) fn numbers(number: &Expr) -> Vec<(String, Expr)> {
         }
         Expr::Convert(ty, inner) => {
             numbers(inner).into_iter().map(|(words, inner)| (words, Expr::Convert(*ty, Box::new(inner)))).collect()
+        }
+        Expr::Time(Time::Instant(inner)) => {
+            numbers(inner).into_iter().map(|(words, inner)| (words, Expr::Time(Time::Instant(inner.into())))).collect()
+        }
+        // In a computation, only a duration has a type.
+        Expr::Literal(Literal::Newtype(ty, base)) if let Literal::Int(millis) = **base => {
+            let typed = |millis| Expr::Literal(Literal::Newtype(*ty, Literal::Int(millis).into()));
+            [millis.saturating_sub(1), millis.saturating_add(1)].map(|near| (duration(near), typed(near))).into()
         }
         Expr::Literal(Literal::Int(value)) => {
             let near = [value.checked_sub(1), value.checked_add(1)].into_iter().flatten();

@@ -42,6 +42,12 @@ pub enum MutantResult {
         /// The bound.
         bound: String,
     },
+    /// The system has time, and no rule is violated at the instants at which zones execute it. That does not prove
+    /// the mutant equivalent.
+    Unnoticed {
+        /// The last bound that was checked.
+        bound: String,
+    },
     /// An interruption came before the result.
     Interrupted,
 }
@@ -106,7 +112,10 @@ impl Survey {
             Exit::Vacuous
         } else if self.count(|fate| matches!(fate, MutantResult::Survived { .. })) > 0 {
             Exit::Violated
-        } else if self.count(|fate| matches!(fate, MutantResult::Undecided { .. } | MutantResult::Interrupted)) > 0 {
+        } else if self.count(|fate| {
+            matches!(fate, MutantResult::Undecided { .. } | MutantResult::Unnoticed { .. } | MutantResult::Interrupted)
+        }) > 0
+        {
             Exit::Inconclusive
         } else {
             Exit::Holds
@@ -252,6 +261,9 @@ struct MutantRunner<'a> {
 
 impl MutantRunner<'_> {
     fn check(&self, bounds: &Bounds, mutant: &Mutant) -> Result<MutantResult, CommandError> {
+        if self.declaration.system.uses_time() {
+            return self.check_with_zones(bounds, mutant);
+        }
         let (mut proofs, mut given_up) = (Vec::new(), String::new());
         for within in bounds.for_mutant(mutant.crosses_rows()) {
             let bound = within.name.clone();
@@ -270,6 +282,26 @@ impl MutantRunner<'_> {
         } else {
             MutantResult::Equivalent(proofs)
         })
+    }
+
+    /// Checks a mutant of a system with time. Pairs of worlds would need every instant, so only a rule shows a difference.
+    fn check_with_zones(&self, bounds: &Bounds, mutant: &Mutant) -> Result<MutantResult, CommandError> {
+        let mut bound = String::new();
+        for within in bounds.for_mutant(mutant.crosses_rows()) {
+            bound.clone_from(&within.name);
+            let declaration = within.declaration(self.declaration);
+            let options = options(within, EngineChoice::Exact, None, self.watch);
+            let report = check_subject(&declaration, &options, |_, _| Ok(MutatedSystem::new(within, mutant)))?;
+            if let Some(killed) = self.violated(&report, &bound) {
+                return Ok(killed);
+            }
+            // Only ignored rules can be violated here.
+            let violated = report.rules.iter().filter(|rule| rule.verdict == Verdict::Violated);
+            if let Some(length) = violated.filter_map(|rule| rule.path.as_ref().map(Vec::len)).min() {
+                return Ok(MutantResult::Survived { bound, shows_after: length.try_into().unwrap_or(u32::MAX) });
+            }
+        }
+        Ok(MutantResult::Unnoticed { bound })
     }
 
     /// Checks a mutant: first up to the depth of the first difference, which finds the shortest counterexample of

@@ -5,7 +5,7 @@ use super::{FaultKind, Mutant};
 use selvedge_engine::subject::{Fault, Observed, Subject, ViewRows};
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{self, Input, Row, RowChange, StepResult, Value, World};
-use selvedge_spec::ir::{CommandId, EntityId, EventId, OutcomeId, System};
+use selvedge_spec::ir::{CLOCK_START, CommandId, EntityId, EventId, OutcomeId, System};
 use std::sync::Arc;
 
 /// A fault in the execution of a declaration.
@@ -87,8 +87,8 @@ impl MutatedSystem {
         }
     }
 
-    fn interpreted(&self, rows: &World, command: CommandId, input: &Input) -> Result<StepResult, Fault> {
-        interpret::step(&self.system, rows, command, input).map_err(|error| Fault::NoAnswer(error.to_string()))
+    fn interpreted(&self, rows: &World, command: CommandId, input: &Input, now: i64) -> Result<StepResult, Fault> {
+        interpret::step_at(&self.system, rows, command, input, now).map_err(|error| Fault::NoAnswer(error.to_string()))
     }
 
     /// The same input with the identity of the first row that `chosen` accepts; unchanged if there is none.
@@ -102,18 +102,24 @@ impl MutatedSystem {
     }
 
     /// The step and the reply, including faults that confuse identities.
-    fn answered(&self, rows: &World, command: CommandId, input: &Input) -> Result<(StepResult, Reply), Fault> {
+    fn answered(
+        &self,
+        rows: &World,
+        command: CommandId,
+        input: &Input,
+        now: i64,
+    ) -> Result<(StepResult, Reply), Fault> {
         let acted = match self.fault {
             Some(InterpreterFault::IdentitySkipped(id)) if id == command => {
                 self.redirected(rows, command, input, |_| true)
             }
             _ => input.clone(),
         };
-        let step = self.interpreted(rows, command, &acted)?;
+        let step = self.interpreted(rows, command, &acted, now)?;
         let reply = match self.fault {
             Some(InterpreterFault::AnswerForAnother(id)) if id == command => {
                 let other = self.redirected(rows, command, input, |row| row.key != step.key);
-                Reply::of(command, &self.interpreted(rows, command, &other)?)
+                Reply::of(command, &self.interpreted(rows, command, &other, now)?)
             }
             _ => Reply::of(command, &step),
         };
@@ -181,7 +187,7 @@ impl MutatedSystem {
     }
 
     /// The rows of a view.
-    fn shown(&self, world: &MutantWorld, index: usize) -> Result<ViewRows, Fault> {
+    fn shown(&self, world: &MutantWorld, index: usize, now: i64) -> Result<ViewRows, Fault> {
         let both;
         let rows = match (self.fault, &world.memory) {
             (Some(InterpreterFault::ViewLate(late)), FaultMemory::Before(before)) if late == index => before,
@@ -191,7 +197,7 @@ impl MutatedSystem {
             }
             _ => &world.rows,
         };
-        let shown = interpret::view_rows(&self.system, &self.system.views[index], rows);
+        let shown = interpret::view_rows_at(&self.system, &self.system.views[index], rows, now);
         let mut shown = shown.map_err(|error| Fault::Wire(error.to_string()))?;
         shown.sort();
         Ok(shown)
@@ -210,8 +216,12 @@ impl Subject for MutatedSystem {
     }
 
     fn step(&self, world: &MutantWorld, command: usize) -> Result<(MutantWorld, Reply), Fault> {
+        self.step_at(world, command, CLOCK_START)
+    }
+
+    fn step_at(&self, world: &MutantWorld, command: usize, now: i64) -> Result<(MutantWorld, Reply), Fault> {
         let (command, input) = &self.commands[command];
-        let (step, mut reply) = self.answered(&world.rows, *command, input)?;
+        let (step, mut reply) = self.answered(&world.rows, *command, input, now)?;
         let mut rows = world.rows.clone();
         interpret::apply(&mut rows, &step);
         self.apply_fault(world, *command, &step, &mut rows);
@@ -220,7 +230,12 @@ impl Subject for MutatedSystem {
     }
 
     fn observe(&self, world: &MutantWorld) -> Result<Observed, Fault> {
-        let views = (0..self.system.views.len()).map(|index| self.shown(world, index)).collect::<Result<_, _>>()?;
+        self.observe_at(world, CLOCK_START)
+    }
+
+    fn observe_at(&self, world: &MutantWorld, now: i64) -> Result<Observed, Fault> {
+        let views =
+            (0..self.system.views.len()).map(|index| self.shown(world, index, now)).collect::<Result<_, _>>()?;
         Ok(Observed { rows: world.rows.clone(), views })
     }
 

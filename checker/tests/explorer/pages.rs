@@ -160,3 +160,13 @@ fn every_ready_made_search_leads_to_its_state_or_hazard() {
     }
     assert_eq!(explorer.get("/search?hazard=only_growing").status, 404);
 }
+
+#[test]
+fn a_page_shows_the_time_and_offers_to_wait_until_a_timer_is_due() {
+    let explorer = Explorer::start(&["examples/time/grace.life"]);
+    let first = explorer.get(&explorer.first());
+    has(&first.body, &["It is 2028-01-01T00:00:00Z."]);
+    let validated = explorer.get(&first.step(&["Validate("]));
+    has(&explorer.get(&validated.step(&["14 d pass"])).body, &["It is 2028-01-15T00:00:00Z."]);
+    has(&explorer.get(&validated.step(&["14 d 1 h pass"])).body, &["A timer has to fire before more time passes."]);
+}

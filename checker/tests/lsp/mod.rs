@@ -218,6 +218,16 @@ fn groups_and_elements_are_names_like_others() {
 }
 
 #[test]
+fn constants_and_timers_are_shown_with_their_durations() {
+    let grace = include_str!("../../../examples/time/grace.life").replace("const", "/// Two weeks.\nconst");
+    let at = |marked: &str| grace.replacen(&marked.replace('|', ""), marked, 1);
+    let constant = at("now + GR|ACE");
+    assert_eq!(hover(&constant), "```selvedge\nconst GRACE = 14d;\n```\n\nTwo weeks.");
+    assert_eq!(renamed(&constant, "TERM"), Ok(grace.replace("GRACE", "TERM")));
+    assert!(hover(&at("command La|pse")).contains("] due self."));
+}
+
+#[test]
 fn a_rename_that_changes_the_meaning_is_rejected() {
     let refused = [
         (changed("move wall: {Shut,", "move wall: {Sh|ut,"), "Open", "a second state `Open`"),

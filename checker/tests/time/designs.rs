@@ -34,6 +34,15 @@ fn each_mended_design_holds() {
 }
 
 #[test]
+fn the_example_lifecycles_with_time_hold() {
+    for name in ["payment", "subscription"] {
+        let text = example(&format!("../lifecycles/{name}"));
+        let report = report(&text);
+        assert!(report.verdict == Verdict::Holds && text.lines().count() <= 60, "{name}: {}", shown(&report));
+    }
+}
+
+#[test]
 fn each_faulty_design_is_violated_or_refused() {
     for [name, mended, faulty, finder] in FAULTS {
         match Declaration::parse("faulty.life", &edited(&example(name), mended, faulty), false) {

@@ -4,7 +4,9 @@ mod brute_force;
 mod designs;
 mod limits;
 mod paths;
+mod proofs;
 mod random;
+mod tools;
 
 use crate::unbounded::support::checked;
 use selvedge_engine::check::Options;

@@ -47,7 +47,7 @@ fn trades() -> Vec<Trade> {
             "i.reserved - 1, 0) } };\n    }",
             "counted",
         ),
-        ("subscription", example("subscription"), "recover, set { failures = 0 }", "recover", "counted"),
+        ("subscription", example("subscription"), "recover, set { failures = 0,", "recover, set {", "counted"),
     ] {
         assert!(text.contains(right), "{name}");
         all.push(Trade { name: name.to_owned(), twin: text.replace(right, fault), text, broken: broken.to_owned() });
@@ -148,6 +148,31 @@ fn every_format_for_people_or_programs_names_the_invariants() {
         for format in formats {
             assert!(format(report.verdict, reports).contains("always inferred_2: all a in E: "));
         }
+    }
+}
+
+#[test]
+fn invariants_about_durations_can_be_pasted() {
+    for copied in ["self.b", "max(self.c, 1s) - 1s"] {
+        let short = format!(
+            "newtype Pause(Duration in 0s..=1h);\nfields a: Pause; b: Pause; c: Pause;
+            make(d: Pause) when input.d <= 2min => set {{ a = 0s, b = input.d, c = min(input.d, 59min) + 1s }}
+            step() => set {{ a = {copied} }}\nalways r: all x in E: x.a * 2 <= 4min;"
+        );
+        if has_z3() {
+            let report = checked(&declared(&expanded(&short)), &with_short_searches());
+            assert!(is_proved(&report, "r") && !invariants(&report).is_empty(), "{}", shown(&report));
+            declared(&with_rules(&expanded(&short), invariants(&report)));
+        }
+    }
+}
+
+#[test]
+fn an_open_rule_without_a_small_world_says_so() {
+    if has_z3() {
+        let short = "make() when count(y in E) < 100\nalways r: count(x in E) + 1 <= 100;";
+        let report = checked(&declared(&expanded(short)), &with_short_searches());
+        assert!(shown(&report).contains("found no world with up to 3 rows"), "{}", shown(&report));
     }
 }
 

@@ -14,6 +14,7 @@ pub(super) fn check(context: &Context, scope: &GlobalScope<'_>) {
             }
         }
     }
+    context.constants.iter().for_each(|decl| scope.add_constant(decl));
     for (name, declared) in &context.constant_uses {
         scope.add_reference(name, *declared);
     }

@@ -1,6 +1,6 @@
 //! The global scope: all declared names, and the errors that have been reported about them.
 
-use crate::ast::{Allow, Attributes, Context, PathDecl};
+use crate::ast::{Allow, Attributes, ConstDecl, Context, PathDecl};
 use crate::code::Code;
 use crate::diagnostics::{Diagnostic, Sink};
 use crate::foreign_words;
@@ -199,6 +199,12 @@ impl<'a> GlobalScope<'a> {
     /// Records the name that a condition binds to the elements of a list.
     pub(super) fn add_element_name(&self, name: &Name, list: &PathDecl) {
         self.references.borrow_mut().elements.push((name.clone(), list.to_string()));
+    }
+
+    /// Records a named constant.
+    pub(super) fn add_constant(&self, decl: &ConstDecl) {
+        let constant = (decl.name.clone(), decl.value.to_string(), decl.attributes.docs.clone());
+        self.references.borrow_mut().constants.push(constant);
     }
 
     pub(super) fn into_references(self) -> References {

@@ -3,7 +3,7 @@
 
 use super::Parsed;
 use super::cursor::Cursor;
-use crate::ast::{Attributes, ConstDecl, LiteralDecl};
+use crate::ast::{Attributes, ConstDecl, LiteralDecl, Operand};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
 use crate::ir::SpanId;
@@ -41,8 +41,8 @@ pub(super) fn const_(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<
     let Some(value) = literal(cursor)? else {
         return Err(cursor.expected("an integer, a duration, a text, `true` or `false`").into());
     };
-    cursor.parser().constants.borrow_mut().or_insert(name.as_str(), (value, name.at));
-    Ok(ConstDecl { attributes, name })
+    cursor.parser().constants.borrow_mut().or_insert(name.as_str(), (value.clone(), name.at));
+    Ok(ConstDecl { attributes, value: Operand::Literal(name.at, value), name })
 }
 
 /// A Boolean, a string, an integer, a duration or the name of a constant, if one is next.

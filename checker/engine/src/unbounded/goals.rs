@@ -70,7 +70,8 @@ impl UnboundedCheck<'_> {
     /// examples for `reach` and `hazard`, and for the premises of rules that induction proved.
     pub(super) fn rule_goals(&self) -> Vec<PathGoal> {
         let mut goals = Vec::new();
-        for (index, rule) in self.places.system.rules.iter().enumerate() {
+        // With time, only zones find paths.
+        for (index, rule) in self.places.system.rules.iter().enumerate().filter(|_| !self.uses_time) {
             let id = RuleId::declared(index);
             let is_example = Kind::from(rule.kind).is_search();
             if searched_condition(rule).is_none() {

@@ -11,6 +11,7 @@
 //! | `arrangement`, `search`, `evidence` | explore one representative of each arrangement |
 //! | `concrete`, `replay` | turn a path into a real one, and execute it |
 //! | `goals`, `runs`, `run_inputs` | find further paths and worlds by random runs |
+//! | `time` | what replaces the searches and these runs in a declaration with time |
 //! | `smt` | induction for the remaining rules, inference of invariants, paths, and certificates (feature `solver`) |
 //! | `induction_only` | the induction without the searches, for `selvedge migrate` |
 //! | `fixed_rows`, `verdicts` | the scope of each verdict, and the report |
@@ -36,6 +37,7 @@ mod runs;
 mod search;
 #[cfg(feature = "solver")]
 mod smt;
+mod time;
 mod usage;
 mod verdicts;
 
@@ -48,7 +50,7 @@ use crate::limits::Stop;
 use crate::options::Options;
 use crate::progress::Stage;
 use crate::report::{Report, UnboundedReport};
-use crate::rules::{Builtin, RuleId, Ruling};
+use crate::rules::{Builtin, Ruling, rules_of};
 use crate::search::{Explored, Method};
 use crate::subject::Opaque;
 use crate::support::numbers::plural;
@@ -63,6 +65,8 @@ use std::time::Instant;
 
 #[cfg(feature = "solver")]
 pub use induction_only::{Induction, prove_by_induction};
+
+const NEEDS_BOUND: &str = "\n  help: declare a bound for the paths; `--unbounded` then proves rules beyond it";
 
 /// A function that creates the system under check for some commands. All its subjects must support
 /// [`Subject::restore`](crate::subject::Subject::restore).
@@ -81,7 +85,7 @@ struct UnboundedCheck<'a> {
     found: Explored,
     /// The commands of those paths.
     commands: Vec<(CommandId, Input)>,
-    /// The evidence for each rule, by [`RuleId`].
+    /// The evidence for each rule, by [`RuleId`](crate::rules::RuleId).
     evidence: Vec<RuleEvidence>,
     report: UnboundedReport,
     /// False if the caller takes only the results of the induction.
@@ -89,6 +93,10 @@ struct UnboundedCheck<'a> {
     has_report: bool,
     /// True if the declaration has sets or operations on lists. Random runs then take the place of most searches.
     uses_elements: bool,
+    /// True if the declaration computes with time. Zones within the bound then take the place of all searches.
+    uses_time: bool,
+    /// The check within the bound, once it has been made.
+    bounded: Option<Report>,
     runs: RandomRuns,
 }
 
@@ -118,8 +126,12 @@ fn with_check<T>(
     make: MakeSubject<'_>,
     work: impl FnOnce(UnboundedCheck<'_>) -> T,
 ) -> Result<T, CommandError> {
-    declaration.refuse_time("a check without a bound")?;
     let system = &declaration.system;
+    if system.bounds.is_empty() {
+        declaration.refuse_time("a check without a bound").map_err(|refusal| {
+            CommandError::usage(refusal.message.trim_start_matches("error: ").to_owned() + NEEDS_BOUND)
+        })?;
+    }
     let bound = match options.bound.as_deref() {
         name if !system.bounds.is_empty() => Some(declaration.bound(name)?.1),
         None => None,
@@ -136,7 +148,7 @@ fn with_check<T>(
         return Err(CommandError::usage(format!("{message}, counting those of records: check it within a bound")));
     };
     let first = &bound.map_or_else(|| vec![World::empty(system)], |bound| interpret::first_worlds(system, bound));
-    let rules = RuleId::declared(system.rules.len()).0;
+    let rules = rules_of(system).len();
     Ok(work(UnboundedCheck {
         declaration,
         options,
@@ -152,6 +164,8 @@ fn with_check<T>(
         #[cfg(feature = "solver")]
         has_report: true,
         uses_elements: lists::uses_elements(system),
+        uses_time: system.uses_time(),
+        bounded: None,
         runs: RandomRuns::default(),
     }))
 }
@@ -172,7 +186,10 @@ fn search_and_prove(mut check: UnboundedCheck<'_>) -> Result<Report, CommandErro
         }
     }
     options.watch.begin(Stage::Worlds, None);
-    let plans = check.plan();
+    if check.uses_time {
+        check.search_zones()?;
+    }
+    let plans = if check.uses_time { Vec::new() } else { check.plan() };
     for plan in &plans {
         let result = check.carry_out(plan);
         for (_, rule) in plan.rule_ids() {
@@ -182,7 +199,7 @@ fn search_and_prove(mut check: UnboundedCheck<'_>) -> Result<Report, CommandErro
             }
         }
     }
-    if check.uses_elements {
+    if check.uses_elements && !check.uses_time {
         check.run_randomly();
         let stop = check.stop().map(|stop| stop.reason().to_owned());
         for rule in Builtin::ALL {

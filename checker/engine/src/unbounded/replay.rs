@@ -10,7 +10,7 @@ use crate::state_graph::{Action, Delivery, StateGraph, SystemState, Witness, wor
 use crate::subject::{Interpreted, Opaque};
 use crate::task::Task;
 use selvedge_spec::interpret::{Input, World};
-use selvedge_spec::ir::{CommandId, System};
+use selvedge_spec::ir::{CLOCK_START, CommandId, System};
 use std::sync::Arc;
 
 /// The most steps of a path that is shortened. The time for that is quadratic.
@@ -129,7 +129,7 @@ impl UnboundedCheck<'_> {
         self.found.states.extend(&graph.states);
         self.found.event_faults.extend(graph.event_faults.iter().cloned());
         let kept = graph.ids().rev().step_by(graph.worlds().div_ceil(MAX_KEPT).max(1));
-        self.runs.worlds.extend(kept.filter_map(|world| graph.rows(world)));
+        self.runs.worlds.extend(kept.filter_map(|world| Some((graph.rows(world)?, CLOCK_START))));
         let declared = self.places.system.rules.iter().enumerate();
         let declared = declared.filter(|(_, rule)| searched_condition(rule).is_some()).map(|it| RuleId::declared(it.0));
         for rule in Builtin::ALL.iter().map(|rule| RuleId::from(*rule)).chain(declared) {

@@ -39,8 +39,8 @@ pub(super) struct Run {
 #[derive(Default)]
 pub(super) struct RandomRuns {
     pub(super) count: usize,
-    /// Some of the worlds that they reached.
-    pub(super) worlds: Vec<Arc<World>>,
+    /// Some of the worlds that they reached, each with an instant at which it existed.
+    pub(super) worlds: Vec<(Arc<World>, i64)>,
     cells: BTreeSet<Cell>,
     /// The runs up to each step that reached a cell first. Half of the later runs continue one of them.
     beginnings: Vec<Run>,
@@ -49,6 +49,9 @@ pub(super) struct RandomRuns {
 impl<'a> UnboundedCheck<'a> {
     /// Executes the first runs, unless that has happened or nothing needs them.
     pub(super) fn run_randomly(&mut self) {
+        if self.uses_time {
+            return self.run_with_clock();
+        }
         let is_needed = |check: &Self| {
             check.uses_elements
                 || check.has_open_rule()
@@ -70,7 +73,9 @@ impl<'a> UnboundedCheck<'a> {
     /// Adds runs while a rule is open. The solver needs far longer to give up on a false rule than a run to break it.
     #[cfg(feature = "solver")]
     pub(super) fn run_longer(&mut self) {
-        self.run_while(4 * RUNS, &mut self.random_inputs(), &Self::has_open_rule);
+        if !self.uses_time {
+            self.run_while(4 * RUNS, &mut self.random_inputs(), &Self::has_open_rule);
+        }
     }
 
     fn run_while(&mut self, most: usize, inputs: &mut RandomInputs<'_>, is_needed: &dyn Fn(&Self) -> bool) {

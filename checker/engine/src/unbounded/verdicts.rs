@@ -17,6 +17,9 @@ const METHOD: &str = "explored one world for each arrangement (order type) of th
 const METHOD_WITH_LISTS: &str = "executed random runs, because lists and sets can have any length; the grounds name \
                                  each proof";
 
+const METHOD_WITH_TIME: &str = "explored zones within a bound, for every instant up to the year 4000; the grounds name \
+                                each proof beyond it";
+
 /// The kind of evidence that decides a rule.
 #[derive(Clone, Copy, PartialEq)]
 enum RuleForm {
@@ -32,7 +35,7 @@ impl UnboundedCheck<'_> {
     /// Returns true if a declared rule claims safety beyond all bounds, and no path breaks it.
     pub(super) fn is_unbroken(&self, index: usize) -> bool {
         let rule = RuleId::declared(index);
-        self.form(rule) == RuleForm::Safety && self.path_length(rule) == usize::MAX
+        self.form(rule) == RuleForm::Safety && self.path_length(rule) == usize::MAX && !self.is_broken_in_zones(index)
     }
 
     /// Returns true if such a rule has no proof yet.
@@ -45,6 +48,14 @@ impl UnboundedCheck<'_> {
     }
 
     fn form(&self, rule: RuleId) -> RuleForm {
+        let is_builtin = !matches!(rule.rule(), RuleRef::Declared(index) if index < self.places.system.rules.len());
+        match self.form_without_time(rule) {
+            RuleForm::Safety if is_builtin && self.uses_time => RuleForm::Bounded("with time, only zones decide it"),
+            form => form,
+        }
+    }
+
+    fn form_without_time(&self, rule: RuleId) -> RuleForm {
         let liveness = RuleForm::Bounded("liveness needs a bound, because a run can use up the values of a type");
         let declared = match rule.rule() {
             RuleRef::Builtin(Builtin::RowsComeBack) => return liveness,
@@ -54,8 +65,9 @@ impl UnboundedCheck<'_> {
                 | Builtin::EveryStateReached
                 | Builtin::EveryCellReached,
             ) => return RuleForm::Reachability,
-            RuleRef::Builtin(_) => return RuleForm::Safety,
-            RuleRef::Declared(index) => &self.places.system.rules[index],
+            RuleRef::Declared(index) if let Some(declared) = self.places.system.rules.get(index) => declared,
+            // The rules about timers follow the declared ones.
+            RuleRef::Builtin(_) | RuleRef::Declared(_) => return RuleForm::Safety,
         };
         let is_found = searched_condition(declared).is_some() && self.path_length(rule) < usize::MAX;
         match declared.kind {
@@ -77,7 +89,7 @@ impl UnboundedCheck<'_> {
         }
         let mut report = self.searched_report(subject);
         let searched = std::mem::take(&mut report.rules);
-        let mut bounded = None;
+        let mut bounded = self.bounded.take();
         for (index, info) in rules_of(system).iter().enumerate() {
             let id = RuleId(index);
             let find = |rules: &[RuleReport]| rules.iter().find(|rule| rule.name == info.name).cloned();
@@ -119,7 +131,7 @@ impl UnboundedCheck<'_> {
     }
 
     /// Checks within the bound, in the time that is left.
-    fn check_bound(&self) -> Result<Report, CommandError> {
+    pub(super) fn check_bound(&self) -> Result<Report, CommandError> {
         let mut options = self.options.clone();
         options.limits.time = options.limits.time.map(|time| time.saturating_sub(self.started.elapsed()));
         check_within_bound(self.declaration, &options, Box::new(self.make))
@@ -161,23 +173,27 @@ impl UnboundedCheck<'_> {
 
     /// Counts the proofs among all safety rules, also those that name bounds.
     fn summary(&self, report: &Report) -> String {
-        let mut safety = 0;
-        let mut proved = 0;
+        // For each safety rule, true if it is proved.
+        let mut declared = Vec::new();
+        let mut builtin = Vec::new();
         for (index, info) in rules_of(self.places.system).iter().enumerate() {
             let rule = report.rules.iter().find(|rule| rule.name == info.name);
-            let is_safety = match info.kind {
-                Kind::Builtin => rule.is_some() && self.form(RuleId(index)) == RuleForm::Safety,
-                kind => matches!(kind, Kind::Always | Kind::Never),
-            };
             let is_proved = rule.is_some_and(|rule| rule.verdict == Verdict::Holds)
                 && report.scope(&info.name).is_some_and(|scope| scope.extent == Extent::Unbounded);
-            safety += usize::from(is_safety);
-            proved += usize::from(is_safety && is_proved);
+            match info.kind {
+                Kind::Always | Kind::Never => declared.push(is_proved),
+                Kind::Builtin if rule.is_some() && self.form_without_time(RuleId(index)) == RuleForm::Safety => {
+                    builtin.push(is_proved);
+                }
+                _ => {}
+            }
         }
-        let rules = if proved == safety && safety > 0 {
-            "Every safety rule holds".to_owned()
+        let share = |rules: &[bool]| format!("{} of {}", rules.iter().filter(|it| **it).count(), rules.len());
+        let all = [&declared[..], &builtin].concat();
+        let rules = if all.contains(&false) || all.is_empty() {
+            format!("{} declared safety rules and {} built-in ones are proved", share(&declared), share(&builtin))
         } else {
-            format!("{proved} of {safety} safety rules are proved")
+            "Every safety rule holds".to_owned()
         };
         let start = match self.bound {
             Some(bound) if !bound.start.is_empty() => format!(", from the first rows of the bound `{}`", bound.name),
@@ -205,10 +221,15 @@ impl UnboundedCheck<'_> {
         let declaration = self.declaration;
         let engine = self.options.engine;
         let took = self.started.elapsed();
+        let method = match (self.uses_time, self.uses_elements) {
+            (true, _) => METHOD_WITH_TIME,
+            (_, true) => METHOD_WITH_LISTS,
+            _ => METHOD,
+        };
         let run = CheckRun { declaration, bound, commands: &self.commands, engine, subject, symmetry: false, took };
         Report {
             bound: "none".to_owned(),
-            method: if self.uses_elements { METHOD_WITH_LISTS } else { METHOD }.to_owned(),
+            method: method.to_owned(),
             factors: Vec::new(),
             commands: 0,
             findings: Vec::new(),

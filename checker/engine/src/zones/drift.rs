@@ -20,7 +20,7 @@ const DAY: i64 = 86_400_000;
 pub(super) const MAX_SHIFT: i64 = 1_000 * 366 * DAY;
 
 /// 4000-01-01T00:00:00Z. Verdicts are about clocks up to here: at the very end of the range every deadline is cut short.
-pub(super) const LAST_CLOCK: i64 = 741_442 * DAY - CLOCK_START;
+pub(crate) const LAST_CLOCK: i64 = 741_442 * DAY - CLOCK_START;
 
 /// The number of times that the distances of a shape grow exactly. After that they are rounded up, so that they settle.
 const EXACT_GROWTHS: usize = 8;

@@ -38,6 +38,7 @@ mod symbolic;
 mod widening;
 mod zone;
 
+pub(crate) use drift::LAST_CLOCK;
 pub(crate) use model::turning_points;
 pub use summary::ZoneSummary;
 

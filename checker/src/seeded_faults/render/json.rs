@@ -95,7 +95,7 @@ fn entry(case: &Case) -> MutantEntry<'_> {
             why: why(case.operator),
         },
         MutantResult::Survived { bound, shows_after } => ResultEntry::Survived { bound, shows_after: *shows_after },
-        MutantResult::Undecided { bound } => ResultEntry::Undecided { bound },
+        MutantResult::Undecided { bound } | MutantResult::Unnoticed { bound } => ResultEntry::Undecided { bound },
         MutantResult::Interrupted => ResultEntry::Interrupted,
     };
     MutantEntry { id: &case.id, operator: case.operator, fate }

@@ -28,7 +28,9 @@ impl Counts {
                 MutantResult::Killed { .. } => counts.killed += 1,
                 MutantResult::Equivalent(_) => counts.equivalent += 1,
                 MutantResult::Survived { .. } => counts.survived += 1,
-                MutantResult::Undecided { .. } | MutantResult::Interrupted => counts.undecided += 1,
+                MutantResult::Undecided { .. } | MutantResult::Unnoticed { .. } | MutantResult::Interrupted => {
+                    counts.undecided += 1;
+                }
             }
         }
         counts

@@ -101,8 +101,13 @@ fn killed(fate: &MutantResult) -> Option<String> {
 }
 
 fn undecided(fate: &MutantResult) -> Option<String> {
-    let MutantResult::Undecided { bound } = fate else { return None };
-    Some(format!("too many worlds to compare within `{bound}`"))
+    match fate {
+        MutantResult::Undecided { bound } => Some(format!("too many worlds to compare within `{bound}`")),
+        MutantResult::Unnoticed { bound } => {
+            Some(format!("no rule is violated within `{bound}`, and zones prove no equivalence"))
+        }
+        _ => None,
+    }
 }
 
 fn survived(fate: &MutantResult) -> Option<String> {

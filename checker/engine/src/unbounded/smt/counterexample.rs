@@ -1,18 +1,19 @@
 //! Finds a small world from which one step breaks a rule: a counterexample to induction.
 
 use super::apply;
+use super::clock::NOW;
 use super::formula::Moment;
 use super::induction::FailedClaim;
 use super::lists::ListTerm;
 use super::script::{RowFunction, SmtScript};
 use super::solver::SmtSolver;
-use crate::report::{FirstRowReport, describe_path, first_rows_text};
+use crate::report::{FirstRowReport, describe_path_from, first_rows_text, instant_text, skew_text};
 use crate::state_graph::{Action, Delivery, PathStep};
 use crate::unbounded::UnboundedCheck;
 use crate::unbounded::place_id::{PlaceId, PlaceRange};
 use crate::unbounded::places::{FlatValues, PRESENT, ValueSort, example, sort_of};
 use selvedge_spec::interpret::{Input, Value, World};
-use selvedge_spec::ir::{CommandId, EntityId, StateId, Type};
+use selvedge_spec::ir::{CLOCK_START, CommandId, EntityId, StateId, Type};
 use std::sync::Arc;
 
 /// The most rows of each entity in a world that is shown.
@@ -29,17 +30,18 @@ pub(super) struct ShownStep {
 }
 
 impl UnboundedCheck<'_> {
-    /// Describes a world with as few rows as possible from which a step breaks a claim; `None` if there is no small one.
+    /// Describes a world with as few rows as possible from which a step breaks a claim, or says that there is no small one.
     pub(super) fn counterexample(
         &self,
         solver: &mut SmtSolver<'_>,
         failure: &FailedClaim<'_>,
-    ) -> Result<Option<ShownStep>, String> {
-        let Some(step) = failure.step else { return Ok(None) };
+    ) -> Result<ShownStep, String> {
+        let without_world = |why: &str| ShownStep { text: format!("{}{why}", failure.reason), numbers: Vec::new() };
+        let Some(step) = failure.step else { return Ok(without_world("")) };
         let rows = vec![MAX_SHOWN; self.places.entities.len()];
         let script = failure.claim.broken_by(SmtScript::new(self.places, Some(&rows)), step);
         let Some(mut script) = script.filter(|it| it.approximated.or(it.unsupported).is_none()) else {
-            return Ok(None);
+            return Ok(without_world(""));
         };
         script.assume(&failure.assumed);
         let mut counted = Vec::new();
@@ -51,26 +53,37 @@ impl UnboundedCheck<'_> {
                 ));
             }
         }
-        let mut smallest = None;
+        let mut smallest = without_world(&format!(
+            ", and found no world with up to {MAX_SHOWN} rows of each entity in which it breaks: that needs more rows, \
+             or a law of counts and sums that the induction lacks"
+        ));
         while solver.is_satisfiable(&script.text)? == Some(true) {
             let mut model = SolverModel::new(solver, &mut script);
             let Some((world, input)) = model.world().zip(model.input(step.0, 0)) else { break };
             let (numbers, count) = (model.numbers, world.all_rows().count());
-            smallest = Some(ShownStep { text: self.describe_step(world, (step.0, input)), numbers });
+            let mut instant = |term| solver.evaluate(term).and_then(|it| i64::try_from(it).ok());
+            let clocks = script.clock.as_deref().and_then(|clock| instant(NOW).zip(instant(clock)));
+            smallest = ShownStep { text: self.describe_step(world, (step.0, input), clocks), numbers };
             script.assert(&format!("(< {} {count})", apply("+", "0", &counted)));
         }
         Ok(smallest)
     }
 
-    fn describe_step(&self, world: World, command: (CommandId, Input)) -> String {
+    /// Describes a step. `clocks` are the true time and the one that the command reads.
+    fn describe_step(&self, world: World, command: (CommandId, Input), clocks: Option<(i64, i64)>) -> String {
         let rows = first_rows_text(&FirstRowReport::all(self.places.system, &world));
         let rows = if rows.is_empty() { "no rows" } else { &rows };
-        let step = PathStep { before: Arc::new(world), act: Action { command: 0, way: Delivery::AtOnce }, after: None };
-        let step = &describe_path(self.declaration, &[command], &[step])[0];
+        let at = clocks.map_or_else(String::new, |(now, _)| format!(" at {}", instant_text(now)));
+        let (now, read) = clocks.unwrap_or((CLOCK_START, CLOCK_START));
+        let act = Action { command: 0, way: Delivery::with_skew(read - now) };
+        let step = PathStep { before: Arc::new(world), act, after: None };
+        let step = &describe_path_from(self.declaration, &[command], &[step], now)[0];
         format!(
-            "induction fails: in a world with {rows}, {} answers `{}` and breaks the rule. If no run reaches that world, \
+            "induction fails: in a world with {rows}{at}, {}{} answers `{}` and breaks the rule. If no run reaches that world, \
              add a rule that excludes it",
-            step.command, step.outcome
+            skew_text(step),
+            step.command,
+            step.outcome
         )
     }
 }

@@ -3,6 +3,7 @@
 //! Every real world that satisfies a condition satisfies its formula, for some values of the new constants. So `unsat`
 //! is a proof. The converse fails only for counts and sums over any number of rows.
 
+use super::clock::NOW;
 use super::script::{RowFunction, SmtScript, is_among};
 use super::{and, apply, has_value, integer, or};
 use crate::unbounded::places::PathRoots;
@@ -43,11 +44,14 @@ pub(super) struct TermScope {
     pub(super) elements: Vec<String>,
     /// The world that the condition reads.
     pub(super) moment: Moment,
+    /// The term for `now`.
+    pub(super) clock: String,
 }
 
 impl TermScope {
     pub(super) fn world(moment: Moment) -> Self {
-        Self { roots: PathRoots::new(None, None), key: String::new(), keys: Vec::new(), elements: Vec::new(), moment }
+        let (key, keys, elements) = Default::default();
+        Self { roots: PathRoots::new(None, None), key, keys, elements, moment, clock: NOW.to_owned() }
     }
 
     pub(super) fn bind(&self, entity: EntityId, key: &str) -> Self {
@@ -177,6 +181,7 @@ impl SmtScript<'_> {
             Expr::Literal(literal) => self.literal(&literal.into()),
             Expr::Path(path) => self.scalar(path, scope),
             Expr::Convert(_, inner) => self.operand(inner, scope),
+            Expr::Time(time) if self.clock.is_some() => self.instant(time, scope),
             Expr::Time(_) => self.refuse("time"),
             Expr::Arithmetic(operator, left, right) => {
                 let (left, right) = (self.operand(left, scope), self.operand(right, scope));

@@ -15,8 +15,8 @@ use crate::unbounded::UnboundedCheck;
 use crate::unbounded::evidence::RuleEvidence;
 use selvedge_spec::interpret::{Scope, World};
 use selvedge_spec::ir::{
-    CommandId, EntityId, Expr, FieldId, Lookup, OutcomeId, Path, Root, Rule, RuleBody, RuleKind, Slot, Step, System,
-    Type,
+    CLOCK_START, CommandId, EntityId, Expr, FieldId, Lookup, OutcomeId, Path, Root, Rule, RuleBody, RuleKind, Slot,
+    Step, System, Type,
 };
 
 /// A statement that the induction tries to prove.
@@ -65,7 +65,9 @@ impl<'a> InductiveClaim<'a> {
 
     pub(super) fn holds_in(&self, system: &System, world: &World) -> bool {
         match &self.body {
-            ClaimBody::World(condition, value) => Scope::world(system, world).holds(condition).ok() == Some(*value),
+            ClaimBody::World(condition, value) => {
+                Scope::world(system, world).at(CLOCK_START).holds(condition).ok() == Some(*value)
+            }
             ClaimBody::Facts(entity) => {
                 world.rows(*entity).all(|row| contradiction(system.entity(*entity), row).is_none())
             }
@@ -106,6 +108,16 @@ impl<'a> InductiveClaim<'a> {
         script.assert_answers(step.1, &scope);
         Some(script)
     }
+
+    /// Asks for a time after which the claim breaks without a command; `None` if the claim does not read the clock.
+    fn broken_by_waiting<'s>(&self, world: &SmtScript<'s>) -> Option<SmtScript<'s>> {
+        let ClaimBody::World(condition, value) = &self.body else { return None };
+        let mut script = condition.reads_clock().then(|| world.clone())?;
+        let later = script.wait();
+        let broken = script.condition(condition, !value, &later);
+        script.assert(&broken);
+        Some(script)
+    }
 }
 
 impl SmtScript<'_> {
@@ -127,7 +139,7 @@ pub(super) struct FailedClaim<'a> {
     pub(super) rule: usize,
     pub(super) claim: InductiveClaim<'a>,
     pub(super) reason: String,
-    /// The step that may break the rule; `None` if the encoding does not cover the rule or a step.
+    /// The step that may break the rule; `None` if waiting may, or the encoding does not cover the rule or a step.
     pub(super) step: Option<(CommandId, OutcomeId)>,
     /// The claims that were assumed of the world before that step.
     pub(super) assumed: Vec<InductiveClaim<'a>>,
@@ -179,7 +191,9 @@ impl<'a> UnboundedCheck<'a> {
             }
         }
         for rule in claims.iter().filter(|claim| !claim.is_proved).filter_map(|claim| claim.rule) {
-            let grounds = vec!["Z3 proved it by induction over the steps of the declaration".to_owned()];
+            let time =
+                if self.uses_time { ", for any delay of its timers and the greatest skews of its bounds" } else { "" };
+            let grounds = vec![format!("Z3 proved it by induction over the steps of the declaration{time}")];
             self.evidence[RuleId::declared(rule).0] =
                 RuleEvidence { grounds, is_inductive: true, ..RuleEvidence::default() };
         }
@@ -246,10 +260,13 @@ impl<'a> UnboundedCheck<'a> {
         let system = self.places.system;
         let world = SmtScript::untyped(self.places, None);
         let mut proof = String::new();
-        for step in steps_of(system) {
-            let command = system.command(step.0);
-            let name = format!("{}.{}", command.name, command.outcome(step.1).name);
-            let Some(mut script) = claim.broken_by(world.clone(), step) else { continue };
+        let waiting = claim.broken_by_waiting(&world).map(|script| (None, script));
+        let commands = steps_of(system).filter_map(|step| Some((Some(step), claim.broken_by(world.clone(), step)?)));
+        for (step, mut script) in commands.chain(waiting) {
+            let name = step.map_or("waiting".to_owned(), |(command, outcome)| {
+                let command = system.command(command);
+                format!("{}.{}", command.name, command.outcome(outcome).name)
+            });
             if let Some(construct) = script.unsupported {
                 return Ok(Err((format!("induction does not cover {construct}"), None)));
             }
@@ -257,9 +274,11 @@ impl<'a> UnboundedCheck<'a> {
             script.assume(all);
             // Only `unsat` is a proof; `unknown` is none.
             if !solver.is_unsatisfiable(&script.text)? {
-                let reason =
-                    format!("Z3 could not prove that `{name}` keeps the rule{}", approximated.unwrap_or_default());
-                return Ok(Err((reason, Some(step))));
+                let kept = match step {
+                    Some(_) => format!("`{name}` keeps the rule"),
+                    None => "the rule stays true while time passes, however late the timers are".to_owned(),
+                };
+                return Ok(Err((format!("Z3 could not prove that {kept}{}", approximated.unwrap_or_default()), step)));
             }
             proof +=
                 &format!("(reset)\n{}{}", script.text, question("unsat", &format!("{name} breaks {}", claim.name)));

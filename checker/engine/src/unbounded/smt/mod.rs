@@ -4,6 +4,7 @@
 //! interpreter, so a solver that confirms a certificate confirms the search independently.
 
 mod certificate;
+mod clock;
 mod condition;
 mod counterexample;
 mod formula;

@@ -57,6 +57,8 @@ pub(super) struct SmtScript<'a> {
     pub(super) approximated: Option<&'static str>,
     /// True if the script encodes the contents of lists.
     pub(super) has_lists: bool,
+    /// The term for the time that the command of the step reads; `None` if the script encodes no time.
+    pub(super) clock: Option<String>,
     /// With finitely many rows, the only values that lists can contain.
     pub(super) elements: Vec<String>,
     /// The number of steps before the current one.
@@ -92,6 +94,7 @@ impl<'a> SmtScript<'a> {
             unsupported: None,
             approximated: None,
             has_lists: has_list_operations(places.system),
+            clock: None,
             elements: Vec::new(),
             time: 0,
             taken: and(&[]),
@@ -99,6 +102,9 @@ impl<'a> SmtScript<'a> {
             constants: 0,
         };
         script.declare_world();
+        if places.system.uses_time() {
+            script.declare_clock();
+        }
         for entity in (0..places.entities.len()).map(EntityId) {
             if places.all[places.key(entity)].sort == ValueSort::Record {
                 script.unsupported = Some("keys that are records");

@@ -43,7 +43,8 @@ impl SmtScript<'_> {
             }
         }
         let key = self.input(places.input(id, command.key_input)).1;
-        TermScope { roots: PathRoots::new(Some(command.entity), Some(id)), key, ..TermScope::world(Moment::Before) }
+        let roots = PathRoots::new(Some(command.entity), Some(id));
+        TermScope { roots, key, clock: self.clock_of(command), ..TermScope::world(Moment::Before) }
     }
 
     /// Encodes the changes of an outcome.

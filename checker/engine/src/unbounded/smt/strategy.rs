@@ -73,7 +73,7 @@ impl<'a> UnboundedCheck<'a> {
                 continue;
             }
             // If the solver has ended, a note says so, and the plain reason remains.
-            let shown = self.counterexample(solver, failure).ok().flatten();
+            let shown = self.counterexample(solver, failure).ok();
             let reason = shown.as_ref().map_or(&failure.reason, |shown| &shown.text);
             self.evidence[RuleId::declared(failure.rule).0].failed_induction = Some(reason.clone());
             numbers.extend(shown.map(|shown| (failure.rule, shown.numbers)));

@@ -7,7 +7,7 @@ use super::terms::{BoundRow, conjunction, not};
 use crate::unbounded::UnboundedCheck;
 use crate::unbounded::lists::has_list_operations;
 use selvedge_spec::interpret::Scope;
-use selvedge_spec::ir::{EntityId, Expr, Path, Root, RuleBody, RuleKind, StateId, System};
+use selvedge_spec::ir::{CLOCK_START, EntityId, Expr, Path, Root, RuleBody, RuleKind, StateId, System};
 use std::collections::BTreeSet;
 
 /// The most candidates that the solver gets.
@@ -81,7 +81,8 @@ impl UnboundedCheck<'_> {
             is_cut |= guesses.is_full();
             list.extend(test_on_rows(vocabulary.row, &guesses.list, &vocabulary.premises(breadth), &states, breadth));
         }
-        let worlds = [spread(self.runs.worlds.iter().map(|world| Scope::world(system, world)).collect())];
+        let worlds =
+            [spread(self.runs.worlds.iter().map(|(world, now)| Scope::world(system, world).at(*now)).collect())];
         let mut guesses = Guesses::default();
         all.iter().for_each(|vocabulary| vocabulary.guess_unique(&mut guesses));
         if breadth == Breadth::Wide {
@@ -102,10 +103,11 @@ impl UnboundedCheck<'_> {
     fn observed_rows(&self, entity: EntityId) -> Vec<Vec<Scope<'_>>> {
         let system = self.places.system;
         let mut states = vec![Vec::new(); system.entity(entity).states.len()];
-        for world in self.first.iter().chain(self.runs.worlds.iter().map(|world| &**world)) {
-            world.rows(entity).for_each(|row| states[row.state.0].push((world, row)));
+        let first = self.first.iter().map(|world| (world, CLOCK_START));
+        for (world, now) in first.chain(self.runs.worlds.iter().map(|(world, now)| (&**world, *now))) {
+            world.rows(entity).for_each(|row| states[row.state.0].push((world, now, row)));
         }
-        let bind = |(world, row)| Scope::world(system, world).with_bound_row(entity, row);
+        let bind = |(world, now, row)| Scope::world(system, world).at(now).with_bound_row(entity, row);
         states.into_iter().map(|rows| spread(rows).into_iter().map(bind).collect()).collect()
     }
 }

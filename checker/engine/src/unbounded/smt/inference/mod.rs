@@ -8,6 +8,7 @@
 //! | `screening` | keep those that are inductive in small worlds |
 //! | `merging` | join them into fewer and stronger invariants |
 //! | `selection` | choose the few that the open rules need |
+//! | `units` | make them valid text where they read a duration |
 //!
 //! None of this has to be right. Its result is a list of further claims for [`UnboundedCheck::prove_all`], which proves
 //! them like declared rules, or drops them.
@@ -20,6 +21,7 @@ mod screening;
 mod selection;
 mod templates;
 mod terms;
+mod units;
 
 pub(super) use candidates::Breadth;
 
@@ -30,6 +32,7 @@ use crate::progress::Stage;
 use crate::rules::RuleId;
 use crate::support::numbers::grouped;
 use crate::unbounded::UnboundedCheck;
+use crate::unbounded::places::PathRoots;
 use candidates::MAX_CANDIDATES;
 use selvedge_spec::ir::Expr;
 use selvedge_spec::print::Printer;
@@ -61,7 +64,7 @@ impl<'a> UnboundedCheck<'a> {
         let mut claims = [self.claims(), proved.clone()].concat();
         let pool = self.screen(&mut session, &mut claims, &candidates.list, failures)?;
         let chosen = selection::select(&mut session, self.places, &mut claims, &pool)?;
-        proved.extend(self.confirm(solver, claims, chosen)?);
+        proved.extend(self.confirm(solver, claims, &chosen)?);
         self.options.watch.begin(Stage::Worlds, None);
         let is_cut = candidates.is_cut || session.is_exhausted();
         if is_cut && has_hope(self, failures) {
@@ -80,13 +83,14 @@ impl<'a> UnboundedCheck<'a> {
         &mut self,
         solver: &mut SmtSolver<'_>,
         mut claims: Vec<InductiveClaim<'a>>,
-        invariants: Vec<Expr>,
+        invariants: &[Expr],
     ) -> Result<Vec<InductiveClaim<'a>>, String> {
         let system = self.places.system;
         let is_free = |name: &String| {
             system.rules.iter().all(|rule| rule.name.text != *name) && claims.iter().all(|claim| claim.name != *name)
         };
         let names = (1..=usize::MAX).map(|number| format!("inferred_{number}")).filter(is_free);
+        let invariants = invariants.iter().map(|it| units::with_units(self.places, it, &PathRoots::new(None, None)));
         let named: Vec<(String, Expr)> = names.zip(invariants).collect();
         claims.extend(named.iter().map(|(name, condition)| InductiveClaim::invariant(name.clone(), condition.clone())));
         if !self.prove_all(solver, &mut claims, &mut Vec::new())? {

@@ -3,11 +3,11 @@
 //! A guard that lets a row be stored often holds for that row ever after, in some form: `input.amount <= self.limit`
 //! with `set { amount }` suggests `a.amount <= a.limit`.
 
-use super::terms::{ROW, add_new, column, compare, lookup};
+use super::terms::{ROW, add_new, column, compare, lookup, millis};
 use crate::unbounded::plan::searched_condition;
 use selvedge_spec::ir::{
     Arithmetic, Assignment, Command, Comparison, Elements, EntityId, Expr, ListQuery, Outcome, Path, Root, RuleBody,
-    Slot, StateId, Step, System, Target, ValueExpr,
+    Slot, StateId, Step, System, Target, Time, ValueExpr,
 };
 use std::collections::BTreeSet;
 
@@ -94,7 +94,13 @@ impl Restatement {
             };
             let field = Expr::Path(column(ROW, Slot::Field(set.field)));
             let conditions = &mut self.entities[viewpoint.entity.0].conditions;
-            conditions.extend(value.map(|value| compare(Comparison::Eq, &field, &value)));
+            conditions.extend(value.as_ref().map(|value| compare(Comparison::Eq, &field, value)));
+            // `set { issued = now, ends = now + 8h }` suggests `a.ends == a.issued + 8h`.
+            let Some(Expr::Time(Time::Instant(instant))) = value.filter(Expr::reads_clock) else { continue };
+            for other in sets.iter().filter(|other| other.field != set.field && is_now(&other.value)) {
+                let stored = millis(Expr::Path(column(ROW, Slot::Field(other.field))));
+                conditions.insert(compare(Comparison::Eq, &millis(field.clone()), &with_now(&instant, &stored)));
+            }
         }
     }
 
@@ -139,6 +145,19 @@ impl Restatement {
                 }
             }
         }
+    }
+}
+
+fn is_now(value: &ValueExpr) -> bool {
+    matches!(value, ValueExpr::Number(number) if **number == Expr::Time(Time::Instant(Expr::Time(Time::Now).into())))
+}
+
+/// Replaces `now` by another instant.
+fn with_now(expr: &Expr, instant: &Expr) -> Expr {
+    if *expr == Expr::Time(Time::Now) {
+        instant.clone()
+    } else {
+        expr.map_children(|child, _| with_now(child, instant))
     }
 }
 

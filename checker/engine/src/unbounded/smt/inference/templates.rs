@@ -4,11 +4,11 @@ use super::candidates::Breadth;
 use super::restated::Restated;
 use super::terms::{
     Aggregate, BoundRow, COMPARISONS, ROW, RowValue, add_new, column, compare, compute, conjunction, element,
-    fields_of, flags_of, int, is_aggregate, lookup, moved, not, over, terms_of,
+    fields_of, flags_of, int, is_aggregate, lookup, millis, moved, not, over, terms_of,
 };
 use crate::unbounded::places::{ValueSort, number, sort_of};
 use selvedge_spec::ir::{
-    Arithmetic, Comparison, EntityId, Expr, ListQuery, Literal, Lookup, Path, Root, Slot, StateId, System, Type,
+    Arithmetic, Comparison, EntityId, Expr, ListQuery, Literal, Lookup, Path, Root, Slot, StateId, System, Time, Type,
 };
 use std::collections::BTreeSet;
 
@@ -161,6 +161,10 @@ impl<'s> Vocabulary<'s> {
         }
         self.links.iter().for_each(|link| self.guess_link(link, guesses));
         self.numbers().for_each(|term| guess_constant(term, 0, guesses));
+        // A stored instant lies in the past.
+        for term in self.terms.iter().filter(|term| term.sort == ValueSort::Instant && system.reads_clock()) {
+            guesses.add([compare(Comparison::Le, &millis(term.expr.clone()), &Expr::Time(Time::Now))]);
+        }
         self.restated.conditions.iter().for_each(|condition| self.guess_restated(condition, guesses));
         self.restated.of_rules.iter().for_each(|condition| self.guess_stronger(condition, guesses));
         for (index, term) in self.terms.iter().enumerate() {
@@ -246,7 +250,7 @@ impl<'s> Vocabulary<'s> {
             }
         });
         let computes = condition.contains(|part| is_aggregate(part) || matches!(part, Expr::Arithmetic(..)));
-        if !computes || products > 2 || factors.len() <= products {
+        if !computes || condition.uses_time() || products > 2 || factors.len() <= products {
             return;
         }
         for (low, high) in [(left, right), (right, left)] {
@@ -260,6 +264,7 @@ impl<'s> Vocabulary<'s> {
     /// Converts a number to `Int`, so that it can be added to any other.
     pub(super) fn as_int(&self, number: &Expr) -> Expr {
         match number {
+            Expr::Literal(Literal::Newtype(_, base)) => Expr::Literal((**base).clone()),
             Expr::Literal(_) | Expr::Count(_) | Expr::Elements(_) | Expr::Convert(None, _) => number.clone(),
             Expr::Arithmetic(..) => number.map_children(|part, _| self.as_int(part)),
             Expr::Convert(_, inner) => self.as_int(inner),

@@ -3,7 +3,7 @@
 use crate::unbounded::places::{ValueSort, sort_of};
 use selvedge_spec::ir::{
     Arithmetic, Comparison, Elements, EntityId, Expr, Field, FieldId, ListQuery, Literal, Lookup, Path, Root, Rows,
-    Slot, StateId, Step, System, Type, TypeKind,
+    Slot, StateId, Step, System, Time, Type, TypeKind,
 };
 use std::collections::BTreeSet;
 
@@ -62,6 +62,11 @@ pub(super) fn compute(operator: Arithmetic, left: Expr, right: Expr) -> Expr {
 
 pub(super) fn int(number: i64) -> Expr {
     Expr::Literal(Literal::Int(number))
+}
+
+/// Returns a `Timestamp` as an instant with which a condition can compute.
+pub(super) fn millis(timestamp: Expr) -> Expr {
+    Expr::Time(Time::Millis(timestamp.into()))
 }
 
 pub(super) fn not(condition: Expr) -> Expr {

@@ -1,0 +1,71 @@
+//! Encodes time.
+//!
+//! The true time is a constant of the script. A command leaves it as it is, and a step of its own lets time pass
+//! ([`SmtScript::wait`]). Nothing says that a timer has to fire, so a proof holds for every `delay`.
+//!
+//! A stored `Timestamp` is a number of nanoseconds, and a computed instant one of milliseconds, as in the interpreter.
+
+use super::formula::{Moment, TermScope};
+use super::script::SmtScript;
+use super::{between, integer};
+use crate::unbounded::time::CLOCK_END;
+use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::{CLOCK_START, Command, Time};
+
+/// The true time of the step.
+pub(super) const NOW: &str = "now";
+
+/// The nanoseconds of a millisecond.
+const MILLISECOND: i64 = 1_000_000;
+
+impl SmtScript<'_> {
+    pub(super) fn declare_clock(&mut self) {
+        self.text += &format!("(declare-const {NOW} Int)\n(declare-fun months (Int Int) Int)\n");
+        self.clock = Some(NOW.to_owned());
+        self.assert(&between(NOW, (CLOCK_START.into(), CLOCK_END.into())));
+    }
+
+    /// Returns the term for the time that a command reads. Its error is the greatest that any bound allows its actor.
+    pub(super) fn clock_of(&mut self, command: &Command) -> String {
+        let skews = self.places.system.bounds.iter().filter_map(|bound| bound.skew.get(command.actor?.0));
+        let Some(&skew @ 1..) = skews.max().filter(|_| self.clock.is_some()) else { return NOW.to_owned() };
+        let clock = self.constant();
+        self.assert(&between(&format!("(- {clock} {NOW})"), ((-skew).into(), skew.into())));
+        self.clock.insert(clock).clone()
+    }
+
+    /// Lets time pass. Returns the scope of the same rows at the later instant.
+    pub(super) fn wait(&mut self) -> TermScope {
+        let clock = self.constant();
+        self.assert(&format!("(<= {NOW} {clock} {CLOCK_END})"));
+        TermScope { clock, ..TermScope::world(Moment::Before) }
+    }
+
+    pub(super) fn instant(&mut self, time: &Time, scope: &TermScope) -> String {
+        let now = &scope.clock;
+        match time {
+            Time::Now => now.clone(),
+            // Division rounds down, so this rounds up.
+            Time::Millis(stored) => nearest(&format!("(- (div (- {}) {MILLISECOND}))", self.operand(stored, scope))),
+            Time::Instant(millis) => format!("(* {MILLISECOND} {})", nearest(&self.operand(millis, scope))),
+            // The solver may choose any function, and the calendar is one.
+            Time::Months(anchor, count) => {
+                self.approximated = Some("`months`");
+                format!("(months {} {})", self.operand(anchor, scope), self.operand(count, scope))
+            }
+            Time::Next(anchor, period) => {
+                let anchor = nearest(&self.operand(anchor, scope));
+                let period = self.operand(period, scope);
+                let next = format!("(ite (< {now} a) a (+ (- {now} (mod (- {now} a) b)) b))");
+                nearest(&format!("(let ((a {anchor}) (b {period})) {next})"))
+            }
+        }
+    }
+}
+
+/// Returns the nearest instant within the range of `Timestamp`.
+fn nearest(millis: &str) -> String {
+    let end = |beyond| integer(Value::instant(beyond).millis().expect("an instant has milliseconds").into());
+    let [first, last] = [i128::MIN, i128::MAX].map(end);
+    format!("(let ((a {millis})) (ite (< a {first}) {first} (ite (> a {last}) {last} a)))")
+}
