@@ -4,7 +4,7 @@
 //! that a solver suggests may be unreachable.
 
 use super::claims::Notes;
-use super::logic::{TRUE, all, differ};
+use super::logic::{FALSE, TRUE, all, any, differ};
 use super::observe::ComparedItem;
 use super::outcomes::Differences;
 use super::proof::{Method, ProofResult, Question};
@@ -17,7 +17,8 @@ pub(super) fn command<'a>(comparison: &mut Comparison<'a>, before: &'a Command, 
     let (breaks, accepts) = match Differences::new(comparison.versions, before, after) {
         Ok(Differences { breaks, accepts }) => {
             let mut ask = |condition| comparison.prover.answer(&Question::about_command(before, condition));
-            (ask(breaks), ask(accepts))
+            // A timer that accepts more acts in more cases, and no client has asked for that.
+            if after.due.is_some() { (ask(any([breaks, accepts])), ask(FALSE)) } else { (ask(breaks), ask(accepts)) }
         }
         Err(gap) => (ProofResult::Unknown(gap.cause()), ProofResult::Unknown(gap.cause())),
     };

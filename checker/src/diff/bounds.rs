@@ -60,6 +60,12 @@ fn world_outside(starts: &[FirstWorlds], others: &[FirstWorlds]) -> Option<Strin
     Some(format!("[{}]", world.0.into_iter().flatten().collect::<Vec<_>>().join(",")))
 }
 
+/// Returns true if a bound of the old declaration allows all that one of the new declaration does.
+pub(crate) fn covers_bound((old, before): (&System, &Bound), (new, after): (&System, &Bound)) -> bool {
+    let versions = Versions { old, new };
+    Extent::new(versions, old, before).covers(&Extent::new(versions, new, after))
+}
+
 /// Everything that a bound allows.
 pub(super) struct Extent {
     starts: Vec<FirstWorlds>,

@@ -1,6 +1,6 @@
 //! The claims of a comparison, and the notes that the examination of one claim leaves.
 
-use super::{Change, Comparison, Concern, Paired, Versions, behaviour, bounds, paired, promises, rules, wire};
+use super::{Change, Comparison, Concern, Paired, Versions, behaviour, bounds, paired, promises, rules, timers, wire};
 use selvedge_engine::checklist::Finding;
 use selvedge_spec::ir::{Command, Entity, Payload, Rule, System, View};
 
@@ -13,6 +13,8 @@ pub(super) enum DiffClaim<'a> {
     Rows(Paired<'a, Entity>),
     Behaviour(&'a Command, &'a Command),
     Actor(&'a Command, &'a Command),
+    Timer(Paired<'a, Command>),
+    Skews,
     Lifecycle(&'a Entity, &'a Entity),
     View(Paired<'a, View>),
     ViewRows(&'a View, &'a View),
@@ -30,8 +32,8 @@ pub(super) fn list(Versions { old, new }: Versions<'_>) -> Vec<DiffClaim<'_>> {
         commands,
         views,
         rules,
-        // `Claim::Context`, `Claim::FirstRows` and `Claim::Exemptions` compare these. Other parts of a bound matter
-        // only to a rule with `within`.
+        // `Claim::Context`, `Claim::FirstRows` and `Claim::Exemptions` compare these, and `timers` the assumptions
+        // about time. Other parts of a bound matter only to a rule with `within`.
         name: _,
         bounds: _,
         exemptions: _,
@@ -55,6 +57,11 @@ pub(super) fn list(Versions { old, new }: Versions<'_>) -> Vec<DiffClaim<'_>> {
     claims.extend(entities().map(DiffClaim::Rows));
     claims.extend(commands().filter_map(Paired::both).map(|(old, new)| DiffClaim::Behaviour(old, new)));
     claims.extend(commands().filter_map(Paired::both).map(|(old, new)| DiffClaim::Actor(old, new)));
+    let has_timer = |command: &Paired<'_, Command>| {
+        command.item().due.is_some() || matches!(command, Paired::Both(_, after) if after.due.is_some())
+    };
+    claims.extend(commands().filter(has_timer).map(DiffClaim::Timer));
+    claims.extend((old.reads_clock() || new.reads_clock()).then_some(DiffClaim::Skews));
     claims.extend(entities().filter_map(Paired::both).map(|(old, new)| DiffClaim::Lifecycle(old, new)));
     claims.extend(views().map(DiffClaim::View));
     claims.extend(views().filter_map(Paired::both).map(|(old, new)| DiffClaim::ViewRows(old, new)));
@@ -72,6 +79,8 @@ impl<'a> DiffClaim<'a> {
             Self::Rows(entity) => format!("the rows of `{}`", entity.item().name),
             Self::Behaviour(command, _) => format!("the behaviour of `{}`", command.name),
             Self::Actor(command, _) => format!("the actor of `{}`", command.name),
+            Self::Timer(command) => format!("the timer of `{}`", command.item().name),
+            Self::Skews => "the clocks of the actors".to_owned(),
             Self::Lifecycle(entity, _) => format!("the lifecycle of `{}`", entity.name),
             Self::View(view) => format!("the view `{}`", view.item().name),
             Self::ViewRows(view, _) => format!("the rows of the view `{}`", view.name),
@@ -86,6 +95,8 @@ impl<'a> DiffClaim<'a> {
             Self::Context | Self::Messages(_) | Self::Payload(..) | Self::Rows(_) => Concern::Wire,
             Self::Behaviour(..) => Concern::Behaviour,
             Self::Actor(..)
+            | Self::Timer(_)
+            | Self::Skews
             | Self::Lifecycle(..)
             | Self::View(_)
             | Self::ViewRows(..)
@@ -105,6 +116,8 @@ impl<'a> DiffClaim<'a> {
             Self::Rows(entity) => wire::rows(versions, entity, &mut notes),
             Self::Behaviour(old, new) => behaviour::command(comparison, old, new, &mut notes),
             Self::Actor(old, new) => promises::actor(versions, old, new, &mut notes),
+            Self::Timer(command) => timers::timer(versions, command, &mut notes),
+            Self::Skews => timers::skews(versions, &mut notes),
             Self::Lifecycle(old, new) => promises::lifecycle(old, new, &mut notes),
             Self::View(view) => promises::view(view, &mut notes),
             Self::ViewRows(old, new) => behaviour::view_rows(comparison, old, new, &mut notes),

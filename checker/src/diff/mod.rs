@@ -7,7 +7,7 @@
 //! |---|---|
 //! | `claims` | list the claims, and record what is found for each |
 //! | `wire`, `samples` | decide whether each side decodes all that the other encodes |
-//! | `promises`, `rules`, `bounds` | compare actors, lifecycles, views, rules and first rows |
+//! | `promises`, `timers`, `rules`, `bounds` | compare actors, lifecycles, views, timers, rules and first rows |
 //! | `behaviour` | compare commands and the rows of views: by a proof, or else by an example |
 //! | `logic`, `translate`, `outcomes` | write both declarations in one normal form, and state when they differ |
 //! | `proof` | show that they never do, by the analysis of guards or by Z3 |
@@ -29,10 +29,12 @@ mod proof;
 mod render;
 mod rules;
 mod samples;
+mod timers;
 mod translate;
 mod walk;
 mod wire;
 
+pub(crate) use bounds::covers_bound;
 pub use render::{json, text};
 pub(crate) use wire::exchanged_meaning;
 
@@ -53,7 +55,7 @@ pub enum Concern {
     Wire,
     /// The effects of commands.
     Behaviour,
-    /// Actors, lifecycles, views, rules and first rows.
+    /// Actors, timers, lifecycles, views, rules and first rows.
     Promise,
 }
 

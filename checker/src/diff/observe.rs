@@ -171,7 +171,7 @@ fn observe_step(
     let (breaking, what, first, second) = match other {
         Err(error) => (true, format!("{outcome} has become an error"), one.reply, error.to_string().into()),
         Ok(other) if *outcome != other.reply["outcome"] => {
-            let accepts = one.rejects && !other.rejects;
+            let accepts = one.rejects && !other.rejects && new.command(after).due.is_none();
             let end = if accepts { ", which accepts what was rejected" } else { "" };
             let what = format!("the outcome was {outcome} and is now {}{end}", other.reply["outcome"]);
             (!accepts, what, one.reply, other.reply)

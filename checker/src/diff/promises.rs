@@ -17,12 +17,6 @@ pub(super) fn actor(Versions { old, new }: Versions<'_>, before: &Command, after
         let what = format!("`{}` was issued by {first} and is now issued by {second}", before.name);
         notes.add(after.actor.is_some(), what, None);
     }
-    // The instant and the condition of a timer are the guard of `not_due`, which `behaviour` compares.
-    match (&before.due, &after.due) {
-        (Some(_), None) => notes.breaks(format!("no timer sends `{}` any more", before.name), None),
-        (None, Some(_)) => notes.breaks(format!("a timer now sends `{}`", before.name), None),
-        _ => {}
-    }
 }
 
 pub(super) fn lifecycle(before: &Entity, after: &Entity, notes: &mut Notes) {

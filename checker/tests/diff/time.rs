@@ -32,3 +32,56 @@ fn a_changed_instant_is_shown_with_a_timed_path() {
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
+
+const CARTS: &str = "context shop.carts {
+    actor janitor; actor till;
+    entity Cart { key id: Int; seen: Timestamp; locked: Bool; states initial final Open; }
+    event Gone { id: Int }
+    error Locked {}
+    command Touch(id: Int, locked: Bool) on Cart[id] by till {
+        made when absent => create, set { seen = now, locked }; touched otherwise => set { seen = now };
+    }
+    command Sweep(id: Int) on Cart[id] by janitor due self.seen + 1d when self.id > 0 {
+        spared when self.locked => reject Locked;
+        swept otherwise => delete, emit Gone;
+    }
+    bound b { Cart: 1; Sweep.delay: 1h; till.skew: 2s; }
+}";
+
+#[test]
+fn whatever_lets_a_timer_act_unasked_or_later_is_breaking() {
+    let timer = |effects: &str| {
+        format!("command Age(id: Int) on Cart[id] due self.seen + 1h {{ aged otherwise => {effects}; }} bound")
+    };
+    let notes = |also: &str| {
+        format!(
+            "entity Note {{ key id: Int; at: Timestamp; states initial final Kept; }}
+            command Jot(id: Int) on Note[id] {{ made when absent => create, set {{ at = now }}; known otherwise => keep; }}
+            command Fade(id: Int) on Note[id] due self.at + 1h {{ faded otherwise => delete{also}; }}
+            bound b {{ Note: 1;"
+        )
+    };
+    let old = parse(CARTS).unwrap();
+    let mut wrong = Vec::new();
+    for (find, replace, exit, words) in [
+        ("bound", &*timer("set { seen = now }"), Exit::Violated, "the new timer `Age` changes rows of `Cart`"),
+        ("bound", &timer("keep"), Exit::Holds, "the command `Age` is new"),
+        ("bound b {", &notes(", also each c in Cart: c.locked { delete }"), Exit::Violated, "`Fade` changes rows"),
+        ("bound b {", &notes(""), Exit::Holds, "the command `Fade` is new"),
+        ("self.id > 0", "self.id >= 0", Exit::Violated, r#"was "not_due""#),
+        ("when self.locked", "when self.locked && now < self.seen + 2d", Exit::Violated, r#"is now "swept""#),
+        ("delay: 1h", "delay: 2h", Exit::Violated, "the delay of `Sweep` was 1h and is now 2h"),
+        ("Sweep.delay: 1h;", "", Exit::Violated, "is now unlimited"),
+        ("delay: 1h", "delay: 1s", Exit::Holds, "the delay of `Sweep`"),
+        ("skew: 2s", "skew: 1s", Exit::Violated, "the skew of `till`"),
+        ("skew: 2s", "skew: 3s", Exit::Holds, "the skew of `till`"),
+        ("skew: 2s;", "skew: 2s; janitor.skew: 1s;", Exit::Violated, "the skew of `janitor`"),
+    ] {
+        let compared = compare(&old, &parse(&CARTS.replace(find, replace)).unwrap(), false, 20_000);
+        let text = selvedge_checker::diff::text(&compared, "old", "new");
+        if compared.exit() != exit || !text.contains(words) {
+            wrong.push(format!("{replace}: {text}"));
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
