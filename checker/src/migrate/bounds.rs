@@ -76,7 +76,16 @@ impl<'a> BoundBuilder<'a> {
             }
         }
         let name = Name { text: self.choice.describe(self.union.new), at: SpanId::default() };
-        Bound { name, docs: String::new(), keys, inputs, late, delay: Vec::new(), skew: Vec::new(), start }
+        Bound {
+            name,
+            docs: String::new(),
+            keys,
+            inputs,
+            late,
+            delay: Vec::new(),
+            skew: self.union.skews(self.choice),
+            start,
+        }
     }
 
     /// The first worlds of the old version, in the phase `Old`.

@@ -8,9 +8,9 @@ use super::union::Union;
 use selvedge_engine::check::{Options, check_interpreted};
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::limits::{Limits, Stop};
-use selvedge_engine::report::{ChangedRow, Report, RuleReport, StepReport, first_rows_text};
+use selvedge_engine::report::{ChangedRow, Report, RuleReport, StepReport, first_rows_text, skew_text};
 use selvedge_engine::unbounded::{Induction, prove_by_induction};
-use selvedge_spec::ir::{Rule, System};
+use selvedge_spec::ir::{Rule, RuleKind, System};
 use std::sync::Arc;
 use std::time::Instant;
 
@@ -103,11 +103,14 @@ impl Engine<'_> {
         }
     }
 
-    /// The results for the rules of the new version if it starts without rows.
-    pub(super) fn induction_without_old_rows(&self) -> Result<Vec<Induction>, String> {
+    /// Checks the safety rules of the new version as `selvedge check --unbounded` does, for a new database.
+    pub(super) fn check_new_version(&self) -> Option<Report> {
         let mut system = self.union.new.clone();
-        system.bounds.iter_mut().for_each(|bound| bound.start.clear());
-        prove_by_induction(&self.declaration(system), &self.options(None))
+        system.rules.retain(|rule| matches!(rule.kind, RuleKind::Always | RuleKind::Never) && rule.within.is_empty());
+        system.entities.iter_mut().for_each(|entity| entity.is_resettable = false);
+        let mut options = Options { bound: self.options.bound.clone(), ..self.options(None) };
+        options.unbounded.enabled = true;
+        check_interpreted(&self.declaration(system), &options).ok()
     }
 
     /// Describes the counterexample of a rule: its explanation, and a line for each step.
@@ -133,7 +136,7 @@ impl Engine<'_> {
             return Some(step.command.clone());
         }
         if step.entity != MIGRATION {
-            return Some(format!("{}: {}", step.command, step.outcome_text()));
+            return Some(format!("{}: {}{}", step.command, skew_text(step), step.outcome_text()));
         }
         match (step.from.as_str(), step.to.as_str()) {
             ("Old" | "Written", "Converted") => {

@@ -6,6 +6,7 @@
 use super::legal::all_rows;
 use super::renumber::Renumber;
 use super::union::{Union, range};
+use crate::diff::covers_bound;
 use selvedge_spec::ir::{
     Change, Command, Effect, EntityId, Expr, Fairness, Field, FieldId, Path, Root, Rule, RuleBody, Slot, Step, System,
     Target, Type, TypeKind, ValueExpr,
@@ -157,7 +158,7 @@ impl<'a> Cone<'a> {
         let inputs: BTreeSet<_> = inputs
             .map(|(input, it)| format!("{}: {}", self.input_name(index, input), values(version, it, 0)))
             .collect();
-        Some(format!("{parts:?} {inputs:?}"))
+        Some(format!("{parts:?} {inputs:?} {}", self.union.timing(index)))
     }
 
     fn is_relevant(&self, change: Change<'_>) -> bool {
@@ -291,12 +292,18 @@ pub(super) fn is_unaffected(union: &Union<'_>, rule: &Rule) -> bool {
     let meaning = |body: &RuleBody| {
         (printer.rule(body), if let RuleBody::Run(run) = body { printer.fairness(run) } else { String::new() })
     };
-    let bounds = |system: &System, rule: &Rule| -> Vec<_> {
-        rule.within.iter().map(|it| system.bounds[*it].name.text.clone()).collect()
+    // The old rule speaks only for what its own bounds allow.
+    let is_covered = |old: &Rule| {
+        let covers = |before: usize, after: usize| {
+            covers_bound((union.old, &union.old.bounds[before]), (union.new, &union.new.bounds[after]))
+        };
+        old.within.is_empty()
+            || !rule.within.is_empty()
+                && rule.within.iter().all(|after| old.within.iter().any(|it| covers(*it, *after)))
     };
     let is_same = |old: &Rule| {
-        (old.kind, bounds(union.old, old), meaning(&Renumber::new(union).rule(&old.body)))
-            == (rule.kind, bounds(union.new, rule), meaning(&rule.body))
+        (old.kind, meaning(&Renumber::new(union).rule(&old.body))) == (rule.kind, meaning(&rule.body))
+            && is_covered(old)
     };
     let mut cone = Cone::new(union);
     cone.add_rule(rule);

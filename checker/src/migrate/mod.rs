@@ -9,12 +9,14 @@
 //! | `legal`, `conversion`, `phases` | the constraints, the step, and the order of events |
 //! | `backfill` | the conversion of rows while the old code runs |
 //! | `namesakes` | the old steps that a rule about one command judges |
+//! | `time` | timers, and the assumptions about them |
 //! | `samples`, `bounds` | the bound of a search |
 //! | `influence` | rules that the migration cannot affect |
-//! | `engine`, `lemmas`, `rules` | the searches and the induction, and the finding for each rule |
+//! | `engine`, `lemmas`, `claim`, `rules` | the searches and the induction, and the finding for each rule |
 
 mod backfill;
 mod bounds;
+mod claim;
 mod conversion;
 mod engine;
 mod influence;
@@ -25,6 +27,7 @@ mod phases;
 mod renumber;
 mod rules;
 mod samples;
+mod time;
 mod union;
 
 use crate::diff::exchanged_meaning;
@@ -73,6 +76,8 @@ pub struct JudgedMigration {
     pub checklist: Checklist,
     /// True if some rule is established only within a bound.
     pub is_bounded: bool,
+    /// A line for each timer that is new, changed or removed.
+    pub timers: Vec<String>,
 }
 
 /// Writes the steps from one declaration to the next, and judges them.
@@ -126,7 +131,8 @@ pub fn judge_migration(
         checklist.record(overlap, refuted_by(ProblemKind::Overlap));
     }
     let is_bounded = checklist.verdict() != Verdict::Violated && claims.examine(old, &steps, &mut checklist);
-    Ok(JudgedMigration { steps, checklist, is_bounded })
+    let timers = time::changed_timers(&old.system, &new.system, options.migration.offline);
+    Ok(JudgedMigration { steps, checklist, is_bounded, timers })
 }
 
 /// Describes a column whose values would name the rows of another entity, or have another external type, after the step.
@@ -203,6 +209,7 @@ impl JudgedMigration {
             };
             text.extend(lines.lines().map(|line| format!("  {line}\n")));
         }
+        text.extend(self.timers.iter().filter(|_| !has_ended).map(|timer| format!("  {timer}\n")));
         text.extend(self.steps.advice.iter().filter(|_| has_ended).map(|advice| format!("  help: {advice}\n")));
         text.extend(
             self.steps.held_back.iter().filter(|_| !has_ended).map(|it| format!("  refused until after.sql: {it}\n")),

@@ -12,10 +12,12 @@
 //! A [backfill](super::backfill) adds the phase `Written`, and commands.
 
 use super::backfill;
+use super::bounds::BoundChoice;
 use super::conversion::{Conversion, constant};
 use super::legal::{all_rows, invariant, legal_row, legal_world};
 use super::namesakes::{Namesake, namesake};
 use super::renumber::Renumber;
+use super::time::punctual;
 use super::union::{Union, as_old};
 use selvedge_spec::ir::{
     Answers, Assignment, Command, CommandId, Effect, EntityId, ExemptPart, Exemption, Expr, Fact, Facts, Fairness,
@@ -72,12 +74,23 @@ pub(super) struct Phases<'a> {
     purpose: Purpose,
     old_legal: Expr,
     new_legal: Expr,
+    /// The condition that no timer is too late, if only such runs count.
+    punctual: Option<Expr>,
 }
 
 impl<'a> Phases<'a> {
     pub(super) fn new(union: &'a Union<'a>, purpose: Purpose) -> Self {
         let old_legal = Renumber::new(union).expr(&legal_world(union.old));
-        Self { union, purpose, old_legal, new_legal: legal_world(union.new) }
+        Self { union, purpose, old_legal, new_legal: legal_world(union.new), punctual: None }
+    }
+
+    /// The builder for a search in which nothing happens, and no rule applies, while a timer is later than its `delay`.
+    pub(super) fn punctual(union: &'a Union<'a>, choice: BoundChoice) -> Self {
+        let phases = Self::new(union, Purpose::Safety);
+        let old_runs = Expr::All(vec![phases.is_in([OLD, BOTH]), phases.old_legal.clone()]);
+        let versions = [(old_runs, true), (phases.has_started(), false)];
+        let each = versions.map(|(runs, is_old)| Expr::Implies(runs.into(), punctual(union, choice, is_old).into()));
+        Self { punctual: Some(Expr::All(each.into())), ..phases }
     }
 
     fn row(&self) -> Lookup {
@@ -93,7 +106,7 @@ impl<'a> Phases<'a> {
     /// Adds conditions that every stored world satisfies, if the purpose needs them.
     fn assuming(&self, condition: Expr, known: &[&Expr]) -> Expr {
         let known = known.iter().filter(|_| self.purpose == Purpose::Induction).map(|it| (*it).clone());
-        Expr::All([condition].into_iter().chain(known).collect())
+        Expr::All([condition].into_iter().chain(known).chain(self.punctual.clone()).collect())
     }
 
     /// The condition under which new commands execute.
@@ -114,7 +127,8 @@ impl<'a> Phases<'a> {
         if self.purpose == Purpose::Induction && !self.union.options.unproved {
             return self.is_in([CONVERTED, BOTH, NEW]);
         }
-        Expr::Any(vec![self.is_in([BOTH, NEW]), Expr::All(vec![self.is_in([CONVERTED]), self.new_legal.clone()])])
+        let commits = Expr::All(vec![self.is_in([CONVERTED]), self.new_legal.clone()]);
+        self.assuming(Expr::Any(vec![self.is_in([BOTH, NEW]), commits]), &[])
     }
 
     /// Builds the system with these rules, which [`Phases::rule`] and its like have made. It has no bound yet.
@@ -319,6 +333,9 @@ impl<'a> Phases<'a> {
         let command = CommandId(self.union.system.commands.len());
         let advances = Fairness { strong: false, command, outcome: None, alternatives: Vec::new(), any_row: false };
         let stops = Fairness { strong: true, outcome: Some(SWITCHED), ..advances.clone() };
+        // A timer that stays due fires.
+        let timers = self.union.timers.iter().filter(|(index, _)| !self.union.is_old(*index));
+        own.fair.extend(timers.map(|(index, _)| Fairness { command: CommandId(*index), ..advances.clone() }));
         own.fair.extend([advances].into_iter().chain(self.union.has_backfill().then_some(stops)));
         own
     }

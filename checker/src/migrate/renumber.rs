@@ -3,8 +3,8 @@
 use super::union::{EntityPlace, Union};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{
-    Assignment, Command, CommandId, Effect, Elements, EntityId, Expr, Field, FieldId, ListQuery, Literal, Lookup,
-    MoveId, Path, Root, Rows, RuleBody, Slot, Step, Target, Type, TypeId, TypeKind, ValueExpr,
+    ActorId, Assignment, Command, CommandId, Effect, Elements, EntityId, Expr, Field, FieldId, ListQuery, Literal,
+    Lookup, MoveId, Path, Root, Rows, RuleBody, Slot, Step, Target, Type, TypeId, TypeKind, ValueExpr,
 };
 use selvedge_spec::storage::record_fields;
 
@@ -225,6 +225,7 @@ impl<'a> Renumber<'a> {
     pub(super) fn command(&self, command: &'a Command) -> Command {
         let scope = Self { entity: command.entity, inputs: &command.inputs, ..self.clone() };
         let mut own = Command { entity: self.place(command.entity).id, ..command.clone() };
+        own.actor = command.actor.map(|actor| ActorId(self.union.new.actors.len() + actor.0));
         own.inputs.iter_mut().for_each(|input| input.ty = self.ty(&input.ty));
         if let Some(due) = &mut own.due {
             (due.instant, due.condition) = (scope.expr(&due.instant), scope.expr(&due.condition));

@@ -1,33 +1,30 @@
 //! Finds the verdict on each rule of the new version.
 //!
-//! A path refutes a rule. Without one, the first of these that applies establishes it:
+//! A path refutes a rule, also one that the new version takes in a new database. Without one, the first of these that applies establishes it:
 //!
 //! 1. The migration cannot affect it.
 //! 2. Induction proves it.
-//! 3. A search within a bound is complete. For a safety rule this is enough only if the user relies on that bound anyway:
-//!    by `--bound`, by `within`, or because induction cannot prove the rule for a new database either.
+//! 3. A search within a bound is complete. For a safety rule this is enough only if the user asks for that bound,
+//!    by `--bound` or by `within`.
 //! 4. A constraint enforces it.
 
 use super::backfill;
 use super::bounds::BoundChoice;
+use super::claim::{ClaimSubject, RESETTABLE, RuleClaim, read, refuted};
 use super::engine::{Engine, SearchExtent};
 use super::influence::{Cone, is_unaffected, keeps_resettable};
 use super::namesakes::namesake;
-use super::phases::{MIGRATION, Phases, Purpose};
+use super::phases::{Phases, Purpose};
 use super::union::Union;
-use super::{MigrateOptions, SETTLED, everywhere};
+use super::{MigrateOptions, everywhere};
 use selvedge_engine::checklist::{Checklist, EntryId, Finding};
 use selvedge_engine::declaration::{CommandError, Declaration};
-use selvedge_engine::report::{Report, RuleReport};
 use selvedge_engine::unbounded::Induction;
-use selvedge_engine::verdict::Verdict;
-use selvedge_spec::ir::{Rule, RuleKind};
+use selvedge_spec::ir::RuleKind;
 use selvedge_sql_schema::{Dialect, Migration, is_constraint};
 use std::time::Instant;
 
-/// The built-in rule for entities that are `resettable`.
-const RESETTABLE: &str = "rows_come_back";
-const LEGAL_ROWS: &str = "legal rows";
+const NEEDS_DELAY: &str = "it breaks if a timer is late, and no `delay` is assumed across a migration";
 
 /// The worlds of the first search, which only looks for short paths.
 const FIRST_WORLDS: usize = 2_000;
@@ -35,67 +32,6 @@ const FIRST_WORLDS: usize = 2_000;
 const SMALL_WORLDS: usize = 50_000;
 /// The most rows of each entity in a small bound.
 const MOST_ROWS: usize = 4;
-
-#[derive(Clone, Copy)]
-enum ClaimSubject<'a> {
-    /// The rule with this index.
-    Rule(usize, &'a Rule),
-    Resettable,
-    /// The legality of the converted rows, where the proof about single rows could not decide it.
-    LegalRows,
-    /// That the triggers of a backfill leave the writes of new code as they are.
-    Settled,
-}
-
-struct RuleClaim<'a> {
-    entry: EntryId,
-    subject: ClaimSubject<'a>,
-    /// The declared bound in which to search, if there is one.
-    bound: Option<usize>,
-    /// The final result.
-    finding: Option<Finding>,
-    /// The widest bound in which a search was complete and found nothing.
-    searched: Option<BoundChoice>,
-    /// True if the last search visited all worlds of its bound.
-    is_search_complete: bool,
-    /// The reason why induction did not prove the claim.
-    doubt: Option<String>,
-    /// The reason why the last search does not count.
-    obstacle: Option<String>,
-}
-
-impl RuleClaim<'_> {
-    fn name(&self) -> &str {
-        match self.subject {
-            ClaimSubject::Rule(_, rule) => rule.name.as_str(),
-            ClaimSubject::Resettable => RESETTABLE,
-            ClaimSubject::LegalRows => LEGAL_ROWS,
-            ClaimSubject::Settled => SETTLED,
-        }
-    }
-
-    fn purpose(&self) -> Purpose {
-        match self.subject {
-            ClaimSubject::Rule(_, Rule { kind: RuleKind::Eventually, .. }) | ClaimSubject::Resettable => Purpose::Runs,
-            _ => Purpose::Safety,
-        }
-    }
-
-    /// Returns true for an open claim of safety that is not restricted to some bounds.
-    fn wants_proof(&self) -> bool {
-        let is_restricted = matches!(self.subject, ClaimSubject::Rule(_, rule) if !rule.within.is_empty());
-        self.finding.is_none() && self.purpose() == Purpose::Safety && !is_restricted
-    }
-
-    fn phased(&self, phases: &Phases<'_>) -> Option<Rule> {
-        match self.subject {
-            ClaimSubject::Rule(_, rule) => Some(phases.rule(rule)),
-            ClaimSubject::Resettable => None,
-            ClaimSubject::LegalRows => Some(phases.legal_rows(LEGAL_ROWS)),
-            ClaimSubject::Settled => phases.settled(SETTLED),
-        }
-    }
-}
 
 /// The entries of a checklist that need both versions as one system.
 pub(super) struct RuleClaims<'a> {
@@ -118,8 +54,8 @@ impl<'a> RuleClaims<'a> {
         let default_bound =
             (chosen.is_some() || !system.bounds.is_empty()).then(|| new.bound(chosen)).transpose()?.map(|it| it.0);
         let mut own = Self { new, options, default_bound, all: Vec::new(), undecided_rows: String::new() };
-        for (index, rule) in system.rules.iter().enumerate() {
-            own.add(checklist.add(format!("rule `{}`", rule.name)), ClaimSubject::Rule(index, rule));
+        for rule in &system.rules {
+            own.add(checklist.add(format!("rule `{}`", rule.name)), ClaimSubject::Rule(rule));
         }
         if system.entities.iter().any(|entity| entity.is_resettable) {
             own.add(checklist.add(format!("rule `{RESETTABLE}`")), ClaimSubject::Resettable);
@@ -153,7 +89,7 @@ impl<'a> RuleClaims<'a> {
             doubt: None,
             obstacle: None,
         };
-        if let ClaimSubject::Rule(_, rule) = subject {
+        if let ClaimSubject::Rule(rule) = subject {
             if matches!(rule.kind, RuleKind::Reach | RuleKind::Hazard) {
                 let scope = "as in a new database, because a migration takes no run away".to_owned();
                 claim.finding = Some(Finding::Established { scope });
@@ -171,23 +107,17 @@ impl<'a> RuleClaims<'a> {
 
     /// Records a finding for each claim. Returns true if one is established only within a bound.
     pub(super) fn examine(&mut self, old: &Declaration, steps: &Migration, checklist: &mut Checklist) -> bool {
-        let mut provable = Ok(Vec::new());
         match Union::new([&old.system, &self.new.system], &steps.conversions, self.options) {
             Ok(union) => {
                 let engine =
                     Engine { union: &union, new: self.new, options: &self.options.check, started: Instant::now() };
                 self.decide(&engine);
-                let needs_reason = |it: &RuleClaim<'_>| it.wants_proof() && it.searched.is_some() && it.bound.is_some();
-                if self.options.check.bound.is_none() && engine.stop().is_none() && self.all.iter().any(needs_reason) {
-                    provable = engine.induction_without_old_rows();
-                }
             }
             Err(reason) => self.all.iter_mut().for_each(|claim| claim.obstacle = Some(reason.clone())),
         }
         let mut is_bounded = false;
         for claim in &self.all {
-            let within =
-                claim.searched.filter(|bound| claim.finding.is_none() && self.suffices(claim, *bound, &provable));
+            let within = claim.searched.filter(|bound| claim.finding.is_none() && self.suffices(claim, *bound));
             let within = within.map(|bound| format!("holds within {}", bound.describe(&self.new.system)));
             is_bounded |= within.is_some();
             let finding = claim.finding.clone().or(within.map(|scope| Finding::Established { scope }));
@@ -206,11 +136,11 @@ impl<'a> RuleClaims<'a> {
     fn decide(&mut self, engine: &Engine<'_>) {
         for claim in self.all.iter_mut().filter(|claim| claim.finding.is_none()) {
             claim.finding = match claim.subject {
-                ClaimSubject::Rule(_, rule) if backfill::reads_converted_columns(engine.union, rule) => {
+                ClaimSubject::Rule(rule) if backfill::reads_converted_columns(engine.union, rule) => {
                     let cause = "it judges steps, and reads what the backfill converts; pass `--offline`".to_owned();
                     Some(Finding::NotExamined { cause })
                 }
-                ClaimSubject::Rule(_, rule) => {
+                ClaimSubject::Rule(rule) => {
                     namesake(engine.union, rule).err().map(|cause| Finding::NotExamined { cause })
                 }
                 ClaimSubject::Settled => backfill::settled(engine.union).is_none().then(everywhere),
@@ -224,7 +154,7 @@ impl<'a> RuleClaims<'a> {
         });
         for claim in self.all.iter_mut().filter(|claim| claim.finding.is_none()) {
             let is_unaffected = match claim.subject {
-                ClaimSubject::Rule(_, rule) => is_unaffected(engine.union, rule),
+                ClaimSubject::Rule(rule) => is_unaffected(engine.union, rule),
                 ClaimSubject::Resettable => keeps_resettable(engine.union),
                 ClaimSubject::LegalRows | ClaimSubject::Settled => false,
             };
@@ -236,14 +166,29 @@ impl<'a> RuleClaims<'a> {
         let is_sampled = |it: &RuleClaim<'_>| it.wants_proof() || it.bound.is_none();
         let small =
             |rows| SearchExtent { bound: BoundChoice::Small(rows), worlds: Some(SMALL_WORLDS), numbers: &numbers };
-        for rows in 2..=MOST_ROWS {
+        // Each further row multiplies the orders of the instants.
+        for rows in 2..=if engine.union.uses_time() { 2 } else { MOST_ROWS } {
             self.search(engine, small(rows), &|it| is_sampled(it) && (rows == 2 || it.is_search_complete));
         }
         self.search(engine, small(1), &|it| is_sampled(it) && it.searched.is_none() && !it.is_search_complete);
+        self.search_new_version(engine);
         for index in 0..self.new.system.bounds.len() {
             let bound = BoundChoice::Declared(index);
             let is_due = |it: &RuleClaim<'_>| it.bound == Some(index) && it.searched != Some(bound);
             self.search(engine, SearchExtent { bound, worlds: None, numbers: &[] }, &is_due);
+        }
+    }
+
+    /// Refutes the open safety rules that the new version breaks without any old row.
+    fn search_new_version(&mut self, engine: &Engine<'_>) {
+        let is_open = |it: &RuleClaim<'_>| it.wants_proof() && matches!(it.subject, ClaimSubject::Rule(_));
+        if engine.stop().is_some() || !self.all.iter().any(is_open) {
+            return;
+        }
+        let Some(report) = engine.check_new_version() else { return };
+        for claim in self.all.iter_mut().filter(|claim| is_open(claim)) {
+            claim.finding =
+                claim.violation(&report).map(|rule| refuted("violated by the new version alone", engine, rule));
         }
     }
 
@@ -257,9 +202,14 @@ impl<'a> RuleClaims<'a> {
         let mut rules: Vec<_> = open.iter().filter_map(|claim| claim.phased(&phases)).collect();
         rules.extend(phases.lemmas(&|rule| open.iter().any(|claim| claim.name() == rule.name.text)));
         let results = engine.induction(&phases, rules);
+        let has_first_rows = engine.union.old.bounds.first().is_some_and(|bound| !bound.start.is_empty());
         let mut hints = Vec::new();
         for (index, claim) in open.iter_mut().enumerate() {
             match results.as_ref().map(|results| &results[index]) {
+                Ok(Induction::Proved) if has_first_rows => {
+                    let scope = format!("{}, from the first rows of the old version", everywhere().detail());
+                    claim.finding = Some(Finding::Established { scope });
+                }
                 Ok(Induction::Proved) => claim.finding = Some(everywhere()),
                 Ok(Induction::Failed { numbers, reason }) => {
                     let usual = "induction does not prove it; a rule about the old rows may help";
@@ -285,38 +235,42 @@ impl<'a> RuleClaims<'a> {
             if due.is_empty() {
                 continue;
             }
-            let (phases, mut cone) = (Phases::new(engine.union, purpose), Cone::new(engine.union));
+            let mut cone = Cone::new(engine.union);
             for claim in &due {
                 match claim.subject {
-                    ClaimSubject::Rule(_, rule) => cone.add_rule(rule),
+                    ClaimSubject::Rule(rule) => cone.add_rule(rule),
                     ClaimSubject::Resettable | ClaimSubject::LegalRows | ClaimSubject::Settled => cone.add_everything(),
                 }
             }
             cone.add_conversions();
             cone.close();
-            let rules = due.iter().filter_map(|claim| claim.phased(&phases)).collect();
-            let report = match engine.stop() {
+            let run = |phases: Phases<'_>| match engine.stop() {
                 Some(stop) => Err(stop.reason().to_owned()),
-                None => engine.search(&phases, rules, &cone, search),
+                None => engine.search(&phases, due.iter().filter_map(|it| it.phased(&phases)).collect(), &cone, search),
             };
+            let report = run(Phases::new(engine.union, purpose));
+            let has_delays = !engine.union.delays(search.bound).is_empty();
+            let may_be_late = |it: &RuleClaim<'_>| has_delays && report.iter().any(|all| it.violation(all).is_some());
+            let is_repeated = purpose == Purpose::Safety && due.iter().any(|claim| may_be_late(claim));
+            let punctual = is_repeated.then(|| run(Phases::punctual(engine.union, search.bound))).and_then(Result::ok);
             for claim in due {
                 claim.is_search_complete = report.as_ref().is_ok_and(|it| it.incomplete.is_none());
-                claim.obstacle =
-                    report.as_ref().map_err(String::clone).and_then(|it| read(claim, it, engine, search.bound)).err();
+                let own = if may_be_late(claim) {
+                    punctual.as_ref().filter(|it| claim.violation(it).is_some()).ok_or_else(|| NEEDS_DELAY.to_owned())
+                } else {
+                    report.as_ref().map_err(String::clone)
+                };
+                claim.obstacle = own.and_then(|it| read(claim, it, engine, search.bound)).err();
             }
         }
     }
 
     /// Returns true if a complete search within a bound establishes a claim.
-    fn suffices(&self, claim: &RuleClaim<'_>, bound: BoundChoice, provable: &Result<Vec<Induction>, String>) -> bool {
+    fn suffices(&self, claim: &RuleClaim<'_>, bound: BoundChoice) -> bool {
         match (claim.subject, bound) {
             (ClaimSubject::LegalRows, _) => false,
             (_, BoundChoice::Small(_)) => claim.bound.is_none() && claim.purpose() == Purpose::Runs,
-            (ClaimSubject::Settled, _) => self.options.check.bound.is_some(),
-            (ClaimSubject::Rule(index, _), _) if claim.wants_proof() && self.options.check.bound.is_none() => {
-                matches!(provable.as_ref().map(|results| results.get(index)), Ok(Some(Induction::Failed { .. })))
-            }
-            _ => true,
+            _ => !claim.wants_proof() || self.options.check.bound.is_some(),
         }
     }
 
@@ -329,7 +283,7 @@ impl<'a> RuleClaims<'a> {
         // With a backfill, `SQLite` gets the new constraints only in the second step.
         let has_constraints = !self.options.backfill || self.options.dialect == Dialect::Postgres;
         let cause = match claim.subject {
-            ClaimSubject::Rule(_, rule) if has_constraints && is_constraint(system, rule) => {
+            ClaimSubject::Rule(rule) if has_constraints && is_constraint(system, rule) => {
                 return Finding::Established {
                     scope: "holds for all stored rows, because a constraint enforces it".to_owned(),
                 };
@@ -339,42 +293,4 @@ impl<'a> RuleClaims<'a> {
         };
         if self.options.unproved { Finding::LeftOut { cause } } else { Finding::NotExamined { cause } }
     }
-}
-
-/// Takes the result for a claim from a report. Fails with the reason if the report does not decide it.
-fn read(claim: &mut RuleClaim<'_>, report: &Report, engine: &Engine<'_>, bound: BoundChoice) -> Result<(), String> {
-    let within = bound.describe(engine.union.new);
-    // A rule about one command has copies for the old command.
-    let copies = || report.rules.iter().filter(|rule| rule.name == claim.name());
-    let found = copies().find(|rule| rule.verdict == Verdict::Violated).or_else(|| copies().next());
-    // A row that cannot return before the step cannot return after it, unless the step fails or changes its state.
-    let is_plain = engine.union.conversions.iter().all(|it| it.is_proved_legal && engine.union.keeps_states(it));
-    match (found.map(|rule| (rule.verdict, rule)), &report.incomplete) {
-        (Some((Verdict::Violated, rule)), _)
-            if matches!(claim.subject, ClaimSubject::Resettable) && !is_plain && !has_started(rule) =>
-        {
-            return Err("an old row cannot return to its initial state, unless the step converts it".to_owned());
-        }
-        (Some((Verdict::Violated, rule)), _) => {
-            let words = if matches!(claim.subject, ClaimSubject::LegalRows) {
-                "the step fails on an illegal row"
-            } else {
-                "violated"
-            };
-            let path = engine.describe(rule);
-            let example = format!("{words} within {within}{}{path}", if path.starts_with('\n') { "" } else { ": " });
-            claim.finding = Some(Finding::Refuted { example });
-        }
-        (_, Some(reason)) => return Err(format!("the search within {within} is incomplete: {reason}")),
-        (Some((Verdict::Holds, _)), None) => {
-            // A declared bound counts for more than any small one.
-            claim.searched = claim.searched.filter(|it| matches!(it, BoundChoice::Declared(_))).or(Some(bound));
-        }
-        _ => return Err(format!("its premise never holds within {within}")),
-    }
-    Ok(())
-}
-
-fn has_started(rule: &RuleReport) -> bool {
-    rule.path.iter().flatten().any(|step| step.entity == MIGRATION && step.from == "Converted")
 }

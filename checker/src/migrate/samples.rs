@@ -3,7 +3,7 @@
 use super::union::range;
 use jiff::{SignedDuration, Timestamp};
 use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::{Expr, Literal, RuleBody, System, Type, TypeKind};
+use selvedge_spec::ir::{CLOCK_START, Expr, Literal, RuleBody, System, Type, TypeKind};
 use selvedge_spec::storage::record_fields;
 
 /// Values to try, the most promising first.
@@ -18,6 +18,10 @@ impl Samples {
     /// Collects the constants of guards and rules. `numbers` come before all others.
     pub(super) fn new(versions: [&System; 2], numbers: &[i64]) -> Self {
         let mut samples = Self { numbers: [numbers, &[1, 2]].concat(), ..Self::default() };
+        if versions.iter().any(|system| system.reads_clock()) {
+            // Instants of 1970 would all lie in the past.
+            [-1, 1].into_iter().for_each(|days| samples.add(Value::instant((CLOCK_START + days * 86_400_000).into())));
+        }
         let rules = versions.iter().flat_map(|system| &system.rules).flat_map(|rule| match &rule.body {
             RuleBody::World(condition) => vec![condition],
             RuleBody::Step(step) => vec![&step.condition],

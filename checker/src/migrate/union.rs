@@ -6,7 +6,7 @@
 use super::MigrateOptions;
 use super::renumber::Renumber;
 use selvedge_spec::ir::{
-    Command, Effect, Entity, EntityId, Field, FieldId, IntRange, Name, StateId, System, Type, TypeId, TypeKind,
+    Command, Due, Effect, Entity, EntityId, Field, FieldId, IntRange, Name, StateId, System, Type, TypeId, TypeKind,
 };
 use selvedge_sql_schema::{DefaultValue, RowConversion};
 
@@ -16,8 +16,11 @@ pub(super) struct Union<'a> {
     pub(super) conversions: &'a [RowConversion],
     pub(super) options: &'a MigrateOptions,
     pub(super) offline: bool,
-    /// The union. The old commands follow the new ones. It has no events, errors, views, bounds or rules.
+    /// The union. The old commands follow the new ones. So do the actors. It has no events, errors, views, bounds,
+    /// rules or timers.
     pub(super) system: System,
+    /// The timers of both versions, each with the index of its command.
+    pub(super) timers: Vec<(usize, Due)>,
     /// The place of each old entity in the union.
     pub(super) entities: Vec<EntityPlace>,
     /// The place of each old type in the union.
@@ -45,16 +48,14 @@ impl<'a> Union<'a> {
         conversions: &'a [RowConversion],
         options: &'a MigrateOptions,
     ) -> Result<Self, String> {
-        if let Some(item) = old.item_with_time().or(new.item_with_time()) {
-            return Err(format!("`{item}` computes with time, which the search over two versions cannot do"));
-        }
         let offline = options.migration.offline;
         let mut system = new.clone();
         (system.events, system.errors, system.views, system.bounds, system.rules, system.exemptions) =
             Default::default();
         let copies = (0..old.types.len()).map(|index| TypePlace { id: TypeId(new.types.len() + index), members: None });
+        let (timers, entities) = Default::default();
         let mut union =
-            Self { old, new, conversions, options, offline, system, entities: Vec::new(), types: copies.collect() };
+            Self { old, new, conversions, options, offline, system, timers, entities, types: copies.collect() };
         for conversion in conversions {
             union.merge_stored_types(conversion)?;
         }
@@ -66,7 +67,10 @@ impl<'a> Union<'a> {
             union.entities.push(place);
         }
         union.copy_old_items();
-        union.system.commands.iter_mut().for_each(without_messages);
+        for (index, command) in union.system.commands.iter_mut().enumerate() {
+            without_messages(command);
+            union.timers.extend(command.due.take().map(|due| (index, due)));
+        }
         Ok(union)
     }
 
@@ -227,6 +231,7 @@ impl<'a> Union<'a> {
                 entity.moves.push(own);
             }
         }
+        system.actors.extend(self.old.actors.iter().cloned());
         system.commands.extend(self.old.commands.iter().map(|command| renumber.command(command)));
         self.system = system;
     }
@@ -244,6 +249,10 @@ impl<'a> Union<'a> {
 
     pub(super) fn has_backfill(&self) -> bool {
         self.backfilled().next().is_some()
+    }
+
+    pub(super) fn uses_time(&self) -> bool {
+        self.old.uses_time() || self.new.uses_time()
     }
 
     /// Returns true if a command of the union belongs to the old version.
@@ -271,7 +280,8 @@ fn as_old_field(field: &Field) -> Field {
 
 /// Removes events and errors, which no rule reads.
 fn without_messages(command: &mut Command) {
-    command.actor = None;
+    // An actor matters only for its clock.
+    command.actor = command.actor.filter(|_| command.reads_clock());
     for outcome in &mut command.outcomes {
         if outcome.is_rejection() {
             outcome.effect = Effect::Keep;

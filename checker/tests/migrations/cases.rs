@@ -34,7 +34,7 @@ const LOCK: &str = r#"context test.lock @ "1" {
     always few: count(c in Client: c in Holding) <= 1;
 }"#;
 
-fn next(old: &str, edits: &[(&str, &str)]) -> String {
+pub(super) fn next(old: &str, edits: &[(&str, &str)]) -> String {
     edits.iter().fold(old.replace("@ \"1\"", "@ \"2\""), |text, (from, to)| {
         assert!(text.contains(from), "{from}");
         text.replace(from, to)
@@ -42,13 +42,13 @@ fn next(old: &str, edits: &[(&str, &str)]) -> String {
 }
 
 #[track_caller]
-fn expect(old: &str, new: &str, options: &MigrateOptions, exit: Exit, words: &[&str]) {
+pub(super) fn expect(old: &str, new: &str, options: &MigrateOptions, exit: Exit, words: &[&str]) {
     let judged = judge(old, new, options);
     let text = printed(&judged);
     assert!(judged.checklist.exit() == exit && words.iter().all(|it| text.contains(it)), "{text}");
 }
 
-fn without_solver(words: &[&str]) -> MigrateOptions {
+pub(super) fn without_solver(words: &[&str]) -> MigrateOptions {
     let mut options = options(words);
     options.check.unbounded.solver = Some("no-such-solver".into());
     options

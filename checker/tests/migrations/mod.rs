@@ -4,6 +4,8 @@ mod brute_force;
 mod cases;
 mod pairs;
 mod random;
+mod time;
+mod unproved;
 mod versions;
 
 use selvedge_checker::migrate::{JudgedMigration, MigrateOptions, judge_migration};

@@ -3,7 +3,6 @@
 use crate::support::{declare, dialect, fails, holds, on_both, open, outbox, schema, sql};
 use selvedge::storage::Persistent;
 use selvedge::{Store, Timestamp, wire};
-use selvedge_checker::migrate::{MigrateOptions, judge_migration};
 use selvedge_sql::{Backend, Database};
 use selvedge_sql_schema::{Dialect, MigrationOptions};
 use selvedge_sql_testing::{Server, timers};
@@ -166,25 +165,6 @@ async fn timers_go_on_through_a_migration<B: Backend>(pool: Pool<B>) {
     assert_eq!(database.timers().run_due().await.unwrap().fired, 1);
     let views = if dialect::<B>() == Dialect::Sqlite { "sqlite_master WHERE name" } else { "pg_views WHERE viewname" };
     holds(&pool, &format!("(SELECT count(*) FROM {views} LIKE 'selvedge_due_%') = 5")).await;
-}
-
-#[test]
-fn a_migration_with_time_leaves_its_rules_undecided() {
-    let new = SOURCE.replace("view Late", "never old: some j in Job: j.at < now - 1d; view Late");
-    let options = MigrateOptions {
-        migration: MigrationOptions::default(),
-        dialect: Dialect::Postgres,
-        hold_back: false,
-        backfill: false,
-        recomputed: Vec::new(),
-        unproved: false,
-        skipped_rules: Vec::new(),
-        check: selvedge_checker::engine::check::Options::default(),
-    };
-    let judged =
-        judge_migration(&declare(SOURCE), &declare(&new.replace("billing.plans", "billing.plans @ \"2\"")), &options);
-    let details = judged.unwrap().details();
-    assert!(details.contains("rule `old`: undecided") && details.contains("computes with time"), "{details}");
 }
 
 mod mapped {

@@ -1,0 +1,123 @@
+//! One claim that needs both versions as one system, and what a report says about it.
+
+use super::SETTLED;
+use super::bounds::BoundChoice;
+use super::engine::Engine;
+use super::phases::{MIGRATION, Phases, Purpose};
+use selvedge_engine::checklist::{EntryId, Finding};
+use selvedge_engine::report::{Report, RuleReport};
+use selvedge_engine::verdict::Verdict;
+use selvedge_spec::ir::{Rule, RuleKind};
+
+/// The built-in rule for entities that are `resettable`.
+pub(super) const RESETTABLE: &str = "rows_come_back";
+const LEGAL_ROWS: &str = "legal rows";
+
+#[derive(Clone, Copy)]
+pub(super) enum ClaimSubject<'a> {
+    Rule(&'a Rule),
+    Resettable,
+    /// The legality of the converted rows, where the proof about single rows could not decide it.
+    LegalRows,
+    /// That the triggers of a backfill leave the writes of new code as they are.
+    Settled,
+}
+
+pub(super) struct RuleClaim<'a> {
+    pub(super) entry: EntryId,
+    pub(super) subject: ClaimSubject<'a>,
+    /// The declared bound in which to search, if there is one.
+    pub(super) bound: Option<usize>,
+    /// The final result.
+    pub(super) finding: Option<Finding>,
+    /// The widest bound in which a search was complete and found nothing.
+    pub(super) searched: Option<BoundChoice>,
+    /// True if the last search visited all worlds of its bound.
+    pub(super) is_search_complete: bool,
+    /// The reason why induction did not prove the claim.
+    pub(super) doubt: Option<String>,
+    /// The reason why the last search does not count.
+    pub(super) obstacle: Option<String>,
+}
+
+impl RuleClaim<'_> {
+    pub(super) fn name(&self) -> &str {
+        match self.subject {
+            ClaimSubject::Rule(rule) => rule.name.as_str(),
+            ClaimSubject::Resettable => RESETTABLE,
+            ClaimSubject::LegalRows => LEGAL_ROWS,
+            ClaimSubject::Settled => SETTLED,
+        }
+    }
+
+    pub(super) fn purpose(&self) -> Purpose {
+        match self.subject {
+            ClaimSubject::Rule(Rule { kind: RuleKind::Eventually, .. }) | ClaimSubject::Resettable => Purpose::Runs,
+            _ => Purpose::Safety,
+        }
+    }
+
+    /// Returns true for an open claim of safety that is not restricted to some bounds.
+    pub(super) fn wants_proof(&self) -> bool {
+        let is_restricted = matches!(self.subject, ClaimSubject::Rule(rule) if !rule.within.is_empty());
+        self.finding.is_none() && self.purpose() == Purpose::Safety && !is_restricted
+    }
+
+    /// The result in a report that violates the claim. A rule about one command has copies for the old command.
+    pub(super) fn violation<'r>(&self, report: &'r Report) -> Option<&'r RuleReport> {
+        report.rules.iter().find(|rule| rule.name == self.name() && rule.verdict == Verdict::Violated)
+    }
+
+    pub(super) fn phased(&self, phases: &Phases<'_>) -> Option<Rule> {
+        match self.subject {
+            ClaimSubject::Rule(rule) => Some(phases.rule(rule)),
+            ClaimSubject::Resettable => None,
+            ClaimSubject::LegalRows => Some(phases.legal_rows(LEGAL_ROWS)),
+            ClaimSubject::Settled => phases.settled(SETTLED),
+        }
+    }
+}
+
+/// Takes the result for a claim from a report. Fails with the reason if the report does not decide it.
+pub(super) fn read(
+    claim: &mut RuleClaim<'_>,
+    report: &Report,
+    engine: &Engine<'_>,
+    bound: BoundChoice,
+) -> Result<(), String> {
+    let within = bound.describe(engine.union.new);
+    let found = claim.violation(report).or_else(|| report.rules.iter().find(|rule| rule.name == claim.name()));
+    // A row that cannot return before the step cannot return after it, unless the step fails or changes its state.
+    let is_plain = engine.union.conversions.iter().all(|it| it.is_proved_legal && engine.union.keeps_states(it));
+    match (found.map(|rule| (rule.verdict, rule)), &report.incomplete) {
+        (Some((Verdict::Violated, rule)), _)
+            if matches!(claim.subject, ClaimSubject::Resettable) && !is_plain && !has_started(rule) =>
+        {
+            return Err("an old row cannot return to its initial state, unless the step converts it".to_owned());
+        }
+        (Some((Verdict::Violated, rule)), _) => {
+            let words = if matches!(claim.subject, ClaimSubject::LegalRows) {
+                "the step fails on an illegal row"
+            } else {
+                "violated"
+            };
+            claim.finding = Some(refuted(&format!("{words} within {within}"), engine, rule));
+        }
+        (_, Some(reason)) => return Err(format!("the search within {within} is incomplete: {reason}")),
+        (Some((Verdict::Holds, _)), None) => {
+            // A declared bound counts for more than any small one.
+            claim.searched = claim.searched.filter(|it| matches!(it, BoundChoice::Declared(_))).or(Some(bound));
+        }
+        _ => return Err(format!("its premise never holds within {within}")),
+    }
+    Ok(())
+}
+
+pub(super) fn refuted(words: &str, engine: &Engine<'_>, rule: &RuleReport) -> Finding {
+    let path = engine.describe(rule);
+    Finding::Refuted { example: format!("{words}{}{path}", if path.starts_with('\n') { "" } else { ": " }) }
+}
+
+fn has_started(rule: &RuleReport) -> bool {
+    rule.path.iter().flatten().any(|step| step.entity == MIGRATION && step.from == "Converted")
+}

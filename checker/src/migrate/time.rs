@@ -1,0 +1,116 @@
+//! Time in a phased system, and the timers that a migration changes.
+//!
+//! The timers of a version start and stop with its code, which a `due` cannot say. So a phased system has no timers:
+//! they are ordinary commands, whose outcome `not_due` keeps them from being early. That allows every `delay`, so what
+//! holds there holds in the real system. A path counts only if no timer in it is too late ([`punctual`]).
+
+use super::bounds::BoundChoice;
+use super::legal::all_rows;
+use super::union::Union;
+use selvedge_spec::ir::{Arithmetic, Bound, Comparison, Due, Expr, Literal, Root, System, Time};
+use selvedge_spec::print::Printer;
+
+impl<'a> Union<'a> {
+    /// The bounds of the new and the old version whose assumptions about time apply.
+    fn assuming_bounds(&self, choice: BoundChoice) -> [Option<&'a Bound>; 2] {
+        let named = |system: &'a System, name: Option<&str>| {
+            system.bounds.iter().find(|bound| Some(bound.name.as_str()) == name).or(system.bounds.first())
+        };
+        let new = match choice {
+            BoundChoice::Declared(index) => self.new.bounds.get(index),
+            BoundChoice::Small(_) => named(self.new, self.options.check.bound.as_deref()),
+        };
+        [new, named(self.old, new.map(|bound| bound.name.as_str()))]
+    }
+
+    /// The skew of each actor of the union.
+    pub(super) fn skews(&self, choice: BoundChoice) -> Vec<i64> {
+        let versions = [self.new, self.old].into_iter().zip(self.assuming_bounds(choice));
+        versions.flat_map(|(system, bound)| bound.map_or(vec![0; system.actors.len()], |it| it.skew.clone())).collect()
+    }
+
+    /// The timers that have a `delay`: the index of each command, its timer, and that delay.
+    pub(super) fn delays(&self, choice: BoundChoice) -> Vec<(usize, &Due, i64)> {
+        let [new, old] = self.assuming_bounds(choice);
+        let delay = |index: usize| match index.checked_sub(self.new.commands.len()) {
+            Some(index) => old?.delay[index],
+            None => new?.delay[index],
+        };
+        self.timers.iter().filter_map(|(index, due)| Some((*index, due, delay(*index)?))).collect()
+    }
+
+    /// Describes what the bounds of its version assume about a command that reads the clock.
+    pub(super) fn timing(&self, index: usize) -> String {
+        let (version, command) = self.declared(index);
+        let own = index.checked_sub(self.new.commands.len()).unwrap_or(index);
+        let bounds = version.bounds.iter().filter(|_| command.reads_clock());
+        let skew = |bound: &Bound| command.actor.map_or(0, |actor| bound.skew[actor.0]);
+        let mut assumed: Vec<_> = bounds.map(|bound| (bound.delay[own], skew(bound))).collect();
+        // Without a bound nothing is assumed.
+        assumed.extend((assumed.is_empty() && command.reads_clock()).then_some((None, 0)));
+        assumed.sort_unstable();
+        assumed.dedup();
+        format!("{} {assumed:?}", command.due.is_some())
+    }
+}
+
+/// The condition that no timer of one version is later than its `delay`, whichever clock judges that.
+pub(super) fn punctual(union: &Union<'_>, choice: BoundChoice, is_old: bool) -> Expr {
+    let skew = union.skews(choice).into_iter().max().unwrap_or(0);
+    let own = union.delays(choice).into_iter().filter(|(index, ..)| union.is_old(*index) == is_old);
+    let each = own.map(|(index, due, delay)| {
+        let margin = Expr::Literal(Literal::Int(delay - skew));
+        let latest = Expr::Arithmetic(Arithmetic::Add, of_bound_row(&due.instant).into(), margin.into());
+        let is_in_time = Expr::Compare(Comparison::Le, Expr::Time(Time::Now).into(), latest.into());
+        let body = Expr::Implies(of_bound_row(&due.condition).into(), is_in_time.into());
+        all_rows(union.system.commands[index].entity, body)
+    });
+    Expr::All(each.collect())
+}
+
+/// Rewrites a part of a timer, which reads nothing but `self`, for the row of a quantifier.
+fn of_bound_row(expr: &Expr) -> Expr {
+    let mut own = expr.map_children(|child, _| of_bound_row(child));
+    match &mut own {
+        Expr::Path(path) | Expr::Is(path, _) if path.root == Root::Row => path.root = Root::Bound(0),
+        Expr::In(root, _) | Expr::Exists(root, _) => *root = Root::Bound(0),
+        _ => {}
+    }
+    own
+}
+
+/// Describes each timer that is new, changed or removed.
+pub(super) fn changed_timers(old: &System, new: &System, offline: bool) -> Vec<String> {
+    let mut names: Vec<_> = new.commands.iter().map(|command| command.name.as_str()).collect();
+    let removed: Vec<_> = old.commands.iter().map(|it| it.name.as_str()).filter(|it| !names.contains(it)).collect();
+    names.extend(removed);
+    let online = |words| if offline { "" } else { words };
+    let lines = names.into_iter().filter_map(|name| {
+        let change = match (timer_text(old, name), timer_text(new, name)) {
+            (before, after) if before == after => return None,
+            (None, Some((due, _))) => format!("new, `{due}`; it fires for old rows too, at once if they are due"),
+            (Some((before, _)), Some((after, _))) if before != after => {
+                format!(
+                    "was `{before}` and is `{after}`, for old rows too{}",
+                    online("; both fire until the old code stops")
+                )
+            }
+            (_, Some(_)) => {
+                format!("has other outcomes{}", online("; either version fires it until the old code stops"))
+            }
+            (_, None) => format!("removed{}", online("; it fires until the old code stops")),
+        };
+        Some(format!("timer `{name}`: {change}"))
+    });
+    lines.collect()
+}
+
+/// The timer and the declared outcomes of the command with this name, if it has a timer.
+fn timer_text(system: &System, name: &str) -> Option<(String, Vec<String>)> {
+    let command = system.commands.iter().find(|command| command.name.text == name)?;
+    let printer = Printer::new(system).in_command(command);
+    let outcomes = command.outcomes[1..]
+        .iter()
+        .map(|it| format!("{} {:?}", printer.guard(it.guard.as_ref()), printer.effects_in_full(it)));
+    Some((printer.due(command.due.as_ref()?), outcomes.collect()))
+}

@@ -1,0 +1,61 @@
+//! Migrations of declarations with time.
+
+use super::cases::{expect, next, without_solver};
+use super::options;
+use crate::unbounded::support::has_z3;
+use selvedge_engine::verdict::Exit;
+
+const LOANS: &str = r#"context test.loans @ "1" {
+    actor desk;
+    entity Loan { key id: Int; lent: Timestamp; states initial Out, final Recalled; move recall: Out -> Recalled; }
+    command Lend(id: Int) on Loan[id] { lent when absent => create, set { lent = now }; known otherwise => keep; }
+    command Recall(id: Int) on Loan[id] by desk due self.lent + 14d when in Out { recalled otherwise => move recall; }
+    bound one { Loan: 1; Recall.delay: 1h; }
+    never early: some l in Loan: l in Recalled && now < l.lent + 14d;
+    never late: some l in Loan: l in Out && now > l.lent + 30d;
+    eventually ends: all l in Loan: l in Out leads to l in Recalled;
+}"#;
+
+#[test]
+fn untouched_rules_with_time_are_as_in_the_old_version() {
+    let words = ["proved: ", "`early`: as in the old", "`late`: as in the old", "`ends`: as in the old"];
+    expect(LOANS, &next(LOANS, &[]), &without_solver(&[]), Exit::Holds, &words);
+}
+
+#[test]
+fn a_changed_assumption_touches_the_rules_that_depend_on_its_command() {
+    let options = without_solver(&["bound one"]);
+    expect(LOANS, &next(LOANS, &[("delay: 1h", "delay: 17d")]), &options, Exit::Violated, &["`late`: violated"]);
+    let skewed = next(LOANS, &[("Loan: 1;", "Loan: 1; desk.skew: 1s;")]);
+    expect(LOANS, &skewed, &options, Exit::Violated, &["`early`: violated", "ahead"]);
+}
+
+#[test]
+fn the_old_timer_fires_until_the_old_code_stops() {
+    let new = next(LOANS, &[("14d", "21d")]);
+    let path =
+        ["`early`: violated", "14 d pass", "old Recall(", "timer `Recall`: was `due self.lent + 14d", "both fire"];
+    expect(LOANS, &new, &without_solver(&[]), Exit::Violated, &path);
+}
+
+#[test]
+fn a_changed_rule_is_proved_or_searched_with_any_delay() {
+    let new = next(LOANS, &[("14d", "7d")]);
+    let searched = ["`early`: holds within the bound `one`", "`ends`: holds within the bound `one`"];
+    expect(LOANS, &new, &without_solver(&["bound one", "skip late"]), Exit::Holds, &searched);
+    // The timers are punctual, so the path on which `late` breaks is not a real one.
+    expect(LOANS, &new, &without_solver(&["bound one"]), Exit::Inconclusive, &["it breaks if a timer is late"]);
+    if has_z3() {
+        expect(LOANS, &new, &options(&["skip late"]), Exit::Holds, &["`early`: proved"]);
+    }
+}
+
+#[test]
+fn each_new_changed_or_removed_timer_has_a_line() {
+    let old = &format!("{}}}", &LOANS[..LOANS.find("bound one").expect("a bound")]);
+    let purge = "command Purge(id: Int) on Loan[id] due self.lent + 90d { purged otherwise => delete; } command Lend";
+    let new = next(old, &[("command Lend", purge), ("move recall;", "move recall, set { lent = now };")]);
+    let lines = ["timer `Purge`: new, `due self.lent + 90d`", "timer `Recall`: has other outcomes"];
+    expect(old, &new, &without_solver(&[]), Exit::Holds, &lines);
+    expect(&new, old, &without_solver(&[]), Exit::Holds, &["timer `Purge`: removed; it fires until"]);
+}

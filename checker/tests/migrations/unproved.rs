@@ -1,0 +1,69 @@
+//! Rules that induction does not prove at once: a declared bound does not let them pass, and inference may prove them.
+
+use super::cases::{expect, next, without_solver};
+use super::options;
+use crate::unbounded::support::has_z3;
+use selvedge_engine::verdict::Exit;
+
+const NO_OPTIONS: &[&str] = &[];
+
+const BUS: &str = r#"context test.bus @ "1" {
+    entity Rider { key id: Int; states initial final Aboard; }
+    command Board(id: Int) on Rider[id] { boarded when absent && count(r in Rider) < 7 => create; left when absent || present => keep; }
+    bound two { Rider: 2; }
+    always seated: count(r in Rider) <= 7;
+}"#;
+
+#[test]
+fn a_rule_that_the_new_version_breaks_beyond_its_bound_is_refuted() {
+    let new = next(BUS, &[("< 7", "< 8")]);
+    for words in [NO_OPTIONS, &["bound two"], &["offline", "unproved"]] {
+        let path = ["rule `seated`: violated by the new version alone", "8. Board("];
+        expect(BUS, &new, &without_solver(words), Exit::Violated, &path);
+    }
+}
+
+#[test]
+fn a_bound_that_nobody_asked_for_establishes_no_safety_rule() {
+    // Induction does not cover the first, and does not prove the second for a new database either.
+    let with_record_keys = BUS
+        .replace("id: Int", "id: Pass")
+        .replace("entity", "record Pass { number: Int } entity")
+        .replace("Rider: 2;", "Rider: {Pass { number = 1 }};");
+    let pairs = [
+        (with_record_keys.replace('7', "90"), with_record_keys.replace('7', "80")),
+        (BUS.replace('7', "90"), BUS.replace("< 7", "< 91").replace('7', "90")),
+    ];
+    for (old, new) in pairs.into_iter().filter(|_| has_z3()) {
+        let new = next(&new, &[]);
+        expect(&old, &new, &options(NO_OPTIONS), Exit::Inconclusive, &["undecided: it holds within the bound `two`"]);
+        expect(&old, &new, &without_solver(&["bound two"]), Exit::Holds, &["holds within a bound"]);
+    }
+}
+
+#[test]
+fn a_kept_rule_is_judged_again_in_a_bound_that_has_grown() {
+    let old = BUS.replace("always seated: count(r in Rider) <= 7", "always seated within two: count(r in Rider) <= 2");
+    expect(&old, &next(&old, &[("Rider: 2", "Rider: 3")]), &without_solver(&[]), Exit::Violated, &["`seated`"]);
+    expect(&old, &next(&old, &[("Rider: 2", "Rider: 1")]), &without_solver(&[]), Exit::Holds, &["as in the old"]);
+}
+
+/// The new rule holds only because the old code never staged more than the limit, which no rule says.
+#[test]
+fn an_inferred_invariant_about_the_old_rows_proves_a_new_rule() {
+    let old = r#"context test.quota @ "1" {
+        entity Quota { key id: Int; limit: Int; staged: Int; used: Int; states initial final Open; }
+        command Stage(id: Int, amount: Int) on Quota[id] {
+            opened when absent => create, set { limit = input.amount, staged = input.amount, used = input.amount };
+            staged when input.amount <= self.limit => set { staged = input.amount };
+            refused otherwise => keep;
+        }
+        command Apply(id: Int) on Quota[id] { unknown when absent => keep; applied otherwise => set { used = self.staged }; }
+    }"#;
+    let new = next(old, &[("command Apply", "always kept: count(q in Quota: q.used > q.limit) == 0; command Apply")]);
+    if has_z3() {
+        expect(old, &new, &options(NO_OPTIONS), Exit::Holds, &["rule `kept`: proved"]);
+        let lax = old.replace("input.amount <= self.limit", "input.amount <= self.limit || input.amount == 77");
+        expect(&lax, &new, &options(&["offline"]), Exit::Violated, &["old Stage("]);
+    }
+}
