@@ -2,10 +2,10 @@
 # Long versions of tests that run briefly after every change. Prints rows for the table in docs/testing.md: subject, number of runs,
 # result, name, seed, date, commit. A run that finds a fault fails and prints it.
 #
-#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|diff|clients|values|outbox|tables|rollout|kills|operator|operator-histories|agent|host|unbounded|trades|migrations|keys|zones]...     (all of them, if none is named)
+#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|diff|clients|values|outbox|tables|rollout|kills|operator|operator-histories|agent|host|unbounded|trades|migrations|keys|zones|messages]...     (all of them, if none is named)
 set -euo pipefail
 cd "$(dirname "$0")/.."
-known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs diff clients values outbox tables rollout kills operator operator-histories agent host unbounded trades migrations keys zones)
+known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs diff clients values outbox tables rollout kills operator operator-histories agent host unbounded trades migrations keys zones messages)
 asked=("${@:-${known[@]}}")
 for name in "${asked[@]}"; do
     [[ " ${known[*]} " == *" $name "* ]] || { echo "error: no long run is called \`$name\`; known are ${known[*]}" >&2; exit 2; }
@@ -92,6 +92,14 @@ for name in "${asked[@]}"; do
         variable=SELVEDGE_COMPILED
         found=$(tried "${SELVEDGE_COMPILED:-10000}" selvedge-checker checker time::random::timed_paths) || { echo "$found"; exit 1; }
         row "the same, compiled: generated code, interpreter" "${SELVEDGE_COMPILED:-10000}" "0 differences ($(sed -n 's/.*replayed: //p' <<<"$found"))" "from 0"
+        ;;
+    messages)
+        variable=SELVEDGE_DECLARATIONS
+        found=$(tried 80000 selvedge-checker checker outside::random::engines_agree) || { echo "$found"; exit 1; }
+        row "random declarations with messages: three engines, explicit queues" "10,000" "0 differences" "from 0"
+        variable=SELVEDGE_COMPILED
+        found=$(tried "${SELVEDGE_COMPILED:-1000}" selvedge-checker checker outside::random::generated_services) || { echo "$found"; exit 1; }
+        row "those with messages, compiled: generated code, interpreter" "${SELVEDGE_COMPILED:-1000}" "0 differences" "from 0"
         ;;
     unbounded)
         variable=SELVEDGE_DECLARATIONS

@@ -11,6 +11,7 @@ mod lsp;
 mod manual;
 mod migrations;
 mod mutants;
+mod outside;
 mod random;
 mod reports;
 mod repository;

@@ -65,6 +65,39 @@ pub trait Store: Clone + Default + Eq + Hash + Debug + Send + Sync {
         due.map(|timer| self.execute_at(timer.command, now)).collect()
     }
 
+    /// Returns the commands that come from an event, given as JSON, in declared order. Executing them delivers it.
+    ///
+    /// # Errors
+    /// If some command of the system has a `from`, and the value is none of its events.
+    fn commands_from(event: &Value) -> Result<Vec<Self::Command>, WireError> {
+        let _ = event;
+        Ok(Vec::new())
+    }
+
+    /// Returns the commands that come from the events of a reply, in the order of the events.
+    fn commands_after(reply: &Self::Reply) -> Vec<Self::Command> {
+        let _ = reply;
+        Vec::new()
+    }
+
+    /// Returns the name of the event after the `from` of a command.
+    fn source_event(command: &Self::Command) -> Option<&'static str> {
+        let _ = command;
+        None
+    }
+
+    /// Decodes a command that a client has sent.
+    ///
+    /// # Errors
+    /// If the text is no command, or one with `from`: a check assumes that only its event sends such a command.
+    fn decode_from_client(text: &str) -> Result<Self::Command, WireError> {
+        let command = crate::wire::from_str(text)?;
+        match Self::source_event(&command) {
+            None => Ok(command),
+            Some(event) => Err(WireError::new(alloc::format!("only the event `{event}` sends this command"))),
+        }
+    }
+
     /// Returns all rows as JSON, each with the name of its entity. They are sorted by entity in declared order, then by
     /// key.
     fn rows(&self) -> Vec<(&'static str, Value)>;

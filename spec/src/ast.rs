@@ -13,8 +13,9 @@ pub(crate) use condition::{
 pub(crate) use rule::{FairDecl, RuleBodyDecl, RuleDecl, RunDecl, StepDecl};
 pub(crate) use table::{ColumnDecl, ColumnTypeDecl, SpellingDecl, TableDecl};
 
-use crate::ir::{ListEdit, Name, SpanId};
+use crate::ir::{Boundary, ListEdit, Name, SpanId};
 use std::cell::Cell;
+use std::ops::Range;
 
 /// `context name @ "version" { items }`.
 #[derive(Debug)]
@@ -36,6 +37,24 @@ pub(crate) struct Context {
     pub(crate) views: Vec<ViewDecl>,
     pub(crate) bounds: Vec<BoundDecl>,
     pub(crate) rules: Vec<RuleDecl>,
+    pub(crate) outside: Option<OutsideItems>,
+}
+
+/// The items of all `outside` blocks. They follow those of the service in each list, and are parsed after them.
+#[derive(Debug)]
+pub(crate) struct OutsideItems {
+    pub(crate) boundary: Boundary,
+    /// All locations from this one on are outside.
+    pub(crate) start: SpanId,
+    /// The locations of the service's items, without rules and bounds.
+    pub(crate) service: Vec<Range<SpanId>>,
+}
+
+impl Context {
+    /// The number of types that the service declares.
+    pub(crate) fn service_types(&self) -> usize {
+        self.outside.as_ref().map_or(self.types.len(), |outside| outside.boundary.types)
+    }
 }
 
 /// Documentation and `#[allow(code, reason = "...")]` before a declared item.
@@ -190,6 +209,10 @@ pub(crate) struct CommandDecl {
     /// The actor that issues the command; `None` is any actor.
     pub(crate) actor: Option<Name>,
     pub(crate) due: Option<DueDecl>,
+    /// The event after `from`.
+    pub(crate) from: Option<Name>,
+    /// The inputs after `reads`.
+    pub(crate) reads: Vec<Name>,
     pub(crate) outcomes: Vec<OutcomeDecl>,
     pub(crate) whole: bool,
 }

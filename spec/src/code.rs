@@ -68,7 +68,7 @@ codes! {
     FieldUnset = "field_unset", false,
         "The outcome creates a row without a value for a field that is not optional. Set the field in that outcome.";
     BadEffect = "bad_effect", false,
-        "The effects of the outcome cannot be combined. An outcome has one of create, move, keep, delete and reject, or only writes fields with set and clear. set and clear go with create and move, and emit and also with every outcome that changes the row.";
+        "The effects of the outcome cannot be combined. An outcome has one of create, move, keep, delete and reject, or only writes fields with set and clear. set and clear go with create and move, and emit and also with everything but reject.";
     OutcomesNotTotal = "outcomes_not_total", false,
         "No outcome answers some input in some state. The message contains an example. Add the missing outcome, or `otherwise`.";
     TooManyCases = "too_many_cases", false,
@@ -87,8 +87,12 @@ codes! {
         "A `table` item does not fit its entity: a SQL type cannot hold the values of a field, a state or variant has no stored spelling, or two values share a column.";
     BadTimer = "bad_timer", false,
         "A command with `due` has an input besides its key, or its timer reads `now`, other rows or a list. A timer is computed from single values of its row, so that a store finds it in an index and cannot lose it. Keep what it needs in a field.";
+    BadTrigger = "bad_trigger", false,
+        "A command does not fit its `from` or `reads`. Each input of a command with `from` needs a field of the event with its name and type, and one step emits that event at most once. Each input after `reads` needs such a field in the row. A command has only one of `due`, `from` and `reads`.";
+    CrossesBoundary = "crosses_boundary", false,
+        "The service uses an item of an `outside` block, or an outside command changes a row of the service or emits one of its events. Outside items exist only for the checker. Let the two sides talk through events and commands with `from`.";
     IdleFairness = "idle_fairness", false,
-        "A liveness rule assumes fairness of a command or outcome that never changes a row. Such an assumption has no effect. Name the command that makes progress.";
+        "A liveness rule assumes fairness of a command or outcome that never changes a row, or of a command with `from`, which is always fair. Such an assumption has no effect. Name the command that makes progress.";
     NoWayBack = "no_way_back", false,
         "The entity is `resettable`, but no moves lead from one of its states back to the initial one. Declare such a move, or declare the state `final`.";
     UnknownLint = "unknown_lint", false,
@@ -109,6 +113,8 @@ codes! {
         "No outcome reports the error.";
     HiddenGuardField = "hidden_guard_field", true,
         "A guard reads a field that no view of the entity shows, so that clients cannot predict the outcome.";
+    EndlessEvents = "endless_events", true,
+        "Each accepted delivery of an event leads to its own emission again, so the messages never end. Let an outcome of the cycle accept without emitting, or send the next round with a `due`.";
     MonthDrift = "month_drift", true,
         "An outcome adds months to a field and stores the result there. The 31st then becomes the 28th in February, and stays so. Keep the first instant and a count, and compute `months(self.anchor, self.count)`.";
 }

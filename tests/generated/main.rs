@@ -4,6 +4,7 @@ mod checkout;
 mod generated_api;
 mod loom_agent_typed;
 mod loom_agent_wire;
+mod messages;
 mod rows;
 mod schema;
 mod several;

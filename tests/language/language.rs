@@ -120,7 +120,7 @@ fn productions_and_parsing_functions_have_the_same_names() {
         .map(|(name, _)| name.trim_end())
         .filter(|name| !name.is_empty() && name.chars().all(|c| c.is_ascii_lowercase()))
         .collect();
-    let has_function = |name: &str| ["", "_"].iter().any(|end| parser.contains(&format!("fn {name}{end}(")));
+    let has_function = |name: &str| ["(", "_(", "<"].iter().any(|end| parser.contains(&format!("fn {name}{end}")));
     let missing: Vec<_> = productions.iter().filter(|name| !has_function(name)).collect();
     assert!(
         productions.len() > 45 && missing.is_empty(),

@@ -10,7 +10,7 @@ use std::sync::Arc;
 /// A valid declaration and its text.
 #[derive(Clone, Debug)]
 pub struct Declaration {
-    /// The checked declaration.
+    /// The checked declaration, [with its messages](System::with_messages).
     pub system: Arc<System>,
     /// The file name of the text, as messages and reports print it.
     pub path: String,
@@ -85,7 +85,7 @@ impl Declaration {
         let declared = if is_rust { selvedge_spec::declare(tokens) } else { selvedge_spec::declare_model(tokens) };
         match declared.sound() {
             Ok((system, spans)) => Ok(Self {
-                system: Arc::new(system),
+                system: Arc::new(system.with_messages()),
                 path: path.to_owned(),
                 text: text.into(),
                 positions: spans.positions().into(),
@@ -121,6 +121,27 @@ impl Declaration {
         let Some(item) = self.system.item_with_time() else { return Ok(()) };
         let line = self.line(item.at).0;
         Err(CommandError::usage(format!("{}:{line}: `{item}` computes with time, which {tool} cannot do", self.path)))
+    }
+
+    /// Refuses a declaration with `outside`, `from` or `reads` for a tool that sends every command with every input.
+    ///
+    /// # Errors
+    /// If a command has one of these.
+    pub fn refuse_senders(&self, tool: &str) -> Result<(), CommandError> {
+        let Some(command) = self.system.command_with_sender() else { return Ok(()) };
+        let (name, line) = (&command.name, self.line(command.name.at).0);
+        let what = match &command.from {
+            Some(from) => format!("comes from the event `{}`", from.name),
+            None if command.reads.is_empty() => "is outside the service".to_owned(),
+            None => "reads inputs from its row".to_owned(),
+        };
+        Err(CommandError::usage(format!("{}:{line}: `{name}` {what}, which {tool} cannot follow", self.path)))
+    }
+
+    /// The service alone, without outside items.
+    #[must_use]
+    pub fn service(&self) -> Self {
+        Self { system: Arc::new(self.system.service().into_owned()), ..self.clone() }
     }
 
     /// The line at a span: its number, from 1, and its text.

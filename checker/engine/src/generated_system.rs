@@ -4,7 +4,7 @@ use crate::check::{Options, check_any};
 use crate::declaration::{CommandError, Declaration};
 use crate::interactive::{DynSession, Session, SessionInput};
 use crate::report::{Report, Style, text};
-use crate::subject::{Generated, Opaque};
+use crate::subject::{Generated, Opaque, Surrounded};
 use crate::verdict::Verdict;
 use selvedge::Store;
 use std::path::Path;
@@ -134,11 +134,17 @@ impl GeneratedSystem {
 
 fn check_generated<S: Store + 'static>(declaration: &Declaration, options: &Options) -> Result<Report, CommandError> {
     check_any(declaration, options, &|system, commands| {
+        if Surrounded::<S>::is_needed(system) {
+            return Surrounded::<S>::new(system, commands).map(Opaque::new);
+        }
         Generated::<S>::new(Arc::clone(system), commands).map(Opaque::new)
     })
 }
 
 fn start_session<S: Store + 'static>(input: &SessionInput) -> Result<Box<dyn DynSession>, String> {
+    if Surrounded::<S>::is_needed(&input.system) {
+        return Ok(Box::new(Session::start(input, Surrounded::<S>::new(&input.system, &input.commands)?)?));
+    }
     let subject = Generated::<S>::new(Arc::clone(&input.system), &input.commands)?;
     Ok(Box::new(Session::start(input, subject)?))
 }

@@ -34,6 +34,7 @@ fn seconds(text: &str) -> Result<f64, String> {
 pub(super) fn conform(args: &ConformArgs, targets: Targets<'_>) -> Result<Exit, CommandError> {
     let target = targets.find_or_first(args.system.as_deref())?;
     target.declaration.refuse_time("conformance vectors")?;
+    target.declaration.refuse_senders("conformance vectors")?;
     let system = &target.declaration.system;
     let timeout = Duration::from_secs_f64(args.timeout);
     let found = conformance::conform(system, &conformance::vectors(system), &args.command, timeout)

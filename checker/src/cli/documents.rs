@@ -17,7 +17,7 @@ pub(super) fn doc(args: &DocArgs, targets: Targets<'_>) -> Result<Exit, CommandE
 /// Prints a lifecycle diagram.
 pub(super) fn graph(args: &GraphArgs, targets: Targets<'_>) -> Result<Exit, CommandError> {
     let target = targets.find(&args.target)?;
-    let system = &target.declaration.system;
+    let system = target.declaration.system.as_declared();
     let entity = target.entity(args.entity.as_deref())?;
     let any = if args.each { AnyState::Each } else { AnyState::Once };
     let diagram = Diagram::of(system, entity, any);

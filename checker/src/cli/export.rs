@@ -96,13 +96,14 @@ pub(super) fn export(args: &ExportArgs, targets: Targets<'_>) -> Result<Exit, Co
         let message = format!("`{}` is a controller's loop, which cannot be exported", args.target);
         return Err(CommandError::usage(format!("{message}: export its declaration `{}`", target.declaration.path)));
     }
-    let system = &target.declaration.system;
+    let system = &*target.declaration.system.service();
     let text = match args.format {
         ExportFormat::Promela => bounded(args, &target, export::promela)?,
         ExportFormat::Murphi => bounded(args, &target, export::murphi)?,
         ExportFormat::Tla => bounded(args, &target, export::tla)?,
         ExportFormat::Vectors => {
             target.declaration.refuse_time("conformance vectors")?;
+            target.declaration.refuse_senders("conformance vectors")?;
             return vectors(args, system);
         }
         ExportFormat::Json => document(&export::declaration(system)),
@@ -182,7 +183,7 @@ fn vectors(args: &ExportArgs, system: &System) -> Result<Exit, CommandError> {
 }
 
 fn crd(args: &ExportArgs, target: &Target) -> Result<Value, CommandError> {
-    let system = &target.declaration.system;
+    let system = target.declaration.system.as_declared();
     let group = args.group.as_deref().or(target.group()).ok_or_else(|| {
         let place = format!("context {}", system.name);
         CommandError::usage(format!(
@@ -190,6 +191,9 @@ fn crd(args: &ExportArgs, target: &Target) -> Result<Value, CommandError> {
         ))
     })?;
     let entity = target.entity(args.entity.as_deref())?;
+    if system.is_outside(entity) {
+        return Err(CommandError::usage(format!("`{}` is outside the service", system.entity(entity).name)));
+    }
     let Some(path) = &args.spec_rules else { return Ok(export::crd(system, entity, group)?) };
     let unreadable = |error: String| CommandError::usage(format!("cannot read `{}` as JSON: {error}", path.display()));
     let text = std::fs::read_to_string(path).map_err(|error| unreadable(error.to_string()))?;

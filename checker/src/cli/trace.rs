@@ -67,7 +67,7 @@ pub(super) fn trace(args: &TraceArgs, targets: Targets<'_>) -> Result<Exit, Comm
         output::print(&render(&traced, &args.log))?;
         return Ok(if watch.is_interrupted() { Exit::Interrupted } else { traced.verdict().exit() });
     }
-    let declaration = target.declaration;
+    let declaration = target.declaration.service();
     let entities = || declaration.system.entities.iter().map(|entity| entity.name.as_str());
     if let Some(name) = args.entity.as_deref().filter(|name| entities().all(|own| own != *name)) {
         let known = entities().collect::<Vec<_>>().join(", ");

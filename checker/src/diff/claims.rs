@@ -19,6 +19,7 @@ pub(super) enum DiffClaim<'a> {
     View(Paired<'a, View>),
     ViewRows(&'a View, &'a View),
     Rule(Paired<'a, Rule>),
+    OutsideRule(&'a Rule),
     Exemptions,
     FirstRows,
 }
@@ -40,6 +41,9 @@ pub(super) fn list(Versions { old, new }: Versions<'_>) -> Vec<DiffClaim<'_>> {
         // Clients meet a type only in a field, and an actor only at a command. They are compared there.
         types: _,
         actors: _,
+        // Both versions are services alone. `Claim::OutsideRule` compares what the rest promises.
+        boundary: _,
+        declared: _,
         // These are in no message.
         version: _,
         docs: _,
@@ -66,6 +70,7 @@ pub(super) fn list(Versions { old, new }: Versions<'_>) -> Vec<DiffClaim<'_>> {
     claims.extend(views().map(DiffClaim::View));
     claims.extend(views().filter_map(Paired::both).map(|(old, new)| DiffClaim::ViewRows(old, new)));
     claims.extend(paired(rules, &new.rules, |rule| rule.name.as_str()).into_iter().map(DiffClaim::Rule));
+    claims.extend(old.outside_rules().map(DiffClaim::OutsideRule));
     claims.extend([DiffClaim::Exemptions, DiffClaim::FirstRows]);
     claims
 }
@@ -85,6 +90,7 @@ impl<'a> DiffClaim<'a> {
             Self::View(view) => format!("the view `{}`", view.item().name),
             Self::ViewRows(view, _) => format!("the rows of the view `{}`", view.name),
             Self::Rule(rule) => format!("the rule `{}`", rule.item().name),
+            Self::OutsideRule(rule) => format!("the rule `{}`", rule.name),
             Self::Exemptions => "the built-in rules".to_owned(),
             Self::FirstRows => "the first rows".to_owned(),
         }
@@ -101,6 +107,7 @@ impl<'a> DiffClaim<'a> {
             | Self::View(_)
             | Self::ViewRows(..)
             | Self::Rule(_)
+            | Self::OutsideRule(_)
             | Self::Exemptions
             | Self::FirstRows => Concern::Promise,
         }
@@ -122,6 +129,7 @@ impl<'a> DiffClaim<'a> {
             Self::View(view) => promises::view(view, &mut notes),
             Self::ViewRows(old, new) => behaviour::view_rows(comparison, old, new, &mut notes),
             Self::Rule(rule) => rules::compare(comparison, rule, &mut notes),
+            Self::OutsideRule(rule) => promises::outside_rule(versions, rule, &mut notes),
             Self::Exemptions => promises::exemptions(versions, &mut notes),
             Self::FirstRows => bounds::first_rows(versions, &mut notes),
         }

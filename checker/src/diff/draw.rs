@@ -112,7 +112,7 @@ impl<'a> Habits<'a> {
     fn input(&mut self, system: &'a System, bound: Option<&Bound>, id: CommandId, world: &World) -> Input {
         let command = system.command(id);
         let value = |(index, field): (usize, &'a Field)| {
-            let values = bound.map(|bound| &bound.inputs[id.0][index]).filter(|_| self.chance(15));
+            let values = bound.map(|bound| &bound.inputs[id.0][index]).filter(|it| !it.is_empty() && self.chance(15));
             match values.and_then(|values| self.random.choice(values)) {
                 Some(value) => value.as_ref().map(Value::from),
                 None if index == command.key_input => Some(self.key(system, command.entity, world)),

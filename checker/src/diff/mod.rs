@@ -104,6 +104,7 @@ pub fn compare(old: &System, new: &System) -> Compared {
 /// which applies to each search for an example.
 #[must_use]
 pub fn compare_with(old: &System, new: &System, options: &Options) -> Compared {
+    let (old, new) = (&*old.service(), &*new.service());
     let versions = Versions { old, new };
     let deadline = Deadline { options, started: Instant::now() };
     let claims = claims::list(versions);

@@ -3,8 +3,9 @@
 use super::claims::Notes;
 use super::{Paired, Versions, paired};
 use selvedge_spec::ir::{
-    ALLOWABLE_RULES, Actor, Command, CommandId, Entity, Freshness, Move, State, System, View, ViewField,
+    ALLOWABLE_RULES, Actor, Command, CommandId, Entity, Freshness, Move, Rule, State, System, View, ViewField,
 };
+use selvedge_spec::print::Printer;
 use std::collections::BTreeSet;
 
 pub(super) fn actor(Versions { old, new }: Versions<'_>, before: &Command, after: &Command, notes: &mut Notes) {
@@ -16,6 +17,37 @@ pub(super) fn actor(Versions { old, new }: Versions<'_>, before: &Command, after
     if first != second {
         let what = format!("`{}` was issued by {first} and is now issued by {second}", before.name);
         notes.add(after.actor.is_some(), what, None);
+    }
+    let (first, second) = (sender(before), sender(after));
+    if first != second {
+        notes.breaks(format!("`{}` was sent {first} and is now sent {second}", before.name), None);
+    }
+}
+
+/// Compares a rule about outside items by its text.
+pub(super) fn outside_rule(Versions { old, new }: Versions<'_>, before: &Rule, notes: &mut Notes) {
+    let text = |system: &System, rule: &Rule| {
+        let bounds: Vec<_> = rule.within.iter().map(|bound| system.bounds[*bound].name.text.clone()).collect();
+        (rule.kind, bounds, Printer::new(system.as_declared()).rule(&rule.body))
+    };
+    match new.as_declared().rules.iter().find(|after| after.name.text == before.name.text) {
+        None => notes.breaks(format!("the rule `{}` is removed", before.name), None),
+        Some(after) if text(old, before) == text(new, after) => {}
+        Some(_) => {
+            notes.gap =
+                Some("it has changed, and rules about outside items are compared only by their text".to_owned());
+        }
+    }
+}
+
+/// Describes the `from` or the `reads` of a command.
+fn sender(command: &Command) -> String {
+    let mut inputs: Vec<_> = command.reads.iter().map(|(input, _)| command.inputs[*input].name.as_str()).collect();
+    inputs.sort_unstable();
+    match &command.from {
+        Some(from) => format!("by the event `{}`", from.name),
+        None if inputs.is_empty() => "with any input".to_owned(),
+        None => format!("with `{}` of its row", inputs.join("`, `")),
     }
 }
 

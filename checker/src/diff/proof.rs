@@ -34,6 +34,9 @@ impl Question {
             key_input: 0,
             actor: None,
             due: None,
+            from: None,
+            reads: Vec::new(),
+            inbox: None,
             outcomes: Vec::new(),
             answers: ir::Answers::default(),
         };

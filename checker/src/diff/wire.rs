@@ -23,8 +23,20 @@ pub(super) fn context(Versions { old, new }: Versions<'_>, notes: &mut Notes) {
 /// old clients.
 pub(super) fn messages(Versions { old, new }: Versions<'_>, command: &Paired<'_, Command>, notes: &mut Notes) {
     // `behaviour` compares the addressed row, and `promises` the actor. The answers follow from the guards.
-    let Command { name, inputs, outcomes, entity: _, key_input: _, actor: _, due: _, answers: _, docs: _ } =
-        command.item();
+    let Command {
+        name,
+        inputs,
+        outcomes,
+        entity: _,
+        key_input: _,
+        actor: _,
+        due: _,
+        from: _,
+        reads: _,
+        inbox: _,
+        answers: _,
+        docs: _,
+    } = command.item();
     let after = match command {
         Paired::Removed(_) => return notes.breaks(format!("the command `{name}` is removed"), None),
         Paired::Added(_) => return notes.fits(format!("the command `{name}` is new"), None),

@@ -40,6 +40,10 @@ impl<'a> Claims<'a> {
         let demands = |(_, rule): &(usize, &Rule)| !matches!(rule.kind, RuleKind::Reach | RuleKind::Hazard);
         let rules = system.rules.iter().enumerate().filter(demands);
         let rules = rules.map(|(id, rule)| (id, list.add(format!("rule `{}`", rule.name)))).collect();
+        for rule in system.outside_rules().filter(|rule| demands(&(0, rule))) {
+            let entry = list.add(format!("rule `{}`", rule.name));
+            list.record(entry, left_out("a log of the service shows nothing outside it"));
+        }
         Self { system, options, list, lines, rules }
     }
 

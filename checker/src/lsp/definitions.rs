@@ -130,6 +130,7 @@ impl DefinitionCollector<'_> {
         let inputs = self.list(&command.inputs);
         let printer = self.printer.clone().in_command(command);
         let timer = command.due.as_ref().map_or(String::new(), |due| format!(" {}", printer.due(due)));
+        let timer = printer.sender(command).map_or(timer, |sender| format!(" {sender}"));
         self.add(name, format!("command {name}({inputs}) on {entity}[{key}]{timer}"), &command.docs);
         self.fields(&command.inputs, &format!("an input of {name}"));
         for outcome in &command.outcomes {

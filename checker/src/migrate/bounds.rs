@@ -82,6 +82,7 @@ impl<'a> BoundBuilder<'a> {
             keys,
             inputs,
             late,
+            messages: Vec::new(),
             delay: Vec::new(),
             skew: self.union.skews(self.choice),
             start,

@@ -89,6 +89,8 @@ pub fn judge_migration(
     new: &Declaration,
     options: &MigrateOptions,
 ) -> Result<JudgedMigration, CommandError> {
+    let whole = new;
+    let (old, new) = (&old.service(), &new.service());
     let request = MigrationRequest {
         options: &options.migration,
         old_text: Some(&old.text),
@@ -101,7 +103,7 @@ pub fn judge_migration(
     let data = checklist.add(DATA);
     let rows = checklist.add(ROWS);
     let overlap = (!options.migration.offline).then(|| checklist.add(OVERLAP));
-    let mut claims = rules::RuleClaims::list(new, options, &mut checklist)?;
+    let mut claims = rules::RuleClaims::list(whole, options, &mut checklist)?;
 
     if steps.conversions.iter().any(|conversion| conversion.is_backfilled) {
         claims.add_settled(checklist.add(SETTLED));

@@ -48,6 +48,15 @@ impl<'a> Union<'a> {
         conversions: &'a [RowConversion],
         options: &'a MigrateOptions,
     ) -> Result<Self, String> {
+        if let Some(command) = old.as_declared().command_with_sender().or(new.as_declared().command_with_sender()) {
+            let name = &command.name;
+            return Err(format!(
+                "`{name}` is outside or has `from` or `reads`, which the search over two versions cannot follow"
+            ));
+        }
+        if old.as_declared().boundary.or(new.as_declared().boundary).is_some() {
+            return Err("the search over two versions cannot follow `outside` items".to_owned());
+        }
         let offline = options.migration.offline;
         let mut system = new.clone();
         (system.events, system.errors, system.views, system.bounds, system.rules, system.exemptions) =

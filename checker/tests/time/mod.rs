@@ -5,7 +5,7 @@ mod designs;
 mod limits;
 mod paths;
 mod proofs;
-mod random;
+pub(crate) mod random;
 mod tools;
 
 use crate::unbounded::support::checked;
@@ -20,7 +20,7 @@ fn example(name: &str) -> String {
 }
 
 /// Returns a text in which a part that occurs in it is replaced.
-fn edited(text: &str, from: &str, to: &str) -> String {
+pub(crate) fn edited(text: &str, from: &str, to: &str) -> String {
     assert!(text.contains(from), "no `{from}` in {text}");
     text.replace(from, to)
 }

@@ -177,7 +177,7 @@ fn ticks_break_no_rule_that_induction_proves() {
     assert!(proved > 0 || !has_z3());
 }
 
-const COMPARE: &str = r#"
+pub(crate) const COMPARE: &str = r#"
 fn compare<S: selvedge::Store + 'static>(text: &'static str) -> usize {
     use selvedge_engine::{GeneratedSystem, check};
     let system = GeneratedSystem::new::<S>("drawn", "drawn.life", text, "");

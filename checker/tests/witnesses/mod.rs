@@ -5,6 +5,6 @@ mod document;
 mod lists;
 mod numbers;
 mod related;
-mod small;
+pub(crate) mod small;
 mod systems;
 mod tools;

@@ -42,6 +42,7 @@ use types::payloads;
 
 /// Expands a declaration without errors. `krate` is the path to the runtime crate.
 pub(crate) fn expand(system: &System, spans: &Spans, krate: &TokenStream) -> TokenStream {
+    let system = &*system.service();
     let scope = Scope::new(system, spans, krate);
 
     let data = expand_data(&scope);

@@ -214,7 +214,8 @@ fn unused_types(context: &Context, system: &System, scope: &GlobalScope<'_>) {
     for payload in system.events.iter().chain(&system.errors) {
         name_all(&mut payload.fields.iter());
     }
-    for (decl, _) in context.types.iter().zip(&named).filter(|(_, named)| !**named) {
+    let declared = named.iter().enumerate().filter(|(index, _)| *index != context.service_types());
+    for (decl, _) in context.types.iter().zip(declared).filter(|(_, (_, named))| !**named) {
         let message = format!("nothing in the system names the type `{}`", decl.name);
         lint(scope, &decl.attributes, Code::UnusedType, &decl.name, message);
     }

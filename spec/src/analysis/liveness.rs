@@ -5,7 +5,7 @@ use super::rules::find_outcome;
 use crate::ast::{FairDecl, RunDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
-use crate::ir::{Command, CommandId, Effect, Fairness, Name, NestedPremise, Outcome, OutcomeId, RunBody};
+use crate::ir::{Command, CommandId, Fairness, Name, NestedPremise, Outcome, OutcomeId, RunBody};
 use crate::name_map::NameMap;
 
 /// Resolves a rule over runs. Returns `None` after reporting an error.
@@ -78,16 +78,19 @@ fn action(name: &Name, outcome_name: Option<&Name>, local: &LocalScope<'_>) -> O
         Some(name) => Some(find_outcome(name, command, local.scope)?),
         None => None,
     };
+    if command.from.is_some() {
+        let message = format!("`{name}` comes from an event, and every rule assumes that events are delivered");
+        local.scope.report(Diagnostic::new(Code::IdleFairness, name.at, message).help("remove this assumption"));
+        return None;
+    }
+    let sends = |outcome: &Outcome| outcome.emissions().any(|it| commands.iter().any(|next| next.comes_from(it.event)));
+    let may_change = |outcome: &Outcome| outcome.changes_rows() || sends(outcome);
     let meant = |(id, _): &(_, _)| outcome.is_none_or(|outcome| outcome == *id);
     if !command.outcome_ids().zip(&command.outcomes).filter(meant).any(|(_, outcome)| may_change(outcome)) {
         idle(name, outcome_name, command, local);
         return None;
     }
     Some((CommandId(index), outcome))
-}
-
-fn may_change(outcome: &Outcome) -> bool {
-    !matches!(outcome.effect, Effect::Keep | Effect::Reject { .. })
 }
 
 /// Reports a fairness assumption about a command that never changes a row: it excludes no run.

@@ -5,6 +5,7 @@
 //! unresolved are *poisoned*: later stages do not report them again.
 
 mod allows;
+mod boundary;
 mod bounds;
 mod collisions;
 mod commands;
@@ -17,6 +18,7 @@ mod lifecycle;
 mod lints;
 mod liveness;
 mod members;
+mod messages;
 mod overflow;
 mod ranges;
 mod rules;
@@ -64,6 +66,8 @@ pub(crate) fn check(context: &Context, poisoned: NameSet, sink: &Sink, is_expand
         bounds: Vec::new(),
         rules: Vec::new(),
         exemptions: Vec::new(),
+        boundary: None,
+        declared: None,
     };
     system.entities = lifecycle::entities(context, &scope, &styles);
     lifecycle::keys_without_references(&mut system, &scope);
@@ -80,17 +84,19 @@ pub(crate) fn check(context: &Context, poisoned: NameSet, sink: &Sink, is_expand
     system.views = views::views(context, &scope, &styles, &system, &members);
     system.bounds = bounds::bounds(context, &scope, &system, &members);
     system.rules = rules::rules(context, &scope, &system, &members);
-    if !scope.uses_duration() {
-        system.types.pop();
-    }
+    boundary::draw(context, &mut system, &scope);
+    messages::check_emissions(&system, &scope);
     lints::missing_causation(context, &scope);
-    if is_expanded {
-        collisions::check(&system, &by_entity, &scope);
+    // With errors, the ids of the service may point outside it.
+    if is_expanded && (system.boundary.is_none() || sink.count() == 0) {
+        let service = system.service();
+        collisions::check(&service, &commands_by_entity(&service), &scope);
     }
     // Unused declarations can only be determined if there are no errors.
     let clean = sink.count() == 0;
     if clean {
         lints::check(context, &system, &by_entity, &scope);
+        messages::check_cycles(context, &system, &scope);
         system.exemptions = exemptions::exemptions(context);
     }
     allows::check(context, &scope, clean);

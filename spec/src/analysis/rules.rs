@@ -15,7 +15,7 @@ use crate::ir::{
 /// The rules that could be resolved.
 pub(super) fn rules(context: &Context, scope: &GlobalScope<'_>, system: &System, members: &Members) -> Vec<Rule> {
     scope.check_distinct("rule", &mut context.rules.iter().map(|decl| &decl.name));
-    let has_timers = system.commands.iter().any(|command| command.due.is_some());
+    let has_timers = system.has_timers();
     let is_builtin = |name: &str| BUILTIN_RULES.contains(&name) || (has_timers && TIMER_RULES.contains(&name));
     for name in context.rules.iter().map(|decl| &decl.name).filter(|name| is_builtin(name.as_str())) {
         let problem = Diagnostic::new(Code::ReservedName, name.at, format!("`{name}` is the name of a built-in rule"));

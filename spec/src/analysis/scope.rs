@@ -24,7 +24,7 @@ pub(super) struct GlobalScope<'a> {
     pub(super) entities: DeclarationMap<EntityId>,
     pub(super) errors: DeclarationMap<ErrorId>,
     pub(super) events: DeclarationMap<EventId>,
-    /// The built-in type `Duration`, which follows the declared types.
+    /// The built-in type `Duration`, which follows the types of the service.
     duration: TypeId,
     uses_duration: Cell<bool>,
     poisoned: RefCell<NameSet>,
@@ -58,7 +58,7 @@ impl<'a> GlobalScope<'a> {
             entities: DeclarationMap::default(),
             errors: DeclarationMap::default(),
             events: DeclarationMap::default(),
-            duration: TypeId(context.types.len()),
+            duration: TypeId(context.service_types()),
             uses_duration: Cell::new(false),
             poisoned: RefCell::new(poisoned),
             comparisons_left: Cell::new(MAX_COMPARISONS),
@@ -69,7 +69,8 @@ impl<'a> GlobalScope<'a> {
             references: RefCell::default(),
         };
         scope.actors = scope.declarations("actor", &mut context.actors.iter().map(|decl| &decl.name), ActorId);
-        scope.types = scope.declarations("type", &mut context.types.iter().map(|decl| &decl.name), TypeId);
+        let type_id = |index| TypeId(index + usize::from(index >= context.service_types()));
+        scope.types = scope.declarations("type", &mut context.types.iter().map(|decl| &decl.name), type_id);
         scope.entities = scope.declarations("entity", &mut context.entities.iter().map(|decl| &decl.name), EntityId);
         scope.errors = scope.declarations("error", &mut context.errors.iter().map(|decl| &decl.name), ErrorId);
         scope.events = scope.declarations("event", &mut context.events.iter().map(|decl| &decl.name), EventId);
@@ -205,6 +206,11 @@ impl<'a> GlobalScope<'a> {
     pub(super) fn add_constant(&self, decl: &ConstDecl) {
         let constant = (decl.name.clone(), decl.value.to_string(), decl.attributes.docs.clone());
         self.references.borrow_mut().constants.push(constant);
+    }
+
+    /// Lists each use of a name so far, with its declaration.
+    pub(super) fn uses(&self) -> Vec<(SpanId, SpanId)> {
+        self.references.borrow().declared.clone()
     }
 
     pub(super) fn into_references(self) -> References {

@@ -12,7 +12,7 @@ use selvedge_instant::millis::LONGEST;
 /// The range of `Duration`.
 const DURATIONS: IntRange = IntRange { low: -LONGEST, high: LONGEST };
 
-/// The declared types, in declared order, and then `Duration`.
+/// The declared types, in declared order. `Duration` follows those of the service.
 pub(super) fn types(context: &Context, scope: &GlobalScope<'_>, styles: &WireStyles) -> Vec<TypeDef> {
     let mut defs: Vec<TypeDef> = context
         .types
@@ -24,12 +24,15 @@ pub(super) fn types(context: &Context, scope: &GlobalScope<'_>, styles: &WireSty
             is_duration: matches!(&decl.kind, TypeDeclKind::Newtype(base, _) if is_duration(base, scope)),
         })
         .collect();
-    defs.push(TypeDef {
-        name: Name { text: TypeDef::DURATION.to_owned(), at: context.name.at },
-        docs: "A length of time, in milliseconds.".to_owned(),
-        kind: TypeKind::Newtype(Type::Int, Some(DURATIONS)),
-        is_duration: true,
-    });
+    defs.insert(
+        context.service_types(),
+        TypeDef {
+            name: Name { text: TypeDef::DURATION.to_owned(), at: context.name.at },
+            docs: "A length of time, in milliseconds.".to_owned(),
+            kind: TypeKind::Newtype(Type::Int, Some(DURATIONS)),
+            is_duration: true,
+        },
+    );
     finite(&defs, scope);
     defs
 }

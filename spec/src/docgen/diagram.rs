@@ -162,7 +162,8 @@ impl<'a> Draft<'a> {
         let commands = self.system.commands_on(self.id).map(|(_, command)| command);
         let all = commands.flat_map(|command| command.outcome_ids().map(move |id| (command, id, command.outcome(id))));
         let taker = |(command, _, outcome): (&Command, OutcomeId, &Outcome)| {
-            let timer = if command.due.is_some() { " when due" } else { "" };
+            let from = command.from.as_ref().map_or(String::new(), |from| format!(" from {}", from.name));
+            let timer = if command.due.is_some() { " when due" } else { &from };
             Taker { command: command.name.text.clone(), outcome: format!("{}{timer}", outcome.wire) }
         };
         all.filter(|(command, id, outcome)| takes(command, *id, outcome)).map(taker).collect()

@@ -45,7 +45,7 @@ impl Diagram {
 /// Renders the documentation of a system as GitHub Flavored Markdown.
 #[must_use]
 pub fn markdown(system: &System) -> String {
-    markdown::render(system)
+    markdown::render(system.as_declared())
 }
 
 /// Renders the lifecycle of `entity` as a Mermaid `stateDiagram-v2`.

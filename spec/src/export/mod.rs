@@ -24,6 +24,7 @@ mod lists;
 mod literals;
 mod lower;
 mod machine;
+mod messages;
 mod murphi;
 mod openapi;
 mod promela;
@@ -74,7 +75,8 @@ impl std::error::Error for Unexportable {}
 /// # Panics
 /// Panics if `bound` is no index into [`System::bounds`].
 pub fn promela(system: &System, bound: usize, with_rules: bool) -> Result<String, Unexportable> {
-    Machine::new(system, bound, with_rules, promela::RESERVED).map(|machine| promela::render(&machine))
+    Machine::new(&messages::lowered(system)?, bound, with_rules, promela::RESERVED)
+        .map(|machine| promela::render(&machine))
 }
 
 /// Exports a bounded system to Murphi, for rumur and `CMurphi`.
@@ -85,7 +87,8 @@ pub fn promela(system: &System, bound: usize, with_rules: bool) -> Result<String
 /// # Panics
 /// Panics if `bound` is no index into [`System::bounds`].
 pub fn murphi(system: &System, bound: usize, with_rules: bool) -> Result<String, Unexportable> {
-    Machine::new(system, bound, with_rules, murphi::RESERVED).map(|machine| murphi::render(&machine))
+    Machine::new(&messages::lowered(system)?, bound, with_rules, murphi::RESERVED)
+        .map(|machine| murphi::render(&machine))
 }
 
 /// Exports a bounded system to a TLA+ module, followed by the configuration for TLC.
@@ -96,5 +99,5 @@ pub fn murphi(system: &System, bound: usize, with_rules: bool) -> Result<String,
 /// # Panics
 /// Panics if `bound` is no index into [`System::bounds`].
 pub fn tla(system: &System, bound: usize, with_rules: bool) -> Result<String, Unexportable> {
-    Machine::new(system, bound, with_rules, tla::RESERVED).map(|machine| tla::render(&machine))
+    Machine::new(&messages::lowered(system)?, bound, with_rules, tla::RESERVED).map(|machine| tla::render(&machine))
 }

@@ -16,6 +16,7 @@ const COMPONENTS: &str = "#/components/schemas/";
 /// # Errors
 /// Returns an error if the declaration has no version, which is a required member.
 pub fn openapi(system: &System) -> Result<Value, Unexportable> {
+    let system = &*system.service();
     let version = system.version.as_deref().ok_or_else(|| {
         let words = "an OpenAPI description requires a version: declare one behind the name, such as `@ \"1\"`";
         Unexportable::new(format!("context {}", system.name), words)
@@ -25,8 +26,8 @@ pub fn openapi(system: &System) -> Result<Value, Unexportable> {
     let schema = Schema { system, place: COMPONENTS };
     let mut components = schema.definitions();
     let mut paths = Map::new();
-    // Timers send their commands, so those need no endpoint.
-    for command in system.commands.iter().filter(|command| command.due.is_none()) {
+    // Timers and events send their commands, so those need no endpoint.
+    for command in system.commands.iter().filter(|command| command.due.is_none() && command.from.is_none()) {
         let name = &command.name.text;
         components
             .insert(format!("inputs.{name}"), documented(schema.object(command.inputs.iter(), None), &command.docs));

@@ -13,6 +13,7 @@ const INSTANT: &str =
 /// and `type.TYPE`.
 #[must_use]
 pub fn schema(system: &System) -> Value {
+    let system = &*system.service();
     json!({
         "$schema": "https://json-schema.org/draft/2020-12/schema",
         "title": system.name.text,

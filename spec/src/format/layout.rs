@@ -11,7 +11,7 @@ pub(super) const WIDTH: usize = 120;
 const STEP: usize = 4;
 
 /// Items whose braces always span several lines.
-const TALL: [&str; 4] = ["context", "entity", "table", "command"];
+const TALL: [&str; 5] = ["context", "outside", "entity", "table", "command"];
 
 /// Formats a sequence of statements on indented lines. Every line ends with a line break.
 pub(super) fn block(nodes: &[SyntaxNode], indent: usize, ends: Ends) -> String {
@@ -69,6 +69,7 @@ fn item(nodes: &[SyntaxNode], indent: usize) -> String {
     }
     let ends = match word {
         Some("context") => Ends::Items,
+        Some("outside") if is_tall => Ends::Items,
         _ if is_tall && word.is_some_and(|word| TALL.contains(&word)) => Ends::Members,
         _ if body.iter().any(|node| node.is_operator(";")) => Ends::Members,
         _ => Ends::Elements,
@@ -98,7 +99,8 @@ fn signature(nodes: &[SyntaxNode], indent: usize) -> String {
         return line;
     }
     let key = nodes.iter().position(|node| node.group("[").is_some()).unwrap_or(nodes.len());
-    if let Some(due) = (key..nodes.len()).find(|at| nodes[*at].is_word("due") && !nodes[at - 1].is_word("by"))
+    if let Some(due) = (key..nodes.len())
+        .find(|at| ["due", "from", "reads"].iter().any(|word| nodes[*at].is_word(word)) && !nodes[at - 1].is_word("by"))
         && let Some(timer) = inline(&nodes[due..]).filter(|_| !nodes[due - 1].leads())
     {
         return format!("{}\n{}{timer}", signature(&nodes[..due], indent), " ".repeat(indent + STEP));

@@ -1,8 +1,8 @@
 //! Commands, actors and outcomes.
 
 use super::{
-    ActorId, Due, EntityId, ErrorId, EventId, Expr, Field, FieldId, ListEdit, Literal, Lookup, MoveId, Name, OutcomeId,
-    Path, SpanId, StateId, TypeId,
+    ActorId, Due, EntityId, ErrorId, EventId, Expr, Field, FieldId, Inbox, ListEdit, Literal, Lookup, MoveId, Name,
+    OutcomeId, Path, SpanId, StateId, Trigger, TypeId,
 };
 
 /// An actor, which issues commands.
@@ -31,6 +31,12 @@ pub struct Command {
     pub actor: Option<ActorId>,
     /// The timer that sends the command.
     pub due: Option<Due>,
+    /// The event whose delivery sends the command.
+    pub from: Option<Trigger>,
+    /// The inputs that the sender copies from the addressed row, each with its field.
+    pub reads: Vec<(usize, FieldId)>,
+    /// The messages that the command delivers. Only [`System::with_messages`](super::System::with_messages) sets this.
+    pub inbox: Option<Inbox>,
     /// The outcomes. The first one whose guard holds answers.
     pub outcomes: Vec<Outcome>,
     /// The outcomes that can answer in each state.
@@ -61,7 +67,7 @@ impl Command {
             emits: None,
             more_emits: Vec::new(),
         };
-        Self { outcomes: vec![outcome], due: None, ..self.clone() }
+        Self { outcomes: vec![outcome], due: None, inbox: None, ..self.clone() }
     }
 
     /// All outcome ids, in declared order.
@@ -155,6 +161,12 @@ impl Outcome {
         self.sets.iter().map(|set| &set.value).chain(emitted).chain(reported)
     }
 
+    /// Returns true if the outcome may create, change or delete a row.
+    #[must_use]
+    pub fn changes_rows(&self) -> bool {
+        !matches!(self.effect, Effect::Keep | Effect::Reject { .. }) || !self.also.is_empty()
+    }
+
     /// Returns true if the outcome reports an error. It changes nothing then.
     #[must_use]
     pub fn is_rejection(&self) -> bool {
@@ -180,7 +192,7 @@ pub enum Effect {
     Move(MoveId),
     /// Sets or clears fields and leaves the state as it is.
     Update,
-    /// Succeeds without a change or an event.
+    /// Succeeds and leaves the row as it is.
     Keep,
     /// Deletes the row.
     Delete,

@@ -6,11 +6,14 @@
 
 mod binders;
 mod command;
+mod edit_paths;
 mod expr;
 mod int_set;
 mod lifecycle;
 mod list;
 mod literal;
+mod messages;
+mod outside;
 mod reads;
 mod records;
 mod rule;
@@ -27,6 +30,8 @@ pub use command::{
 pub use expr::{Comparison, Expr, Literal, Lookup, Path, Root, Rows, Step};
 pub use lifecycle::{Entity, Fact, Facts, IntSet, Known, Move, Presence, Slot, State, StateGroup};
 pub use list::{Elements, ListEdit, ListQuery};
+pub use messages::Inbox;
+pub use outside::{Boundary, Trigger};
 pub use rule::{
     ALLOWABLE_RULES, BUILTIN_RULES, Bound, ExemptPart, Exemption, Fairness, Freshness, NestedPremise, Rule, RuleBody,
     RuleKind, RunBody, StepBody, TIMER_RULES, View, ViewField,
@@ -44,6 +49,7 @@ pub use {RelatedChange as Also, SpanId as At, ValueExpr as Source};
 
 use std::collections::BTreeSet;
 use std::fmt;
+use std::sync::Arc;
 
 /// A source location: an index into the [`Spans`](crate::Spans) of its text.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, PartialOrd, Ord)]
@@ -132,6 +138,10 @@ pub struct System {
     pub rules: Vec<Rule>,
     /// The parts of the declaration to which a built-in rule does not apply.
     pub exemptions: Vec<Exemption>,
+    /// The end of the service's own items, if the declaration has an `outside` block.
+    pub boundary: Option<Boundary>,
+    /// The declaration as written, if this system is derived from it: see [`System::with_messages`].
+    pub declared: Option<Arc<System>>,
 }
 
 impl System {

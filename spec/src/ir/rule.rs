@@ -102,7 +102,9 @@ pub struct Bound {
     pub inputs: Vec<Vec<Vec<Option<Literal>>>>,
     /// The number of commands to one row that can be in flight at the same time, indexed by [`EntityId`].
     pub late: Vec<usize>,
-    /// The milliseconds by which each timer fires late at most, indexed by [`CommandId`]. `None` is no limit.
+    /// The most different messages for each command, indexed by [`CommandId`]. Zero for a command without `from`.
+    pub messages: Vec<usize>,
+    /// The milliseconds by which each timer or message is late at most, indexed by [`CommandId`]. `None` is no limit.
     pub delay: Vec<Option<i64>>,
     /// The milliseconds by which the clock of each actor is wrong at most, indexed by [`ActorId`](super::ActorId).
     pub skew: Vec<i64>,

@@ -121,6 +121,12 @@ impl Outcome {
 }
 
 impl Command {
+    /// Returns true if an answer with this outcome is the step of a timer that is due, or the delivery of a message.
+    #[must_use]
+    pub fn fires(&self, outcome: OutcomeId) -> bool {
+        (self.due.is_some() && outcome != Due::NOT_DUE) || (self.inbox.is_some() && !self.lacks_message(outcome))
+    }
+
     /// Returns true if the command computes with instants or reads the clock.
     #[must_use]
     pub fn uses_time(&self) -> bool {
@@ -179,6 +185,13 @@ impl System {
     #[must_use]
     pub fn uses_time(&self) -> bool {
         self.item_with_time().is_some()
+    }
+
+    /// Returns true if a command has a `due`, or a bound limits the delay of a message.
+    #[must_use]
+    pub fn has_timers(&self) -> bool {
+        self.commands.iter().any(|command| command.due.is_some())
+            || self.bounds.iter().any(|bound| bound.delay.iter().any(Option::is_some))
     }
 
     /// Returns true if a command or a view depends on `now`, so that a store needs a clock.

@@ -5,7 +5,7 @@ use super::{Parsed, condition, entity, operand, types, unknown_word};
 use crate::ast::{
     AlsoDecl, AssignDecl, Attributes, CommandDecl, DueDecl, EffectDecl, OutcomeDecl, TargetDecl, ValueDecl,
 };
-use crate::ir::ListEdit;
+use crate::ir::{ListEdit, Name};
 use proc_macro2::{Delimiter, TokenTree};
 
 const EFFECTS: [&str; 9] = ["create", "move", "keep", "delete", "set", "clear", "emit", "reject", "also"];
@@ -26,11 +26,13 @@ pub(super) fn command(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed
         None => None,
     };
     let due = due(cursor)?;
+    let from = trigger(cursor)?;
+    let reads = reads(cursor)?;
     let body = cursor.group(Delimiter::Brace, "`{` and the outcomes")?;
     let parser = cursor.parser();
     let outcomes = parser.parse_each(Cursor::inside(parser, &body).split(';'), outcome);
     let whole = parser.problems() == before;
-    Ok(CommandDecl { attributes, name, inputs, entity, key_input, actor, due, outcomes, whole })
+    Ok(CommandDecl { attributes, name, inputs, entity, key_input, actor, due, from, reads, outcomes, whole })
 }
 
 /// `due instant` or `due instant when condition`, if it is next.
@@ -39,6 +41,22 @@ fn due(cursor: &mut Cursor<'_>) -> Parsed<Option<DueDecl>> {
     let instant = operand::operand(cursor)?;
     let condition = cursor.take_word("when").map(|_| condition::condition(cursor)).transpose()?;
     Ok(Some(DueDecl { at, instant, condition }))
+}
+
+/// `from Event`, if it is next.
+fn trigger(cursor: &mut Cursor<'_>) -> Parsed<Option<Name>> {
+    cursor.take_word("from").map(|_| cursor.name("the event that sends it")).transpose()
+}
+
+/// `reads input, input`, if it is next.
+fn reads(cursor: &mut Cursor<'_>) -> Parsed<Vec<Name>> {
+    let mut inputs = Vec::new();
+    let mut has_more = cursor.take_word("reads").is_some();
+    while has_more {
+        inputs.push(cursor.name("an input that is copied from the row")?);
+        has_more = cursor.take_punct(",").is_some();
+    }
+    Ok(inputs)
 }
 
 /// `name when guard => effects` or `name otherwise => effects`

@@ -7,7 +7,7 @@ use crate::ir::RuleKind;
 use crate::spelling::nearest;
 
 /// The keywords of all items.
-pub(super) const ALL: [&str; 19] = [
+pub(super) const ALL: [&str; 20] = [
     "wire",
     "const",
     "actor",
@@ -21,6 +21,7 @@ pub(super) const ALL: [&str; 19] = [
     "event",
     "command",
     "view",
+    "outside",
     "bound",
     "always",
     "never",

@@ -30,6 +30,7 @@ mod entity;
 mod items;
 mod literal;
 mod operand;
+mod outside;
 mod recovery;
 mod rule;
 mod table;
@@ -92,7 +93,7 @@ impl Parser<'_> {
     }
 
     /// Parses each element of a list with `parse` and returns those without an error.
-    fn parse_each<T>(&self, elements: Vec<Cursor<'_>>, parse: impl Fn(&mut Cursor<'_>) -> Parsed<T>) -> Vec<T> {
+    fn parse_each<'c, T>(&self, elements: Vec<Cursor<'c>>, parse: impl Fn(&mut Cursor<'c>) -> Parsed<T>) -> Vec<T> {
         let mut nodes = Vec::new();
         for mut element in elements {
             let parsed = parse(&mut element).and_then(|node| element.finish().map(|()| node));
@@ -193,16 +194,10 @@ fn context(cursor: &mut Cursor<'_>) -> Parsed<Context> {
         views: Vec::new(),
         bounds: Vec::new(),
         rules: Vec::new(),
+        outside: None,
     };
     let parser = cursor.parser();
-    let mut items = Cursor::inside(parser, &body);
-    // Constants come first, because an item can use one that is declared after it.
-    let (constants, others): (Vec<_>, Vec<_>) =
-        std::iter::from_fn(|| items.next_item()).partition(|item| item.has_keyword("const"));
-    for mut item in constants.into_iter().chain(others) {
-        let parsed = items::item(&mut item, &mut context).and_then(|()| item.finish());
-        parser.recover(&item, parsed);
-    }
+    outside::all_items(Cursor::inside(parser, &body), &mut context);
     context.constant_uses = parser.constant_uses.take();
     // Text after the context is an error of its own. The context stays valid.
     if !cursor.is_empty() {

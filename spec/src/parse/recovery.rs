@@ -50,10 +50,12 @@ impl<'a> Cursor<'a> {
         match (self.peek(), self.peek_second()) {
             (Some(hash), Some(TokenTree::Group(_))) => is_punct(hash, '#'),
             (Some(TokenTree::Ident(word)), Some(TokenTree::Ident(name))) => {
-                let is_name =
-                    !["in", "is", "implies", "leads", "of", "on", "as", "due", "when"].iter().any(|word| name == word);
-                // Earlier releases allow `table` and `const` as names before any word.
-                is_name && word != "table" && word != "const" && items::ALL.iter().any(|item| word == item)
+                let is_name = !["in", "is", "implies", "leads", "of", "on", "as", "due", "when", "from", "reads"]
+                    .iter()
+                    .any(|word| name == word);
+                // Earlier releases allow these as names before any word.
+                let is_keyword = !["table", "const", "outside"].iter().any(|name| word == name);
+                is_name && is_keyword && items::ALL.iter().any(|item| word == item)
             }
             _ => false,
         }

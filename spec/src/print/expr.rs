@@ -88,6 +88,14 @@ impl Printer<'_> {
         guard.map_or_else(|| "otherwise".into(), |guard| self.expr(guard))
     }
 
+    /// Formats the origin of a command's inputs, if it has one: `from Charged` or `reads claim`.
+    #[must_use]
+    pub fn sender(&self, command: &crate::ir::Command) -> Option<String> {
+        let inputs: Vec<_> = command.reads.iter().map(|(input, _)| command.inputs[*input].name.as_str()).collect();
+        let reads = (!inputs.is_empty()).then(|| format!("reads {}", inputs.join(", ")));
+        command.from.as_ref().map(|from| format!("from {}", from.name)).or(reads)
+    }
+
     /// Formats a timer: `due self.expires when self in {Pending}`.
     #[must_use]
     pub fn due(&self, due: &Due) -> String {

@@ -18,6 +18,7 @@ const CHECKS_COLUMN: &str = "selvedge_checks";
 /// # Errors
 /// If the name of a table or a column cannot be used in SQL, or no index can sort a timer.
 pub fn schema(system: &System, dialect: Dialect) -> Result<String, Unexportable> {
+    let system = &*system.service();
     let tables = tables(system)?;
     let mut sql =
         format!("-- The schema of {}, written by `selvedge export sql`. Run it in one transaction.\n", system.name);

@@ -58,6 +58,8 @@ pub(crate) fn desk() -> System {
         bounds: vec![bound()],
         rules: Vec::new(),
         exemptions: Vec::new(),
+        boundary: None,
+        declared: None,
     }
 }
 
@@ -160,6 +162,7 @@ fn bound() -> Bound {
         docs: String::new(),
         keys: vec![vec![key("a"), key("b")]],
         late: vec![0],
+        messages: Vec::new(),
         delay: vec![None; 4],
         skew: Vec::new(),
         start: Vec::new(),
@@ -210,6 +213,9 @@ pub(crate) fn command(text: &str, inputs: Vec<Field>, outcomes: Vec<Outcome>) ->
         key_input: 0,
         actor: None,
         due: None,
+        from: None,
+        reads: Vec::new(),
+        inbox: None,
         outcomes,
         answers,
     }

@@ -1,6 +1,7 @@
 //! One error causes one message, at the smallest wrong token, with a remedy.
 
 mod alone;
+mod outside;
 mod several;
 mod time;
 mod together;
@@ -85,7 +86,7 @@ fn every_code_is_given_by_some_text() {
         given.insert(code.name());
     }
     given.extend(alone::codes());
-    given.extend(time::EDITS.iter().map(|(.., code)| code.name()));
+    given.extend(time::EDITS.iter().chain(outside::EDITS).map(|(.., code)| code.name()));
     for (code, text) in [(Code::NestingTooDeep, deep(200)), (Code::TooManyCases, wide(12))] {
         let found = diagnosed(&format!("lifecycle! {{ {text} }}"));
         assert_eq!(found.iter().map(|diagnosed| diagnosed.code).collect::<Vec<_>>(), [code]);

@@ -39,8 +39,8 @@ const MISTAKES: &[(&str, &str, &str)] = &[
     ("{ move cancel }", "{ keep }", "bad_effect: an `also` creates, changes or deletes a row"),
     (
         "published when absent => create;\n        stays otherwise       => keep;",
-        "published when absent => create;\n        stays otherwise => keep, also each c in Context: c in {Live} { move cancel };",
-        "bad_effect: an outcome that does `keep` changes no other row",
+        "published when absent => create;\n        stays otherwise => keep, delete, also each c in Context: c in {Live} { move cancel };",
+        "bad_effect: a second main effect",
     ),
     (
         "weight: 1..=2;",

@@ -2,6 +2,7 @@
 #![allow(missing_docs, reason = "the manual shows some of them without attributes")]
 
 pub mod checkout;
+pub mod deliveries;
 pub mod fleet;
 pub mod parcels;
 pub mod plans;

@@ -8,8 +8,8 @@
 use crate::liveness::components::Components;
 use crate::liveness::graph::{GraphStep, ProductGraph};
 use crate::liveness::obligations::Recurrence;
-use selvedge_spec::interpret::{Input, Value};
-use selvedge_spec::ir::{CommandId, EntityId, Fairness, System};
+use selvedge_spec::interpret::{Input, Value, is_repeat};
+use selvedge_spec::ir::{Command, CommandId, EntityId, Fairness, System};
 use std::collections::BTreeMap;
 
 /// The fairness constraints of one rule: one for each declared assumption and each row.
@@ -26,11 +26,19 @@ pub(super) struct FairnessConstraints<'a> {
 pub(super) fn number_addressed_rows(system: &System, commands: &[(CommandId, Input)]) -> Vec<usize> {
     let mut numbers: BTreeMap<(EntityId, Option<&Value>), usize> = BTreeMap::new();
     let addressed = commands.iter().map(|(id, input)| {
-        let command = system.command(*id);
         let next = numbers.len();
-        *numbers.entry((command.entity, input.0[command.key_input].as_ref())).or_insert(next)
+        fair_row(system.command(*id), input).map_or(NO_ROW, |row| *numbers.entry(row).or_insert(next))
     });
     addressed.collect()
+}
+
+/// The number of the row of a command to which no fairness applies.
+const NO_ROW: usize = usize::MAX;
+
+/// Returns the row for which a command counts. For a delivery that is its message, and nobody owes a repeat.
+pub(crate) fn fair_row<'a>(command: &Command, input: &'a Input) -> Option<(EntityId, Option<&'a Value>)> {
+    let (entity, key) = command.inbox.as_ref().map_or((command.entity, command.key_input), |it| (it.slots, it.inputs));
+    (!is_repeat(command, input)).then(|| (entity, input.0[key].as_ref()))
 }
 
 impl<'a> FairnessConstraints<'a> {
@@ -38,7 +46,7 @@ impl<'a> FairnessConstraints<'a> {
         Self {
             assumptions,
             addressed_rows,
-            rows: addressed_rows.iter().max().map_or(0, |last| last + 1),
+            rows: addressed_rows.iter().filter(|row| **row != NO_ROW).max().map_or(0, |last| last + 1),
             recurrences: &[],
         }
     }
@@ -64,7 +72,7 @@ impl<'a> FairnessConstraints<'a> {
     /// Iterates over the constraints whose command a step executes, if it changes a row.
     fn executed_by(&self, step: GraphStep) -> impl Iterator<Item = usize> {
         let answer = step.edge.answer.map(|answer| (answer, self.addressed_rows[step.edge.act.command as usize]));
-        answer.into_iter().flat_map(move |((command, outcome), row)| {
+        answer.into_iter().filter(|(_, row)| *row != NO_ROW).flat_map(move |((command, outcome), row)| {
             let is_about = move |assumption: &Fairness| {
                 assumption.commands().any(|(own, declared)| own == command && declared.is_none_or(|it| it == outcome))
             };

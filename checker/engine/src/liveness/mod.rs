@@ -19,6 +19,7 @@ mod resettable;
 mod world_graph;
 
 pub(crate) use demanded::{RunFindings, find_runs};
+pub(crate) use fairness::fair_row;
 pub(crate) use obligations::Recurrence;
 pub(crate) use resettable::check_resettable;
 pub(crate) use world_graph::WorldGraph;

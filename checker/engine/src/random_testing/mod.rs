@@ -110,6 +110,7 @@ pub fn drive_by<S: Store>(
 }
 
 fn drive_store(system: &System, how: &Drive, store: &mut dyn DrivenStore) -> Result<Driven, Difference> {
+    let system = &*system.service();
     let bound = how.bound.as_ref().map(|name| bound_of(system, name));
     let known: Vec<(CommandId, Input)> = bound.map_or_else(Vec::new, |bound| commands(system, bound).collect());
     let first = bound.map_or_else(|| vec![World::empty(system)], |bound| first_worlds(system, bound));

@@ -6,6 +6,7 @@ use crate::memory::peak_bytes;
 use crate::options::EngineChoice;
 use crate::report::coverage::coverage_within;
 use crate::report::incomplete::incomplete_reason;
+use crate::report::messages::{overflow_reason, without_lost_messages};
 use crate::report::permanent_rows::PermanentRows;
 use crate::report::{CellReport, Coverage, FirstRowReport, FoundHazard, Report, RuleReport, StepReport, describe_path};
 use crate::rules::{Builtin, Kind, RuleInfo, rules_of};
@@ -34,8 +35,12 @@ impl CheckRun<'_> {
     /// The report on an exploration.
     pub(crate) fn report(&self, explored: &Explored) -> Report {
         let system = &self.declaration.system;
+        let overflow = overflow_reason(system, self.bound, explored);
+        let real = overflow.as_ref().map(|_| without_lost_messages(system, explored));
+        let explored = real.as_ref().unwrap_or(explored);
         let verdicts = RuleVerdicts {
             run: self,
+            has_overflow: overflow.is_some(),
             explored,
             coverage: coverage_within(
                 system,
@@ -61,6 +66,7 @@ impl CheckRun<'_> {
             Some(zones) if stop == Stop::Undecided => zones.reasons().join("; "),
             _ => incomplete_reason(system, stop, &explored.contents),
         });
+        let incomplete = incomplete.into_iter().chain(overflow).reduce(|one, other| format!("{one}; {other}"));
         let report = Report {
             declaration: self.declaration.clone(),
             system: system.name.text.clone(),
@@ -159,6 +165,8 @@ struct RuleVerdicts<'a> {
     run: &'a CheckRun<'a>,
     explored: &'a Explored,
     coverage: Coverage,
+    /// True if a message did not fit into the bound.
+    has_overflow: bool,
 }
 
 impl RuleVerdicts<'_> {
@@ -201,7 +209,7 @@ impl RuleVerdicts<'_> {
     /// Returns true if some steps were not explored. A rule that zones leave open does not affect the others.
     fn is_partial(&self) -> bool {
         let is_complete = self.zones().is_some_and(|zones| zones.declined.is_none());
-        self.explored.stop.is_some_and(|stop| stop != Stop::Undecided || !is_complete)
+        self.has_overflow || self.explored.stop.is_some_and(|stop| stop != Stop::Undecided || !is_complete)
     }
 
     /// The explanation of a ruling. If events lack several things, all are named, so that one check suffices to mend

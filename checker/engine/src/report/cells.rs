@@ -58,6 +58,7 @@ impl CellStatus {
 impl CellReport {
     /// Every outcome of every command in every state, in declared order; absence comes first.
     pub fn all(system: &System, is_reached: impl Fn(&Cell) -> bool) -> Vec<Self> {
+        let system = system.as_declared();
         let mut all = Vec::new();
         for (index, command) in system.commands.iter().enumerate() {
             let (id, entity) = (CommandId(index), command.entity);

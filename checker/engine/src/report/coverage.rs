@@ -26,14 +26,21 @@ pub(super) fn coverage_within(
     moves: &BTreeSet<(usize, MoveId)>,
     states: &BTreeSet<(usize, StateId)>,
 ) -> Coverage {
+    let system = system.as_declared();
     let answered: BTreeSet<_> = cells.iter().map(|(command, _, outcome)| (*command, *outcome)).collect();
     let mut coverage = Coverage::default();
     for (index, command) in system.commands.iter().enumerate() {
         let (id, entity) = (CommandId(index), system.entity(command.entity));
         let mut guards = command.outcomes.iter().filter_map(|outcome| outcome.guard.as_ref());
-        let relates = guards.any(|guard| guard.relates_rows() || guard.reads_elements());
+        // Such a command need not ever meet its row in each state, or find it absent.
+        let has_sender = command.from.is_some() || !command.reads.is_empty();
+        let relates = has_sender || guards.any(|guard| guard.relates_rows() || guard.reads_elements());
         let is_unreachable = |outcome| {
-            system.is_exempt(Builtin::EveryOutcomeReached.name(), id, outcome) || !can_answer(entity, command, outcome)
+            (has_sender
+                && !command.answers.states.iter().any(|answers| answers.contains(&outcome))
+                && !command.outcome(outcome).changes_rows())
+                || system.is_exempt(Builtin::EveryOutcomeReached.name(), id, outcome)
+                || !can_answer(entity, command, outcome)
         };
         for outcome in command.outcome_ids() {
             if !answered.contains(&(id, outcome)) && permanent.rule_out(index, command, command.outcome(outcome)) {

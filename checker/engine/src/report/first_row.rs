@@ -22,7 +22,7 @@ impl FirstRowReport {
             entity: system.entity(entity).name.text.clone(),
             row: wire::encode_row(system, entity, row),
         };
-        world.all_rows().map(row).collect()
+        world.all_rows().filter(|(entity, _)| !system.is_hidden(*entity)).map(row).collect()
     }
 }
 

@@ -259,8 +259,11 @@ fn execution(
     now: i64,
 ) -> StepReport {
     let system = &declaration.system;
-    let command = command_text(system, id, input);
-    let on_wire = wire::encode_command(system, id, input);
+    let declared = interpret::declared_input(system.command(id), before, input);
+    let again = if interpret::is_repeat(system.command(id), input) { ", again" } else { "" };
+    let from = system.command(id).from.as_ref().map_or(String::new(), |from| format!(" from {}{again}", from.name));
+    let command = command_text(system, id, &declared) + &from;
+    let on_wire = wire::encode_command(system.as_declared(), id, &declared);
     let expected = match interpret::step_at(system, before, id, input, now) {
         Ok(expected) => expected,
         Err(error) => return without_outcome(command, on_wire, &error.to_string()),
@@ -303,18 +306,19 @@ fn execution(
 fn other_rows(system: &System, addressed: (EntityId, &Value), before: &World, after: &World) -> Vec<ChangedRow> {
     let rows = before.all_rows().chain(after.all_rows());
     let keys: BTreeSet<(EntityId, &Value)> = rows.map(|(entity, row)| (entity, &row.key)).collect();
-    let changed = keys.into_iter().filter(|other| *other != addressed).filter_map(|(id, key)| {
-        let entity = system.entity(id);
-        let old = before.row(id, key);
-        let new = after.row(id, key);
-        (old != new).then(|| ChangedRow {
-            entity: entity.name.text.clone(),
-            row: wire::encode_value(system, &entity.key.ty, key).to_string(),
-            from: state_name(entity, old),
-            to: state_name(entity, new),
-            changes: changes(system, id, old, new),
-        })
-    });
+    let changed =
+        keys.into_iter().filter(|other| *other != addressed && !system.is_hidden(other.0)).filter_map(|(id, key)| {
+            let entity = system.entity(id);
+            let old = before.row(id, key);
+            let new = after.row(id, key);
+            (old != new).then(|| ChangedRow {
+                entity: entity.name.text.clone(),
+                row: wire::encode_value(system, &entity.key.ty, key).to_string(),
+                from: state_name(entity, old),
+                to: state_name(entity, new),
+                changes: changes(system, id, old, new),
+            })
+        });
     changed.collect()
 }
 

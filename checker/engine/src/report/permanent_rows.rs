@@ -74,6 +74,7 @@ impl<'a> PermanentRows<'a> {
         let mut reads_rows = false;
         exists.visit_paths(&mut |path| reads_rows |= !matches!(path.root, Root::Input | Root::Key(..)));
         !reads_rows
+            && command.from.is_none()
             && inputs(bound, CommandId(index)).all(|input| {
                 let scope = Scope::guard(system, first, command, &input, None);
                 scope.holds(exists).unwrap_or(false)

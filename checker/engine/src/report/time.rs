@@ -44,7 +44,7 @@ impl Report {
         self.assumptions().iter().fold(self.method.clone(), |text, assumption| format!("{text}; assumed: {assumption}"))
     }
 
-    /// Lists what the check assumed about time; nothing for a system without time.
+    /// Lists what the check assumed about time and messages; nothing for a system without them.
     #[must_use]
     pub fn assumptions(&self) -> Vec<String> {
         let system = &self.declaration.system;
@@ -58,6 +58,6 @@ impl Report {
         let skewed = system.actors.iter().zip(&bound.skew).filter(|(_, skew)| **skew > 0);
         let skews =
             skewed.map(|(actor, skew)| format!("the clock of {} is off by at most {}", actor.name, duration(*skew)));
-        delays.chain(skews).collect()
+        delays.chain(skews).chain(super::messages::assumptions(system, bound)).collect()
     }
 }

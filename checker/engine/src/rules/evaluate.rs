@@ -165,7 +165,9 @@ impl Evaluator<'_> {
             after: &after,
         };
         self.builtin_step_rules(&step, *command, &expected);
-        self.declared_step_rules(&step);
+        if !system.command(*command).lacks_message(expected.outcome) {
+            self.declared_step_rules(&step);
+        }
     }
 
     /// Evaluates the declared rules over steps on each row that the step may change.

@@ -99,7 +99,7 @@ pub fn rules_of(system: &System) -> Vec<RuleInfo> {
         kind: rule.kind.into(),
         says: rule.docs.clone(),
     });
-    let has_timers = system.commands.iter().any(|command| command.due.is_some());
+    let has_timers = system.has_timers();
     let of_timers = TimerRule::ALL.iter().filter(|_| has_timers).map(|rule| RuleInfo {
         name: rule.name().to_owned(),
         kind: Kind::Builtin,

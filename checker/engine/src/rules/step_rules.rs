@@ -59,6 +59,8 @@ impl Evaluator<'_> {
                     step.describe_change("rejects")
                 });
             }
+            // The comparison with the interpreter covers the events and the other rows of such an outcome.
+            Effect::Keep if step.outcome.emits.is_some() || !step.outcome.also.is_empty() => {}
             Effect::Keep => {
                 self.check(Builtin::KeepsChangeNothing, step.witness, is_unchanged, || step.describe_change("keeps"));
             }

@@ -1,14 +1,15 @@
 //! The clock of a concrete run: time passing, and the assumptions of the bound about it.
 //!
-//! A timer with a `delay` is not due for longer than that without a break. Its own step starts the delay again.
+//! A timer with a `delay` is not due for longer than that without a break. Its own step starts the delay again. A
+//! message counts as a timer that is due while its delivery is owed.
 
 use crate::rules::{Builtin, TimerRule};
 use crate::search::lockstep::{Lockstep, Successor};
 use crate::state_graph::{Action, Clock, Delivery, StateGraph, SystemState, Witness, WorldId};
 use crate::subject::OpaqueWorld;
 use selvedge_spec::interpret::wire::Reply;
-use selvedge_spec::interpret::{Input, World, due_at};
-use selvedge_spec::ir::{CLOCK_START, CommandId, Due, Effect, System};
+use selvedge_spec::interpret::{Input, World, due_at, is_owed};
+use selvedge_spec::ir::{CLOCK_START, CommandId, Due, System};
 use std::sync::Arc;
 
 /// The last instant of a run, in the year 9000. Declarations can add centuries to it without leaving the range.
@@ -41,6 +42,9 @@ impl TimeAssumptions {
 /// Returns the instant at which a command is due for the row that it addresses.
 fn due(system: &System, (id, input): &(CommandId, Input), rows: &World) -> Option<i64> {
     let command = system.command(*id);
+    if command.inbox.is_some() {
+        return is_owed(system, rows, *id, input).then_some(CLOCK_START);
+    }
     due_at(system, *id, rows.row(command.entity, input.0[command.key_input].as_ref()?)?).ok()?
 }
 
@@ -111,8 +115,8 @@ impl Lockstep {
     ) -> Option<Arc<Clock>> {
         let command = self.system.command(reply.command);
         let outcome = command.outcome(reply.outcome);
-        let has_fired = command.due.is_some() && reply.outcome != Due::NOT_DUE;
-        let has_effect = !matches!(outcome.effect, Effect::Keep | Effect::Reject { .. }) || !outcome.also.is_empty();
+        let has_fired = command.fires(reply.outcome);
+        let has_effect = outcome.changes_rows();
         let now = world.now();
         let is_affected = (has_fired || has_effect) && self.rules.time.limits.iter().any(Option::is_some);
         let after = is_affected.then(|| self.subject.observe_at(store, now).ok()).flatten();

@@ -13,7 +13,7 @@ use crate::state_graph::{Action, Delivery, Edge, StateGraph, SystemState, Witnes
 use crate::subject::{Fault, Opaque, eventual_views};
 use crate::support::sync::Mutex;
 use crate::task::Task;
-use selvedge_spec::interpret::{Input, Value};
+use selvedge_spec::interpret::{self, Input, Value};
 use selvedge_spec::ir::{CommandId, EntityId, OutcomeId, System};
 use std::sync::{Arc, PoisonError};
 use std::time::Instant;
@@ -106,12 +106,19 @@ impl Lockstep {
 
     /// Lists the steps that are possible in a world, given the indices of the commands to use, in ascending order.
     ///
-    /// Each command can be executed at once. It can be issued if the bound allows one more command in flight to its
+    /// Each command can be executed at once, if its row has the inputs that it `reads`. It can be issued if the bound allows one more command in flight to its
     /// row. Commands in flight can be executed, and views that lag can be updated.
     #[must_use]
     pub fn actions(&self, world: &SystemState, commands: &[usize]) -> Vec<Action> {
         let action = |command: &usize, way| Action { command: command_index(*command), way };
-        let mut actions: Vec<Action> = commands.iter().map(|command| action(command, Delivery::AtOnce)).collect();
+        let has_reads = self.system.commands.iter().any(|command| !command.reads.is_empty());
+        let rows = has_reads.then(|| self.subject.observe_at(&world.store, world.now()).ok()).flatten();
+        let can_be_sent = |command: &&usize| {
+            let (id, input) = &self.commands[**command];
+            rows.as_ref().is_none_or(|observed| interpret::can_be_sent(self.system.command(*id), &observed.rows, input))
+        };
+        let mut actions: Vec<Action> =
+            commands.iter().filter(can_be_sent).map(|command| action(command, Delivery::AtOnce)).collect();
         if self.subject.lags() {
             actions.extend(eventual_views(&self.system).map(|view| action(&view, Delivery::Projected)));
         }
@@ -122,7 +129,8 @@ impl Lockstep {
             let (entity, key) = self.addressed_row(**command);
             let to_same_row =
                 world.flights.iter().filter(|other| self.addressed_row(other.command as usize) == (entity, key));
-            to_same_row.count() < self.max_in_flight[entity.0]
+            let is_delivery = self.system.command(self.commands[**command].0).inbox.is_some();
+            !is_delivery && can_be_sent(command) && to_same_row.count() < self.max_in_flight[entity.0]
         };
         actions.extend(commands.iter().filter(may_issue).map(|command| action(command, Delivery::Issued)));
         for (index, in_flight) in world.flights.iter().enumerate() {

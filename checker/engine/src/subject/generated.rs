@@ -30,16 +30,52 @@ impl<S: Store> Generated<S> {
     /// # Errors
     /// If the generated code cannot decode a command of the bound, or encodes it differently.
     pub fn new(system: Arc<System>, commands: &[(CommandId, Input)]) -> Result<Self, String> {
-        let typed = commands.iter().map(|(command, input)| {
-            let json = reference::encode_command(&system, *command, input);
-            let typed: S::Command =
-                wire::from_value(&json).map_err(|error| format!("the decoder refuses the command {json}: {error}"))?;
-            let back =
-                wire::to_value(&typed).map_err(|error| format!("the command {json} cannot be encoded: {error}"))?;
-            if back == json { Ok(typed) } else { Err(format!("the command {json} is encoded as {back}")) }
-        });
+        let typed = commands.iter().map(|(command, input)| Self::typed(&system, *command, input));
         let commands = typed.collect::<Result<_, _>>()?;
         Ok(Self { system, commands, decoded: RwLock::default(), known: RwLock::default() })
+    }
+
+    /// Decodes a command with the generated code.
+    pub(super) fn typed(system: &System, command: CommandId, input: &Input) -> Result<S::Command, String> {
+        let json = reference::encode_command(system, command, input);
+        let typed: S::Command =
+            wire::from_value(&json).map_err(|error| format!("the decoder refuses the command {json}: {error}"))?;
+        let back = wire::to_value(&typed).map_err(|error| format!("the command {json} cannot be encoded: {error}"))?;
+        if back == json { Ok(typed) } else { Err(format!("the command {json} is encoded as {back}")) }
+    }
+
+    /// Executes a command on a copy of a store.
+    pub(super) fn execute(&self, world: &S, command: S::Command, now: i64) -> Result<(S, reference::Reply), Fault> {
+        let mut after = world.clone();
+        if S::READS_CLOCK {
+            after.set_clock(Timestamp::from_millis(now));
+        }
+        let reply = catch_panic(|| after.execute(command)).map_err(Fault::NoAnswer)?;
+        self.check_routes(&reply)?;
+        Ok((after, self.decode(reply)?))
+    }
+
+    /// Checks that the events of a new reply lead to the commands that the declaration names.
+    fn check_routes(&self, reply: &S::Reply) -> Result<(), Fault> {
+        let system = &*self.system;
+        if system.commands.iter().all(|command| command.from.is_none()) {
+            return Ok(());
+        }
+        let decoded = self.decode(reply.clone())?;
+        let mut expected = Vec::new();
+        for (event, values) in decoded.event.iter().chain(decoded.more_events.iter().map(|more| &more.event)) {
+            for (id, command) in system.commands.iter().enumerate().filter(|(_, it)| it.comes_from(*event)) {
+                let fields = command.from.iter().flat_map(|from| &from.fields);
+                let input = Input(fields.map(|field| values[*field].clone()).collect());
+                expected.push(Some(reference::encode_command(system, CommandId(id), &input)));
+            }
+        }
+        let found = S::commands_after(reply);
+        if found.iter().map(|command| wire::to_value(command).ok()).eq(expected) {
+            Ok(())
+        } else {
+            Err(Fault::Wire(format!("the events of {reply:?} lead to other commands than declared: {found:?}")))
+        }
     }
 
     /// Encodes a reply with the generated code and decodes it with the interpreter.
@@ -113,13 +149,7 @@ impl<S: Store + 'static> Subject for Generated<S> {
     }
 
     fn step_at(&self, world: &S, command: usize, now: i64) -> Result<(S, reference::Reply), Fault> {
-        let mut after = world.clone();
-        if S::READS_CLOCK {
-            after.set_clock(Timestamp::from_millis(now));
-        }
-        let command = self.commands[command].clone();
-        let reply = catch_panic(|| after.execute(command)).map_err(Fault::NoAnswer)?;
-        Ok((after, self.decode(reply)?))
+        self.execute(world, self.commands[command].clone(), now)
     }
 
     fn restore(&self, rows: &World) -> Option<S> {

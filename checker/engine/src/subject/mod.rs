@@ -5,11 +5,13 @@ mod interpreted;
 mod known_rows;
 mod opaque;
 mod settled;
+mod surrounded;
 
 pub use generated::Generated;
 pub use interpreted::Interpreted;
 pub use opaque::{Opaque, OpaqueWorld};
 pub(crate) use settled::eventual_views;
+pub(crate) use surrounded::Surrounded;
 
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{Row, Value, World};

@@ -80,7 +80,7 @@ impl<'a> RowCutoffs<'a> {
         for (id, command) in places.system.commands.iter().enumerate() {
             for (index, outcome) in command.outcomes.iter().enumerate() {
                 // A step that changes nothing can be dropped from a run, so its guard needs no support.
-                if matches!(outcome.effect, Effect::Keep | Effect::Reject { .. }) {
+                if !outcome.changes_rows() {
                     continue;
                 }
                 let fail = |reason| blame(command, outcome, reason);

@@ -126,6 +126,7 @@ fn with_check<T>(
     make: MakeSubject<'_>,
     work: impl FnOnce(UnboundedCheck<'_>) -> T,
 ) -> Result<T, CommandError> {
+    declaration.refuse_senders("a check without a bound")?;
     let system = &declaration.system;
     if system.bounds.is_empty() {
         declaration.refuse_time("a check without a bound").map_err(|refusal| {

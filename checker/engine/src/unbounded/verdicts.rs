@@ -214,6 +214,7 @@ impl UnboundedCheck<'_> {
             keys: Vec::new(),
             inputs: system.commands.iter().map(|command| vec![Vec::new(); command.inputs.len()]).collect(),
             late: Vec::new(),
+            messages: Vec::new(),
             delay: Vec::new(),
             skew: Vec::new(),
             start: Vec::new(),

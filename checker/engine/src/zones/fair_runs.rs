@@ -9,7 +9,7 @@ use super::model::TimedModel;
 use super::run_graph::{RunGraph, RunNode};
 use super::shape::SlotId;
 use super::zone::{NOW, ZERO};
-use crate::liveness::{Recurrence, WorldGraph};
+use crate::liveness::{Recurrence, WorldGraph, fair_row};
 use crate::state_graph::{Action, Edge, PathStep, WorldId, world_id};
 use selvedge_spec::interpret::{Value, World};
 use selvedge_spec::ir::{Due, EntityId, RunBody, StateId};
@@ -122,9 +122,8 @@ fn duties<'a>(model: &TimedModel<'_>, rule: &'a RunBody) -> Vec<Duty<'a>> {
     for assumption in &rule.fair {
         let mut rows: BTreeMap<_, Vec<usize>> = BTreeMap::new();
         for (index, (id, input)) in commands().filter(|(_, (id, _))| assumption.commands().any(|(own, _)| own == *id)) {
-            let command = task.system.command(*id);
-            let row = (!assumption.any_row).then_some((command.entity, &input.0[command.key_input]));
-            rows.entry(row).or_default().push(index);
+            let Some(row) = fair_row(task.system.command(*id), input) else { continue };
+            rows.entry((!assumption.any_row).then_some(row)).or_default().push(index);
         }
         let duty = |commands| Duty { commands, assumption: Some(assumption), is_strong: assumption.strong };
         duties.extend(rows.into_values().map(duty));

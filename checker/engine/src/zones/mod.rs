@@ -177,6 +177,10 @@ impl ZoneCheck<'_> {
             self.summary.declined = Some(reason.to_owned());
             return None;
         }
+        if let Some(command) = task.system.commands.iter().find(|command| !command.reads.is_empty()) {
+            self.summary.declined = Some(format!("zones do not cover the `reads` of `{}`", command.name));
+            return None;
+        }
         let mut first = Vec::new();
         for (index, store) in task.first.iter().enumerate() {
             let Ok(observed) = task.subject.observe_at(store, CLOCK_START) else {

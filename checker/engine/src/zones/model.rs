@@ -13,7 +13,7 @@ use crate::search::Lockstep;
 use crate::search::clock::{TimeAssumptions, first_due_since};
 use crate::support::fast_map::Map;
 use crate::task::Task;
-use selvedge_spec::interpret::{Scope, Value, World};
+use selvedge_spec::interpret::{Scope, Value, World, is_repeat};
 use selvedge_spec::ir::{CLOCK_START, CommandId, EntityId, Expr, RuleBody, StateId};
 use selvedge_spec::print::Printer;
 use std::collections::BTreeSet;
@@ -49,7 +49,7 @@ impl<'a> ModelInput<'a> {
         let timers = commands.iter().filter_map(|index| {
             let (id, input) = &task.commands[*index];
             let command = task.system.command(*id);
-            let key = input.0[command.key_input].as_ref()?;
+            let key = input.0[command.key_input].as_ref().filter(|_| !is_repeat(command, input))?;
             Some(DelayedTimer { index: *index, command: *id, entity: command.entity, key, limit: time.limits[id.0]? })
         });
         let mut step_rules = Vec::new();
@@ -76,9 +76,9 @@ impl<'a> ModelInput<'a> {
         let printer = Printer::new(system);
         match item {
             BranchOf::Rows => "the filters of the views".to_owned(),
-            BranchOf::Rule(index) => format!("`{}`", printer.rule(&system.rules[index].body)),
+            BranchOf::Rule(index) => format!("`{}`", printer.rule(&system.as_declared().rules[index].body)),
             BranchOf::Command(index) => {
-                let command = system.command(self.task.commands[index].0);
+                let command = system.as_declared().command(self.task.commands[index].0);
                 let printer = printer.on(command.entity).in_command(command);
                 let mut parts: Vec<String> = command.due.iter().map(|due| printer.expr(&due.instant)).collect();
                 for outcome in command.outcomes.iter().skip(usize::from(command.due.is_some())) {

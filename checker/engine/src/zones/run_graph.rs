@@ -18,7 +18,7 @@ use crate::progress::Stage;
 use crate::rules::RuleId;
 use crate::support::fast_map::Map;
 use selvedge_spec::interpret::{Scope, World};
-use selvedge_spec::ir::{Due, RunBody};
+use selvedge_spec::ir::RunBody;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -186,11 +186,12 @@ impl GraphBuilder<'_, '_> {
         self.model.input.task.watch.expanded(1);
     }
 
-    /// Returns true if a branch is the step of a timer that is due.
+    /// Returns true if a branch is the step of a timer that is due, or a delivery.
     fn fires(&self, branch: &Branch) -> bool {
         let task = self.model.input.task;
-        let is_timer = |index: usize| task.system.command(task.commands[index].0).due.is_some();
-        matches!(branch.of, BranchOf::Command(index) if is_timer(index)) && branch.result.outcome != Some(Due::NOT_DUE)
+        let BranchOf::Command(index) = branch.of else { return false };
+        let command = task.system.command(task.commands[index].0);
+        branch.result.outcome.map_or(command.due.is_some(), |outcome| command.fires(outcome))
     }
 
     fn edge(&mut self, from: usize, to: usize, branch: Option<&Rc<Branch>>) {

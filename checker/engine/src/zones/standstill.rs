@@ -8,7 +8,6 @@ use super::model::TimedModel;
 use super::shape::ShapeId;
 use super::zone::Zone;
 use crate::support::fast_map::Set;
-use selvedge_spec::ir::Due;
 use std::rc::Rc;
 
 /// The number of steps in one instant after which the search suspects that they never end.
@@ -40,8 +39,8 @@ impl Standstills {
             return None;
         }
         let found = model.branches(shape).iter().find_map(|branch| {
-            let is_prompt = timers.iter().any(|timer| timer.limit == 0 && branch.of == BranchOf::Command(timer.index));
-            if !is_prompt || branch.result.outcome.is_none_or(|outcome| outcome == Due::NOT_DUE) {
+            let prompt = timers.iter().find(|timer| timer.limit == 0 && branch.of == BranchOf::Command(timer.index))?;
+            if !model.input.task.system.command(prompt.command).fires(branch.result.outcome?) {
                 return None;
             }
             let part = branch.guard.part_of(&here.1)?;

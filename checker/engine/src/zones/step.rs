@@ -3,13 +3,13 @@
 use super::branch::{Arrival, BranchOf, BranchResult, Observation};
 use super::cases::NoValue;
 use super::linear::Linear;
-use super::model::ModelInput;
+use super::model::{DelayedTimer, ModelInput};
 use super::shape::{Placeholder, Shape, ShapeId, Shapes, SlotId, TimeSlot, replaced};
 use super::symbolic::{Surroundings, Symbolic};
 use super::zone::{FIRST_SLOT, NOW, Offset, ZERO};
 use crate::rules::{Builtin, RuleId, TimerRule};
-use selvedge_spec::interpret::{Row, Scope, Value, World};
-use selvedge_spec::ir::{Change, Command, Due, Effect, EntityId, Outcome, OutcomeId, RuleBody, Target};
+use selvedge_spec::interpret::{Row, Scope, Value, World, is_owed};
+use selvedge_spec::ir::{Change, Command, Effect, EntityId, Outcome, OutcomeId, RuleBody, Target};
 
 /// A step in progress.
 pub(super) struct SymbolicStep<'a, 'b, 'c> {
@@ -60,8 +60,10 @@ impl SymbolicStep<'_, '_, '_> {
         self.result.is_clamped = self.symbolic.is_clamped;
         // Rules and assumptions read the true time.
         self.symbolic.skew = 0;
-        self.step_rules(answer, &touched, after);
-        let has_fired = command.due.is_some() && answer != Due::NOT_DUE;
+        if !command.lacks_message(answer) {
+            self.step_rules(answer, &touched, after);
+        }
+        let has_fired = command.fires(answer);
         if has_fired {
             self.timer_rule(command, key, after)?;
         }
@@ -87,7 +89,7 @@ impl SymbolicStep<'_, '_, '_> {
         at: &Surroundings<'_>,
         touched: &mut TouchedRows,
     ) -> Result<Option<World>, NoValue> {
-        if matches!(outcome.effect, Effect::Keep | Effect::Reject { .. }) && outcome.also.is_empty() {
+        if !outcome.changes_rows() {
             return Ok(None);
         }
         let mut after = at.rows.clone();
@@ -204,9 +206,14 @@ impl SymbolicStep<'_, '_, '_> {
     fn due_since(&mut self, timer: usize, after: &World, restarts: bool) -> Result<Option<Linear>, NoValue> {
         let timer_row = &self.input.timers[timer];
         let command = self.input.task.system.command(timer_row.command);
-        let Some(due) = self.due(command, timer_row.key, after)? else { return Ok(None) };
         let slot = self.shapes.number_slot(TimeSlot::DueSince(timer));
         let old = self.from.1.variable(slot).filter(|_| !restarts).map(Linear::variable);
+        if command.inbox.is_some() {
+            let (id, input) = &self.input.task.commands[timer_row.index];
+            let is_owed = is_owed(&self.input.task.system, after, *id, input);
+            return Ok(is_owed.then(|| old.unwrap_or_else(|| Linear::variable(NOW))));
+        }
+        let Some(due) = self.due(command, timer_row.key, after)? else { return Ok(None) };
         if old.is_some() && self.due(command, timer_row.key, &self.from.1.rows)?.as_ref() == Some(&due) {
             return Ok(old);
         }
@@ -223,6 +230,10 @@ impl SymbolicStep<'_, '_, '_> {
         let (from_id, from) = self.from;
         let timers = &self.input.timers;
         let is_touched = |entity: EntityId, key: &Value| touched.iter().any(|row| (row.0, &row.1) == (entity, key));
+        let system = &*self.input.task.system;
+        let is_affected = |timer: &DelayedTimer<'_>| {
+            is_touched(timer.entity, timer.key) || system.command(timer.command).inbox.is_some()
+        };
         let mut rows = after.clone();
         let mut written: Vec<(SlotId, Linear)> = Vec::new();
         for (entity, key) in touched {
@@ -238,7 +249,7 @@ impl SymbolicStep<'_, '_, '_> {
         let is_kept =
             |(slot, value): &(SlotId, Linear)| from.variable(*slot).map(Linear::variable).as_ref() == Some(value);
         let changes_row = rows != from.rows || !written.iter().all(is_kept);
-        for (index, timer) in timers.iter().enumerate().filter(|(_, timer)| is_touched(timer.entity, timer.key)) {
+        for (index, timer) in timers.iter().enumerate().filter(|(_, timer)| is_affected(timer)) {
             if let Some(since) = self.due_since(index, after, has_fired && timer.index == self.index)? {
                 written.push((self.shapes.number_slot(TimeSlot::DueSince(index)), since));
             }
@@ -250,7 +261,7 @@ impl SymbolicStep<'_, '_, '_> {
         for (variable, slot) in (FIRST_SLOT..).zip(&from.slots) {
             let is_written = match self.shapes.slot(*slot) {
                 TimeSlot::Stored { entity, key, .. } => is_touched(*entity, key),
-                TimeSlot::DueSince(timer) => is_touched(timers[*timer].entity, timers[*timer].key),
+                TimeSlot::DueSince(timer) => is_affected(&timers[*timer]),
             };
             if !is_written {
                 slots.push((*slot, variable.into()));

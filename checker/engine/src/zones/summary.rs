@@ -3,7 +3,7 @@
 use super::ZoneCheck;
 use super::branch::Observation;
 use crate::limits::Stop;
-use crate::report::coverage;
+use crate::report::{coverage, is_overflow};
 use crate::rules::{RuleId, RuleRef, TimerRule};
 use crate::search::{Explored, Method};
 use crate::state_graph::Cell;
@@ -70,6 +70,11 @@ impl ZoneCheck<'_> {
         let real = &self.confirmed.observations;
         for (observation, reason) in self.doubts.into_iter().filter(|(observation, _)| !real.contains(observation)) {
             match observation.rule() {
+                // Unless zones exclude that a message is lost, they prove nothing.
+                None if matches!(observation, Observation::State(entity, state) if is_overflow(system, entity, state)) =>
+                {
+                    self.summary.declined.get_or_insert(reason);
+                }
                 Some(rule) => drop(self.summary.open.entry(rule).or_insert(reason)),
                 None if is_covered => {}
                 None => drop(self.summary.open_coverage.get_or_insert(reason)),

@@ -129,8 +129,7 @@ fn groups_of(session: &WebSession, position: &PathPosition, groups: &[(&GroupKey
 
 fn group(session: &WebSession, position: &PathPosition, (command, outcome): GroupKey, offers: &[Offer<'_>]) -> Html {
     let outcome = outcome.map(|outcome| session.system().command(command).outcome(outcome));
-    let is_open = offers.len() <= MOST_OPEN
-        && outcome.is_none_or(|outcome| !matches!(outcome.effect, Effect::Keep | Effect::Reject { .. }));
+    let is_open = offers.len() <= MOST_OPEN && outcome.is_none_or(selvedge_spec::ir::Outcome::changes_rows);
     let mut html = Html::default();
     html.raw(if is_open { "<details class=\"outcome\" open>" } else { "<details class=\"outcome\">" });
     html.raw("<summary><span class=\"count\">").text(&plural(offers.len(), "input")).raw("</span>");
@@ -142,6 +141,7 @@ fn group(session: &WebSession, position: &PathPosition, (command, outcome): Grou
         Some(outcome) => {
             html.raw("<span class=\"word\">").text(&outcome.wire).raw("</span> ");
             match outcome.effect {
+                Effect::Keep if outcome.changes_rows() => html.raw("<span class=\"faint\">keeps its row</span>"),
                 Effect::Keep => html.raw("<span class=\"faint\">changes nothing</span>"),
                 Effect::Reject { error, .. } => {
                     let error = &session.system().errors[error.0].name.text;

@@ -115,9 +115,8 @@ impl<'a, 's> OutcomeExpander<'a, 's> {
         let now = self.scope.now(outcome.values_read_clock()).parameter;
         let (event_type, event) = self.expand_payload(outcome);
         Some(match &outcome.effect {
-            Effect::Keep => return None,
-            Effect::Delete if !emits => return None,
-            Effect::Reject { .. } | Effect::Delete => {
+            Effect::Keep | Effect::Delete if !emits => return None,
+            Effect::Reject { .. } | Effect::Keep | Effect::Delete => {
                 let row = payload_reads_row(outcome).then(|| quote!(row: &#row));
                 quote!(#[inline] fn #method(self #now, #row) -> #event_type { #event })
             }

@@ -72,6 +72,7 @@ fn describe_effect(outcome: &Outcome, command: &CommandInState<'_>) -> String {
             let names = written.map(|id| command.entity.field(id).name.as_str());
             format!("changes {} and leaves the state as it is", list_names(names))
         }
+        Effect::Keep if outcome.emits.is_some() => "leaves the row as it is".to_owned(),
         Effect::Keep => "changes nothing".to_owned(),
         Effect::Delete => "deletes the row".to_owned(),
         Effect::Reject { .. } => "rejects".to_owned(),

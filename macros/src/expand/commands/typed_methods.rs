@@ -129,7 +129,8 @@ fn expand_method_outcome(outcome: &Outcome, command: &CommandInState<'_>, scope:
             (quote!(let event = input.#effect(#now &mut self.row);), quote!(#path { #field: self, #event }))
         }
         (Effect::Update, false) => (quote!(input.#effect(#now &mut self.row);), quote!(#path { #field: self })),
-        (Effect::Keep, _) => (quote!(), quote!(#path { #field: self })),
+        (Effect::Keep, true) => (quote!(let event = input.#effect(#now #row);), quote!(#path { #field: self, #event })),
+        (Effect::Keep, false) => (quote!(), quote!(#path { #field: self })),
         (_, true) => (quote!(let event = input.#effect(#now #row);), quote!(#path { #event })),
         (_, false) => (quote!(), path),
     };
@@ -201,7 +202,8 @@ fn expand_function_outcome(outcome: &Outcome, command: &CommandInState<'_>, scop
         (Effect::Create, false) => {
             quote!(#outcome_enum::#variant { #field: #root #typed_row::of(#private::Box::new(input.#effect(#now ))) })
         }
-        _ => quote!(#outcome_enum::#variant),
+        (_, true) => quote!({ let event = input.#effect(#now); #outcome_enum::#variant { #event } }),
+        (_, false) => quote!(#outcome_enum::#variant),
     };
     if command.rejecting().is_empty() { value } else { quote!(::core::result::Result::Ok(#value)) }
 }

@@ -4,6 +4,7 @@ pub(crate) mod any_row;
 mod clock;
 mod dispatch;
 mod layout;
+mod messages;
 mod multi_row;
 mod row_access;
 mod single_row;
@@ -36,6 +37,7 @@ pub(crate) fn expand_store(scope: &Scope<'_>) -> TokenStream {
     let eq = expand_eq(&quote!(), &quote!(#ident));
     let store_impl = store_impl::expand_store_impl(&ident, scope);
     let (clock_field, unset_clock) = clock::expand_field(scope);
+    let event_commands = messages::expand_event_commands(scope);
     let layout = layout::expand_layout(&ident, scope);
     quote! {
         #docs
@@ -74,6 +76,7 @@ pub(crate) fn expand_store(scope: &Scope<'_>) -> TokenStream {
 
         #store_impl
         #layout
+        #event_commands
     }
 }
 

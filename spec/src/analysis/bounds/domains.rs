@@ -2,7 +2,7 @@
 
 use super::{BoundResolver, Values};
 use crate::ast::{BoundEntry, ConstantDecl, DomainDecl, RangeDecl};
-use crate::ir::{Entity, Field, Literal, Name, SpanId, Type, TypeKind};
+use crate::ir::{Command, Entity, Field, Literal, Name, SpanId, Type, TypeKind};
 use crate::name_map::NameSet;
 use crate::print::Printer;
 
@@ -14,6 +14,9 @@ const MAX_LISTS: usize = 10_000;
 
 /// More commands in flight to one row do not reveal further behaviour.
 const MAX_LATE: i64 = 4;
+
+/// Each message multiplies the worlds, so no check with more would end.
+const MAX_MESSAGES: i64 = 64;
 
 impl BoundResolver<'_> {
     /// The keys in the entry of an entity.
@@ -47,6 +50,28 @@ impl BoundResolver<'_> {
                 0
             }
         }
+    }
+
+    /// The most different messages for a command: `Confirm.messages: 3`. By default, two more than two for each key.
+    pub(super) fn messages(&self, command: &Command, keys: &[Vec<Literal>]) -> usize {
+        let entry = self.entry(&format!("{}.messages", command.name));
+        let Some(entry) = entry.filter(|entry| self.assumption_about(&command.name, &entry.subject[1]).is_some())
+        else {
+            return if command.from.is_some() { 2 + 2 * keys[command.entity.0].len() } else { 0 };
+        };
+        let (message, help) = match entry.domain {
+            _ if self.has_bad_trigger(command) => return 0,
+            _ if command.from.is_none() => (format!("no event sends `{}`", command.name), "remove the entry"),
+            DomainDecl::Count(_, count @ 1..=MAX_MESSAGES) => return usize::try_from(count).unwrap_or(1),
+            _ => (format!("a bound allows 1 to {MAX_MESSAGES} messages for a command"), "write one number"),
+        };
+        self.report(entry.subject[0].at, message, help);
+        0
+    }
+
+    /// Returns true if an error about the `from` of a command has been reported.
+    pub(super) fn has_bad_trigger(&self, command: &Command) -> bool {
+        self.bad_triggers.contains(command.name.as_str())
     }
 
     /// Returns `count` keys: `"a"`, `"b"`, ... or 1, 2, ...

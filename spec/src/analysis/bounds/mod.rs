@@ -23,7 +23,10 @@ type Values = Vec<Option<Literal>>;
 /// The bounds, in declared order.
 pub(super) fn bounds(context: &Context, scope: &GlobalScope<'_>, system: &System, members: &Members) -> Vec<Bound> {
     scope.check_distinct("bound", &mut context.bounds.iter().map(|decl| &decl.name));
-    context.bounds.iter().map(|decl| bound(decl, scope, system, members)).collect()
+    let resolved: NameSet = system.commands.iter().filter(|it| it.from.is_some()).map(|it| it.name.as_str()).collect();
+    let declared = context.commands.iter().filter(|decl| decl.from.is_some()).map(|decl| decl.name.as_str());
+    let bad_triggers = declared.filter(|name| !resolved.contains(name)).collect();
+    context.bounds.iter().map(|decl| bound(decl, scope, system, members, &bad_triggers)).collect()
 }
 
 /// Resolves one bound.
@@ -31,6 +34,8 @@ struct BoundResolver<'a> {
     decl: &'a BoundDecl,
     system: &'a System,
     local: LocalScope<'a>,
+    /// The commands whose `from` has an error.
+    bad_triggers: &'a NameSet,
     /// The entries by subject, as written.
     entries: NameMap<&'a BoundEntry>,
     /// The values of an entry for one field type, by subject and type. Errors in an entry are thereby reported once.
@@ -49,7 +54,13 @@ struct MissingInput<'a> {
     commands: Vec<&'a str>,
 }
 
-fn bound(decl: &BoundDecl, scope: &GlobalScope<'_>, system: &System, members: &Members) -> Bound {
+fn bound(
+    decl: &BoundDecl,
+    scope: &GlobalScope<'_>,
+    system: &System,
+    members: &Members,
+    bad_triggers: &NameSet,
+) -> Bound {
     let subjects: Vec<Name> =
         decl.entries.iter().map(|entry| Name { text: subject(entry), at: entry.subject[0].at }).collect();
     scope.check_distinct("domain of", &mut subjects.iter());
@@ -59,7 +70,8 @@ fn bound(decl: &BoundDecl, scope: &GlobalScope<'_>, system: &System, members: &M
     }
     let local = LocalScope::world(system, scope, members);
     let (read, missing) = (RefCell::default(), RefCell::default());
-    let resolver = BoundResolver { decl, system, local, entries, read, missing, whole: Cell::new(decl.whole) };
+    let resolver =
+        BoundResolver { decl, system, local, bad_triggers, entries, read, missing, whole: Cell::new(decl.whole) };
     resolver.check_subjects();
     let keys: Vec<Vec<Literal>> = system.entities.iter().map(|entity| resolver.keys(entity)).collect();
     let late = system.entities.iter().map(|entity| resolver.late(entity)).collect();
@@ -68,7 +80,18 @@ fn bound(decl: &BoundDecl, scope: &GlobalScope<'_>, system: &System, members: &M
     let start = resolver.starts(&keys);
     let delay = system.commands.iter().map(|command| resolver.delay(command)).collect();
     let skew = system.actors.iter().map(|actor| resolver.skew(actor)).collect();
-    Bound { name: decl.name.clone(), docs: decl.attributes.docs.clone(), keys, inputs, late, delay, skew, start }
+    let messages = system.commands.iter().map(|command| resolver.messages(command, &keys)).collect();
+    Bound {
+        name: decl.name.clone(),
+        docs: decl.attributes.docs.clone(),
+        keys,
+        inputs,
+        late,
+        messages,
+        delay,
+        skew,
+        start,
+    }
 }
 
 /// The subject of an entry, as written.
@@ -125,6 +148,8 @@ impl<'a> BoundResolver<'a> {
         let values = match (self.entry(&ty), self.every_value(&input.ty, keys)) {
             (Some(entry), _) => self.values(entry, input),
             (None, Some(all)) => all.into_iter().map(Some).collect(),
+            // Events give the values. After an error in the command, it is unknown whether they do.
+            (None, None) if command.from.is_some() || self.has_bad_trigger(command) => return Vec::new(),
             (None, None) => {
                 let mut missing = self.missing.borrow_mut();
                 let input = missing.or_insert(format!("{name} {ty}"), MissingInput { name, ty, commands: Vec::new() });

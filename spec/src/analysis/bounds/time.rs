@@ -6,14 +6,14 @@ use crate::ir::{Actor, Arithmetic, CLOCK_START, Command, Literal, Name, SpanId};
 use selvedge_instant::Instant;
 
 impl BoundResolver<'_> {
-    /// The declaration of `owner`, if the subject is `Command.delay` or `actor.skew`. An input or a field of that name
+    /// The declaration of `owner`, if the subject is `Command.delay`, `Command.messages` or `actor.skew`. An input or a field of that name
     /// takes precedence.
     pub(super) fn assumption_about(&self, owner: &Name, word: &Name) -> Option<SpanId> {
         let command = self.system.commands.iter().find(|command| command.name.text == owner.text);
         match (word.as_str(), command) {
             _ if self.record(&owner.text).is_some() => None,
             (word, Some(command)) if command.inputs.iter().any(|input| input.name.text == word) => None,
-            ("delay", Some(command)) => Some(command.name.at),
+            ("delay" | "messages", Some(command)) => Some(command.name.at),
             ("skew", _) => self.local.scope.actors.get(&owner.text).map(|(_, at)| *at),
             _ => None,
         }
@@ -23,9 +23,12 @@ impl BoundResolver<'_> {
     pub(super) fn delay(&self, command: &Command) -> Option<i64> {
         let (at, delay) = self.assumption(&command.name, "delay")?;
         // A timer with an error has been reported.
-        if command.due.is_none() && !self.local.scope.is_incomplete(&self.system.entity(command.entity).name.text) {
+        if command.due.is_none()
+            && command.from.is_none()
+            && !self.local.scope.is_incomplete(&self.system.entity(command.entity).name.text)
+        {
             let message = format!("no timer sends `{}`, so it has no delay", command.name);
-            self.report(at, message, "give the command a `due`, or remove the entry");
+            self.report(at, message, "give the command a `due` or a `from`, or remove the entry");
         }
         Some(delay)
     }

@@ -59,23 +59,20 @@ fn companions(main: Option<&EffectDecl>, effects: &[EffectDecl], scope: &GlobalS
     let (word, may_emit) = match main {
         None | Some(EffectDecl::Create(_) | EffectDecl::Move(..)) => return true,
         Some(EffectDecl::Delete(_)) => ("delete", true),
-        Some(EffectDecl::Keep(_)) => ("keep", false),
+        Some(EffectDecl::Keep(_)) => ("keep", true),
         Some(_) => ("reject", false),
     };
-    let writes = effects.iter().any(|effect| matches!(effect, EffectDecl::Set(..) | EffectDecl::Clear(..)));
     let writes_help = match main {
         Some(EffectDecl::Keep(_)) => "leave out `keep`: `set` and `clear` alone leave the state as it is",
         _ => "only `create` and `move` go with `set` and `clear`",
     };
     let bad = effects.iter().find_map(|effect| match effect {
         EffectDecl::Set(..) | EffectDecl::Clear(..) => Some((effect.location(), "writes no field", writes_help)),
-        // Without `keep`, the outcome can have an event as well.
-        _ if writes && matches!(main, Some(EffectDecl::Keep(_))) => None,
         EffectDecl::Emit(..) if !may_emit => {
-            Some((effect.location(), "emits nothing", "`emit` goes with an outcome that changes the row"))
+            Some((effect.location(), "emits nothing", "`emit` goes with an outcome that succeeds"))
         }
         EffectDecl::Also(..) if !may_emit => {
-            Some((effect.location(), "changes no other row", "`also` goes with an outcome that changes the row"))
+            Some((effect.location(), "changes no other row", "`also` goes with an outcome that succeeds"))
         }
         _ => None,
     });

@@ -3,6 +3,7 @@
 mod due;
 mod effects;
 mod related_changes;
+mod sender;
 mod writes;
 
 use super::conditions::LocalScope;
@@ -86,6 +87,9 @@ fn command(
     let outcomes: Vec<Outcome> = not_due.into_iter().chain(declared).collect();
     check_distinct_wire_names(outcomes.iter().map(|outcome| (&outcome.name, outcome.wire.as_str())), "outcomes", scope);
     let answers = Answers { absent: Vec::new(), states: vec![Vec::new(); system.entity(entity).states.len()] };
+    let sender = sender::SenderResolver { decl, inputs: &inputs, system, scope };
+    let from = sender.trigger();
+    let reads = sender.reads(system.entity(entity));
     Some(Command {
         name: decl.name.clone(),
         docs: decl.attributes.docs.clone(),
@@ -94,6 +98,9 @@ fn command(
         key_input,
         actor,
         due,
+        from,
+        reads,
+        inbox: None,
         outcomes,
         answers,
     })

@@ -82,6 +82,10 @@ fn section(out: &mut String, system: &System, command: &Command) {
         system.actor_of(command).map_or(String::new(), |actor| format!(" {} issues it.", code(actor.name.as_str())));
     let timer =
         command.due.as_ref().map_or(String::new(), |due| format!(" A timer sends it: {}.", code(&printer.due(due))));
+    let sender =
+        printer.sender(command).map_or(String::new(), |it| format!(" Its inputs are not free: {}.", code(&it)));
+    let place = if system.is_outside(command.entity) { " It is outside the service." } else { "" };
+    let timer = format!("{timer}{sender}{place}");
     let _ = writeln!(out, "{} addresses the {entity_name} that {key} names.{by}{timer}\n", code(&signature));
     inputs_table(out, &printer, command);
     decision_table(out, system, command, &printer);

@@ -15,6 +15,8 @@ impl DeclarationWriter<'_> {
             .with("inputs", self.fields(&command.inputs))
             .with("key", command.inputs[command.key_input].name.as_str())
             .with_some("actor", self.system.actor_of(command).map(|actor| actor.name.as_str()))
+            .with_some("sender", printer.sender(command))
+            .with_some("outside", self.system.is_outside(command.entity).then_some(true))
             .with_some("timer", command.due.as_ref().map(|due| printer.due(due)))
             .with("outcomes", list(&command.outcomes, |outcome| self.outcome(entity, outcome, &printer)))
             .with("answers", answers(entity, command))

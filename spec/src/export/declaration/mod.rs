@@ -19,6 +19,7 @@ const SHAPE: u32 = 1;
 /// Converts a declaration to JSON.
 #[must_use]
 pub fn declaration(system: &System) -> Value {
+    let system = system.as_declared();
     let writer = DeclarationWriter { system, printer: Printer::new(system) };
     JsonObject::named(&system.name, &system.docs)
         .with("selvedge", SHAPE)

@@ -12,7 +12,7 @@ const MAX_EDGES: usize = 400;
 
 /// One diagram for each entity.
 pub(super) fn diagrams(id: &str, report: &Report) -> String {
-    let system = &report.declaration.system;
+    let system = report.declaration.system.as_declared();
     let mut out = String::new();
     for (index, entity) in system.entities.iter().enumerate() {
         let diagram = Diagram::of(system, EntityId(index), AnyState::Once);

@@ -77,7 +77,7 @@ fn system(out: &mut String, id: &str, report: &Report, is_alone: bool) {
             writeln!(out, "<section id=\"{id}-counterexamples\"><h3>Rules that do not hold</h3>\n{failures}</section>");
     }
     out.push_str(&summary::figures(report));
-    let (system, cells) = (&report.declaration.system, &report.coverage.cells);
+    let (system, cells) = (report.declaration.system.as_declared(), &report.coverage.cells);
     let entities: Vec<&str> = system.entities.iter().map(|entity| entity.name.as_str()).collect();
     let holding = report.rules.iter().filter(|rule| rule.verdict == Verdict::Holds).count();
     let parts = [

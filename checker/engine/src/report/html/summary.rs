@@ -112,7 +112,7 @@ pub(super) fn method(report: &Report) -> String {
 
 /// The number of values of each command's inputs, whose products are the commands to execute in every world.
 fn factors(report: &Report) -> String {
-    let system = &report.declaration.system;
+    let system = report.declaration.system.as_declared();
     let Some(bound) = system.bounds.iter().find(|bound| bound.name.text == report.bound) else { return String::new() };
     let caption = "Commands within the bound, by the number of values of each input";
     let mut table = HtmlTable::new("stacked", caption, ["Command", "Values of each input", "Commands"]);

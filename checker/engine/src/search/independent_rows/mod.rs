@@ -36,6 +36,10 @@ impl Engine for Exact {
         if task.system.uses_time() {
             return crate::zones::explore(task, true);
         }
+        // Only the walk asks each world which commands can be sent in it.
+        if task.system.commands.iter().any(|command| !command.reads.is_empty()) {
+            return BreadthFirst.explore(task);
+        }
         if task.system.relates_rows() || !task.starts_without_rows() {
             return related_rows::explore(task).unwrap_or_else(|| BreadthFirst.explore(task));
         }

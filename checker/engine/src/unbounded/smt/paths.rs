@@ -210,9 +210,11 @@ impl<'a> SmtScript<'a> {
     /// A shortest path has no step that changes nothing, except as its last.
     fn assert_changes_rows(&mut self, step: &AnyStep) {
         let system = self.places.system;
-        let changing = step.outcomes.iter().enumerate().filter(|(_, ((command, outcome), _))| {
-            !matches!(system.command(*command).outcome(*outcome).effect, Effect::Keep | Effect::Reject { .. })
-        });
+        let changing = step
+            .outcomes
+            .iter()
+            .enumerate()
+            .filter(|(_, ((command, outcome), _))| system.command(*command).outcome(*outcome).changes_rows());
         self.assert(&is_among(&step.choice, &changing.map(|(index, _)| index.to_string()).collect::<Vec<_>>()));
     }
 

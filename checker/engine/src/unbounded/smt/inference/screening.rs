@@ -9,7 +9,7 @@ use crate::unbounded::UnboundedCheck;
 use crate::unbounded::smt::induction::{FailedClaim, InductiveClaim, steps_of};
 use crate::unbounded::smt::script::SmtScript;
 use crate::unbounded::smt::session::SmtSession;
-use selvedge_spec::ir::{CommandId, Effect, Expr, OutcomeId};
+use selvedge_spec::ir::{CommandId, Expr, OutcomeId};
 use std::collections::VecDeque;
 
 /// The rows of each entity.
@@ -80,9 +80,7 @@ impl<'a> UnboundedCheck<'a> {
         screening: &mut Screening<'_, 'a>,
     ) -> Result<(), String> {
         let system = self.places.system;
-        let changes_rows = |step: &(CommandId, OutcomeId)| {
-            !matches!(system.command(step.0).outcome(step.1).effect, Effect::Keep | Effect::Reject { .. })
-        };
+        let changes_rows = |step: &(CommandId, OutcomeId)| system.command(step.0).outcome(step.1).changes_rows();
         let mut steps: VecDeque<_> = steps_of(system).filter(changes_rows).collect();
         // The steps that break nothing under the present assumptions.
         let mut settled = Vec::new();

@@ -1,0 +1,90 @@
+//! A generated service among outside items and messages, which the interpreter executes.
+
+use crate::subject::{Fault, Generated, Interpreted, Observed, Subject};
+use selvedge::Store;
+use selvedge_spec::interpret::wire::Reply;
+use selvedge_spec::interpret::{Input, World, declared_input};
+use selvedge_spec::ir::{CLOCK_START, CommandId, EntityId, System};
+use std::sync::Arc;
+
+/// A system under check whose worlds are rows. Each step of the service loads its rows into the generated store.
+pub(crate) struct Surrounded<S: Store> {
+    whole: Arc<System>,
+    service: Arc<System>,
+    commands: Arc<[(CommandId, Input)]>,
+    interpreted: Interpreted,
+    generated: Generated<S>,
+}
+
+impl<S: Store + 'static> Surrounded<S> {
+    /// Returns true if a system has more than its generated store.
+    pub(crate) fn is_needed(system: &System) -> bool {
+        system.boundary.is_some() || system.commands.iter().any(|command| command.inbox.is_some())
+    }
+
+    pub(crate) fn new(whole: &Arc<System>, commands: &[(CommandId, Input)]) -> Result<Self, String> {
+        if S::LAGS {
+            return Err("a store whose views lag cannot be checked with `outside` or `from`".to_owned());
+        }
+        let service = Arc::new(whole.service().into_owned());
+        let commands: Arc<[_]> = commands.into();
+        let interpreted = Interpreted::new(Arc::clone(whole), Arc::clone(&commands));
+        let generated = Generated::new(Arc::clone(&service), &[])?;
+        Ok(Self { whole: Arc::clone(whole), service, commands, interpreted, generated })
+    }
+
+    fn is_own(&self, entity: EntityId) -> bool {
+        entity.0 < self.service.entities.len()
+    }
+
+    fn store(&self, world: &World) -> Result<S, Fault> {
+        let mut rows = world.shared_rows().filter(|(entity, _)| self.is_own(*entity));
+        let store = self.generated.restore_shared(&self.service, &mut rows);
+        store.ok_or_else(|| Fault::Wire("the store refuses its own rows".to_owned()))
+    }
+}
+
+impl<S: Store + 'static> Subject for Surrounded<S> {
+    type World = World;
+
+    fn first(&self) -> World {
+        self.interpreted.first()
+    }
+
+    fn step(&self, world: &World, command: usize) -> Result<(World, Reply), Fault> {
+        self.step_at(world, command, CLOCK_START)
+    }
+
+    fn step_at(&self, world: &World, command: usize, now: i64) -> Result<(World, Reply), Fault> {
+        let (expected, reply) = self.interpreted.step_at(world, command, now)?;
+        let (id, input) = &self.commands[command];
+        let command = self.whole.command(*id);
+        if !self.is_own(command.entity) || command.lacks_message(reply.outcome) {
+            return Ok((expected, reply));
+        }
+        let input = declared_input(command, world, input);
+        let typed = Generated::<S>::typed(&self.service, *id, &input).map_err(Fault::Wire)?;
+        let (store, reply) = self.generated.execute(&self.store(world)?, typed, now)?;
+        let own = self.generated.observe_at(&store, now)?.rows;
+        let others = expected.shared_rows().filter(|(entity, _)| !self.is_own(*entity));
+        let mut after = self.first();
+        own.shared_rows().chain(others).for_each(|(entity, row)| after.put_shared(entity, Arc::clone(row)));
+        Ok((after, reply))
+    }
+
+    fn restore(&self, rows: &World) -> Option<World> {
+        self.store(rows).is_ok().then(|| rows.clone())
+    }
+
+    fn observe(&self, world: &World) -> Result<Observed, Fault> {
+        self.observe_at(world, CLOCK_START)
+    }
+
+    fn observe_at(&self, world: &World, now: i64) -> Result<Observed, Fault> {
+        Ok(Observed { rows: world.clone(), views: self.generated.observe_at(&self.store(world)?, now)?.views })
+    }
+
+    fn describe(&self) -> &'static str {
+        "the generated code, the interpreter in lock-step and for everything outside the service"
+    }
+}

@@ -1,0 +1,49 @@
+//! The designs in `examples/outside`: each holds, and fails with the fault that its first lines describe.
+
+use super::{example, report};
+use crate::time::edited;
+use crate::unbounded::support::{rule, shown};
+use crate::witnesses::small::agree;
+use selvedge_engine::verdict::Verdict;
+
+/// An example, a part of it, the faulty form of that part, and the rule that finds the fault.
+const FAULTS: [[&str; 4]; 5] = [
+    ["fence", "self.claim == input.claim", "self.worker is some && self.worker == input.worker", "own_result"],
+    ["webhooks", "input.status == Incomplete", "input.second < self.second", "agree"],
+    [
+        "early-webhook",
+        "reject NoOrder;",
+        "keep; #[allow(every_outcome_reached, reason = \"-\")] bad when self.id < 0 => reject NoOrder;",
+        "paid",
+    ],
+    ["refunds", "insert(self.seen, input.refund)", "[input.refund]", "once"],
+    ["charge", "+ 1 }, emit Asked { token = 0 }", "+ 1 }, emit Asked { token = self.attempt + 1 }", "once"],
+];
+
+#[test]
+fn each_mended_design_holds_and_each_faulty_one_is_violated() {
+    for [name, mended, faulty, finder] in FAULTS {
+        let right = report(&example(name));
+        assert_eq!(right.verdict, Verdict::Holds, "{name}: {}", shown(&right));
+        let wrong = report(&edited(&example(name), mended, faulty));
+        assert_eq!(rule(&wrong, finder).verdict, Verdict::Violated, "{name}: {}", shown(&wrong));
+        println!(
+            "{name}: {} and {} worlds, {:.3} and {:.3} s",
+            right.worlds, wrong.worlds, right.seconds, wrong.seconds
+        );
+    }
+}
+
+#[test]
+fn without_reads_a_worker_can_guess_the_next_claim() {
+    let guessed = report(&edited(&example("fence"), "reads worker, claim", ""));
+    assert_eq!(rule(&guessed, "own_result").verdict, Verdict::Violated);
+}
+
+#[test]
+#[ignore = "slow: needs SPIN and rumur"]
+fn other_checkers_count_the_same_worlds() {
+    for name in ["charge", "refunds"] {
+        agree(&example(name), report(&example(name)).worlds);
+    }
+}

@@ -1,0 +1,43 @@
+//! Each command of `selvedge` handles outside items, or refuses them in words.
+
+use super::example_path;
+use std::process::Command;
+
+/// Runs the program with `FILE` as the charge. Returns its exit code and everything that it prints.
+fn selvedge(arguments: &str) -> (Option<i32>, String) {
+    let file = example_path("charge");
+    let arguments = arguments.split(' ').map(|word| if word == "FILE" { &file } else { word });
+    let output = Command::new(env!("CARGO_BIN_EXE_selvedge")).args(arguments).output().expect("it runs");
+    (output.status.code(), String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned())
+}
+
+#[test]
+fn exports_of_the_service_contain_nothing_outside() {
+    for format in ["schema", "openapi", "sql --dialect postgres", "audit --dialect sqlite"] {
+        let (exit, text) = selvedge(&format!("export {format} FILE"));
+        assert_eq!(exit, Some(0), "{text}");
+        for word in ["Execute", "Charge", "\"charge\"", " charge ", "the message", "/commands/Confirm"] {
+            assert!(!text.contains(word), "`{word}` in {format}: {text}");
+        }
+    }
+}
+
+#[test]
+fn documents_show_the_declaration_as_written() {
+    for command in ["doc FILE", "export json FILE", "graph FILE --entity Renewal"] {
+        let (exit, text) = selvedge(command);
+        assert!(exit == Some(0) && text.contains("from Charged") && !text.contains("Confirm message"), "{text}");
+    }
+    for command in ["check FILE --format html", "diff FILE FILE"] {
+        let (exit, text) = selvedge(command);
+        assert!(exit == Some(0) && !text.contains("Confirm message"), "{text}");
+    }
+}
+
+#[test]
+fn tools_that_choose_inputs_freely_refuse() {
+    for command in ["check FILE --unbounded", "mutants FILE", "export vectors FILE"] {
+        let (exit, text) = selvedge(command);
+        assert!(exit != Some(0) && text.contains("`Confirm` comes from the event `Charged`"), "{command}: {text}");
+    }
+}

@@ -1,0 +1,73 @@
+//! `outside` blocks, and the order in which the items of a context are parsed.
+
+use super::cursor::Cursor;
+use super::{Parsed, items, types};
+use crate::ast::{Context, OutsideItems};
+use crate::code::Code;
+use crate::diagnostics::Diagnostic;
+use crate::ir::Boundary;
+use proc_macro2::Delimiter;
+
+/// The items that may name anything, inside the service or outside it.
+const CHECKS: [&str; 6] = ["bound", "always", "never", "reach", "hazard", "eventually"];
+
+/// The other items that a block cannot contain.
+const SERVICE_ONLY: [&str; 4] = ["wire", "table", "view", "outside"];
+
+/// Parses the items of a context: the constants, because any item can use them, then the service, then the rest.
+pub(super) fn all_items(mut cursor: Cursor<'_>, context: &mut Context) {
+    let parser = cursor.parser();
+    let (blocks, own): (Vec<_>, Vec<_>) =
+        std::iter::from_fn(|| cursor.next_item()).partition(|item| item.has_keyword("outside"));
+    let has_blocks = !blocks.is_empty();
+    let foreign = parser.parse_each(blocks, outside).into_iter().flatten();
+    let (foreign_constants, foreign): (Vec<_>, Vec<_>) = foreign.partition(|item| item.has_keyword("const"));
+    let (constants, own): (Vec<_>, Vec<_>) = own.into_iter().partition(|item| item.has_keyword("const"));
+    let parse = |mut item: Cursor<'_>, context: &mut Context| {
+        let parsed = items::item(&mut item, context).and_then(|()| item.finish());
+        parser.recover(&item, parsed);
+    };
+    constants.into_iter().chain(foreign_constants).for_each(|item| parse(item, context));
+    if !has_blocks {
+        return own.into_iter().for_each(|item| parse(item, context));
+    }
+    let mut service = Vec::new();
+    for item in own {
+        let is_check = CHECKS.iter().any(|word| item.has_keyword(word));
+        let start = cursor.location();
+        parse(item, context);
+        service.extend((!is_check).then(|| start..cursor.location()));
+    }
+    let boundary = Boundary {
+        actors: context.actors.len(),
+        types: context.types.len(),
+        entities: context.entities.len(),
+        errors: context.errors.len(),
+        events: context.events.len(),
+        commands: context.commands.len(),
+    };
+    context.outside = Some(OutsideItems { boundary, start: cursor.location(), service });
+    for item in foreign {
+        match CHECKS.iter().chain(&SERVICE_ONLY).find(|word| item.has_keyword(word)) {
+            None => parse(item, context),
+            Some(word) => {
+                let message = format!("an `outside` block cannot contain `{word}`");
+                let problem = Diagnostic::new(Code::CrossesBoundary, item.location(), message);
+                parser.recover::<()>(&item, Err(problem.help("move the item out of the block").into()));
+            }
+        }
+    }
+}
+
+/// `outside name { items }`. Returns the items, which are parsed later.
+fn outside<'a>(cursor: &mut Cursor<'a>) -> Parsed<Vec<Cursor<'a>>> {
+    if let Some(allow) = types::attributes(cursor)?.allows.first() {
+        let problem = Diagnostic::new(Code::UnknownLint, allow.code.at, "a whole block cannot allow a lint");
+        cursor.parser().sink.report(problem.help("put the attribute before an item of the block"));
+    }
+    cursor.word("outside")?;
+    cursor.name("the name of the other system")?;
+    let body = cursor.group(Delimiter::Brace, "`{` and its items")?;
+    let mut items = Cursor::inside(cursor.parser(), &body);
+    Ok(std::iter::from_fn(|| items.next_item()).collect())
+}
