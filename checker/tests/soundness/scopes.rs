@@ -53,7 +53,7 @@ fn the_summary_counts_safety_rules_that_name_bounds() {
     ] {
         let report = report(&format!("make()\nbound one {{ E: 1; }}\nbound two {{ E: 2; }}\n{rule}"), &unbounded());
         let numbers: Vec<usize> = report.bound_says.split(' ').filter_map(|word| word.parse().ok()).collect();
-        assert!(matches!(numbers[..], [proved, all] if proved + 1 == all), "{}", report.bound_says);
+        assert!(matches!(numbers[..], [0, 1, proved, all] if proved == all), "{}", report.bound_says);
     }
 }
 

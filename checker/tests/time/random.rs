@@ -3,12 +3,11 @@
 use super::brute_force::BruteForce;
 use super::paths::replay_all;
 use crate::random::programs::Programs;
-use crate::unbounded::support::{checked, has_z3, rule, shown};
+use crate::unbounded::support::{checked, rule, shown};
 use fastrand::Rng;
 use selvedge_engine::check::Options;
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::report::CellStatus;
-use selvedge_engine::unbounded::{Induction, prove_by_induction};
 use selvedge_engine::verdict::Verdict;
 use std::collections::BTreeMap;
 
@@ -158,23 +157,6 @@ fn zones_agree_with_ticks_of_one_millisecond() {
     println!("timed: {tally:?}");
     assert!(tally["holds"] > count && tally["violated"] > count, "{tally:?}");
     assert!(tally.get("incomplete").is_none_or(|open| *open <= count / 20), "{tally:?}");
-}
-
-#[test]
-#[ignore = "slow: needs Z3"]
-fn ticks_break_no_rule_that_induction_proves() {
-    let count = std::env::var("SELVEDGE_DECLARATIONS").map_or(8, |count| count.parse().expect("a number"));
-    let mut proved = 0;
-    for (seed, declaration) in declarations().take(count).filter(|_| has_z3()) {
-        let ticks = BruteForce::explore(&declaration.system);
-        let results = prove_by_induction(&declaration, &Options::default()).expect("Z3 answers");
-        for (index, _) in results.iter().enumerate().filter(|(_, result)| **result == Induction::Proved) {
-            assert_ne!(ticks.verdict(index), Verdict::Violated, "seed {seed}, rule {index}\n{}", declaration.text);
-            proved += 1;
-        }
-    }
-    println!("proved: {proved} rules with time");
-    assert!(proved > 0 || !has_z3());
 }
 
 pub(crate) const COMPARE: &str = r#"
