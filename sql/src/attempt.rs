@@ -14,6 +14,7 @@ use crate::{Error, cell, error, read_back, schema};
 use selvedge::storage::{Execution, Footprint, Isolation, Persistent, RowChange, Selection, Table};
 use selvedge::wire::{self, Decode};
 use serde_json::Value;
+use std::time::Duration;
 
 const ENCODES: &str = "generated types always encode";
 const MOST_KEY_BYTES: usize = 1000;
@@ -36,14 +37,21 @@ pub(crate) enum History {
 pub(crate) struct Request<'a, S: Persistent> {
     pub(crate) command: S::Command,
     pub(crate) clock: &'a Clock,
-    /// True if the command comes from [`Timers`](crate::Timers).
-    pub(crate) is_timer: bool,
+    /// For a command that comes from [`Timers`](crate::Timers): its longest wait for a lock.
+    pub(crate) timer_wait: Option<Duration>,
     /// The idempotency key.
     pub(crate) key: Option<&'a str>,
     pub(crate) history: History,
     pub(crate) owner: Owner,
     /// True if the written rows are to be read again and compared.
     pub(crate) reads_back: bool,
+}
+
+/// The result of a command.
+pub(crate) struct Executed<S: Persistent> {
+    pub(crate) reply: S::Reply,
+    /// The rows that this call has written.
+    pub(crate) changes: Vec<RowChange>,
 }
 
 /// The reason for which an attempt ends without a reply.
@@ -63,7 +71,7 @@ impl<E: Into<Error>> From<E> for Stop {
 
 impl<S: Persistent<Reply: Decode>> Request<'_, S> {
     /// Executes the command in a new transaction, or under a savepoint of the caller's.
-    pub(crate) async fn execute<B: Backend>(&self, connection: &mut B::Connection) -> Result<S::Reply, Error> {
+    pub(crate) async fn execute<B: Backend>(&self, connection: &mut B::Connection) -> Result<Executed<S>, Error> {
         if self.key.is_some_and(|key| key.is_empty() || key.len() > MOST_KEY_BYTES || key.contains('\0')) {
             return Err(Error::Value {
                 column: "key",
@@ -79,13 +87,13 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
             locks.want_reads(&selections);
             // The attempt holds no locks yet, so it may wait for all of these, and their results need no test.
             let mut first_locks = locks::statement(&locks.take_missing());
-            if self.is_timer && B::DIALECT == Dialect::Postgres {
-                first_locks.insert_str(0, timers::LOCK_TIMEOUT);
+            if let (Some(wait), Dialect::Postgres) = (self.timer_wait, B::DIALECT) {
+                first_locks.insert_str(0, &format!("SET LOCAL lock_timeout = {}; ", wait.as_millis()));
             }
             // Every exit but the commit drops the guard. That rolls back, and frees the locks of the attempt.
             let mut guard = Guard::<B>::begin(connection, self.owner, &first_locks).await?;
             match self.attempt::<B>(guard.connection(), &mut locks, execution, selections).await {
-                Ok(reply) => return guard.commit().await.map(|()| reply),
+                Ok(executed) => return guard.commit().await.map(|()| executed),
                 Err(Stop::Failed(error)) => return Err(error),
                 // A hand-written statement has inserted the row meanwhile. If the next attempt does not see it either,
                 // the primary key is narrower than the declared one, or a policy hides the row.
@@ -103,7 +111,7 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
         locks: &mut Locks,
         mut execution: Execution<S>,
         mut selections: Vec<Selection>,
-    ) -> Result<S::Reply, Stop> {
+    ) -> Result<Executed<S>, Stop> {
         let mut now = None;
         let addressed = selections[0].clone();
         let mut is_first = true;
@@ -134,7 +142,7 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
                         return Err(Stop::LockTaken);
                     }
                     if let Some(stored) = tagged(&rows, REQUEST).next() {
-                        return Ok(self.stored_reply(stored)?);
+                        return Ok(Executed { reply: self.stored_reply(stored)?, changes: Vec::new() });
                     }
                 }
                 for cells in rows.into_iter().filter(|cells| cells[0].as_deref() != Some(VERSION)) {
@@ -152,8 +160,8 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
         }
         now.inspect(|now| execution.advance_clock(*now));
         let (reply, changes) = execution.finish();
-        if self.is_timer && timers::is_not_due::<S>(&reply) {
-            return Ok(reply);
+        if self.timer_wait.is_some() && timers::is_not_due::<S>(&reply) {
+            return Ok(Executed { reply, changes });
         }
         let writes = self.writes(Writes::at(B::DIALECT, now), &addressed, &reply, &changes)?;
         locks.want_writes(&changes);
@@ -173,7 +181,7 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
         if self.reads_back && !is_converting {
             read_back::check::<B>(connection, S::LAYOUT, &changes).await?;
         }
-        Ok(reply)
+        Ok(Executed { reply, changes })
     }
 
     fn select(mut query: Query, selections: &[Selection]) -> Result<Query, Error> {

@@ -64,13 +64,13 @@ impl<T: Schema> InSqlite<T> {
         let request = Request::<T::Store> {
             command,
             clock,
-            is_timer: false,
+            timer_wait: None,
             key: None,
             history: History::Off,
             owner: Owner::Caller,
             reads_back: false,
         };
-        let reply = request.execute::<Sqlite>(&mut transaction).await?;
+        let reply = request.execute::<Sqlite>(&mut transaction).await?.reply;
         self.0 = all_rows::<T::Store, Sqlite>(&mut transaction).await?;
         self.0.set_clock(now);
         let outbox: Vec<String> =

@@ -181,7 +181,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
         Request {
             command,
             clock: &self.clock,
-            is_timer: false,
+            timer_wait: None,
             key,
             history: self.history,
             owner,
@@ -199,14 +199,21 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
         }
     }
 
-    pub(crate) async fn run_on(connection: &mut B::Connection, request: &Request<'_, S>) -> Result<S::Reply, Error> {
-        let result = request.execute::<B>(connection).await;
-        // A changed schema explains a failed statement better than the statement's own error.
-        if matches!(result, Err(Error::Database(sqlx::Error::Database(_)) | Error::Refused(_)))
+    async fn run_on(connection: &mut B::Connection, request: &Request<'_, S>) -> Result<S::Reply, Error> {
+        match request.execute::<B>(connection).await {
+            Ok(executed) => Ok(executed.reply),
+            Err(error) => Err(Self::cause(connection, error).await),
+        }
+    }
+
+    /// Returns the error to report. A changed schema explains a failed statement better than the statement's own error.
+    pub(crate) async fn cause(connection: &mut B::Connection, error: Error) -> Error {
+        if matches!(error, Error::Database(sqlx::Error::Database(_)) | Error::Refused(_))
+            && !error.is_lock_timeout()
             && let Err(cause @ (Error::Version { .. } | Error::Table { .. })) = Self::verify(connection).await
         {
-            return Err(cause);
+            return cause;
         }
-        result
+        error
     }
 }

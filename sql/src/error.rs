@@ -87,6 +87,11 @@ impl Error {
         matches!(self, Self::Database(_) | Self::CommitUnknown(_) | Self::Conflict(_) | Self::Delivery(_))
     }
 
+    /// Returns true if `PostgreSQL` has given up waiting for a lock.
+    pub(crate) fn is_lock_timeout(&self) -> bool {
+        matches!(self, Self::Database(error) if code(error).as_deref() == Some("55P03"))
+    }
+
     /// Classifies the failure of a `COMMIT`. Only some answers of the database prove that it has rolled back.
     pub(crate) fn of_commit(error: sqlx::Error) -> Self {
         let is_rolled_back = code(&error).is_some_and(|code| class(&code) != Class::Transient || code == SQLITE_FULL);

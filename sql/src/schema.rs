@@ -30,6 +30,28 @@ pub async fn backfill<B: Backend>(pool: &Pool<B>, step: &str) -> Result<(), Erro
     Ok(())
 }
 
+/// Runs the `indexes.sql` of a migration, which builds the indexes of new timers on `PostgreSQL` while commands go on.
+///
+/// # Errors
+/// If the database fails. Call this again then.
+pub async fn build_indexes<B: Backend>(pool: &Pool<B>, step: &str) -> Result<(), Error> {
+    let mut connection = pool.acquire().await?;
+    let mut open_quote = None;
+    let ends_statement = move |character| {
+        match (open_quote, character) {
+            (None, '\'' | '"') => open_quote = Some(character),
+            (Some(quote), _) if quote == character => open_quote = None,
+            _ => {}
+        }
+        character == ';' && open_quote.is_none()
+    };
+    // The statements of one message would share a transaction, which `CONCURRENTLY` forbids.
+    for statement in step.trim_end().split_inclusive(ends_statement) {
+        B::fetch(&mut connection, statement.to_owned(), Vec::new()).await?;
+    }
+    Ok(())
+}
+
 /// Runs the script unless the system has a schema.
 pub(crate) async fn create<S: Persistent, B: Backend>(pool: &Pool<B>, script: &str) -> Result<(), Error> {
     let mut transaction = begin_change(pool).await?;

@@ -5,26 +5,34 @@
 //! this, and a process that dies has claimed nothing that another would have to take over.
 //!
 //! A *sweep* visits the timers that were due at its start, in the order of the index, one page in each round. It moves
-//! on whatever becomes of a timer, so one that fails or stays due keeps no other waiting.
+//! on whatever becomes of a timer. One that fails or stays due at its instant is *postponed*: sweeps pass over it, and
+//! after a pause it is tried again between two sweeps. So it keeps no other waiting.
 
-use crate::attempt::Request;
+mod postponed;
+
+use crate::attempt::{Executed, Request};
 use crate::backend::{Backend, Cells, fetch};
 use crate::filter::key_column;
 use crate::read::select_cell;
 use crate::statement::Statement;
 use crate::transaction::{Guard, Owner};
-use crate::{Database, Error, cell, mapping};
+use crate::{Database, Error, cell, mapping, pause};
+use postponed::Postponed;
 use selvedge::storage::{Persistent, TimerView};
 use selvedge::wire::{self, Decode};
-use serde_json::json;
+use serde_json::{Value, json};
 use std::time::Duration;
 
 /// The number of timers that one query returns.
 const PAGE: usize = 64;
-/// The time between the end of a sweep and the start of the next.
-const PAUSE: Duration = Duration::from_millis(250);
-/// Limits the time for which a row that another transaction holds keeps the other timers waiting.
-pub(crate) const LOCK_TIMEOUT: &str = "SET LOCAL lock_timeout = '1s'; ";
+/// The number of failures that ends the attempts of postponed timers between two sweeps.
+const MOST_REPEATED_FAILURES: usize = 8;
+/// The usual limit on the wait for a lock. It lets a timer take its turn among the commands of a busy row.
+const LONG_WAIT: Duration = Duration::from_secs(1);
+/// The limit after a long wait was in vain: the transaction that holds one row often holds many.
+const SHORT_WAIT: Duration = Duration::from_millis(10);
+/// The time for which the short limit applies.
+const SHORT_WAITS_LAST: Duration = Duration::from_secs(10);
 
 /// A worker that sends due commands. Any number of them can run at once, in any processes.
 #[derive(Debug)]
@@ -32,6 +40,8 @@ pub struct Timers<S, B: Backend> {
     database: Database<S, B>,
     /// One for each command with `due`.
     sweeps: Vec<Sweep>,
+    /// The instant until which [`SHORT_WAIT`] applies.
+    short_waits_until: i64,
 }
 
 /// The result of [`Timers::run_due`].
@@ -40,7 +50,7 @@ pub struct Timers<S, B: Backend> {
 pub struct TimerRound {
     /// The number of commands that were due and have run. Their events are in the outbox.
     pub fired: usize,
-    /// The commands that failed. They stay due, and are tried again.
+    /// The commands that failed. They stay due, and are tried again after pauses that grow to a minute.
     pub failures: Vec<TimerFailure>,
     /// The time to wait before the next call. It is zero while more timers are due.
     pub pause: Duration,
@@ -66,52 +76,165 @@ struct Sweep {
     has_skipped: bool,
     /// True if the sweep before it has. This one then skips nothing, in case that there is no other worker.
     is_thorough: bool,
+    postponed: Postponed,
+}
+
+/// The effect of a command on its timer.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Sent {
+    NotDue,
+    /// The command has run, and the timer has ended, waits for a later instant, or has gone back.
+    Done,
+    /// The command has run, and has moved the timer to a later instant that has passed too.
+    Behind,
+    /// The command has run, and the timer is due at the same instant.
+    Unchanged,
+    Failed,
+}
+
+/// The part of a round that sends one command.
+struct Turn<'a, S, B: Backend> {
+    database: &'a Database<S, B>,
+    connection: &'a mut B::Connection,
+    view: &'a TimerView,
+    sweep: &'a mut Sweep,
+    /// The start of the sweep.
+    now: i64,
+    short_waits_until: &'a mut i64,
+    round: &'a mut TimerRound,
 }
 
 impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
     /// Creates a worker for the commands with `due`.
     #[must_use]
     pub fn timers(&self) -> Timers<S, B> {
-        Timers { database: self.clone(), sweeps: vec![Sweep::default(); S::TIMERS.len()] }
+        Timers { database: self.clone(), sweeps: vec![Sweep::default(); S::TIMERS.len()], short_waits_until: i64::MIN }
     }
 }
 
 impl<S: Persistent<Reply: Decode>, B: Backend> Timers<S, B> {
-    /// Executes up to 64 due timers of each command, the earliest first, each in a transaction of its own. Call it in a
-    /// loop, and wait for [`TimerRound::pause`] in between. The call may be dropped.
+    /// Executes up to 64 due timers of each command, the earliest first, each in a transaction of its own, and up to 64
+    /// that have failed or stayed due before. Call it in a loop, and wait for [`TimerRound::pause`] in between. The call
+    /// may be dropped.
     ///
     /// # Errors
-    /// If the timers cannot be listed. A command that fails is in [`TimerRound::failures`].
+    /// If the timers cannot be listed, and [`Error::Version`] once a migration has removed this version. A command that
+    /// fails is in [`TimerRound::failures`].
     pub async fn run_due(&mut self) -> Result<TimerRound, Error> {
-        let mut round = TimerRound { pause: PAUSE, ..TimerRound::default() };
-        for (view, sweep) in S::TIMERS.iter().zip(&mut self.sweeps) {
-            let mut connection = self.database.pool().acquire().await?;
-            let (start, mut page) = next_page(&self.database, &mut connection, view, sweep).await?;
-            for cells in &page {
-                match fire(&self.database, &mut connection, view, &cells[1..]).await {
-                    Ok(true) => round.fired += 1,
-                    Ok(false) if sweep.is_thorough => {}
-                    // Another worker is probably on this page. Following it would mean waiting for each of its locks.
-                    Ok(false) => {
-                        sweep.has_skipped = true;
-                        break;
-                    }
-                    Err(error) => {
-                        let key = cells[1..].iter().flatten().map(String::as_str).collect::<Vec<_>>().join(", ");
-                        round.failures.push(TimerFailure { command: view.command, key, error });
-                    }
-                }
-            }
-            sweep.position = if page.len() == PAGE { page.pop().map(|last| (start, last)) } else { None };
-            if sweep.position.is_some() || sweep.has_skipped {
-                round.pause = Duration::ZERO;
-            }
-            if sweep.position.is_none() {
-                sweep.is_thorough = std::mem::take(&mut sweep.has_skipped);
+        let Self { database, sweeps, short_waits_until } = self;
+        let mut round = TimerRound { pause: pause::IDLE, ..TimerRound::default() };
+        for (view, sweep) in S::TIMERS.iter().zip(sweeps) {
+            let connection = &mut *database.pool().acquire().await?;
+            let (now, page) = match next_page(database, connection, view, sweep).await {
+                Ok(found) => found,
+                Err(error) => return Err(Database::<S, B>::cause(connection, error).await),
+            };
+            let mut turn = Turn { database, connection, view, sweep, now, short_waits_until, round: &mut round };
+            turn.send_page(page).await;
+            if turn.sweep.position.is_none() {
+                turn.send_postponed().await;
             }
         }
         Ok(round)
     }
+}
+
+impl<S: Persistent<Reply: Decode>, B: Backend> Turn<'_, S, B> {
+    async fn send_page(&mut self, mut page: Vec<Cells>) {
+        for timer in &page {
+            if self.sweep.postponed.contains(timer) {
+                continue;
+            }
+            // Another worker is probably on this page. Following it would mean waiting for each of its locks.
+            if self.send(timer, 0).await == Sent::NotDue && !self.sweep.is_thorough {
+                self.sweep.has_skipped = true;
+                break;
+            }
+        }
+        let sweep = &mut *self.sweep;
+        sweep.position = if page.len() == PAGE { page.pop().map(|last| (self.now, last)) } else { None };
+        if sweep.position.is_some() || sweep.has_skipped {
+            self.round.pause = Duration::ZERO;
+        }
+        if sweep.position.is_none() {
+            sweep.is_thorough = std::mem::take(&mut sweep.has_skipped);
+        }
+    }
+
+    /// Sends some of the timers whose pauses have ended. If the call is dropped, the next sweep finds the current one.
+    async fn send_postponed(&mut self) {
+        let most_failures = self.round.failures.len() + MOST_REPEATED_FAILURES;
+        let mut has_ended_one = false;
+        for _ in 0..PAGE {
+            let Some((timer, failures)) = self.sweep.postponed.pop(self.now) else { return };
+            has_ended_one |= !matches!(self.send(&timer, failures).await, Sent::Unchanged | Sent::Failed);
+            if self.round.failures.len() == most_failures {
+                return;
+            }
+        }
+        if has_ended_one {
+            self.round.pause = Duration::ZERO;
+        }
+    }
+
+    /// Sends a timer that has failed so often, and records the result.
+    async fn send(&mut self, timer: &Cells, failures: u32) -> Sent {
+        let wait = if self.now < *self.short_waits_until { SHORT_WAIT } else { LONG_WAIT };
+        let sent = self.execute(timer, wait).await.unwrap_or_else(|error| {
+            if wait == LONG_WAIT && error.is_lock_timeout() {
+                *self.short_waits_until = self.now + pause::millis(SHORT_WAITS_LAST);
+            }
+            let key = timer[1..].iter().flatten().map(String::as_str).collect::<Vec<_>>().join(", ");
+            self.round.failures.push(TimerFailure { command: self.view.command, key, error });
+            Sent::Failed
+        });
+        self.round.fired += usize::from(!matches!(sent, Sent::NotDue | Sent::Failed));
+        match sent {
+            Sent::NotDue | Sent::Done => {}
+            Sent::Behind => self.round.pause = Duration::ZERO,
+            Sent::Unchanged => self.sweep.postponed.insert(timer.clone(), 0, self.now),
+            Sent::Failed => self.sweep.postponed.insert(timer.clone(), failures.saturating_add(1), self.now),
+        }
+        sent
+    }
+
+    async fn execute(&mut self, timer: &Cells, wait: Duration) -> Result<Sent, Error> {
+        let view = self.view;
+        let table = &S::LAYOUT.tables[view.table];
+        let (command, key) = cell::load_row(table, timer[1..].iter().cloned(), |mut row| {
+            let key = row[key_column(table).wire].take();
+            Ok((wire::from_value(&json!({ view.command: { view.input: key } }))?, key))
+        })?;
+        let request = Request { timer_wait: Some(wait), ..self.database.request(Owner::Call, None, command) };
+        let Executed { reply, changes } = match request.execute::<B>(self.connection).await {
+            Ok(executed) => executed,
+            Err(error) => return Err(Database::<S, B>::cause(self.connection, error).await),
+        };
+        if is_not_due::<S>(&reply) {
+            return Ok(Sent::NotDue);
+        }
+        let Some(change) = changes.iter().find(|it| it.table == view.table && it.key == key) else {
+            return Ok(Sent::Unchanged);
+        };
+        Ok(match change.after.as_ref().and_then(|row| instant_of_row::<S>(view, row)) {
+            Some(next) if next == instant(timer) => Sent::Unchanged,
+            Some(next) if (instant(timer)..=self.now).contains(&next) => Sent::Behind,
+            _ => Sent::Done,
+        })
+    }
+}
+
+/// The instant in a row of a view.
+fn instant(timer: &Cells) -> i64 {
+    timer[0].as_deref().and_then(|it| it.parse().ok()).expect("the view selects an integer")
+}
+
+/// The instant that a view would list for a row of its table.
+fn instant_of_row<S: Persistent>(view: &TimerView, row: &Value) -> Option<i64> {
+    let mut store = S::default();
+    store.load(S::LAYOUT.tables[view.table].entity, row).ok()?;
+    let is_of_view = |command: &S::Command| wire::to_value(command).is_ok_and(|json| json.get(view.command).is_some());
+    store.timers().iter().find(|timer| is_of_view(&timer.command)).map(|timer| timer.at.millis())
 }
 
 /// Returns the start of a sweep, and its next rows: each has the instant and then the key.
@@ -135,7 +258,7 @@ async fn next_page<S: Persistent<Reply: Decode>, B: Backend>(
     }
     sql.push(" FROM ").name(view.name).push(" t WHERE t.selvedge_due <= ").integer(start);
     if let Some((_, last)) = &sweep.position {
-        let due = last[0].as_deref().and_then(|it| it.parse().ok()).expect("the view selects an integer");
+        let due = instant(last);
         // `SQLite` searches an index on an expression only for a single value.
         sql.push(" AND t.selvedge_due >= ").integer(due);
         sql.push(" AND (t.selvedge_due").push(&order).push(") > (").integer(due);
@@ -146,21 +269,6 @@ async fn next_page<S: Persistent<Reply: Decode>, B: Backend>(
     }
     sql.push(" ORDER BY t.selvedge_due").push(&order).push(" LIMIT ").number(PAGE);
     Ok((start, fetch::<B>(guard.connection(), sql).await?))
-}
-
-/// Sends the command of a view to the row with a key. Returns false if it was not due.
-async fn fire<S: Persistent<Reply: Decode>, B: Backend>(
-    database: &Database<S, B>,
-    connection: &mut B::Connection,
-    view: &TimerView,
-    key: &[Option<String>],
-) -> Result<bool, Error> {
-    let table = &S::LAYOUT.tables[view.table];
-    let command = cell::load_row(table, key.iter().cloned(), |row| {
-        wire::from_value(&json!({ view.command: { view.input: row[key_column(table).wire] } }))
-    })?;
-    let request = Request { is_timer: true, ..database.request(Owner::Call, None, command) };
-    Ok(!is_not_due::<S>(&Database::<S, B>::run_on(connection, &request).await?))
 }
 
 /// Returns true if the reply to a command with `due` is `not_due`. A system spells that outcome in one way.

@@ -139,8 +139,9 @@ fn write(planned: &Migration, folder: &Path) -> Result<String, CommandError> {
     let after = planned.after.iter().map(|sql| ("after.sql", sql, "after the old code has stopped"));
     let undo = planned.undo.iter().map(|sql| ("undo.sql", sql, "instead, to withdraw the new code"));
     let backfill = planned.backfill.iter().map(|sql| ("backfill.sql", sql, "next, outside a transaction"));
+    let indexes = planned.indexes.iter().map(|sql| ("indexes.sql", sql, "next, outside a transaction"));
     let before = [("before.sql", &planned.before, "before the new code starts")];
-    let steps = before.into_iter().chain(backfill).chain(after).chain(undo);
+    let steps = before.into_iter().chain(backfill).chain(indexes).chain(after).chain(undo);
     let written = steps.map(|(file, sql, when)| {
         let path = folder.join(file);
         output::write(&path, sql).map(|()| format!("  run {} {when}\n", path.display()))

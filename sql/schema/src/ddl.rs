@@ -16,7 +16,8 @@ const CHECKS_COLUMN: &str = "selvedge_checks";
 /// The script that creates the schema of a system. Run it in one transaction.
 ///
 /// # Errors
-/// If the name of a table or a column cannot be used in SQL, or no index can sort a timer.
+/// If the name of a table or a column cannot be used in SQL, a column is too coarse for `now`, or no index can sort a
+/// timer.
 pub fn schema(system: &System, dialect: Dialect) -> Result<String, Unexportable> {
     let system = &*system.service();
     let tables = tables(system)?;

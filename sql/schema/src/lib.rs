@@ -12,6 +12,7 @@ mod constraint;
 mod ddl;
 mod dialect;
 mod migration;
+mod precision;
 mod query;
 mod searched;
 mod solver;

@@ -32,7 +32,7 @@ pub(crate) struct Requirement {
     pub(crate) condition: Condition,
 }
 
-/// The tables of a system. Fails if a name cannot be used in SQL.
+/// The tables of a system. Fails if a name cannot be used in SQL, or a column cannot store `now`.
 pub(crate) fn tables(system: &System) -> Result<Vec<Table<'_>>, Unexportable> {
     let mut names = BTreeSet::new();
     let mut tables = Vec::new();
@@ -51,6 +51,7 @@ pub(crate) fn tables(system: &System) -> Result<Vec<Table<'_>>, Unexportable> {
                 claim(&mut columns, &column.name, table.describe(field), remedy)?;
             }
         }
+        crate::precision::check(&table)?;
         tables.push(table);
     }
     Ok(tables)

@@ -2,7 +2,7 @@
 //!
 //! The database computes both from the rows. So no command writes a timer, and no hand-written statement loses one.
 
-use crate::dialect::{Dialect, name};
+use crate::dialect::{Dialect, name, text};
 use crate::query::{Scope, Translated, Translator};
 use crate::table::{Table, tables};
 use selvedge_spec::export::Unexportable;
@@ -15,8 +15,25 @@ use std::collections::BTreeMap;
 pub(crate) struct TimerSchema {
     /// The statement that creates each view, by its quoted name.
     views: BTreeMap<String, String>,
-    /// The same for indexes. The name is a hash of the definition, so two versions share the index of an unchanged timer.
-    indexes: BTreeMap<String, String>,
+    /// The indexes by their quoted names. The name is a hash of the definition, so two versions share the index of an
+    /// unchanged timer.
+    indexes: BTreeMap<String, TimerIndex>,
+}
+
+struct TimerIndex {
+    table: String,
+    /// The text after `ON`.
+    definition: String,
+}
+
+/// The statements that add the timers of a new version while commands run.
+pub(crate) struct OnlineTimers {
+    /// The part of `before.sql`.
+    pub(crate) before: String,
+    /// `indexes.sql`, if an index has to be built from stored rows.
+    pub(crate) indexes: Option<String>,
+    /// The part of `after.sql` that fails unless `indexes.sql` has run to its end.
+    pub(crate) guard: String,
 }
 
 impl TimerSchema {
@@ -46,29 +63,57 @@ impl TimerSchema {
         let source = name(&table.name);
         let definition = format!("{source} (({instant}), {key}){filter}");
         let index = name(&format!("selvedge_timers_{:016x}", storage::hash([definition.as_str()])));
-        self.indexes.insert(index.clone(), format!("CREATE INDEX {index} ON {definition};\n"));
+        self.indexes.insert(index, TimerIndex { table: table.name.clone(), definition });
         let query = format!("SELECT {key}, {instant} AS selvedge_due FROM {source}{filter}");
         self.views.insert(view.to_owned(), format!("CREATE VIEW {view} AS\n    {query};\n"));
         Ok(())
     }
 
-    /// The statements that create what `existing` lacks.
-    pub(crate) fn create(&self, existing: &Self) -> String {
-        let indexes = self.indexes.iter().filter(|(index, _)| !existing.indexes.contains_key(*index));
-        indexes.chain(&self.views).map(|(_, sql)| sql.as_str()).collect()
+    /// The statements that create all indexes and views.
+    pub(crate) fn create(&self) -> String {
+        self.create_with(&self.indexes)
+    }
+
+    fn create_with<'a>(&self, indexes: impl IntoIterator<Item = (&'a String, &'a TimerIndex)>) -> String {
+        let indexes = indexes.into_iter().map(|(index, it)| format!("CREATE INDEX {index} ON {};\n", it.definition));
+        indexes.chain(self.views.values().cloned()).collect()
+    }
+
+    /// The statements that create what `existing` lacks. `PostgreSQL` builds an index without stopping writers only
+    /// outside a transaction, so those of tables that have rows get a step of their own. A view is right without its index.
+    pub(crate) fn create_online(&self, existing: &Self, new_tables: &[&Table<'_>], dialect: Dialect) -> OnlineTimers {
+        let missing = self.indexes.iter().filter(|(index, _)| !existing.indexes.contains_key(*index));
+        let (at_once, later): (Vec<_>, Vec<_>) = missing
+            .partition(|(_, it)| dialect == Dialect::Sqlite || new_tables.iter().any(|table| table.name == it.table));
+        let mut script =
+            "-- Builds the indexes of new timers, written by `selvedge migrate`. Run it outside a transaction, \
+                          before the new code starts.\n"
+                .to_owned();
+        let mut guard = String::new();
+        for (index, TimerIndex { definition, .. }) in &later {
+            // A build that fails leaves an invalid index.
+            script += &format!("DROP INDEX CONCURRENTLY IF EXISTS {index};\n");
+            script += &format!("CREATE INDEX CONCURRENTLY {index} ON {definition};\n");
+            guard += &format!(
+                "DO $$ BEGIN IF NOT EXISTS (SELECT FROM pg_index WHERE indexrelid = to_regclass({}) AND indisvalid) THEN\n    \
+                 RAISE 'the index of a timer is missing or unfinished: run indexes.sql first';\nEND IF; END $$;\n",
+                text(index)
+            );
+        }
+        OnlineTimers { before: self.create_with(at_once), indexes: (!later.is_empty()).then_some(script), guard }
     }
 
     /// The statements that drop what `kept` lacks.
     pub(crate) fn drop(&self, kept: &Self) -> String {
         let indexes = self.indexes.keys().filter(|index| !kept.indexes.contains_key(*index));
         let views = self.views.keys().map(|view| format!("DROP VIEW {view};\n"));
-        views.chain(indexes.map(|index| format!("DROP INDEX {index};\n"))).collect()
+        views.chain(indexes.map(|index| format!("DROP INDEX IF EXISTS {index};\n"))).collect()
     }
 }
 
 /// The statements that create the views and indexes of a new schema.
 pub(crate) fn create(system: &System, dialect: Dialect) -> Result<String, Unexportable> {
-    Ok(TimerSchema::new(system, dialect)?.create(&TimerSchema::default()))
+    Ok(TimerSchema::new(system, dialect)?.create())
 }
 
 /// Compares enums of `PostgreSQL` with their labels directly. An index cannot cast them, because labels can be renamed.

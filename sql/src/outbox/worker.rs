@@ -6,13 +6,12 @@ use super::queue::Queue;
 use super::{Message, StoredMessage, exclude_deliver, upgrade};
 use crate::backend::Backend;
 use crate::backend::driver::Dialect;
+use crate::pause::{self, millis};
 use crate::{Database, Error};
 use selvedge::storage::Persistent;
 use selvedge::wire::Decode;
 use std::time::Duration;
 
-/// The time between two rounds of an idle worker.
-const PAUSE: Duration = Duration::from_millis(250);
 /// The pause between two attempts stops growing here.
 const LONGEST_RETRY_PAUSE: Duration = Duration::from_hours(1);
 /// The part of a lease that is for its two transactions.
@@ -77,14 +76,9 @@ pub(super) struct Policy {
 impl Policy {
     /// The milliseconds until the next attempt; `None` if the message is to be set aside.
     pub(super) fn pause(&self, attempts: u32, error: &Error) -> Option<i64> {
-        let grown = self.first_pause.saturating_mul(2_u32.saturating_pow(attempts - 1));
-        let pause = grown.min(LONGEST_RETRY_PAUSE).max(self.first_pause);
+        let pause = pause::growing(self.first_pause, LONGEST_RETRY_PAUSE, attempts);
         (attempts < self.attempts && error.is_transient()).then(|| millis(pause))
     }
-}
-
-fn millis(duration: Duration) -> i64 {
-    duration.as_millis().try_into().unwrap_or(i64::MAX)
 }
 
 impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
@@ -152,7 +146,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Outbox<S, B> {
         if self.batch.is_none() {
             self.claim().await?;
             let Some(batch) = &mut self.batch else {
-                return Ok(OutboxRound { pause: PAUSE, ..OutboxRound::default() });
+                return Ok(OutboxRound { pause: pause::IDLE, ..OutboxRound::default() });
             };
             // The one place that decides where a message goes. An attempt may delete its message itself.
             let attempt = |stored: &StoredMessage| {

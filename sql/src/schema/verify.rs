@@ -22,17 +22,37 @@ pub(super) async fn tables<S: Persistent, B: Backend>(connection: &mut B::Connec
         }
         found.extend(problems.into_iter().map(|problem| (table.name, problem)));
     }
-    for view in S::TIMERS {
-        if columns::<B>(connection, view.name).await?.is_empty() {
-            let TimerView { name, command, table, .. } = view;
-            let problem = format!("lacks the view `{name}` for the timer of `{command}`, which is new or has changed");
-            found.push((S::LAYOUT.tables[*table].name, problem));
-        }
-    }
+    found.extend(missing_views::<S, B>(connection).await?);
     let mut found = found.into_iter();
     let Some((table, first)) = found.next() else { return Ok(()) };
     let others: String = found.map(|(table, problem)| format!("; the table `{table}` {problem}")).collect();
     Err(Error::Table { table, problem: first + &others })
+}
+
+/// Describes the timers that lack their views, each after the name of its table.
+async fn missing_views<S: Persistent, B: Backend>(
+    connection: &mut B::Connection,
+) -> sqlx::Result<Vec<(&'static str, String)>> {
+    let mut missing = Vec::new();
+    for view in S::TIMERS {
+        if columns::<B>(connection, view.name).await?.is_empty() {
+            missing.push(view);
+        }
+    }
+    let table = |view: &TimerView| S::LAYOUT.tables[view.table].name;
+    // The name of a view depends on the version too. Only a view that exists shows that the version is not the cause.
+    if let Some(first) = missing.first().filter(|_| missing.len() == S::TIMERS.len()) {
+        let problem = format!(
+            "lacks the views for the timers of version \"{}\" (only `selvedge migrate` leads to a new version, and a \
+             new or changed timer needs one)",
+            S::LAYOUT.version
+        );
+        return Ok(vec![(table(first), problem)]);
+    }
+    let describe = |TimerView { name, command, .. }: &TimerView| {
+        format!("lacks the view `{name}` for the timer of `{command}`, which is new or has changed")
+    };
+    Ok(missing.into_iter().map(|view| (table(view), describe(view))).collect())
 }
 
 fn cell(row: &Cells, index: usize) -> &str {

@@ -69,6 +69,8 @@ pub struct Migration {
     pub before: String,
     /// The script to run next, outside a transaction, if the rows of `PostgreSQL` need a backfill.
     pub backfill: Option<String>,
+    /// The script to run next, statement by statement, if a table of `PostgreSQL` needs an index for a new or changed timer.
+    pub indexes: Option<String>,
     /// The script to run after the old code has stopped. An offline migration has none.
     pub after: Option<String>,
     /// The script that takes `before` back, as long as `after` has not run. An offline migration has none.
@@ -173,7 +175,7 @@ pub fn plan_migration(
         mapping.recompute(text).map_err(|words| Unexportable { place: format!("--recompute {text}"), words })?;
     }
     storage::check(&mapping, dialect)?;
-    let steps::Scripts { before, backfill, after, undo } =
+    let steps::Scripts { before, backfill, indexes, after, undo } =
         steps::scripts([old, new], &mapping, options.offline, dialect)?;
     let meaning = |system, rule: &Rule| (rule.kind, Printer::new(system).rule(&rule.body));
     let uncovered = unenforced(new, &new_tables)
@@ -184,5 +186,5 @@ pub fn plan_migration(
     let conversions = mapping.kept.iter().map(|table| table.conversion(proved.contains(&table.new.id))).collect();
     let held_back = mapping.kept.iter().filter(|table| table.holds_back).flat_map(proof::unreadable_rows).collect();
     let advice = mapping.kept.iter().flat_map(|table| proof::advice(table, &problems)).collect();
-    Ok(Migration { before, backfill, after, undo, held_back, conversions, problems, advice, uncovered_rules })
+    Ok(Migration { before, backfill, indexes, after, undo, held_back, conversions, problems, advice, uncovered_rules })
 }

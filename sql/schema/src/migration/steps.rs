@@ -1,7 +1,7 @@
 //! The SQL of a migration. It alters tables in place, so the user's own columns, indexes and foreign keys remain.
 //!
 //! On `PostgreSQL` an online step reads no rows while commands wait: `before` adds the changed constraints as `NOT VALID`,
-//! and `after` validates them before it takes a lock that commands need.
+//! and `after` validates them before it takes a lock that commands need. `indexes` builds those of timers concurrently.
 
 use super::backfill::{self, Trigger};
 use super::data::{convert_rows, save_results};
@@ -22,6 +22,7 @@ pub(super) const LOCK_TIMEOUT: &str = "1200ms";
 pub(super) struct Scripts {
     pub(super) before: String,
     pub(super) backfill: Option<String>,
+    pub(super) indexes: Option<String>,
     pub(super) after: Option<String>,
     pub(super) undo: Option<String>,
 }
@@ -73,12 +74,20 @@ pub(super) fn scripts(
     contraction += &(drop_tables(&mapping.removed, dialect) + &refuse_version(old));
     let end = dialect.choose("", "RELEASE selvedge_step;\n");
     if offline {
-        contraction += &new_timers.create(&TimerSchema::default());
-        return Ok(Scripts { before: before + &contraction + end, backfill: None, after: None, undo: None });
+        contraction += &new_timers.create();
+        return Ok(Scripts {
+            before: before + &contraction + end,
+            backfill: None,
+            indexes: None,
+            after: None,
+            undo: None,
+        });
     }
-    before += &new_timers.create(&old_timers);
+    let timers = new_timers.create_online(&old_timers, &mapping.added, dialect);
+    before += &timers.before;
     contraction.insert_str(0, &old_timers.drop(&new_timers));
     let mut after = header(new, &[from, to], marker.as_deref(), "after the old code has stopped", dialect);
+    after += &timers.guard;
     after.extend(changed.iter().filter(|_| dialect == Dialect::Postgres).map(|table| validate(table)));
     after.extend([lock.as_str(), &drop_triggers, &contraction, end]);
     // A backfill can be taken back before it has accepted the new version.
@@ -87,7 +96,13 @@ pub(super) fn scripts(
     undo.extend([lock, drop_triggers, new_timers.drop(&old_timers)]);
     undo.extend(changed.iter().map(|table| restore(table, dialect)));
     undo += &(drop_tables(&mapping.added, dialect) + &refuse_version(new) + end);
-    Ok(Scripts { before: before + end, backfill: batches, after: Some(after), undo: Some(undo) })
+    Ok(Scripts {
+        before: before + end,
+        backfill: batches,
+        indexes: timers.indexes,
+        after: Some(after),
+        undo: Some(undo),
+    })
 }
 
 /// Waits for other steps of the system, and fails unless the schema has exactly these versions, apart from `ignored`.

@@ -53,12 +53,14 @@ fn clamped(dialect: Dialect, number: &str) -> String {
     format!("{least}({greatest}({number}, {FIRST}), {LAST})")
 }
 
-/// A stored instant, rounded up. In `PostgreSQL` only a timestamp without a zone has an immutable `extract`.
+/// A stored instant, rounded up, but not beyond the last one. In `PostgreSQL` only a timestamp without a zone has an
+/// immutable `extract`.
 fn millis(dialect: Dialect, stored: &str) -> String {
-    dialect.choose(
+    let rounded = dialect.choose(
         format!("ceil(extract(epoch FROM {stored} AT TIME ZONE 'UTC') * 1000)"),
         format!("(strftime('%s', substr({stored}, 1, 19)) * 1000 + (substr({stored}, 21, 9) + 999999) / 1000000)"),
-    )
+    );
+    format!("{}({rounded}, {LAST})", dialect.choose("least", "min"))
 }
 
 /// Adds months to the instant that is `elapsed` after the first one. The result may be out of range.

@@ -1,14 +1,17 @@
 //! The clock of a database, and the workers that send due commands.
 
-use crate::support::{declare, dialect, fails, holds, on_both, open, outbox, schema, sql};
+mod versions;
+
+use crate::support::{declare, holds, on_both, open, outbox, sql};
 use selvedge::storage::Persistent;
 use selvedge::{Store, Timestamp, wire};
-use selvedge_sql::{Backend, Database};
-use selvedge_sql_schema::{Dialect, MigrationOptions};
+use selvedge_sql::{Backend, Database, TimerRound, Timers};
+use selvedge_sql_schema::Dialect;
 use selvedge_sql_testing::{Server, timers};
 use selvedge_tests::systems::plans::{Command, PlansStore, SOURCE};
 use serde_json::{Value, json};
 use sqlx::{AssertSqlSafe, Pool};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicI64, Ordering};
 
@@ -16,12 +19,13 @@ on_both!(
     timers_fire_at_their_instants,
     the_views_agree_with_generated_code,
     no_timer_blocks_another,
+    failing_timers_wait_longer_and_longer,
+    a_timer_catches_up_without_a_pause_and_none_spins,
     a_retry_gets_the_reply_of_the_first_instant,
-    a_changed_timer_needs_a_migration,
-    timers_go_on_through_a_migration,
     mapped_tables_have_timers
 );
 
+const MAPPED: &str = include_str!("mapped_timers.life");
 const START: &str = "2028-01-01T00:00:00Z";
 
 fn at(text: &str) -> Timestamp {
@@ -47,6 +51,20 @@ async fn with_clock<B: Backend>(pool: &Pool<B>) -> (Database<PlansStore, B>, imp
 
 async fn outcome<B: Backend>(database: &Database<PlansStore, B>, json: Value) -> Value {
     wire::to_value(&database.run(command(json)).await.unwrap()).unwrap()["outcome"].take()
+}
+
+/// Runs rounds until the worker may pause. Returns their sum.
+async fn until_idle<B: Backend>(timers: &mut Timers<PlansStore, B>) -> TimerRound {
+    let mut sum = TimerRound::default();
+    for _ in 0..100 {
+        let round = timers.run_due().await.unwrap();
+        sum.fired += round.fired;
+        sum.failures.extend(round.failures);
+        if !round.pause.is_zero() {
+            return sum;
+        }
+    }
+    panic!("the worker never pauses");
 }
 
 async fn timers_fire_at_their_instants<B: Backend>(pool: Pool<B>) {
@@ -81,15 +99,19 @@ async fn the_views_agree_with_generated_code<B: Backend>(pool: Pool<B>) {
         "2028-02-29T00:00:00.001Z",
         "2099-12-31T09:00:00Z",
         "9999-11-15T00:00:00Z",
+        "9999-12-30T22:00:00.999001Z",
     ];
     let plans = anchors.iter().flat_map(|anchor| [0, 1, 2, 12, 48, 1200].map(|periods| (anchor, periods)));
     for (id, (anchor, periods)) in plans.enumerate() {
         let _ = database.run(subscribe(id, anchor, periods)).await.unwrap();
         let job = json!({"Schedule": {"name": id.to_string(), "at": anchor, "pause": 10_000 + periods}});
         let _ = database.run(command(job)).await.unwrap();
+        if periods == 1 {
+            outcome(&database, json!({"Switch": {"name": id.to_string(), "mode": 0}})).await;
+        }
     }
     let timers = database.snapshot().await.unwrap().timers();
-    assert_eq!(timers.len(), 84);
+    assert_eq!(timers.len(), 96);
     for timer in timers {
         let json = wire::to_value(&timer.command).unwrap();
         let view = PlansStore::TIMERS.iter().find(|view| json.get(view.command).is_some()).unwrap();
@@ -104,24 +126,75 @@ async fn the_views_agree_with_generated_code<B: Backend>(pool: Pool<B>) {
 
 /// More than a page of timers fail, and as many stay due, before the one that matters.
 async fn no_timer_blocks_another<B: Backend>(pool: Pool<B>) {
-    let (database, _) = with_clock(&pool).await;
+    let (database, set_clock) = with_clock(&pool).await;
     for id in 0..=70 {
         let _ = database.run(subscribe(id, "2020-01-01T00:00:00Z", 0)).await.unwrap();
         let name = id.to_string();
         outcome(&database, json!({"Schedule": {"name": name, "at": START, "pause": 10_000}})).await;
         outcome(&database, json!({"Switch": {"name": name, "mode": 1}})).await;
     }
-    let column = if dialect::<B>() == Dialect::Sqlite { "COLUMN own integer" } else { "" };
-    sql(&pool, &format!("ALTER TABLE plan ADD {column} CHECK (id = 70 OR state = 'Active')")).await;
+    refuse_renewals(&pool, "id = 70").await;
     let mut timers = database.timers();
-    for fired in [1 + 71, 71] {
-        let first = timers.run_due().await.unwrap();
-        let second = timers.run_due().await.unwrap();
-        assert!(first.pause.is_zero() && !second.pause.is_zero());
-        assert_eq!((first.fired + second.fired, first.failures.len() + second.failures.len()), (fired, 70));
-        assert_eq!((first.failures[1].command, first.failures[1].key.as_str()), ("Renew", "1"));
-    }
+    let first = timers.run_due().await.unwrap();
+    let second = timers.run_due().await.unwrap();
+    assert!(first.pause.is_zero() && !second.pause.is_zero());
+    assert_eq!((first.fired + second.fired, first.failures.len() + second.failures.len()), (1 + 71, 70));
+    assert_eq!((first.failures[1].command, first.failures[1].key.as_str()), ("Renew", "1"));
     assert_eq!(outbox(&database).await[0].key, 70);
+
+    // Only a few of them fail again before the next healthy timer, and each gets its turn.
+    set_clock("2028-01-01T00:00:01Z");
+    let mut repeated = BTreeSet::new();
+    for _ in 0..9 {
+        let failures = until_idle(&mut timers).await.failures;
+        assert!(failures.len() <= 8);
+        repeated.extend(failures.into_iter().map(|failure| failure.key));
+    }
+    assert_eq!(repeated.len(), 70);
+    sql(&pool, "ALTER TABLE plan DROP COLUMN own; DELETE FROM job").await;
+    set_clock("2028-01-01T00:00:02Z");
+    assert_eq!(until_idle(&mut timers).await.fired, 70);
+}
+
+/// Makes `Renew` fail for all other plans, until the column `own` is dropped.
+async fn refuse_renewals<B: Backend>(pool: &Pool<B>, except: &str) {
+    let check = format!("CHECK (own IS NOT NULL OR {except} OR state = 'Active')");
+    sql(pool, &format!("ALTER TABLE plan ADD COLUMN own integer {check}")).await;
+}
+
+async fn failing_timers_wait_longer_and_longer<B: Backend>(pool: Pool<B>) {
+    let (database, set_clock) = with_clock(&pool).await;
+    let _ = database.run(subscribe(1, START, 0)).await.unwrap();
+    refuse_renewals(&pool, "periods > 1").await;
+    let mut timers = database.timers();
+    let mut now = at(START).millis();
+    assert_eq!(until_idle(&mut timers).await.failures.len(), 1);
+    for pause in [250, 500, 1000, 2000, 4000, 8000, 16_000, 32_000, 60_000, 60_000] {
+        now += pause;
+        for (instant, failures) in [(now - 1, 0), (now, 1)] {
+            set_clock(&Timestamp::from_millis(instant).to_string());
+            assert_eq!(until_idle(&mut timers).await.failures.len(), failures, "at a pause of {pause} ms");
+        }
+    }
+    sql(&pool, "UPDATE plan SET anchor = '2020-01-01T00:00:00.000000000Z', periods = 5").await;
+    assert_eq!(until_idle(&mut timers).await.fired, 1, "a timer with another instant does not wait");
+}
+
+async fn a_timer_catches_up_without_a_pause_and_none_spins<B: Backend>(pool: Pool<B>) {
+    let database = open::<mapped::HoldsStore, B>(&pool, MAPPED).await.with_clock(|| at(START));
+    for (number, step) in [0, 100, 250].into_iter().enumerate() {
+        let start = json!({"Start": {"id": number, "at": "2027-12-31T23:59:59Z", "step": step}});
+        let _ = database.run(wire::from_value::<mapped::Command>(&start).unwrap()).await.unwrap();
+    }
+    let mut timers = database.timers();
+    let mut rounds = Vec::new();
+    for _ in 0..12 {
+        let round = timers.run_due().await.unwrap();
+        rounds.push((round.fired, round.pause.is_zero()));
+    }
+    // The first meter stays at its instant and fires once. The others need 11 and 5 steps to pass the clock.
+    let expected = [vec![(3, true)], vec![(2, true); 4], vec![(1, true); 5], vec![(1, false), (0, false)]];
+    assert_eq!(rounds, expected.concat());
 }
 
 async fn a_retry_gets_the_reply_of_the_first_instant<B: Backend>(pool: Pool<B>) {
@@ -136,35 +209,30 @@ async fn a_retry_gets_the_reply_of_the_first_instant<B: Backend>(pool: Pool<B>) 
     assert_eq!(database.snapshot().await.unwrap().views()[0].1.len(), 1);
 }
 
-async fn a_changed_timer_needs_a_migration<B: Backend>(pool: Pool<B>) {
-    // A schema that exists keeps its views, so their names never change.
-    assert_eq!(PlansStore::TIMERS[0].name, "selvedge_due_renew_a2e2c4ee");
-    sql(&pool, &schema(&SOURCE.replace("due self.at + self.pause", "due self.at"), dialect::<B>())).await;
-    fails(Database::<PlansStore, B>::open(pool).await, "for the timer of `Retry`, which is new or has changed");
-}
-
-async fn timers_go_on_through_a_migration<B: Backend>(pool: Pool<B>) {
-    let old = SOURCE
-        .replace("billing.plans", "billing.plans @ \"0\"")
-        .replace("due self.at + self.pause", "due self.at + 1d");
-    let judge = |old: &str, new: &str, offline| {
-        let migration = MigrationOptions { offline, ..MigrationOptions::default() };
-        selvedge_sql_schema::migration(&declare(old).system, &declare(new).system, &migration, dialect::<B>()).unwrap()
-    };
-    sql(&pool, &schema(&old, dialect::<B>())).await;
-    let offline = judge(&old, &old.replace("@ \"0\"", "@ \"00\""), true);
-    sql(&pool, &offline.before).await;
-    let steps = judge(&old.replace("@ \"0\"", "@ \"00\""), SOURCE, false);
-    assert_eq!(steps.before.matches("CREATE INDEX").count(), 1, "the other timers keep their indexes");
-    for step in [&steps.before, steps.undo.as_ref().unwrap(), &steps.before, steps.after.as_ref().unwrap()] {
-        sql(&pool, step).await;
+#[test]
+fn a_column_that_is_too_coarse_for_now_is_refused() {
+    let cases = [
+        ("timestamp(0)", "now + 30s", false),
+        ("timestamptz(2)", "min(self.until, now)", false),
+        ("timestamp(1)", "months(now, 1)", false),
+        ("timestamp(3)", "now + 30s", true),
+        ("timestamp(0)", "self.until + 30s", true),
+        ("timestamp(0)", "next(self.until, 30s)", true),
+        ("timestamp(0)", "self.until + (now - self.until) / 1000 * 1000", true),
+    ];
+    for (column, value, fits) in cases {
+        let text = format!(
+            "context a {{ entity Lease {{ key id: Int; until: Timestamp; states initial final Live; }}
+            table Lease as \"leases\" {{ until as \"ends\": {column}; }}
+            command Take(id: Int, until: Timestamp) on Lease[id] {{
+                taken when absent => create, set {{ until }}; renewed otherwise => set {{ until = {value} }}; }} }}"
+        );
+        for dialect in [Dialect::Postgres, Dialect::Sqlite] {
+            let refusal = selvedge_sql_schema::schema(&declare(&text).system, dialect).err();
+            assert_eq!(refusal.is_none(), fits, "{value} in {column}");
+            assert!(refusal.is_none_or(|it| it.place == "Lease.until" && it.words.contains("`Take`")));
+        }
     }
-    let (database, set_clock) = with_clock(&pool).await;
-    outcome(&database, json!({"Schedule": {"name": "a", "at": START, "pause": 10_000}})).await;
-    set_clock("2028-01-01T00:00:10Z");
-    assert_eq!(database.timers().run_due().await.unwrap().fired, 1);
-    let views = if dialect::<B>() == Dialect::Sqlite { "sqlite_master WHERE name" } else { "pg_views WHERE viewname" };
-    holds(&pool, &format!("(SELECT count(*) FROM {views} LIKE 'selvedge_due_%') = 5")).await;
 }
 
 mod mapped {
@@ -172,7 +240,7 @@ mod mapped {
 }
 
 async fn mapped_tables_have_timers<B: Backend>(pool: Pool<B>) {
-    let database = open::<mapped::HoldStore, B>(&pool, include_str!("mapped_timers.life")).await;
+    let database = open::<mapped::HoldsStore, B>(&pool, MAPPED).await;
     for number in 0..70 {
         let expires = if number < 69 { "2020-01-01T00:00:00.5Z" } else { "9000-01-01T00:00:00Z" };
         let place = json!({"Place": {"id": {"shop": "a'b", "number": number}, "expires": expires}});
@@ -212,26 +280,35 @@ async fn a_poll_searches_an_index_on_sqlite() {
 }
 
 #[tokio::test]
-async fn an_idle_poll_reads_no_row_and_a_locked_row_blocks_no_other() {
+async fn an_idle_poll_reads_no_row_and_locked_rows_block_no_other() {
     let Some(server) = Server::start() else { return };
     let pool = sqlx::PgPool::connect(&server.url()).await.unwrap();
-    let database = open::<PlansStore, _>(&pool, SOURCE).await;
+    let (database, set_clock) = with_clock(&pool).await;
     sql(&pool, "INSERT INTO plan SELECT -n, 'Active', '9000-01-01Z', 1, NULL FROM generate_series(1, 3000) n; ANALYZE")
         .await;
     let explain = AssertSqlSafe(format!("EXPLAIN ANALYZE {}", poll(PlansStore::TIMERS[0].name)));
     let plan = sqlx::query_scalar::<_, String>(explain).fetch_all(&pool).await.unwrap().join("\n");
     assert!(plan.contains("Index Scan using selvedge_timers_") && !plan.contains("Removed"), "{plan}");
 
-    for id in [1, 2] {
+    for id in 1..=21 {
         let _ = database.run(subscribe(id, "2020-01-01T00:00:00Z", 0)).await.unwrap();
     }
+    // Each event records the limit under which its command has waited for locks.
+    sql(&pool, "ALTER TABLE selvedge_outbox ADD waited text DEFAULT current_setting('lock_timeout')").await;
     let mut holder = database.begin().await.unwrap();
     let _ = database.run_in(&mut holder, subscribe(1, START, 0)).await.unwrap();
+    sqlx::query("SELECT FROM plan WHERE id BETWEEN 2 AND 20 FOR UPDATE").execute(&mut *holder).await.unwrap();
     let mut timers = database.timers();
-    let round = timers.run_due().await.unwrap();
-    assert_eq!((round.fired, round.failures[0].key.as_str()), (1, "1"));
+    let round = until_idle(&mut timers).await;
+    assert_eq!((round.fired, round.failures.len(), round.failures[0].key.as_str()), (1, 20, "1"));
+    let _ = database.run(subscribe(22, START, 0)).await.unwrap();
+    let round = until_idle(&mut timers).await;
+    assert_eq!((round.fired, round.failures.len()), (1, 0));
+    holds(&pool, "(SELECT count(*) FROM selvedge_outbox WHERE waited = '10ms') = 2").await;
     holder.commit().await.unwrap();
-    assert_eq!(timers.run_due().await.unwrap().fired, 1);
+    set_clock("2028-01-01T00:00:10Z");
+    assert_eq!(until_idle(&mut timers).await.fired, 20);
+    holds(&pool, "(SELECT count(*) FROM selvedge_outbox WHERE waited = '1s') = 20").await;
 }
 
 #[tokio::test]
