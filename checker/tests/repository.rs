@@ -210,6 +210,8 @@ fn shared_state_uses_replaceable_types() {
         "checker/engine/src/limits.rs",
         // The first caller explores the worlds, and other callers wait for the result.
         "checker/engine/src/interactive/mod.rs",
+        // One thread sets the report of a check once, and pages read it without waiting.
+        "checker/src/web/session.rs",
     ];
     let root = Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/..")).canonicalize().expect("it is there");
     let sources =

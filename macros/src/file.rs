@@ -59,8 +59,8 @@ fn expand_text(path: &str, text: &str, name: &Literal, krate: &TokenStream) -> T
 ///
 /// The result contains no tokens, which would not outlive [`with_line_numbers`].
 fn check(path: &str, text: &str) -> Result<(Option<selvedge_spec::ir::System>, Vec<String>), String> {
-    let tokens = source::tokens(text).map_err(|error| plain_lex_error(&error, text, path))?;
-    let Declared { system, spans, diagnostics, .. } = declare(tokens);
+    let found = source::declarations(text, false).map_err(|error| plain_lex_error(&error, text, path))?;
+    let Declared { system, spans, diagnostics, .. } = declare(found.into_iter().collect());
     Ok((system, diagnostics.iter().map(|problem| plain(problem, &spans, text, path)).collect()))
 }
 

@@ -72,7 +72,7 @@ codes! {
     OutcomesNotTotal = "outcomes_not_total", false,
         "No outcome answers some input in some state. The message contains an example. Add the missing outcome, or `otherwise`.";
     TooManyCases = "too_many_cases", false,
-        "The guards of the command distinguish more than 200,000 cases, too many to prove that each has an outcome. The message names the conditions whose cases multiply. Compare them with fewer values, or replace several `Bool`s by an enum or by states.";
+        "The guards of the command distinguish more than 200,000 cases and depend on each other too much to prove that each case has an outcome. Guards on independent inputs never cause this. The message names the values whose cases multiply. Compare them with fewer constants and with fewer of each other, or split the command.";
     OutcomeShadowed = "outcome_shadowed", false,
         "The outcome can never answer, because earlier outcomes answer every case in which its guard holds. Move it up, or remove it.";
     MoveNotFromHere = "move_not_from_here", false,

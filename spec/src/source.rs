@@ -1,5 +1,6 @@
 //! Source texts: `.life` files, and Rust files that contain `lifecycle! { ... }`.
 
+mod slips;
 mod unclosed;
 
 use crate::diagnostics::Spans;
@@ -20,6 +21,9 @@ pub struct LexError {
 impl LexError {
     fn at(text: &str, offset: usize) -> Self {
         let offset = text.floor_char_boundary(offset);
+        if let Some(slip) = slips::cause(text, offset) {
+            return slip;
+        }
         let is_open = text[offset..].starts_with(['(', '[', '{']);
         let offset = if is_open { unclosed::forgotten(text).unwrap_or(offset) } else { offset };
         let message = match &text[offset..] {
@@ -69,8 +73,43 @@ pub fn lifecycles(text: &str) -> Result<Vec<TokenStream>, LexError> {
     Ok(blocks(text)?.iter().map(Group::stream).collect())
 }
 
+/// Returns the declarations in a file that a person wrote: a Rust file, or else a `.life` file.
+///
+/// # Errors
+/// Returns an error if the text does not consist of Rust tokens, or if a declaration has a typing slip that changes its
+/// meaning, such as `1,000` for one number.
+pub fn declarations(text: &str, is_rust: bool) -> Result<Vec<TokenStream>, LexError> {
+    if !is_rust {
+        let tokens = tokens(text)?;
+        return slips::check(text, 0..text.len()).map(|()| vec![tokens]);
+    }
+    let checked = |block: &Group| slips::check(text, block.span().byte_range()).map(|()| block.stream());
+    blocks(text)?.iter().map(checked).collect()
+}
+
+/// Returns the path of each `lifecycle!(file = "...")` in a Rust file. It is relative to the root of the crate.
+#[must_use]
+pub fn included_files(text: &str) -> Vec<String> {
+    let path = |call: &Group| match &call.stream().into_iter().collect::<Vec<_>>()[..] {
+        [TokenTree::Ident(file), TokenTree::Punct(_), TokenTree::Literal(name), ..] if file == "file" => {
+            if let syn::Lit::Str(name) = syn::Lit::new(name.clone()) {
+                Some(name.value())
+            } else {
+                None
+            }
+        }
+        _ => None,
+    };
+    calls(text).unwrap_or_default().iter().filter_map(path).collect()
+}
+
 /// Like [`lifecycles`], but with the braces.
 pub(crate) fn blocks(text: &str) -> Result<Vec<Group>, LexError> {
+    Ok(calls(text)?.into_iter().filter(|call| call.delimiter() == Delimiter::Brace).collect())
+}
+
+/// The bracket of each call of `lifecycle!`.
+fn calls(text: &str) -> Result<Vec<Group>, LexError> {
     let mut found = Vec::new();
     let mut open = vec![tokens(text)?.into_iter().peekable()];
     while let Some(top) = open.last_mut() {
@@ -82,8 +121,8 @@ pub(crate) fn blocks(text: &str) -> Result<Vec<Group>, LexError> {
                 let is_call = matches!(top.peek(), Some(TokenTree::Punct(punct)) if punct.as_char() == '!' && punct.spacing() == Spacing::Alone);
                 if is_call {
                     top.next();
-                    if let Some(body) = braces(top.peek()) {
-                        found.push(body);
+                    if let Some(TokenTree::Group(body)) = top.peek() {
+                        found.push(body.clone());
                         top.next();
                     }
                 }
@@ -95,11 +134,45 @@ pub(crate) fn blocks(text: &str) -> Result<Vec<Group>, LexError> {
     Ok(found)
 }
 
-fn braces(token: Option<&TokenTree>) -> Option<Group> {
-    match token {
-        Some(TokenTree::Group(group)) if group.delimiter() == Delimiter::Brace => Some(group.clone()),
-        _ => None,
+/// Returns the length of the comment or string with which a text starts, without the end of a comment's line. 0 if it
+/// starts with neither.
+#[must_use]
+pub fn opaque_length(text: &str) -> usize {
+    if text.starts_with("//") {
+        return text.find('\n').unwrap_or(text.len());
     }
+    if text.starts_with("/*") {
+        return block_comment_length(text);
+    }
+    if let Some(raw) = text.strip_prefix('r')
+        && let Some(inside) = raw.trim_start_matches('#').strip_prefix('"')
+    {
+        let end = format!("\"{}", &raw[..raw.len() - inside.len() - 1]);
+        return inside.find(&end).map_or(text.len(), |at| text.len() - inside.len() + at + end.len());
+    }
+    let Some(inside) = text.strip_prefix('"') else { return 0 };
+    let mut is_escaped = false;
+    let end = inside.find(|character| {
+        let is_end = character == '"' && !is_escaped;
+        is_escaped = character == '\\' && !is_escaped;
+        is_end
+    });
+    end.map_or(text.len(), |end| end + 2)
+}
+
+/// Block comments can be nested.
+fn block_comment_length(text: &str) -> usize {
+    let mut depth = 0;
+    let mut at = 0;
+    while let Some(pair) = text.as_bytes().get(at..at + 2) {
+        let change = i32::from(pair == b"/*") - i32::from(pair == b"*/");
+        depth += change;
+        at += if change == 0 { 1 } else { 2 };
+        if depth == 0 {
+            return at;
+        }
+    }
+    text.len()
 }
 
 /// Returns the byte range of a location in its source text.

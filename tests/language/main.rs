@@ -2,6 +2,7 @@
 
 mod bounds;
 mod comparisons;
+mod diagrams;
 mod documents;
 mod drawing;
 mod exports;
@@ -10,10 +11,12 @@ mod format;
 mod interpreter;
 mod language;
 mod loom_agent_rules;
+mod many_guards;
 mod mistakes;
 mod print;
 mod robust;
 mod rows;
+mod slips;
 mod tables;
 mod tla;
 mod uses;

@@ -1,10 +1,15 @@
 //! A declaration with the text it was read from.
 
+mod refusal;
+
+pub use refusal::{DeclarationError, RefusedDeclaration, utf8_text};
+
 use crate::verdict::Exit;
 use selvedge_spec::export::Unexportable;
 use selvedge_spec::ir::{At, Bound, System};
 use selvedge_spec::names::nearest;
-use selvedge_spec::{Declared, render, render_lex_error, source};
+use selvedge_spec::{Declared, render, source};
+use std::path::Path;
 use std::sync::Arc;
 
 /// A valid declaration and its text.
@@ -52,13 +57,20 @@ impl Declaration {
     /// # Errors
     /// If the file cannot be read, contains no declaration, or contains an invalid one.
     pub fn read(path: &str, colour: bool) -> Result<Self, CommandError> {
-        let bytes =
-            std::fs::read(path).map_err(|error| CommandError::usage(format!("cannot read `{path}`: {error}")))?;
-        let text = String::from_utf8(bytes).map_err(|error| {
-            let at = error.utf8_error().valid_up_to();
-            CommandError::usage(format!("`{path}` is not UTF-8 text: byte {at} is invalid"))
-        })?;
-        Self::parse(path, &text, colour)
+        Ok(Self::examine(path, colour)?)
+    }
+
+    /// Like [`Declaration::read`], with the errors as data too. A Rust file whose only declaration is
+    /// `lifecycle!(file = "...")` stands for that file.
+    ///
+    /// # Errors
+    /// As [`Declaration::read`].
+    pub fn examine(path: &str, colour: bool) -> Result<Self, RefusedDeclaration> {
+        let text = read_text(path)?;
+        match included_file(path, &text) {
+            Some(included) => Self::analyse(&included, &read_text(&included)?, colour),
+            None => Self::analyse(path, &text, colour),
+        }
     }
 
     /// Reads the declaration in a text. `path` names the text in messages; its extension `.rs` selects the `lifecycle!`
@@ -67,19 +79,22 @@ impl Declaration {
     /// # Errors
     /// As [`Declaration::read`].
     pub fn parse(path: &str, text: &str, colour: bool) -> Result<Self, CommandError> {
-        let is_rust = std::path::Path::new(path).extension().is_some_and(|ending| ending.eq_ignore_ascii_case("rs"));
-        let invalid = |message: String| CommandError { message, exit: Exit::Invalid };
-        let lexed = if is_rust { source::lifecycles(text) } else { source::tokens(text).map(|tokens| vec![tokens]) };
-        let mut found = lexed
-            .map_err(|error| invalid(render_lex_error(&error, text, path, colour, WIDTH).trim_end().to_owned()))?;
-        if found.len() > 1 {
-            return Err(CommandError::usage(format!(
-                "`{path}` contains {} declarations: put each in a file of its own",
-                found.len()
-            )));
-        }
-        let Some(tokens) = found.pop() else {
-            return Err(CommandError::usage(format!("`{path}` contains no `lifecycle! {{ ... }}`")));
+        Ok(Self::analyse(path, text, colour)?)
+    }
+
+    fn analyse(path: &str, text: &str, colour: bool) -> Result<Self, RefusedDeclaration> {
+        let is_rust = is_rust(path);
+        let found = source::declarations(text, is_rust);
+        let mut found = found.map_err(|error| RefusedDeclaration::of_tokens(path, text, &error, colour))?;
+        let count = found.len();
+        let Some(tokens) = found.pop().filter(|_| count == 1) else {
+            let included = source::included_files(text).join("`, `");
+            let problem = match count {
+                0 if included.is_empty() => "contains no `lifecycle! { ... }`".to_owned(),
+                0 => format!("includes its declarations from `{included}`: name one of these files"),
+                _ => format!("contains {count} declarations: put each in a file of its own"),
+            };
+            return Err(RefusedDeclaration::unreadable(path, CommandError::usage(format!("`{path}` {problem}"))));
         };
         // A `.life` file need not become Rust. If it does, the macro reports names that collide.
         let declared = if is_rust { selvedge_spec::declare(tokens) } else { selvedge_spec::declare_model(tokens) };
@@ -90,7 +105,7 @@ impl Declaration {
                 text: text.into(),
                 positions: spans.positions().into(),
             }),
-            Err(declared) => Err(invalid(render_diagnostics(path, text, &declared, colour))),
+            Err(declared) => Err(RefusedDeclaration::of_analysis(path, text, &declared, colour)),
         }
     }
 
@@ -181,27 +196,29 @@ impl Declaration {
 
 /// Returns the length of the comment or the string with which a text begins, or else of its first character.
 fn token_length(text: &str) -> usize {
-    let through = |from: usize, end: &str| text[from..].find(end).map_or(text.len(), |at| from + at + end.len());
-    if text.starts_with("//") {
-        return through(2, "\n");
-    }
-    if text.starts_with("/*") {
-        return through(2, "*/");
-    }
-    if let Some(raw) = text.strip_prefix('r') {
-        let hashes = &raw[..raw.len() - raw.trim_start_matches('#').len()];
-        if raw[hashes.len()..].starts_with('"') {
-            return through(hashes.len() + 2, &format!("\"{hashes}"));
-        }
-    }
-    let Some(string) = text.strip_prefix('"') else { return text.chars().next().map_or(0, char::len_utf8) };
-    let mut is_escaped = false;
-    let end = string.find(|letter| {
-        let ends = letter == '"' && !is_escaped;
-        is_escaped = letter == '\\' && !is_escaped;
-        ends
-    });
-    end.map_or(text.len(), |at| at + 2)
+    source::opaque_length(text).max(text.chars().next().map_or(0, char::len_utf8))
+}
+
+fn is_rust(path: &str) -> bool {
+    Path::new(path).extension().is_some_and(|ending| ending.eq_ignore_ascii_case("rs"))
+}
+
+fn read_text(path: &str) -> Result<String, RefusedDeclaration> {
+    let bytes = std::fs::read(path).map_err(|error| format!("cannot read `{path}`: {error}"));
+    let text = bytes.and_then(|bytes| utf8_text(bytes).map_err(|problem| format!("`{path}` {problem}")));
+    text.map_err(|message| RefusedDeclaration::unreadable(path, CommandError::usage(message)))
+}
+
+/// The file with the only declaration of a Rust file, if it has one of its own. Its name is relative to the crate.
+fn included_file(path: &str, text: &str) -> Option<String> {
+    let [name] = &is_rust(path).then(|| source::included_files(text))?[..] else { return None };
+    source::lifecycles(text).ok().filter(Vec::is_empty)?;
+    let folder = Path::new(path).parent()?;
+    // The ancestors of a relative path end at the current folder.
+    let absolute = std::path::absolute(path).ok()?;
+    let mut folders = folder.ancestors().chain(absolute.ancestors());
+    let root = folders.find(|folder| folder.join("Cargo.toml").is_file()).unwrap_or(folder);
+    root.join(name).to_str().map(str::to_owned)
 }
 
 /// Renders all diagnostics, each with its source line, and their number at the end.

@@ -1,4 +1,4 @@
-//! `selvedge check` and `selvedge lint`.
+//! `selvedge check`.
 
 use super::output::{self, Output};
 use super::progress::ProgressReporter;
@@ -9,12 +9,11 @@ use super::{CheckArgs, ExactArgs};
 use crate::check::{CheckOptions, EngineChoice};
 use crate::controller::reconcile::Policy;
 use clap::ValueEnum;
-use selvedge_engine::declaration::CommandError;
+use selvedge_engine::declaration::{CommandError, RefusedDeclaration};
 use selvedge_engine::limits::{Limits, Stop};
 use selvedge_engine::progress::Watch;
-use selvedge_engine::report::{Format, Report, Style};
+use selvedge_engine::report::{Format, Report, Style, overview};
 use selvedge_engine::search::Slicing;
-use selvedge_engine::support::numbers::plural;
 use selvedge_engine::unbounded::UnboundedOptions;
 use selvedge_engine::verdict::{Exit, Verdict};
 use selvedge_spec::storage::whole_table_notes;
@@ -54,7 +53,12 @@ pub(super) fn check(args: &CheckArgs, targets: Targets<'_>, output: &Output) -> 
             certificate: args.certificate.is_some(),
         },
     };
-    let mut targets = targets.all(&args.targets).into_iter().collect::<Result<Vec<_>, _>>()?;
+    let mut refused = Vec::new();
+    let found = targets.all(&args.targets).into_iter();
+    let mut targets: Vec<Target> = found.filter_map(|target| target.map_err(|own| refused.push(own)).ok()).collect();
+    if !refused.is_empty() {
+        return publish_errors(args.format, &files, refused);
+    }
     if options.unbounded.enabled && args.targets.is_empty() {
         targets.retain(|target| !target.is_loop());
     }
@@ -83,6 +87,29 @@ pub(super) fn check(args: &CheckArgs, targets: Targets<'_>, output: &Output) -> 
     publish(&reports)
 }
 
+/// Reports the targets that give no declaration: to people on stderr, and in each format that was asked for.
+fn publish_errors(
+    format: Format,
+    files: &[(Format, PathBuf)],
+    refused: Vec<RefusedDeclaration>,
+) -> Result<Exit, CommandError> {
+    let exit = refused[0].error.exit;
+    refused.iter().for_each(|refused| output::complain(&refused.error.message));
+    let errors: Vec<_> = refused.into_iter().flat_map(|refused| refused.errors).collect();
+    // A mistyped name is no result, so it replaces no report.
+    if errors.iter().all(|error| error.exit() == Exit::Usage) {
+        return Ok(exit);
+    }
+    if format != Format::Text {
+        output::print(&format.render_errors(&errors, true))?;
+    }
+    if format == Format::Github {
+        job_summary(&Format::Markdown.render_errors(&errors, true))?;
+    }
+    files.iter().try_for_each(|(format, path)| output::write(path, &format.render_errors(&errors, true)))?;
+    Ok(exit)
+}
+
 /// The report on a check that did not end by itself after a limit, or that was to come after such a one.
 fn given_up(target: &Target, options: &CheckOptions, stop: Stop) -> Report {
     let declaration = &target.declaration;
@@ -105,11 +132,14 @@ fn publish(
     let verdict = reports.iter().map(|report| report.verdict).max().unwrap_or(Verdict::Vacuous);
     let style = Style { colour: output.colour, width: output.width, verbose: args.verbose };
     let plain = Style { colour: false, ..style };
+    let is_overview = args.format == Format::Text && args.targets.is_empty() && reports.len() > 1 && !args.verbose;
+    let text =
+        if is_overview { overview(verdict, reports, style) } else { args.format.render(verdict, reports, style) };
     // The verdict comes first, because drawing takes time. A failure stops no other output: the check may have been long.
-    let printed = output::print(&args.format.render(verdict, reports, style));
+    let printed = output::print(&text);
     let written = files.iter().map(|(format, path)| output::write(path, &format.render(verdict, reports, plain)));
     written.fold(Ok(()), Result::and).and(printed)?;
-    if args.format == Format::Text {
+    if args.format == Format::Text && !is_overview {
         let mut declarations: Vec<_> = reports.iter().map(|report| &report.declaration).collect();
         // A controller has one report for each policy.
         declarations.dedup_by(|one, other| Arc::ptr_eq(&one.system, &other.system));
@@ -120,7 +150,7 @@ fn publish(
         write_certificate(path, reports)?;
     }
     if args.format == Format::Github {
-        job_summary(verdict, reports, style)?;
+        job_summary(&Format::Markdown.render(verdict, reports, style))?;
     }
     Ok(if watch.is_interrupted() { Exit::Interrupted } else { verdict.exit() })
 }
@@ -144,10 +174,9 @@ fn policies<'p>(args: &'p CheckArgs, target: &Target) -> &'p [Policy] {
     }
 }
 
-/// Adds the Markdown report to the summary of the job, if GitHub Actions runs the command.
-fn job_summary(verdict: Verdict, reports: &[Report], style: Style) -> Result<(), CommandError> {
+/// Adds Markdown to the summary of the job, if GitHub Actions runs the command.
+pub(super) fn job_summary(text: &str) -> Result<(), CommandError> {
     let Some(path) = std::env::var_os(JOB_SUMMARY).filter(|path| !path.is_empty()) else { return Ok(()) };
-    let text = Format::Markdown.render(verdict, reports, style);
     let written = std::fs::OpenOptions::new().append(true).create(true).open(&path);
     written.and_then(|mut file| file.write_all(text.as_bytes())).map_err(|error| {
         CommandError::usage(format!(
@@ -174,35 +203,4 @@ fn report_file(argument: &str) -> Result<(Format, PathBuf), CommandError> {
         return Err(CommandError::usage(message));
     }
     Ok((format, path))
-}
-
-/// Reads every target and reports the errors of all of them.
-pub(super) fn lint(names: &[String], targets: Targets<'_>) -> Result<Exit, CommandError> {
-    let mut exit = Exit::Holds;
-    let mut summary = String::new();
-    for target in targets.all(names) {
-        match target {
-            Ok(target) => {
-                let system = &target.declaration.system;
-                let outcomes: usize = system.commands.iter().map(|command| command.outcomes.len()).sum();
-                let line = format!(
-                    "{}: {}, {} with {}, {}: no errors\n",
-                    target.declaration.path,
-                    plural(system.types.len(), "type"),
-                    plural(system.commands.len(), "command"),
-                    plural(outcomes, "outcome"),
-                    plural(system.rules.len(), "rule")
-                );
-                summary.push_str(&line);
-            }
-            Err(error) => {
-                output::complain(&error.message);
-                if exit == Exit::Holds || error.exit == Exit::Usage {
-                    exit = error.exit;
-                }
-            }
-        }
-    }
-    output::print(&summary)?;
-    Ok(exit)
 }

@@ -6,7 +6,7 @@ use super::target::Targets;
 use crate::diff;
 use clap::Args;
 use selvedge_engine::check::Options;
-use selvedge_engine::declaration::{CommandError, Declaration};
+use selvedge_engine::declaration::{CommandError, Declaration, utf8_text};
 use selvedge_engine::limits::Limits;
 use selvedge_engine::unbounded::UnboundedOptions;
 use selvedge_engine::verdict::Exit;
@@ -77,5 +77,5 @@ fn file_at_revision(revision: &str, path: &str) -> Result<String, CommandError> 
         let message = String::from_utf8_lossy(&git.stderr);
         return Err(CommandError::usage(format!("git has no `{revision}:{path}`: {}", message.trim())));
     }
-    String::from_utf8(git.stdout).map_err(|_| CommandError::usage(format!("`{revision}:{path}` is not UTF-8 text")))
+    utf8_text(git.stdout).map_err(|problem| CommandError::usage(format!("`{revision}:{path}` {problem}")))
 }

@@ -1,5 +1,6 @@
 //! `selvedge explain`.
 
+use super::glossary::{TERMS, define};
 use super::output;
 use selvedge_engine::declaration::CommandError;
 use selvedge_engine::rules::{Builtin, TimerRule};
@@ -20,19 +21,19 @@ If events only notify, write `#[allow(events_rebuild_rows, reason = \"...\")]` b
 outcome or the context.
 "
         }
-        Builtin::EveryOutcomeReached => {
+        Builtin::EveryOutcomeReached | Builtin::EveryCellReached => {
             "
 If the bound is too narrow for an outcome, widen it. If the static analysis demands an outcome that no reachable world
-needs, write `#[allow(every_outcome_reached, reason = \"...\")]` before it.
+needs, write `#[allow(every_outcome_reached, reason = \"...\")]` before it. That covers the outcome's cells too.
 "
         }
         _ => "",
     }
 }
 
-/// Prints the page of an error code or a built-in rule, or the list of all.
-pub(super) fn explain(code: Option<&str>) -> Result<Exit, CommandError> {
-    let Some(name) = code else {
+/// Prints the page of an error code, a built-in rule or a term. Without a name, it lists all.
+pub(super) fn explain(name: &str) -> Result<Exit, CommandError> {
+    if name.is_empty() {
         let mut list = String::new();
         for code in Code::ALL {
             let kind = if code.is_allowable() { "lint" } else { "error" };
@@ -44,9 +45,16 @@ pub(super) fn explain(code: Option<&str>) -> Result<Exit, CommandError> {
         for rule in TimerRule::ALL {
             let _ = writeln!(list, "{:<26} built-in rule", rule.name());
         }
+        for (names, _) in TERMS {
+            let _ = writeln!(list, "{:<26} word of reports", names[0]);
+        }
         output::print(&list)?;
         return Ok(Exit::Holds);
-    };
+    }
+    if let Some((term, definition)) = define(name) {
+        output::print(&format!("{term}\n\n{definition}\n"))?;
+        return Ok(Exit::Holds);
+    }
     if let Some(rule) = Builtin::ALL.iter().find(|rule| rule.name() == name) {
         output::print(&format!("{name}\n\nA built-in rule of the checker. {}\n{}", rule.says(), remarks(*rule)))?;
         return Ok(Exit::Holds);
@@ -57,7 +65,10 @@ pub(super) fn explain(code: Option<&str>) -> Result<Exit, CommandError> {
     }
     let Some(code) = Code::named(name) else {
         let rules = Builtin::ALL.iter().map(|rule| rule.name());
-        let near = nearest(name, Code::ALL.iter().map(|code| code.name()).chain(rules));
+        let near = nearest(
+            name,
+            Code::ALL.iter().map(|code| code.name()).chain(rules).chain(TERMS.iter().map(|(names, _)| names[0])),
+        );
         let help = near.map_or("`selvedge explain` lists them".to_owned(), |near| format!("did you mean `{near}`?"));
         return Err(CommandError::usage(format!("no code is called `{name}`: {help}")));
     };

@@ -3,10 +3,21 @@
 use super::ExploreArgs;
 use super::output;
 use super::target::Targets;
+use crate::check::CheckOptions;
+use crate::sync::{mpsc, thread};
 use crate::web::{Server, WebSession};
 use selvedge_engine::declaration::CommandError;
+use selvedge_engine::limits::Limits;
 use selvedge_engine::verdict::Exit;
 use std::sync::Arc;
+use std::time::Duration;
+
+/// The limits of the check that finds violations for the pages.
+const LIMITS: Limits =
+    Limits { depth: None, worlds: None, time: Some(Duration::from_secs(20)), bytes: Some(512 << 20) };
+
+/// The time for which the first page waits for that check.
+const PATIENCE: Duration = Duration::from_secs(2);
 
 /// Serves the explorer for one system until the process ends.
 pub(super) fn explore(args: &ExploreArgs, targets: Targets<'_>) -> Result<Exit, CommandError> {
@@ -15,7 +26,22 @@ pub(super) fn explore(args: &ExploreArgs, targets: Targets<'_>) -> Result<Exit, 
     let system = declaration.system.name.text.clone();
     let session = WebSession::new(declaration, args.bound.as_deref(), |input| target.start_session(input))?;
     let server = Server::listen(args.port)?;
+    let session = Arc::new(session);
+    let (end, ended) = mpsc::channel::<()>();
+    // The check of a controller has steps that the explorer does not offer.
+    if !target.is_loop() {
+        let options =
+            CheckOptions { bound: args.bound.clone(), limits: LIMITS, threads: Some(1), ..Default::default() };
+        let session = Arc::clone(&session);
+        thread::spawn(move || {
+            if let Ok(report) = target.check(&options) {
+                session.set_report(report);
+            }
+            drop(end);
+        });
+        let _ = ended.recv_timeout(PATIENCE);
+    }
     output::print(&format!("{system} is at {} (Ctrl-C stops the explorer)\n", server.address()))?;
-    server.run(&Arc::new(session));
+    server.run(&session);
     Ok(Exit::Holds)
 }

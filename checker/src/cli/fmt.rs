@@ -2,10 +2,10 @@
 
 use super::output::{self, Output};
 use clap::Args;
-use selvedge_engine::declaration::{CommandError, WIDTH, render_diagnostics};
+use selvedge_engine::declaration::{CommandError, WIDTH, render_diagnostics, utf8_text};
 use selvedge_engine::verdict::Exit;
 use selvedge_spec::format::{self, Unset};
-use selvedge_spec::render_lex_error;
+use selvedge_spec::{render_lex_error, source};
 use std::io::Read;
 use std::path::Path;
 
@@ -70,15 +70,14 @@ fn read(path: &str) -> Result<String, CommandError> {
         std::fs::read(path).map(|read| bytes = read)
     };
     read.map_err(|error| CommandError::usage(format!("cannot read `{path}`: {error}")))?;
-    String::from_utf8(bytes).map_err(|error| {
-        let at = error.utf8_error().valid_up_to();
-        CommandError::usage(format!("`{path}` is not UTF-8 text: byte {at} is invalid"))
-    })
+    utf8_text(bytes).map_err(|problem| CommandError::usage(format!("`{path}` {problem}")))
 }
 
 fn format_text(path: &str, text: &str, output: &Output) -> Result<String, CommandError> {
     let is_rust = Path::new(path).extension().is_some_and(|ending| ending.eq_ignore_ascii_case("rs"));
-    let formatted = if is_rust { format::rust(text) } else { format::life(text) };
+    // Formatting would hide a slip: it would move a trailing `///` to the next item, or make `1, 000` of `1,000`.
+    let without_slips = source::declarations(text, is_rust).map_err(Unset::Lex);
+    let formatted = without_slips.and_then(|_| if is_rust { format::rust(text) } else { format::life(text) });
     formatted.map_err(|unset| {
         let colour = output.stderr_colour;
         let (message, exit) = match unset {

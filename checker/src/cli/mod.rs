@@ -8,8 +8,10 @@ mod explain;
 mod explore;
 mod export;
 mod fmt;
+mod glossary;
 mod init;
 mod interruptible;
+mod lint;
 mod lsp;
 mod migrate;
 mod mutants;
@@ -40,9 +42,21 @@ use target::Targets;
 const EXIT_CODES: &str = "Exit codes: 0 holds, 1 violated, 2 wrong command line or file, 3 errors in the declaration, \
     4 incomplete, 5 vacuous, 70 internal error, 130 interrupted";
 
+/// The main help fits one screen. So it leaves the options, which are those of `check`, to that command's help.
+const HELP: &str = "\
+Usage: selvedge COMMAND [OPTIONS] FILE       `selvedge FILE` is `check`
+
+Example:
+  selvedge init shop && selvedge check shop/src/lifecycle.life
+
+Commands:
+{subcommands}
+
+`selvedge COMMAND --help` lists the options of a command.{after-help}";
+
 /// Check lifecycles declared with `selvedge::lifecycle!`, and the code generated from them
 #[derive(Debug, Parser)]
-#[command(name = "selvedge", version, about, long_about = None, after_long_help = EXIT_CODES)]
+#[command(name = "selvedge", version, about, long_about = None, after_long_help = EXIT_CODES, help_template = HELP)]
 struct Cli {
     #[command(subcommand)]
     command: Option<Command>,
@@ -63,10 +77,10 @@ enum Colour {
 
 #[derive(Debug, Subcommand)]
 enum Command {
-    /// Check the rules in every world that commands can reach (the default command)
+    /// Check the rules in every reachable world (the default command)
     Check(CheckArgs),
     /// Report the errors in declarations without exploring anything
-    Lint(TargetArgs),
+    Lint(lint::LintArgs),
     /// Format declarations
     Fmt(fmt::FmtArgs),
     /// Print the reference page of a system as Markdown
@@ -75,19 +89,19 @@ enum Command {
     Graph(GraphArgs),
     /// Explore a system step by step in a browser
     Explore(ExploreArgs),
-    /// Export a system: to other model checkers, as a schema, as test vectors
+    /// Export a system as a model, a schema or test vectors
     Export(export::ExportArgs),
-    /// Replay a counterexample or a saved path, and report where its result differs
+    /// Replay a counterexample, and report where its result differs
     Replay(ReplayArgs),
     /// Check the log of a running system against its declaration
     Trace(trace::TraceArgs),
-    /// Test another implementation of a system against its declaration
+    /// Test another implementation against the declaration
     Conform(conform::ConformArgs),
-    /// Compare two declarations and list the changes that break clients
+    /// List the changes between two declarations that break clients
     Diff(diff::DiffArgs),
-    /// Prove that stored rows stay legal and keep the rules of a new declaration, and write the SQL steps
+    /// Prove that stored rows fit a new declaration, and write the SQL
     Migrate(migrate::MigrateArgs),
-    /// Test the rules: seed faults in a system and list those that no rule finds
+    /// Seed faults in a system, and list those that no rule finds
     Mutants(mutants::MutantsArgs),
     /// Create a crate that declares a lifecycle
     Init(init::InitArgs),
@@ -97,10 +111,11 @@ enum Command {
     Completions(shell::CompletionsArgs),
     /// Print the manual page, or write one for every command
     Man(shell::ManArgs),
-    /// Explain an error code of the language
+    /// Explain an error code, a built-in rule or a word of a report
     Explain {
-        /// The code, such as `outcome_shadowed` [default: list all codes]
-        code: Option<String>,
+        /// The code or the word, such as `outcome_shadowed` or `world` [default: list all]
+        #[arg(value_name = "WORD")]
+        words: Vec<String>,
     },
 }
 
@@ -114,32 +129,29 @@ struct CheckArgs {
     /// Check for every value and any number of rows; the default if no bound is declared
     #[arg(long)]
     unbounded: bool,
-    /// The program Z3, for proofs by induction without a bound [default: z3]
-    #[arg(long, value_name = "PROGRAM")]
-    solver: Option<PathBuf>,
-    /// Write the proofs as an SMT-LIB script that a solver can confirm; implies `--unbounded`
-    #[arg(long, value_name = "PATH")]
-    certificate: Option<PathBuf>,
-    /// The policy of the container agent; `published` if the target is `reconcile`, every policy without a target
-    #[arg(long, value_enum)]
-    policy: Option<Policy>,
-    /// The search that explores the worlds
-    #[arg(long, value_enum, default_value_t = EngineChoice::Exact)]
-    engine: EngineChoice,
-    #[command(flatten)]
-    exact: ExactArgs,
     /// Output format
     #[arg(long, value_enum, default_value_t = Format::Text)]
     format: Format,
     /// Also write a report to a file in any of these formats, such as `html=report.html`; repeatable
     #[arg(long, value_name = "FORMAT=PATH")]
     report: Vec<String>,
-    /// Show the paths to hazards step by step
+    /// List every built-in rule, and show the paths to hazards step by step
     #[arg(long, short)]
     verbose: bool,
     /// Check again whenever one of the files changes
     #[arg(long)]
     watch: bool,
+    /// The program Z3, for proofs by induction without a bound [default: z3]
+    #[arg(long, value_name = "PROGRAM")]
+    solver: Option<PathBuf>,
+    /// Write the proofs as an SMT-LIB script that a solver can confirm; implies `--unbounded`
+    #[arg(long, value_name = "PATH")]
+    certificate: Option<PathBuf>,
+    /// The search that explores the worlds
+    #[arg(long, value_enum, default_value_t = EngineChoice::Exact)]
+    engine: EngineChoice,
+    #[command(flatten)]
+    exact: ExactArgs,
     /// Explore only worlds that are at most this many steps from the initial one
     #[arg(long, value_name = "STEPS")]
     max_depth: Option<u32>,
@@ -154,6 +166,9 @@ struct CheckArgs {
     threads: Option<std::num::NonZero<usize>>,
     #[command(flatten)]
     progress: ProgressArgs,
+    /// The policy of the container agent; `published` if the target is `reconcile`, every policy without a target
+    #[arg(long, value_enum)]
+    policy: Option<Policy>,
 }
 
 /// Options of the exact engine.
@@ -187,12 +202,6 @@ impl Default for ProgressArgs {
     fn default() -> Self {
         Self { quiet: false, progress_every: USUAL_INTERVAL }
     }
-}
-
-#[derive(Debug, Args)]
-struct TargetArgs {
-    /// Systems by name, or files that contain a declaration [default: all compiled systems]
-    targets: Vec<String>,
 }
 
 #[derive(Debug, Args)]
@@ -300,14 +309,14 @@ fn dispatch(cli: Cli, targets: Targets<'_>, output: Output) -> Exit {
         Some(Command::Check(args)) if args.watch => watch::watch(&args, targets, &output),
         None => check::check(&cli.check, targets, &output),
         Some(Command::Check(args)) => check::check(&args, targets, &output),
-        Some(Command::Lint(args)) => check::lint(&args.targets, targets),
+        Some(Command::Lint(args)) => lint::lint(&args, targets),
         Some(Command::Fmt(args)) => fmt::fmt(&args, &output),
         Some(Command::Doc(args)) => documents::doc(&args, targets),
         Some(Command::Graph(args)) => documents::graph(&args, targets),
         Some(Command::Explore(args)) => explore::explore(&args, targets),
         Some(Command::Export(args)) => export::export(&args, targets),
         Some(Command::Replay(args)) => replay::replay(&args, targets),
-        Some(Command::Trace(args)) => trace::trace(&args, targets),
+        Some(Command::Trace(args)) => trace::trace(&args, targets, &output),
         Some(Command::Conform(args)) => conform::conform(&args, targets),
         Some(Command::Diff(args)) => diff::diff(&args, targets),
         Some(Command::Migrate(args)) => migrate::migrate(args, targets),
@@ -316,7 +325,7 @@ fn dispatch(cli: Cli, targets: Targets<'_>, output: Output) -> Exit {
         Some(Command::Lsp) => lsp::serve(),
         Some(Command::Completions(args)) => shell::completions(&args),
         Some(Command::Man(args)) => shell::man(&args),
-        Some(Command::Explain { code }) => explain::explain(code.as_deref()),
+        Some(Command::Explain { words }) => explain::explain(&words.join(" ")),
     };
     result.unwrap_or_else(|error| {
         output::complain(&error.message);

@@ -2,7 +2,8 @@
 
 use clap::ValueEnum;
 use selvedge_engine::declaration::CommandError;
-use std::io::{ErrorKind, IsTerminal, Write};
+use std::fs::{self, File, Metadata};
+use std::io::{self, ErrorKind, IsTerminal, Write};
 use std::path::Path;
 
 /// The output format of commands that produce no check report.
@@ -36,16 +37,44 @@ impl Output {
         let columns = std::env::var("COLUMNS").ok().and_then(|columns| columns.parse().ok());
         let terminal = terminal_size::terminal_size().map(|(width, _)| usize::from(width.0));
         Self {
-            colour: wanted(std::io::stdout().is_terminal()),
-            stderr_colour: wanted(std::io::stderr().is_terminal()),
+            colour: wanted(io::stdout().is_terminal()),
+            stderr_colour: wanted(io::stderr().is_terminal()),
             width: columns.or(terminal).unwrap_or(USUAL_WIDTH),
         }
+    }
+
+    /// Breaks long lines between words if stdout is a terminal. In a pipe they stay whole, for scripts.
+    pub(super) fn wrapped(&self, text: String) -> String {
+        if !io::stdout().is_terminal() {
+            return text;
+        }
+        let mut out = String::new();
+        for line in text.lines() {
+            let words = line.trim_start();
+            let indent = line.len() - words.len();
+            let mut used = indent;
+            out.push_str(&line[..indent]);
+            for (index, word) in words.split(' ').enumerate() {
+                let length = word.chars().count();
+                if index > 0 && used + 1 + length > self.width {
+                    used = indent + 2;
+                    out.extend(["\n", &" ".repeat(used)]);
+                } else if index > 0 {
+                    used += 1;
+                    out.push(' ');
+                }
+                used += length;
+                out.push_str(word);
+            }
+            out.push('\n');
+        }
+        out
     }
 }
 
 /// Prints a result. A closed pipe is not an error: its reader has read enough.
 pub(super) fn print(text: &str) -> Result<(), CommandError> {
-    let mut stdout = std::io::stdout().lock();
+    let mut stdout = io::stdout().lock();
     match stdout.write_all(text.as_bytes()).and_then(|()| stdout.flush()) {
         Err(error) if error.kind() != ErrorKind::BrokenPipe => {
             Err(CommandError::usage(format!("cannot write to stdout: {error}")))
@@ -56,23 +85,43 @@ pub(super) fn print(text: &str) -> Result<(), CommandError> {
 
 /// Prints a message to stderr.
 pub(super) fn complain(text: &str) {
-    let _ = writeln!(std::io::stderr().lock(), "{text}");
+    let _ = writeln!(io::stderr().lock(), "{text}");
 }
 
 /// Writes a result to a file atomically. A pipe or a device is written to and not replaced; a symbolic link is
-/// followed.
+/// followed. A file that exists keeps its mode and its owner.
 pub(super) fn write(path: &Path, text: &str) -> Result<(), CommandError> {
-    let refuse = |error: std::io::Error| CommandError::usage(format!("cannot write `{}`: {error}", path.display()));
-    let file = std::fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
+    let refuse = |error: io::Error| CommandError::usage(format!("cannot write `{}`: {error}", path.display()));
+    let file = fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
     if file.exists() && !file.is_file() {
-        return std::fs::write(&file, text).map_err(refuse);
+        return fs::write(&file, text).map_err(refuse);
     }
     let mut partial = file.clone().into_os_string();
     partial.push(format!(".{}.partial", std::process::id()));
-    std::fs::write(&partial, text).and_then(|()| std::fs::rename(&partial, &file)).map_err(|error| {
-        let _ = std::fs::remove_file(&partial);
+    let replace = || {
+        let mut new = File::create(&partial)?;
+        // Only root can give a file away. For others, the owner stays only if the file itself is written.
+        if fs::metadata(&file).is_ok_and(|old| imitate(&new, &old).is_err()) && fs::write(&file, text).is_ok() {
+            return fs::remove_file(&partial);
+        }
+        new.write_all(text.as_bytes())?;
+        fs::rename(&partial, &file)
+    };
+    replace().map_err(|error| {
+        let _ = fs::remove_file(&partial);
         refuse(error)
     })
+}
+
+/// Gives a new file the mode and the owner of an old one. It is still empty, so no secret is readable meanwhile.
+fn imitate(new: &File, old: &Metadata) -> io::Result<()> {
+    new.set_permissions(old.permissions())?;
+    #[cfg(unix)]
+    {
+        use std::os::unix::fs::{MetadataExt, fchown};
+        fchown(new, Some(old.uid()), Some(old.gid()))?;
+    }
+    Ok(())
 }
 
 /// Prints a result, or writes it to the given file.

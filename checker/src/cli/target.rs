@@ -2,7 +2,7 @@
 
 use crate::check::{CheckOptions, check_interpreted};
 use crate::systems::{NamedSystem, start_interpreted_session};
-use selvedge_engine::declaration::{CommandError, Declaration};
+use selvedge_engine::declaration::{CommandError, Declaration, RefusedDeclaration};
 use selvedge_engine::interactive::{DynSession, SessionInput};
 use selvedge_engine::report::Report;
 use selvedge_spec::ir::EntityId;
@@ -26,13 +26,17 @@ pub(super) struct Target {
 impl Targets<'_> {
     /// Finds a target by the name of a compiled system or by the path of a file.
     pub(super) fn find(&self, name: &str) -> Result<Target, CommandError> {
+        Ok(self.examine(name)?)
+    }
+
+    fn examine(&self, name: &str) -> Result<Target, RefusedDeclaration> {
         if let Some(system) = self.compiled(name) {
-            return self.target(system);
+            return self.target(system).map_err(|error| RefusedDeclaration::unreadable(&system.path(), error));
         }
         if is_file(name) {
-            return Ok(Target { declaration: Declaration::read(name, self.colour)?, compiled: None });
+            return Ok(Target { declaration: Declaration::examine(name, self.colour)?, compiled: None });
         }
-        Err(self.unknown(name, self.near(name).map(|near| format!("`{near}`"))))
+        Err(RefusedDeclaration::unreadable(name, self.unknown(name, self.near(name).map(|near| format!("`{near}`")))))
     }
 
     /// The named target, or the first compiled system.
@@ -44,13 +48,13 @@ impl Targets<'_> {
     }
 
     /// The named targets, or every compiled system.
-    pub(super) fn all(&self, names: &[String]) -> Vec<Result<Target, CommandError>> {
+    pub(super) fn all(&self, names: &[String]) -> Vec<Result<Target, RefusedDeclaration>> {
         if !names.is_empty() {
-            return names.iter().map(|name| self.find(name)).collect();
+            return names.iter().map(|name| self.examine(name)).collect();
         }
         match self.defaults() {
-            Ok(systems) => systems.into_iter().map(|system| self.target(system)).collect(),
-            Err(error) => vec![Err(error)],
+            Ok(systems) => systems.into_iter().map(|system| self.examine(system.name)).collect(),
+            Err(error) => vec![Err(RefusedDeclaration::unreadable(".", error))],
         }
     }
 

@@ -1,10 +1,10 @@
 //! `selvedge trace`.
 
 use super::interruptible::{Interruptible, WholeLines};
-use super::output::{self, OutputFormat};
+use super::output::{self, Output, OutputFormat};
 use super::target::Targets;
 use crate::controller::reconcile;
-use crate::logs::{self, Follower, TraceOptions};
+use crate::logs::{self, Follower, LineDefaults, TraceOptions};
 use clap::Args;
 use selvedge_engine::declaration::CommandError;
 use selvedge_engine::progress::Watch;
@@ -19,11 +19,14 @@ use std::sync::Arc;
 pub(super) struct TraceArgs {
     /// A system by name, or a file that contains a declaration
     target: String,
-    /// The log: lines with JSON objects, one JSON array, or CSV; `-` reads stdin
+    /// The log: lines with JSON objects, one JSON array, or CSV, also compressed with gzip; `-` reads stdin
     log: String,
     /// Entity of the rows whose line names none
     #[arg(long, value_name = "NAME")]
     entity: Option<String>,
+    /// Time zone of instants that have none: `UTC`, an offset such as `+01:00`, or a name such as `Europe/Berlin`
+    #[arg(long, value_name = "ZONE", value_parser = logs::time_zone, allow_hyphen_values = true)]
+    time_zone: Option<jiff::tz::TimeZone>,
     /// Greatest number of steps between two observed rows [default: 1, or 0 in a log that contains commands]
     #[arg(long, value_name = "STEPS")]
     coalesced: Option<u32>,
@@ -48,7 +51,7 @@ pub(super) struct TraceArgs {
 const BUFFER: usize = 1 << 16;
 
 /// Checks a log against a declaration.
-pub(super) fn trace(args: &TraceArgs, targets: Targets<'_>) -> Result<Exit, CommandError> {
+pub(super) fn trace(args: &TraceArgs, targets: Targets<'_>, output: &Output) -> Result<Exit, CommandError> {
     let target = targets.find(&args.target)?;
     let cannot = |error: io::Error| CommandError::usage(format!("cannot read `{}`: {error}", args.log));
     if args.follow && target.is_loop() {
@@ -82,14 +85,14 @@ pub(super) fn trace(args: &TraceArgs, targets: Targets<'_>) -> Result<Exit, Comm
             logs::finding(finding).lines().for_each(output::complain);
         }
     };
+    let defaults = LineDefaults { entity: args.entity.as_deref(), zone: args.time_zone.as_ref() };
     let traced =
-        logs::trace_live(&declaration.system, &mut log, (options, args.entity.as_deref()), &watch, &mut notify)
-            .map_err(cannot)?;
-    let render = match args.format {
-        OutputFormat::Text => logs::text,
-        OutputFormat::Json => logs::json,
-    };
-    output::print(&render(&traced, &declaration.system.name.text, &args.log))?;
+        logs::trace_live(&declaration.system, &mut log, (options, defaults), &watch, &mut notify).map_err(cannot)?;
+    let name = &declaration.system.name.text;
+    output::print(&match args.format {
+        OutputFormat::Text => output.wrapped(logs::text(&traced, name, &args.log)),
+        OutputFormat::Json => logs::json(&traced, name, &args.log),
+    })?;
     Ok(match traced.checklist.exit() {
         _ if watch.is_interrupted() => Exit::Interrupted,
         _ if traced.is_of_another_system() => Exit::Usage,

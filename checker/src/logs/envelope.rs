@@ -1,6 +1,7 @@
 //! Finds the record in a line as loggers and container runtimes write it: behind a prefix, inside a wrapper, or as a
 //! bare row. A line without a record is *ordinary*.
 
+use super::LineDefaults;
 use super::lenient::PassedOver;
 use super::line::LogLine;
 use super::parse::{EXPECTED, LineParts, entity};
@@ -20,8 +21,7 @@ const MOST_WRAPPERS: usize = 4;
 /// Reads the lines of one log.
 pub(super) struct LineReader<'a> {
     pub(super) system: &'a System,
-    /// The entity of rows whose line names none.
-    pub(super) entity: Option<&'a str>,
+    pub(super) defaults: LineDefaults<'a>,
     pub(super) passed_over: PassedOver,
     /// True if a line had the key `row` or `command`. Then a bare row is more likely a quotation than a record.
     has_keyed_records: bool,
@@ -29,8 +29,8 @@ pub(super) struct LineReader<'a> {
 }
 
 impl<'a> LineReader<'a> {
-    pub(super) fn new(system: &'a System, entity: Option<&'a str>) -> Self {
-        Self { system, entity, passed_over: PassedOver::default(), has_keyed_records: false, has_bare_rows: false }
+    pub(super) fn new(system: &'a System, defaults: LineDefaults<'a>) -> Self {
+        Self { system, defaults, passed_over: PassedOver::default(), has_keyed_records: false, has_bare_rows: false }
     }
 
     /// Reads a line. Returns `None` for an ordinary one.
@@ -50,7 +50,7 @@ impl<'a> LineReader<'a> {
         if is_suspect(system, prefix) {
             return Err("it begins with the remains of another line".to_owned());
         }
-        let mut parts = match LineParts::of(system, object, self.entity) {
+        let mut parts = match LineParts::of(system, object, self.defaults) {
             Ok(parts) => parts,
             Err(error) if error.is_data() && is_suspect(system, text) => {
                 return Err(format!("it is not a line of a log: {error}"));
@@ -73,7 +73,7 @@ impl<'a> LineReader<'a> {
             self.has_keyed_records |= parts.has_row_or_command();
         } else if let Some(line) = self.unwrap(number, &parts.wrapped, wrappers)? {
             // A logger may use these keys for its own purposes, so they are listed and not read.
-            parts.keys_about_record(self.entity).for_each(|key| self.passed_over.key(key));
+            parts.keys_about_record(self.defaults.entity).for_each(|key| self.passed_over.key(key));
             return Ok(Some(line));
         } else if self.has_bare_rows && parts.has_key_and_field(system) {
             return Err("it has the key and a field of a row, but no `state`".to_owned());

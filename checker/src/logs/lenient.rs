@@ -26,6 +26,14 @@ pub struct PassedOver {
     pub forms: BTreeSet<&'static str>,
 }
 
+/// The knowledge with which values are read.
+#[derive(Clone, Copy)]
+pub(super) struct Reading<'a> {
+    pub(super) system: &'a System,
+    /// The time zone of instants that have none.
+    pub(super) zone: Option<&'a jiff::tz::TimeZone>,
+}
+
 /// A key that an object may have.
 #[derive(Clone, Copy)]
 struct Key<'a> {
@@ -81,46 +89,46 @@ impl PassedOver {
         self.floats |= other.floats;
     }
 
-    pub(super) fn row(&mut self, system: &System, entity: &Entity, json: &mut Json) -> Converted {
-        self.object(system, &entity.fields.iter().chain([&entity.key]), Some("state"), json)?;
+    pub(super) fn row(&mut self, reading: Reading, entity: &Entity, json: &mut Json) -> Converted {
+        self.object(reading, &entity.fields.iter().chain([&entity.key]), Some("state"), json)?;
         self.name(json.get_mut("state"), entity.states.iter().map(|state| state.wire.as_str()));
         Ok(())
     }
 
-    pub(super) fn command(&mut self, system: &System, json: &mut Json) -> Converted {
-        self.named(system, &system.commands.iter().map(|own| (own.name.as_str(), &own.inputs[..])), json)
+    pub(super) fn command(&mut self, reading: Reading, json: &mut Json) -> Converted {
+        self.named(reading, &reading.system.commands.iter().map(|own| (own.name.as_str(), &own.inputs[..])), json)
     }
 
-    pub(super) fn reply(&mut self, system: &System, json: &mut Json) -> Converted {
+    pub(super) fn reply(&mut self, reading: Reading, json: &mut Json) -> Converted {
         let Json::Object(object) = json else { return Ok(()) };
-        let optional = ["event", "error"].into_iter().chain(system.has_more_events().then_some("more_events"));
+        let optional = ["event", "error"].into_iter().chain(reading.system.has_more_events().then_some("more_events"));
         self.keys(object, &["command", "outcome"].map(Key::required).into_iter().chain(optional.map(Key::optional)))?;
-        self.name(object.get_mut("command"), system.commands.iter().map(|command| command.name.as_str()));
-        if let Some(command) = system.commands.iter().find(|own| json["command"] == own.name.as_str()) {
+        self.name(object.get_mut("command"), reading.system.commands.iter().map(|command| command.name.as_str()));
+        if let Some(command) = reading.system.commands.iter().find(|own| json["command"] == own.name.as_str()) {
             self.name(json.get_mut("outcome"), command.outcomes.iter().map(|outcome| outcome.wire.as_str()));
         }
-        self.payload(system, &system.events, json.get_mut("event"))?;
-        self.payload(system, &system.errors, json.get_mut("error"))?;
+        self.payload(reading, &reading.system.events, json.get_mut("event"))?;
+        self.payload(reading, &reading.system.errors, json.get_mut("error"))?;
         let more = json.get_mut("more_events").and_then(Json::as_array_mut).into_iter().flatten();
-        more.filter_map(Json::as_object_mut).try_for_each(|more| self.row_event(system, more))
+        more.filter_map(Json::as_object_mut).try_for_each(|more| self.row_event(reading, more))
     }
 
     /// An element of `more_events`.
-    fn row_event(&mut self, system: &System, object: &mut Map<String, Json>) -> Converted {
+    fn row_event(&mut self, reading: Reading, object: &mut Map<String, Json>) -> Converted {
         self.keys(object, &[Key::required("event"), Key::optional("row")].into_iter())?;
-        self.payload(system, &system.events, object.get_mut("event"))?;
-        system.entities.iter().try_for_each(|entity| {
+        self.payload(reading, &reading.system.events, object.get_mut("event"))?;
+        reading.system.entities.iter().try_for_each(|entity| {
             let key = object.get_mut("row").and_then(|row| row.get_mut(entity.name.as_str()));
-            key.map_or(Ok(()), |key| self.value(system, &entity.key.ty, key))
+            key.map_or(Ok(()), |key| self.value(reading, &entity.key.ty, key))
         })
     }
 
-    fn payload(&mut self, system: &System, all: &[Payload], json: Option<&mut Json>) -> Converted {
+    fn payload(&mut self, reading: Reading, all: &[Payload], json: Option<&mut Json>) -> Converted {
         let all = all.iter().map(|own| (own.name.as_str(), &own.fields[..]));
-        json.map_or(Ok(()), |json| self.named(system, &all, json))
+        json.map_or(Ok(()), |json| self.named(reading, &all, json))
     }
 
-    pub(super) fn value(&mut self, system: &System, ty: &Type, json: &mut Json) -> Converted {
+    pub(super) fn value(&mut self, reading: Reading, ty: &Type, json: &mut Json) -> Converted {
         match ty {
             Type::Int if json.is_f64() || json.is_string() => {
                 let number = spelling::integer(json)
@@ -130,17 +138,17 @@ impl PassedOver {
                 *json = number.into();
             }
             Type::Timestamp if !json.is_null() => {
-                let canonical = Json::from(spelling::instant(json)?.to_string());
+                let canonical = Json::from(spelling::instant(json, reading.zone)?.to_string());
                 self.forms.extend((canonical != *json).then_some("instants in other forms"));
                 *json = canonical;
             }
             Type::List(ty) | Type::Set(ty) => {
-                return json.as_array_mut().into_iter().flatten().try_for_each(|item| self.value(system, ty, item));
+                return json.as_array_mut().into_iter().flatten().try_for_each(|item| self.value(reading, ty, item));
             }
-            Type::Ref(entity) => return self.value(system, system.identity(*entity), json),
-            Type::Named(id) => match &system.type_def(*id).kind {
-                TypeKind::Newtype(base, _) => return self.value(system, base, json),
-                TypeKind::Record(fields) => return self.object(system, &fields.iter(), None, json),
+            Type::Ref(entity) => return self.value(reading, reading.system.identity(*entity), json),
+            Type::Named(id) => match &reading.system.type_def(*id).kind {
+                TypeKind::Newtype(base, _) => return self.value(reading, base, json),
+                TypeKind::Record(fields) => return self.object(reading, &fields.iter(), None, json),
                 TypeKind::Enum(variants) => self.name(Some(json), variants.iter().map(|(name, _)| name.as_str())),
                 TypeKind::External(_) => {}
             },
@@ -165,7 +173,7 @@ impl PassedOver {
     /// An object whose key names a command, an event or an error. Without a known name it stays, for the error message.
     fn named<'a>(
         &mut self,
-        system: &System,
+        reading: Reading,
         items: &(impl Iterator<Item = (&'a str, &'a [Field])> + Clone),
         json: &mut Json,
     ) -> Converted {
@@ -177,13 +185,13 @@ impl PassedOver {
         self.nulls |= object.values().any(Json::is_null);
         object.retain(|_, value| !value.is_null());
         items.clone().try_for_each(|(name, fields)| {
-            object.get_mut(name).map_or(Ok(()), |value| self.object(system, &fields.iter(), None, value))
+            object.get_mut(name).map_or(Ok(()), |value| self.object(reading, &fields.iter(), None, value))
         })
     }
 
     fn object<'a>(
         &mut self,
-        system: &System,
+        reading: Reading,
         fields: &(impl Iterator<Item = &'a Field> + Clone),
         kept: Option<&'a str>,
         json: &mut Json,
@@ -191,7 +199,7 @@ impl PassedOver {
         let Json::Object(object) = json else { return Ok(()) };
         self.keys(object, &fields.clone().map(Key::of).chain(kept.map(Key::required)))?;
         fields.clone().try_for_each(|field| {
-            let converted = object.get_mut(&field.wire).map_or(Ok(()), |value| self.value(system, &field.ty, value));
+            let converted = object.get_mut(&field.wire).map_or(Ok(()), |value| self.value(reading, &field.ty, value));
             converted.map_err(|problem| format!("{}: {problem}", field.wire))
         })
     }

@@ -1,7 +1,7 @@
 //! Checks the log of a running system: is there a run of the declaration that explains it?
 //!
 //! ```text
-//! records -> csv -> envelope -> parse -> line (a command and its reply, or an observed row)
+//! gzip -> records -> csv -> envelope -> parse -> line (a command and its reply, or an observed row)
 //!         -> search, order (the possible explanations so far) -> track (knowledge of the rows)
 //!                explain, whole_step (steps that lead to a row) -> symbolic
 //!                judge (the declared rules) -> index
@@ -15,6 +15,7 @@ mod csv;
 mod envelope;
 mod explain;
 mod follow;
+mod gzip;
 mod index;
 mod judge;
 mod knowledge;
@@ -33,6 +34,7 @@ mod timeline;
 mod track;
 mod whole_step;
 mod why;
+mod zone;
 
 pub(crate) use follow::Follower;
 pub use lenient::PassedOver;
@@ -40,6 +42,7 @@ pub(crate) use reader::trace_live;
 pub(crate) use render::finding;
 pub use render::{json, text};
 pub use why::{Instead, Why};
+pub(crate) use zone::time_zone;
 
 use selvedge_engine::checklist::Checklist;
 use selvedge_engine::progress::Watch;
@@ -50,6 +53,18 @@ use std::io::{self, BufRead};
 
 /// The number of problems reported in full; further ones are counted.
 const MOST_PROBLEMS: usize = 20;
+
+/// The number of unexplained lines after the first whose reasons are kept.
+const MOST_FURTHER: usize = 100;
+
+/// The values for what the lines of a log leave out.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct LineDefaults<'a> {
+    /// The entity of rows whose line names none.
+    pub(crate) entity: Option<&'a str>,
+    /// The time zone of instants that have none.
+    pub(crate) zone: Option<&'a jiff::tz::TimeZone>,
+}
 
 /// Options that relax the check for incomplete logs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -92,6 +107,8 @@ pub struct Traced {
     pub unexplained: Option<(u64, Why)>,
     /// The number of further unexplained lines.
     pub further: u64,
+    /// The first 100 of them, with their numbers.
+    pub further_unexplained: Vec<(u64, Why)>,
     /// The first lines that were invalid or could not be decided, with the reasons.
     pub unreadable: Vec<(u64, String)>,
     /// The number of further such lines.
@@ -150,7 +167,12 @@ impl Traced {
     fn add(&mut self, finding: LogFinding) {
         match finding {
             LogFinding::Unexplained(line, why) if self.unexplained.is_none() => self.unexplained = Some((line, *why)),
-            LogFinding::Unexplained(..) => self.further += 1,
+            LogFinding::Unexplained(line, why) => {
+                self.further += 1;
+                if self.further_unexplained.len() < MOST_FURTHER {
+                    self.further_unexplained.push((line, *why));
+                }
+            }
             LogFinding::Unchecked(line, words) if self.unreadable.len() < MOST_PROBLEMS => {
                 self.unreadable.push((line, words));
             }
@@ -168,5 +190,5 @@ impl Traced {
 /// # Errors
 /// If the log cannot be read.
 pub fn trace(system: &System, mut log: impl BufRead, options: TraceOptions) -> io::Result<Traced> {
-    trace_live(system, &mut log, (options, None), &Watch::default(), &mut |_| {})
+    trace_live(system, &mut log, (options, LineDefaults::default()), &Watch::default(), &mut |_| {})
 }

@@ -1,7 +1,8 @@
 //! Parses a line of a log: a command with its reply, an observed row, or a deletion.
 
+use super::LineDefaults;
 use super::envelope::{WRAPPERS, unquoted};
-use super::lenient::PassedOver;
+use super::lenient::{PassedOver, Reading};
 use super::line::{Exchange, LogLine, LogRecord, Observation};
 use super::spelling::{self, is_same_name};
 use selvedge_spec::interpret::wire::{self, Reply, WireError};
@@ -49,6 +50,8 @@ pub(super) struct LineParts<'a> {
     /// The values under which a logger may have put the record.
     pub(super) wrapped: Vec<&'a RawValue>,
     passed_over: PassedOver,
+    /// The time zone of instants that have none.
+    zone: Option<&'a jiff::tz::TimeZone>,
 }
 
 /// The first member of a line that is an object with an outcome, such as `response`.
@@ -73,15 +76,16 @@ fn has_bare_outcome(system: &System, unknown: &PassedOver, text: &str) -> bool {
 }
 
 impl<'a> LineParts<'a> {
-    /// Parses an object. `entity` is that of its row, unless it names one.
-    pub(super) fn of(system: &System, text: &'a str, entity: Option<&'a str>) -> serde_json::Result<Self> {
+    /// Parses an object.
+    pub(super) fn of(system: &System, text: &'a str, defaults: LineDefaults<'a>) -> serde_json::Result<Self> {
         let mut parts = Self::default();
         // One pass decodes a line in the wire format. Any other line is split first, and then each part is decoded.
         if parts.parse(system, text, true).is_err() {
             parts = Self::default();
             parts.parse(system, text, false)?;
         }
-        parts.entity = parts.entity.or(entity.map(|name| LineText(name.into())));
+        parts.entity = parts.entity.or(defaults.entity.map(|name| LineText(name.into())));
+        parts.zone = defaults.zone;
         Ok(parts)
     }
 
@@ -169,7 +173,8 @@ impl<'a> LineParts<'a> {
             return Err("its `outcome` is outside a reply: put the whole reply under `reply`".to_owned());
         }
         let record = self.record(system)?;
-        let at = self.at.as_ref().map(spelling::instant).transpose().map_err(|problem| format!("`at`: {problem}"))?;
+        let at = self.at.as_ref().map(|at| spelling::instant(at, self.zone));
+        let at = at.transpose().map_err(|problem| format!("`at`: {problem}"))?;
         passed_over.add(&self.passed_over);
         Ok(LogLine { number, record, at, window: super::symbolic::Window::default() })
     }
@@ -214,11 +219,12 @@ impl<'a> LineParts<'a> {
         let decoded = self.decode(system, part, entity, raw).or_else(|strict| {
             wire::decode_value(system, &Type::Json, raw).map_err(|error| error.to_string())?;
             let mut json: Json = serde_json::from_str(raw.get()).map_err(|_| strict.to_string())?;
+            let reading = Reading { system, zone: self.zone };
             match part {
-                LinePart::Command => self.passed_over.command(system, &mut json),
-                LinePart::Reply => self.passed_over.reply(system, &mut json),
-                LinePart::Row => self.passed_over.row(system, system.entity(entity), &mut json),
-                LinePart::Deleted => self.passed_over.value(system, system.identity(entity), &mut json),
+                LinePart::Command => self.passed_over.command(reading, &mut json),
+                LinePart::Reply => self.passed_over.reply(reading, &mut json),
+                LinePart::Row => self.passed_over.row(reading, system.entity(entity), &mut json),
+                LinePart::Deleted => self.passed_over.value(reading, system.identity(entity), &mut json),
             }?;
             self.decode(system, part, entity, &json).map_err(|error| error.to_string())
         });

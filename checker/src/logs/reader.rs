@@ -13,18 +13,18 @@ use super::standing::Doubt;
 use super::symbolic::Window;
 use super::timeline::Timeline;
 use super::track::{Searched, TraceSetup};
-use super::{LogFinding, TraceOptions, Traced};
+use super::{LineDefaults, LogFinding, TraceOptions, Traced};
 use selvedge_engine::progress::Watch;
 use selvedge_spec::ir::System;
 use std::io::{self, BufRead};
 use std::rc::Rc;
 
 /// Like [`trace`](super::trace), and calls `notify` with each finding as soon as it is certain. After an interruption of
-/// `watch`, no further line is checked, and the result says so. `entity` is that of rows whose line names none.
+/// `watch`, no further line is checked, and the result says so.
 pub(crate) fn trace_live(
     system: &System,
     log: &mut dyn BufRead,
-    (options, entity): (TraceOptions, Option<&str>),
+    (options, defaults): (TraceOptions, LineDefaults<'_>),
     watch: &Watch,
     notify: &mut dyn FnMut(&LogFinding),
 ) -> io::Result<Traced> {
@@ -43,7 +43,7 @@ pub(crate) fn trace_live(
         setup: &main,
         search: Search::new(&main),
         for_rules: for_rules.as_ref().map(Search::new),
-        lines: LineReader::new(system, entity),
+        lines: LineReader::new(system, defaults),
         header: None,
         latest: None,
         timeline: Timeline::new(system, options.is_complete()),
@@ -51,7 +51,7 @@ pub(crate) fn trace_live(
         traced: Traced::default(),
     };
     let mut last = 0;
-    records::read(log, &mut |bytes, end| {
+    let read = records::read(log, &mut |bytes, end| {
         if watch.is_interrupted() {
             return;
         }
@@ -60,11 +60,13 @@ pub(crate) fn trace_live(
             reader.record(last, bytes, end);
         }
         reader.settle(last.saturating_sub(options.reordered), notify);
-    })?;
+    });
+    // An interruption cuts compressed data, which is no fault of the log.
     if watch.is_interrupted() {
         // The lines that wait may depend on lines that were not read.
         reader.coverage.interrupted_after = Some(last.saturating_sub(options.reordered));
     } else {
+        read?;
         reader.finish(last, notify);
     }
     let LogReader { traced, coverage, lines, timeline, .. } = reader;
@@ -122,7 +124,7 @@ impl LogReader<'_> {
         let text =
             str::from_utf8(bytes).map_err(|error| format!("it is not UTF-8 after {} bytes", error.valid_up_to()))?;
         let Some(header) = &self.header else { return self.lines.read(number, text) };
-        let object = header.object(self.lines.system, self.lines.entity, text)?;
+        let object = header.object(self.lines.system, self.lines.defaults.entity, text)?;
         let line = self.lines.read(number, &object)?;
         line.map(Some).ok_or_else(|| "the header has no column for the key of a row".to_owned())
     }

@@ -1,7 +1,8 @@
 //! Splits a log into records: its lines, or the elements of one JSON array.
 
 use super::csv::Header;
-use std::io::{self, BufRead, Read};
+use super::gzip::Expanded;
+use std::io::{self, BufRead, BufReader, Read};
 
 /// The greatest length of a record in bytes.
 pub(super) const LONGEST: usize = 1 << 20;
@@ -19,12 +20,20 @@ pub(super) enum RecordEnd {
 
 /// Calls `each` with every record, including empty ones. An empty record stands for each further line of a record.
 pub(super) fn read(mut log: impl BufRead, each: &mut dyn FnMut(&[u8], RecordEnd)) -> io::Result<()> {
+    let mut magic = Vec::new();
+    log.by_ref().take(2).read_to_end(&mut magic)?;
+    let mut log = magic.as_slice().chain(log);
+    if magic == [0x1f, 0x8b] { split(&mut BufReader::new(Expanded::new(log)), each) } else { split(&mut log, each) }
+}
+
+fn split(mut log: &mut dyn BufRead, each: &mut dyn FnMut(&[u8], RecordEnd)) -> io::Result<()> {
     // The first two visible characters tell an array from a line such as `[info] started`.
     let (mut start, mut visible) = (Vec::new(), Vec::new());
-    while visible.len() < 2 && start.len() < LONGEST && log.by_ref().take(1).read_to_end(&mut start)? == 1 {
+    while visible.len() < 2 && start.len() < LONGEST && (&mut log).take(1).read_to_end(&mut start)? == 1 {
         match start[..] {
             [0xff, 0xfe] | [0xfe, 0xff] => return Err(io::Error::other("it is UTF-16; convert it to UTF-8")),
-            [0x1f, 0x8b] => return Err(io::Error::other("it is compressed; pipe it through `zcat`")),
+            [0x1f, 0x8b] => return Err(io::Error::other("it is compressed twice; pipe it through `zcat`")),
+            [b'(', 0xb5] | [0xfd, b'7'] => return Err(io::Error::other("it is compressed, not with gzip; expand it")),
             [0xef] | [0xef, 0xbb] => {}
             [0xef, 0xbb, 0xbf] => start.clear(),
             _ => visible.extend(start.last().filter(|byte| !byte.is_ascii_whitespace())),
@@ -133,7 +142,7 @@ mod tests {
                 format!("\u{feff} {:#}\n", json!(values)),
             ] {
                 let mut found: Vec<Value> = Vec::new();
-                let log = io::BufReader::with_capacity(random.usize(1..9), log.as_bytes());
+                let log = BufReader::with_capacity(random.usize(1..9), log.as_bytes());
                 read(log, &mut |bytes, _| found.extend(serde_json::from_slice(bytes).ok())).unwrap();
                 assert_eq!(found, values, "seed {seed}");
             }

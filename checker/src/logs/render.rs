@@ -11,7 +11,7 @@ use std::fmt::Write as _;
 /// Increased when a field changes its meaning or is removed.
 const SCHEMA_VERSION: u32 = 1;
 
-/// The greatest number of keys that a line of the text names.
+/// The greatest number of keys that a line of the text names, and of further unexplained lines that it lists.
 const MOST_NAMED: usize = 20;
 
 /// The result as text for people.
@@ -22,6 +22,9 @@ pub fn text(traced: &Traced, system: &str, log: &str) -> String {
     let _ = writeln!(out, "{system}, {log}: {}", headline(traced));
     if let Some((_, why)) = &traced.unexplained {
         explanation(&mut out, why);
+    }
+    for (number, why) in traced.further_unexplained.iter().take(MOST_NAMED) {
+        let _ = writeln!(out, "  line {number} is unexplained too: {} {}: {}", why.entity, why.row, why.found);
     }
     for rule in &traced.broken {
         let _ = writeln!(out, "  {}", broken(rule));
@@ -51,7 +54,7 @@ pub fn text(traced: &Traced, system: &str, log: &str) -> String {
         let _ = write!(out, ", {}", plural(traced.gaps, "gap"));
     }
     if traced.further > 0 {
-        let _ = write!(out, ", {} more unexplained", traced.further);
+        let _ = write!(out, ", {} unexplained", grouped(traced.further + 1));
     }
     out.push('\n');
     out
@@ -174,6 +177,8 @@ struct TraceDocument<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     unexplained: Option<Unexplained<'a>>,
     further: u64,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    further_unexplained: Vec<Unexplained<'a>>,
     unreadable: Vec<Unreadable<'a>>,
     further_unreadable: u64,
     #[serde(skip_serializing_if = "<[Broken]>::is_empty")]
@@ -202,6 +207,7 @@ struct Unreadable<'a> {
 #[must_use]
 pub fn json(traced: &Traced, system: &str, log: &str) -> String {
     let unreadable = traced.unreadable.iter();
+    let further = traced.further_unexplained.iter();
     let report = TraceDocument {
         schema_version: SCHEMA_VERSION,
         verdict: traced.verdict().word(),
@@ -213,6 +219,7 @@ pub fn json(traced: &Traced, system: &str, log: &str) -> String {
         gaps: traced.gaps,
         unexplained: traced.unexplained.as_ref().map(|(line, why)| Unexplained { line: *line, why }),
         further: traced.further,
+        further_unexplained: further.map(|(line, why)| Unexplained { line: *line, why }).collect(),
         unreadable: unreadable.map(|(line, problem)| Unreadable { line: *line, problem }).collect(),
         further_unreadable: traced.further_unreadable,
         broken: &traced.broken,

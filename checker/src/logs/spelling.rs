@@ -1,5 +1,6 @@
 //! Recognises names, instants and integers in the spellings that other programs give them.
 
+use jiff::tz::TimeZone;
 use serde_json::Value as Json;
 
 /// 2 to the power of 53. From here on, a floating-point number stands for several integers.
@@ -15,7 +16,9 @@ fn folded(name: &str) -> impl Iterator<Item = char> {
 
 /// Returns true if two names differ only in case, `_`, `-` and spaces.
 pub(super) fn is_same_name(one: &str, other: &str) -> bool {
-    folded(one).eq(folded(other))
+    // Most names differ in their first letter, which is cheap to see.
+    let first = |name: &str| name.bytes().next().filter(u8::is_ascii_alphanumeric).map(|own| own.to_ascii_lowercase());
+    first(one).zip(first(other)).is_none_or(|(one, other)| one == other) && folded(one).eq(folded(other))
 }
 
 /// Returns true if one letter of a name is missing, added, replaced, or exchanged with the next.
@@ -40,20 +43,25 @@ pub(super) fn integer(json: &Json) -> Option<i64> {
     }
 }
 
-/// Reads an instant: a date and time with an offset, or the time since 1970 as a number.
+/// Reads an instant: a date and time with an offset or in `zone`, or the time since 1970 as a number.
 ///
 /// # Errors
 /// If it is none or is ambiguous, with the value and the cause.
-pub(super) fn instant(json: &Json) -> Result<jiff::Timestamp, String> {
+pub(super) fn instant(json: &Json, zone: Option<&TimeZone>) -> Result<jiff::Timestamp, String> {
     let text = json.as_str().map_or_else(|| json.to_string().into(), std::borrow::Cow::Borrowed);
     let shown = || json.to_string().chars().take(60).collect::<String>();
     if !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.') {
         return since_epoch(&text).ok_or_else(|| format!("the unit of {} is unclear: write it in RFC 3339", shown()));
     }
     let parsed = text.parse().or_else(|_| text.replace(" UTC", "Z").replace(" +", "+").replace(" -", "-").parse());
-    parsed.map_err(|_| match text.parse::<jiff::civil::DateTime>() {
-        Ok(_) => format!("{} has no time zone: add `Z` or an offset", shown()),
-        Err(_) => format!("{} is not an instant in RFC 3339", shown()),
+    // A date alone would be read as midnight, and a name in brackets would be ignored.
+    let is_local = text.contains(':') && !text.contains('[');
+    parsed.or_else(|_| match (text.parse::<jiff::civil::DateTime>(), zone) {
+        (Ok(local), Some(zone)) if is_local => zone.to_ambiguous_timestamp(local).unambiguous().map_err(|_| {
+            format!("{} occurs twice or never in this time zone, because the clocks change: add an offset", shown())
+        }),
+        (Ok(_), None) if is_local => Err(format!("{} has no time zone: name it with `--time-zone`", shown())),
+        _ => Err(format!("{} is not an instant in RFC 3339", shown())),
     })
 }
 

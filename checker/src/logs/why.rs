@@ -6,9 +6,9 @@ use super::line::{Exchange, Observation};
 use super::symbolic::{Evaluator, Satisfiable, Solver, Variables};
 use super::timeline::instant;
 use selvedge_spec::interpret::wire::{self, Reply};
-use selvedge_spec::interpret::{self, Row, Value};
-use selvedge_spec::ir::{Change, Command, CommandId, EntityId, StateId, System};
-use selvedge_spec::print::duration;
+use selvedge_spec::interpret::{self, Row, Scope, Value};
+use selvedge_spec::ir::{Change, Command, CommandId, EntityId, Expr, OutcomeId, Root, StateId, System};
+use selvedge_spec::print::{Printer, duration};
 use serde::Serialize;
 use std::collections::BTreeSet;
 
@@ -91,6 +91,7 @@ pub(super) fn other_reply(explainer: &Explainer, knowledge: &Knowledge, exchange
         return Why { found, ..why };
     };
     let outcome = command.outcome(step.outcome);
+    let nearest = false_guard(explainer, knowledge, exchange, found.outcome);
     let found = if found.outcome == step.outcome {
         let declared = wire::encode_reply(system, &Reply::from_step(exchange.command, &step));
         format!("the reply is {reply}, but the declaration requires {declared}")
@@ -102,7 +103,34 @@ pub(super) fn other_reply(explainer: &Explainer, knowledge: &Knowledge, exchange
     let found = early(explainer, command, row).map_or_else(|| found.clone(), |early| format!("{found}: {early}"));
     let to = left_by(system, own_change(command, outcome), knowledge.row(command.entity, key).state());
     let instead = to.map(|to| Instead { to, by: vec![format!("{name}.{}", outcome.name)] });
-    Why { found, instead: instead.into_iter().collect(), ..why }
+    Why { found, nearest, instead: instead.into_iter().collect(), ..why }
+}
+
+/// Describes the first false part of an outcome's guard, with the numbers that it compares. `None` if there is none, or
+/// if it only tests the row's state, which the reason has already.
+fn false_guard(explainer: &Explainer, knowledge: &Knowledge, exchange: &Exchange, id: OutcomeId) -> Option<String> {
+    let system = explainer.system;
+    let command = system.command(exchange.command);
+    let row = knowledge.world.row(command.entity, exchange.key(system));
+    let mut scope = Scope::guard(system, &knowledge.world, command, &exchange.input, row);
+    if let Some(now) = explainer.window.get().exact() {
+        scope = scope.at(now);
+    }
+    let guard = command.outcome(id).guard.as_ref()?;
+    let parts = if let Expr::All(parts) = guard { parts } else { std::slice::from_ref(guard) };
+    let part = parts.iter().find(|part| scope.holds(part).is_ok_and(|holds| !holds))?;
+    let number = |side: &Expr| {
+        scope.number(side).ok().map(|number| if side.is_instant() { instant(number) } else { number.to_string() })
+    };
+    let values = match part {
+        Expr::In(Root::Row, _) | Expr::Exists(Root::Row, _) => return None,
+        Expr::Compare(how, left, right) => {
+            number(left).zip(number(right)).map(|(left, right)| format!(": {left} {} {right}", how.symbol()))
+        }
+        _ => None,
+    };
+    let text = Printer::new(system).in_command(command).expr(part);
+    Some(format!("{}.{}: `{text}` is false{}", command.name, command.outcome(id).name, values.unwrap_or_default()))
 }
 
 /// Describes a timer that becomes due only after the current line.

@@ -31,8 +31,7 @@ pub(super) struct Name<'d> {
 
 impl Document {
     pub(super) fn new(text: String, is_rust: bool) -> Self {
-        let lexed = if is_rust { source::lifecycles(&text) } else { source::tokens(&text).map(|tokens| vec![tokens]) };
-        let (found, lex_error) = match lexed {
+        let (found, lex_error) = match source::declarations(&text, is_rust) {
             Ok(found) => (found, None),
             // In a Rust file without a declaration, syntax errors are the compiler's business.
             Err(_) if is_rust && !text.contains("lifecycle!") => (Vec::new(), None),

@@ -15,6 +15,7 @@ mod response;
 mod route;
 mod server;
 mod session;
+mod violations;
 
 pub use server::Server;
 pub use session::WebSession;

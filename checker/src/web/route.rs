@@ -45,9 +45,22 @@ fn respond_at(session: &WebSession, named: &str, shown: impl FnOnce(&PathPositio
 fn search(session: &WebSession, query: &str) -> Response {
     // The page of a search links back to the world in which it started.
     let from = field(query, "at").and_then(|named| session.path(&named).ok()).unwrap_or_default();
+    if let Some(name) = field(query, "rule") {
+        let found = session.reported_path(&name).and_then(|(rule, path)| Some((rule, session.position(path).ok()?)));
+        return match found {
+            Some((rule, position)) => Response::page("200 OK", page::reported(session, rule, &position)),
+            None => Response::page("404 Not Found", page::no_path(session, "The check has no path for this rule.")),
+        };
+    }
     if let Some(name) = field(query, "hazard") {
         let rules = &session.system().rules;
         let index = rules.iter().position(|rule| rule.kind == RuleKind::Hazard && rule.name.text == name);
+        // The check is much faster than the session's own search, and has usually ended.
+        if let Some((rule, path)) = index.and_then(|_| session.reported_path(&name))
+            && let Ok(position) = session.position(path)
+        {
+            return Response::page("200 OK", page::reported(session, rule, &position));
+        }
         return match index.and_then(|index| Some((&rules[index], session.exploration.nearest_example(index)?))) {
             Some((rule, found)) => Response::page("200 OK", page::found(session, &from, ("", Some(rule)), &found)),
             None => Response::page("404 Not Found", page::no_path(session, "No hazard has this name.")),

@@ -2,13 +2,13 @@
 
 use selvedge_engine::declaration::{CommandError, Declaration};
 use selvedge_engine::interactive::{DynSession, SessionInput, StateView, StepPreview};
-use selvedge_engine::report::{FirstRowReport, StepReport, describe_path_from};
+use selvedge_engine::report::{FirstRowReport, Report, StepReport, describe_path_from};
 use selvedge_engine::rules::{RuleInfo, rules_of};
 use selvedge_engine::state_graph::{Action, Delivery, PathStep};
 use selvedge_spec::interpret::{self, World};
 use selvedge_spec::ir::{CLOCK_START, System};
 use selvedge_spec::source;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 /// The greatest number of commands that a page can list.
 const MOST_COMMANDS: u128 = 3_000;
@@ -23,6 +23,8 @@ pub struct WebSession {
     pub(super) input: SessionInput,
     pub(super) rules: Vec<RuleInfo>,
     pub(super) exploration: Box<dyn DynSession>,
+    /// The report of a check within the bound, once it has ended.
+    pub(super) report: OnceLock<Report>,
     fingerprint: String,
 }
 
@@ -112,7 +114,8 @@ impl WebSession {
         })?;
         let bound = found.name.text.clone();
         let fingerprint = fingerprint(&declaration, &bound);
-        Ok(Self { rules: rules_of(&declaration.system), bound, input, exploration, fingerprint, declaration })
+        let rules = rules_of(&declaration.system);
+        Ok(Self { rules, bound, input, exploration, report: OnceLock::new(), fingerprint, declaration })
     }
 
     pub(super) fn system(&self) -> &System {
@@ -236,8 +239,18 @@ impl WebSession {
             _ => lexed,
         };
         let declaration = declarations.ok().and_then(|mut found| found.pop()).unwrap_or_default();
-        let condition = selvedge_spec::condition(declaration, condition)?;
+        let condition =
+            selvedge_spec::condition(declaration, self.in_state(condition).as_deref().unwrap_or(condition))?;
         Ok(self.exploration.nearest(&condition))
+    }
+
+    /// The condition that some row is in a state, if the text is the name of one.
+    fn in_state(&self, text: &str) -> Option<String> {
+        let conditions = self.system().entities.iter().filter_map(|entity| {
+            let state = entity.states.iter().find(|state| state.name.text.eq_ignore_ascii_case(text.trim()))?;
+            Some(format!("(some row in r#{}: row in r#{})", entity.name, state.name))
+        });
+        conditions.reduce(|all, next| format!("{all} || {next}"))
     }
 }
 

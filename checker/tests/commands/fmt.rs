@@ -78,3 +78,28 @@ fn the_transcript_is_this() {
     let set = run_with(&["fmt", "-"], UGLY);
     golden("fmt.txt", &(runs.concat() + &transcribed(&["fmt", "-"], set.exit, &set.out, &set.err)));
 }
+
+#[test]
+fn a_file_keeps_its_mode_and_its_owner() {
+    use std::os::unix::fs::{MetadataExt, PermissionsExt, chown};
+    let scratch = Scratch::new("mode");
+    for mode in [0o600, 0o444, 0o755] {
+        let name = format!("{mode:o}.life");
+        let path = scratch.file(&name, UGLY);
+        // Only root can give the file away. For others it stays their own.
+        let _ = chown(&path, Some(12_345), Some(54_321));
+        std::fs::set_permissions(&path, PermissionsExt::from_mode(mode)).expect("the file is ours");
+        let properties = || std::fs::metadata(&path).map(|own| (own.mode(), own.uid(), own.gid())).expect("a file");
+        let before = properties();
+        assert_eq!(run_in(scratch.directory(), &["fmt", &name]).exit, 0);
+        assert_eq!((scratch.read(&name).as_str(), properties()), (SET, before));
+    }
+}
+
+#[test]
+fn formatting_hides_no_slip() {
+    for items in ["record R { a: Int, /// In cents.\n b: Int }", "bound b { n: {1,000}; }"] {
+        let ran = run_with(&["fmt", "-"], &format!("context a {{ {items} }}"));
+        assert_eq!((ran.exit, ran.out.as_str()), (3, ""), "{items}");
+    }
+}

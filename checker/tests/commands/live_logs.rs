@@ -93,7 +93,7 @@ fn a_live_log_is_followed_across_rotations() -> io::Result<()> {
     std::process::Command::new("sh").args(["-c", &format!("kill -TERM {}", child.0.id())]).status()?;
     assert_eq!(findings.filter(|line| line.starts_with("line")).collect::<Vec<_>>(), ["line 101 is unexplained"]);
     let report = io::read_to_string(child.0.stdout.take().expect("a pipe"))?;
-    assert!(report.ends_with("101 lines, 101 valid, 1 more unexplained\n"), "{report}");
+    assert!(report.ends_with("101 lines, 101 valid, 2 unexplained\n"), "{report}");
     assert_eq!(child.0.wait()?.code(), Some(1));
     Ok(())
 }

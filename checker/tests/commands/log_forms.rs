@@ -2,10 +2,13 @@
 
 use super::log_cases::assert_exit;
 use fastrand::Rng;
+use flate2::Compression;
+use flate2::write::GzEncoder;
 use selvedge_checker::declaration::Declaration;
 use selvedge_checker::logs::{TraceOptions, trace};
 use selvedge_checker::verdict::Verdict;
 use serde_json::{Value, json};
+use std::io::Write;
 
 const PARCELS: &str = "context min.parcels {
     entity Parcel {
@@ -167,4 +170,68 @@ fn no_part_of_a_record_is_dropped_without_a_word() {
     assert!(
         assert_exit(PARCELS, &[&with_outcome("success"), &with_outcome("packed")], &[], 4).contains("outside a reply")
     );
+}
+
+#[test]
+fn instants_without_a_zone_are_read_in_the_named_one() {
+    let [packed, sent] = rows("", 5).map(|row| json!({ "row": row }));
+    let exit = |instant: &str, zone: &str, exit| {
+        let mut again = sent.clone();
+        again["row"]["sent_at"] = instant.into();
+        again["at"] = instant.into();
+        assert_exit(
+            PARCELS,
+            &[&packed.to_string(), &sent.to_string(), &again.to_string()],
+            &["--time-zone", zone],
+            exit,
+        )
+    };
+    exit("2026-03-04 10:00:00", "UTC", 0);
+    exit("2026-03-04T04:30:00.000", "-05:30", 0);
+    exit("2026-03-04 11:00:00", "Europe/Berlin", 0);
+    exit("2026-03-04 10:00:00", "Europe/Berlin", 1);
+    exit("2026-03-04T10:00:00Z", "Europe/Berlin", 0);
+    for changing in ["2026-03-29 02:30:00", "2026-10-25 02:30:00"] {
+        assert!(exit(changing, "Europe/Berlin", 4).contains("occurs twice or never"));
+    }
+    assert!(exit("2026-03-04", "UTC", 4).contains("is not an instant"));
+    for unknown in ["Europe/Berlinn", "Europe/../UTC", "+1h", ""] {
+        exit("2026-03-04 10:00:00", unknown, 2);
+    }
+}
+
+fn gzip(bytes: &[u8]) -> Vec<u8> {
+    let mut encoder = GzEncoder::new(Vec::new(), Compression::default());
+    encoder.write_all(bytes).and_then(|()| encoder.finish()).expect("memory can be written")
+}
+
+#[test]
+fn a_compressed_log_is_read_unless_it_is_damaged_or_expands_without_end() {
+    let system = Declaration::parse("parcels.life", PARCELS, false).unwrap_or_else(|_| panic!("it is valid")).system;
+    let traced = |log: &[u8]| trace(&system, log, TraceOptions::default()).map_err(|error| error.to_string());
+    for (weight, line) in [(5, None), (6, Some(2))] {
+        // Rotation appends one compressed part to another.
+        let log = rows("", weight).map(|row| gzip(format!("{row}\n").as_bytes())).concat();
+        let found = traced(&log).expect("it can be read");
+        assert_eq!((found.read, found.unexplained.map(|(line, _)| line)), (2, line));
+        for cut in [3, log.len() - 12, log.len() - 1] {
+            assert!(traced(&log[..cut]).is_err_and(|error| error.contains("cut or damaged")), "{cut}");
+        }
+        assert!(traced(&gzip(&log)).is_err_and(|error| error.contains("compressed twice")));
+    }
+    let mut rest = &gzip(&vec![b'x'; 1 << 20]).repeat(1_000)[..];
+    let error = trace(&system, &mut rest, TraceOptions::default()).expect_err("it has a gigabyte");
+    assert!(error.to_string().contains("more than 200 times its size") && rest.len() > 900_000, "{error}");
+}
+
+#[test]
+fn a_reply_that_a_guard_forbids_is_shown_with_the_compared_numbers() {
+    let limited = PARCELS.replace("sent when in Packed", "sent when in Packed && self.weight * 2 < 9");
+    let [packed, _] = rows("", 5).map(|row| json!({ "row": row }).to_string());
+    let send = json!({
+        "command": { "Send": { "code": "p", "sent_at": "2026-03-04T10:00:00Z" } },
+        "reply": { "command": "Send", "outcome": "sent" },
+    });
+    let out = assert_exit(&limited, &[&packed, &send.to_string()], &["--midway"], 1);
+    assert!(out.contains("closest outcome: Send.sent: `self.weight * 2 < 9` is false: 10 < 9\n"), "{out}");
 }

@@ -1,5 +1,6 @@
 //! The commands as a user runs them, each with a transcript of its output and exit code.
 
+mod answer_first;
 mod conform;
 mod diff;
 mod every;
@@ -15,7 +16,7 @@ mod migrate;
 mod no_target;
 mod released;
 mod shell;
-mod support;
+pub(crate) mod support;
 mod trace;
 mod trace_time;
 mod whole_tables;

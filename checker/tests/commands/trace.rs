@@ -317,9 +317,10 @@ fn the_check_continues_after_an_unexplained_row() {
     assert_eq!((&report["unexplained"]["line"], &report["further"]), (&2.into(), &0.into()));
     let (_, report) = traced(&[], &format!("{skipped}{}", skipped.replace("\"a\"", "\"b\"")));
     assert_eq!(report["further"], 1, "another row");
+    assert_eq!(report["further_unexplained"][0]["row"], "\"b\"");
     let Ran { out, .. } =
         run_with(&["trace", "loom_agent", "-"], &format!("{skipped}{}", skipped.replace("\"a\"", "\"b\"")));
-    assert!(out.ends_with(", 1 more unexplained\n"), "{out}");
+    assert!(out.ends_with(", 2 unexplained\n") && out.contains(" is unexplained too: LoomAgent \"b\""), "{out}");
     let refused = log("refused_with_exit_code_0.good");
     let refused = refused.lines().last().expect("a row");
     let (_, report) = traced(&[], &format!("{}{refused}\n", log("checked_twice.bad")));

@@ -61,7 +61,7 @@ fn without_arguments_every_system_is_checked() {
     assert!(out.starts_with("loom.resource, bound s: holds (3 left out)\n"), "{out}");
     assert!(out.contains("227 worlds · 5,675 steps · depth 5 · complete"), "{out}");
     assert!(out.contains("the generated code, the interpreter in lock-step"), "{out}");
-    assert!(out.contains("outcomes 28/28 · moves 9/9 · states 6/6 · cells 67/67"), "{out}");
+    assert!(out.lines().count() <= 50, "it fits two screens: {out}");
     for system in [
         "reconcile.container, bound s",
         "reconcile, policy published, bound small",
@@ -72,7 +72,7 @@ fn without_arguments_every_system_is_checked() {
     }
     assert!(out.contains("\nIn all: holds\n"), "{out}");
     let alone = run(&["loom_agent"]).out;
-    assert!(out.starts_with(&alone), "{alone}");
+    assert!(alone.contains("outcomes 28/28 · moves 9/9 · states 6/6 · cells 67/67"), "{alone}");
     assert_eq!(run(&["check", "loom_agent", "--bound", "s"]).out, alone);
 }
 

@@ -1,6 +1,7 @@
 //! The content of the explorer's pages.
 
 use crate::explorer::support::{Explorer, file};
+use std::time::{Duration, Instant};
 
 fn has(page: &str, all: &[&str]) {
     for words in all {
@@ -169,4 +170,47 @@ fn a_page_shows_the_time_and_offers_to_wait_until_a_timer_is_due() {
     let validated = explorer.get(&first.step(&["Validate("]));
     has(&explorer.get(&validated.step(&["14 d pass"])).body, &["It is 2028-01-15T00:00:00Z."]);
     has(&explorer.get(&validated.step(&["14 d 1 h pass"])).body, &["A timer has to fire before more time passes."]);
+}
+
+/// The text of a page before its drawings, once the check of the bound has ended.
+fn top(explorer: &Explorer, link: &str) -> String {
+    let deadline = Instant::now() + Duration::from_mins(2);
+    while !explorer.get(&explorer.first()).body.contains("is violated within this bound") {
+        assert!(Instant::now() < deadline, "the first page names no violation");
+        std::thread::sleep(Duration::from_millis(50));
+    }
+    explorer.get(link).body.split("<svg").next().unwrap_or_default().to_owned()
+}
+
+/// The link of the first page leads to the violation, whatever kind of steps its path has.
+#[test]
+fn a_violation_is_on_top_of_the_first_page_and_of_its_own() {
+    let lamps = |rule: &str, bound: &str| {
+        format!(
+            "context lamps {{ entity Lamp {{ key id: Int; since: Timestamp?; states initial Off, On; move on: Off -> On; move off: On -> Off; }}
+             command Flip(id: Int) on Lamp[id] {{
+                 made when absent => create; lit when in Off => move on, set {{ since = \"2020-01-01T00:00:00Z\" }}; dark otherwise => move off;
+             }} bound b {{ Lamp: 2; {bound} }} {rule} }}"
+        )
+    };
+    let lit = "never r: some lamp in Lamp: lamp in On;";
+    let timed = lamps("never r: some l in Lamp: l.since is some && now > l.since + 1h;", "");
+    for (text, words) in [
+        (lamps(lit, ""), "This world violates <code>r</code>"),
+        (lamps(lit, "Lamp.late: 1; start { Lamp[1] in Off } start { each Lamp in Off }"), "This world violates"),
+        (lamps("never r: step of Lamp: before in On && after in Off;", ""), "The last step violates <code>r</code>"),
+        (lamps("eventually r: all l in Lamp: l in On leads to l in Off;", ""), "This run violates"),
+        (timed.replace("\"2020-01-01T00:00:00Z\"", "now"), "This world violates"),
+    ] {
+        let explorer = Explorer::start(&[file("violated.life", &text).to_str().expect("UTF-8")]);
+        has(&top(&explorer, &explorer.first()), &["<code>r</code> is violated", "href=\"/search?rule=r\""]);
+        has(&top(&explorer, "/search?rule=r"), &[words]);
+    }
+}
+
+#[test]
+fn the_name_of_a_state_is_a_search() {
+    let explorer = Explorer::start(&[]);
+    has(&explorer.get("/search?q=+failed").body, &["Found after 3 steps", "<span class=\"chip\">Failed</span>"]);
+    assert!(!explorer.get(&explorer.first()).body.contains("violation"), "LoomAgent has none");
 }

@@ -23,7 +23,8 @@ fn selvedge(directory: &Path, arguments: &[&str]) -> Output {
 fn a_report_can_be_written_in_every_format_at_once() {
     let directory = directory("every_format");
     let reports: Vec<String> = FORMATS.iter().map(|format| format!("--report={format}=report.{format}")).collect();
-    let output = selvedge(&directory, &reports.iter().map(String::as_str).collect::<Vec<_>>());
+    let arguments: Vec<&str> = std::iter::once("loom_agent").chain(reports.iter().map(String::as_str)).collect();
+    let output = selvedge(&directory, &arguments);
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     for format in FORMATS {
         let file = std::fs::read_to_string(directory.join(format!("report.{format}"))).expect("it is written");
@@ -47,12 +48,14 @@ fn an_unknown_format_is_a_fault_of_the_command_line() {
 
 #[test]
 fn help_lists_every_format() {
-    let output = selvedge(&directory("help"), &["--help"]);
+    let output = selvedge(&directory("help"), &["check", "--help"]);
     let message = String::from_utf8_lossy(&output.stdout).into_owned();
     for format in FORMATS {
         assert!(message.contains(format), "{format} in {message}");
     }
-    assert!(message.contains("GITHUB_STEP_SUMMARY") && message.contains("Exit codes: 0 holds"), "{message}");
+    assert!(message.contains("GITHUB_STEP_SUMMARY"), "{message}");
+    let main = selvedge(&directory("help"), &["--help"]);
+    assert!(String::from_utf8_lossy(&main.stdout).contains("Exit codes: 0 holds"));
 }
 
 #[test]

@@ -220,3 +220,14 @@ fn a_rule_is_shown_as_written_and_its_counterexample_once() {
     let page = page(report);
     assert!(drawings(&page) == before && page.contains("Like <code>&lt;this&gt;</code>."));
 }
+
+#[test]
+fn a_hazard_is_no_rule_that_holds() {
+    let report = examples::holds();
+    let page = html(report.verdict, std::slice::from_ref(&report));
+    let row = |name: &str| page.find(&format!("<tr><th scope=\"row\"><code>{name}</code>")).expect(name);
+    let hazard = page[row(&report.findings[0].name)..].lines().next().expect("its row");
+    assert!(hazard.contains("can happen") && !hazard.contains("v-holds"), "{hazard}");
+    assert!(page.contains(&format!("All {} rules hold", report.rules.len() - report.findings.len())));
+    assert!(row("shut_has_note") < row("one_outcome"), "declared rules come first");
+}

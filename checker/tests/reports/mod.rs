@@ -8,6 +8,7 @@ mod html;
 mod json;
 mod junit;
 mod markdown;
+mod refused;
 mod runs;
 mod sarif;
 mod schema;

@@ -300,7 +300,10 @@ selvedge::lifecycle! {
                     || (some s in Share: s.operation == input.operation && (s.deployment != input.deployment || s.worker != input.worker)) => reject InvalidSpec { uid = input.deployment };
             accepted  otherwise
                 => create, set { worker, form },
-                    also Operation[input.operation] { create, set { request, deployment, action = Create, expected = 0, effect = Nothing } };
+                    also Operation[input.operation] {
+                        create,
+                        set { request, deployment, action = Create, expected = 0, effect = Nothing }
+                    };
         }
         command UpdateDeployment(
             deployment: Uid,

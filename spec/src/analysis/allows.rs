@@ -22,6 +22,10 @@ fn wrong(allow: &Allow, ran: bool) -> Option<Diagnostic> {
     let problem = |message: String| Diagnostic::new(Code::UnknownLint, name.at, message);
     let is_rule = ALLOWABLE_RULES.contains(&name.as_str()) || name.text == ABSENT_IN_OLD_ROWS;
     let code = Code::named(&name.text);
+    if name.text == "every_cell_reached" {
+        let help = "write `#[allow(every_outcome_reached, reason = \"...\")]` before the outcome: it covers its cells";
+        return Some(problem(format!("no lint is called `{name}`")).help(help));
+    }
     if code.is_none() && !is_rule {
         let lints = Code::ALL.iter().filter(|code| code.is_allowable()).map(|code| code.name());
         let lints = lints.chain(ALLOWABLE_RULES).chain([ABSENT_IN_OLD_ROWS]);

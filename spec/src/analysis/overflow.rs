@@ -207,10 +207,18 @@ impl WrittenNumber<'_> {
             Ok(millis) if system.is_duration(self.ty) => duration(millis),
             _ => number.to_string(),
         };
+        // A guard at the end of 64 bits says nothing about the domain.
+        let has_no_range = [i64::MIN, i64::MAX].map(i128::from).contains(&end);
         let [reached, end] = [reached, end].map(text);
         let message =
             format!("`{value}` may be {reached} here, and {end} is the {word} `{ty}` that `{field}` can have");
-        let help = format!("let an outcome above answer `when {value} {symbol} {end}`");
+        let help = if has_no_range {
+            "give the numbers a type with a range, such as `newtype Count(Int in 0..=1000);`, and let an outcome above \
+             answer where the result leaves it"
+                .to_owned()
+        } else {
+            format!("let an outcome above answer `when {value} {symbol} {end}`")
+        };
         scope.report(Diagnostic::new(Code::OutOfRange, self.at, message).help(help));
         true
     }

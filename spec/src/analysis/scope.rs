@@ -236,6 +236,12 @@ impl<'a> GlobalScope<'a> {
         let foreign = if kind == "type" { foreign_words::base_type } else { foreign_words::operator };
         let help = match nearest(&name.text, candidates.iter().copied()) {
             _ if foreign(&name.text).is_some() => foreign(&name.text).map(str::to_owned),
+            // An accent is part of its letter, or a character of its own after it. Both look alike.
+            Some(near) if has_separate_accent(near) != has_separate_accent(&name.text) => Some(format!(
+                "did you mean `{near}`? Their accents are encoded differently: `{}` is declared, and this is `{}`",
+                near.escape_default(),
+                name.text.escape_default()
+            )),
             Some(near) => Some(format!("did you mean `{near}`?")),
             None if self.comparisons_left.get() == 0 => None,
             None if candidates.is_empty() => Some(format!("no {kind} is declared here")),
@@ -265,4 +271,9 @@ impl<'a> GlobalScope<'a> {
         let help = format!("{mend}write `#[allow({code}, reason = \"...\")]` before it if it is meant");
         self.report(diagnostic.help(help));
     }
+}
+
+/// Returns true if a name has a combining accent.
+fn has_separate_accent(name: &str) -> bool {
+    name.contains(|character| ('\u{300}'..='\u{36f}').contains(&character))
 }

@@ -1,6 +1,7 @@
 //! The lifecycle of an entity as a graph, independent of the output format.
 
-use crate::ir::{Command, Effect, Entity, EntityId, Move, MoveId, Outcome, OutcomeId, StateId, System};
+use super::causes::Causes;
+use crate::ir::{Entity, EntityId, Move, MoveId, StateId, System};
 
 /// The representation of moves and deletions that start in every state.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -69,7 +70,8 @@ pub struct Edge {
 pub struct Taker {
     /// The command.
     pub command: String,
-    /// The outcome, as named in reports, followed by `when due` if a timer sends the command.
+    /// The outcome, as named in reports, followed by `when due` if a timer sends the command, and by `(also)` if the
+    /// command addresses another row.
     pub outcome: String,
 }
 
@@ -84,7 +86,7 @@ impl Diagram {
 /// A diagram under construction. Pseudo-nodes are added when an edge needs them.
 struct Draft<'a> {
     system: &'a System,
-    id: EntityId,
+    causes: Causes<'a>,
     entity: &'a Entity,
     any: AnyState,
     nodes: Vec<Node>,
@@ -95,7 +97,7 @@ impl<'a> Draft<'a> {
     fn new(system: &'a System, id: EntityId, any: AnyState) -> Self {
         let entity = system.entity(id);
         let nodes = entity.state_ids().map(|state| state_node(entity, state)).collect();
-        Self { system, id, entity, any, nodes, edges: Vec::new() }
+        Self { system, causes: Causes::new(system, id), entity, any, nodes, edges: Vec::new() }
     }
 
     fn finish(mut self) -> Diagram {
@@ -109,7 +111,7 @@ impl<'a> Draft<'a> {
     }
 
     fn create(&mut self) {
-        let takers = self.takers(|_, _, outcome| matches!(outcome.effect, Effect::Create));
+        let takers = self.causes.creating();
         if !takers.is_empty() {
             let from = self.pseudo(NodeKind::Start, "");
             self.edges.push(Edge { from, to: self.entity.initial.0, step: None, takers });
@@ -119,27 +121,19 @@ impl<'a> Draft<'a> {
     fn step(&mut self, id: MoveId, mv: &Move) {
         let step = Some(mv.wire.clone());
         if self.any == AnyState::Once && self.is_every_state(mv.from.len()) {
-            let takers = self.takers(|_, _, outcome| outcome.taken_move() == Some(id));
+            let takers = self.causes.moving(id, None);
             let from = self.pseudo(NodeKind::AnyState, "any state");
             self.edges.push(Edge { from, to: mv.to.0, step, takers });
             return;
         }
         for state in &mv.from {
-            let here = |command: &Command, at: OutcomeId, outcome: &Outcome| {
-                outcome.taken_move() == Some(id) && command.answers.at(Some(*state)).contains(&at)
-            };
-            let takers = self.takers(here);
+            let takers = self.causes.moving(id, Some(*state));
             self.edges.push(Edge { from: state.0, to: mv.to.0, step: step.clone(), takers });
         }
     }
 
     fn delete(&mut self) {
-        let deleting = |state: StateId| {
-            self.takers(|command, at, outcome| {
-                matches!(outcome.effect, Effect::Delete) && command.answers.at(Some(state)).contains(&at)
-            })
-        };
-        let all_states = self.entity.state_ids().map(|state| (state.0, deleting(state)));
+        let all_states = self.entity.state_ids().map(|state| (state.0, self.causes.deleting(state)));
         let leaving: Vec<_> = all_states.filter(|(_, takers)| !takers.is_empty()).collect();
         let Some((_, first)) = leaving.first() else { return };
         let same = leaving.iter().all(|(_, takers)| takers == first);
@@ -156,17 +150,6 @@ impl<'a> Draft<'a> {
     /// Returns true if `count` is the number of states and a single edge is easier to read than one from each.
     fn is_every_state(&self, count: usize) -> bool {
         count == self.entity.states.len() && count > 2
-    }
-
-    fn takers(&self, takes: impl Fn(&Command, OutcomeId, &Outcome) -> bool) -> Vec<Taker> {
-        let commands = self.system.commands_on(self.id).map(|(_, command)| command);
-        let all = commands.flat_map(|command| command.outcome_ids().map(move |id| (command, id, command.outcome(id))));
-        let taker = |(command, _, outcome): (&Command, OutcomeId, &Outcome)| {
-            let from = command.from.as_ref().map_or(String::new(), |from| format!(" from {}", from.name));
-            let timer = if command.due.is_some() { " when due" } else { &from };
-            Taker { command: command.name.text.clone(), outcome: format!("{}{timer}", outcome.wire) }
-        };
-        all.filter(|(command, id, outcome)| takes(command, *id, outcome)).map(taker).collect()
     }
 
     /// Returns the node of this kind, and adds it if necessary.

@@ -2,6 +2,7 @@
 //!
 //! The output is deterministic, so that documents can be committed and compared.
 
+mod causes;
 mod diagram;
 mod dot;
 pub mod escape;

@@ -146,7 +146,7 @@ impl<'t> NodeReader<'t> {
                 let length = rest.find('\n').unwrap_or(rest.len());
                 self.push(SyntaxKind::Comment(rest[..length].trim_end()), self.position + length);
             } else if rest.starts_with("/*") {
-                let length = block_comment(rest);
+                let length = crate::source::opaque_length(rest);
                 self.push(SyntaxKind::Comment(&rest[..length]), self.position + length);
             } else {
                 let blank = rest.chars().next().unwrap_or('\n');
@@ -159,22 +159,4 @@ impl<'t> NodeReader<'t> {
 
 fn is_joint(token: &TokenTree) -> bool {
     matches!(token, TokenTree::Punct(punct) if punct.spacing() == Spacing::Joint)
-}
-
-/// Returns the length of the block comment at the start of `text`. Block comments can be nested.
-fn block_comment(text: &str) -> usize {
-    let (mut depth, mut at) = (0, 0);
-    while at < text.len() {
-        if text[at..].starts_with("/*") {
-            (depth, at) = (depth + 1, at + 2);
-        } else if text[at..].starts_with("*/") {
-            (depth, at) = (depth - 1, at + 2);
-            if depth == 0 {
-                return at;
-            }
-        } else {
-            at += text[at..].chars().next().map_or(1, char::len_utf8);
-        }
-    }
-    text.len()
 }

@@ -1,13 +1,17 @@
-//! Formats outcomes: one on each line, with `when` and `=>` aligned within a command. A long outcome with `also` gets
-//! a line for its guard, its effects, and each `also`.
+//! Formats outcomes: one on each line, with `when` and `=>` aligned within a command. A long outcome gets a line for
+//! its guard, its effects, and each `also`. What is still too long gets a line for each effect, and then for each field.
 
 use super::inline::inline;
 use super::layout::{WIDTH, wrapped};
-use super::node::SyntaxNode;
+use super::node::{SyntaxKind, SyntaxNode};
 use super::statement::Statement;
 
-/// Maximum length of an outcome with `also` on one line.
+/// Maximum length of an outcome with `also` on one line, and of each line of an outcome that is broken.
 const LONGEST: usize = 140;
+
+/// Maximum length of effects without `also` after their guard. It is generous, because aligned outcomes read as a table,
+/// and because files that an earlier release has formatted should stay formatted.
+const LONGEST_EFFECTS: usize = 150;
 
 /// The column widths of a command's outcomes.
 pub(super) struct Alignment {
@@ -24,7 +28,9 @@ struct OutcomeParts<'n, 't> {
     guard: &'n [SyntaxNode<'t>],
     guard_text: String,
     /// The effects, with a separate element for each `also`.
-    effects: Vec<String>,
+    effects: Vec<&'n [SyntaxNode<'t>]>,
+    /// All effects on one line.
+    effects_text: String,
 }
 
 impl Alignment {
@@ -51,18 +57,21 @@ impl Alignment {
         };
         let name = format!("{:name$}", outcome.name, name = self.name);
         if is_row {
-            return Some(format!("{name} {guard:width$} {}", outcome.effects.join(" "), width = self.guard));
+            return Some(format!("{name} {guard:width$} {}", outcome.effects_text, width = self.guard));
         }
-        let gap = |step: usize| format!("\n{}", " ".repeat(self.indent + step));
-        Some(format!("{name} {guard}{}{}", gap(4), outcome.effects.join(&gap(8))))
+        let mut out = format!("{name} {guard}");
+        for (index, effects) in outcome.effects.iter().enumerate() {
+            write_list(&mut out, effects, self.indent + if index == 0 { 4 } else { 8 }, self.indent + 8)?;
+        }
+        Some(out)
     }
 
     /// Returns true if the effects stay on the line on which the guard ends.
     fn is_row(&self, outcome: &OutcomeParts) -> bool {
         let guard = width(&outcome.guard_text);
-        let effects: usize = outcome.effects.iter().map(|effect| 1 + width(effect)).sum();
-        let is_short = self.indent + self.name + 1 + guard + effects <= LONGEST;
-        is_short || outcome.effects.len() == 1
+        let effects = width(&outcome.effects_text);
+        let is_short = self.indent + self.name + 1 + guard + 1 + effects <= LONGEST;
+        is_short || outcome.effects.len() == 1 && effects <= LONGEST_EFFECTS
     }
 
     /// Returns true if a guard of this width fits on its line.
@@ -79,13 +88,47 @@ impl<'n, 't> OutcomeParts<'n, 't> {
         let (mut effects, mut from) = (Vec::new(), arrow);
         for at in arrow + 1..nodes.len() {
             if nodes[at].is_word("also") && nodes[at - 1].is_operator(",") {
-                effects.push(inline(&nodes[from..at])?);
+                effects.push(&nodes[from..at]);
                 from = at;
             }
         }
-        effects.push(inline(&nodes[from..])?);
-        Some(Self { name, guard, guard_text: inline(guard)?, effects })
+        effects.push(&nodes[from..]);
+        Some(Self { name, guard, guard_text: inline(guard)?, effects, effects_text: inline(&nodes[arrow..])? })
     }
+}
+
+/// Writes a list with commas on a new line. If it is too long, each element gets a line; all but the first are indented
+/// by `further`.
+fn write_list(out: &mut String, nodes: &[SyntaxNode], indent: usize, further: usize) -> Option<()> {
+    let line = inline(nodes)?;
+    if indent + width(&line) <= LONGEST {
+        new_line(out, indent, &line);
+        return Some(());
+    }
+    let mut elements = nodes.split_inclusive(|node| node.is_operator(",")).enumerate();
+    elements.try_for_each(|(index, element)| write_element(out, element, if index == 0 { indent } else { further }))
+}
+
+/// Writes an element on a new line. If it is too long, each element in its last braces gets a line.
+fn write_element(out: &mut String, nodes: &[SyntaxNode], indent: usize) -> Option<()> {
+    let line = inline(nodes)?;
+    let braces = nodes.iter().enumerate().rev().find_map(|(at, node)| Some((at, node.group("{")?)));
+    // Braces after `in` hold states, and a comment has no line of its own here.
+    let is_plain = |inner: &[SyntaxNode]| !inner.iter().any(|node| matches!(node.kind, SyntaxKind::Comment(_)));
+    match braces.filter(|(at, inner)| *at > 0 && !nodes[at - 1].is_word("in") && is_plain(inner)) {
+        Some((at, inner)) if indent + width(&line) > LONGEST => {
+            new_line(out, indent, &format!("{} {{", inline(&nodes[..at])?));
+            let mut elements = inner.split_inclusive(|node| node.is_operator(","));
+            elements.try_for_each(|element| write_element(out, element, indent + 4))?;
+            new_line(out, indent, &format!("}}{}", inline(&nodes[at + 1..])?));
+        }
+        _ => new_line(out, indent, &line),
+    }
+    Some(())
+}
+
+fn new_line(out: &mut String, indent: usize, text: &str) {
+    out.extend(["\n", &" ".repeat(indent), text]);
 }
 
 fn width(text: &str) -> usize {

@@ -17,7 +17,7 @@ pub(super) fn forgotten(text: &str) -> Option<usize> {
     let mut rest = text;
     while let Some(character) = rest.chars().next() {
         let offset = text.len() - rest.len();
-        let length = opaque(rest);
+        let length = super::opaque_length(rest);
         if length > 0 {
             rest = &rest[length..];
             is_line_start = false;
@@ -39,25 +39,6 @@ pub(super) fn forgotten(text: &str) -> Option<usize> {
         rest = &rest[character.len_utf8()..];
     }
     None
-}
-
-/// The length of the comment or string with which the text starts, without the end of its line. 0 if it starts with
-/// neither.
-fn opaque(text: &str) -> usize {
-    if text.starts_with("//") {
-        return text.find('\n').unwrap_or(text.len());
-    }
-    if text.starts_with("/*") {
-        return text.find("*/").map_or(text.len(), |end| end + 2);
-    }
-    let Some(inside) = text.strip_prefix('"') else { return 0 };
-    let mut is_escaped = false;
-    let end = inside.find(|character| {
-        let is_end = character == '"' && !is_escaped;
-        is_escaped = character == '\\' && !is_escaped;
-        is_end
-    });
-    end.map_or(text.len(), |end| end + 2)
 }
 
 #[cfg(test)]

@@ -151,3 +151,22 @@ fn a_minus_is_set_by_its_meaning() {
     let set = set(before);
     assert!(set.contains(after), "{set}");
 }
+
+/// Effects that are too long get a line each, and so do the fields of one that is still too long.
+#[test]
+fn long_effects_are_broken() {
+    let fields: Vec<String> = (0..6).map(|at| format!("field_number_{at} = input.value_number_{at}")).collect();
+    let lines = |count: usize| {
+        let effects = format!("create, set {{ {} }}, emit Made", fields[..count].join(", "));
+        let once =
+            set(&format!("context a {{ command Make(id: Id) on Order[id] {{ made when absent => {effects}; }} }}"));
+        assert_eq!(set(&once), once);
+        assert!(once.lines().all(|line| line.len() <= 140), "{once}");
+        once.lines().skip(2).map(str::to_owned).collect::<Vec<_>>()
+    };
+    assert!(lines(2)[0].ends_with("emit Made;"));
+    assert_eq!(lines(4)[..2], ["        made when absent", "            => create,"]);
+    let opened = lines(6);
+    assert_eq!(opened[2..4], ["                set {".to_owned(), format!("                    {},", fields[0])]);
+    assert_eq!(opened[9..11], ["                },", "                emit Made;"]);
+}

@@ -121,12 +121,13 @@ fn deep(brackets: usize) -> String {
     )
 }
 
-/// A command whose guards compare this number of inputs with two constants each.
+/// A command whose guards compare this number of inputs in pairs, and each with the key.
 fn wide(inputs: usize) -> String {
     let declared: Vec<_> = (0..inputs).map(|index| format!(", i{index}: Int")).collect();
     let declared = declared.concat();
-    let compared: Vec<_> = (0..inputs).map(|index| format!("(input.i{index} == 1 || input.i{index} == 9)")).collect();
-    let guard = compared.join(" && ");
+    let pairs = (1..inputs).map(|index| format!("input.i{} != input.i{index}", index - 1));
+    let guard =
+        pairs.chain((0..inputs).map(|index| format!("input.i{index} < input.plate"))).collect::<Vec<_>>().join(" && ");
     format!(
         "context a {{ entity Door {{ key plate: Int; states initial final Hung; }}
          command Hang(plate: Int{declared}) on Door[plate] {{ hung when absent => create; other when {guard} => keep; stays otherwise => keep; }} }}"

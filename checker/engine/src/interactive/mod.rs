@@ -104,7 +104,8 @@ pub trait DynSession: Send + Sync {
 pub struct Session {
     task: Task,
     all: Vec<usize>,
-    searched: OnceLock<ReachableWorlds>,
+    /// The nearest worlds, for each size in [`search::STAGES`].
+    searched: [OnceLock<ReachableWorlds>; search::STAGES.len()],
 }
 
 impl Session {
@@ -142,7 +143,7 @@ impl Session {
             started: Instant::now(),
             watch: Arc::default(),
         };
-        Ok(Self { task, all, searched: OnceLock::new() })
+        Ok(Self { task, all, searched: Default::default() })
     }
 
     /// The only first world, or one without rows if the first step chooses among several.
@@ -262,16 +263,15 @@ impl DynSession for Session {
         if self.task.system.uses_time() {
             return self.nearest_in_time(selvedge_spec::ir::RuleBody::World(condition.clone()));
         }
-        self.searched
-            .get_or_init(|| ReachableWorlds::explore(&self.task, &self.all))
-            .nearest(&self.task.system, condition)
+        self.search(|worlds| worlds.nearest(&self.task.system, condition))
     }
 
     fn nearest_example(&self, rule: usize) -> Option<SearchResult> {
+        let declared = self.task.system.rules.get(rule)?;
         if self.task.system.uses_time() {
-            return Some(self.nearest_in_time(self.task.system.rules.get(rule)?.body.clone()));
+            return Some(self.nearest_in_time(declared.body.clone()));
         }
-        self.searched.get_or_init(|| ReachableWorlds::explore(&self.task, &self.all)).nearest_example(rule)
+        Some(self.search(|worlds| worlds.nearest_example(rule)))
     }
 
     fn describe(&self) -> &'static str {

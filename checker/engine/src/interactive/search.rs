@@ -1,5 +1,6 @@
 //! Search for the nearest world that satisfies a condition.
 
+use super::Session;
 use crate::limits::Limits;
 use crate::rules::RuleId;
 use crate::search::Lockstep;
@@ -47,6 +48,28 @@ struct VisitedWorld {
 /// Limits of the search: a person waits for the result.
 pub(super) const LIMITS: Limits =
     Limits { depth: None, worlds: Some(300_000), time: Some(Duration::from_secs(30)), bytes: None };
+
+/// The numbers of worlds after which a search looks for its answer. Most answers are near, and need only the first.
+pub(super) const STAGES: [usize; 4] = [1_000, 8_000, 64_000, usize::MAX];
+
+impl Session {
+    /// Looks at more and more worlds, until there is an answer or a limit is reached.
+    pub(super) fn search(&self, look: impl Fn(&ReachableWorlds) -> SearchResult) -> SearchResult {
+        let mut stage = 0;
+        loop {
+            let most = STAGES[stage];
+            let limits = Limits { worlds: self.task.limits.worlds.map(|own| own.min(most)), ..self.task.limits };
+            let explore = || ReachableWorlds::explore(&Task { limits, ..self.task.clone() }, &self.all);
+            let reachable = self.searched[stage].get_or_init(explore);
+            let found = look(reachable);
+            // With fewer worlds than the stage permits, another limit has ended the search.
+            if found.path.is_some() || found.is_complete || reachable.worlds.len() < most {
+                return found;
+            }
+            stage += 1;
+        }
+    }
+}
 
 impl ReachableWorlds {
     /// Explores breadth-first until there are no new worlds or the task's limits are reached. Time counts from this
@@ -96,11 +119,11 @@ impl ReachableWorlds {
         found
     }
 
-    pub(super) fn nearest_example(&self, rule: usize) -> Option<SearchResult> {
-        let witness = *self.witnesses.get(rule)?;
+    pub(super) fn nearest_example(&self, rule: usize) -> SearchResult {
+        let witness = self.witnesses[rule];
         let path = witness.map(|own| self.path(own.world as usize).into_iter().chain(own.act).collect());
         let looked_at = witness.map_or(self.worlds.len(), |own| own.world as usize + 1);
-        Some(SearchResult { path, looked_at, is_complete: self.is_complete, meaningless: None, unread: 0 })
+        SearchResult { path, looked_at, is_complete: self.is_complete, meaningless: None, unread: 0 }
     }
 
     fn path(&self, world: usize) -> Vec<Action> {

@@ -4,8 +4,8 @@ use crate::report::phrases::{on_one_line, reason, short_step, sizes};
 use crate::report::repository::path_in_repository;
 use crate::report::source_line::SourceLine;
 use crate::report::{Report, RuleReport};
-use crate::rules::Kind;
 use crate::verdict::Verdict;
+use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
 /// The number of annotations of each level that GitHub shows for a step. It drops the others without a notice.
@@ -26,36 +26,36 @@ pub fn github(reports: &[Report]) -> String {
             lines.push(annotation(level(rule.verdict), report, rule, rule.verdict.word()));
         }
         lines.extend(undecided(report));
-        let is_found = |rule: &&RuleReport| rule.kind == Kind::Hazard && rule.verdict == Verdict::Holds;
-        lines.extend(
-            report.rules.iter().filter(is_found).map(|rule| annotation("notice", report, rule, "is permitted")),
-        );
+        let hazards = report.rules.iter().filter(|rule| rule.is_found_hazard());
+        lines.extend(hazards.map(|rule| annotation("notice", report, rule, "is permitted")));
     }
     render(&lines)
 }
 
 /// A line of the output.
-enum Line {
+pub(super) enum Line {
     Log(String),
     Annotation { level: &'static str, file: String, line: usize, title: String, text: String },
 }
 
 /// Writes all lines. If a level has more annotations than GitHub shows, the last one summarises the rest.
-fn render(lines: &[Line]) -> String {
+pub(super) fn render(lines: &[Line]) -> String {
     let mut out = String::new();
-    for (index, line) in lines.iter().enumerate() {
+    let mut counts = BTreeMap::new();
+    for line in lines {
         match line {
             Line::Log(text) => _ = writeln!(out, "{text}"),
             Line::Annotation { level, file, line, title, text } => {
+                let number = *counts.entry(level).and_modify(|count| *count += 1).or_insert(1);
+                if number > MAX_SHOWN {
+                    continue;
+                }
                 let titles: Vec<&str> = lines.iter().filter_map(|line| line.title_at(level)).collect();
-                let position = lines[..index].iter().filter_map(|line| line.title_at(level)).count();
-                let (title, mut text) = match (titles.len() > MAX_SHOWN, position + 1) {
-                    (true, MAX_SHOWN) => {
-                        let rest = &titles[position..];
-                        (format!("{} more", rest.len()), rest.join("\n"))
-                    }
-                    (true, number) if number > MAX_SHOWN => continue,
-                    _ => (title.clone(), text.clone()),
+                let (title, mut text) = if titles.len() > MAX_SHOWN && number == MAX_SHOWN {
+                    let rest = &titles[MAX_SHOWN - 1..];
+                    (format!("{} more", rest.len()), rest.join("\n"))
+                } else {
+                    (title.clone(), text.clone())
                 };
                 if text.len() > MAX_MESSAGE {
                     text.replace_range(text.floor_char_boundary(MAX_MESSAGE - 1).., "…");

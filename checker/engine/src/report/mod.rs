@@ -16,6 +16,7 @@ mod messages;
 mod path;
 mod permanent_rows;
 mod phrases;
+mod refused;
 mod repository;
 mod sarif;
 mod scope;
@@ -38,7 +39,7 @@ pub use path::{Change, ChangedRow, Late, StepReport, describe_path, describe_pat
 pub use phrases::code_spans;
 pub use sarif::sarif;
 pub use scope::{Extent, UnboundedReport, VerdictScope};
-pub use text::{Style, text};
+pub use text::{Style, overview, text};
 pub use time::{instant_text, skew_text};
 
 /// The name of [`FoundHazard`] in earlier releases.

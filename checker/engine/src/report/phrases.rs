@@ -1,6 +1,7 @@
 //! Sentences about steps and verdicts that all formats share.
 
 use crate::report::{Change, FirstRowReport, Late, Report, RuleReport, StepReport, first_rows_text, skew_text};
+use crate::rules::Kind;
 use crate::support::numbers::plural;
 use crate::verdict::Verdict;
 
@@ -98,7 +99,19 @@ pub(super) fn describe_run(rule: &RuleReport) -> String {
     }
 }
 
+impl RuleReport {
+    /// Returns true for a hazard to which a path was found.
+    pub(super) fn is_found_hazard(&self) -> bool {
+        self.kind == Kind::Hazard && self.verdict == Verdict::Holds
+    }
+}
+
 impl Report {
+    /// The rules without the hazards that were found, which are no claims that hold.
+    pub(super) fn claims(&self) -> impl Iterator<Item = &RuleReport> {
+        self.rules.iter().filter(|rule| !rule.is_found_hazard())
+    }
+
     /// Marks a count of worlds or steps as a lower bound if it is one.
     pub(super) fn qualified(&self, count: String) -> String {
         if self.has_saturated_counts() && count.starts_with(|first: char| ('1'..='9').contains(&first)) {
@@ -118,11 +131,11 @@ impl Report {
         if self.unbounded.is_some() { "unbounded".to_owned() } else { format!("bound {}", style(&self.bound)) }
     }
 
-    /// The violated rules, then the vacuous ones. Each needs an explanation of its own.
+    /// The violated rules, then the vacuous ones, the declared ones first. Each needs an explanation of its own.
     pub(super) fn unmet(&self) -> Vec<&RuleReport> {
         let is_unmet = |rule: &&RuleReport| matches!(rule.verdict, Verdict::Violated | Verdict::Vacuous);
         let mut rules: Vec<&RuleReport> = self.rules.iter().filter(is_unmet).collect();
-        rules.sort_by_key(|rule| std::cmp::Reverse(rule.verdict));
+        rules.sort_by_key(|rule| (std::cmp::Reverse(rule.verdict), rule.kind == Kind::Builtin));
         rules
     }
 

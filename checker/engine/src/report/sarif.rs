@@ -25,28 +25,28 @@ pub fn sarif(verdict: Verdict, reports: &[Report]) -> String {
     let mut results: Vec<Value> =
         all.filter_map(|(report, rule)| result(report, rule, rules.index(report, rule))).collect();
     results.extend(reports.iter().filter_map(|report| undecided(report, &mut rules)));
+    let invocation = json!({
+        "executionSuccessful": true,
+        "exitCode": verdict.exit() as u8,
+        "toolExecutionNotifications": reports.iter().filter_map(notification).collect::<Vec<_>>(),
+    });
+    log(&rules.all, &invocation, &results, &reports.iter().map(check).collect::<Vec<_>>())
+}
+
+/// A log with one run.
+pub(super) fn log(rules: &[Value], invocation: &Value, results: &[Value], checks: &[Value]) -> String {
     let log = json!({
         "$schema": SCHEMA,
         "version": "2.1.0",
         "runs": [{
-            "tool": { "driver": {
-                "name": "selvedge",
-                "semanticVersion": env!("CARGO_PKG_VERSION"),
-                "rules": rules.all,
-            } },
-            "invocations": [{
-                "executionSuccessful": true,
-                "exitCode": verdict.exit() as u8,
-                "toolExecutionNotifications": reports.iter().filter_map(notification).collect::<Vec<_>>(),
-            }],
+            "tool": { "driver": { "name": "selvedge", "semanticVersion": env!("CARGO_PKG_VERSION"), "rules": rules } },
+            "invocations": [invocation],
             "columnKind": "unicodeCodePoints",
             "results": results,
-            "properties": { "checks": reports.iter().map(check).collect::<Vec<_>>() },
+            "properties": { "checks": checks },
         }],
     });
-    let mut text = serde_json::to_string_pretty(&log).unwrap_or_default();
-    text.push('\n');
-    text
+    format!("{log:#}\n")
 }
 
 /// The verdict of one check, with all that it does not cover.
@@ -224,7 +224,7 @@ fn physical(report: &Report, place: &SourceLine<'_>) -> Value {
 }
 
 /// A path as a URI reference. Relative paths stay relative to the root of the sources.
-fn uri(path: &str) -> String {
+pub(super) fn uri(path: &str) -> String {
     let path = path.replace('\\', "/");
     let path = path.strip_prefix("./").unwrap_or(&path);
     let mut out = String::from(if path.starts_with('/') { "file://" } else { "" });

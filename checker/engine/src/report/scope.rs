@@ -81,6 +81,9 @@ impl Report {
 /// The title of the inferred invariants.
 pub(super) const INVARIANTS: &str = "Inferred invariants, proved with the rules that need them";
 
+/// The length up to which a ground repeats a clause of an earlier one. It refers to a longer one by its number.
+const LONGEST_REPEATED: usize = 120;
+
 /// The grounds of the verdicts written so far, to which these refer by number.
 #[derive(Default)]
 pub(super) struct NumberedGrounds(Vec<String>);
@@ -114,7 +117,17 @@ impl NumberedGrounds {
 
     /// Lists the cited grounds with their numbers, and then the notes on the whole check.
     pub(super) fn lines(&self, report: &Report) -> Vec<String> {
-        let grounds = self.0.iter().zip(1..).map(|(ground, number)| format!("[{number}] {ground}"));
+        let grounds = self.0.iter().enumerate().map(|(index, ground)| {
+            let has = |earlier: &String, clause| earlier.split("; ").any(|own| own == clause);
+            let mut clauses: Vec<String> = (ground.split("; "))
+                .map(|clause| match self.0[..index].iter().position(|earlier| has(earlier, clause)) {
+                    Some(earlier) if clause.len() > LONGEST_REPEATED => format!("as in [{}]", earlier + 1),
+                    _ => clause.to_owned(),
+                })
+                .collect();
+            clauses.dedup();
+            format!("[{}] {}", index + 1, clauses.join("; "))
+        });
         grounds.chain(report.unbounded.iter().flat_map(|unbounded| unbounded.notes.clone())).collect()
     }
 }

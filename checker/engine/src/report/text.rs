@@ -1,6 +1,8 @@
-//! The report as text for people.
+//! The report as text for people. The answer comes first: the verdict, and the rules that do not hold.
 
-use crate::report::phrases::{describe_run, describe_start, field_change, short_step, step_result};
+mod rules;
+
+use crate::report::phrases::{describe_start, field_change, short_step, step_result};
 use crate::report::scope::{INVARIANTS, NumberedGrounds};
 use crate::report::{Report, RuleReport, Share, StepReport};
 use crate::rules::Kind;
@@ -15,7 +17,7 @@ pub struct Style {
     pub colour: bool,
     /// The number of columns.
     pub width: usize,
-    /// Shows the paths to hazards step by step.
+    /// Lists every built-in rule and the inputs of each command, and shows the paths to hazards step by step.
     pub verbose: bool,
 }
 
@@ -25,20 +27,32 @@ const INDENT: usize = 4;
 /// The width of the column of verdicts: the longest word and a space.
 const VERDICTS: usize = Verdict::Incomplete.word().len() + 1;
 
-/// The width of the column of rule names.
-const RULES: usize = 34;
-
 /// A space at which lines are not broken.
 const NO_BREAK: char = '\u{a0}';
 
 /// All reports as text. If there are several, a summary follows at the end, where a terminal shows it.
 #[must_use]
 pub fn text(verdict: Verdict, reports: &[Report], style: Style) -> String {
+    pages(verdict, reports, style, |_| false)
+}
+
+/// Like [`text`], but a system that holds gets a few lines, without a line for each rule.
+#[must_use]
+pub fn overview(verdict: Verdict, reports: &[Report], style: Style) -> String {
+    pages(verdict, reports, style, |report| report.verdict == Verdict::Holds && report.unbounded.is_none())
+}
+
+fn pages(verdict: Verdict, reports: &[Report], style: Style, is_brief: fn(&Report) -> bool) -> String {
     let page = || Page { style, out: String::new(), grounds: NumberedGrounds::default() };
-    let mut parts: Vec<String> = reports.iter().map(|report| page().report(report)).collect();
+    let part = |report| if is_brief(report) { page().brief(report) } else { page().report(report) };
+    let mut parts: Vec<String> = reports.iter().map(part).collect();
     if reports.len() > 1 {
         parts.push(page().summary(verdict, reports));
     }
+    let mut hint = page();
+    let more = if style.verbose { "" } else { "`--verbose` shows more, and " };
+    hint.line(0, &hint.inked(Ink::Faint, &format!("{more}`selvedge explain WORD` defines a word of this report.")));
+    parts.push(hint.out);
     parts.join("\n")
 }
 
@@ -80,12 +94,34 @@ fn ink(verdict: Verdict) -> Ink {
 impl Page {
     fn report(mut self, report: &Report) -> String {
         self.head(report);
-        self.sizes(report);
-        self.coverage(report);
         self.rules(report);
         self.grounds(report);
         self.hazards(report);
+        self.out.push('\n');
+        self.method(report);
         self.out
+    }
+
+    /// The report on a system that holds, with numbers and names in place of lists.
+    fn brief(mut self, report: &Report) -> String {
+        self.headline(report);
+        self.sizes(report);
+        let built_in = report.claims().filter(|rule| rule.kind == Kind::Builtin).count();
+        let declared = report.claims().count() - built_in;
+        self.line(2, &format!("rules that hold: {declared} declared, {built_in} built in"));
+        if !report.findings.is_empty() {
+            let names: Vec<&str> = report.findings.iter().map(|finding| finding.name.as_str()).collect();
+            self.line(2, &format!("{} {}", self.inked(Ink::Warn, "hazards:"), names.join(", ")));
+        }
+        self.line(2, &format!("on {}", report.subject));
+        self.assumptions(report);
+        self.out
+    }
+
+    /// Writes the title of a section after an empty line.
+    fn title(&mut self, title: &str) {
+        self.out.push('\n');
+        self.line(2, &self.inked(Ink::Strong, title));
     }
 
     fn inked(&self, ink: Ink, text: &str) -> String {
@@ -113,15 +149,19 @@ impl Page {
         self.out.push('\n');
     }
 
-    fn head(&mut self, report: &Report) {
+    fn headline(&mut self, report: &Report) {
         let name = self.inked(Ink::Strong, &report.system);
         let verdict = self.inked(ink(report.verdict), report.verdict.word());
         self.line(0, &format!("{name}, {}: {verdict}{}", report.bound_text(str::to_owned), report.gaps_text()));
+    }
+
+    fn head(&mut self, report: &Report) {
+        self.headline(report);
         if !report.bound_says.is_empty() {
             let says = self.inked(Ink::Faint, &report.bound_says.replace('\n', " "));
             self.line(2, &says);
         }
-        self.out.push('\n');
+        self.sizes(report);
     }
 
     fn sizes(&mut self, report: &Report) {
@@ -136,16 +176,26 @@ impl Page {
             report.depth
         );
         self.line(2, &sizes);
-        let factors: Vec<String> =
-            report.factors.iter().map(|(command, count)| format!("{command}{NO_BREAK}{}", grouped(*count))).collect();
-        let commands = plural(report.commands, "command");
+    }
+
+    /// Writes how far the check went, and on what its verdict rests.
+    fn method(&mut self, report: &Report) {
+        self.coverage(report);
         if report.unbounded.is_some() {
             self.line(2, &format!("on {}", report.subject));
         } else {
-            self.line(2, &format!("{commands}: {}", factors.join(", ")));
+            if self.style.verbose {
+                let factors = report.factors.iter().map(|(name, count)| format!("{name}{NO_BREAK}{}", grouped(*count)));
+                let commands = plural(report.commands, "command");
+                self.line(2, &format!("{commands}, one for each input: {}", factors.collect::<Vec<_>>().join(", ")));
+            }
             self.line(2, &format!("engine {}, on {}", report.engine, report.subject));
         }
         self.line(2, &format!("method: {}", report.method));
+        self.assumptions(report);
+    }
+
+    fn assumptions(&mut self, report: &Report) {
         let assumptions = report.assumptions();
         if !assumptions.is_empty() {
             self.line(2, &format!("assumed: {}", assumptions.join("; ")));
@@ -167,63 +217,21 @@ impl Page {
         self.line(2, &format!("reached: {}", parts.join(" · ")));
     }
 
-    fn rules(&mut self, report: &Report) {
-        let is_listed = |rule: &&RuleReport| rule.kind != Kind::Hazard || rule.verdict != Verdict::Holds;
-        let rules: Vec<&RuleReport> = report.rules.iter().filter(is_listed).collect();
-        for (title, wanted) in [("Built-in rules", true), ("Declared rules", false)] {
-            let group: Vec<&&RuleReport> = rules.iter().filter(|rule| (rule.kind == Kind::Builtin) == wanted).collect();
-            if group.is_empty() {
-                continue;
-            }
-            let title = self.inked(Ink::Strong, title);
-            self.out.push('\n');
-            self.line(2, &title);
-            for rule in group {
-                self.rule(report, rule);
-            }
-            if wanted && !report.not_applicable.is_empty() {
-                let within = match (&report.unbounded, &report.incomplete) {
-                    (Some(_), _) => "",
-                    (None, Some(_)) => " so far",
-                    (None, None) => " within this bound",
-                };
-                let names = format!("not applicable{within}: {}", report.not_applicable.join(", "));
-                let names = self.inked(Ink::Faint, &names);
-                self.line(INDENT, &names);
-            }
-        }
-    }
-
     /// Writes the grounds of the verdicts and the notes of a check without a bound.
     fn grounds(&mut self, report: &Report) {
         if report.unbounded.is_none() {
             return;
         }
-        let title = self.inked(Ink::Strong, "Grounds");
-        self.out.push('\n');
-        self.line(2, &title);
+        self.title("Grounds");
         for line in self.grounds.lines(report) {
             self.line(INDENT, &line);
         }
         if !report.invariants().is_empty() {
-            self.out.push('\n');
-            self.line(2, &self.inked(Ink::Strong, INVARIANTS));
+            self.title(INVARIANTS);
         }
         // A break could fall into a string, and the pasted rule would then be another.
         for invariant in report.invariants() {
             let _ = writeln!(self.out, "{}{invariant}", " ".repeat(INDENT));
-        }
-    }
-
-    fn rule(&mut self, report: &Report, rule: &RuleReport) {
-        let scope = report.scope(&rule.name);
-        let extent = match scope {
-            Some(scope) => self.grounds.cite(rule.verdict, scope),
-            None => format!("in {}", report.qualified(plural(rule.worlds_exercised, "world"))),
-        };
-        self.row(rule.verdict, &kind_and_name(rule), RULES, &extent);
-        if rule.verdict != Verdict::Holds {
-            self.explain(report, rule, scope.is_none_or(|scope| scope.bound.is_some()));
         }
     }
 
@@ -259,37 +267,6 @@ impl Page {
         self.out
     }
 
-    /// Writes why a rule does not hold.
-    fn explain(&mut self, report: &Report, rule: &RuleReport, is_bounded: bool) {
-        let indent = INDENT + 4;
-        if !rule.says.is_empty() {
-            self.line(indent, &rule.says.replace('\n', " "));
-        }
-        if !rule.detail.is_empty() {
-            let detail = self.inked(ink(rule.verdict), &rule.detail);
-            self.line(indent, &detail);
-        }
-        if !rule.start.is_empty() {
-            self.line(indent, &describe_start(&rule.start));
-        }
-        match &rule.path {
-            Some(path) if rule.loop_from.is_some() => {
-                self.line(indent, &describe_run(rule));
-                self.path(indent, path);
-            }
-            Some(path) if path.is_empty() => self.line(indent, "In the initial world, before any command."),
-            Some(path) => {
-                self.line(indent, &format!("{}, {}:", report.path_title(&rule.name), plural(path.len(), "step")));
-                self.path(indent, path);
-            }
-            None if rule.kind.is_search() && rule.verdict == Verdict::Violated => {
-                let within = if is_bounded { " within the bound" } else { "" };
-                self.line(indent, &format!("No world and no step{within} satisfies it."));
-            }
-            None => {}
-        }
-    }
-
     fn path(&mut self, indent: usize, path: &[StepReport]) {
         for (index, step) in path.iter().enumerate() {
             let command = self.inked(Ink::Strong, &step.command);
@@ -311,9 +288,7 @@ impl Page {
         if report.findings.is_empty() {
             return;
         }
-        let title = self.inked(Ink::Strong, "Hazards: dangers that the declaration permits");
-        self.out.push('\n');
-        self.line(2, &title);
+        self.title("Hazards: dangers that the declaration permits");
         for finding in &report.findings {
             let name = self.inked(Ink::Warn, &finding.name);
             self.line(INDENT, &format!("{name}, {}", plural(finding.path.len(), "step")));

@@ -1,4 +1,4 @@
-//! The section with ready-made searches: one for each state and each hazard.
+//! The section with ready-made searches: one for each violated rule, each state and each hazard.
 
 use super::super::html::Html;
 use super::super::session::WebSession;
@@ -7,6 +7,10 @@ use selvedge_spec::ir::RuleKind;
 pub(super) fn section(session: &WebSession) -> Html {
     let (system, mut html) = (session.system(), Html::default());
     html.raw("<section id=\"find\"><h2>Go to</h2><p class=\"faint\">Each takes the shortest path from the start.</p>");
+    let violated: Vec<_> = session.violations().filter(|rule| rule.path.is_some()).collect();
+    if !violated.is_empty() {
+        html.add(&links("Violations", "rule", violated.iter().map(|rule| (rule.name.as_str(), rule.name.clone()))));
+    }
     for entity in &system.entities {
         let search = |state| format!("some row in {}: row in {state}", entity.name);
         let states = entity.states.iter().map(|state| (state.name.as_str(), search(&state.name)));
@@ -25,19 +29,21 @@ fn links<'a>(title: &str, field: &'static str, searches: impl Iterator<Item = (&
     let mut html = Html::default();
     html.raw("<h3>").text(title).raw("</h3><div class=\"ways\">");
     for (name, value) in searches {
-        let encoded = value.bytes().map(|byte| match byte {
-            b' ' => "+".to_owned(),
-            _ if byte.is_ascii_alphanumeric() || byte == b'_' => char::from(byte).to_string(),
-            _ => format!("%{byte:02X}"),
-        });
-        html.raw("<a href=\"/search?")
-            .raw(field)
-            .raw("=")
-            .text(&encoded.collect::<String>())
-            .raw("\">")
-            .text(name)
-            .raw("</a>");
+        html.add(&link(field, &value, name));
     }
     html.raw("</div>");
+    html
+}
+
+/// A link to the search with this value in a field.
+pub(super) fn link(field: &'static str, value: &str, text: &str) -> Html {
+    let encoded = value.bytes().map(|byte| match byte {
+        b' ' => "+".to_owned(),
+        _ if byte.is_ascii_alphanumeric() || byte == b'_' => char::from(byte).to_string(),
+        _ => format!("%{byte:02X}"),
+    });
+    let mut html = Html::default();
+    html.raw("<a href=\"/search?").raw(field).raw("=").text(&encoded.collect::<String>());
+    html.raw("\">").text(text).raw("</a>");
     html
 }

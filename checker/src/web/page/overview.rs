@@ -1,4 +1,4 @@
-//! The top of a world's page: the lifecycle of each entity, with the present states and the possible moves.
+//! The top of a world's page: violations, and the lifecycle of each entity, with the present states and the possible moves.
 
 use super::super::html::Html;
 use super::super::session::{PathPosition, WebSession};
@@ -16,8 +16,9 @@ pub(super) fn section(session: &WebSession, position: &PathPosition, title: &str
         html.text(&session.link(before)).raw("\">Back one step</a><a class=\"first\" href=\"").text(&session.link(&[]));
         html.raw("\">Initial world</a></nav>");
     }
-    html.raw("</div><p class=\"lead\">Run the system step by step: choose a move in the drawing or a command below, ");
-    html.raw("or <a href=\"#find\">go to a state or a hazard</a>.</p>").add(notice);
+    html.raw("</div>").add(&super::rules::alert(session, position)).add(notice);
+    html.raw("<p class=\"lead\">Run the system step by step: choose a move in the drawing or a command below, ");
+    html.raw("or <a href=\"#find\">go to a state or a hazard</a>.</p>");
     if let Some(world) = position.rows() {
         html.add(&drawings(session, position, world));
     }

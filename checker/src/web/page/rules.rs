@@ -2,6 +2,7 @@
 
 use super::super::html::Html;
 use super::super::session::{PathPosition, WebSession};
+use super::find;
 use selvedge_engine::interactive::RuleStatus;
 use selvedge_engine::rules::{Kind, RuleInfo};
 use selvedge_engine::support::numbers::plural;
@@ -25,6 +26,44 @@ pub(super) fn section(session: &WebSession, position: &PathPosition) -> Html {
     section.add(&list(&builtin)).raw("</details><p class=\"faint\">For rules about the whole state space, run ");
     section.raw("<code>selvedge check</code>.</p></section>");
     section
+}
+
+/// The banner on top of a page: the rules that this world or its last step violates. On the first page, those that the
+/// check of the whole bound has found violated.
+pub(super) fn alert(session: &WebSession, position: &PathPosition) -> Html {
+    let mut lines = Vec::new();
+    for (rule, local) in statuses(session, position) {
+        let RuleStatus::Broken(detail) = &local.light else { continue };
+        let mut line = Html::default();
+        line.raw("<p><strong class=\"bad\">✗ ").raw(if local.of_step { "The last step" } else { "This world" });
+        line.raw(" violates <code>")
+            .text(&rule.name)
+            .raw("</code>.</strong> ")
+            .prose(&rule.says)
+            .raw(" ")
+            .prose(detail);
+        line.raw(" <a href=\"#path\">See the path</a>.</p>");
+        lines.push(line);
+    }
+    for rule in session.violations().filter(|_| position.path.is_empty()) {
+        let mut line = Html::default();
+        line.raw("<p><strong class=\"bad\">✗ <code>").text(&rule.name).raw("</code> is violated within this bound.");
+        line.raw("</strong> ").prose(&rule.says).raw(" ");
+        match &rule.path {
+            Some(path) => {
+                line.add(&find::link("rule", &rule.name, &format!("Go there ({})", plural(path.len(), "step"))))
+            }
+            None => line.raw("No world and no step satisfies it."),
+        };
+        line.raw("</p>");
+        lines.push(line);
+    }
+    let mut banner = Html::default();
+    if !lines.is_empty() {
+        banner.raw("<div class=\"banner violation\">");
+        lines.iter().fold(&mut banner, Html::add).raw("</div>");
+    }
+    banner
 }
 
 /// The status of a rule in this world, or on the last step.

@@ -8,15 +8,19 @@
 //!
 //! Conditions on other rows and computed numbers are treated as independent variables. That adds cases that cannot
 //! occur. An outcome that answers none of them still never answers, but a case without an outcome may be impossible.
+//!
+//! Few cases are listed one by one. For more, [`split`] searches groups of them at once.
 
 mod guard;
 #[cfg(feature = "tools")]
 mod question;
 mod reads;
+mod split;
 mod values;
 mod witness;
 
 use crate::sort::sort_by;
+use guard::CaseGuard;
 #[cfg(feature = "tools")]
 pub use question::guard_may_hold;
 pub(super) use reads::GuardReads;
@@ -30,10 +34,10 @@ use crate::ir::{
     Command, Fact, IntSet, Known, Literal, OutcomeId, Path, Presence, Root, Slot, StateId, Step, System, Type,
 };
 
-/// The maximum number of cases.
+/// The maximum number of cases that are listed.
 const MAX_CASES: u128 = 200_000;
 
-/// The maximum number of cases times outcomes.
+/// The maximum number of listed cases times outcomes.
 const MAX_EVALUATIONS: u128 = 20_000_000;
 
 /// The value of a variable in a case: a value, presence without a relevant value, absence, or the state of another
@@ -58,6 +62,12 @@ struct Variable<'r> {
 impl Variable<'_> {
     fn datum(&self) -> &Datum {
         &self.data[self.current]
+    }
+
+    /// Moves on to the next sample. After the last one, it returns to the first and returns false.
+    fn advance(&mut self) -> bool {
+        self.current = (self.current + 1) % self.data.len();
+        self.current > 0
     }
 }
 
@@ -193,23 +203,31 @@ impl<'s, 'r> CaseAnalysis<'s, 'r> {
         let count =
             self.variables.iter().fold(1u128, |count, variable| count.saturating_mul(variable.data.len() as u128));
         let trials = count.saturating_mul(self.candidates.len() as u128);
+        let command = self.command;
+        let guards = self.candidates.iter().map(|outcome| command.outcome(*outcome).guard.as_ref());
+        let guards: Vec<_> =
+            guards.map(|guard| guard.map_or(CaseGuard::Constant(true), |own| self.guard(own))).collect();
         if count > MAX_CASES || trials > MAX_EVALUATIONS {
-            return Err(self.too_many(count));
+            return self.split(&guards).ok_or_else(|| self.too_many(count));
         }
-        let mut answers = vec![false; self.candidates.len()];
+        let mut answers = vec![false; guards.len()];
         let mut unanswered = None;
-        let guards = self.candidates.iter().map(|outcome| self.command.outcome(*outcome).guard.as_ref());
-        let guards: Vec<_> = guards.map(|guard| guard.map(|guard| self.guard(guard))).collect();
         for _ in 0..count {
-            match guards.iter().position(|guard| guard.as_ref().is_none_or(|guard| self.holds(guard))) {
+            match guards.iter().position(|guard| self.holds(guard)) {
                 Some(candidate) => answers[candidate] = true,
                 None if unanswered.is_none() => unanswered = Some(self.witness()),
                 None => {}
             }
-            self.advance();
+            // The next case: as in counting, a variable that starts again carries over to the one before it.
+            self.variables.iter_mut().rev().any(Variable::advance);
         }
+        Ok(self.answering(answers, unanswered))
+    }
+
+    /// The result, from a flag for each candidate that answers.
+    fn answering(&self, answers: Vec<bool>, unanswered: Option<Witness<'s, 'r>>) -> Answering<'s, 'r> {
         let answering = self.candidates.iter().zip(answers).filter(|(_, answers)| *answers);
-        Ok(Answering { outcomes: answering.map(|(outcome, _)| *outcome).collect(), unanswered })
+        Answering { outcomes: answering.map(|(outcome, _)| *outcome).collect(), unanswered }
     }
 
     fn too_many(&self, count: u128) -> TooManyCases {
@@ -223,16 +241,5 @@ impl<'s, 'r> CaseAnalysis<'s, 'r> {
     fn witness(&self) -> Witness<'s, 'r> {
         let case = self.variables.iter().map(|variable| (variable.read, variable.datum().clone())).collect();
         Witness { system: self.system, command: self.command, place: self.place, case }
-    }
-
-    /// Moves on to the next case. After the last case, the first one follows.
-    fn advance(&mut self) {
-        for variable in self.variables.iter_mut().rev() {
-            variable.current += 1;
-            if variable.current < variable.data.len() {
-                return;
-            }
-            variable.current = 0;
-        }
     }
 }

@@ -57,8 +57,8 @@ fn too_many(command: &Command, cases: &TooManyCases, scope: &GlobalScope<'_>) {
         others => format!(" and {others} more"),
     };
     let help = format!(
-        "the cases of {}{others} multiply: compare them with fewer values and with fewer of each other, or replace \
-         several `Bool`s by an enum or by states",
+        "the cases of {}{others} multiply: compare them with fewer constants and with fewer of each other, or \
+         split the command",
         named.join(", ")
     );
     scope.report(Diagnostic::new(Code::TooManyCases, command.name.at, message).help(help));

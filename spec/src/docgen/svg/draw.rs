@@ -111,6 +111,8 @@ fn waypoints(diagram: &Diagram, sheet: &Sheet, frame: &Frame, route: &Route) -> 
     if route.backwards {
         points.reverse();
     }
+    // The arrowhead follows the last segment. One without length has no direction, and would turn it to the right.
+    points.dedup_by(|next, here| (next.0 - here.0).abs() < 0.5 && same(next.1, here.1));
     points
 }
 
@@ -165,15 +167,20 @@ fn button(name: &str, link: Option<&(String, String)>, (x, y): (f64, f64), width
 
 /// A description of an edge, for tooltips and screen readers.
 pub(super) fn edge_title(diagram: &Diagram, edge: &Edge) -> String {
-    let name = |index: usize| match diagram.nodes[index].kind {
-        NodeKind::Start => "no row",
-        NodeKind::End => "deleted",
-        _ => diagram.nodes[index].name.as_str(),
-    };
+    let name = |index: usize| node_name(&diagram.nodes[index]);
     let step = edge.step.as_ref().map_or_else(String::new, |step| format!(" by {step}"));
     let outcomes = edge.takers.iter().map(|taker| format!("{} {}", taker.command, taker.outcome));
     let takers = outcomes.collect::<Vec<_>>().join(", ");
     xml(&format!("{} to {}{step}: {takers}", name(edge.from), name(edge.to)))
+}
+
+/// The name of a node in a sentence.
+pub(super) fn node_name(node: &Node) -> &str {
+    match node.kind {
+        NodeKind::Start => "no row",
+        NodeKind::End => "deleted",
+        _ => &node.name,
+    }
 }
 
 fn middle(frame: &Frame, cell: &Cell) -> f64 {

@@ -1,11 +1,12 @@
 //! Diagrams as SVG, with a layout of our own, so that no other program is needed.
 //!
 //! The layout is layered (Sugiyama): ranks by breadth-first distance, few crossings, and positions that keep edges
-//! straight.
+//! straight. A diagram that is too large for that becomes a list.
 
 mod draw;
 mod figure;
 mod label;
+mod list;
 mod measure;
 mod order;
 mod place;
@@ -17,6 +18,7 @@ pub use figure::DiagramMarks;
 use super::diagram::Diagram;
 use super::escape::xml;
 use draw::number;
+use label::Label;
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
@@ -36,12 +38,13 @@ text { font-family: Helvetica, Arial, 'Liberation Sans', system-ui, sans-serif; 
 .ring { fill: none; stroke: #32383f; stroke-width: 1.3; }
 .line { fill: none; stroke: #32383f; stroke-width: 1.2; marker-end: url(#tip); }
 .step { font-size: 12.5px; font-weight: 600; fill: #0550ae; }
+.target { font-size: 12.5px; font-weight: 600; fill: #1f2328; text-anchor: start; }
 .taker { font-size: 11px; fill: #59636e; }
 .taker tspan { font-style: italic; fill: #1f2328; }
 @media (prefers-color-scheme: dark) {
 .paper { fill: #0d1117; }
 .state rect { fill: #161b22; stroke: #9198a1; }
-.state text { fill: #f0f6fc; }
+.state text, .target { fill: #f0f6fc; }
 .initial rect { fill: #0c2d4f; stroke: #79c0ff; }
 .any rect { fill: none; }
 .dot, .tip { fill: #9198a1; }
@@ -52,17 +55,30 @@ text { font-family: Helvetica, Arial, 'Liberation Sans', system-ui, sans-serif; 
 }
 ";
 
+/// SVG elements and the size of the area that they fill.
+struct Drawing {
+    body: String,
+    width: f64,
+    height: f64,
+}
+
 /// Renders a diagram as an SVG document.
 pub(super) fn render(diagram: &Diagram) -> String {
-    let mut sheet = sheet::Sheet::new(diagram, diagram.edges.iter().map(label::Label::new).collect());
+    let labels: Vec<Label> = diagram.edges.iter().map(Label::new).collect();
+    let Drawing { body, width, height } = layered(diagram, &labels, &BTreeSet::new(), MARGIN);
+    format!("{}{body}</svg>\n", head(diagram, width, height))
+}
+
+/// Draws a diagram from left to right, or as a list if it is too large. `current` are the nodes to mark.
+fn layered(diagram: &Diagram, labels: &[Label], current: &BTreeSet<usize>, margin: f64) -> Drawing {
+    let Some(mut sheet) = sheet::Sheet::new(diagram, labels) else { return list::draw(diagram, labels, current) };
     order::arrange(&mut sheet);
     sheet.assign_ports();
-    let frame = place::place(&mut sheet, MARGIN);
-    let mut out = head(diagram, frame.width.ceil(), frame.height.ceil());
-    draw::routes(&mut out, diagram, &sheet, &frame);
-    draw::nodes(&mut out, diagram, &sheet, &frame, &BTreeSet::new());
-    out.push_str("</svg>\n");
-    out
+    let frame = place::place(&mut sheet, margin);
+    let mut body = String::new();
+    draw::routes(&mut body, diagram, &sheet, &frame);
+    draw::nodes(&mut body, diagram, &sheet, &frame, current);
+    Drawing { body, width: frame.width.ceil(), height: frame.height.ceil() }
 }
 
 /// Renders a diagram for embedding. Its styles apply only inside the element `id`.

@@ -43,7 +43,7 @@ pub(super) fn place(sheet: &mut Sheet, margin: f64) -> Frame {
         cell.y += margin - top;
     }
     let height = sheet.cells.iter().map(|cell| cell.y + cell.down).fold(0.0, f64::max) + margin;
-    let columns = borders(sheet, &links, margin);
+    let columns = borders(sheet, &by_cell, margin);
     let width = columns.last().map_or(0.0, |column| column.1) + margin;
     Frame { columns, width, height }
 }
@@ -125,13 +125,14 @@ fn ascending(wishes: &[f64]) -> Vec<f64> {
 
 /// The left and right border of each column: the width of its widest cell, and space for the highest curve between two
 /// columns.
-fn borders(sheet: &Sheet, links: &[Link], margin: f64) -> Vec<(f64, f64)> {
+fn borders(sheet: &Sheet, by_cell: &[Vec<Link>], margin: f64) -> Vec<(f64, f64)> {
     let mut left = margin;
     let mut borders = Vec::with_capacity(sheet.columns.len());
-    for (column, cells) in sheet.columns.iter().enumerate() {
+    for cells in &sheet.columns {
         let width = cells.iter().map(|cell| sheet.cells[*cell].width).fold(0.0, f64::max);
         borders.push((left, left + width));
-        let rises = links.iter().filter(|link| sheet.cells[link.left].column == column).map(|link| {
+        let links = cells.iter().flat_map(|cell| by_cell[*cell].iter().filter(move |link| link.left == *cell));
+        let rises = links.map(|link| {
             (sheet.cells[link.left].y + link.left_offset - sheet.cells[link.right].y - link.right_offset).abs()
         });
         let (least, most, share) = BEND;

@@ -21,6 +21,10 @@ const DOT_ROOM: f64 = DOT + 2.0;
 /// The space for an edge that passes a column.
 const LANE: f64 = 7.0;
 
+/// The most cells that edges may need. Their number can grow with the square of the states, and nobody can follow so
+/// many lines.
+const MAX_EDGE_CELLS: usize = 4_000;
+
 /// The content of a cell.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Content {
@@ -72,14 +76,19 @@ pub(super) struct Sheet {
 }
 
 impl Sheet {
-    pub(super) fn new(diagram: &Diagram, labels: Vec<Label>) -> Self {
+    /// Creates the cells and routes. `None` if there would be too many.
+    pub(super) fn new(diagram: &Diagram, labels: &[Label]) -> Option<Self> {
         let ranks = ranks(diagram);
+        let edge_cells: usize = diagram.edges.iter().map(|edge| 2 * ranks[edge.from].abs_diff(ranks[edge.to])).sum();
+        if edge_cells > MAX_EDGE_CELLS {
+            return None;
+        }
         let columns = ranks.iter().max().map_or(0, |last| 2 * last + 1);
         let mut sheet = Self {
             cells: Vec::new(),
             columns: vec![Vec::new(); columns],
             routes: Vec::new(),
-            labels,
+            labels: labels.to_vec(),
             loops: vec![Vec::new(); diagram.nodes.len()],
         };
         for (index, edge) in diagram.edges.iter().enumerate() {
@@ -93,7 +102,7 @@ impl Sheet {
         for (index, edge) in diagram.edges.iter().enumerate().filter(|(_, edge)| edge.from != edge.to) {
             sheet.add_route(index, edge.from, edge.to);
         }
-        sheet
+        Some(sheet)
     }
 
     fn add(&mut self, content: Content, column: usize, width: f64, up: f64, down: f64) -> usize {
@@ -134,15 +143,14 @@ impl Sheet {
     /// Distributes the edges over the sides of their states, in the order of the columns, and increases the height of
     /// states if necessary. All edges of a start or an end meet in one point.
     pub(super) fn assign_ports(&mut self) {
-        for node in 0..self.loops.len() {
+        let places = self.places();
+        for (node, [mut left, mut right]) in self.sides().into_iter().enumerate() {
             if self.cells[node].down <= DOT_ROOM {
                 continue;
             }
-            let right = self.side(|route| (route.cells[0] == node).then(|| route.cells[1]));
-            let left = self.side(|route| {
-                let last = route.cells.len() - 1;
-                (route.cells[last] == node).then(|| route.cells[last - 1])
-            });
+            let cells = |route: &usize| &self.routes[*route].cells;
+            right.sort_by_key(|route| places[cells(route)[1]]);
+            left.sort_by_key(|route| places[cells(route)[cells(route).len() - 2]]);
             for (index, route) in right.iter().enumerate() {
                 self.routes[*route].left_port = offset(index, right.len());
             }
@@ -156,18 +164,30 @@ impl Sheet {
         }
     }
 
-    /// The routes at one side of a state, from top to bottom. `neighbour` returns the adjacent cell of a route.
-    fn side(&self, neighbour: impl Fn(&Route) -> Option<usize>) -> Vec<usize> {
-        let place = |cell: usize| self.columns[self.cells[cell].column].iter().position(|other| *other == cell);
-        let adjacent = self.routes.iter().enumerate().filter_map(|(index, route)| Some((neighbour(route)?, index)));
-        let mut found: Vec<_> = adjacent.map(|(cell, index)| (place(cell), index)).collect();
-        found.sort_unstable();
-        found.into_iter().map(|(_, index)| index).collect()
+    /// The routes at the left and at the right side of each node.
+    fn sides(&self) -> Vec<[Vec<usize>; 2]> {
+        let mut sides = vec![[Vec::new(), Vec::new()]; self.loops.len()];
+        for (index, route) in self.routes.iter().enumerate() {
+            sides[route.cells[0]][1].push(index);
+            sides[route.cells[route.cells.len() - 1]][0].push(index);
+        }
+        sides
+    }
+
+    /// The position of each cell in its column.
+    pub(super) fn places(&self) -> Vec<usize> {
+        let mut places = vec![0; self.cells.len()];
+        self.columns
+            .iter()
+            .flat_map(|column| column.iter().enumerate())
+            .for_each(|(place, cell)| places[*cell] = place);
+        places
     }
 
     /// All pairs of cells in adjacent columns that a route connects.
     pub(super) fn links(&self) -> Vec<Link> {
-        self.routes.iter().flat_map(|route| self.links_of(route)).collect()
+        let sides = self.sides();
+        self.routes.iter().flat_map(|route| Self::links_of(route, &sides)).collect()
     }
 
     /// Lists, for each cell, the links that end in it.
@@ -180,10 +200,10 @@ impl Sheet {
         by_cell
     }
 
-    fn links_of(&self, route: &Route) -> impl Iterator<Item = Link> {
+    fn links_of(route: &Route, sides: &[[Vec<usize>; 2]]) -> impl Iterator<Item = Link> {
         let last = route.cells.len() - 2;
-        let left_share = self.count(|other| other.cells[0] == route.cells[0]);
-        let right_share = self.count(|other| other.cells.last() == route.cells.last());
+        let left_share = sides[route.cells[0]][1].len();
+        let right_share = sides[route.cells[last + 1]][0].len();
         route.cells.windows(2).enumerate().map(move |(index, pair)| Link {
             left: pair[0],
             right: pair[1],
@@ -192,10 +212,6 @@ impl Sheet {
             left_share: if index == 0 { left_share } else { 1 },
             right_share: if index == last { right_share } else { 1 },
         })
-    }
-
-    fn count(&self, shares_side: impl Fn(&Route) -> bool) -> usize {
-        self.routes.iter().filter(|route| shares_side(route)).count()
     }
 }
 

@@ -6,21 +6,13 @@ use selvedge_spec::document::{AnyState, Diagram, DiagramMarks};
 use selvedge_spec::ir::EntityId;
 use std::fmt::Write as _;
 
-/// The most edges of a diagram that the report draws. Nobody can read a larger one, and its layout would delay the
-/// report beyond any time limit.
-const MAX_EDGES: usize = 400;
-
 /// One diagram for each entity.
 pub(super) fn diagrams(id: &str, report: &Report) -> String {
     let system = report.declaration.system.as_declared();
     let mut out = String::new();
     for (index, entity) in system.entities.iter().enumerate() {
         let diagram = Diagram::of(system, EntityId(index), AnyState::Once);
-        let picture = if diagram.edges.len() > MAX_EDGES {
-            format!("<p>Not drawn: it has more than {MAX_EDGES} arrows. <code>selvedge graph</code> draws it.</p>")
-        } else {
-            diagram.figure(&format!("{id}-e{index}"), &DiagramMarks::default())
-        };
+        let picture = diagram.figure(&format!("{id}-e{index}"), &DiagramMarks::default());
         let caption = format!("<figcaption>{}</figcaption>", text(&entity.name.text));
         let _ = writeln!(out, "<figure>{}\n{picture}</figure>", if system.entities.len() > 1 { &caption } else { "" });
     }

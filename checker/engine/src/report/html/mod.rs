@@ -38,7 +38,28 @@ pub(super) fn stamped(verdict: Verdict, reports: &[Report]) -> String {
 fn page(verdict: Verdict, reports: &[Report], stamp: &str) -> String {
     let names: Vec<&str> = reports.iter().map(|report| report.system.as_str()).collect();
     let subject = if names.len() > 2 { plural(names.len(), "check") } else { names.join(", ") };
-    let title = text(&format!("{subject}: {}", verdict.word()));
+    let mut out = head(&format!("{subject}: {}", verdict.word()), stamp);
+    if reports.len() > 1 {
+        summary::overview(&mut out, reports);
+    }
+    for (index, report) in reports.iter().enumerate() {
+        system(&mut out, &format!("s{}", index + 1), report, reports.len() == 1);
+    }
+    out + END
+}
+
+/// A page with a title and a list of problems, in place of reports.
+pub(super) fn notice(title: &str, problems: impl Iterator<Item = String>) -> String {
+    let case = |problem: String| format!("<p class=\"case b-violated\">{}</p>\n", markup::prose(&problem));
+    head(title, "") + &problems.map(case).collect::<String>() + END
+}
+
+/// The end of a page.
+const END: &str = "</main>\n</body>\n</html>\n";
+
+/// The page up to its main part.
+fn head(title: &str, stamp: &str) -> String {
+    let title = text(title);
     let mut out = String::from("<!DOCTYPE html>\n");
     let _ = writeln!(
         out,
@@ -54,15 +75,7 @@ fn page(verdict: Verdict, reports: &[Report], stamp: &str) -> String {
         text(stamp),
         env!("CARGO_PKG_VERSION")
     );
-    out.push_str("<main>\n");
-    if reports.len() > 1 {
-        summary::overview(&mut out, reports);
-    }
-    for (index, report) in reports.iter().enumerate() {
-        system(&mut out, &format!("s{}", index + 1), report, reports.len() == 1);
-    }
-    out.push_str("</main>\n</body>\n</html>\n");
-    out
+    out + "<main>\n"
 }
 
 /// The verdict and the rules that do not hold, then everything else in collapsed sections.
@@ -79,11 +92,11 @@ fn system(out: &mut String, id: &str, report: &Report, is_alone: bool) {
     out.push_str(&summary::figures(report));
     let (system, cells) = (report.declaration.system.as_declared(), &report.coverage.cells);
     let entities: Vec<&str> = system.entities.iter().map(|entity| entity.name.as_str()).collect();
-    let holding = report.rules.iter().filter(|rule| rule.verdict == Verdict::Holds).count();
+    let holding = report.claims().filter(|rule| rule.verdict == Verdict::Holds).count();
     let parts = [
         ("lifecycle", "Lifecycle", entities.join(", "), lifecycle::diagrams(id, report)),
         ("hazards", "Hazards", format!("{} permitted", report.findings.len()), rules::hazards(report)),
-        ("rules", "Rules", format!("{holding} of {} hold", report.rules.len()), rules::table(report)),
+        ("rules", "Rules", format!("{holding} of {} hold", report.claims().count()), rules::table(report)),
         ("coverage", "Coverage", format!("{} of {} cells", cells.reached, cells.declared), coverage::heat_maps(report)),
         ("sizes", "Method and bound", report.subject.to_owned(), summary::method(report)),
         ("decisions", "Decision tables", plural(system.commands.len(), "command"), decisions::tables(report)),

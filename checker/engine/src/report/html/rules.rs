@@ -12,22 +12,24 @@ use selvedge_spec::ir::Rule;
 use selvedge_spec::print::Printer;
 use std::fmt::Write as _;
 
-/// Every rule, those that do not hold first, and the grounds of their scopes.
+/// The mark of a hazard that was found. Its verdict is *holds*, but a green tick would read as "no danger".
+const PERMITTED: &str = "<span class=\"v v-hazard\"><span aria-hidden=\"true\">⚠</span> can happen</span>";
+
+/// Every rule, those that do not hold first, the built-in ones last, and the grounds of their scopes.
 pub(super) fn table(report: &Report) -> String {
     let head = ["Rule", "Verdict", "Kind", NumberedGrounds::column(report), "Description"];
     let mut table = HtmlTable::new("rules stacked", "Every rule", head);
     let mut grounds = NumberedGrounds::default();
     let mut rules: Vec<&RuleReport> = report.rules.iter().collect();
-    rules.sort_by_key(|rule| std::cmp::Reverse(rule.verdict));
+    rules.sort_by_key(|rule| (std::cmp::Reverse(rule.verdict), rule.kind == Kind::Builtin, rule.is_found_hazard()));
     for rule in rules {
-        let is_found = rule.kind == Kind::Hazard && rule.verdict == Verdict::Holds;
-        let found = if is_found { ", found" } else { "" };
+        let word = if rule.is_found_hazard() { PERMITTED.to_owned() } else { verdict(rule.verdict) };
         let scope = text(&grounds.cell(report, rule));
         table.row(
             &code(&rule.name),
             [
-                plain(verdict(rule.verdict)),
-                ("kind", format!("{}{found}", rule.kind.word())),
+                plain(word),
+                ("kind", rule.kind.word().to_owned()),
                 if report.unbounded.is_some() { plain(scope) } else { number(scope) },
                 plain(meaning(report, rule)),
             ],

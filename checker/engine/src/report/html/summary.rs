@@ -7,6 +7,9 @@ use crate::verdict::Verdict;
 use selvedge_spec::interpret::{self, CommandFactors};
 use std::fmt::Write as _;
 
+/// The title of the number of commands, which counts each once for every input.
+const COMMANDS: &str = "Commands with inputs";
+
 /// A table of all systems.
 pub(super) fn overview(out: &mut String, reports: &[Report]) {
     let mut table =
@@ -43,9 +46,9 @@ pub(super) fn banner(out: &mut String, report: &Report) {
 }
 
 fn sentence(report: &Report) -> String {
-    let with = |wanted: Verdict| report.rules.iter().filter(|rule| rule.verdict == wanted).count() as u128;
+    let with = |wanted: Verdict| report.claims().filter(|rule| rule.verdict == wanted).count() as u128;
     let worlds = report.worlds_text();
-    let all = report.rules.len() as u128;
+    let all = report.claims().count() as u128;
     let mut parts = match report.verdict {
         Verdict::Holds if report.unbounded.is_some() || report.has_saturated_counts() => {
             vec![format!("All {} hold", plural(all, "rule"))]
@@ -79,14 +82,14 @@ pub(super) fn figures(report: &Report) -> String {
         (if report.unbounded.is_some() { "Arrangements" } else { "Worlds" }, report.qualified(grouped(report.worlds))),
         ("Steps", report.qualified(grouped(report.steps))),
         ("Depth", report.depth.to_string()),
-        ("Commands", grouped(report.commands)),
+        (COMMANDS, grouped(report.commands)),
         ("Outcomes reached", share(&coverage.outcomes)),
         ("Moves reached", share(&coverage.moves)),
         ("States reached", share(&coverage.states)),
         ("Cells reached", share(&coverage.cells)),
     ];
     let mut out = String::from("<dl class=\"figures\">");
-    for (name, value) in figures.into_iter().filter(|(name, _)| report.unbounded.is_none() || *name != "Commands") {
+    for (name, value) in figures.into_iter().filter(|(name, _)| report.unbounded.is_none() || *name != COMMANDS) {
         let _ = write!(out, "<div><dt>{name}</dt><dd>{value}</dd></div>");
     }
     out.push_str("</dl>\n");

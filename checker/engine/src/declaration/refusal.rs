@@ -1,0 +1,112 @@
+//! The reasons why a file gives no declaration, for people and for programs.
+
+use super::{CommandError, WIDTH, render_diagnostics};
+use crate::verdict::Exit;
+use selvedge_spec::source::LexError;
+use selvedge_spec::{Analysis, Code, render_lex_error};
+use serde::Serialize;
+
+/// The code of an error that concerns a whole file.
+const UNREADABLE: &str = "unreadable";
+
+/// One error of a declaration. Lines and columns count from 1, columns in characters. The end is exclusive.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct DeclarationError {
+    /// The file.
+    pub path: String,
+    /// The line on which the error starts.
+    pub line: usize,
+    /// The column at which it starts.
+    pub column: usize,
+    /// The line on which it ends.
+    pub end_line: usize,
+    /// The column at which it ends.
+    pub end_column: usize,
+    /// The code that `selvedge explain` describes, or `unreadable` if the file cannot be read as one declaration.
+    pub code: &'static str,
+    /// A description of the error.
+    pub message: String,
+    /// The remedy.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub help: Option<String>,
+}
+
+impl DeclarationError {
+    fn new(path: &str, code: &'static str, (start, end): ((usize, usize), (usize, usize)), message: &str) -> Self {
+        Self {
+            path: path.to_owned(),
+            line: start.0.max(1),
+            column: start.1 + 1,
+            end_line: end.0.max(1),
+            end_column: end.1 + 1,
+            code,
+            message: message.to_owned(),
+            help: None,
+        }
+    }
+
+    /// The exit code of a command that meets the error.
+    #[must_use]
+    pub fn exit(&self) -> Exit {
+        if self.code == UNREADABLE { Exit::Usage } else { Exit::Invalid }
+    }
+}
+
+/// A file that gives no valid declaration.
+#[derive(Debug)]
+pub struct RefusedDeclaration {
+    /// The errors as text for people, with the exit code.
+    pub error: CommandError,
+    /// The errors one by one: at least one.
+    pub errors: Vec<DeclarationError>,
+}
+
+impl RefusedDeclaration {
+    /// A refusal of the whole file at this path.
+    #[must_use]
+    pub fn unreadable(path: &str, error: CommandError) -> Self {
+        let message = error.message.trim_start_matches("error: ");
+        Self { errors: vec![DeclarationError::new(path, UNREADABLE, ((1, 0), (1, 0)), message)], error }
+    }
+
+    pub(super) fn of_tokens(path: &str, text: &str, error: &LexError, colour: bool) -> Self {
+        let before = &text[..text.floor_char_boundary(error.offset)];
+        let line = before.matches('\n').count() + 1;
+        let column = before.rsplit('\n').next().unwrap_or_default().chars().count();
+        let only =
+            DeclarationError::new(path, Code::Syntax.name(), ((line, column), (line, column + 1)), &error.message);
+        let message = render_lex_error(error, text, path, colour, WIDTH).trim_end().to_owned();
+        Self { error: CommandError { message, exit: Exit::Invalid }, errors: vec![only] }
+    }
+
+    pub(super) fn of_analysis(path: &str, text: &str, analysis: &Analysis, colour: bool) -> Self {
+        let errors = analysis.diagnostics.iter().map(|problem| DeclarationError {
+            help: problem.help.clone(),
+            ..DeclarationError::new(path, problem.code.name(), analysis.spans.range(problem.at), &problem.message)
+        });
+        let message = render_diagnostics(path, text, analysis, colour);
+        Self { error: CommandError { message, exit: Exit::Invalid }, errors: errors.collect() }
+    }
+}
+
+impl From<RefusedDeclaration> for CommandError {
+    fn from(refused: RefusedDeclaration) -> Self {
+        refused.error
+    }
+}
+
+/// Decodes the content of a file.
+///
+/// # Errors
+/// If it is not UTF-8. The message continues a sentence that begins with the file, and has the place and the remedy.
+pub fn utf8_text(bytes: Vec<u8>) -> Result<String, String> {
+    // A byte order mark, or the zero half of a first character from ASCII.
+    if matches!(bytes[..], [0xff, 0xfe, ..] | [0xfe, 0xff, ..] | [1..=0x7f, 0, _, 0, ..] | [0, 1..=0x7f, 0, ..]) {
+        return Err("is not UTF-8 text but UTF-16: save it as UTF-8".to_owned());
+    }
+    String::from_utf8(bytes).map_err(|error| {
+        let at = error.utf8_error().valid_up_to();
+        let line = error.as_bytes()[..at].split(|byte| *byte == b'\n').count();
+        format!("is not UTF-8 text: byte {at} in line {line} is invalid; save the file as UTF-8")
+    })
+}

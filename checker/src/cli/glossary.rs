@@ -1,0 +1,127 @@
+//! The words of reports, for `selvedge explain`.
+
+/// Each term with its definition. A term can have several names; the first is its title.
+pub(super) const TERMS: &[(&[&str], &str)] = &[
+    (
+        &["world"],
+        "A state of the whole system: all rows, and the commands in flight. \"State\" alone means the lifecycle state of one \
+         row. `holds ... in 4 worlds` counts the worlds that exercised the rule: for `p implies q`, those in which `p` \
+         holds. So it can be fewer than all worlds.",
+    ),
+    (&["initial world", "first world"], "A world in which paths start. It has no rows, unless the bound has `start`."),
+    (&["entity"], "A declared kind of thing with a key, fields and a lifecycle, like a table in a database."),
+    (&["row"], "The stored data of one thing of an entity: its key, its state and its fields."),
+    (&["identity", "key"], "The value that names a row. A bound gives each entity a number of identities."),
+    (&["state"], "The lifecycle state of one row, such as `Paid`."),
+    (&["absent"], "There is no row with this key, or an optional field has no value."),
+    (&["move"], "A named, declared transition of a row from one state to another."),
+    (
+        &["command"],
+        "A request to the system. Reports count a command once for each input that the bound permits: `Pay 4` means that \
+         `Pay` is tried with 4 inputs in every world.",
+    ),
+    (&["outcome"], "One declared answer to a command. The first outcome whose guard holds answers."),
+    (&["guard"], "The condition under which an outcome answers."),
+    (&["cell"], "An outcome together with a state (or the absence of the row) in which it can answer."),
+    (
+        &["reached", "coverage"],
+        "The outcomes, moves, states and cells that occurred in the check, out of the declared ones. If some are missing, \
+         the bound is too small, or the declaration has a part that nothing can reach.",
+    ),
+    (&["step"], "One command that is executed or sent in one world, or time that passes. It may change nothing."),
+    (&["depth"], "The number of steps that the farthest world needs on its shortest path."),
+    (
+        &["path", "shortest path", "counterexample"],
+        "The steps from an initial world to a world in which a rule is decided.",
+    ),
+    (&["in flight", "late", "issued"], "A command that is sent in one step and executed in a later one."),
+    (
+        &["bound"],
+        "A finite set of identities and input values. A check within a bound tries all of them, and no others.",
+    ),
+    (
+        &["unbounded"],
+        "A check for every value and any number of rows. Each rule's line says how far its verdict reaches.",
+    ),
+    (
+        &["arrangement"],
+        "In a check without a bound, a class of worlds whose values are in the same order, relative to each other and to \
+         the declared constants. Comparisons cannot tell them apart, so one stands for all.",
+    ),
+    (&["ground"], "In a check without a bound, the method that gave a verdict, or the reason why none did."),
+    (&["induction"], "A proof that a rule holds in the initial world and that no step from any such world breaks it."),
+    (&["invariant"], "A condition that holds in every world. The checker infers some if a proof needs them."),
+    (&["zone"], "In a check with time, the rows together with limits on the distances between their instants and now."),
+    (
+        &["complete"],
+        "The search has visited every world within the bound. Otherwise the report names the limit that ended it.",
+    ),
+    (&["holds", "hold"], "The rule is true wherever the report says that it looked. Exit code 0."),
+    (
+        &["violated"],
+        "The rule is false. The report has a path that shows it, or says that a `reach` found none. Exit code 1.",
+    ),
+    (
+        &["incomplete"],
+        "The rule is neither proved nor refuted: a limit ended the search, or no proof was found. Exit code 4.",
+    ),
+    (
+        &["vacuous", "exercised"],
+        "Nothing is wrong, but nothing is shown either: the premise of a rule never held, so the rule was never exercised, or \
+         an outcome never answered. Exit code 5.",
+    ),
+    (
+        &["not applicable"],
+        "The declaration or the bound has nothing of which the rule speaks, or the rule names other bounds.",
+    ),
+    (&["not examined"], "A check that was not done, or not in full. It never counts as passed."),
+    (&["left out"], "A check that your own `within`, `#[allow]` or option excludes. It does not change the exit code."),
+    (&["rule", "declared rule"], "A claim about the system: `always`, `never`, `reach` or `eventually`."),
+    (
+        &["built-in rule", "built-in", "built in"],
+        "A rule that every system must satisfy. `selvedge explain` lists them.",
+    ),
+    (&["always"], "A rule whose condition must hold in every world, or at every step."),
+    (&["never"], "A rule whose condition must hold in no world, and at no step."),
+    (&["reach"], "A rule whose condition must hold in some world, or at some step."),
+    (&["eventually"], "A rule that every fair run must satisfy at some point (liveness)."),
+    (
+        &["fair", "run"],
+        "A run is an endless sequence of steps. A fair one does not forever ignore a command declared `fair`.",
+    ),
+    (
+        &["hazard"],
+        "A danger that the declaration knowingly permits. The report shows a path to it; the verdict is not affected.",
+    ),
+    (&["engine", "exact"], "The search that finds the worlds. All engines find the same ones; `exact` is the fastest."),
+    (&["method"], "The way in which the search covered the worlds, with the assumption that this needs."),
+    (
+        &["assumed"],
+        "The limits on delays and clocks that the bound states. The verdict is true only of systems that keep them.",
+    ),
+    (
+        &["interpreter"],
+        "The part of the checker that executes a declaration directly. A file is checked with it alone.",
+    ),
+    (
+        &["generated code"],
+        "The Rust code that `lifecycle!` writes. It is checked if the system is compiled into the checker.",
+    ),
+    (
+        &["lock-step"],
+        "Each step is executed by both the generated code and the interpreter, and their results are compared.",
+    ),
+    (&["policy"], "The variant of the example container agent that `selvedge check reconcile` checks."),
+    (&["explained", "unexplained"], "A line of a log is explained if some run of the declaration produces it."),
+    (&["passed over"], "Deviations of a log from the wire format that `selvedge trace` has accepted."),
+    (&["unreadable"], "A file that cannot be read as one declaration, or a line of a log that cannot be read."),
+];
+
+/// The title and the definition of a term, in any letter case and also in the plural.
+pub(super) fn define(word: &str) -> Option<(&'static str, &'static str)> {
+    let word = word.to_lowercase();
+    let singular = word.strip_suffix("ies").map(|stem| format!("{stem}y"));
+    let forms = [Some(word.as_str()), word.strip_suffix('s'), singular.as_deref()];
+    let found = TERMS.iter().find(|(names, _)| names.iter().any(|name| forms.contains(&Some(name))));
+    found.map(|(names, definition)| (names[0], *definition))
+}

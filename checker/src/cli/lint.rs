@@ -1,0 +1,61 @@
+//! `selvedge lint`.
+
+use super::check::job_summary;
+use super::output;
+use super::target::Targets;
+use clap::Args;
+use selvedge_engine::declaration::{CommandError, Declaration, DeclarationError};
+use selvedge_engine::report::Format;
+use selvedge_engine::support::numbers::{grouped, plural};
+use selvedge_engine::verdict::Exit;
+
+#[derive(Debug, Args)]
+pub(super) struct LintArgs {
+    /// Systems by name, or files that contain a declaration [default: all compiled systems]
+    targets: Vec<String>,
+    /// Output format: any of `check`, such as `json`, `sarif` or `github`
+    #[arg(long, value_enum, default_value_t = Format::Text, hide_possible_values = true)]
+    format: Format,
+}
+
+/// Reads every target and reports the errors of all of them.
+pub(super) fn lint(args: &LintArgs, targets: Targets<'_>) -> Result<Exit, CommandError> {
+    let mut exit = Exit::Holds;
+    let mut summary = String::new();
+    let mut errors: Vec<DeclarationError> = Vec::new();
+    for target in targets.all(&args.targets) {
+        match target {
+            Ok(target) => summary.push_str(&contents(&target.declaration)),
+            Err(refused) => {
+                output::complain(&refused.error.message);
+                if exit == Exit::Holds || refused.error.exit == Exit::Usage {
+                    exit = refused.error.exit;
+                }
+                errors.extend(refused.errors);
+            }
+        }
+    }
+    if args.format == Format::Github && !errors.is_empty() {
+        job_summary(&Format::Markdown.render_errors(&errors, false))?;
+    }
+    output::print(&if args.format == Format::Text { summary } else { args.format.render_errors(&errors, false) })?;
+    Ok(exit)
+}
+
+/// The line for a declaration without errors.
+fn contents(declaration: &Declaration) -> String {
+    let system = &declaration.system;
+    let outcomes: usize = system.commands.iter().map(|command| command.outcomes.len()).sum();
+    let entities = match system.entities.len() {
+        count @ (0 | 1) => plural(count, "entity"),
+        count => format!("{} entities", grouped(count)),
+    };
+    let types = if system.types.is_empty() { String::new() } else { plural(system.types.len(), "type") + ", " };
+    format!(
+        "{}: {entities}, {types}{} with {}, {}: no errors\n",
+        declaration.path,
+        plural(system.commands.len(), "command"),
+        plural(outcomes, "outcome"),
+        plural(system.rules.len(), "rule")
+    )
+}
