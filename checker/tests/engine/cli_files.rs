@@ -102,7 +102,7 @@ fn lint_reports_the_errors_of_all_targets() {
     let Ran { exit, out, err } = run(&["lint", &bad, "loom_agent", &missing]);
     assert_eq!(exit, 2);
     assert!(err.contains("bad.life:1:") && err.contains("cannot read"), "{err}");
-    assert!(out.contains("loom_agent.rs: 29 types"), "{out}");
+    assert!(out.contains("loom_agent.rs: 1 entity, 29 types"), "{out}");
 }
 
 #[test]
