@@ -93,6 +93,9 @@ impl<S: Server> Pass<'_, S> {
             return Err(foreign(kind, &self.agent.child_name()));
         }
         let has_config = (found.is_some() && self.is_config_unchanged()) || self.find_config(spec).await?;
+        if kind == Kind::Job && found.is_none() {
+            self.confirm_agent().await?;
+        }
         let workload = match found {
             Some(_) => None,
             None => Some(self.admitted_workload(spec).await?),
@@ -121,6 +124,16 @@ impl<S: Server> Pass<'_, S> {
         self.is_starting |= kind != Kind::CronJob;
         created.push(kind.to_string());
         Ok(())
+    }
+
+    /// Fails if the agent has been deleted since it was read. Its Job may be missing only for that reason, and creating
+    /// it again would run the command twice.
+    async fn confirm_agent(&self) -> Result<(), ApiError> {
+        let agent = self.namespace.metadata(Kind::LoomAgent, &self.agent.metadata.name).await?;
+        let is_there = agent.is_some_and(|agent| {
+            children::uid_of(&agent) == self.agent.metadata.uid && agent["metadata"]["deletionTimestamp"].is_null()
+        });
+        if is_there { Ok(()) } else { Err(ApiError::outdated()) }
     }
 
     /// Returns true if the cache has the version of the `ConfigMap` whose content was compared last.

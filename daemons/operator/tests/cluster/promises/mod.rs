@@ -77,6 +77,8 @@ enum Fault {
     Killed,
     Failed,
     AnswerLost,
+    /// The agent is deleted first.
+    AgentDeleted,
     /// An operation happens first.
     Overtaken,
     /// An operation and a pass of another operator happen first.
@@ -227,6 +229,7 @@ impl Connection<'_> {
         let fault = fault.map(|(fault, _)| fault);
         match fault {
             Some(Fault::Killed | Fault::Failed) => return Err(unanswered()),
+            Some(Fault::AgentDeleted) => self.world.borrow_mut().delete(Kind::LoomAgent, AGENTS[0]),
             Some(Fault::Overtaken) => self.world.borrow_mut().operate(),
             Some(fault @ (Fault::OvertakenByRival | Fault::ContradictedByRival)) => {
                 if fault == Fault::OvertakenByRival {

@@ -282,9 +282,10 @@ impl World {
                 kind == Deployment && ledger.worked_in_pass.iter().any(|other| other.0 == own.0 && *other != own);
             let was_given_up = kind == Deployment
                 && ledger.stopped.contains(uid(object))
-                && self
-                    .workloads()
-                    .any(|(_, _, other)| other.0 == own.0 && other.1 < own.1 && ledger.worked.contains(&other));
+                && self.workloads().any(|(kind, _, other)| {
+                    // A schedule may have had no occasion to work.
+                    other.0 == own.0 && other.1 < own.1 && (kind == CronJob || ledger.worked.contains(&other))
+                });
             promise!(
                 2,
                 has_rival || was_given_up || has_later(&ledger.worked, &own),
@@ -324,6 +325,7 @@ impl World {
             && !is_taken
             && !self.is_frozen
             && !self.ledger.commands.contains(&now)
+            && agent["status"]["run"]["reason"] != "JobDeleted"
             && (has_pod || spec["schedule"]["suspend"] == true);
         let waits_for_a_run =
             earlier.iter().any(|(kind, job, _)| *kind == Job && !has_ended(job) && excludes(spec, Job, job));

@@ -100,6 +100,23 @@ fn advance(world: &RefCell<World>, operator: &mut Operator, kind: Kind, generati
     }
 }
 
+#[test]
+fn a_command_does_not_run_again_if_its_agent_is_deleted_at_any_request() {
+    for request in 0..20 {
+        let world = RefCell::new(World::new(Store::default(), Rng::with_seed(1)));
+        apply(&world, Job, "1");
+        // The first operator is killed as soon as it has created the Job.
+        for last in 0.. {
+            Operator::default().pass(&world, "a", Some((Fault::Killed, last)), false).expect("no promise is broken");
+            if world.borrow().store.all(Job).next().is_some() {
+                break;
+            }
+        }
+        let result = Operator::default().pass(&world, "a", Some((Fault::AgentDeleted, request)), false);
+        assert!(result.is_ok(), "request {request}: {result:?}");
+    }
+}
+
 /// An operator whose agent has a working server or schedule.
 fn with_incumbent(kind: Kind) -> (RefCell<World>, Operator) {
     let world = RefCell::new(World::new(Store::default(), Rng::with_seed(1)));
