@@ -70,8 +70,11 @@ impl<'a, A: Api> Slot<'a, A> {
                 return Err(self.fall_back(Some(old), error).await);
             }
             // An earlier agent stopped it in favour of another container of the slot.
-            if old.is_marked() && self.find(Role::Live, |it| it.id() != id).is_some() {
-                return Err(error.followed_by(self.retire(&old, order).await.err()));
+            if let Some(other) = self.find(Role::Live, |it| it.id() != id).filter(|_| old.is_marked()) {
+                // As a predecessor, it would take the slot back if the other one has merely crashed.
+                let is_needless = other.evidence > Evidence::None && !needs(&other, &old);
+                let ended = if is_needless { self.remove(id).await } else { self.retire(&old, order).await };
+                return Err(error.followed_by(ended.err()));
             }
             // The old container lies beyond the slots, and an interrupted update has left this one empty.
             if self.needs_predecessor(None) && self.find(Role::Live, |_| true).is_none() {

@@ -50,6 +50,26 @@ fn a_container_that_is_being_stopped_is_not_the_desired_state() {
     }
 }
 
+#[test]
+fn a_container_that_was_never_healthy_does_not_displace_one_that_was() {
+    let version = |revision, kind| file(&[Wish { kind, revision, ..Wish::new("web") }]);
+    for (policy, call) in Policy::ALL.into_iter().flat_map(|policy| (0..12).map(move |call| (policy, call))) {
+        let mut host = Host { policy, engine: Simulated::default() };
+        let good = |host: &mut Host| {
+            host.look().into_iter().find(|it| it.running_since.is_some() && it.env[0] == "REVISION=1")
+        };
+        assert!(host.once(&version(1, Kind::Fine)));
+        host.wait(1000);
+        host.once(&version(2, Kind::NeverHealthy));
+        host.wait(1000);
+        let refused = version(3, Kind::RefusedSetting);
+        host.interrupt(&refused, call);
+        good(&mut host).into_iter().for_each(|it| host.kill(&it.id));
+        assert!(!host.once(&refused));
+        assert!(good(&mut host).is_some(), "{policy:?}, killed at call {call}");
+    }
+}
+
 /// The histories let a program crash before its workload changes again, so they do not reach these cases.
 #[test]
 fn the_predecessor_that_has_lasted_stays_until_a_successor_has() {
