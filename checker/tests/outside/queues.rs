@@ -16,7 +16,7 @@ pub(super) type VisibleRows = Vec<(EntityId, Row)>;
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 struct QueuedMessage {
     command: CommandId,
-    /// The addressed row of the emitting command, if it is the service's.
+    /// The row that has emitted the event, if it is the service's.
     origin: Option<(EntityId, Value)>,
     input: Input,
 }
@@ -84,13 +84,15 @@ fn successor(
     if let Some(position) = position.filter(|_| result.error.is_none()) {
         after.accepted.insert(after.waiting.remove(position));
     }
-    for (event, values) in result.event.iter().chain(result.more_events.iter().map(|more| &more.event)) {
+    let more_events = result.more_events.iter().map(|more| (more.row.clone(), &more.event));
+    for (row, (event, values)) in result.event.iter().map(|event| (None, event)).chain(more_events) {
+        let origin = row.unwrap_or_else(|| (result.entity, result.key.clone()));
         let fields = &system.events[event.0].fields;
         for (index, receiver) in system.commands.iter().enumerate().filter(|(_, it)| it.comes_from(*event)) {
             let value = |name: &str| values[fields.iter().position(|field| field.name.text == name)?].clone();
             after.waiting.push(QueuedMessage {
                 command: CommandId(index),
-                origin: (!system.is_outside(result.entity)).then(|| (result.entity, result.key.clone())),
+                origin: (!system.is_outside(origin.0)).then(|| origin.clone()),
                 input: Input(receiver.inputs.iter().map(|input| value(input.name.as_str())).collect()),
             });
         }

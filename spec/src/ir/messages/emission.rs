@@ -3,21 +3,43 @@
 use super::hidden::{DONE, FREE, GO_ASTRAY, OVERFLOW, SEND, SEND_AGAIN, change_each, column, compare, is_in, key};
 use super::{Inbox, input};
 use crate::ir::{
-    Assignment, CommandId, Comparison, EntityId, Expr, FieldId, Literal, Path, RelatedChange, Root, SpanId, Step,
-    System, Time, ValueExpr,
+    Assignment, Command, CommandId, Comparison, Emission, EntityId, Expr, FieldId, Literal, Outcome, Path,
+    RelatedChange, Root, SpanId, Step, System, Target, Time, ValueExpr,
 };
+
+/// The entity and the key of the row under which the outbox stores the event of `receiver`, if the outcome emits it: the
+/// row of the `also` that contains the emission, or else the addressed one.
+pub(super) fn origin(emitter: &Command, outcome: &Outcome, receiver: &Command) -> Option<(EntityId, ValueExpr)> {
+    let is_received = |emission: &Emission| receiver.comes_from(emission.event);
+    let Some(also) = outcome.also.iter().find(|also| also.emits.iter().any(is_received)) else {
+        let key = ValueExpr::Path(input(emitter.key_input));
+        return outcome.emissions().any(is_received).then_some((emitter.entity, key));
+    };
+    // The analysis refuses such an event within `also each`.
+    let Target::One(lookup) = &also.target else { return None };
+    let key = match &lookup.key.root {
+        Root::Key(_, key) => match &**key {
+            Expr::Literal(literal) => ValueExpr::Literal(literal.clone()),
+            _ => ValueExpr::Number(key.clone()),
+        },
+        _ => ValueExpr::Path(lookup.key.clone()),
+    };
+    Some((lookup.entity, key))
+}
 
 /// Extends each outcome that emits the event of `receiver`. The analysis guarantees that it does so once.
 pub(super) fn record(system: &mut System, receiver: CommandId) {
     let receiver = system.command(receiver).clone();
     let (Some(from), Some(inbox)) = (&receiver.from, &receiver.inbox) else { return };
     for command in &mut system.commands {
-        let origin = |entity: &EntityId| {
-            if *entity == command.entity { ValueExpr::Path(input(command.key_input)) } else { ValueExpr::Absent }
-        };
-        let origins: Vec<_> = inbox.origins.iter().map(origin).collect();
-        for outcome in &mut command.outcomes {
+        let rows: Vec<_> = command.outcomes.iter().map(|outcome| origin(command, outcome, &receiver)).collect();
+        for (outcome, row) in command.outcomes.iter_mut().zip(rows) {
             let Some(emission) = outcome.emissions().find(|it| receiver.comes_from(it.event)) else { continue };
+            let key_of = |entity: &EntityId| match &row {
+                Some((emitting, key)) if emitting == entity => key.clone(),
+                _ => ValueExpr::Absent,
+            };
+            let origins: Vec<_> = inbox.origins.iter().map(key_of).collect();
             let values = from.fields.iter().map(|field| &emission.payload[*field]).chain(&origins);
             let message: Vec<_> = values.map(|value| value.inside(0)).collect();
             outcome.also.extend(changes(inbox, &message, receiver.key_input, outcome.name.at));

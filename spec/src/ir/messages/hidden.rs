@@ -1,6 +1,6 @@
 //! The hidden entities of an inbox, and expressions about their rows.
 
-use super::Inbox;
+use super::{Inbox, emission};
 use crate::ir::{
     CommandId, Comparison, Effect, Entity, EntityId, Expr, Fact, Facts, Field, FieldId, FirstRow, Known, Literal, Move,
     MoveId, Name, Path, Presence, RelatedChange, Root, Slot, SpanId, Start, State, StateId, Step, System, Target, Type,
@@ -26,11 +26,9 @@ pub(super) const GO_ASTRAY: MoveId = MoveId(1);
 pub(super) fn add_inbox(system: &mut System, id: CommandId) -> Inbox {
     let command = system.command(id).clone();
     let at = command.name.at;
-    let emitters = system.commands.iter().filter(|emitter| {
-        let mut emissions = emitter.outcomes.iter().flat_map(crate::ir::Outcome::emissions);
-        !system.is_outside(emitter.entity) && emissions.any(|emission| command.comes_from(emission.event))
-    });
-    let mut origins: Vec<EntityId> = emitters.map(|emitter| emitter.entity).collect();
+    let outcomes = system.commands.iter().flat_map(|emitter| emitter.outcomes.iter().map(move |it| (emitter, it)));
+    let rows = outcomes.filter_map(|(emitter, outcome)| emission::origin(emitter, outcome, &command));
+    let mut origins: Vec<EntityId> = rows.map(|(entity, _)| entity).filter(|id| !system.is_outside(*id)).collect();
     origins.sort();
     origins.dedup();
     let inputs = command.inputs.iter().map(|input| field(input.name.as_str(), input.ty.clone(), at));
