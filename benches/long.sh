@@ -2,10 +2,10 @@
 # Long versions of tests that run briefly after every change. Prints rows for the table in docs/testing.md: subject, number of runs,
 # result, name, seed, date, commit. A run that finds a fault fails and prints it.
 #
-#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|diff|clients|values|outbox|tables|rollout|kills|operator|operator-histories|agent|host|unbounded|trades|migrations|keys|zones|messages]...     (all of them, if none is named)
+#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|diff|clients|values|outbox|tables|rollout|kills|charges|operator|operator-histories|agent|host|unbounded|trades|migrations|keys|zones|messages]...     (all of them, if none is named)
 set -euo pipefail
 cd "$(dirname "$0")/.."
-known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs diff clients values outbox tables rollout kills operator operator-histories agent host unbounded trades migrations keys zones messages)
+known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs diff clients values outbox tables rollout kills charges operator operator-histories agent host unbounded trades migrations keys zones messages)
 asked=("${@:-${known[@]}}")
 for name in "${asked[@]}"; do
     [[ " ${known[*]} " == *" $name "* ]] || { echo "error: no long run is called \`$name\`; known are ${known[*]}" >&2; exit 2; }
@@ -168,6 +168,12 @@ for name in "${asked[@]}"; do
         row "kills of PostgreSQL or its client" "1,000" "0 lost, 0 doubled, outbox in order ($found)" 1
         found=$(cargo run --quiet --release --package selvedge-sql-testing -- timer-kills 1000 1000000)
         row "kills of PostgreSQL or one of four workers for timers" "1,000" "0 lost, 0 doubled, 0 early ($found)" 1
+        ;;
+    charges)
+        found=$(cargo run --quiet --release --package selvedge-sql-testing -- charge-kills 1000 2>&1 >target/charges.jsonl) || { echo "$found"; exit 1; }
+        cargo run --quiet --release -- trace sql/testing/src/orders.life target/charges.jsonl >&2
+        row "kills of one of three workers that call an unreliable provider: its ledger, \`selvedge trace\`" "1,000" \
+            "each order charged once or refunded ($(sed -n 's/^charges: //p' <<<"$found"))" 1
         ;;
     threads)
         # A factor for the number of schedules in the tests. Exhaustive tests are not repeated.

@@ -17,7 +17,7 @@ use std::marker::PhantomData;
 use std::sync::{Arc, Mutex};
 
 /// The number of times that a call repeats its own transaction after a conflict.
-const RETRIES: usize = 8;
+pub(crate) const RETRIES: usize = 8;
 
 /// The rows of the generated store `S` in a database. Clones share the pool.
 ///

@@ -9,6 +9,7 @@ mod batch;
 mod claim;
 mod deliver;
 mod queue;
+mod route;
 mod set_aside;
 mod upgrade;
 mod worker;
@@ -63,19 +64,20 @@ impl StoredMessage {
     }
 
     fn decode(&self) -> Result<Message, Error> {
-        let parse = |text: &str| text.parse::<Value>().map_err(|error| self.illegal(&error));
+        let parse = |text: &str| text.parse::<Value>().map_err(|error| illegal(self.seq, &error));
         Ok(Message { seq: self.seq, entity: self.entity.clone(), key: parse(&self.key)?, event: parse(&self.event)? })
     }
 
     fn decode_with_event<Event: Decode>(&self) -> Result<(Message, Event), Error> {
         let message = self.decode()?;
-        let event = wire::from_value(&message.event).map_err(|error| self.illegal(&error))?;
+        let event = wire::from_value(&message.event).map_err(|error| illegal(self.seq, &error))?;
         Ok((message, event))
     }
+}
 
-    fn illegal(&self, problem: &dyn Display) -> Error {
-        Error::Row { table: "selvedge_outbox", key: self.seq.to_string(), problem: problem.to_string() }
-    }
+/// The error for a message that does not decode.
+fn illegal(seq: i64, problem: &dyn Display) -> Error {
+    Error::Row { table: "selvedge_outbox", key: seq.to_string(), problem: problem.to_string() }
 }
 
 /// The value of a cell from a column of integers; 0 for `NULL`.

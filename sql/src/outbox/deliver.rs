@@ -8,6 +8,7 @@ use crate::{Database, Error};
 use selvedge::storage::Persistent;
 use selvedge::wire::Decode;
 use serde_json::Value;
+use sqlx::Transaction;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::PoisonError;
 
@@ -30,14 +31,16 @@ struct Delivery {
 
 impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
     /// Passes up to `limit` messages to `send`, oldest first, and deletes those that it accepted. Returns their number.
-    /// After a failure the call skips the later messages of that row, and goes on with the other rows.
+    /// After a failure the call skips the later messages of that row, and goes on with the other rows. Commands that come
+    /// `from` an event run as in [`Outbox::send_due`](crate::Outbox::send_due).
     ///
     /// After a crash or a dropped call, messages are passed again. On `PostgreSQL` the call keeps one connection, and returns 0 while
     /// another call is delivering. [`outbox`](Self::outbox) has pauses between attempts, and shares the work.
     ///
     /// # Errors
-    /// The first failure: [`Error::Delivery`] from `send`, or [`Error::Row`] for a message that is no JSON. The next call
-    /// passes that message again. If at least half of `limit` have failed, it starts with the other rows.
+    /// The first failure: [`Error::Delivery`] from `send`, [`Error::Row`] for a message that is no JSON, or that of a
+    /// command. The next call passes that message again. If at least half of `limit` have failed, it starts with the
+    /// other rows.
     pub async fn deliver<Sent, E>(&self, limit: u32, mut send: impl FnMut(Message) -> Sent) -> Result<usize, Error>
     where
         Sent: Future<Output = Result<(), E>>,
@@ -46,18 +49,15 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
         // On SQLite a transaction would block all commands while `send` runs.
         let mut transaction = None;
         if B::DIALECT == Dialect::Postgres {
-            // The transaction is idle while `send` runs, which must not end the session.
-            let claim = format!("SET LOCAL idle_in_transaction_session_timeout = 0; {}", exclude_deliver(S::SYSTEM));
-            let mut own = self.begin().await?;
-            if B::fetch(&mut own, claim, Vec::new()).await?.is_empty() {
+            transaction = self.begin_delivery().await?;
+            if transaction.is_none() {
                 return Ok(0);
             }
-            transaction = Some(own);
         }
         let limit = limit as usize;
         let skipped = std::mem::take(&mut *self.failed_rows.lock().unwrap_or_else(PoisonError::into_inner));
         let mut delivery = Delivery { skipped, ..Delivery::default() };
-        while delivery.attempts() < limit {
+        'pages: while delivery.attempts() < limit {
             let wanted = limit - delivery.attempts();
             let select = delivery.select(B::DIALECT, S::SYSTEM, wanted);
             let page = match &mut transaction {
@@ -71,11 +71,30 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
                     delivery.skip(&stored);
                     continue;
                 }
-                let result = match stored.decode() {
-                    Ok(message) => send(message).await.map_err(|error| Error::Delivery(error.into())),
+                let sent = match stored.decode().and_then(|message| Ok((message.commands::<S>()?, message))) {
+                    Ok((commands, message)) => {
+                        send(message).await.map(|()| commands).map_err(|error| Error::Delivery(error.into()))
+                    }
                     Err(error) => Err(error),
                 };
-                delivery.record(&stored, result);
+                let commands = match sent {
+                    Ok(commands) if !commands.is_empty() => commands,
+                    result => {
+                        delivery.record(&stored, result.map(drop));
+                        continue;
+                    }
+                };
+                // The commands must commit before the next `send`, and the pool may have no second connection.
+                if let Some(own) = transaction.take() {
+                    own.commit().await?;
+                }
+                delivery.record(&stored, Box::pin(self.route(stored.seq, &commands)).await);
+                if B::DIALECT == Dialect::Postgres {
+                    transaction = self.begin_delivery().await?;
+                    if transaction.is_none() {
+                        break 'pages;
+                    }
+                }
             }
             if is_last && !delivery.admit_earlier_failures() {
                 break;
@@ -97,6 +116,15 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
             transaction.commit().await?;
         }
         delivery.first_error.map_or(Ok(delivery.accepted.len()), Err)
+    }
+
+    /// Starts the transaction that keeps other senders out on `PostgreSQL`. Returns `None` if one is delivering.
+    async fn begin_delivery(&self) -> Result<Option<Transaction<'static, B>>, Error> {
+        // The transaction is idle while `send` runs, which must not end the session.
+        let claim = format!("SET LOCAL idle_in_transaction_session_timeout = 0; {}", exclude_deliver(S::SYSTEM));
+        let mut transaction = self.begin().await?;
+        let is_free = !B::fetch(&mut transaction, claim, Vec::new()).await?.is_empty();
+        Ok(is_free.then_some(transaction))
     }
 }
 

@@ -60,7 +60,8 @@ pub struct OutboxFailure {
     pub attempts: u32,
     /// True if it now waits for [`Outbox::send_again`] or [`Outbox::discard`].
     pub is_set_aside: bool,
-    /// [`Error::Delivery`] with the error of your function, or [`Error::Row`] if the message does not decode.
+    /// [`Error::Delivery`] with the error of your function or the rejection of a command, [`Error::Row`] if the message
+    /// does not decode, or the failure of a command.
     pub error: Error,
 }
 
@@ -77,7 +78,9 @@ impl Policy {
     /// The milliseconds until the next attempt; `None` if the message is to be set aside.
     pub(super) fn pause(&self, attempts: u32, error: &Error) -> Option<i64> {
         let pause = pause::growing(self.first_pause, LONGEST_RETRY_PAUSE, attempts);
-        (attempts < self.attempts && error.is_transient()).then(|| millis(pause))
+        // After a migration, a worker of the new version can execute the commands.
+        let can_pass = error.is_transient() || matches!(error, Error::Version { .. });
+        (attempts < self.attempts && can_pass).then(|| millis(pause))
     }
 }
 
@@ -130,6 +133,9 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Outbox<S, B> {
     /// accepted. Call it in a loop, and wait for [`OutboxRound::pause`] in between. No connection is in use while `send`
     /// runs. The call may be dropped.
     ///
+    /// If commands of the service come `from` an event, they run after `send` has accepted it, in one transaction with
+    /// the deletion of the message. If one of them rejects it, none takes effect, and the attempt has failed.
+    ///
     /// The first call upgrades an outbox that an earlier release created.
     ///
     /// # Errors
@@ -148,10 +154,18 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Outbox<S, B> {
             let Some(batch) = &mut self.batch else {
                 return Ok(OutboxRound { pause: pause::IDLE, ..OutboxRound::default() });
             };
-            // The one place that decides where a message goes. An attempt may delete its message itself.
+            let database = &self.database;
+            // The commands delete the message, so they come after `send`, which a crash must not skip.
             let attempt = |stored: &StoredMessage| {
-                let sent = stored.decode_with_event().map(|(message, event)| send(message, event));
-                async move { sent?.await.map_err(|error| Error::Delivery(error.into())) }
+                let seq = stored.seq;
+                let started = stored
+                    .decode_with_event()
+                    .and_then(|(message, event)| Ok((message.commands::<S>()?, send(message, event))));
+                async move {
+                    let (commands, sent) = started?;
+                    sent.await.map_err(|error| Error::Delivery(error.into()))?;
+                    if commands.is_empty() { Ok(()) } else { Box::pin(database.route(seq, &commands)).await }
+                }
             };
             batch.send(&self.policy, attempt).await;
         }

@@ -1,10 +1,12 @@
 //! A temporary `PostgreSQL` server, and the runs that the tests of `selvedge-sql` share with the scripts in `benches`.
 #![allow(clippy::missing_panics_doc, reason = "these functions are tests, which report by panics")]
 
+pub mod charges;
 pub mod kills;
 pub mod load;
 pub mod outbox;
 mod pgbouncer;
+mod process;
 mod server;
 pub mod throughput;
 pub mod timers;
@@ -12,7 +14,12 @@ pub mod timers;
 pub use pgbouncer::PgBouncer;
 pub use server::Server;
 
-/// The system of all runs.
+/// The system that calls a provider.
+pub mod orders {
+    selvedge::lifecycle!(file = "src/orders.life");
+}
+
+/// The system of most runs.
 pub mod stock {
     selvedge::lifecycle!(file = "src/stock.life");
 }

@@ -1,6 +1,6 @@
 //! The long runs of `benches/long.sh` and `benches/sql.sh`, and the client that one of them kills.
 
-use selvedge_sql_testing::{Server, kills, load, outbox, throughput, timers};
+use selvedge_sql_testing::{Server, charges, kills, load, outbox, throughput, timers};
 use std::error::Error;
 
 #[tokio::main(flavor = "current_thread")]
@@ -24,10 +24,16 @@ async fn main() -> Result<(), Box<dyn Error>> {
         ["outbox-throughput", rounds, waiting] => {
             print!("{}", outbox::throughput(&server()?, rounds.parse()?, waiting.parse()?).await);
         }
+        ["charge-kills", count] => {
+            let (summary, log) = charges::kills(&server()?, &std::env::current_exe()?, count.parse()?).await;
+            print!("{log}");
+            eprintln!("charges: {summary}");
+        }
+        ["charge-worker", url, provider] => charges::worker(url, provider).await,
         ["timer-worker", url] => timers::worker(url).await,
         _ => {
             return Err("expected `load COMMANDS`, `kills COUNT`, `throughput ROUNDS`, `timer-kills COUNT PENDING`, \
-                        `timer-throughput ROUNDS PENDING` or `outbox-throughput ROUNDS WAITING`"
+                        `charge-kills COUNT`, `timer-throughput ROUNDS PENDING` or `outbox-throughput ROUNDS WAITING`"
                 .into());
         }
     }

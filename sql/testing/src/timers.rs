@@ -1,13 +1,12 @@
 //! Timers on `PostgreSQL`: workers that are killed, and a comparison with a hand-written loop.
 
 use crate::Server;
+use crate::process::WorkerProcess;
 use selvedge_sql_schema::{Dialect, schema};
 use selvedge_tests::systems::plans::{PlansStore, SOURCE};
 use sqlx::postgres::PgPoolOptions;
 use sqlx::{AssertSqlSafe, PgPool, query, query_as, query_scalar, raw_sql};
-use std::io::{BufRead, BufReader};
 use std::path::Path;
-use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 use tokio::task::JoinSet;
 use tokio::time::sleep;
@@ -73,32 +72,13 @@ pub async fn worker(url: &str) {
     }
 }
 
-/// A process that runs [`worker`], and is killed when this is dropped.
-struct WorkerProcess(Child);
-
-impl WorkerProcess {
-    fn start(program: &Path, url: &str) -> Self {
-        let mut command = Command::new(program);
-        let mut child =
-            command.args(["timer-worker", url]).stdout(Stdio::piped()).stderr(Stdio::null()).spawn().expect("a worker");
-        BufReader::new(child.stdout.take().expect("a pipe")).lines().next().expect("it starts").expect("text");
-        Self(child)
-    }
-}
-
-impl Drop for WorkerProcess {
-    fn drop(&mut self) {
-        let _ = self.0.kill().and_then(|()| self.0.wait());
-    }
-}
-
 /// Kills one of four workers or the server this often while timers become due. `program timer-worker URL` must call
 /// [`worker`]. Returns a summary.
 pub async fn kills(server: &mut Server, program: &Path, kills: u32, pending: u32) -> String {
     let mut rng = fastrand::Rng::with_seed(1);
     let url = server.url();
     let mut database = with_pending(&url, pending).await;
-    let mut workers: Vec<_> = (0..WORKERS).map(|_| WorkerProcess::start(program, &url)).collect();
+    let mut workers: Vec<_> = (0..WORKERS).map(|_| WorkerProcess::start(program, &["timer-worker", &url])).collect();
     let mut of_servers = 0;
     for batch in 0..kills {
         add_due(database.pool(), batch, DUE_PER_KILL, 300).await;
@@ -109,7 +89,7 @@ pub async fn kills(server: &mut Server, program: &Path, kills: u32, pending: u32
             of_servers += 1;
         } else {
             drop(workers.swap_remove(rng.usize(..workers.len())));
-            workers.push(WorkerProcess::start(program, &url));
+            workers.push(WorkerProcess::start(program, &["timer-worker", &url]));
         }
     }
     until_all_fired(database.pool()).await;

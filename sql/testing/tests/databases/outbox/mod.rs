@@ -1,6 +1,7 @@
 //! Workers for the outbox, and `deliver` when messages fail.
 
 mod failing;
+mod routing;
 mod scale;
 mod sharing;
 mod upgrade;

@@ -1,0 +1,74 @@
+//! Executes the commands that come `from` the event of a message, in one transaction with the deletion of the message.
+//!
+//! Only one transaction can delete a message, and any other rolls its commands back. So they take effect once, even if
+//! several senders have the message.
+//!
+//! The deletion comes last. A transaction that holds the row of a message thus waits for no lock of a command, and a
+//! command that waits keeps no other worker from updating the outbox.
+
+use super::{Message, illegal};
+use crate::backend::Backend;
+use crate::database::RETRIES;
+use crate::{Database, Error};
+use selvedge::storage::Persistent;
+use selvedge::wire::{self, Decode};
+use sqlx::Transaction;
+
+impl Message {
+    /// The commands of the service that come from the event.
+    pub(super) fn commands<S: Persistent>(&self) -> Result<Vec<S::Command>, Error> {
+        S::commands_from(&self.event).map_err(|error| illegal(self.seq, &error))
+    }
+}
+
+impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
+    /// Executes the commands of a message and deletes it, or does neither. Succeeds if the message is gone afterwards.
+    pub(super) async fn route(&self, seq: i64, commands: &[S::Command]) -> Result<(), Error> {
+        let mut retries = 0;
+        loop {
+            // Each command takes its locks in order, but several in one transaction can deadlock.
+            match self.route_once(seq, commands).await {
+                Err(Error::Conflict(_)) if retries < RETRIES => retries += 1,
+                result => return result,
+            }
+        }
+    }
+
+    async fn route_once(&self, seq: i64, commands: &[S::Command]) -> Result<(), Error> {
+        let mut transaction = self.begin().await?;
+        let rejection = self.run_all(&mut transaction, commands).await?;
+        let delete = format!("DELETE FROM selvedge_outbox WHERE seq = {seq} RETURNING system");
+        let is_gone = B::fetch(&mut transaction, delete, Vec::new()).await?.is_empty();
+        if !is_gone && rejection.is_none() {
+            return transaction.commit().await.map_err(Error::of_commit);
+        }
+        transaction.rollback().await?;
+        rejection.filter(|_| !is_gone).map_or(Ok(()), Err)
+    }
+
+    /// Executes commands until all have accepted, or else returns a rejection. One that rejects gets another turn if
+    /// others have accepted, since it may have waited for their effects.
+    async fn run_all(
+        &self,
+        transaction: &mut Transaction<'_, B>,
+        commands: &[S::Command],
+    ) -> Result<Option<Error>, Error> {
+        let mut open = commands.to_vec();
+        loop {
+            let count = open.len();
+            let mut rejection = None;
+            for command in std::mem::take(&mut open) {
+                let reply = self.run_in(transaction, command.clone()).await?;
+                let reply = wire::to_value(&reply).expect("generated types always encode");
+                if !reply["error"].is_null() {
+                    let text = format!("the command {} rejects it with {}", reply["command"], reply["error"]);
+                    rejection.get_or_insert(Error::Delivery(text.into()));
+                    open.push(command);
+                }
+            }
+            if open.is_empty() || open.len() == count {
+                return Ok(rejection);
+            }
+        }
+    }
+}
