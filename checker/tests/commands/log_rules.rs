@@ -190,7 +190,7 @@ fn an_unreadable_line_accuses_nobody() {
 #[test]
 fn a_signal_ends_the_check_with_a_partial_report() -> io::Result<()> {
     let scratch = Scratch::new("trace-signal");
-    scratch.file("hotel.life", hotel(&format!("{UNIQUE}; /// A room.\n hazard built: some r in Room: r.beds == 1")));
+    scratch.file("hotel.life", hotel(&format!("{UNIQUE};\n/// A room.\n hazard built: some r in Room: r.beds == 1")));
     for signal in ["INT", "TERM"] {
         let mut command = selvedge(scratch.directory(), &["trace", "hotel.life", "-", "--follow", "--format", "json"]);
         let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn()?;

@@ -125,3 +125,57 @@ fn an_outcome_that_keeps_its_row_can_break_a_rule_about_another() {
         assert_eq!(rule(&checked(&declaration, &options), "lit").verdict, Violated);
     }
 }
+
+#[test]
+fn each_copy_of_a_message_has_its_place_in_the_order() {
+    // The row sends three notes. `second` is a condition for sending the second, and `take` are outcomes of the receiver.
+    let verdict = |[one, two, three]: [u8; 3], second: &str, take: &str, claim: &str| {
+        let text = format!(
+            "context small.notes {{
+    newtype Digit(Int in 0..=3);
+    entity Desk {{ key id: Int; sent: Digit; states initial final Open; }}
+    entity Tray {{ key id: Int; count: Digit; states initial final Used; }}
+    event Noted {{ id: Int, note: Digit }}
+    error Seen {{}}
+    command Send(id: Int) on Desk[id] {{
+        one when absent => create, set {{ sent = 1 }}, emit Noted {{ note = {one} }};
+        two when self.sent == 1{second} => set {{ sent = 2 }}, emit Noted {{ note = {two} }};
+        three when self.sent == 2 => set {{ sent = 3 }}, emit Noted {{ note = {three} }};
+        no otherwise => reject Seen;
+    }}
+    command Take(id: Int, note: Digit) on Tray[id] from Noted {{ first when absent => create, set {{ count = 1 }}; {take} }}
+    bound one {{ Desk: 1; Tray: 1; }}
+    {claim} (some t in Tray: t.count == 3);
+}}"
+        );
+        let report = report(&text);
+        rule(&report, "r").verdict
+    };
+    let arrives = "eventually r: (some d in Desk: d.sent == 3) leads to";
+    let counts = "more otherwise => set { count = min(self.count + 1, 3) };";
+    let refuses = "last when input.note == 2 => set { count = 3 }; again otherwise => reject Seen;";
+    let after_first = " && (some t in Tray: t.count == 1)";
+    assert_eq!(verdict([1, 2, 1], "", counts, arrives), Holds);
+    assert_eq!(verdict([1, 2, 2], "", refuses, arrives), Holds);
+    assert_eq!(verdict([1, 1, 2], after_first, refuses, arrives), Violated);
+    assert_eq!(verdict([1, 1, 2], after_first, refuses, "reach r:"), Violated);
+    assert_eq!(verdict([1, 1, 2], "", refuses, "reach r:"), Incomplete);
+    assert_ne!(verdict([1, 1, 2], "", refuses, arrives), Holds);
+}
+
+#[test]
+fn messages_without_a_delay_do_not_stop_time() {
+    let report = report(
+        "context small.prompt {
+    entity Call { key id: Int; at: Timestamp; states initial Made, final Heard; move hear: Made -> Heard; }
+    event Rung { id: Int }
+    command Ring(id: Int) on Call[id] { rung when absent => create, set { at = now }, emit Rung; no otherwise => keep; }
+    command Hear(id: Int) on Call[id] from Rung { heard when in Made => move hear; no when absent || present => keep; }
+    bound one { Call: 1; Hear.delay: 0s; }
+    never unheard: some c in Call: c in Made && now > c.at;
+}",
+    );
+    for name in ["time_passes", "unheard"] {
+        assert_eq!(rule(&report, name).verdict, Holds, "{name}");
+    }
+}

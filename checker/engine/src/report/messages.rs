@@ -9,7 +9,7 @@ use selvedge_spec::print::duration;
 /// Returns true if a row in this state records that a message did not fit into the bound.
 pub(crate) fn is_overflow(system: &System, entity: usize, state: StateId) -> bool {
     let mut inboxes = system.commands.iter().filter_map(|command| command.inbox.as_ref());
-    [Inbox::FULL, Inbox::STRAY].contains(&state) && inboxes.any(|inbox| inbox.keys.0 == entity)
+    Inbox::LOST.contains(&state) && inboxes.any(|inbox| inbox.keys.0 == entity)
 }
 
 /// Says which messages did not fit into the bound, if there were any.
@@ -20,6 +20,12 @@ pub(super) fn overflow_reason(system: &System, bound: &Bound, explored: &Explore
         if explored.states.contains(&(inbox.keys.0, Inbox::FULL)) {
             reasons.push(format!(
                 "`{name}` gets more different messages than the {most} of `{name}.messages` in the bound"
+            ));
+        }
+        if explored.states.contains(&(inbox.keys.0, Inbox::UNCOUNTED)) {
+            reasons.push(format!(
+                "a row sends `{name}` a message again before it is accepted, and then another one; the checker does not \
+                 count equal messages, so give the event a field that tells them apart, such as the number of the attempt"
             ));
         }
         if explored.states.contains(&(inbox.keys.0, Inbox::STRAY)) {
@@ -54,5 +60,7 @@ pub(super) fn assumptions(system: &System, bound: &Bound) -> Vec<String> {
         let event = &command.from.as_ref()?.name;
         Some(format!("{event} reaches {} at least once, {delay} (room for {most} messages)", command.name))
     });
-    assumptions.collect()
+    let readers = system.commands.iter().filter(|command| !command.reads.is_empty());
+    let readers = readers.map(|command| format!("{} is sent only with values that the bound lists", command.name));
+    assumptions.chain(readers).collect()
 }

@@ -162,8 +162,10 @@ impl Confirmed {
         let prompt = run.length() - run.actions.iter().rev().take_while(|action| is_prompt(action)).count();
         let repeated = (prompt..=run.length()).find_map(|end| {
             let start = (prompt..end).find(|start| run.worlds[*start] == run.worlds[end])?;
-            let outcomes = run.outcomes.iter().rev().skip(run.length() - end).take(end - start);
-            outcomes.into_iter().all(|outcome| *outcome != selvedge_spec::ir::Due::NOT_DUE).then_some((start, end))
+            let outcomes = run.outcomes.iter().rev().skip(run.length() - end);
+            let mut steps = run.actions[start..end].iter().rev().zip(outcomes);
+            let command = |action: &Action| input.task.system.command(input.task.commands[action.command as usize].0);
+            steps.all(|(action, outcome)| command(action).fires(*outcome)).then_some((start, end))
         });
         if let Some((start, end)) = repeated {
             let rule = TimerRule::TimePasses.id(&input.task.system);

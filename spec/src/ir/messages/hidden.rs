@@ -21,6 +21,7 @@ pub(super) const SEND_AGAIN: MoveId = MoveId(2);
 
 pub(super) const OVERFLOW: MoveId = MoveId(0);
 pub(super) const GO_ASTRAY: MoveId = MoveId(1);
+pub(super) const LOSE_COUNT: MoveId = MoveId(2);
 
 /// Adds the entities of a command's inbox, and their rows in each bound.
 pub(super) fn add_inbox(system: &mut System, id: CommandId) -> Inbox {
@@ -33,14 +34,25 @@ pub(super) fn add_inbox(system: &mut System, id: CommandId) -> Inbox {
     origins.dedup();
     let inputs = command.inputs.iter().map(|input| field(input.name.as_str(), input.ty.clone(), at));
     let origin = |id: &EntityId| field(&format!("from {}", system.entity(*id).name), system.identity(*id).clone(), at);
-    let fields = inputs.chain(origins.iter().map(origin)).collect();
+    let several = origins.first().map(|_| field("several copies", Type::Bool, at));
+    let fields = inputs.chain(origins.iter().map(origin)).chain(several).collect();
     let moves: [(_, &[_], _); 3] =
         [("send", &[FREE], WAITING), ("accept", &[WAITING, AGAIN], DONE), ("send_again", &[DONE], AGAIN)];
     let name = named(&format!("{} message", command.name), at);
     let slots = entity(name, Type::Int, fields, &["Free", "Waiting", "Done", "Again"], &moves);
-    let moves: [(_, &[_], _); 2] = [("overflow", &[FREE], Inbox::FULL), ("go_astray", &[FREE], Inbox::STRAY)];
+    let moves: [(_, &[_], _); 3] = [
+        ("overflow", &[FREE], Inbox::FULL),
+        ("go_astray", &[FREE], Inbox::STRAY),
+        ("lose_count", &[FREE], Inbox::UNCOUNTED),
+    ];
     let name = named(&format!("{} key", command.name), at);
-    let keys = entity(name, system.identity(command.entity).clone(), Vec::new(), &["Open", "Full", "Stray"], &moves);
+    let keys = entity(
+        name,
+        system.identity(command.entity).clone(),
+        Vec::new(),
+        &["Open", "Full", "Stray", "Uncounted"],
+        &moves,
+    );
     let first = system.entities.len();
     for bound in &mut system.bounds {
         let numbers: Vec<_> = (1..).take(bound.messages[id.0]).map(Literal::Int).collect();

@@ -1,8 +1,9 @@
 //! Lowers messages to rows, which every search and every export understands.
 //!
 //! Each command with `from` gets two hidden entities. The rows of the first are *slots*, which the outcomes that emit
-//! the event fill in the order of emission. Equal messages share a slot, because a message can be repeated anyway. The
-//! rows of the second are the keys of the bound, and record that a message did not fit into the bound.
+//! the event fill in the order of emission. A message shares the slot of an equal one, which can be repeated anyway, unless
+//! another message of its row lies between them. The rows of the second are the keys of the bound, and record that a message did not
+//! fit into the bound.
 //!
 //! The command gets two more inputs, which choose a slot and say whether this is a repeat, and reads the others from
 //! that slot. Declared ids stay as they are.
@@ -28,7 +29,7 @@ pub struct Inbox {
     pub inputs: usize,
     /// A condition on inputs and rows: the delivery is no repeat, and no earlier message holds it back.
     pub is_owed: Expr,
-    /// The entities whose rows emit the event in order. The last fields of a slot have the key of the emitting row.
+    /// The entities whose rows emit the event in order. After the inputs, a slot has the key of the emitting row.
     origins: Vec<EntityId>,
 }
 
@@ -37,6 +38,10 @@ impl Inbox {
     pub const FULL: StateId = StateId(1);
     /// The state of the keys after a message to a row that the bound lacks.
     pub const STRAY: StateId = StateId(2);
+    /// The state of the keys after a message that has to wait for an unknown number of copies of another.
+    pub const UNCOUNTED: StateId = StateId(3);
+    /// The states of the keys after a message did not fit.
+    pub const LOST: [StateId; 3] = [Self::FULL, Self::STRAY, Self::UNCOUNTED];
 }
 
 impl Command {
@@ -157,6 +162,6 @@ fn is_held_back(inbox: &Inbox, slot: &Root) -> Expr {
         ])
     });
     let is_earlier = compare(Comparison::Lt, hidden::key(&other), hidden::key(slot));
-    let body = Expr::All(vec![is_in(&other, &[WAITING]), is_earlier, Expr::Any(origins.collect())]);
+    let body = Expr::All(vec![is_in(&other, &[WAITING, AGAIN]), is_earlier, Expr::Any(origins.collect())]);
     Expr::Quantified { all: false, entity: inbox.slots, body: Box::new(body) }
 }
