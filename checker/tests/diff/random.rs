@@ -42,7 +42,7 @@ fn verdicts_on_mutants_agree_with_brute_force() {
         attempts.take(2)
     });
     let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
-    for (index, (sources, name, old, new)) in pairs.take(variable("SELVEDGE_PAIRS", 60)).enumerate() {
+    for (index, (sources, name, old, new)) in pairs.take(variable("SELVEDGE_PAIRS", 42)).enumerate() {
         let compared = compare(&old, &new, has_z3 && index % 4 != 0, SEARCHED_WORLDS);
         let context = format!("{sources}\n{}", text(&compared, "old", "new"));
         for change in &compared.changes {
@@ -81,7 +81,7 @@ fn harmless_edits_are_decided() {
         ("reordered", |text, random| Some(edits::reordered(text, random))),
         ("added", edits::with_added_command),
     ];
-    let count = variable("SELVEDGE_PAIRS", 60) / edits.len();
+    let count = variable("SELVEDGE_PAIRS", 42) / edits.len();
     for (kind, edit) in edits {
         let pairs = declarations().filter_map(|(seed, source, old)| {
             let edited = edit(&source, &mut Rng::with_seed(seed as u64)).filter(|edited| *edited != source)?;

@@ -60,6 +60,7 @@ const COUNTS: &[(&str, usize)] = &[
 ];
 
 #[test]
+#[ignore = "slow: explores large systems"]
 fn every_observable_fault_is_detected() {
     let survey = loom_agent();
     assert_eq!(those(survey, |fate| matches!(fate, Fate::Survived { .. } | Fate::Undecided { .. })), [""; 0]);

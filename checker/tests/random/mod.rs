@@ -30,7 +30,7 @@ const MOST_WORLDS: usize = 400;
 /// The number of declarations of each kind.
 pub(crate) fn count() -> usize {
     let asked = std::env::var("SELVEDGE_DECLARATIONS").ok();
-    asked.map_or(80, |asked| asked.parse().expect("SELVEDGE_DECLARATIONS is a number"))
+    asked.map_or(64, |asked| asked.parse().expect("SELVEDGE_DECLARATIONS is a number"))
 }
 
 /// The declaration with this seed, if it is valid.

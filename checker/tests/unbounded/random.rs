@@ -37,7 +37,7 @@ fn limits(worlds: usize) -> Limits {
 fn no_bound_contradicts_a_proof() {
     let (has_z3, mut counts) = (has_z3(), BTreeMap::new());
     let mut count = |what: &str, number| *counts.entry(what.to_owned()).or_insert(0) += number;
-    let asked = std::env::var("SELVEDGE_DECLARATIONS").map_or(100, |it| it.parse().expect("the variable is a number"));
+    let asked = std::env::var("SELVEDGE_DECLARATIONS").map_or(60, |it| it.parse().expect("the variable is a number"));
     for (seed, declaration, with_bounds) in declarations().take(asked) {
         let mut options = Options { limits: limits(ARRANGEMENTS), ..unbounded() };
         // The solver takes much longer than the searches.

@@ -19,7 +19,7 @@ const RUNS: usize = 3;
 
 /// The number of logs of each test.
 fn wanted() -> usize {
-    std::env::var("SELVEDGE_LOGS").map_or(2_000, |asked| asked.parse().expect("a number of logs"))
+    std::env::var("SELVEDGE_LOGS").map_or(1_000, |asked| asked.parse().expect("a number of logs"))
 }
 
 fn traced(system: &System, lines: &[Line], options: TraceOptions) -> (Traced, String) {

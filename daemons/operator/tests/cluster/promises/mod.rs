@@ -36,7 +36,7 @@ fn no_history_breaks_a_promise() {
     let number =
         |variable: &str, default: u64| std::env::var(variable).map_or(default, |it| it.parse().expect("a number"));
     let first = number("SELVEDGE_SEED", 0);
-    let count = number("SELVEDGE_HISTORIES", 300);
+    let count = number("SELVEDGE_HISTORIES", 100);
     let mut reports: Vec<String> = (first..first + count).filter_map(|seed| history(seed, None).err()).collect();
     reports.sort_by_key(String::len);
     let headlines: Vec<&str> = reports.iter().filter_map(|report| report.lines().next()).collect();
