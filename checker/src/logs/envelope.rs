@@ -50,7 +50,8 @@ impl<'a> LineReader<'a> {
         if is_suspect(system, prefix) {
             return Err("it begins with the remains of another line".to_owned());
         }
-        let mut parts = match LineParts::of(system, object, self.defaults) {
+        // Without its line end, an object that is cut inside a string is recognised as cut.
+        let mut parts = match LineParts::of(system, object.trim_ascii_end(), self.defaults) {
             Ok(parts) => parts,
             Err(error) if error.is_data() && is_suspect(system, text) => {
                 return Err(format!("it is not a line of a log: {error}"));
@@ -61,6 +62,7 @@ impl<'a> LineReader<'a> {
             {
                 return Err(format!("it is not JSON: {error}"));
             }
+            Err(_) if shows_row(system, text) => return ordinary(system, text),
             Err(_) => return Ok(None),
         };
         if parts.is_bare_row(system) {
@@ -84,16 +86,31 @@ impl<'a> LineReader<'a> {
     }
 
     /// Reads the one record among the values of wrappers.
-    fn unwrap(&mut self, number: u64, wrapped: &[&RawValue], wrappers: usize) -> Result<Option<LogLine>, String> {
+    fn unwrap(
+        &mut self,
+        number: u64,
+        wrapped: &[(&str, &RawValue)],
+        wrappers: usize,
+    ) -> Result<Option<LogLine>, String> {
         let mut found = None;
-        for raw in wrapped {
-            if let Some(line) = self.read_within(number, &unquoted(raw), wrappers + 1)?
+        for (key, raw) in wrapped {
+            if let Some(line) = self.read_within(number, &content(key, raw)?, wrappers + 1)?
                 && found.replace(line).is_some()
             {
                 return Err("it has several records".to_owned());
             }
         }
         Ok(found)
+    }
+}
+
+/// The text under a wrapper. journald writes a message as an array of bytes if it has control characters, such as colours.
+fn content<'r>(key: &str, raw: &'r RawValue) -> Result<Cow<'r, str>, String> {
+    match (key == "MESSAGE").then(|| serde_json::from_str(raw.get())) {
+        Some(Ok(bytes)) => {
+            String::from_utf8(bytes).map(Cow::Owned).map_err(|_| "its `MESSAGE` is not UTF-8".to_owned())
+        }
+        _ => Ok(unquoted(raw)),
     }
 }
 
@@ -113,17 +130,44 @@ fn start_of_object(text: &str) -> Option<usize> {
 
 /// Accepts a line in which no record was found, unless it seems to have one.
 fn ordinary(system: &System, text: &str) -> Result<Option<LogLine>, String> {
-    if is_suspect(system, text) {
+    if is_suspect(system, text) || shows_row(system, text) {
         Err(format!("it seems to have a record in another form: {EXPECTED}"))
     } else {
         Ok(None)
     }
 }
 
+fn is_quote(character: char) -> bool {
+    matches!(character, '"' | '\'' | '\\')
+}
+
+fn is_letter(character: char) -> bool {
+    character.is_alphanumeric() || character == '_'
+}
+
+/// Returns true if a text gives both the key and a state of one entity, as in `id=1 state=Paid`, in any notation.
+/// One of them alone is common in other messages.
+fn shows_row(system: &System, text: &str) -> bool {
+    let pairs = text.match_indices([':', '=']).map(|(position, _)| {
+        let name = text[..position].trim_end().trim_end_matches(is_quote).rsplit(|own| !is_letter(own)).next();
+        let rest = text[position + 1..].trim_start_matches(|own| is_quote(own) || own == ' ');
+        let word = rest.split(|own| !is_letter(own) && own != '-').next();
+        (name.unwrap_or_default(), word.unwrap_or_default())
+    });
+    system.entities.iter().any(|entity| {
+        let is_state = |(name, word): (&str, &str)| {
+            (is_same_name(name, "state") || is_same_name(name, "status"))
+                && entity.states.iter().any(|state| is_same_name(word, &state.wire))
+        };
+        let is_key = |(name, _): (&str, &str)| {
+            is_same_name(name, &entity.key.wire) || is_same_name(name, entity.key.name.as_str())
+        };
+        pairs.clone().any(is_state) && pairs.clone().any(is_key)
+    })
+}
+
 /// Returns true if a text has parts of a record, or shows that output was lost.
 fn is_suspect(system: &System, text: &str) -> bool {
-    let is_quote = |own: char| matches!(own, '"' | '\'' | '\\');
-    let is_letter = |own: char| own.is_alphanumeric() || own == '_';
     let is_member = |(colon, _): (usize, &str)| {
         let quoted = text[..colon].trim_end();
         let unquoted = quoted.trim_end_matches(is_quote);

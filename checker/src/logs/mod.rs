@@ -32,6 +32,7 @@ mod standing;
 mod symbolic;
 mod timeline;
 mod track;
+mod unread;
 mod whole_step;
 mod why;
 mod zone;

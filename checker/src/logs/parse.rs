@@ -5,6 +5,7 @@ use super::envelope::{WRAPPERS, unquoted};
 use super::lenient::{PassedOver, Reading};
 use super::line::{Exchange, LogLine, LogRecord, Observation};
 use super::spelling::{self, is_same_name};
+use super::unread;
 use selvedge_spec::interpret::wire::{self, Reply, WireError};
 use selvedge_spec::interpret::{Input, Row, Value};
 use selvedge_spec::ir::{CommandId, EntityId, Field, System, Type};
@@ -47,8 +48,8 @@ pub(super) struct LineParts<'a> {
     deleted: Option<Value>,
     /// The parts that are not decoded yet.
     raw: Vec<(LinePart, &'a RawValue)>,
-    /// The values under which a logger may have put the record.
-    pub(super) wrapped: Vec<&'a RawValue>,
+    /// The values under which a logger may have put the record, with their keys.
+    pub(super) wrapped: Vec<(&'static str, &'a RawValue)>,
     passed_over: PassedOver,
     /// The time zone of instants that have none.
     zone: Option<&'a jiff::tz::TimeZone>,
@@ -56,7 +57,7 @@ pub(super) struct LineParts<'a> {
 
 /// The first member of a line that is an object with an outcome, such as `response`.
 fn misplaced_reply(text: &str) -> Option<(String, &RawValue)> {
-    if !text.as_bytes().windows("outcome".len()).any(|word| word.eq_ignore_ascii_case(b"outcome")) {
+    if !unread::mentions_outcome(text) {
         return None;
     }
     let members: BTreeMap<String, &RawValue> = serde_json::from_str(text).ok()?;
@@ -65,14 +66,6 @@ fn misplaced_reply(text: &str) -> Option<(String, &RawValue)> {
         keys.keys().any(|key| is_same_name(key, "outcome"))
     };
     members.into_iter().find(|(key, value)| !is_same_name(key, "command") && has_outcome(value))
-}
-
-/// Returns true if a line has the name of a declared outcome under its own key `outcome`.
-fn has_bare_outcome(system: &System, unknown: &PassedOver, text: &str) -> bool {
-    let Some(key) = unknown.keys.iter().find(|key| is_same_name(key, "outcome")) else { return false };
-    let line: Json = serde_json::from_str(text).unwrap_or_default();
-    let mut outcomes = system.commands.iter().flat_map(|command| &command.outcomes);
-    line[key].as_str().is_some_and(|name| outcomes.any(|outcome| is_same_name(name, &outcome.wire)))
 }
 
 impl<'a> LineParts<'a> {
@@ -169,10 +162,16 @@ impl<'a> LineParts<'a> {
             self.passed_over.spelling(&key, "reply");
             self.decode_leniently(system, LinePart::Reply, reply).map_err(|problem| format!("`{key}`: {problem}"))?;
         }
-        if self.command.is_some() && self.reply.is_none() && has_bare_outcome(system, &self.passed_over, text) {
+        if self.command.is_some() && self.reply.is_none() && unread::has_outcome(system, &self.passed_over, text) {
             return Err("its `outcome` is outside a reply: put the whole reply under `reply`".to_owned());
         }
         let record = self.record(system)?;
+        if let LogRecord::Row(Observation { entity, row: Some(row), .. }) = &record
+            && let entity = system.entity(*entity)
+            && let Some(key) = unread::later_state(entity, &entity.states[row.state.0].wire, &self.passed_over, text)
+        {
+            return Err(format!("`{key}` has another state than the row: log the row as it is after the change"));
+        }
         let at = self.at.as_ref().map(|at| spelling::instant(at, self.zone));
         let at = at.transpose().map_err(|problem| format!("`at`: {problem}"))?;
         passed_over.add(&self.passed_over);
@@ -300,7 +299,7 @@ impl<'a> Visitor<'a> for LineVisitor<'_, 'a> {
             let Some(index) = exact.or_else(|| KEYS.iter().position(|known| is_same_name(known, &key))) else {
                 parts.passed_over.key(&key);
                 let value: &RawValue = map.next_value()?;
-                parts.wrapped.extend(WRAPPERS.contains(&&*key).then_some(value));
+                parts.wrapped.extend(WRAPPERS.into_iter().find(|own| *own == key).map(|own| (own, value)));
                 continue;
             };
             if std::mem::replace(&mut seen[index], true) {

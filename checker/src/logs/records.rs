@@ -1,4 +1,4 @@
-//! Splits a log into records: its lines, or the elements of one JSON array.
+//! Splits a log into records: its lines, or the elements of JSON arrays.
 
 use super::csv::Header;
 use super::gzip::Expanded;
@@ -27,7 +27,19 @@ pub(super) fn read(mut log: impl BufRead, each: &mut dyn FnMut(&[u8], RecordEnd)
 }
 
 fn split(mut log: &mut dyn BufRead, each: &mut dyn FnMut(&[u8], RecordEnd)) -> io::Result<()> {
+    let (mut start, mut visible) = beginning(log)?;
     // The first two visible characters tell an array from a line such as `[info] started`.
+    while matches!(visible[..], [b'[', b'{' | b']']) {
+        elements(visible[1..].chain(&mut log), each)?;
+        (start, visible) = beginning(log)?;
+        // The line end after an array is no line of its own.
+        start = start.trim_ascii_start().to_vec();
+    }
+    lines(start.chain(log), each)
+}
+
+/// Reads up to the second visible character. Returns all that was read, and the visible characters.
+fn beginning(mut log: &mut dyn BufRead) -> io::Result<(Vec<u8>, Vec<u8>)> {
     let (mut start, mut visible) = (Vec::new(), Vec::new());
     while visible.len() < 2 && start.len() < LONGEST && (&mut log).take(1).read_to_end(&mut start)? == 1 {
         match start[..] {
@@ -39,11 +51,7 @@ fn split(mut log: &mut dyn BufRead, each: &mut dyn FnMut(&[u8], RecordEnd)) -> i
             _ => visible.extend(start.last().filter(|byte| !byte.is_ascii_whitespace())),
         }
     }
-    if matches!(visible[..], [b'[', b'{' | b']']) {
-        elements(visible[1..].chain(&mut log), each)?;
-        start.clear();
-    }
-    lines(start.chain(log), each)
+    Ok((start, visible))
 }
 
 fn lines(mut log: impl BufRead, each: &mut dyn FnMut(&[u8], RecordEnd)) -> io::Result<()> {

@@ -32,7 +32,7 @@ fn rows(note: &str, weight: i64) -> [Value; 2] {
 }
 
 /// Ways to write a row.
-const FORMS: [fn(&Value) -> String; 11] = [
+const FORMS: [fn(&Value) -> String; 12] = [
     |row| row.to_string(),
     |row| format!("2026-03-04T09:00:00.123456789Z {}", json!({ "row": row })),
     |row| format!("\u{1b}[36mpost-1  |\u{1b}[0m {}\r", json!({ "row": row })),
@@ -43,6 +43,7 @@ const FORMS: [fn(&Value) -> String; 11] = [
     |row| json!({ "level": 30, "at": 1_798_222_723_396_i64, "row": row, "msg": "changed" }).to_string(),
     |row| json!({ "event": json!({ "row": row }).to_string(), "level": "info" }).to_string(),
     |row| format!("web | {}", json!({ "log": json!({ "fields": { "row": row.to_string() } }).to_string() })),
+    |row| json!({ "MESSAGE": format!("\u{1b}[32mINFO\u{1b}[0m {}", json!({ "row": row })).as_bytes() }).to_string(),
     |row| format!("{:#}", json!({ "row": row })),
 ];
 
@@ -95,6 +96,14 @@ fn a_line_that_may_have_a_record_is_never_ordinary() {
         format!("INFO {}", &second[..9]),
         format!("INFO {second} {second}"),
         format!("received {sent}"),
+        format!("post-1 | {}", &second[..3]),
+        json!({ "MESSAGE": [200, 32] }).to_string(),
+        "level=info code=p state=in-transit".to_owned(),
+        r#"DEBUG Parcel { code: "p", weight: 6, state: InTransit }"#.to_owned(),
+        json!({ "Code": "p", "status": "IN_TRANSIT" }).to_string(),
+        json!({ "row": packed, "new": sent }).to_string(),
+        json!({ "command": { "Pack": { "code": "p", "weight": 5, "fragile": true } }, "http": { "body": r#"{"outcome":"stays"}"# } })
+            .to_string(),
         format!("\0\0{first}"),
         second[second.len() - 5..].to_owned(),
     ] {
@@ -108,6 +117,30 @@ fn a_line_that_may_have_a_record_is_never_ordinary() {
         "{out}"
     );
     assert!(assert_exit(PARCELS, &["p,5,t,,,Packed"], &[], 2).contains("a CSV file needs a header"));
+}
+
+#[test]
+fn a_mention_of_a_state_is_no_record() {
+    let [packed, _] = rows("", 5);
+    let first = json!({ "row": packed, "after": packed, "old_state": "InTransit" }).to_string();
+    let others = ["parcel p is Packed", "queue state=packed", "code=200 status=ok", r#"{"fields":[0,200]}"#];
+    let out = assert_exit(PARCELS, &[&[first.as_str()][..], &others].concat(), &[], 0);
+    assert!(out.contains("no record was found in 4 lines"), "{out}");
+}
+
+#[test]
+fn a_column_with_a_later_state_is_reported() {
+    let lines = ["code,weight,fragile,state,toState", "q,5,f,Packed,", "p,5,f,Packed,in_transit"];
+    assert!(assert_exit(PARCELS, &lines, &[], 4).contains("line 3: `toState` has another state"));
+}
+
+#[test]
+fn the_elements_of_several_arrays_count_as_lines() {
+    let [packed, sent] = rows("", 6).map(|row| json!({ "row": row }));
+    let first = json!([packed, packed]).to_string();
+    for last in [json!([sent]), sent] {
+        assert!(assert_exit(PARCELS, &[&first, &last.to_string()], &[], 1).contains("line 3 is unexplained"));
+    }
 }
 
 #[test]
