@@ -96,9 +96,10 @@ fn publish_errors(
     let exit = refused[0].error.exit;
     refused.iter().for_each(|refused| output::complain(&refused.error.message));
     let errors: Vec<_> = refused.into_iter().flat_map(|refused| refused.errors).collect();
-    // A mistyped name is no result, so it replaces no report.
+    // An earlier report must not stay, even after a mistyped name: it would be taken for the result of this check.
+    let written = files.iter().try_for_each(|(format, path)| output::write(path, &format.render_errors(&errors, true)));
     if errors.iter().all(|error| error.exit() == Exit::Usage) {
-        return Ok(exit);
+        return written.map(|()| exit);
     }
     if format != Format::Text {
         output::print(&format.render_errors(&errors, true))?;
@@ -106,8 +107,7 @@ fn publish_errors(
     if format == Format::Github {
         job_summary(&Format::Markdown.render_errors(&errors, true))?;
     }
-    files.iter().try_for_each(|(format, path)| output::write(path, &format.render_errors(&errors, true)))?;
-    Ok(exit)
+    written.map(|()| exit)
 }
 
 /// The report on a check that did not end by itself after a limit, or that was to come after such a one.

@@ -111,6 +111,20 @@ pub(super) const TERMS: &[(&[&str], &str)] = &[
         &["lock-step"],
         "Each step is executed by both the generated code and the interpreter, and their results are compared.",
     ),
+    (
+        &["outside"],
+        "An `outside` block declares the entities and commands of another service. They exist only for the checker.",
+    ),
+    (&["from"], "A command `from` an event is executed when that event is delivered, and takes its inputs from it."),
+    (
+        &["reads"],
+        "`reads claim` says that the sender of a command copies the input `claim` from the row. A check sends the \
+         command only with that value, which may be stale when the command arrives.",
+    ),
+    (
+        &["due", "timer"],
+        "`due T when C` makes a command a timer: it is sent for each row that satisfies `C`, from the instant `T` on.",
+    ),
     (&["policy"], "The variant of the example container agent that `selvedge check reconcile` checks."),
     (&["explained", "unexplained"], "A line of a log is explained if some run of the declaration produces it."),
     (&["passed over"], "Deviations of a log from the wire format that `selvedge trace` has accepted."),

@@ -55,11 +55,12 @@ fn a_refused_check_replaces_its_reports_and_is_never_a_pass() {
     scratch.file("a.life", UNKNOWN);
     scratch.file("r.json", "earlier");
     assert_eq!(run_in(scratch.directory(), &["check", "typo.life", "--report", "json=r.json"]).exit, 2);
-    assert_eq!(scratch.read("r.json"), "earlier");
+    let report = parsed(&scratch.read("r.json"));
+    assert_eq!(json!([report["verdict"], report["errors"][0]["code"]]), json!(["incomplete", "unreadable"]));
     assert_eq!(run_in(scratch.directory(), &["check", "a.life", "--report", "json=r.json"]).exit, 3);
     let report = parsed(&scratch.read("r.json"));
     assert_eq!(faults(&parsed(include_str!("../../schema/report.schema.json")), &report), [""; 0]);
-    assert_eq!(report["verdict"], "incomplete");
+    assert_eq!(json!([report["verdict"], report["errors"][0]["code"]]), json!(["incomplete", "unknown_name"]));
     let lint = |name| parsed(&run_in(scratch.directory(), &["lint", name, "--format", "json"]).out)["errors"].take();
     assert_eq!(lint("typo.life")[0]["code"], "unreadable");
     assert_eq!(lint("container"), json!([]));
