@@ -8,9 +8,12 @@ const background = (element) => {
   const colour = getComputedStyle(element).backgroundColor;
   return colour === "rgba(0, 0, 0, 0)" ? background(element.parentElement) : colour;
 };
+// A text in a drawing follows its box, if it has one.
+const behind = (text) =>
+  text.previousElementSibling?.matches("rect") ? getComputedStyle(text.previousElementSibling).fill : background(text);
 const colours = (element) =>
   element instanceof SVGElement
-    ? [element, element.previousElementSibling].map((own) => getComputedStyle(own).fill)
+    ? [getComputedStyle(element).fill, behind(element)]
     : [getComputedStyle(element).color, background(element)];
 const isFaint = (element) => {
   const [text, ground] = colours(element).map(luminance);
