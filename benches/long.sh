@@ -2,10 +2,10 @@
 # Long versions of tests that run briefly after every change. Prints rows for the table in docs/testing.md: subject, number of runs,
 # result, name, seed, date, commit. A run that finds a fault fails and prints it.
 #
-#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|diff|clients|values|outbox|tables|rollout|kills|charges|operator|operator-histories|agent|host|unbounded|trades|migrations|keys|zones|messages]...     (all of them, if none is named)
+#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|diff|clients|values|outbox|tables|rollout|kills|charges|operator|operator-histories|agent|host|unbounded|trades|migrations|keys|zones|messages|pages]...     (all of them, if none is named)
 set -euo pipefail
 cd "$(dirname "$0")/.."
-known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs diff clients values outbox tables rollout kills charges operator operator-histories agent host unbounded trades migrations keys zones messages)
+known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs diff clients values outbox tables rollout kills charges operator operator-histories agent host unbounded trades migrations keys zones messages pages)
 asked=("${@:-${known[@]}}")
 for name in "${asked[@]}"; do
     [[ " ${known[*]} " == *" $name "* ]] || { echo "error: no long run is called \`$name\`; known are ${known[*]}" >&2; exit 2; }
@@ -23,6 +23,12 @@ row() { printf '| %s | %s | %s | `%s` | %s | %s | %s |\n' "$1" "$2" "$3" "$name"
 
 for name in "${asked[@]}"; do
     case $name in
+    pages)
+        variable=SELVEDGE_ROWS
+        found=$(tried 1000000 selvedge-sql-testing databases queries::scale) || { echo "$found"; exit 1; }
+        most() { awk -v name="$1" '$0 ~ name && $NF > most { most = $NF } END { print most }' <<<"$found"; }
+        row "pages of 10 rows throughout views" "1,000,000 rows" "at most $(most PostgreSQL) rows read on PostgreSQL, $(most SQLite) instructions on SQLite" none
+        ;;
     texts)
         variable=SELVEDGE_TEXTS
         found=$(tried 10000000 selvedge-tests generated schema::texts) || { echo "$found"; exit 1; }

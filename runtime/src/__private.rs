@@ -87,6 +87,14 @@ pub fn encode<T: Serialize>(value: &T) -> Value {
     serde_json::to_value(value).expect("generated types always encode")
 }
 
+/// Checks that JSON is a value of a type, and returns its one form on the wire.
+///
+/// # Errors
+/// If it is no such value.
+pub fn normalize<T: crate::wire::Decode + Serialize>(json: &Value) -> Result<Value, WireError> {
+    crate::wire::from_value::<T>(json).map(|value| encode(&value))
+}
+
 /// Encodes each row with a function.
 pub fn encode_all<T, U>(rows: impl Iterator<Item = T>, encode: impl FnMut(T) -> U) -> Vec<U> {
     rows.map(encode).collect()

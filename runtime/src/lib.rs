@@ -52,6 +52,8 @@
 //! | [`RowEvent`] | an event with its row |
 //! | [`Authorize`], [`ActorOf`], [`Forbidden`] | the actor of a command |
 //! | [`wire`] | strict JSON |
+//! | [`query`] | views that are read in pages |
+//! | [`serve`] | the requests of a caller, completed by the values that the server supplies |
 //! | [`storage`] | the rows that a command reads and changes, for databases |
 //!
 //! | feature | effect |
@@ -70,9 +72,11 @@ mod hold;
 mod json;
 mod macros;
 mod out_of_range;
+pub mod query;
 mod rejected;
 mod row_event;
 mod rows;
+pub mod serve;
 #[cfg(feature = "std")]
 mod shared;
 pub mod storage;

@@ -1,5 +1,6 @@
 //! The trait of all generated stores, for code that works with any system.
 
+use crate::query::{Page, PageRequest, QueryLayout};
 use crate::wire::{Decode, WireError};
 use crate::{Timer, Timestamp};
 use alloc::vec::Vec;
@@ -102,8 +103,16 @@ pub trait Store: Clone + Default + Eq + Hash + Debug + Send + Sync {
     /// key.
     fn rows(&self) -> Vec<(&'static str, Value)>;
 
-    /// Returns all views in declared order, each with its rows as JSON.
+    /// Returns all views in declared order, each with its rows as JSON. Parameters and tenants select nothing here.
     fn views(&self) -> Vec<(&'static str, Vec<Value>)>;
+
+    /// The views that are read in pages, in declared order.
+    const QUERIES: &'static [QueryLayout] = &[];
+
+    /// Returns a page of one of the [`QUERIES`](Store::QUERIES), with its rows as JSON.
+    fn read_page(&self, request: &PageRequest) -> Page<Value> {
+        request.select(Vec::new())
+    }
 
     /// True if views declared `eventual` can lag behind the rows until [`project`](Store::project) updates them. The
     /// views of a generated store never lag.

@@ -28,6 +28,7 @@ pub(crate) struct Context {
     /// Each use of a constant, with the location of its declaration. The parser has replaced it by the value.
     pub(crate) constant_uses: Vec<(Name, SpanId)>,
     pub(crate) actors: Vec<ActorDecl>,
+    pub(crate) supplied: Vec<SuppliedDecl>,
     pub(crate) types: Vec<TypeDecl>,
     pub(crate) entities: Vec<EntityDecl>,
     pub(crate) tables: Vec<TableDecl>,
@@ -303,12 +304,31 @@ pub(crate) enum ValueDecl {
     None(SpanId),
 }
 
+/// `supplied name: Type isolates;`
+#[derive(Debug)]
+pub(crate) struct SuppliedDecl {
+    pub(crate) field: FieldDecl,
+    pub(crate) isolates: bool,
+}
+
+/// A column after `order by`.
+#[derive(Debug)]
+pub(crate) struct SortDecl {
+    /// The names between the dots. Never empty.
+    pub(crate) names: Vec<Name>,
+    pub(crate) is_descending: bool,
+}
+
 #[derive(Debug)]
 pub(crate) struct ViewDecl {
     pub(crate) attributes: Attributes,
     pub(crate) name: Name,
+    pub(crate) parameters: Vec<FieldDecl>,
     pub(crate) entity: Name,
+    pub(crate) actor: Option<Name>,
     pub(crate) filter: Option<ConditionDecl>,
+    /// Empty for `order none`.
+    pub(crate) order: Vec<SortDecl>,
     /// `None` is `show all`.
     pub(crate) show: Option<Vec<Name>>,
     pub(crate) freshness: Option<Name>,

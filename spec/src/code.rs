@@ -89,6 +89,12 @@ codes! {
         "A command with `due` has an input besides its key, or its timer reads `now`, other rows or a list. A timer is computed from single values of its row, so that a store finds it in an index and cannot lose it. Keep what it needs in a field.";
     BadTrigger = "bad_trigger", false,
         "A command does not fit its `from` or `reads`. Each input of a command with `from` needs a field of the event with its name and type, and one step emits that event at most once. Each input after `reads` needs such a field in the row. A command has only one of `due`, `from` and `reads`.";
+    BadQuery = "bad_query", false,
+        "No index can give the pages of this view, or a parameter selects nothing. Compare each parameter with a column of the row, by `==` or, for the first column of the order, by `<`, `<=`, `>` or `>=`. Read neither `now` nor other rows nor lists. Sort by single values that are present, and show them and the key.";
+    BadSupplied = "bad_supplied", false,
+        "A `supplied` value is optional or no single value, an input with its name has another type, or the server could not fill it in. At most one value `isolates`, and its type is a newtype of `String` or `Int`.";
+    BreaksIsolation = "breaks_isolation", false,
+        "A command could read or change a row of another tenant. Select rows by `==` on a value that contains the tenant, take every tenant from the input or from a row, and keep no tenant in a row that all tenants share.";
     CrossesBoundary = "crosses_boundary", false,
         "The service uses an item of an `outside` block, or an outside command changes a row of the service or emits one of its events. Outside items exist only for the checker. Let the two sides talk through events and commands with `from`.";
     IdleFairness = "idle_fairness", false,
@@ -106,7 +112,7 @@ codes! {
     UnusedType = "unused_type", true,
         "Nothing in the system uses the type. Remove it, or allow the lint if other programs use the type.";
     UnusedActor = "unused_actor", true,
-        "No command has the actor in its `by` clause.";
+        "No command or view has the actor in its `by` clause.";
     EventNeverEmitted = "event_never_emitted", true,
         "No outcome emits the event.";
     ErrorNeverReported = "error_never_reported", true,
@@ -115,6 +121,10 @@ codes! {
         "A guard reads a field that no view of the entity shows, so that clients cannot predict the outcome.";
     EndlessEvents = "endless_events", true,
         "Each accepted delivery of an event leads to its own emission again, so the messages never end. Let an outcome of the cycle accept without emitting, or send the next round with a `due`.";
+    NoIsolation = "no_isolation", true,
+        "The declaration has `supplied` values, and none `isolates`. So only guards and the conditions of views keep a caller from the rows of another.";
+    SharedRows = "shared_rows", true,
+        "The key of the entity does not contain the value that `isolates`. So all tenants read the same rows, and change them with the same commands.";
     MonthDrift = "month_drift", true,
         "An outcome adds months to a field and stores the result there. The 31st then becomes the 28th in February, and stays so. Keep the first instant and a count, and compute `months(self.anchor, self.count)`.";
 }

@@ -17,7 +17,7 @@ use serde_json::Value;
 use std::time::Duration;
 
 const ENCODES: &str = "generated types always encode";
-const MOST_KEY_BYTES: usize = 1000;
+pub(crate) const MOST_KEY_BYTES: usize = 1000;
 /// An entry of an index of `PostgreSQL` has at most 2,704 bytes, so a value of this size fits with its state.
 const INDEXABLE_BYTES: usize = 2000;
 
@@ -39,6 +39,8 @@ pub(crate) struct Request<'a, S: Persistent> {
     pub(crate) clock: &'a Clock,
     /// For a command that comes from [`Timers`](crate::Timers): its longest wait for a lock.
     pub(crate) timer_wait: Option<Duration>,
+    /// The owner of the idempotency key: the name of the system, followed by the caller if there is one.
+    pub(crate) keys: &'a str,
     /// The idempotency key.
     pub(crate) key: Option<&'a str>,
     pub(crate) history: History,
@@ -78,7 +80,7 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
                 problem: "an idempotency key has 1 to 1000 bytes and no U+0000",
             });
         }
-        let mut locks = Locks::new(B::DIALECT, S::SYSTEM, S::LAYOUT, self.key);
+        let mut locks = Locks::new(B::DIALECT, S::SYSTEM, S::LAYOUT, self.key.map(|key| [self.keys, key]));
         let mut was_key_taken = false;
         loop {
             let mut execution = Execution::<S>::new(self.command.clone());
@@ -122,7 +124,7 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
                 let mut query = Query::new(B::DIALECT, S::LAYOUT);
                 if is_first {
                     query.versions(S::SYSTEM, self.owner);
-                    self.key.inspect(|key| query.request(S::SYSTEM, key));
+                    self.key.inspect(|key| query.request(self.keys, key));
                 }
                 let mut query = Self::select(query, chunk)?;
                 if S::READS_CLOCK {
@@ -270,7 +272,7 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
             writes.record_with_time("selvedge_history (system, command, reply, created_at)", &values)?;
         }
         if let Some(key) = self.key {
-            let values = [S::SYSTEM, key, &command, &reply];
+            let values = [self.keys, key, &command, &reply];
             writes.record_with_time("selvedge_requests (system, key, command, reply, created_at)", &values)?;
         }
         Ok(writes)
@@ -309,9 +311,13 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
     fn long_indexed_column(change: &RowChange) -> Option<&'static str> {
         let row = change.after.as_ref()?;
         let columns = S::LAYOUT.tables[change.table].columns.iter().enumerate();
-        let indexed = columns.filter(|(index, _)| is_indexed(S::LAYOUT, change.table, *index));
+        let values = S::QUERIES.iter().filter(|query| query.table == change.table).flat_map(|query| query.values);
+        let is_sorted = |wire| values.clone().any(|value| value.path[0] == wire);
+        let indexed = columns.filter(|(index, it)| is_indexed(S::LAYOUT, change.table, *index) || is_sorted(it.wire));
         let sizes = indexed.filter_map(|(_, column)| Some((row.get(column.wire)?.to_string().len(), column.name)));
-        sizes.max().filter(|(size, _)| *size > INDEXABLE_BYTES).map(|(_, name)| name)
+        // The index of a view has several columns, which can be too long together.
+        let is_long = sizes.clone().map(|(size, _)| size).sum::<usize>() > INDEXABLE_BYTES;
+        sizes.max().filter(|_| is_long).map(|(_, name)| name)
     }
 }
 

@@ -37,7 +37,10 @@ pub(crate) mod driver {
             parameters: Vec<Parameter>,
         ) -> impl Future<Output = sqlx::Result<Vec<Cells>>> + Send;
 
-        /// The same with texts as parameters.
+        /// The text in the column of a row that has this name.
+        fn cell(row: &Self::Row, name: &str) -> sqlx::Result<Option<String>>;
+
+        /// The same as `fetch_typed`, with texts as parameters.
         fn fetch(
             connection: &mut Self::Connection,
             text: String,
@@ -73,6 +76,10 @@ macro_rules! backend {
         #[cfg(feature = $feature)]
         impl Driver for sqlx::$name {
             const DIALECT: Dialect = Dialect::$name;
+
+            fn cell(row: &Self::Row, name: &str) -> sqlx::Result<Option<String>> {
+                sqlx::Row::try_get(row, name)
+            }
 
             async fn fetch_typed(
                 connection: &mut Self::Connection,

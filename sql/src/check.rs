@@ -8,6 +8,7 @@ use crate::read::all_rows;
 use crate::transaction::Owner;
 use crate::write::Writes;
 use selvedge::__private::time;
+use selvedge::query::{Page, PageRequest, QueryLayout};
 use selvedge::storage::Persistent;
 use selvedge::wire::{self, Decode, WireError};
 use selvedge::{Store, Timer, Timestamp};
@@ -31,7 +32,8 @@ pub trait Schema: Clone + Default + Eq + Hash + Debug + 'static {
 /// A store for tests that executes each command on `SQLite` in memory.
 ///
 /// The checker needs worlds as values. So a step fills the empty tables with the world, runs the command as
-/// [`Database::run_in`](crate::Database::run_in) does, reads all tables, and rolls back. It panics if the database
+/// [`Database::run_in`](crate::Database::run_in) does, reads all tables, and rolls back. The pages of
+/// a view come from its SQL query, as in [`Database::page`](crate::Database::page). It panics if the database
 /// refuses something or the outbox lacks an event; the checker reports that with a path.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct InSqlite<T: Schema>(T::Store, time::Clock);
@@ -50,21 +52,38 @@ impl<T: Schema> InSqlite<T> {
         Ok(connection)
     }
 
-    async fn step(&mut self, command: <Self as Store>::Command) -> Result<<Self as Store>::Reply, Error> {
-        let mut connection = Self::connect().await?;
-        let mut transaction = connection.begin().await?;
+    /// Inserts the rows of the world.
+    async fn fill(&self, connection: &mut SqliteConnection) -> Result<(), Error> {
         let mut writes = Writes::at(Dialect::Sqlite, None);
         for (entity, row) in self.0.rows() {
             let table = T::Store::LAYOUT.tables.iter().find(|table| table.entity == entity);
             writes.insert(table.expect("every entity has a table"), &row)?;
         }
-        writes.execute::<Sqlite>(&mut transaction, &[]).await?;
+        writes.execute::<Sqlite>(connection, &[]).await?;
+        Ok(())
+    }
+
+    async fn page(&self, request: &PageRequest) -> Result<Page<Value>, Error> {
+        let mut connection = Self::connect().await?;
+        let mut transaction = connection.begin().await?;
+        self.fill(&mut transaction).await?;
+        let page = crate::pages::read::<T::Store, Sqlite>(&mut transaction, request).await?;
+        drop(transaction);
+        CONNECTIONS.with_borrow_mut(|all| all.insert(TypeId::of::<T>(), connection));
+        Ok(page)
+    }
+
+    async fn step(&mut self, command: <Self as Store>::Command) -> Result<<Self as Store>::Reply, Error> {
+        let mut connection = Self::connect().await?;
+        let mut transaction = connection.begin().await?;
+        self.fill(&mut transaction).await?;
         let now = if Self::READS_CLOCK { self.1.read() } else { Timestamp::from_millis(0) };
         let clock = &Clock::new(Some(Box::new(move || now)));
         let request = Request::<T::Store> {
             command,
             clock,
             timer_wait: None,
+            keys: Self::SYSTEM,
             key: None,
             history: History::Off,
             owner: Owner::Caller,
@@ -115,6 +134,12 @@ impl<T: Schema> Store for InSqlite<T> {
 
     fn views(&self) -> Vec<(&'static str, Vec<Value>)> {
         self.0.views()
+    }
+
+    const QUERIES: &'static [QueryLayout] = T::Store::QUERIES;
+
+    fn read_page(&self, request: &PageRequest) -> Page<Value> {
+        crate::block::block_on(self.page(request)).unwrap_or_else(|error| panic!("{error}"))
     }
 
     fn load(&mut self, entity: &str, row: &Value) -> Result<(), WireError> {

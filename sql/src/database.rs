@@ -1,23 +1,30 @@
 //! The calls that execute commands and read rows.
 
-use crate::attempt::{History, Request};
-use crate::backend::{Backend, fetch};
+use crate::attempt::{History, MOST_KEY_BYTES, Request};
+use crate::backend::Backend;
 use crate::clock::Clock;
-use crate::filter::Filter;
 use crate::outbox::FailedRows;
-use crate::read::{self, Query, RowLock};
 use crate::transaction::{Guard, Owner};
-use crate::{Error, cell, read_back, schema, search_path};
+use crate::{Error, cell, read, read_back, schema, search_path};
 use selvedge::Timestamp;
 use selvedge::storage::Persistent;
 use selvedge::wire::{self, Decode};
-use serde_json::Value;
+use serde_core::Serialize;
 use sqlx::{Pool, Transaction};
 use std::marker::PhantomData;
 use std::sync::{Arc, Mutex};
 
 /// The number of times that a call repeats its own transaction after a conflict.
 pub(crate) const RETRIES: usize = 8;
+
+/// The text under which the idempotency keys of a caller are stored, in the place of the system's name.
+///
+/// No name of a system contains a space, and JSON keeps the parts of a value apart. So two callers never share it.
+fn keys_of<S: Persistent>(who: &impl Serialize) -> Result<String, Error> {
+    let json = wire::to_value(who).ok().map(|who| cell::canonical(&who)).filter(|json| json.len() <= MOST_KEY_BYTES);
+    let problem = "the caller of an idempotency key is JSON of at most 1000 bytes";
+    json.map(|json| format!("{} {json}", S::SYSTEM)).ok_or(Error::Value { column: "caller", problem })
+}
 
 /// The rows of the generated store `S` in a database. Clones share the pool.
 ///
@@ -117,6 +124,21 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
         self.run_alone(self.request(Owner::Call, Some(key), command.into())).await
     }
 
+    /// Like [`run_once`](Self::run_once), with a key that belongs to one caller. `who` identifies the caller, as the
+    /// generated `Caller` does. The keys of two callers, and those of `run_once`, have nothing to do with each other.
+    ///
+    /// # Errors
+    /// As [`run_once`](Self::run_once), and [`Error::Value`] if `who` is no JSON of at most 1000 bytes.
+    pub async fn run_once_as(
+        &self,
+        who: &(impl Serialize + Sync),
+        key: &str,
+        command: impl Into<S::Command>,
+    ) -> Result<S::Reply, Error> {
+        let keys = keys_of::<S>(who)?;
+        self.run_alone(Request { keys: &keys, ..self.request(Owner::Call, Some(key), command.into()) }).await
+    }
+
     /// Executes a command in your transaction. Its locks last until that ends.
     ///
     /// # Errors
@@ -143,21 +165,6 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
         Self::run_on(transaction, &self.request(Owner::Caller, Some(key), command.into())).await
     }
 
-    /// Reads a row without a lock, as a type such as `AnyPayment`. The key has its wire format.
-    ///
-    /// # Errors
-    /// If the entity is unknown, the row is illegal, or the database fails.
-    pub async fn get<Row: Decode>(&self, entity: &str, key: impl Into<Value>) -> Result<Option<Row>, Error> {
-        let table = S::LAYOUT.tables.iter().find(|table| table.entity == entity);
-        let table = table.ok_or_else(|| Error::UnknownEntity(entity.to_owned()))?;
-        let mut query = Query::new(B::DIALECT, S::LAYOUT);
-        query.rows(0, table, Filter::Key(&key.into()), &[], RowLock::None)?;
-        let mut connection = self.pool.acquire().await?;
-        let mut guard = Guard::<B>::for_reading(&mut connection).await?;
-        let found = fetch::<B>(guard.connection(), query.statement).await?.pop();
-        found.map(|cells| cell::load_row(table, cells.into_iter().skip(1), |row| wire::from_value(&row))).transpose()
-    }
-
     /// Copies all rows of one instant into memory, where the views can be read. Changes of the copy are not stored.
     ///
     /// # Errors
@@ -182,6 +189,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
             command,
             clock: &self.clock,
             timer_wait: None,
+            keys: S::SYSTEM,
             key,
             history: self.history,
             owner,

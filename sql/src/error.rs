@@ -1,5 +1,6 @@
 //! The failures of a call. A rejected command is a reply and no failure.
 
+use selvedge::query::RequestError;
 use std::borrow::Cow;
 use std::fmt;
 
@@ -78,6 +79,14 @@ pub enum Error {
         /// The refusal.
         error: sqlx::Error,
     },
+    /// The limit or the cursor of a page is wrong.
+    Request(RequestError),
+}
+
+impl From<RequestError> for Error {
+    fn from(error: RequestError) -> Self {
+        Self::Request(error)
+    }
 }
 
 impl Error {
@@ -183,6 +192,7 @@ impl fmt::Display for Error {
             }
             Self::Row { table, key, problem } => write!(f, "row {key} of the table `{table}`: {problem}"),
             Self::Value { column, problem } => write!(f, "cannot store the value of `{column}`: {problem}"),
+            Self::Request(error) => error.fmt(f),
             Self::KeyReused(key) => write!(f, "the idempotency key {key:?} belongs to another command: use a new key"),
             Self::UnknownEntity(name) => write!(f, "the declaration has no entity `{name}`"),
             Self::Delivery(error) => write!(f, "cannot deliver a message: {error}"),

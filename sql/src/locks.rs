@@ -128,8 +128,14 @@ pub(crate) struct Locks {
 }
 
 impl Locks {
-    pub(crate) fn new(dialect: Dialect, system: &str, layout: &'static StorageLayout, request: Option<&str>) -> Self {
-        let request = request.map(|key| Lock { rank: Rank::Request, number: lock_number(&["request", system, key]) });
+    pub(crate) fn new(
+        dialect: Dialect,
+        system: &str,
+        layout: &'static StorageLayout,
+        request: Option<[&str; 2]>,
+    ) -> Self {
+        let request =
+            request.map(|[owner, key]| Lock { rank: Rank::Request, number: lock_number(&["request", owner, key]) });
         let system = Lock { rank: Rank::System, number: lock_number(&["system", system]) };
         let wanted = request.map(|lock| (lock, Mode::Exclusive)).into_iter().chain([(system, Mode::Shared)]).collect();
         Self { dialect, layout, system, wanted, held: BTreeMap::new(), starts: 0 }

@@ -93,13 +93,18 @@ impl Query {
 
 /// Appends a comma and a column of the row `t` as text.
 pub(crate) fn select_cell(sql: &mut Statement, column: &Column) {
+    cell_of(sql.push(", "), "t", column);
+}
+
+/// Appends a column of a row as text.
+pub(crate) fn cell_of<'s>(sql: &'s mut Statement, row: &str, column: &Column) -> &'s mut Statement {
     // Names are qualified, because SQLite takes an unknown name in quotes for a string.
     if sql.dialect == Dialect::Postgres && column.ty == ColumnType::Timestamp {
         let has_zone = !matches!(mapping::sql_type(column), Some(SqlType::Timestamp(_)));
-        sql.push(", (to_json(t.").name(column.name).push(if has_zone { " AT TIME ZONE 'UTC'" } else { "" });
-        sql.push(") #>> '{}') || 'Z'");
+        sql.push("(to_json(").push(row).push(".").name(column.name);
+        sql.push(if has_zone { " AT TIME ZONE 'UTC'" } else { "" }).push(") #>> '{}') || 'Z'")
     } else {
-        sql.push(", CAST(t.").name(column.name).push(" AS text)");
+        sql.push("CAST(").push(row).push(".").name(column.name).push(" AS text)")
     }
 }
 

@@ -30,7 +30,7 @@ pub async fn backfill<B: Backend>(pool: &Pool<B>, step: &str) -> Result<(), Erro
     Ok(())
 }
 
-/// Runs the `indexes.sql` of a migration, which builds the indexes of new timers on `PostgreSQL` while commands go on.
+/// Runs the `indexes.sql` of a migration, which builds the indexes of new timers and views on `PostgreSQL` while commands go on.
 ///
 /// # Errors
 /// If the database fails. Call this again then.

@@ -1,6 +1,8 @@
 //! The claims of a comparison, and the notes that the examination of one claim leaves.
 
-use super::{Change, Comparison, Concern, Paired, Versions, behaviour, bounds, paired, promises, rules, timers, wire};
+use super::{
+    Change, Comparison, Concern, Paired, Versions, behaviour, bounds, paired, promises, requests, rules, timers, wire,
+};
 use selvedge_engine::checklist::Finding;
 use selvedge_spec::ir::{Command, Entity, Payload, Rule, System, View};
 
@@ -41,6 +43,8 @@ pub(super) fn list(Versions { old, new }: Versions<'_>) -> Vec<DiffClaim<'_>> {
         // Clients meet a type only in a field, and an actor only at a command. They are compared there.
         types: _,
         actors: _,
+        // `Claim::Context` compares these.
+        supplied: _,
         // Both versions are services alone. `Claim::OutsideRule` compares what the rest promises.
         boundary: _,
         declared: _,
@@ -117,7 +121,10 @@ impl<'a> DiffClaim<'a> {
         let versions = comparison.versions;
         let mut notes = Notes { concern: self.concern(), changes: Vec::new(), gap: None, scope: "as declared" };
         match self {
-            Self::Context => wire::context(versions, &mut notes),
+            Self::Context => {
+                wire::context(versions, &mut notes);
+                requests::supplied(versions, &mut notes);
+            }
             Self::Messages(command) => wire::messages(versions, command, &mut notes),
             Self::Payload(noun, payload) => wire::payload(versions, noun, payload, &mut notes),
             Self::Rows(entity) => wire::rows(versions, entity, &mut notes),
@@ -126,7 +133,12 @@ impl<'a> DiffClaim<'a> {
             Self::Timer(command) => timers::timer(versions, command, &mut notes),
             Self::Skews => timers::skews(versions, &mut notes),
             Self::Lifecycle(old, new) => promises::lifecycle(old, new, &mut notes),
-            Self::View(view) => promises::view(view, &mut notes),
+            Self::View(view) => {
+                promises::view(view, &mut notes);
+                if let Paired::Both(old, new) = view {
+                    requests::query(versions, old, new, &mut notes);
+                }
+            }
             Self::ViewRows(old, new) => behaviour::view_rows(comparison, old, new, &mut notes),
             Self::Rule(rule) => rules::compare(comparison, rule, &mut notes),
             Self::OutsideRule(rule) => promises::outside_rule(versions, rule, &mut notes),

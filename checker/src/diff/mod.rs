@@ -27,6 +27,7 @@ mod outcomes;
 mod promises;
 mod proof;
 mod render;
+mod requests;
 mod rules;
 mod samples;
 mod timers;

@@ -105,8 +105,8 @@ fn transitions(entity: &Entity) -> BTreeSet<(&str, &str)> {
 }
 
 pub(super) fn view(view: &Paired<'_, View>, notes: &mut Notes) {
-    // `behaviour` compares the rows, and the source of each column.
-    let View { name, fields, freshness, entity: _, filter: _, docs: _ } = view.item();
+    // `behaviour` compares the rows, and the source of each column. `requests` compares the actor and the query.
+    let View { name, fields, freshness, entity: _, filter: _, docs: _, actor: _, query: _ } = view.item();
     let after = match view {
         Paired::Removed(_) => return notes.breaks(format!("the view `{name}` is removed"), None),
         Paired::Added(_) => return notes.fits(format!("the view `{name}` is new"), None),

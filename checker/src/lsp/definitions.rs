@@ -26,6 +26,9 @@ pub(super) fn definitions(system: &System, uses: &Uses) -> BTreeMap<At, Definiti
     let version = system.version.as_ref().map_or(String::new(), |version| format!(" @ {version:?}"));
     found.add(&system.name, format!("context {}{version}", system.name), &system.docs);
     system.actors.iter().for_each(|actor| found.add(&actor.name, format!("actor {}", actor.name), &actor.docs));
+    for value in &system.supplied {
+        found.add(&value.field.name, found.printer.supplied(value), &value.field.docs);
+    }
     for (name, value, docs) in &uses.constants {
         found.add(name, format!("const {name} = {value};"), docs);
     }
@@ -40,8 +43,8 @@ pub(super) fn definitions(system: &System, uses: &Uses) -> BTreeMap<At, Definiti
     }
     system.commands.iter().for_each(|command| found.command(system, command));
     for view in &system.views {
-        let entity = &system.entity(view.entity).name;
-        found.add(&view.name, format!("view {} of {entity}", view.name), &view.docs);
+        found.add(&view.name, found.printer.view_head(view), &view.docs);
+        view.query.iter().for_each(|query| found.fields(&query.parameters, &format!("of the view {}", view.name)));
     }
     system.bounds.iter().for_each(|bound| found.add(&bound.name, format!("bound {}", bound.name), &bound.docs));
     for rule in &system.rules {

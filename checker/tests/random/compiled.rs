@@ -15,7 +15,9 @@ const DEPENDENCIES: &str = concat!(
 #[test]
 #[ignore = "slow: compiles other crates"]
 fn compiled_declarations_answer_as_declared() {
-    let drawn = (0..).flat_map(|number| KINDS.into_iter().chain([Draw::keyed as _]).map(move |kind| (number, kind)));
+    let drawn = (0..).flat_map(|number| {
+        KINDS.into_iter().chain([Draw::keyed as _, Draw::queried as _]).map(move |kind| (number, kind))
+    });
     let declarations = drawn.filter_map(|(number, kind)| sound(number, kind).map(|(text, _)| (number, text)));
     let (count, agreeing) = Programs { name: "random", dependencies: DEPENDENCIES, source }.run(declarations, 100);
     assert_eq!(agreeing, count);

@@ -14,6 +14,7 @@ mod listed;
 mod logs;
 mod planted;
 pub(crate) mod programs;
+mod queried;
 mod typed;
 
 use draw::Draw;

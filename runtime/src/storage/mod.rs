@@ -18,6 +18,17 @@ pub trait Persistent: Store {
     const TIMERS: &'static [TimerView] = &[];
 }
 
+/// A row of an entity in any state, such as `AnyBooking`. `lifecycle!` implements it.
+pub trait StoredRow: crate::wire::Decode {
+    /// The store that has such rows.
+    type Store: Persistent;
+    /// The type of the key.
+    type Key: serde_core::Serialize + Sync;
+
+    /// The index of the table.
+    const TABLE: usize;
+}
+
 /// The SQL view that lists the timers of a command: the key of each row, and the instant as `selvedge_due`.
 #[derive(Debug)]
 pub struct TimerView {

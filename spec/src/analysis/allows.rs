@@ -54,6 +54,7 @@ fn attributes(context: &Context) -> Vec<&Attributes> {
     let mut all = vec![&context.attributes];
     all.extend(context.constants.iter().map(|decl| &decl.attributes));
     all.extend(context.actors.iter().map(|decl| &decl.attributes));
+    all.extend(context.supplied.iter().map(|decl| &decl.field.attributes));
     for decl in &context.types {
         all.push(&decl.attributes);
         if let TypeDeclKind::Record(fields) = &decl.kind {
@@ -76,6 +77,7 @@ fn attributes(context: &Context) -> Vec<&Attributes> {
         all.extend(decl.outcomes.iter().map(|outcome| &outcome.attributes));
     }
     all.extend(context.views.iter().map(|decl| &decl.attributes));
+    all.extend(context.views.iter().flat_map(|decl| &decl.parameters).map(|field| &field.attributes));
     all.extend(context.bounds.iter().map(|decl| &decl.attributes));
     all.extend(context.rules.iter().map(|decl| &decl.attributes));
     all

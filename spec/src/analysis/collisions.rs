@@ -87,6 +87,9 @@ fn items(system: &System, by_entity: &[Vec<CommandId>], scope: &GlobalScope<'_>)
     if system.has_more_events() {
         space.reserve(&["RowKey"], "the expansion's own");
     }
+    if !system.supplied.is_empty() {
+        space.reserve(&["Caller"], "the expansion's own");
+    }
     for entity in &system.entities {
         entity_items(entity, &mut space);
     }
@@ -118,6 +121,9 @@ fn items(system: &System, by_entity: &[Vec<CommandId>], scope: &GlobalScope<'_>)
         // The store of a single entity has the name of its first view.
         space.add(view.name.text.clone(), "view", &view.name);
         space.add(format!("{}Row", view.name), "view", &view.name);
+        if view.query.is_some() {
+            space.add(format!("{}Query", view.name), "view", &view.name);
+        }
     }
 }
 

@@ -160,10 +160,10 @@ fn drifting_months(context: &Context, system: &System, scope: &GlobalScope<'_>) 
     }
 }
 
-/// Reports actors that issue no command.
+/// Reports actors that issue no command and read no view.
 fn unused_actors(context: &Context, scope: &GlobalScope<'_>) {
-    let issuing: NameSet =
-        context.commands.iter().filter_map(|command| command.actor.as_ref()).map(Name::as_str).collect();
+    let actors = context.commands.iter().map(|it| &it.actor).chain(context.views.iter().map(|it| &it.actor));
+    let issuing: NameSet = actors.flatten().map(Name::as_str).collect();
     for actor in context.actors.iter().filter(|actor| !issuing.contains(actor.name.as_str())) {
         let message = format!("no command is issued by the actor `{}`", actor.name);
         lint(scope, &actor.attributes, Code::UnusedActor, &actor.name, message);
@@ -211,6 +211,7 @@ fn unused_types(context: &Context, system: &System, scope: &GlobalScope<'_>) {
     for command in &system.commands {
         name_all(&mut command.inputs.iter());
     }
+    name_all(&mut system.supplied.iter().map(|it| &it.field));
     for payload in system.events.iter().chain(&system.errors) {
         name_all(&mut payload.fields.iter());
     }

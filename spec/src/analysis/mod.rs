@@ -14,16 +14,19 @@ mod constants;
 mod exemptions;
 mod exhaustiveness;
 mod facts;
+mod isolation;
 mod lifecycle;
 mod lints;
 mod liveness;
 mod members;
 mod messages;
 mod overflow;
+mod queries;
 mod ranges;
 mod rules;
 mod scope;
 mod state_names;
+mod supplied;
 mod tables;
 mod types;
 mod value_exprs;
@@ -57,6 +60,7 @@ pub(crate) fn check(context: &Context, poisoned: NameSet, sink: &Sink, is_expand
         version: context.version.clone(),
         docs: context.attributes.docs.clone(),
         actors: context.actors.iter().map(actor).collect(),
+        supplied: Vec::new(),
         types: types::types(context, &scope, &styles),
         entities: Vec::new(),
         errors: types::payloads(&context.errors, &scope, styles.error_fields),
@@ -71,6 +75,7 @@ pub(crate) fn check(context: &Context, poisoned: NameSet, sink: &Sink, is_expand
     };
     system.entities = lifecycle::entities(context, &scope, &styles);
     lifecycle::keys_without_references(&mut system, &scope);
+    system.supplied = supplied::values(context, &system, &scope, &styles);
     tables::map(context, &mut system, &scope);
     let members = Members::new(&system);
     let (commands, sound): (Vec<_>, Vec<_>) =
@@ -87,6 +92,11 @@ pub(crate) fn check(context: &Context, poisoned: NameSet, sink: &Sink, is_expand
     boundary::draw(context, &mut system, &scope);
     messages::check_emissions(&system, &scope);
     lints::missing_causation(context, &scope);
+    if sink.count() == 0 && !system.supplied.is_empty() {
+        let service = system.service();
+        supplied::check_requests(&service, &scope);
+        isolation::check(context, &service, &scope);
+    }
     // With errors, the ids of the service may point outside it.
     if is_expanded && (system.boundary.is_none() || sink.count() == 0) {
         let service = system.service();

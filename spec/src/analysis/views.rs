@@ -1,7 +1,8 @@
 //! Views.
 
 use super::conditions::{LocalScope, Narrowing};
-use super::members::Members;
+use super::members::{Inputs, Members};
+use super::queries;
 use super::scope::GlobalScope;
 use super::wire_names::WireStyles;
 use crate::ast::{Context, ViewDecl};
@@ -30,23 +31,30 @@ fn view(
     members: &Members,
 ) -> Option<View> {
     let id = scope.entity(&decl.entity)?;
-    let filter = decl.filter.as_ref().and_then(|filter| {
-        let mut local = LocalScope::world(system, scope, members);
-        (local.row, local.known) = (Some(id), Narrowing::present());
-        local.condition(filter)
-    });
+    let parameters = super::types::fields(&decl.parameters, scope, styles.command_inputs);
+    let named = Inputs::new(&parameters);
+    let mut local = LocalScope::world(system, scope, members);
+    (local.row, local.known) = (Some(id), Narrowing::present());
+    local.inputs = (!decl.parameters.is_empty()).then_some(&named);
+    let filter = decl.filter.as_ref().and_then(|filter| local.condition(filter));
     let fields = columns(decl, system.entity(id), scope)
         .into_iter()
         .map(|(name, slot)| ViewField { slot, wire: styles.view_fields.spell(&name.text) })
         .collect();
-    Some(View {
+    let mut view = View {
         name: decl.name.clone(),
         docs: decl.attributes.docs.clone(),
         entity: id,
         filter,
         fields,
         freshness: freshness(decl, scope),
-    })
+        actor: decl.actor.as_ref().and_then(|name| scope.find("actor", name, &scope.actors)),
+        query: None,
+    };
+    if !(decl.parameters.is_empty() && decl.order.is_empty() && system.supplied.is_empty()) {
+        queries::resolve(decl, &parameters, &local, &mut view);
+    }
+    Some(view)
 }
 
 fn all_columns(entity: &Entity) -> Vec<(Name, Slot)> {

@@ -13,7 +13,8 @@ use std::collections::BTreeSet;
 pub struct Scope<'a> {
     system: &'a System,
     world: &'a World,
-    command: Option<(&'a Command, &'a Input)>,
+    /// The fields of `input`, with their values.
+    input: Option<(&'a [crate::ir::Field], &'a Input)>,
     entity: Option<EntityId>,
     row: Option<&'a Row>,
     before: Option<&'a Row>,
@@ -34,7 +35,7 @@ impl<'a> Scope<'a> {
         Self {
             system,
             world,
-            command: None,
+            input: None,
             entity: None,
             row,
             before,
@@ -57,7 +58,7 @@ impl<'a> Scope<'a> {
         row: Option<&'a Row>,
     ) -> Self {
         let entity = Some(command.entity);
-        Self { command: Some((command, input)), entity, row, ..Self::world(system, world) }
+        Self { input: Some((&command.inputs, input)), entity, row, ..Self::world(system, world) }
     }
 
     /// The scope of a view filter: `self`.
@@ -81,7 +82,12 @@ impl<'a> Scope<'a> {
     /// Adds the command of the step, so that its `input` can be read.
     #[must_use]
     pub fn with_command(self, command: &'a Command, input: &'a Input) -> Self {
-        Self { command: Some((command, input)), ..self }
+        self.with_input(&command.inputs, input)
+    }
+
+    /// Adds the fields of `input` and their values.
+    pub(super) fn with_input(self, fields: &'a [crate::ir::Field], input: &'a Input) -> Self {
+        Self { input: Some((fields, input)), ..self }
     }
 
     /// Adds the row for which the command was issued. `gone` is true if that row has been deleted since.
@@ -300,7 +306,7 @@ impl<'a> Scope<'a> {
     }
 
     fn input(&self) -> Result<&'a Input, EvalError> {
-        self.command.map(|(_, input)| input).ok_or_else(|| EvalError::new("`input` is read outside a command"))
+        self.input.map(|(_, input)| input).ok_or_else(|| EvalError::new("`input` is read outside a command"))
     }
 
     /// The row at which a path starts, and its entity. The row must exist.
@@ -358,7 +364,7 @@ impl<'a> Scope<'a> {
 
     fn describe_step(&self, root: &Root, step: Step, ty: Option<&Type>) -> (String, Option<Type>) {
         let field = match (step, ty.map(|ty| self.system.underlying_type(ty))) {
-            (Step::Input(index), _) => self.command.map(|(command, _)| &command.inputs[index]),
+            (Step::Input(index), _) => self.input.map(|(fields, _)| &fields[index]),
             (Step::Slot(Slot::State), _) => return ("state".to_owned(), None),
             (Step::Slot(slot), _) => self.entity_at(root).map(|entity| match slot {
                 Slot::Field(id) => self.system.entity(entity).field(id),

@@ -37,5 +37,5 @@ pub use range::admits;
 pub use step::{OtherChange, RowChange, RowEvent, StepResult, apply, step, step_at, step_by, step_by_at};
 pub use time::due_at;
 pub use value::{Input, Row, Value};
-pub use view::{view_rows, view_rows_at};
+pub use view::{query_rows, view_rows, view_rows_at};
 pub use world::World;

@@ -14,10 +14,12 @@ mod list;
 mod literal;
 mod messages;
 mod outside;
+mod query;
 mod reads;
 mod records;
 mod rule;
 mod start;
+mod supplied;
 mod table;
 mod time;
 mod types;
@@ -32,12 +34,14 @@ pub use lifecycle::{Entity, Fact, Facts, IntSet, Known, Move, Presence, Slot, St
 pub use list::{Elements, ListEdit, ListQuery};
 pub use messages::Inbox;
 pub use outside::{Boundary, Trigger};
+pub use query::{Query, Selector, SortKey};
 pub use rule::{
     ALLOWABLE_RULES, BUILTIN_RULES, Bound, ExemptPart, Exemption, Fairness, Freshness, NestedPremise, Rule, RuleBody,
     RuleKind, RunBody, StepBody, TIMER_RULES, View, ViewField,
 };
 pub use selvedge_arithmetic::Arithmetic;
 pub use start::{FirstRow, Start};
+pub use supplied::{Supplied, SuppliedPart};
 pub use table::{ColumnMapping, SqlType, TableMapping};
 pub use time::{CLOCK_START, Due, Time};
 pub use types::{Field, IntRange, Payload, Type, TypeDef, TypeKind};
@@ -120,6 +124,8 @@ pub struct System {
     pub docs: String,
     /// The actors, in declared order.
     pub actors: Vec<Actor>,
+    /// The values that the server supplies, in declared order.
+    pub supplied: Vec<Supplied>,
     /// Newtypes, enums, records and external types, in declared order.
     pub types: Vec<TypeDef>,
     /// Entities, in declared order.

@@ -63,11 +63,16 @@ pub struct View {
     /// The entity.
     pub entity: EntityId,
     /// The condition that selects rows; it reads the row as [`Root::Row`](super::Root::Row). `None` selects every row.
+    /// It lacks the parts that read a parameter: see [`Query::selectors`](super::Query::selectors).
     pub filter: Option<Expr>,
     /// The columns, in order.
     pub fields: Vec<ViewField>,
     /// The guarantee about updates.
     pub freshness: Freshness,
+    /// The actor that may read the view. `None` is any actor.
+    pub actor: Option<super::ActorId>,
+    /// The parameters and the order, if the view is read in pages.
+    pub query: Option<super::Query>,
 }
 
 /// One column of a view.

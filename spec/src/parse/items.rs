@@ -2,15 +2,16 @@
 
 use super::cursor::Cursor;
 use super::{Parsed, bound, command, entity, literal, rule, table, types, unknown_word, view, wire};
-use crate::ast::{ActorDecl, Attributes, Context};
+use crate::ast::{ActorDecl, Attributes, Context, FieldDecl, SuppliedDecl};
 use crate::ir::RuleKind;
 use crate::spelling::nearest;
 
 /// The keywords of all items.
-pub(super) const ALL: [&str; 20] = [
+pub(super) const ALL: [&str; 21] = [
     "wire",
     "const",
     "actor",
+    "supplied",
     "newtype",
     "enum",
     "record",
@@ -36,7 +37,18 @@ pub(super) fn ends_at_semicolon(word: &str) -> bool {
     let meant = if ALL.contains(&word) { Some(word) } else { nearest(word, ALL) };
     matches!(
         meant,
-        Some("const" | "actor" | "newtype" | "external" | "always" | "never" | "reach" | "hazard" | "eventually")
+        Some(
+            "const"
+                | "actor"
+                | "supplied"
+                | "newtype"
+                | "external"
+                | "always"
+                | "never"
+                | "reach"
+                | "hazard"
+                | "eventually"
+        )
     )
 }
 
@@ -52,6 +64,7 @@ pub(super) fn item(cursor: &mut Cursor<'_>, context: &mut Context) -> Parsed<()>
         "wire" => context.wire.extend(wire::wire(cursor)?),
         "const" => context.constants.push(literal::const_(cursor, attributes)?),
         "actor" => context.actors.push(actor(cursor, attributes)?),
+        "supplied" => context.supplied.push(supplied(cursor, attributes)?),
         "newtype" => context.types.push(types::newtype(cursor, attributes)?),
         "enum" => context.types.push(types::enum_(cursor, attributes)?),
         "record" => context.types.push(types::record(cursor, attributes)?),
@@ -74,6 +87,12 @@ pub(super) fn item(cursor: &mut Cursor<'_>, context: &mut Context) -> Parsed<()>
         }
     }
     Ok(())
+}
+
+/// `supplied name: Type;` or `supplied name: Type isolates;`
+fn supplied(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<SuppliedDecl> {
+    let field = FieldDecl { attributes, ..types::field(cursor)? };
+    Ok(SuppliedDecl { field, isolates: cursor.take_word("isolates").is_some() })
 }
 
 /// `actor name;`

@@ -185,6 +185,7 @@ fn context(cursor: &mut Cursor<'_>) -> Parsed<Context> {
         constants: Vec::new(),
         constant_uses: Vec::new(),
         actors: Vec::new(),
+        supplied: Vec::new(),
         types: Vec::new(),
         entities: Vec::new(),
         tables: Vec::new(),

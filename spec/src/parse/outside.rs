@@ -12,7 +12,7 @@ use proc_macro2::Delimiter;
 const CHECKS: [&str; 6] = ["bound", "always", "never", "reach", "hazard", "eventually"];
 
 /// The other items that a block cannot contain.
-const SERVICE_ONLY: [&str; 4] = ["wire", "table", "view", "outside"];
+const SERVICE_ONLY: [&str; 5] = ["wire", "table", "view", "supplied", "outside"];
 
 /// Parses the items of a context: the constants, because any item can use them, then the service, then the rest.
 pub(super) fn all_items(mut cursor: Cursor<'_>, context: &mut Context) {

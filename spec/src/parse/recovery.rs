@@ -54,7 +54,7 @@ impl<'a> Cursor<'a> {
                     .iter()
                     .any(|word| name == word);
                 // Earlier releases allow these as names before any word.
-                let is_keyword = !["table", "const", "outside"].iter().any(|name| word == name);
+                let is_keyword = !["table", "const", "outside", "supplied"].iter().any(|name| word == name);
                 is_name && is_keyword && items::ALL.iter().any(|item| word == item)
             }
             _ => false,

@@ -7,6 +7,7 @@ mod expr;
 mod fact;
 mod list;
 mod outcome;
+mod view;
 
 pub use fact::{int_set, presence};
 
@@ -25,6 +26,7 @@ pub struct Printer<'a> {
     system: &'a System,
     entity: Option<EntityId>,
     command: Option<&'a Command>,
+    inputs: &'a [Field],
     /// The entities of the bound rows, outermost first.
     bound: Vec<EntityId>,
     /// The types of the bound elements, outermost first.
@@ -35,7 +37,7 @@ impl<'a> Printer<'a> {
     /// A printer for text outside entities and commands, such as rules over worlds.
     #[must_use]
     pub fn new(system: &'a System) -> Self {
-        Self { system, entity: None, command: None, bound: Vec::new(), elements: Vec::new() }
+        Self { system, entity: None, command: None, inputs: &[], bound: Vec::new(), elements: Vec::new() }
     }
 
     /// Sets the entity of `self`, `before` and `after`.
@@ -50,6 +52,13 @@ impl<'a> Printer<'a> {
     pub fn in_command(mut self, command: &'a Command) -> Self {
         self.entity = Some(command.entity);
         self.command = Some(command);
+        self.with_inputs(&command.inputs)
+    }
+
+    /// Sets the fields of `input`, such as the parameters of a view.
+    #[must_use]
+    pub fn with_inputs(mut self, inputs: &'a [Field]) -> Self {
+        self.inputs = inputs;
         self
     }
 
@@ -181,7 +190,7 @@ impl<'a> Printer<'a> {
         match step {
             Step::Element => None,
             Step::Slot(slot) => self.column(root, slot),
-            Step::Input(index) => self.command?.inputs.get(index),
+            Step::Input(index) => self.inputs.get(index),
             Step::Field(index) => match self.system.underlying_type(here?) {
                 Type::Named(id) => match &self.system.type_def(*id).kind {
                     TypeKind::Record(fields) => fields.get(index),

@@ -2,11 +2,14 @@
 
 mod columns;
 mod fingerprint;
+mod query;
 mod reads;
 
 pub use columns::{Spelling, StoredColumn, column, columns, state_column};
 pub use fingerprint::{fingerprint, hash, timer_view};
+pub use query::{SortKind, SortedValue, StoredQuery, query};
 pub use reads::{IsolationNeed, ReadValue, RowRead, isolation, reads, whole_table_notes};
+pub(crate) use reads::{conjuncts, is_known_before};
 
 use crate::ir::{Entity, Field, System, Type, TypeKind};
 use crate::spelling::snake;

@@ -282,7 +282,7 @@ impl ReadCollector<'_> {
 }
 
 /// Returns true if an operand contains neither the row nor an aggregate.
-fn is_known_before(operand: &Expr, row: &Root) -> bool {
+pub(crate) fn is_known_before(operand: &Expr, row: &Root) -> bool {
     match operand {
         Expr::Literal(_) => true,
         Expr::Convert(_, inner) => is_known_before(inner, row),
@@ -299,7 +299,7 @@ fn is_known_before(operand: &Expr, row: &Root) -> bool {
 }
 
 /// Collects conditions with the values that they have whenever `expr` has the value `truth`.
-fn conjuncts<'a>(expr: &'a Expr, truth: bool, found: &mut Vec<(&'a Expr, bool)>) {
+pub(crate) fn conjuncts<'a>(expr: &'a Expr, truth: bool, found: &mut Vec<(&'a Expr, bool)>) {
     match (expr, truth) {
         _ if expr.as_record_comparison().is_some() => found.push((expr, truth)),
         (Expr::All(parts), true) | (Expr::Any(parts), false) => parts.iter().for_each(|it| conjuncts(it, truth, found)),

@@ -66,7 +66,7 @@ pub fn adoption(system: &System, created: &[String], dialect: Dialect) -> Result
     sql += dialect.choose("DROP TABLE selvedge_problems;\n", "");
     sql.extend(adopted.iter().map(|table| ddl::create_trigger(table, &table.moves(), dialect)));
     sql += &ddl::accept_version(system);
-    sql += &crate::timers::create(system, dialect)?;
+    sql += &crate::views::create(system, dialect)?;
     sql.extend(adopted.iter().map(|table| add_checks(table, dialect)));
     // Without `-bail`, the program `sqlite3` goes on after a refusal. Then this takes everything back.
     let end = "INSERT OR ROLLBACK INTO selvedge_problems SELECT NULL FROM selvedge_problems;\n\

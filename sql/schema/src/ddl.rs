@@ -32,7 +32,7 @@ pub fn schema(system: &System, dialect: Dialect) -> Result<String, Unexportable>
     for table in &tables {
         sql += &format!("\n{}", create_table(table, dialect));
     }
-    sql += &crate::timers::create(system, dialect)?;
+    sql += &crate::views::create(system, dialect)?;
     Ok(format!("{sql}\n{}{}", own_tables(dialect), accept_version(system)))
 }
 

@@ -17,7 +17,7 @@ mod query;
 mod searched;
 mod solver;
 mod table;
-mod timers;
+mod views;
 
 pub use adoption::adoption;
 pub use audit::{Script, audit};

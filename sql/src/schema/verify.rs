@@ -23,6 +23,16 @@ pub(super) async fn tables<S: Persistent, B: Backend>(connection: &mut B::Connec
         found.extend(problems.into_iter().map(|problem| (table.name, problem)));
     }
     found.extend(missing_views::<S, B>(connection).await?);
+    for query in S::QUERIES {
+        if columns::<B>(connection, query.sql_view).await?.is_empty() {
+            let problem = format!(
+                "lacks the SQL view `{}` for the pages of `{}` (a new or changed view needs a new version, and only \
+                 `selvedge migrate` leads to one)",
+                query.sql_view, query.name
+            );
+            found.push((S::LAYOUT.tables[query.table].name, problem));
+        }
+    }
     let mut found = found.into_iter();
     let Some((table, first)) = found.next() else { return Ok(()) };
     let others: String = found.map(|(table, problem)| format!("; the table `{table}` {problem}")).collect();

@@ -45,6 +45,7 @@ pub(crate) fn desk() -> System {
         version: None,
         docs: String::new(),
         actors: Vec::new(),
+        supplied: Vec::new(),
         types: types(),
         entities: vec![ticket()],
         errors: vec![payload("Missing", vec![number()])],
@@ -149,6 +150,8 @@ fn view() -> View {
         filter: Some(Expr::In(Root::Row, BTreeSet::from([OPEN]))),
         fields: vec![column(Slot::State, "resting"), column(Slot::Key, "no"), column(Slot::Field(LEVEL), "level")],
         freshness: Freshness::ReadYourWrites,
+        actor: None,
+        query: None,
     }
 }
 

@@ -2,6 +2,7 @@
 
 mod alone;
 mod outside;
+mod queries;
 mod several;
 mod time;
 mod together;

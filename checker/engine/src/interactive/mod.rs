@@ -281,6 +281,6 @@ impl DynSession for Session {
 
 fn fault_text(fault: Fault) -> String {
     match fault {
-        Fault::NoAnswer(words) | Fault::Wire(words) => words,
+        Fault::NoAnswer(words) | Fault::Wire(words) | Fault::Pages(_, words) => words,
     }
 }

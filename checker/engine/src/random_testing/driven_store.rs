@@ -1,6 +1,7 @@
 //! A store behind its wire format, so that the driver is compiled once and not for each system.
 
 use selvedge::Store;
+use selvedge::query::Page;
 use selvedge::wire::{self, WireError};
 use serde_json::Value;
 
@@ -16,6 +17,8 @@ pub(super) trait DrivenStore {
     fn rows(&self) -> Vec<(&'static str, Value)>;
 
     fn views(&self) -> Vec<(&'static str, Vec<Value>)>;
+
+    fn page(&self, view: &str, parameters: &Value, limit: usize, cursor: Option<&str>) -> Result<Page<Value>, String>;
 }
 
 /// A store with the function that executes its commands.
@@ -38,5 +41,9 @@ impl<S: Store, F: Fn(&mut S, S::Command) -> S::Reply> DrivenStore for (S, F) {
 
     fn views(&self) -> Vec<(&'static str, Vec<Value>)> {
         self.0.views()
+    }
+
+    fn page(&self, view: &str, parameters: &Value, limit: usize, cursor: Option<&str>) -> Result<Page<Value>, String> {
+        crate::subject::pages::read(&self.0, view, parameters, limit, cursor)
     }
 }

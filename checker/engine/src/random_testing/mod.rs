@@ -182,10 +182,16 @@ impl<'s> ComparedStore<'s> {
     /// Compares all rows and all views.
     fn compare_contents(&self) -> Result<(), Difference> {
         let (found, expected) = (store_contents(self.store), expected_contents(self.system, &self.world));
-        if found == expected {
-            return Ok(());
+        if found != expected {
+            return Err(self.difference("the rows or views differ", &format!("{found:#?}"), &format!("{expected:#?}")));
         }
-        Err(self.difference("the rows or views differ", &format!("{found:#?}"), &format!("{expected:#?}")))
+        let read = |view: &str, parameters: &Value, limit, cursor: Option<&str>| {
+            self.store.page(view, parameters, limit, cursor)
+        };
+        let mut views = self.system.views.iter();
+        views
+            .try_for_each(|view| crate::subject::pages::compare_view(self.system, view, &self.world, &[2], &read))
+            .map_err(|words| self.difference("the pages differ", &words, &"the rows of the view, in its order"))
     }
 
     fn difference(&self, what: &str, code: &dyn fmt::Display, declaration: &dyn fmt::Display) -> Difference {

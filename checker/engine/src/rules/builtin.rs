@@ -56,6 +56,16 @@ builtin! {
     EveryCellReached = "every_cell_reached", "Every outcome answers in each state in which it can. Commands whose guards read other rows or lists are exempt.";
 }
 
+impl Builtin {
+    /// The rule that compares views of this freshness with the rows.
+    pub(crate) fn of_views(freshness: selvedge_spec::ir::Freshness) -> Self {
+        match freshness {
+            selvedge_spec::ir::Freshness::ReadYourWrites => Self::ReadYourWrites,
+            selvedge_spec::ir::Freshness::Eventual => Self::EventualViewsConverge,
+        }
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use crate::rules::builtin::Builtin;

@@ -53,6 +53,7 @@ fn view_columns(system: &System, entity: EntityId) -> Option<BTreeSet<Slot>> {
     for view in system.views.iter().filter(|view| view.entity == entity) {
         columns.insert(Slot::State);
         columns.extend(view.fields.iter().map(|field| field.slot));
+        columns.extend(view.query.iter().flat_map(|query| &query.selectors).filter_map(|it| column(&it.column)));
         if let Some(filter) = &view.filter {
             filter.visit_paths(&mut |path| columns.extend(column(path)));
         }

@@ -11,7 +11,7 @@ use crate::state_graph::{InFlightCommand, StateGraph, Witness, WorldId};
 use crate::subject::{Opaque, OpaqueWorld, ViewRows};
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{self, EvalError, Input, OtherChange, Scope, World};
-use selvedge_spec::ir::{CommandId, Freshness, RuleBody, RuleKind, StepBody, System, View};
+use selvedge_spec::ir::{CommandId, RuleBody, RuleKind, StepBody, System, View};
 
 /// The result of a declared rule on one world or one step.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -89,10 +89,7 @@ impl Evaluator<'_> {
 
     /// Compares a view with the rows that it must show.
     fn view(&mut self, witness: Witness, view: &View, rows: &World, found: Option<&ViewRows>) {
-        let rule = match view.freshness {
-            Freshness::ReadYourWrites => Builtin::ReadYourWrites,
-            Freshness::Eventual => Builtin::EventualViewsConverge,
-        };
+        let rule = Builtin::of_views(view.freshness);
         let is_current = match interpret::view_rows_at(self.system, view, rows, self.now) {
             Ok(mut expected) => {
                 expected.sort();

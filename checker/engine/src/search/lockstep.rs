@@ -267,6 +267,7 @@ pub(super) fn record_fault(graph: &mut StateGraph, witness: Witness, fault: Faul
     let (rule, detail) = match fault {
         Fault::NoAnswer(detail) => (Builtin::OneOutcome, detail),
         Fault::Wire(detail) => (Builtin::WireAsDeclared, detail),
+        Fault::Pages(freshness, detail) => (Builtin::of_views(freshness), detail),
     };
     graph.exercise(rule, witness.world);
     graph.decide(rule, witness, || detail);

@@ -4,6 +4,7 @@
 //! covers the wire format.
 
 use crate::subject::known_rows::KnownRows;
+use crate::subject::pages::PageCheck;
 use crate::subject::{Fault, Observed, SharedRows, Subject, ViewRows};
 use crate::support::fast_map::Map;
 use crate::support::sync::RwLock;
@@ -22,6 +23,7 @@ pub struct Generated<S: Store> {
     /// The replies decoded so far. Equal replies have equal encodings, so each is encoded and decoded once.
     decoded: RwLock<Map<S::Reply, reference::Reply>>,
     known: RwLock<KnownRows>,
+    pages: PageCheck,
 }
 
 impl<S: Store> Generated<S> {
@@ -32,7 +34,7 @@ impl<S: Store> Generated<S> {
     pub fn new(system: Arc<System>, commands: &[(CommandId, Input)]) -> Result<Self, String> {
         let typed = commands.iter().map(|(command, input)| Self::typed(&system, *command, input));
         let commands = typed.collect::<Result<_, _>>()?;
-        Ok(Self { system, commands, decoded: RwLock::default(), known: RwLock::default() })
+        Ok(Self { system, commands, decoded: RwLock::default(), known: RwLock::default(), pages: PageCheck::default() })
     }
 
     /// Decodes a command with the generated code.
@@ -185,7 +187,11 @@ impl<S: Store + 'static> Subject for Generated<S> {
             self.known.write().unwrap_or_else(PoisonError::into_inner).learn(&self.system, world);
             Ok(observed)
         };
-        catch_panic(observe).and_then(|observed: Result<_, String>| observed).map_err(Fault::Wire)
+        let observed = catch_panic(observe).and_then(|observed: Result<_, String>| observed).map_err(Fault::Wire)?;
+        self.pages.compare(&self.system, &observed, S::LAGS, &|view, parameters, limit, cursor| {
+            catch_panic(|| super::pages::read(world, view, parameters, limit, cursor))?
+        })?;
+        Ok(observed)
     }
 
     fn lags(&self) -> bool {

@@ -4,6 +4,7 @@ mod generated;
 mod interpreted;
 mod known_rows;
 mod opaque;
+pub(crate) mod pages;
 mod settled;
 mod surrounded;
 
@@ -42,6 +43,8 @@ pub enum Fault {
     NoAnswer(String),
     /// The code produced data that violates the declared wire format.
     Wire(String),
+    /// The pages of a view differ from the rows that it must show.
+    Pages(selvedge_spec::ir::Freshness, String),
 }
 
 /// A system under check. A command is given by its index in the bound.

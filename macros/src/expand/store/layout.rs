@@ -141,6 +141,6 @@ fn expand_constant(literal: &Literal, system: &System) -> TokenStream {
 }
 
 /// The variant of the runtime's enum that has the name of this one.
-fn variant(value: &dyn std::fmt::Debug) -> Ident {
+pub(super) fn variant(value: &dyn std::fmt::Debug) -> Ident {
     format_ident!("{}", format!("{value:?}"))
 }

@@ -6,7 +6,9 @@ mod dispatch;
 mod layout;
 mod messages;
 mod multi_row;
+mod queries;
 mod row_access;
+mod served;
 mod single_row;
 mod state_match;
 mod store_impl;
@@ -39,6 +41,8 @@ pub(crate) fn expand_store(scope: &Scope<'_>) -> TokenStream {
     let (clock_field, unset_clock) = clock::expand_field(scope);
     let event_commands = messages::expand_event_commands(scope);
     let layout = layout::expand_layout(&ident, scope);
+    let queries = queries::expand_query_structs(&ident, scope);
+    let served = served::expand_served(&ident, scope);
     quote! {
         #docs
         #[derive(#derives, ::core::default::Default)]
@@ -76,6 +80,8 @@ pub(crate) fn expand_store(scope: &Scope<'_>) -> TokenStream {
 
         #store_impl
         #layout
+        #queries
+        #served
         #event_commands
     }
 }

@@ -1,7 +1,7 @@
 //! `impl Store`: access to any store by names and JSON values, as checkers and servers need it.
 
 use super::views::view_methods;
-use super::{clock, messages};
+use super::{clock, messages, queries};
 use crate::expand::scope::Scope;
 use proc_macro2::{Ident, TokenStream};
 use quote::quote;
@@ -20,6 +20,7 @@ pub(super) fn expand_store_impl(store: &Ident, scope: &Scope<'_>) -> TokenStream
     let now = scope.system.reads_clock().then(|| quote!(, self.clock.read()));
     let time_items = clock::expand_store_items(scope);
     let message_items = messages::expand_store_items(scope);
+    let query_items = queries::expand_store_items(scope);
     let entity_names: Vec<_> = entities.iter().map(|entity| &entity.name.text).collect();
     let insert_methods = entities.iter().map(|entity| scope.store_method("insert", entity));
     let any_types = entities.iter().map(|entity| scope.any_type(entity));
@@ -39,6 +40,7 @@ pub(super) fn expand_store_impl(store: &Ident, scope: &Scope<'_>) -> TokenStream
 
             #time_items
             #message_items
+            #query_items
 
             fn rows(&self) -> #private::Vec<(&'static ::core::primitive::str, #private::Value)> {
                 #rows

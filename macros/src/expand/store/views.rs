@@ -36,7 +36,7 @@ pub(crate) fn expand_view_row(view: &View, scope: &Scope<'_>) -> TokenStream {
     expand_struct(&view_row(view, scope), &docs, &fields, scope)
 }
 
-fn view_row(view: &View, scope: &Scope<'_>) -> Ident {
+pub(super) fn view_row(view: &View, scope: &Scope<'_>) -> Ident {
     scope.derived(&format!("{}Row", view.name), &view.name)
 }
 
@@ -44,25 +44,16 @@ fn view_row(view: &View, scope: &Scope<'_>) -> Ident {
 pub(super) fn expand_view_method(view: &View, method: &Ident, scope: &Scope<'_>) -> TokenStream {
     let entity = scope.system.entity(view.entity);
     let view_row = view_row(view, scope);
-    let row = scope.row_type(entity);
-    let rows = scope.rows_field(entity);
-    let roots = Roots::new(entity, quote!(row), None);
     let fields = view.fields.iter().map(|shown| match shown.slot {
         Slot::Key => expand_copied_field(&entity.key, scope),
         Slot::Field(id) => expand_copied_field(entity.field(id), scope),
         Slot::State => quote!(state: row.state,),
     });
-    let all = quote!(self.#rows.values());
-    let filter = view.filter.as_ref().map(|filter| simplify(filter, KnownState::Any)).filter(|filter| !is_true(filter));
-    let filtered = match filter {
-        Some(filter) => {
-            let test = expand_condition(&filter, &roots, scope);
-            let capture = (view.reads_clock() || contains_ident(&test, &format_ident!("self"))).then(|| quote!(move));
-            quote!(::core::iter::Iterator::filter(#all, #capture |row: &&#row| #test))
-        }
-        None => all,
-    };
-    let docs = docs(&view.docs, &format!("Returns the rows of the view `{}` in no particular order.", view.name));
+    let filtered = expand_filtered_rows(view, scope);
+    let name = &view.name;
+    let pages = format!(" Neither parameters nor a tenant select them here: `{name}Query` does that, and sorts them.");
+    let pages = if view.query.is_some() { pages.as_str() } else { "" };
+    let docs = docs(&view.docs, &format!("Returns the rows of the view `{name}` in no particular order.{pages}"));
     let Now { parameter, allow_unused, .. } = scope.now(view.reads_clock());
     quote! {
         #docs
@@ -71,6 +62,18 @@ pub(super) fn expand_view_method(view: &View, method: &Ident, scope: &Scope<'_>)
             ::core::iter::Iterator::map(#filtered, |row| #view_row { #(#fields)* })
         }
     }
+}
+
+/// An iterator over the stored rows that pass the filter of a view.
+pub(super) fn expand_filtered_rows(view: &View, scope: &Scope<'_>) -> TokenStream {
+    let entity = scope.system.entity(view.entity);
+    let (row, rows) = (scope.row_type(entity), scope.rows_field(entity));
+    let all = quote!(self.#rows.values());
+    let filter = view.filter.as_ref().map(|filter| simplify(filter, KnownState::Any)).filter(|filter| !is_true(filter));
+    let Some(filter) = filter else { return all };
+    let test = expand_condition(&filter, &Roots::new(entity, quote!(row), None), scope);
+    let capture = (view.reads_clock() || contains_ident(&test, &format_ident!("self"))).then(|| quote!(move));
+    quote!(::core::iter::Iterator::filter(#all, #capture |row: &&#row| #test))
 }
 
 fn expand_copied_field(field: &Field, scope: &Scope<'_>) -> TokenStream {

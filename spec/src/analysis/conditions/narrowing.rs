@@ -128,7 +128,7 @@ impl Narrowing {
         }
     }
 
-    pub(super) fn is_some(&self, path: &Path) -> bool {
+    pub(in crate::analysis) fn is_some(&self, path: &Path) -> bool {
         self.in_doubt || self.implies(|known| known.some.contains(path))
     }
 

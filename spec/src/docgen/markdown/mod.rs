@@ -16,6 +16,7 @@ use table::{code, codes, counted};
 pub(super) fn render(system: &System) -> String {
     let mut out = String::new();
     title(&mut out, system);
+    supplied(&mut out, system);
     for index in 0..system.entities.len() {
         entity::write(&mut out, system, EntityId(index));
     }
@@ -52,6 +53,24 @@ fn title(out: &mut String, system: &System) {
     // Empty sections are omitted, so the table of contents must not link to them.
     let contents = entries.into_iter().filter(|entry| !entry.trim_start_matches('[').starts_with("0 "));
     let _ = writeln!(out, "{}\n", contents.collect::<Vec<_>>().join(" · "));
+}
+
+/// Lists the values that the server supplies.
+fn supplied(out: &mut String, system: &System) {
+    if system.supplied.is_empty() {
+        return;
+    }
+    out.push_str("## Supplied values\n\nThe server fills in the inputs and parameters with these names. No request contains them.\n\n");
+    for value in &system.supplied {
+        let isolates = if value.isolates {
+            " It is the tenant: the server fills in every value of this type, and a caller reaches only the rows whose keys contain its own."
+        } else {
+            ""
+        };
+        let field = code(&crate::print::Printer::new(system).field(&value.field));
+        let _ = writeln!(out, "{}", format!("- {field}.{isolates} {}", value.field.docs.replace('\n', " ")).trim_end());
+    }
+    out.push('\n');
 }
 
 /// Writes a paragraph of documentation unchanged.

@@ -1,6 +1,6 @@
 //! Views.
 
-use super::table::{Table, code};
+use super::table::{Table, code, codes};
 use super::{differing, paragraph};
 use crate::ir::{Field, Freshness, Slot, System, View};
 use crate::print::Printer;
@@ -21,15 +21,28 @@ fn view_section(out: &mut String, system: &System, view: &View) {
     let _ = writeln!(out, "### {}\n", code(view.name.as_str()));
     paragraph(out, &view.docs);
     let name = code(entity.name.as_str());
-    let rows = match &view.filter {
-        None => format!("Shows every {name}"),
-        Some(filter) => format!("Shows each {name} of which {} holds", code(&printer.expr(filter))),
+    let whose =
+        if view.query.as_ref().is_some_and(|query| query.tenant.is_some()) { " of the caller's tenant" } else { "" };
+    let rows = match printer.view_condition(view) {
+        None => format!("Shows every {name}{whose}"),
+        Some(condition) => format!("Shows each {name}{whose} of which {} holds", code(&condition)),
     };
     let freshness = match view.freshness {
         Freshness::ReadYourWrites => "current the moment a command returns, for any reader",
         Freshness::Eventual => "current some time after a command has returned",
     };
-    let _ = writeln!(out, "{rows}, in no promised order; {freshness}.\n");
+    let order = match &view.query {
+        Some(_) => format!("in pages, sorted by {}", codes(printer.view_order(view).iter())),
+        None => "in no promised order".to_owned(),
+    };
+    let _ = writeln!(out, "{rows}, {order}; {freshness}.\n");
+    if let Some(actor) = view.actor {
+        let _ = writeln!(out, "Read by {}.\n", code(system.actors[actor.0].name.as_str()));
+    }
+    let parameters: Vec<_> = view.query.iter().flat_map(|it| &it.parameters).map(|it| printer.field(it)).collect();
+    if !parameters.is_empty() {
+        let _ = writeln!(out, "Its parameters are {}.\n", codes(parameters.iter()));
+    }
     let mut table = Table::new(["Field", "Type", "On the wire"]);
     for shown in &view.fields {
         let (name, ty) = match shown.slot {

@@ -25,6 +25,8 @@ pub fn declaration(system: &System) -> Value {
         .with("selvedge", SHAPE)
         .with_some("version", system.version.as_deref())
         .with("actors", list(&system.actors, |actor| JsonObject::named(&actor.name, &actor.docs)))
+        .with_some("supplied", (!system.supplied.is_empty()).then(|| writer.supplied()))
+        .with_some("tenant", system.tenant().map(|tenant| tenant.field.name.as_str()))
         .with("types", list(&system.types, |def| writer.type_def(def)))
         .with("entities", list((0..system.entities.len()).map(EntityId), |id| writer.entity(id)))
         .with("errors", list(&system.errors, |payload| writer.payload(payload)))
@@ -68,6 +70,10 @@ impl DeclarationWriter<'_> {
             .with("wire", field.wire.as_str())
             .with("type", self.printer.ty(&field.ty))
             .with("optional", field.optional)
+    }
+
+    fn supplied(&self) -> Value {
+        list(&self.system.supplied, |value| self.field(&value.field))
     }
 
     fn payload(&self, payload: &Payload) -> JsonObject {
@@ -120,12 +126,14 @@ impl DeclarationWriter<'_> {
             Freshness::ReadYourWrites => "read_your_writes",
             Freshness::Eventual => "eventual",
         };
-        let printer = self.printer.clone().on(view.entity);
         JsonObject::named(&view.name, &view.docs)
             .with("entity", entity.name.as_str())
             .with("fields", fields)
             .with("fresh", fresh)
-            .with_some("rows", view.filter.as_ref().map(|filter| printer.expr(filter)))
+            .with_some("rows", self.printer.view_condition(view))
+            .with_some("actor", view.actor.map(|id| self.system.actors[id.0].name.as_str()))
+            .with_some("parameters", view.query.as_ref().map(|query| self.fields(&query.parameters)))
+            .with_some("order", view.query.as_ref().map(|_| self.printer.view_order(view)))
     }
 
     /// Converts a bound. `null` is an absent input.

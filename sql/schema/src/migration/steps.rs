@@ -9,7 +9,7 @@ use super::mapping::{Mapping, TableMapping};
 use crate::ddl::{self, version};
 use crate::dialect::{Dialect, dollar_quoted, name, text, texts};
 use crate::table::Table;
-use crate::timers::TimerSchema;
+use crate::views::ViewSchema;
 use selvedge_spec::export::Unexportable;
 use selvedge_spec::ir::{Field, System};
 use selvedge_spec::storage::{self, column_name};
@@ -45,10 +45,10 @@ pub(super) fn scripts(
     };
     let in_options = |reason: &str| cannot_compute("the options".to_owned(), reason);
     let mut before = header(new, &[from], None, "before the new code starts", dialect) + &lock;
-    let old_timers = TimerSchema::new(old, dialect)?;
-    let new_timers = TimerSchema::new(new, dialect)?;
+    let old_views = ViewSchema::new(old, dialect)?;
+    let new_views = ViewSchema::new(new, dialect)?;
     if offline {
-        before += &old_timers.drop(&TimerSchema::default());
+        before += &old_views.drop(&ViewSchema::default());
     }
     for table in changed.iter().filter(|table| !table.backfills) {
         let place = || format!("the options for `{}`", table.new.entity.name);
@@ -74,7 +74,7 @@ pub(super) fn scripts(
     contraction += &(drop_tables(&mapping.removed, dialect) + &refuse_version(old));
     let end = dialect.choose("", "RELEASE selvedge_step;\n");
     if offline {
-        contraction += &new_timers.create();
+        contraction += &new_views.create();
         return Ok(Scripts {
             before: before + &contraction + end,
             backfill: None,
@@ -83,23 +83,23 @@ pub(super) fn scripts(
             undo: None,
         });
     }
-    let timers = new_timers.create_online(&old_timers, &mapping.added, dialect);
-    before += &timers.before;
-    contraction.insert_str(0, &old_timers.drop(&new_timers));
+    let views = new_views.create_online(&old_views, &mapping.added, dialect);
+    before += &views.before;
+    contraction.insert_str(0, &old_views.drop(&new_views));
     let mut after = header(new, &[from, to], marker.as_deref(), "after the old code has stopped", dialect);
-    after += &timers.guard;
+    after += &views.guard;
     after.extend(changed.iter().filter(|_| dialect == Dialect::Postgres).map(|table| validate(table)));
     after.extend([lock.as_str(), &drop_triggers, &contraction, end]);
     // A backfill can be taken back before it has accepted the new version.
     let needed = [from, marker.as_deref().unwrap_or(to)];
     let mut undo = header(old, &needed, marker.as_ref().map(|_| to), "after the new code has stopped", dialect);
-    undo.extend([lock, drop_triggers, new_timers.drop(&old_timers)]);
+    undo.extend([lock, drop_triggers, new_views.drop(&old_views)]);
     undo.extend(changed.iter().map(|table| restore(table, dialect)));
     undo += &(drop_tables(&mapping.added, dialect) + &refuse_version(new) + end);
     Ok(Scripts {
         before: before + end,
         backfill: batches,
-        indexes: timers.indexes,
+        indexes: views.indexes,
         after: Some(after),
         undo: Some(undo),
     })

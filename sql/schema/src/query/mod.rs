@@ -4,6 +4,7 @@
 //! join on. That is sound although SQL has a third truth value: without a negation above it, `NULL` acts as false, and
 //! in legal rows only a part whose value does not matter reads an absent value.
 
+mod sorted;
 mod stored;
 mod time;
 

@@ -1,33 +1,33 @@
-//! The view that lists the timers of a command, and the index that sorts it.
+//! The SQL views that list the timers of a command or the rows of a query, and the indexes that sort them.
 //!
-//! The database computes both from the rows. So no command writes a timer, and no hand-written statement loses one.
+//! The database computes both from the rows. So no command writes them, and no hand-written statement loses an entry.
 
 use crate::dialect::{Dialect, name, text};
 use crate::query::{Scope, Translated, Translator};
 use crate::table::{Table, tables};
 use selvedge_spec::export::Unexportable;
-use selvedge_spec::ir::{Due, Expr, SqlType, System};
-use selvedge_spec::storage::{self, StoredColumn};
+use selvedge_spec::ir::{Due, Expr, SqlType, System, View};
+use selvedge_spec::storage::{self, StoredColumn, StoredQuery};
 use std::collections::BTreeMap;
 
-/// The views and indexes for the timers of one version of a system.
+/// The views and indexes for the timers and queries of one version of a system.
 #[derive(Default)]
-pub(crate) struct TimerSchema {
+pub(crate) struct ViewSchema {
     /// The statement that creates each view, by its quoted name.
     views: BTreeMap<String, String>,
     /// The indexes by their quoted names. The name is a hash of the definition, so two versions share the index of an
-    /// unchanged timer.
-    indexes: BTreeMap<String, TimerIndex>,
+    /// unchanged timer or query.
+    indexes: BTreeMap<String, ViewIndex>,
 }
 
-struct TimerIndex {
+struct ViewIndex {
     table: String,
     /// The text after `ON`.
     definition: String,
 }
 
-/// The statements that add the timers of a new version while commands run.
-pub(crate) struct OnlineTimers {
+/// The statements that add the timers and queries of a new version while commands run.
+pub(crate) struct OnlineViews {
     /// The part of `before.sql`.
     pub(crate) before: String,
     /// `indexes.sql`, if an index has to be built from stored rows.
@@ -36,8 +36,8 @@ pub(crate) struct OnlineTimers {
     pub(crate) guard: String,
 }
 
-impl TimerSchema {
-    /// Fails if SQL cannot compute a timer.
+impl ViewSchema {
+    /// Fails if SQL cannot compute a timer or a query.
     pub(crate) fn new(system: &System, dialect: Dialect) -> Result<Self, Unexportable> {
         let tables = tables(system)?;
         let translator = Translator::new(system, &tables, dialect);
@@ -45,15 +45,61 @@ impl TimerSchema {
         for command in &system.commands {
             let Some((due, view)) = command.due.as_ref().zip(storage::timer_view(system, command)) else { continue };
             let scope = Scope::of_index(&translator, command.entity);
-            schema.add(&name(&view), due, &tables[command.entity.0], &scope).map_err(|reason| Unexportable {
+            schema.add_timer(&name(&view), due, &tables[command.entity.0], &scope).map_err(|reason| Unexportable {
                 place: format!("the timer of `{}`", command.name),
                 words: format!("no index can sort it, because {reason}: keep the value in a field of its own"),
+            })?;
+        }
+        for view in &system.views {
+            let Some(query) = storage::query(system, view) else { continue };
+            let scope = Scope::of_index(&translator, view.entity);
+            schema.add_query(view, &query, &tables[view.entity.0], &scope, dialect).map_err(|reason| Unexportable {
+                place: format!("the view `{}`", view.name),
+                words: format!("no index can give its pages, because {reason}: keep the value in a field of its own"),
             })?;
         }
         Ok(schema)
     }
 
-    fn add(&mut self, view: &str, due: &Due, table: &Table<'_>, scope: &Scope<'_>) -> Translated<()> {
+    fn add_query(
+        &mut self,
+        view: &View,
+        query: &StoredQuery<'_>,
+        table: &Table<'_>,
+        scope: &Scope<'_>,
+        dialect: Dialect,
+    ) -> Translated<()> {
+        let values = query.values.iter().map(|value| Ok(without_enum_casts(table, scope.sorted(value)?)));
+        let values = values.collect::<Translated<Vec<_>>>()?;
+        let filter = view.filter.as_ref().map(|filter| scope.is(filter, true)).transpose()?;
+        let filter = filter.map_or(String::new(), |it| format!("\n    WHERE {}", without_enum_casts(table, it)));
+        let source = name(&table.name);
+        for index in query.indexes().iter().filter(|index| !index.is_empty()) {
+            let column = |(value, descends): &(usize, bool)| {
+                format!("({}){}", values[*value], if *descends { " DESC" } else { "" })
+            };
+            self.add_index(
+                "pages",
+                table,
+                format!("{source} ({}){filter}", Vec::from_iter(index.iter().map(column)).join(", ")),
+            );
+        }
+        let stored = table.columns.iter().flat_map(StoredColumn::leaves).map(|column| name(&column.name));
+        let sorted = values.iter().enumerate().map(|(index, value)| format!("\n        {value} AS selvedge_{index}"));
+        let columns = [Vec::from_iter(stored).join(", ")].into_iter().chain(sorted).collect::<Vec<_>>().join(",");
+        // Otherwise the view would show what row-level security hides from its reader.
+        let (view, options) = (name(&query.name), dialect.choose(" WITH (security_invoker)", ""));
+        let create = format!("CREATE VIEW {view}{options} AS\n    SELECT {columns}\n    FROM {source}{filter};\n");
+        self.views.insert(view, create);
+        Ok(())
+    }
+
+    fn add_index(&mut self, purpose: &str, table: &Table<'_>, definition: String) {
+        let index = name(&format!("selvedge_{purpose}_{:016x}", storage::hash([definition.as_str()])));
+        self.indexes.insert(index, ViewIndex { table: table.name.clone(), definition });
+    }
+
+    fn add_timer(&mut self, view: &str, due: &Due, table: &Table<'_>, scope: &Scope<'_>) -> Translated<()> {
         let instant = scope.nearest_instant(&due.instant)?;
         let mut filter = String::new();
         if due.condition != Expr::All(Vec::new()) {
@@ -61,9 +107,7 @@ impl TimerSchema {
         }
         let key = table.column_names(&table.columns[0].name).join(", ");
         let source = name(&table.name);
-        let definition = format!("{source} (({instant}), {key}){filter}");
-        let index = name(&format!("selvedge_timers_{:016x}", storage::hash([definition.as_str()])));
-        self.indexes.insert(index, TimerIndex { table: table.name.clone(), definition });
+        self.add_index("timers", table, format!("{source} (({instant}), {key}){filter}"));
         let query = format!("SELECT {key}, {instant} AS selvedge_due FROM {source}{filter}");
         self.views.insert(view.to_owned(), format!("CREATE VIEW {view} AS\n    {query};\n"));
         Ok(())
@@ -74,33 +118,33 @@ impl TimerSchema {
         self.create_with(&self.indexes)
     }
 
-    fn create_with<'a>(&self, indexes: impl IntoIterator<Item = (&'a String, &'a TimerIndex)>) -> String {
+    fn create_with<'a>(&self, indexes: impl IntoIterator<Item = (&'a String, &'a ViewIndex)>) -> String {
         let indexes = indexes.into_iter().map(|(index, it)| format!("CREATE INDEX {index} ON {};\n", it.definition));
         indexes.chain(self.views.values().cloned()).collect()
     }
 
     /// The statements that create what `existing` lacks. `PostgreSQL` builds an index without stopping writers only
     /// outside a transaction, so those of tables that have rows get a step of their own. A view is right without its index.
-    pub(crate) fn create_online(&self, existing: &Self, new_tables: &[&Table<'_>], dialect: Dialect) -> OnlineTimers {
+    pub(crate) fn create_online(&self, existing: &Self, new_tables: &[&Table<'_>], dialect: Dialect) -> OnlineViews {
         let missing = self.indexes.iter().filter(|(index, _)| !existing.indexes.contains_key(*index));
         let (at_once, later): (Vec<_>, Vec<_>) = missing
             .partition(|(_, it)| dialect == Dialect::Sqlite || new_tables.iter().any(|table| table.name == it.table));
         let mut script =
-            "-- Builds the indexes of new timers, written by `selvedge migrate`. Run it outside a transaction, \
+            "-- Builds the indexes of new timers and views, written by `selvedge migrate`. Run it outside a transaction, \
                           before the new code starts.\n"
                 .to_owned();
         let mut guard = String::new();
-        for (index, TimerIndex { definition, .. }) in &later {
+        for (index, ViewIndex { definition, .. }) in &later {
             // A build that fails leaves an invalid index.
             script += &format!("DROP INDEX CONCURRENTLY IF EXISTS {index};\n");
             script += &format!("CREATE INDEX CONCURRENTLY {index} ON {definition};\n");
             guard += &format!(
                 "DO $$ BEGIN IF NOT EXISTS (SELECT FROM pg_index WHERE indexrelid = to_regclass({}) AND indisvalid) THEN\n    \
-                 RAISE 'the index of a timer is missing or unfinished: run indexes.sql first';\nEND IF; END $$;\n",
+                 RAISE 'the index of a timer or a view is missing or unfinished: run indexes.sql first';\nEND IF; END $$;\n",
                 text(index)
             );
         }
-        OnlineTimers { before: self.create_with(at_once), indexes: (!later.is_empty()).then_some(script), guard }
+        OnlineViews { before: self.create_with(at_once), indexes: (!later.is_empty()).then_some(script), guard }
     }
 
     /// The statements that drop what `kept` lacks.
@@ -113,7 +157,7 @@ impl TimerSchema {
 
 /// The statements that create the views and indexes of a new schema.
 pub(crate) fn create(system: &System, dialect: Dialect) -> Result<String, Unexportable> {
-    Ok(TimerSchema::new(system, dialect)?.create())
+    Ok(ViewSchema::new(system, dialect)?.create())
 }
 
 /// Compares enums of `PostgreSQL` with their labels directly. An index cannot cast them, because labels can be renamed.

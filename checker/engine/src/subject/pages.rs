@@ -1,0 +1,178 @@
+//! Compares the pages of views with the interpreter.
+//!
+//! A query reads only the rows of its entity, so each set of such rows is compared once. Each parameter takes the values
+//! that these rows have in its column, and is also left out if it is optional.
+
+use crate::subject::{Fault, Observed};
+use crate::support::fast_map::Map;
+use crate::support::sync::RwLock;
+use selvedge::Store;
+use selvedge::query::{Page, PageRequest};
+use selvedge_spec::interpret::{self, Input, Row, Scope, Value, World, wire as reference};
+use selvedge_spec::ir::{Field, Freshness, Query, Step, System, Type, TypeKind, View};
+use serde_json::Value as Json;
+use std::collections::BTreeSet;
+use std::sync::{Arc, PoisonError};
+
+/// The sizes of pages. With one row each, every row gives a cursor. With two, the store sorts within a page.
+const LIMITS: [usize; 2] = [1, 2];
+
+/// Reads a page, given the name of a view, its parameters, a limit and a cursor.
+pub(crate) type PageReader<'a> = &'a dyn Fn(&str, &Json, usize, Option<&str>) -> Result<Page<Json>, String>;
+
+/// Reads a page of a store, as a [`PageReader`] does.
+pub(crate) fn read<S: Store>(
+    store: &S,
+    view: &str,
+    parameters: &Json,
+    limit: usize,
+    cursor: Option<&str>,
+) -> Result<Page<Json>, String> {
+    let index = S::QUERIES.iter().position(|query| query.name == view).ok_or("the store has no pages of it")?;
+    let request = PageRequest::new::<S>(index, parameters, limit, cursor).map_err(|error| error.to_string())?;
+    Ok(store.read_page(&request))
+}
+
+/// The sets of rows whose pages are as declared, each with the index of the view.
+#[derive(Debug, Default)]
+pub(super) struct PageCheck(RwLock<Map<(usize, Vec<Arc<Row>>), ()>>);
+
+impl PageCheck {
+    /// Compares the queries of a store. If `lags`, an `eventual` view is compared only when it has caught up.
+    pub(super) fn compare(
+        &self,
+        system: &System,
+        observed: &Observed,
+        lags: bool,
+        read: PageReader<'_>,
+    ) -> Result<(), Fault> {
+        for (index, view) in system.views.iter().enumerate().filter(|(_, view)| view.query.is_some()) {
+            let is_behind = |mut rows: Vec<_>| {
+                rows.sort();
+                rows != observed.views[index]
+            };
+            if lags
+                && view.freshness == Freshness::Eventual
+                && interpret::view_rows(system, view, &observed.rows).is_ok_and(is_behind)
+            {
+                continue;
+            }
+            let rows = observed.rows.shared_rows().filter(|(entity, _)| *entity == view.entity);
+            let key = (index, rows.map(|(_, row)| Arc::clone(row)).collect());
+            if !self.0.read().unwrap_or_else(PoisonError::into_inner).contains_key(&key) {
+                compare_view(system, view, &observed.rows, &LIMITS, read)
+                    .map_err(|words| Fault::Pages(view.freshness, words))?;
+                self.0.write().unwrap_or_else(PoisonError::into_inner).insert(key, ());
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Reads all pages of a view for all parameters, and describes the first difference.
+pub(crate) fn compare_view(
+    system: &System,
+    view: &View,
+    world: &World,
+    limits: &[usize],
+    read: PageReader<'_>,
+) -> Result<(), String> {
+    let Some(query) = &view.query else { return Ok(()) };
+    for input in inputs(system, view, query, world) {
+        let values = query.parameters.iter().zip(&input.0);
+        let parameters: Json = values
+            .filter_map(|(it, value)| {
+                Some((it.wire.as_str(), reference::encode_value(system, &it.ty, value.as_ref()?)))
+            })
+            .collect();
+        let expected = interpret::query_rows(system, view, world, &input).map_err(|error| error.to_string())?;
+        let expected: Vec<Json> = expected.iter().map(|row| reference::encode_view_row(system, view, row)).collect();
+        for limit in limits {
+            compare_pages(&expected, *limit, |cursor| read(view.name.as_str(), &parameters, *limit, cursor))
+                .map_err(|words| format!("the view `{}` for {parameters} in pages of {limit}: {words}", view.name))?;
+        }
+    }
+    Ok(())
+}
+
+fn compare_pages(
+    mut expected: &[Json],
+    limit: usize,
+    read: impl Fn(Option<&str>) -> Result<Page<Json>, String>,
+) -> Result<(), String> {
+    let mut cursor = None;
+    loop {
+        let page = read(cursor.as_deref())?;
+        let (rows, rest) = expected.split_at(limit.min(expected.len()));
+        if page.rows != rows {
+            return Err(format!("a page has the rows {} instead of {}", Json::from(page.rows), Json::from(rows)));
+        }
+        match (&page.next, rest) {
+            (None, []) => return Ok(()),
+            (None, _) => return Err("a page has no cursor although rows follow".to_owned()),
+            (Some(_), []) => return Err("the last page has a cursor".to_owned()),
+            (Some(_), _) => (cursor, expected) = (page.next, rest),
+        }
+    }
+}
+
+/// The parameters that match a row, and those that differ from these in one parameter: it is absent, or matches another
+/// row. So every selector both holds and fails wherever the rows allow that.
+fn inputs(system: &System, view: &View, query: &Query, world: &World) -> BTreeSet<Input> {
+    let matching = |row| {
+        let scope = Scope::row(system, world, view.entity, row);
+        let part = |steps: &[Step]| {
+            let selector = query.selectors.iter().find(|it| it.parameter.steps == steps)?;
+            Some(scope.find(&selector.column).ok()??.into_owned())
+        };
+        let each = query.parameters.iter().enumerate();
+        Input(each.map(|(index, it)| Some(value(system, &it.ty, &mut vec![Step::Input(index)], &part))).collect())
+    };
+    let matching: BTreeSet<Input> = world.rows(view.entity).map(matching).collect();
+    let mut all = matching.clone();
+    let without = |input: &Input| {
+        Input(query.parameters.iter().zip(&input.0).map(|(it, value)| value.clone().filter(|_| !it.optional)).collect())
+    };
+    for (index, parameter) in query.parameters.iter().enumerate() {
+        let values: BTreeSet<_> =
+            matching.iter().map(|it| &it.0[index]).chain(parameter.optional.then_some(&None)).collect();
+        for mut input in matching.iter().flat_map(|it| [it.clone(), without(it)]) {
+            for value in &values {
+                input.0[index].clone_from(value);
+                all.insert(input.clone());
+            }
+        }
+    }
+    all
+}
+
+/// A value of a type with the parts that `part` knows for their steps, and any legal value elsewhere.
+fn value(system: &System, ty: &Type, steps: &mut Vec<Step>, part: &dyn Fn(&[Step]) -> Option<Value>) -> Value {
+    if let Some(value) = part(steps) {
+        return value;
+    }
+    match ty {
+        Type::Ref(entity) => value(system, system.identity(*entity), steps, part),
+        Type::Named(id) => match &system.type_def(*id).kind {
+            TypeKind::Newtype(_, Some(range)) => Value::Int(range.low),
+            TypeKind::Newtype(base, None) => value(system, base, steps, part),
+            TypeKind::Enum(_) => Value::Variant(0),
+            TypeKind::External(_) => Value::json(&Json::Bool(false)),
+            TypeKind::Record(fields) => {
+                let field = |(index, field): (usize, &Field)| {
+                    steps.push(Step::Field(index));
+                    let value = (!field.optional).then(|| value(system, &field.ty, steps, part));
+                    steps.pop();
+                    value
+                };
+                Value::Record(fields.iter().enumerate().map(field).collect())
+            }
+        },
+        Type::Bool => Value::Bool(false),
+        Type::Int => Value::Int(0),
+        Type::String => Value::text(""),
+        Type::Timestamp => Value::from(&selvedge_spec::ir::Literal::Timestamp("2000-01-01T00:00:00Z".to_owned())),
+        Type::Json => Value::json(&Json::Bool(false)),
+        Type::List(_) | Type::Set(_) => Value::List(Arc::new([])),
+    }
+}

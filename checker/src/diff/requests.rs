@@ -1,0 +1,114 @@
+//! Compares what a request leaves to the server, and the parameters, the order and the actor of a view.
+
+use super::claims::Notes;
+use super::{Paired, Versions, paired};
+use selvedge_spec::ir::{Field, Path, Query, Step, System, View};
+use selvedge_spec::print::Printer;
+use std::collections::BTreeSet;
+
+/// A change of a supplied value changes what clients must send, or which rows they reach.
+pub(super) fn supplied(Versions { old, new }: Versions<'_>, notes: &mut Notes) {
+    for value in paired(&old.supplied, &new.supplied, |it| it.field.name.as_str()) {
+        let name = &value.item().field.name;
+        let what = match value {
+            Paired::Added(_) => format!("the server now supplies `{name}`"),
+            Paired::Removed(_) => format!("the server no longer supplies `{name}`"),
+            Paired::Both(before, after) if before.isolates == after.isolates => continue,
+            Paired::Both(_, after) => format!("`{name}` {} isolates", if after.isolates { "now" } else { "no longer" }),
+        };
+        notes.breaks(what, None);
+    }
+    for (before, after) in
+        paired(&old.commands, &new.commands, |it| it.name.as_str()).into_iter().filter_map(Paired::both)
+    {
+        let is_sent = after.due.is_none() && after.from.is_none();
+        if is_sent && !old.supplied.is_empty() {
+            filled(Versions { old, new }, [&before.inputs, &after.inputs], &format!("`{}`", before.name), notes);
+        }
+    }
+}
+
+/// Compares the places that the server fills in the inputs that both versions have.
+fn filled(Versions { old, new }: Versions<'_>, [before, after]: [&[Field]; 2], owner: &str, notes: &mut Notes) {
+    let places = |system: &System, input: &Field| -> BTreeSet<String> {
+        let parts = system.supplied_parts(std::slice::from_ref(input)).unwrap_or_default();
+        parts.iter().map(|part| format!("{} {}", part.path.join("."), part.value.field.name)).collect()
+    };
+    for (before, after) in paired(before, after, |it| it.wire.as_str()).into_iter().filter_map(Paired::both) {
+        if places(old, before) != places(new, after) {
+            notes.breaks(format!("the server supplies other parts of `{}` of {owner}", before.wire), None);
+        }
+    }
+}
+
+pub(super) fn query(versions @ Versions { old, new }: Versions<'_>, before: &View, after: &View, notes: &mut Notes) {
+    let view = format!("the view `{}`", before.name);
+    let actor = |system: &System, view: &View| {
+        view.actor.map_or("any actor".to_owned(), |id| format!("`{}`", system.actors[id.0].name))
+    };
+    let (first, second) = (actor(old, before), actor(new, after));
+    if first != second {
+        notes.add(after.actor.is_some(), format!("{view} was read by {first} and is now read by {second}"), None);
+    }
+    let (first, second) = match (&before.query, &after.query) {
+        (None, None) => return,
+        (None, Some(_)) => return notes.breaks(format!("{view} is now read in pages"), None),
+        (Some(_), None) => return notes.breaks(format!("{view} is no longer read in pages"), None),
+        (Some(first), Some(second)) => (first, second),
+    };
+    let (old_form, new_form) =
+        (WireForm { system: old, view: before, query: first }, WireForm { system: new, view: after, query: second });
+    if old_form.order() != new_form.order() {
+        notes.breaks(format!("{view} has another order: `{}`", Printer::new(new).view_order(after).join(", ")), None);
+    }
+    filled(versions, [&first.parameters, &second.parameters], &view, notes);
+    for parameter in paired(&first.parameters, &second.parameters, |it| it.wire.as_str()) {
+        let name = &parameter.item().wire;
+        match parameter {
+            Paired::Removed(_) => notes.breaks(format!("{view} no longer has the parameter `{name}`"), None),
+            Paired::Added(added) => notes.add(!added.optional, format!("{view} has the new parameter `{name}`"), None),
+            Paired::Both(was, is) if old_form.selectors(was) != new_form.selectors(is) => {
+                notes.breaks(format!("the parameter `{name}` selects other rows of {view}"), None);
+            }
+            // A parameter has the type of the columns that it selects, and those are compared with the rows.
+            Paired::Both(was, is) if was.optional == is.optional => {}
+            Paired::Both(_, is) => {
+                let what = if is.optional { "optional" } else { "required" };
+                notes.add(!is.optional, format!("the parameter `{name}` of {view} is now {what}"), None);
+            }
+        }
+    }
+}
+
+/// A query in wire names, which a renamed field keeps.
+struct WireForm<'a> {
+    system: &'a System,
+    view: &'a View,
+    query: &'a Query,
+}
+
+impl WireForm<'_> {
+    fn path(&self, path: &Path) -> Vec<&str> {
+        let fields = self.system.fields_along(self.system.entity(self.view.entity), &self.query.parameters, path);
+        fields.iter().map(|field| field.wire.as_str()).collect()
+    }
+
+    /// Variants and states sort as declared, so their order is a part of the view's.
+    fn order(&self) -> Vec<(Vec<&str>, bool, Vec<&str>)> {
+        let Some(stored) = selvedge_spec::storage::query(self.system, self.view) else { return Vec::new() };
+        let each = self.query.order.iter().map(|key| {
+            let choices = match &stored.values[stored.position(&key.column)].kind {
+                selvedge_spec::storage::SortKind::Choice(names) => names.iter().map(|(_, wire)| *wire).collect(),
+                _ => Vec::new(),
+            };
+            (self.path(&key.column), key.is_descending, choices)
+        });
+        each.collect()
+    }
+
+    fn selectors(&self, parameter: &Field) -> BTreeSet<(Vec<&str>, &str, Vec<&str>)> {
+        let index = self.query.parameters.iter().take_while(|it| it.wire != parameter.wire).count();
+        let own = self.query.selectors.iter().filter(|it| it.parameter.steps[0] == Step::Input(index));
+        own.map(|it| (self.path(&it.column), it.comparison.symbol(), self.path(&it.parameter))).collect()
+    }
+}

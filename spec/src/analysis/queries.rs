@@ -1,0 +1,275 @@
+//! Queries: splits the condition of a view by its use of parameters, and completes the order.
+//!
+//! Everything that is accepted here can be answered by reading one range of an index, so a page costs the same anywhere.
+
+use super::conditions::LocalScope;
+use super::wire_names::check_distinct_fields;
+use crate::ast::{PathDecl, SortDecl, ViewDecl};
+use crate::code::Code;
+use crate::diagnostics::Diagnostic;
+use crate::ir::{Comparison, Expr, Field, Name, Path, Query, Root, Selector, Slot, SortKey, SpanId, Step, View};
+use crate::print::Printer;
+use crate::storage::conjuncts;
+use std::collections::BTreeSet;
+
+/// The most optional parameters that are compared by `==`. Each doubles the number of indexes.
+const MOST_OPTIONAL: usize = 3;
+/// The most columns that an index of `PostgreSQL` has.
+const MOST_COLUMNS: usize = 32;
+/// The names that a request for a page uses besides the parameters.
+const RESERVED: [&str; 2] = ["limit", "cursor"];
+
+/// Sets the query of a view, and leaves in its filter only what reads no parameter.
+pub(super) fn resolve(decl: &ViewDecl, parameters: &[Field], local: &LocalScope<'_>, view: &mut View) {
+    let condition = view.filter.take();
+    let mut local = local.clone();
+    if decl.filter.is_some() || !decl.whole {
+        local.known.learn(condition.as_ref(), true);
+    }
+    let sorted: Vec<_> = decl.order.iter().map(|column| sorted_column(column, &local)).collect();
+    // After an error, a type, a parameter or a part of the condition may be missing.
+    let Some(sorted) = sorted.into_iter().collect::<Option<Vec<_>>>().filter(|_| local.scope.problems() == 0) else {
+        return;
+    };
+    let query =
+        Query { parameters: parameters.to_vec(), condition, tenant: None, selectors: Vec::new(), order: Vec::new() };
+    let mut resolver = QueryResolver { local: &local, view, query };
+    if let Some(filter) = resolver.complete(&decl.order, sorted) {
+        let query = resolver.query;
+        (view.filter, view.query) = (filter.0, Some(query));
+    }
+}
+
+/// The path of a column after `order by`.
+fn sorted_column(decl: &SortDecl, local: &LocalScope<'_>) -> Option<Path> {
+    let first = &decl.names[0];
+    if decl.names.len() == 1 && first.text == "state" {
+        return Some(column(Slot::State));
+    }
+    let names = [Name { text: "self".to_owned(), at: first.at }].into_iter().chain(decl.names.iter().cloned());
+    let written = PathDecl { key: None, names: names.collect() };
+    let (path, _, is_optional) = local.source_path(&written)?;
+    if is_optional && !local.known.is_some(&path) {
+        let problem =
+            Diagnostic::new(Code::BadQuery, first.at, format!("`{written}` may be absent, so it cannot sort"));
+        local.scope.report(problem.help(format!("add `{written} is some` to `rows when`")));
+        return None;
+    }
+    Some(path)
+}
+
+fn column(slot: Slot) -> Path {
+    Path { root: Root::Row, steps: vec![Step::Slot(slot)] }
+}
+
+/// The part of a condition that reads no parameter, if there is one.
+struct Filter(Option<Expr>);
+
+/// Completes one query. A method that returns `None` has reported an error.
+struct QueryResolver<'a> {
+    local: &'a LocalScope<'a>,
+    view: &'a View,
+    query: Query,
+}
+
+impl QueryResolver<'_> {
+    fn complete(&mut self, decls: &[SortDecl], sorted: Vec<Path>) -> Option<Filter> {
+        self.add_tenant();
+        let filter = self.split()?;
+        self.check_parameters()?;
+        for (decl, path) in decls.iter().zip(sorted) {
+            self.sort_by(&path, decl.is_descending, decl.names[0].at)?;
+        }
+        self.sort_by(&column(Slot::Key), decls.last().is_some_and(|last| last.is_descending), self.view.name.at)?;
+        self.check_index()?;
+        Some(filter)
+    }
+
+    fn refuse<T>(&self, at: SpanId, message: String, help: &str) -> Option<T> {
+        self.local.scope.report(Diagnostic::new(Code::BadQuery, at, message).help(help));
+        None
+    }
+
+    fn printer(&self) -> Printer<'_> {
+        Printer::new(self.local.system).on(self.view.entity).with_inputs(&self.query.parameters)
+    }
+
+    /// Selects the rows of the caller's tenant, whatever the view says.
+    fn add_tenant(&mut self) {
+        let system = self.local.system;
+        let Some((tenant, column)) = system.tenant().zip(system.tenant_of(self.view.entity)) else { return };
+        let parameters = &mut self.query.parameters;
+        let index = parameters.iter().position(|it| it.name.text == tenant.field.name.text).unwrap_or_else(|| {
+            parameters.push(tenant.field.clone());
+            check_distinct_fields(parameters.iter(), self.local.scope);
+            parameters.len() - 1
+        });
+        self.query.tenant = Some(index);
+        let parameter = Path { root: Root::Input, steps: vec![Step::Input(index)] };
+        self.query.selectors.push(Selector { column, comparison: Comparison::Eq, parameter });
+    }
+
+    /// Makes selectors of the parts of the condition that read parameters, and returns the others.
+    fn split(&mut self) -> Option<Filter> {
+        let Some(condition) = self.query.condition.clone() else { return Some(Filter(None)) };
+        if let Some((what, help)) = beyond_an_index(&condition) {
+            let message = format!("`{}` is read in pages, and no index knows {what}", self.view.name);
+            return self.refuse(self.view.name.at, message, help);
+        }
+        if !reads_input(&condition) {
+            return Some(Filter(Some(condition)));
+        }
+        let mut filter = Vec::new();
+        for part in parts(&condition) {
+            if !reads_input(&part) {
+                filter.push(part);
+            } else if let Some(selectors) = self.selectors(&part) {
+                self.query.selectors.extend(selectors);
+            } else {
+                let message = format!("no index finds the rows with `{}`", self.printer().expr(&part));
+                let help = "join comparisons such as `self.a == input.a` by `&&`; for an optional parameter, write \
+                            `(input.a is none || self.a == input.a)`";
+                return self.refuse(self.view.name.at, message, help);
+            }
+        }
+        Some(Filter(if filter.len() > 1 { Some(Expr::All(filter)) } else { filter.pop() }))
+    }
+
+    /// The selectors that mean the same as a part of the condition, if there are such.
+    fn selectors(&self, part: &Expr) -> Option<Vec<Selector>> {
+        let (parameter, rest) = match part {
+            Expr::Any(either) if let [Expr::Is(parameter, false), rest] = &either[..] => (parameter, rest),
+            Expr::Implies(premise, rest) if let Expr::Is(parameter, true) = &**premise => (parameter, &**rest),
+            // The test that an optional parameter is present comes before this part, and has been refused.
+            _ => return self.comparison(part),
+        };
+        let (tests, comparisons): (Vec<_>, Vec<_>) = parts(rest).into_iter().partition(|it| matches!(it, Expr::Is(..)));
+        let selectors = comparisons.iter().map(|it| self.comparison(it)).collect::<Option<Vec<_>>>()?.concat();
+        // A selector is false for a row that lacks its value, so it implies these tests.
+        let is_implied = |test: &Expr| {
+            matches!(test, Expr::Is(path, true) if path.root == Root::Row
+                && selectors.iter().any(|it| it.column.steps.starts_with(&path.steps)))
+        };
+        let is_own = |it: &Selector| parameter.root == Root::Input && parameter.steps == it.parameter.steps[..1];
+        (!selectors.is_empty() && selectors.iter().all(is_own) && tests.iter().all(is_implied)).then_some(selectors)
+    }
+
+    /// The selectors of a comparison between a column and a parameter: one for each single value.
+    fn comparison(&self, part: &Expr) -> Option<Vec<Selector>> {
+        let (comparison, [Expr::Path(left), Expr::Path(right)]) = part.as_comparison()? else { return None };
+        let (column, comparison, parameter) = match (&left.root, &right.root) {
+            _ if comparison == Comparison::Ne => return None,
+            (Root::Row, Root::Input) => (left, comparison, right),
+            (Root::Input, Root::Row) => (right, comparison.mirrored(), left),
+            _ => return None,
+        };
+        let selector = |steps: Vec<Step>| Selector {
+            column: column.extended(&steps),
+            comparison,
+            parameter: parameter.extended(&steps),
+        };
+        Some(self.leaves(&column)?.into_iter().map(selector).collect())
+    }
+
+    fn leaves(&self, column: &Path) -> Option<Vec<Vec<Step>>> {
+        let system = self.local.system;
+        let fields = system.fields_along(system.entity(self.view.entity), &[], column);
+        fields.last().map_or(Some(vec![Vec::new()]), |field| system.leaves(&field.ty))
+    }
+
+    fn check_parameters(&self) -> Option<()> {
+        for (index, Field { name, wire, optional, .. }) in self.query.parameters.iter().enumerate() {
+            if RESERVED.contains(&wire.as_str()) {
+                return self.refuse(
+                    name.at,
+                    format!("a request for a page has its own `{wire}`"),
+                    "choose another name",
+                );
+            }
+            if *optional && self.local.system.supplier(&self.query.parameters[index]).is_some() {
+                return self.refuse(name.at, format!("the server always supplies `{name}`"), "remove the `?`");
+            }
+            if !self.query.selectors.iter().any(|it| it.parameter.steps[0] == Step::Input(index)) {
+                let help = format!("compare it in `rows when`, as in `self.{name} == input.{name}`, or remove it");
+                return self.refuse(name.at, format!("the parameter `{name}` selects nothing"), &help);
+            }
+        }
+        Some(())
+    }
+
+    /// Appends the single values of a column to the order.
+    fn sort_by(&mut self, path: &Path, is_descending: bool, at: SpanId) -> Option<()> {
+        let whole = self.printer().path(&Path { root: Root::Row, steps: path.steps[..1].to_vec() });
+        let Some(leaves) = self.leaves(path) else {
+            let message =
+                format!("`{}` has no order, and the pages of `{}` need one", self.printer().path(path), self.view.name);
+            return self.refuse(at, message, "use single values, or records of at most 64 that are not optional");
+        };
+        if !self.view.fields.iter().any(|shown| Step::Slot(shown.slot) == path.steps[0]) {
+            let message = format!("`{whole}` sorts `{}`, so its cursors would reveal it", self.view.name);
+            return self.refuse(at, message, "add it to `show`");
+        }
+        for column in leaves.iter().map(|steps| path.extended(steps)) {
+            if self.query.order.iter().all(|key| key.column != column) {
+                self.query.order.push(SortKey { column, is_descending });
+            }
+        }
+        Some(())
+    }
+
+    /// An index has the columns that are compared by `==`, and then the order. So only the first of that has a range.
+    fn check_index(&self) -> Option<()> {
+        let (query, at) = (&self.query, self.view.name.at);
+        let (equal, ranges): (Vec<_>, Vec<_>) = query.selectors.iter().partition(|it| it.comparison == Comparison::Eq);
+        let is_fixed = |column: &Path| equal.iter().any(|it| it.column == *column && !query.is_optional(it));
+        let first = query.order.iter().map(|key| &key.column).find(|column| !is_fixed(column));
+        if let Some(range) = ranges.iter().find(|it| Some(&it.column) != first && !is_fixed(&it.column)) {
+            let column = self.printer().path(&range.column);
+            let message = format!("no index finds a range of `{column}` in the order of `{}`", self.view.name);
+            return self.refuse(at, message, "name that column first after `order by`");
+        }
+        let optional: BTreeSet<_> =
+            equal.iter().filter(|it| query.is_optional(it)).map(|it| it.parameter.steps[0]).collect();
+        if optional.len() > MOST_OPTIONAL {
+            let message = format!(
+                "`{}` needs an index for each combination of {} optional parameters",
+                self.view.name,
+                optional.len()
+            );
+            return self.refuse(at, message, "keep at most 3 that are compared by `==`, and declare another view");
+        }
+        let columns = query.selectors.iter().map(|it| &it.column).chain(query.order.iter().map(|key| &key.column));
+        if columns.collect::<BTreeSet<_>>().len() > MOST_COLUMNS {
+            let message = format!("the index of `{}` would have more than {MOST_COLUMNS} columns", self.view.name);
+            return self.refuse(at, message, "select and sort by fewer values");
+        }
+        Some(())
+    }
+}
+
+/// Conditions that all hold exactly if this one does, in the order of their evaluation.
+fn parts(condition: &Expr) -> Vec<Expr> {
+    let mut found = Vec::new();
+    conjuncts(condition, true, &mut found);
+    found
+        .into_iter()
+        .map(|(part, truth)| if truth { part.clone() } else { Expr::Not(Box::new(part.clone())) })
+        .collect()
+}
+
+fn reads_input(expr: &Expr) -> bool {
+    let mut found = false;
+    expr.visit_paths(&mut |path| found |= path.root == Root::Input);
+    found
+}
+
+/// Describes what a condition reads that is not in an index of its row, with a remedy.
+fn beyond_an_index(condition: &Expr) -> Option<(&'static str, &'static str)> {
+    if condition.reads_clock() {
+        Some(("`now`", "compare with a parameter, or let a command with `due` change the state"))
+    } else if condition.relates_rows() {
+        Some(("other rows", "copy the value into the row"))
+    } else {
+        condition.reads_elements().then_some(("the elements of a list", "keep the result in a field of its own"))
+    }
+}

@@ -1,0 +1,104 @@
+//! The calls that read a page of a view.
+//!
+//! The schema has an SQL view for each query. It applies the filter, and has a column for each value that selects or
+//! sorts, in a form that every database compares alike. An index has the same expressions.
+
+use crate::backend::{Backend, fetch};
+use crate::read::select_cell;
+use crate::rows::checked;
+use crate::statement::Statement;
+use crate::transaction::Guard;
+use crate::{Database, Error, cell, mapping};
+use selvedge::query::{Comparison, Condition, Page, PageRequest, Query, SortValue};
+use selvedge::storage::{Column, ColumnType, Mapping, Persistent, Table};
+use selvedge::wire::Decode;
+use serde_json::Value;
+
+impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
+    /// Reads at most `limit` rows of a view, without a lock. `cursor` is the [`next`](Page::next) of the page before.
+    ///
+    /// # Errors
+    /// [`Error::Request`] for a wrong limit or cursor, and as [`read_page`](Self::read_page).
+    pub async fn page<Q: Query<Store = S>>(
+        &self,
+        query: &Q,
+        limit: usize,
+        cursor: Option<&str>,
+    ) -> Result<Page<Q::Row>, Error> {
+        let page = self.read_page(&query.request(limit, cursor)?).await?;
+        page.decode().map_err(|error| Error::Request(error.into()))
+    }
+
+    /// Reads the page that a caller asks for, with its rows as JSON.
+    ///
+    /// # Errors
+    /// If the database could not store a parameter, a row is illegal, or the database fails.
+    pub async fn read_page(&self, request: &PageRequest) -> Result<Page<Value>, Error> {
+        let mut connection = self.pool().acquire().await?;
+        let page = async { read::<S, B>(Guard::<B>::for_reading(&mut connection).await?.connection(), request).await };
+        match page.await {
+            Ok(page) => Ok(page),
+            Err(error) => Err(Self::cause(&mut connection, error).await),
+        }
+    }
+}
+
+/// Reads a page in one statement, so its rows are those of one instant.
+pub(crate) async fn read<S: Persistent, B: Backend>(
+    connection: &mut B::Connection,
+    request: &PageRequest,
+) -> Result<Page<Value>, Error> {
+    let table = &S::LAYOUT.tables[request.layout().table];
+    let ranges = request.ranges();
+    if ranges.is_empty() {
+        return Ok(request.finish(Vec::new()));
+    }
+    let mut sql = Statement::new(B::DIALECT);
+    select(&mut sql, table, request, &ranges)?;
+    let rows = fetch::<B>(connection, sql).await?.into_iter();
+    let rows = rows.map(|cells| cell::load_row(table, cells.into_iter().skip(1), |row| checked::<S>(table, row)));
+    Ok(request.finish(rows.collect::<Result<_, _>>()?))
+}
+
+/// Selects the first rows of each range, and the first of all these.
+fn select(sql: &mut Statement, table: &Table, request: &PageRequest, ranges: &[Vec<Condition>]) -> Result<(), Error> {
+    sql.push("SELECT NULL");
+    mapping::all_leaves(table).for_each(|column| select_cell(sql, column));
+    sql.push(" FROM (");
+    for (index, range) in ranges.iter().enumerate() {
+        sql.push(if index == 0 { "" } else { " UNION ALL " });
+        sql.push("SELECT * FROM (SELECT * FROM ").name(request.layout().sql_view).push(" t");
+        for (index, condition) in range.iter().enumerate() {
+            compare(sql.push(if index == 0 { " WHERE " } else { " AND " }), request, condition)?;
+        }
+        first_rows(sql, request).push(") t");
+    }
+    first_rows(sql.push(") t"), request);
+    Ok(())
+}
+
+fn compare(sql: &mut Statement, request: &PageRequest, condition: &Condition) -> Result<(), Error> {
+    sql.push("t.selvedge_").number(condition.value).push(match condition.comparison {
+        Comparison::Eq => " = ",
+        Comparison::Lt => " < ",
+        Comparison::Le => " <= ",
+        Comparison::Gt => " > ",
+        Comparison::Ge => " >= ",
+    });
+    let (ty, value) = match &condition.operand {
+        SortValue::Int(number) => (ColumnType::Int, Value::from(*number)),
+        SortValue::Text(text) => (ColumnType::Text, text.as_str().into()),
+        SortValue::Timestamp(instant) => (ColumnType::Timestamp, instant.to_string().into()),
+    };
+    let name = request.layout().values[condition.value].path[0];
+    sql.value(&Column { name, wire: name, ty, mapping: Mapping::Plain }, Some(&value)).map(drop)
+}
+
+/// The limit is in the text, because a plan that does not know it may sort all rows instead of reading the index.
+fn first_rows<'s>(sql: &'s mut Statement, request: &PageRequest) -> &'s mut Statement {
+    for (index, (value, descends)) in request.order().iter().enumerate() {
+        sql.push(if index == 0 { " ORDER BY " } else { ", " }).push("t.selvedge_").number(*value);
+        sql.push(if *descends { " DESC" } else { "" });
+    }
+    sql.push(" LIMIT ").number(request.rows_needed())
+}
