@@ -71,9 +71,9 @@ fn select(sql: &mut Statement, table: &Table, request: &PageRequest, ranges: &[V
         for (index, condition) in range.iter().enumerate() {
             compare(sql.push(if index == 0 { " WHERE " } else { " AND " }), request, condition)?;
         }
-        first_rows(sql, request).push(") t");
+        first_rows(sql, request, range).push(") t");
     }
-    first_rows(sql.push(") t"), request);
+    first_rows(sql.push(") t"), request, &[]);
     Ok(())
 }
 
@@ -95,8 +95,10 @@ fn compare(sql: &mut Statement, request: &PageRequest, condition: &Condition) ->
 }
 
 /// The limit is in the text, because a plan that does not know it may sort all rows instead of reading the index.
-fn first_rows<'s>(sql: &'s mut Statement, request: &PageRequest) -> &'s mut Statement {
-    for (index, (value, descends)) in request.order().iter().enumerate() {
+fn first_rows<'s>(sql: &'s mut Statement, request: &PageRequest, range: &[Condition]) -> &'s mut Statement {
+    // `SQLite` would sort the whole range if its order named an expression that a condition fixes.
+    let is_fixed = |value| range.iter().any(|it| it.value == value && it.comparison == Comparison::Eq);
+    for (index, (value, descends)) in request.order().iter().filter(|(value, _)| !is_fixed(*value)).enumerate() {
         sql.push(if index == 0 { " ORDER BY " } else { ", " }).push("t.selvedge_").number(*value);
         sql.push(if *descends { " DESC" } else { "" });
     }
