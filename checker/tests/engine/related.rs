@@ -44,12 +44,17 @@ fn the_search_without_a_cache_has_the_same_limit() {
     assert!(report.contains("× Ticket with up to 21 contents"), "{report}");
 }
 
-/// A packed world has two halves of 64 bits. Beyond them, the engine searches without a cache.
+/// A packed world gets another word for every 64 bits. Beyond 128 identities, several share a bit in terms.
 #[test]
 fn worlds_of_any_width_are_counted() {
-    for (tickets, is_cached) in [(64, true), (65, true), (128, true), (129, false)] {
-        let report = interpreted(&declared(&queue(tickets, 1, "")), &within("all", EngineChoice::Exact));
-        assert_eq!((report.worlds, report.method.contains("reused")), (tickets + 1, is_cached));
+    for tickets in [64, 65, 128, 129, 200] {
+        let rules =
+            format!("reach last: Ticket[{tickets}] is some; always some_missing: count(t in Ticket) < {tickets};");
+        let report = interpreted(&declared(&queue(tickets, 1, &rules)), &within("all", EngineChoice::Exact));
+        assert_eq!((report.worlds, report.method.contains("reused")), (tickets + 1, true));
+        for name in ["last", "some_missing"] {
+            assert_eq!(rule(&report, name).path.as_ref().map(Vec::len), Some(tickets), "{name}");
+        }
     }
 }
 

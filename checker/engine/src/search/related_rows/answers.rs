@@ -8,7 +8,7 @@
 
 use crate::search::related_rows::execute::{Executor, LocalAction, Tally};
 use crate::search::related_rows::ground::Grounder;
-use crate::search::related_rows::identities::{ContentSet, Identity, Packed, Unfit, Unpacked};
+use crate::search::related_rows::identities::{ContentSet, Identity, IdentitySet, Packed, Unfit, Unpacked};
 use crate::search::related_rows::terms::{Term, Terms, narrow};
 use crate::state_graph::WorldId;
 use crate::support::fast_map::{Map, Set};
@@ -30,6 +30,8 @@ pub(super) enum Query<'a> {
 /// The answer to a query.
 pub(super) struct CachedAnswer {
     pub(super) tally: Tally,
+    /// See [`Executor::command`].
+    pub(super) touched: Option<IdentitySet>,
     /// The steps that change the world, in [`Executor::transitions`].
     pub(super) transitions: Range<u32>,
     /// `None` unless code under check gave the answer.
@@ -40,7 +42,8 @@ pub(super) struct CachedAnswer {
 struct ExpectedStep {
     command: usize,
     reply: Reply,
-    flipped: Packed,
+    /// `None` if the step changes nothing.
+    flipped: Option<Packed>,
     /// The index in [`CachedAnswers::tested`].
     outcome: usize,
 }
@@ -125,7 +128,7 @@ impl<'a> CachedAnswers<'a> {
 
     fn execute(&mut self, query: Query<'a>, id: WorldId, world: &Unpacked) -> Result<CachedAnswer, Unfit> {
         let start = self.executor.transitions.len();
-        let mut expected = None;
+        let (mut expected, mut touched) = (None, None);
         let tally = match query {
             Query::Rule(index, body) => self.executor.rule(index, body, id, world),
             Query::View(..) => {
@@ -135,14 +138,20 @@ impl<'a> CachedAnswers<'a> {
             }
             Query::Command(command) => {
                 self.executed += 1;
-                let tally = self.executor.command(command, id, world)?;
+                let tally;
+                (tally, touched) = self.executor.command(command, id, world)?;
                 if self.checks_code {
                     expected = Some(Box::new(self.expected_step(command, start, world)?));
                 }
                 tally
             }
         };
-        Ok(CachedAnswer { tally, transitions: narrow(start)..narrow(self.executor.transitions.len()), expected })
+        Ok(CachedAnswer {
+            tally,
+            touched,
+            transitions: narrow(start)..narrow(self.executor.transitions.len()),
+            expected,
+        })
     }
 
     /// Returns the result of the command whose transitions begin at `start`.
@@ -155,7 +164,7 @@ impl<'a> CachedAnswers<'a> {
             self.tested.len() - 1
         });
         self.tested[outcome].add(&self.executor.identities.content_set(world));
-        Ok(ExpectedStep { command, reply, flipped: at_once.map_or(0, |step| step.flipped), outcome })
+        Ok(ExpectedStep { command, reply, flipped: at_once.map(|step| step.flipped.clone()), outcome })
     }
 
     /// Returns the contents with which the code has given the outcome of an answer.
@@ -168,9 +177,9 @@ impl<'a> CachedAnswers<'a> {
         let Some(expected) = &self.all[answer as usize].expected else { return Ok(()) };
         let executor = &mut self.executor;
         let before = executor.store(world)?;
-        let after = match expected.flipped {
-            0 => before.clone(),
-            flipped => executor.restore(&executor.identities.unpack(world.packed ^ flipped))?,
+        let after = match &expected.flipped {
+            None => before.clone(),
+            Some(flipped) => executor.restore(&executor.identities.unpack(world.packed().xor(flipped).words()))?,
         };
         self.executed += 1;
         self.tested[expected.outcome].add(&executor.identities.content_set(world));

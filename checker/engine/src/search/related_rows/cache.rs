@@ -7,7 +7,7 @@ use crate::rules::{Builtin, RuleSet};
 use crate::search::related_rows::answers::{CachedAnswers, Query};
 use crate::search::related_rows::diagram::DecisionDiagram;
 use crate::search::related_rows::execute::{Executor, Tally};
-use crate::search::related_rows::identities::{ContentSet, Identities, Packed, Unfit, Unpacked};
+use crate::search::related_rows::identities::{ContentSet, Identities, IdentitySet, Unfit, Unpacked};
 use crate::search::related_rows::terms::{Operator, Term, Terms};
 use crate::state_graph::WorldId;
 use selvedge_spec::ir::RuleBody;
@@ -34,8 +34,10 @@ struct QueryGroup {
 struct GroupAnswer {
     answers: Box<[u32]>,
     tally: Tally,
-    /// The flipped bits and the number of each transition.
-    transitions: Box<[(Packed, u32)]>,
+    /// The identities that each of the commands may change; `None` if none has an answer.
+    touched: Option<IdentitySet>,
+    /// The first word of the flipped bits, and the number of each transition.
+    transitions: Box<[(u64, u32)]>,
     /// Contents with which the code under check has given each of the outcomes.
     tested: ContentSet,
 }
@@ -58,7 +60,7 @@ impl QueryGroup {
         all: &mut CachedAnswers<'_>,
         (id, world): (WorldId, &Unpacked),
         contents: &ContentSet,
-    ) -> Result<&GroupAnswer, Unfit> {
+    ) -> Result<(), Unfit> {
         let leaf = self.diagram.insert(&mut all.terms, &all.executor.identities, world);
         if leaf == self.leaves.len() {
             let values = all.terms.operands(self.diagram.value(leaf)).to_vec();
@@ -77,7 +79,7 @@ impl QueryGroup {
                 leaf.tested.retain(all.tested(*answer));
             }
         }
-        Ok(leaf)
+        Ok(())
     }
 }
 
@@ -88,17 +90,12 @@ impl GroupAnswer {
         for answer in answers.iter().map(|answer| &all.all[*answer as usize]) {
             tally.add(&answer.tally);
             let numbers = answer.transitions.clone();
-            transitions.extend(numbers.map(|number| (all.executor.transitions[number as usize].flipped, number)));
+            transitions
+                .extend(numbers.map(|number| (all.executor.transitions[number as usize].flipped.word(0), number)));
         }
-        Self { answers, tally, transitions: transitions.into(), tested: ContentSet::default() }
-    }
-
-    #[inline]
-    fn apply(&self, world: &Unpacked, tally: &mut Tally, successors: &mut Vec<(Packed, u32)>) {
-        tally.add(&self.tally);
-        for (flipped, number) in &self.transitions {
-            successors.push((world.packed ^ flipped, *number));
-        }
+        let touched = answers.iter().filter_map(|answer| all.all[*answer as usize].touched.clone());
+        let touched = touched.reduce(|one, other| one.and(&other));
+        Self { answers, tally, touched, transitions: transitions.into(), tested: ContentSet::default() }
     }
 }
 
@@ -150,49 +147,53 @@ impl<'a> AnswerCache<'a> {
         &self.answers.executor.identities
     }
 
-    /// Expands a world if all answers are known: appends each successor with the number of its transition.
-    pub(super) fn look_up(&self, world: &Unpacked, successors: &mut Vec<(Packed, u32)>) -> Option<Tally> {
-        let (mut tally, contents) = self.begin(world);
-        for group in &self.groups {
-            group.find(world, &contents)?.apply(world, &mut tally, successors);
-        }
-        Some(self.exercise_by_rows(world, tally))
-    }
-
-    /// Does the same as [`AnswerCache::look_up`], and computes the answers that are missing. Without `takes_steps`, it
-    /// only evaluates the rules over worlds.
-    pub(super) fn expand(
-        &mut self,
-        (id, world): (WorldId, &Unpacked),
+    /// Returns the tally of a world; `None` if an answer is missing. Passes each transition to `found`, as in
+    /// [`GroupAnswer::transitions`]. Without `takes_steps`, it only evaluates the rules over worlds.
+    #[inline]
+    pub(super) fn look_up(
+        &self,
+        world: &Unpacked,
         takes_steps: bool,
-        successors: &mut Vec<(Packed, u32)>,
-    ) -> Result<Tally, Unfit> {
-        let (mut tally, contents) = self.begin(world);
-        for group in self.groups.iter_mut().filter(|group| takes_steps || !group.has_steps) {
-            let answer = match group.find(world, &contents) {
-                Some(answer) => answer,
-                None => group.fill(&mut self.answers, (id, world), &contents)?,
-            };
-            answer.apply(world, &mut tally, successors);
-        }
-        Ok(self.exercise_by_rows(world, tally))
-    }
-
-    /// Returns the tally of a world before any answer, and the contents with which each outcome has to be tested.
-    fn begin(&self, world: &Unpacked) -> (Tally, ContentSet) {
-        let mut tally = Tally::new(&self.answers.executor.rules);
-        tally.exercised.extend(&self.always_exercised);
-        (tally, if self.answers.checks_code { self.identities().content_set(world) } else { ContentSet::default() })
-    }
-
-    fn exercise_by_rows(&self, world: &Unpacked, mut tally: Tally) -> Tally {
-        if self.identities().has_row_outside(world, 0) {
-            tally.exercised.insert(Builtin::FactsHold);
-            if tally.touched == 0 || self.identities().has_row_outside(world, tally.touched) {
-                tally.exercised.insert(Builtin::OthersUntouched);
+        mut found: impl FnMut(u64, u32),
+    ) -> Option<Tally> {
+        let (identities, contents) = (self.identities(), self.contents_to_test(world));
+        let mut tally = Tally { steps: 0, exercised: self.always_exercised.clone() };
+        let has_rows = identities.has_row_outside(world, &IdentitySet::default());
+        let mut has_untouched_row = false;
+        for group in self.groups.iter().filter(|group| takes_steps || !group.has_steps) {
+            let answer = group.find(world, &contents)?;
+            tally.add(&answer.tally);
+            for (flipped, number) in &answer.transitions {
+                found(*flipped, *number);
+            }
+            if has_rows && !has_untouched_row {
+                has_untouched_row = answer.touched.as_ref().is_some_and(|it| identities.has_row_outside(world, it));
             }
         }
-        tally
+        if has_rows {
+            tally.exercised.insert(Builtin::FactsHold);
+        }
+        if has_untouched_row {
+            tally.exercised.insert(Builtin::OthersUntouched);
+        }
+        Some(tally)
+    }
+
+    /// Computes the answers that [`AnswerCache::look_up`] lacks in a world.
+    pub(super) fn fill(&mut self, (id, world): (WorldId, &Unpacked), takes_steps: bool) -> Result<(), Unfit> {
+        let contents = self.contents_to_test(world);
+        for group in self.groups.iter_mut().filter(|group| takes_steps || !group.has_steps) {
+            if group.find(world, &contents).is_none() {
+                group.fill(&mut self.answers, (id, world), &contents)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns the contents of a world with which each outcome has to be tested.
+    #[inline]
+    fn contents_to_test(&self, world: &Unpacked) -> ContentSet {
+        if self.answers.checks_code { self.identities().content_set(world) } else { ContentSet::default() }
     }
 
     /// Halves each group whose diagram is too large for a search that has found this many worlds.

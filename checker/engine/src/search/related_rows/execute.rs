@@ -4,7 +4,7 @@ use crate::limits::Limits;
 use crate::rules::compiled::CompiledRules;
 use crate::rules::{Builtin, Evaluation, RuleId, RuleSet, evaluate};
 use crate::search::Lockstep;
-use crate::search::related_rows::identities::{Identities, IdentitySet, Packed, Unfit, Unpacked};
+use crate::search::related_rows::identities::{Identities, Identity, IdentitySet, Packed, Unfit, Unpacked};
 use crate::state_graph::{Action, Delivery, InFlightCommand, StateGraph, SystemState, WorldId};
 use crate::subject::OpaqueWorld;
 use crate::task::Task;
@@ -50,7 +50,7 @@ fn first_copy(command: u32, in_flight: &[InFlightCommand]) -> usize {
 }
 
 /// A step that changes the world.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Transition {
     /// The bits of the packed world that the step flips.
     pub(super) flipped: Packed,
@@ -64,20 +64,18 @@ pub(super) struct Transition {
 pub(super) struct Tally {
     pub(super) steps: u64,
     pub(super) exercised: RuleSet,
-    /// The identities that each of the steps may change. Any other row exercises `others_untouched`.
-    pub(super) touched: IdentitySet,
 }
 
 impl Tally {
+    #[inline]
     pub(super) fn new(rules: &CompiledRules) -> Self {
-        Self { steps: 0, exercised: RuleSet::new(rules.count), touched: IdentitySet::MAX }
+        Self { steps: 0, exercised: RuleSet::new(rules.count) }
     }
 
     #[inline]
     pub(super) fn add(&mut self, other: &Self) {
         self.steps += other.steps;
         self.exercised.extend(&other.exercised);
-        self.touched &= other.touched;
     }
 }
 
@@ -129,11 +127,12 @@ impl<'a> Executor<'a> {
 
     /// Returns the store of the system under check in a world.
     pub(super) fn store(&mut self, world: &Unpacked) -> Result<OpaqueWorld, Unfit> {
-        if let Some((_, store)) = self.restored.as_ref().filter(|(packed, _)| *packed == world.packed) {
+        let packed = world.packed();
+        if let Some((_, store)) = self.restored.as_ref().filter(|(last, _)| *last == packed) {
             return Ok(store.clone());
         }
         let store = self.restore(world)?;
-        self.restored = Some((world.packed, store.clone()));
+        self.restored = Some((packed, store.clone()));
         Ok(store)
     }
 
@@ -185,8 +184,14 @@ impl<'a> Executor<'a> {
         tally
     }
 
-    /// Executes a command in each way in which it can be delivered, and appends its transitions.
-    pub(super) fn command(&mut self, command: usize, id: WorldId, world: &Unpacked) -> Result<Tally, Unfit> {
+    /// Executes a command in each way in which it can be delivered, and appends its transitions. Also returns the
+    /// identities that it may change, if it has an answer. Any other row exercises `others_untouched`.
+    pub(super) fn command(
+        &mut self,
+        command: usize,
+        id: WorldId,
+        world: &Unpacked,
+    ) -> Result<(Tally, Option<IdentitySet>), Unfit> {
         let state = SystemState { store: self.store(world)?, flights: self.identities.in_flight(world), clock: None };
         self.lockstep.start_at(&state);
         let actions = self.lockstep.actions(&state, &[command]).into_iter();
@@ -199,10 +204,13 @@ impl<'a> Executor<'a> {
         for (action, after) in steps.into_iter().filter(|(_, after)| after.number != 0) {
             let rows_after = graph.rows(after.number).ok_or(Unfit::System)?;
             let packed = self.pack(&rows_after, &after.world)?;
-            let (flipped, action) = (packed ^ world.packed, LocalAction::new(action, &state.flights));
+            let (flipped, action) = (packed.xor(&world.packed()), LocalAction::new(action, &state.flights));
             // The cache key contains only the rows that the declaration lets the step change.
-            let allowed = touched.or_else(|| self.addressed(command)).unwrap_or(0);
-            if self.identities.owners(flipped) & !allowed != 0 {
+            let is_allowed = |owner: Identity| match &touched {
+                Some(touched) => touched.contains(owner.into()),
+                None => self.addressed(command) == Some(owner),
+            };
+            if !self.identities.owners(&flipped).all(is_allowed) {
                 return Err(Unfit::System);
             }
             self.transitions.push(Transition { flipped, action, answer: after.answer.filter(|_| rows_after != rows) });
@@ -212,7 +220,7 @@ impl<'a> Executor<'a> {
             let record = graph.record(rule);
             for (witness, is_error) in [(record.decided, false), (record.meaningless, true)] {
                 let Some(witness) = witness else { continue };
-                let (step_there, after) = reached.get(&witness.world).copied().unzip();
+                let (step_there, after) = reached.get(&witness.world).cloned().unzip();
                 let action = witness.act.map(|action| LocalAction::new(action, &state.flights)).or(step_there);
                 self.record(rule, is_error, RuleFinding { world: id, action, after, detail: record.detail.clone() });
             }
@@ -225,11 +233,11 @@ impl<'a> Executor<'a> {
         self.coverage.moves.extend(graph.moves);
         self.coverage.states.extend(graph.states);
         self.coverage.event_faults.extend(graph.event_faults);
-        Ok(Tally { steps: graph.steps, exercised, touched: touched.unwrap_or(IdentitySet::MAX) })
+        Ok((Tally { steps: graph.steps, exercised }, touched))
     }
 
-    fn addressed(&self, command: usize) -> Option<IdentitySet> {
-        self.identities.addressed(&self.task.system, &self.task.commands[command]).map(|identity| 1 << identity)
+    fn addressed(&self, command: usize) -> Option<Identity> {
+        self.identities.addressed(&self.task.system, &self.task.commands[command])
     }
 
     /// Returns the identities that the declaration lets a command change; `None` if it gives no answer.
@@ -237,7 +245,7 @@ impl<'a> Executor<'a> {
         let (id, input) = &self.task.commands[command];
         let step = interpret::step(&self.task.system, rows, *id, input).ok()?;
         let others = step.others.iter().filter_map(|other| self.identities.find(other.entity, &other.key));
-        Some(others.fold(self.addressed(command)?, |set, identity| set | 1 << identity))
+        Some(others.chain([self.addressed(command)?]).map(usize::from).collect())
     }
 
     fn record(&mut self, rule: RuleId, is_error: bool, finding: RuleFinding) {

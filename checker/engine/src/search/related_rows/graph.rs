@@ -45,7 +45,7 @@ impl RelatedRows<'_> {
 
     /// Computes a value for each world.
     fn map_worlds<T>(&self, mut value: impl FnMut(&Unpacked) -> T) -> Vec<T> {
-        let mut world = Unpacked::EMPTY;
+        let mut world = self.cache.identities().unpack(&[]);
         let values = (0..self.worlds.len()).map(|id| {
             self.cache.identities().unpack_into(self.worlds.get(id), &mut world);
             value(&world)

@@ -1,10 +1,11 @@
-//! The identities of a bound, the contents found for each, and worlds packed into one integer.
+//! The identities of a bound, the contents found for each, and worlds packed into bits.
 //!
 //! Contents are numbered in the order of their discovery, and a packed world holds one such number for each identity.
 //! An identity whose numbers need another bit gets the lowest unused one. So its bits are not adjacent, and all worlds
 //! that were packed before keep their meaning.
 
 use crate::memory::list_elements;
+use crate::search::related_rows::bits::Bits;
 use crate::state_graph::InFlightCommand;
 use crate::support::fast_map::Map;
 use crate::task::Task;
@@ -16,21 +17,24 @@ use std::sync::Arc;
 /// The entity and the key of a row.
 pub(super) type RowKey = (EntityId, Value);
 
-/// A packed world. The world without rows is 0.
-pub(super) type Packed = u128;
+/// A packed world. The world without rows has no bits.
+pub(super) type Packed = Bits;
 
 /// The index of an identity. Identities are sorted by entity and key.
-pub(super) type Identity = u8;
+pub(super) type Identity = u16;
 
 /// A set of identities, with one bit for each.
-pub(super) type IdentitySet = u128;
+pub(super) type IdentitySet = Bits;
+
+/// The largest number of identities. Each command has a term that may read all of them.
+const MAX_IDENTITIES: usize = 512;
 
 /// The reason why the search cannot go on.
 #[derive(Debug)]
 pub(super) enum Unfit {
     /// A step created rows whose identities the search does not know. It can start again with them.
     NewIdentities(Vec<RowKey>),
-    /// The system breaks an assumption of the search, or a world does not fit into [`Packed`].
+    /// The system breaks an assumption of the search, or has too many identities.
     System,
 }
 
@@ -48,8 +52,6 @@ struct Contents {
     /// For each content, the set of it alone.
     sets: Vec<ContentSet>,
     numbers: Map<Content, u32>,
-    /// The positions of the identity's bits in a packed world, least significant first.
-    bits: Vec<usize>,
 }
 
 /// A set of contents of any identities. If a bound has more than 256 contents, several share a bit.
@@ -75,14 +77,21 @@ impl ContentSet {
 /// A world with the content number of each identity.
 #[derive(Clone, Debug)]
 pub(super) struct Unpacked {
-    pub(super) packed: Packed,
-    /// Any [`Identity`] is a valid index, which saves the bounds check.
-    contents: [u32; 256],
+    words: Vec<u64>,
+    contents: Vec<u32>,
 }
 
 impl Unpacked {
-    pub(super) const EMPTY: Self = Self { packed: 0, contents: [0; 256] };
+    pub(super) fn packed(&self) -> Packed {
+        Packed::from_words(&self.words)
+    }
 
+    /// Returns the content number of each identity.
+    pub(super) fn contents(&self) -> &[u32] {
+        &self.contents
+    }
+
+    #[inline]
     pub(super) fn content(&self, identity: Identity) -> u32 {
         self.contents[usize::from(identity)]
     }
@@ -103,7 +112,7 @@ pub(super) struct Identities {
 impl Identities {
     /// Numbers these identities.
     pub(super) fn new(keys: &BTreeSet<RowKey>) -> Result<Self, Unfit> {
-        if keys.len() > IdentitySet::BITS as usize {
+        if keys.len() > MAX_IDENTITIES {
             return Err(Unfit::System);
         }
         let contents = keys.iter().map(|_| Contents::default()).collect();
@@ -161,39 +170,61 @@ impl Identities {
     }
 
     /// Returns true if a world has a row outside a set of identities.
-    pub(super) fn has_row_outside(&self, world: &Unpacked, set: IdentitySet) -> bool {
-        self.all().any(|identity| self.row(identity, world.content(identity)).is_some() && set >> identity & 1 == 0)
+    #[inline]
+    pub(super) fn has_row_outside(&self, world: &Unpacked, set: &IdentitySet) -> bool {
+        self.contents_in(world).enumerate().any(|(identity, content)| content.row.is_some() && !set.contains(identity))
     }
 
     /// Returns the contents of a world as a set.
+    #[inline]
     pub(super) fn content_set(&self, world: &Unpacked) -> ContentSet {
         let mut set = ContentSet::default();
-        for (contents, number) in self.contents.iter().zip(&world.contents) {
+        for (contents, number) in self.contents.iter().zip(world.contents()) {
             set.add(&contents.sets[*number as usize]);
         }
         set
     }
 
     /// Returns the identities that own these bits of a packed world.
-    pub(super) fn owners(&self, bits: Packed) -> IdentitySet {
-        let owners = self.bits.iter().enumerate().filter(|(position, _)| bits >> position & 1 == 1);
-        owners.fold(0, |set, (_, (identity, _))| set | 1 << identity)
+    pub(super) fn owners(&self, bits: &Packed) -> impl Iterator<Item = Identity> {
+        bits.positions().map(|position| self.bits[position].0)
+    }
+
+    /// Returns the number of words that a packed world needs so far.
+    pub(super) fn width(&self) -> usize {
+        self.bits.len().div_ceil(64).max(1)
     }
 
     /// Changes `world` into another world. The cost depends on the number of bits in which they differ.
-    pub(super) fn unpack_into(&self, packed: Packed, world: &mut Unpacked) {
-        let mut changed = packed ^ std::mem::replace(&mut world.packed, packed);
-        while changed != 0 {
-            let (identity, value) = self.bits[changed.trailing_zeros() as usize];
-            world.contents[usize::from(identity)] ^= value;
-            changed &= changed - 1;
+    #[inline]
+    pub(super) fn unpack_into(&self, words: &[u64], world: &mut Unpacked) {
+        if world.words.len() < words.len() {
+            world.words.resize(words.len(), 0);
+        }
+        for (index, known) in world.words.iter_mut().enumerate() {
+            let word = words.get(index).copied().unwrap_or(0);
+            let mut changed = word ^ std::mem::replace(known, word);
+            while changed != 0 {
+                let (identity, value) = self.bits[index * 64 + changed.trailing_zeros() as usize];
+                world.contents[usize::from(identity)] ^= value;
+                changed &= changed - 1;
+            }
         }
     }
 
-    pub(super) fn unpack(&self, packed: Packed) -> Unpacked {
-        let mut world = Unpacked::EMPTY;
-        self.unpack_into(packed, &mut world);
+    pub(super) fn unpack(&self, words: &[u64]) -> Unpacked {
+        let mut world = Unpacked { words: Vec::new(), contents: vec![0; self.keys.len()] };
+        self.unpack_into(words, &mut world);
         world
+    }
+
+    /// Packs the content number of each identity into at least [`Identities::width`] words.
+    pub(super) fn pack_into(&self, numbers: &[u32], words: &mut [u64]) {
+        words.fill(0);
+        for (word, bits) in words.iter_mut().zip(self.bits.chunks(64)) {
+            let is_set = |(identity, value): &(Identity, u32)| numbers[usize::from(*identity)] & value != 0;
+            *word = bits.iter().rev().fold(0, |word, bit| word << 1 | u64::from(is_set(bit)));
+        }
     }
 
     fn contents_in<'s>(&'s self, world: &'s Unpacked) -> impl Iterator<Item = &'s Content> {
@@ -237,14 +268,11 @@ impl Identities {
             let identity = self.addressed(&task.system, &task.commands[command.command as usize]);
             contents[usize::from(identity.ok_or(Unfit::System)?)].in_flight.push(command.clone());
         }
-        let mut packed = 0;
-        for (identity, content) in self.all().zip(contents) {
-            let number = self.number(identity, content)?;
-            for (digit, position) in self.contents[usize::from(identity)].bits.iter().enumerate() {
-                packed |= Packed::from(number >> digit & 1) << position;
-            }
-        }
-        Ok(packed)
+        let numbers = self.all().zip(contents).map(|(identity, content)| self.number(identity, content));
+        let numbers: Vec<u32> = numbers.collect::<Result<_, _>>()?;
+        let mut words = vec![0; self.width()];
+        self.pack_into(&numbers, &mut words);
+        Ok(Packed::from_words(&words))
     }
 
     /// Returns the number of a content, and adds the content if it is new.
@@ -255,10 +283,6 @@ impl Identities {
         }
         let number = u32::try_from(contents.all.len()).map_err(|_| Unfit::System)?;
         if number.is_power_of_two() {
-            if self.bits.len() == Packed::BITS as usize {
-                return Err(Unfit::System);
-            }
-            contents.bits.push(self.bits.len());
             self.bits.push((identity, number));
         }
         let mut set = ContentSet::default();

@@ -1,7 +1,7 @@
 //! The search for systems whose rows are related: their commands read or change rows that they do not address.
 //!
 //! It is a breadth-first search that finds the same worlds in the same order as [`BreadthFirst`](super::BreadthFirst).
-//! But a world is one integer, and the search looks its steps up instead of executing them.
+//! But a world is a string of bits, and the search looks its steps up instead of executing them.
 //!
 //! An *identity* is an entity with a key, whether such a row exists or not. Its *content* is the row, if it exists, and
 //! the commands in flight to it. A world assigns a content to each identity. A *query* is a command of the bound or a
@@ -9,10 +9,11 @@
 //!
 //! | module | job |
 //! |---|---|
-//! | `identities`, `worlds` | number contents, pack worlds, and keep the visited ones |
+//! | `identities`, `bits`, `worlds` | number contents, pack worlds, and keep the visited ones |
 //! | `keys`, `probes`, `ground` | derive terms over contents from the declaration |
 //! | `terms`, `simplify`, `diagram` | evaluate such terms with decision diagrams |
 //! | `cache`, `answers`, `execute` | find the answers in a world, and compute those that are missing |
+//! | `batch`, `expand` | visit many worlds at once, on all threads |
 //! | `graph`, `result` | provide paths, the graph for liveness checking, and the result |
 //!
 //! Terms only decide which worlds share an answer; each answer comes from the interpreter and the code under check. The
@@ -20,9 +21,12 @@
 //! or the system does not fit for another reason, the engine searches without a cache.
 
 mod answers;
+mod batch;
+mod bits;
 mod cache;
 mod diagram;
 mod execute;
+mod expand;
 mod graph;
 mod ground;
 mod identities;
@@ -35,21 +39,17 @@ mod worlds;
 
 use crate::limits::Stop;
 use crate::progress::Stage;
-use crate::rules::RuleSet;
 use crate::search::Explored;
 use crate::state_graph::WorldId;
-use crate::support::fast_map::Map;
-use crate::support::sync::thread;
 use crate::task::Task;
+use batch::BatchBuffers;
 use cache::AnswerCache;
-use execute::{Executor, Tally};
-use identities::{Identities, Packed, RowKey, Unfit, Unpacked, named_rows};
+use execute::Executor;
+use expand::Counts;
+use identities::{Identities, Packed, RowKey, Unfit, named_rows};
 use std::collections::BTreeSet;
 use std::ops::Range;
 use worlds::VisitedWorlds;
-
-/// The smallest number of worlds for which a thread pays off. In tests, threads share even a small level.
-const MIN_WORLDS_PER_THREAD: u32 = if cfg!(test) { 1 } else { 1024 };
 
 /// The largest number of steps in a batch. The search checks its time and its memory between batches.
 const MAX_BATCH_STEPS: usize = 1 << 21;
@@ -83,72 +83,90 @@ struct RelatedRows<'a> {
     edges: Vec<(WorldId, u32)>,
     /// For each expanded world, the end of its steps in `edges`.
     edge_ends: Vec<usize>,
-    steps: u128,
+    keeps_edges: bool,
+    /// The worlds at the current depth that are yet to be visited.
+    level: Range<WorldId>,
     depth: u32,
-    /// The number of worlds that exercise exactly these rules.
-    exercised: Map<RuleSet, u64>,
+    counts: Counts,
+    buffers: BatchBuffers,
     stop: Option<Stop>,
-}
-
-/// Worlds that a thread has looked up in advance.
-#[derive(Default)]
-struct LookedUp {
-    /// For each world, its tally and the range of its successors; `None` if an answer was missing.
-    worlds: Vec<Option<(Tally, Range<usize>)>>,
-    successors: Vec<(Packed, u32)>,
 }
 
 impl<'a> RelatedRows<'a> {
     /// Creates a search that has found the first worlds.
     fn new(task: &'a Task, keys: &BTreeSet<RowKey>) -> Result<Self, Unfit> {
         let mut executor = Executor::new(task, Identities::new(keys)?);
-        let mut worlds = VisitedWorlds::default();
+        let mut worlds = VisitedWorlds::new();
         for world in task.first_states() {
             let known = executor.identities.content_count();
             let rows = task.subject.observe(&world.store).map_err(|_| Unfit::System)?.rows;
-            worlds.insert(executor.pack(&rows, &world)?, None);
+            // HOOK(symmetry): first worlds.
+            worlds.insert_first(executor.pack(&rows, &world)?.words());
             // The step that produces a content checks its facts and its views. No step has produced these.
             if executor.identities.content_count() > known {
                 executor.check_world(world.store)?;
             }
         }
+        worlds.widen(executor.identities.width());
+        let keeps_edges = executor.rules.needs_edges;
+        let cache = AnswerCache::new(executor)?;
+        task.watch.begin(Stage::Levels, None);
+        task.watch.found(worlds.len().into(), 0);
         Ok(Self {
             task,
-            cache: AnswerCache::new(executor)?,
+            cache,
+            level: 0..worlds.len(),
             worlds,
             expanded: 0,
             edges: Vec::new(),
             edge_ends: Vec::new(),
-            steps: 0,
+            keeps_edges,
             depth: 0,
-            exercised: Map::default(),
+            counts: Counts::default(),
+            buffers: BatchBuffers::default(),
             stop: None,
         })
     }
 
     /// Visits all worlds, level by level. After a limit, it still evaluates the rules in those that it has found.
     fn run(mut self) -> Result<Self, Unfit> {
-        let watch = &self.task.watch;
-        watch.begin(Stage::Levels, None);
-        watch.found(self.worlds.len().into(), 0);
-        let max_batch = terms::narrow(MAX_BATCH_STEPS / self.task.commands.len().max(64));
-        let mut level = 0..self.worlds.len();
-        while level.start < self.worlds.len() {
-            if level.is_empty() {
-                level.end = self.worlds.len();
-                self.depth += 1;
-            }
-            let (found, expanded) = (self.worlds.len(), self.expanded);
-            // Early batches are small, because most of their answers are missing.
-            let end = level.end.min(level.start + (level.start / 8 + 4).min(max_batch).max(1));
-            self.stop = self.stop.or_else(|| self.task.over()).or_else(|| self.is_full().then_some(Stop::Memory));
-            self.cache.split_large_groups(found);
-            self.visit(level.start..end)?;
-            level.start = end;
-            watch.found((self.worlds.len() - found).into(), self.depth + 1);
-            watch.expanded((self.expanded - expanded).into());
-        }
+        while self.visit_next_batch()? {}
+        self.buffers = BatchBuffers::default();
         Ok(self)
+    }
+
+    /// Visits some more worlds. Returns false if there are none.
+    fn visit_next_batch(&mut self) -> Result<bool, Unfit> {
+        let (task, found, expanded) = (self.task, self.worlds.len(), self.expanded);
+        if self.level.start == found {
+            return Ok(false);
+        }
+        if self.level.is_empty() {
+            self.level.end = found;
+            self.depth += 1;
+        }
+        self.stop = self.stop.or_else(|| task.over()).or_else(|| self.is_full().then_some(Stop::Memory));
+        self.stop = self.stop.or_else(|| task.limits.reached(self.depth, found.into()));
+        self.cache.split_large_groups(found);
+        let batch = self.level.start..self.level.start + terms::narrow(self.batch_size());
+        self.level.start = batch.end;
+        self.visit(batch)?;
+        task.watch.found((self.worlds.len() - found).into(), self.depth + 1);
+        task.watch.expanded((self.expanded - expanded).into());
+        Ok(true)
+    }
+
+    fn batch_size(&self) -> usize {
+        let task = self.task;
+        // Early batches are small, because most of their answers are missing.
+        let mut size = (self.level.start as usize / 8 + 4).min(MAX_BATCH_STEPS / task.commands.len().max(64));
+        if let (Some(limit), None) = (task.limits.worlds, self.stop) {
+            // The limit applies before each world, so only the last world of a batch may reach it.
+            let in_flight = self.cache.identities().all().map(|row| task.late[self.cache.identities().key(row).0.0]);
+            let most_steps = in_flight.fold(2 * task.commands.len() + 1, usize::saturating_add);
+            size = size.min((limit - self.worlds.len() as usize) / most_steps);
+        }
+        size.clamp(1, self.level.len())
     }
 
     fn is_full(&self) -> bool {
@@ -157,87 +175,19 @@ impl<'a> RelatedRows<'a> {
         bytes as u64 > self.task.limits.max_bytes() || self.worlds.len() > MAX_WORLDS
     }
 
-    /// Visits a batch of worlds in the order of their numbers. Threads only read, so they do not affect the result.
-    fn visit(&mut self, batch: Range<WorldId>) -> Result<(), Unfit> {
-        let parts = self.look_up_in_parallel(&batch);
-        let mut looked_up = parts.iter().flat_map(|part| {
-            let worlds = part.worlds.iter().map(Option::as_ref);
-            worlds.map(|known| known.map(|(tally, range)| (tally, &part.successors[range.clone()])))
-        });
-        let (mut world, mut successors) = (Unpacked::EMPTY, Vec::new());
-        for id in batch {
-            self.stop = self.stop.or_else(|| self.task.limits.reached(self.depth, self.worlds.len().into()));
-            successors.clear();
-            let tally = if let (Some((tally, known)), None) = (looked_up.next().flatten(), self.stop) {
-                successors.extend_from_slice(known);
-                tally.clone()
-            } else {
-                self.cache.identities().unpack_into(self.worlds.get(id), &mut world);
-                let tally = self.cache.expand((id, &world), self.stop.is_none(), &mut successors)?;
-                self.drop_visited(&mut successors);
-                tally
-            };
-            self.steps += u128::from(tally.steps);
-            *self.exercised.entry(tally.exercised).or_default() += 1;
-            if self.stop.is_none() {
-                self.add_successors(id, &mut successors);
-            }
-        }
-        Ok(())
+    /// Adds everything to the cache that threads need to expand a world.
+    fn fill(&mut self, id: WorldId) -> Result<(), Unfit> {
+        self.cache.fill((id, &self.unpacked(id)), self.stop.is_none())
+        // HOOK(symmetry): if `self.stop.is_none()`, intern what the representatives of `self.successors(id)?` need.
     }
 
-    fn needs_edges(&self) -> bool {
-        self.cache.answers.executor.rules.needs_edges
-    }
-
-    /// Drops the successors that the search knows, unless a rule needs the edges to them.
-    fn drop_visited(&self, successors: &mut Vec<(Packed, u32)>) {
-        if !self.needs_edges() {
-            successors.retain(|(world, _)| !self.worlds.contains(*world));
-        }
-    }
-
-    fn add_successors(&mut self, from: WorldId, successors: &mut [(Packed, u32)]) {
-        let transitions = &self.cache.answers.executor.transitions;
-        successors.sort_unstable_by_key(|(_, transition)| transitions[*transition as usize].action);
-        for (world, transition) in successors {
-            let to = self.worlds.insert(*world, Some(from));
-            if self.needs_edges() {
-                self.edges.push((to, *transition));
-            }
-        }
-        if self.needs_edges() {
-            self.edge_ends.push(self.edges.len());
-        }
-        self.expanded = from + 1;
-    }
-
-    /// Looks up a batch in equal parts, one for each thread. Returns no parts if one thread is enough.
-    fn look_up_in_parallel(&self, batch: &Range<WorldId>) -> Vec<LookedUp> {
-        let threads = self.task.threads.min(batch.len() / MIN_WORLDS_PER_THREAD as usize);
-        if threads < 2 || self.stop.is_some() {
-            return Vec::new();
-        }
-        let size = batch.len().div_ceil(threads);
-        thread::scope(|scope| {
-            let parts = batch.clone().step_by(size).map(|start| (start..batch.end).take(size));
-            let running: Vec<_> = parts.map(|part| scope.spawn(|| self.look_up(part))).collect();
-            running.into_iter().map(|part| part.join().expect("a lookup does not panic")).collect()
-        })
-    }
-
-    fn look_up(&self, ids: impl Iterator<Item = WorldId>) -> LookedUp {
-        let (mut part, mut world, mut successors) = (LookedUp::default(), Unpacked::EMPTY, Vec::new());
-        for id in ids {
-            successors.clear();
-            self.cache.identities().unpack_into(self.worlds.get(id), &mut world);
-            part.worlds.push(self.cache.look_up(&world, &mut successors).map(|tally| {
-                self.drop_visited(&mut successors);
-                let start = part.successors.len();
-                part.successors.extend_from_slice(&successors);
-                (tally, start..part.successors.len())
-            }));
-        }
-        part
+    /// Returns the target and the transition of each step from a world to another.
+    fn successors(&mut self, id: WorldId) -> Result<Vec<(Packed, u32)>, Unfit> {
+        let (world, mut successors) = (self.unpacked(id), Vec::new());
+        self.cache.fill((id, &world), true)?;
+        let (packed, transitions) = (world.packed(), &self.cache.answers.executor.transitions);
+        let add = |_, number: u32| successors.push((packed.xor(&transitions[number as usize].flipped), number));
+        self.cache.look_up(&world, true, add).ok_or(Unfit::System)?;
+        Ok(successors)
     }
 }

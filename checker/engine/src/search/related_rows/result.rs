@@ -4,6 +4,7 @@ use crate::liveness;
 use crate::rules::{Builtin, RuleId, Ruling};
 use crate::search::related_rows::RelatedRows;
 use crate::search::related_rows::execute::{LocalAction, RuleFinding};
+use crate::search::related_rows::identities::Packed;
 use crate::search::{Explored, Method};
 use crate::state_graph::{PathStep, WorldId};
 use std::sync::Arc;
@@ -20,8 +21,8 @@ impl RelatedRows<'_> {
         let contents = identities.all().map(|row| (identities.key(row).0, identities.contents_of(row))).collect();
         let coverage = self.cache.answers.executor.coverage;
         Ok(Explored {
-            worlds: self.worlds.len().into(),
-            steps: self.steps,
+            worlds: saturated(self.counts.worlds),
+            steps: self.counts.steps,
             depth: self.depth,
             cells: coverage.cells,
             moves: coverage.moves,
@@ -36,7 +37,8 @@ impl RelatedRows<'_> {
     }
 
     fn ruling(&mut self, rule: RuleId) -> Result<Ruling, String> {
-        let exercised = self.exercised.iter().filter(|(rules, _)| rules.contains(rule)).map(|(_, worlds)| worlds).sum();
+        let exercising = self.counts.exercised.iter().filter(|(rules, _)| rules.contains(rule));
+        let exercised = saturated(exercising.map(|(_, worlds)| *worlds).fold(0, u128::saturating_add));
         let mut ruling = Ruling { exercised, ..Ruling::default() };
         for (is_error, path) in [(false, &mut ruling.decided), (true, &mut ruling.meaningless)] {
             let Some(finding) = self.cache.answers.executor.findings.remove(&(rule, is_error)) else { continue };
@@ -50,8 +52,8 @@ impl RelatedRows<'_> {
     }
 
     fn path_to_finding(&mut self, finding: &RuleFinding) -> Option<Vec<PathStep>> {
-        let (last, action) = match finding.after {
-            Some(after) => (self.worlds.find(after)?, None),
+        let (last, action) = match &finding.after {
+            Some(after) => (self.worlds.find(after.words())?, None),
             None => (finding.world, finding.action),
         };
         let mut path = Vec::new();
@@ -65,9 +67,12 @@ impl RelatedRows<'_> {
 
     /// Finds the first step between two worlds again, because the search keeps only a world's parent.
     fn first_action(&mut self, from: WorldId, to: WorldId) -> Option<LocalAction> {
-        let mut successors = Vec::new();
-        self.cache.expand((from, &self.unpacked(from)), true, &mut successors).ok()?;
-        let steps = successors.iter().filter(|(world, _)| *world == self.worlds.get(to));
-        steps.map(|(_, transition)| self.cache.answers.executor.transitions[*transition as usize].action).min()
+        let target = Packed::from_words(self.worlds.get(to));
+        let steps = self.successors(from).ok()?.into_iter().filter(|(world, _)| *world == target);
+        steps.map(|(_, transition)| self.cache.answers.executor.transitions[transition as usize].action).min()
     }
+}
+
+fn saturated(count: u128) -> u64 {
+    u64::try_from(count).unwrap_or(u64::MAX)
 }

@@ -3,7 +3,7 @@
 //! Terms are hash-consed, so equal terms have equal numbers. A term is evaluated one identity at a time: substituting
 //! a content gives the *residual* term, which reads only the other identities.
 
-use crate::search::related_rows::identities::{Identities, Identity, IdentitySet};
+use crate::search::related_rows::identities::{Identities, Identity};
 use crate::support::fast_map::{Map, hash};
 use hashbrown::HashTable;
 use selvedge_spec::interpret::Value;
@@ -99,10 +99,16 @@ struct TermData {
     /// The range of the operands in [`Terms::operands`].
     start: u32,
     end: u32,
-    reads: IdentitySet,
+    /// The [`read_bit`] of each identity that the term reads.
+    reads: u128,
     /// The identity that an evaluation from left to right reads first.
     first: Option<Identity>,
     may_fail: bool,
+}
+
+/// Returns the bit that stands for an identity. If there are more than 128, several share a bit.
+fn read_bit(identity: Identity) -> u128 {
+    1 << (identity % 128)
 }
 
 /// The number of residuals that [`Terms`] remembers. It forgets them all when there are more.
@@ -201,7 +207,7 @@ impl Terms {
             operator,
             start: narrow(self.operands.len()),
             end: narrow(self.operands.len() + operands.len()),
-            reads: first.map_or(0, |identity| 1 << identity),
+            reads: first.map_or(0, read_bit),
             // An element is no constant. Its list comes first in the term, so that no search asks for this identity.
             first: first.or(matches!(operator, Operator::Element(_)).then_some(Identity::MAX)),
             may_fail: matches!(operator, Operator::Edit(_) | Operator::Present | Operator::Record | Operator::Field(_)),
@@ -221,7 +227,7 @@ impl Terms {
     /// Returns the residual of a term in the worlds in which an identity has this content.
     #[inline]
     pub(super) fn residual(&mut self, term: Term, identities: &Identities, identity: Identity, content: u32) -> Term {
-        if self.data(term).reads >> identity & 1 == 0 {
+        if self.data(term).reads & read_bit(identity) == 0 {
             return term;
         }
         let known = self.residuals.get(&(term, identity, content)).copied();
@@ -231,6 +237,9 @@ impl Terms {
     fn substitute(&mut self, term: Term, identities: &Identities, identity: Identity, content: u32) -> Term {
         let row = identities.row(identity, content);
         let residual = match self.operator(term) {
+            Operator::Content(other) | Operator::Exists(other) | Operator::Column(other, _) if other != identity => {
+                term
+            }
             Operator::Content(_) => self.number(content),
             Operator::Exists(_) => Term::truth(row.is_some()),
             Operator::Column(_, slot) => self.value(row.and_then(|row| row.slot(slot)).map(Cow::into_owned)),

@@ -1,36 +1,147 @@
 //! The visited worlds, numbered in the order of their discovery. The set is exact: it compares whole packed worlds.
+//!
+//! A hash table leads from a world to its number. It consists of *shards*, and a world's hash decides its shard. So
+//! threads can fill different shards without locks, and the table never needs its memory twice while it grows.
 
-use crate::search::related_rows::identities::Packed;
+use crate::search::related_rows::bits::trimmed;
 use crate::state_graph::{WorldId, world_id};
-use crate::support::fast_map::hash;
-use hashbrown::HashTable;
 
-/// The size up to which the set keeps a bitmap, in words for each world that its table has room for.
-const MAX_WORDS_PER_WORLD: usize = 2;
+/// The number of shards, a power of two.
+pub(super) const SHARDS: usize = 64;
 
-/// The visited worlds, each with the world from which the search reached it.
-#[derive(Debug, Default)]
-pub(super) struct VisitedWorlds {
-    /// The lower 64 bits of each world.
-    low: Vec<u64>,
-    /// The upper 64 bits, up to the last world that uses them. Most bounds need none.
-    high: Vec<u64>,
-    /// A first world is its own parent.
-    parents: Vec<WorldId>,
-    table: HashTable<WorldId>,
-    /// One bit for each small packed world, which is faster to read than the table. Empty if worlds are sparse.
-    bitmap: Vec<u64>,
-}
+/// The hash of a packed world. Words of 0 at its end do not change it, so it stays valid when worlds get wider.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) struct WorldHash(pub(super) u64);
 
-impl VisitedWorlds {
-    pub(super) fn len(&self) -> WorldId {
-        world_id(self.low.len())
+impl WorldHash {
+    #[inline]
+    pub(super) fn of(words: &[u64]) -> Self {
+        let mix = |bits: u64| (bits ^ bits >> 32).wrapping_mul(0x9E37_79B9_7F4A_7C15);
+        Self(words.iter().rev().fold(0, |hash, word| mix(mix(hash ^ word))))
     }
 
     #[inline]
-    pub(super) fn get(&self, id: WorldId) -> Packed {
-        let high = self.high.get(id as usize).copied().unwrap_or(0);
-        Packed::from(high) << 64 | Packed::from(self.low[id as usize])
+    pub(super) fn shard(self) -> usize {
+        (self.0 >> 26 & 0xFFFF) as usize % SHARDS
+    }
+
+    /// Returns the part of the hash that a shard stores.
+    #[inline]
+    fn tag(self) -> u64 {
+        self.0 >> 32
+    }
+}
+
+/// A hash table with linear probing. A slot is 0, or has a tag in its upper half and a world's number plus 1 in the
+/// lower one. The tag alone decides the first slot to try, so the table grows without reading any world.
+#[derive(Debug)]
+pub(super) struct Shard {
+    slots: Vec<u64>,
+    len: usize,
+}
+
+impl Shard {
+    #[inline]
+    fn home(&self, tag: u64) -> usize {
+        ((tag * self.slots.len() as u64) >> 32) as usize
+    }
+
+    /// Returns the first number with this tag that `is_it` accepts.
+    #[inline]
+    fn find(&self, tag: u64, is_it: impl Fn(WorldId) -> bool) -> Option<WorldId> {
+        let mut index = self.home(tag);
+        loop {
+            let Some(slot) = self.slots.get(index) else {
+                index = 0;
+                continue;
+            };
+            let id = ((slot & 0xFFFF_FFFF) as WorldId).checked_sub(1)?;
+            if slot >> 32 == tag && is_it(id) {
+                return Some(id);
+            }
+            index += 1;
+        }
+    }
+
+    /// See [`VisitedWorlds::prefetch`].
+    #[inline]
+    pub(super) fn prefetch(&self, hash: WorldHash) -> u64 {
+        self.slots[self.home(hash.tag())]
+    }
+
+    /// Adds a world that the shard does not contain.
+    #[inline]
+    pub(super) fn insert(&mut self, hash: WorldHash, id: WorldId) {
+        self.len += 1;
+        if self.len * 4 > self.slots.len() * 3 {
+            self.grow();
+        }
+        self.place(hash.tag() << 32 | u64::from(id + 1));
+    }
+
+    #[cold]
+    fn grow(&mut self) {
+        let used: Vec<u64> = self.slots.iter().copied().filter(|slot| *slot != 0).collect();
+        let size = self.slots.len() * 2;
+        // The allocator can often extend the block, whereas a new one would leave a hole that no larger shard fits.
+        self.slots.clear();
+        self.slots.resize(size, 0);
+        for slot in used {
+            self.place(slot);
+        }
+    }
+
+    #[inline]
+    fn place(&mut self, slot: u64) {
+        let mut index = self.home(slot >> 32);
+        while self.slots[index] != 0 {
+            index = if index + 1 == self.slots.len() { 0 } else { index + 1 };
+        }
+        self.slots[index] = slot;
+    }
+}
+
+/// The visited worlds, each with the world from which the search reached it.
+#[derive(Debug)]
+pub(super) struct VisitedWorlds {
+    /// The number of words of each world.
+    width: usize,
+    words: Vec<u64>,
+    /// A first world is its own parent.
+    parents: Vec<WorldId>,
+    pub(super) shards: Box<[Shard; SHARDS]>,
+}
+
+impl VisitedWorlds {
+    pub(super) fn new() -> Self {
+        // Shards of different sizes grow at different times, so the memory of the table has no jumps.
+        let shards = std::array::from_fn(|index| Shard { slots: vec![0; 16 + index % 16], len: 0 });
+        Self { width: 1, words: Vec::new(), parents: Vec::new(), shards: Box::new(shards) }
+    }
+
+    pub(super) fn len(&self) -> WorldId {
+        world_id(self.parents.len())
+    }
+
+    pub(super) fn width(&self) -> usize {
+        self.width
+    }
+
+    /// Gives each world at least this many words.
+    pub(super) fn widen(&mut self, width: usize) {
+        if width > self.width {
+            self.words.resize(self.parents.len() * width, 0);
+            for id in (0..self.parents.len()).rev() {
+                self.words.copy_within(id * self.width..(id + 1) * self.width, id * width);
+                self.words[id * width + self.width..(id + 1) * width].fill(0);
+            }
+            self.width = width;
+        }
+    }
+
+    #[inline]
+    pub(super) fn get(&self, id: WorldId) -> &[u64] {
+        &self.words[id as usize * self.width..][..self.width]
     }
 
     /// Returns the world before this one on a shortest path; `None` for a first world.
@@ -38,79 +149,89 @@ impl VisitedWorlds {
         Some(self.parents[id as usize]).filter(|parent| *parent != id)
     }
 
-    #[inline]
-    pub(super) fn find(&self, world: Packed) -> Option<WorldId> {
-        self.table.find(hash(world), |id| self.get(*id) == world).copied()
+    /// Returns the number of a world, which may have any number of words.
+    pub(super) fn find(&self, world: &[u64]) -> Option<WorldId> {
+        let hash = WorldHash::of(world);
+        self.shards[hash.shard()].find(hash.tag(), |id| trimmed(self.get(id)) == trimmed(world))
     }
 
+    /// Returns the first world that may have this hash. If there is none, no world has it.
     #[inline]
-    pub(super) fn contains(&self, world: Packed) -> bool {
-        match self.bitmap.get(word_of(world)) {
-            Some(word) => word >> (world % 64) & 1 == 1,
-            None => self.find(world).is_some(),
-        }
+    pub(super) fn guess(&self, hash: WorldHash) -> Option<WorldId> {
+        self.shards[hash.shard()].find(hash.tag(), |_| true)
     }
 
-    /// Returns the number of a world, and adds the world if it is new.
-    pub(super) fn insert(&mut self, world: Packed, parent: Option<WorldId>) -> WorldId {
-        if let Some(id) = self.find(world) {
-            return id;
-        }
+    /// Reads the slot at which the search for a hash begins. A loop of such reads has no branches, so the processor
+    /// waits for many of them at once.
+    #[inline]
+    pub(super) fn prefetch(&self, hash: WorldHash) -> u64 {
+        self.shards[hash.shard()].prefetch(hash)
+    }
+
+    /// Numbers a new world of the set's width. The caller has to insert it into its shard.
+    #[inline]
+    pub(super) fn push(&mut self, world: &[u64], parent: WorldId) -> WorldId {
         let id = self.len();
-        if self.table.len() == self.table.capacity() {
-            // Building a new table reads the worlds in order, which is faster than the table's own growth.
-            self.table = HashTable::with_capacity(self.table.len().max(32) * 2);
-            let words = word_of((0..id).fold(0, |bits, known| bits | self.get(known))).saturating_add(1);
-            self.bitmap =
-                if words <= self.table.capacity() * MAX_WORDS_PER_WORLD { vec![0; words] } else { Vec::new() };
-            (0..id).for_each(|known| self.index(known));
+        for word in world {
+            self.words.push(*word);
         }
-        #[allow(clippy::cast_possible_truncation, reason = "it splits the world into its halves")]
-        let (low, high) = (world as u64, (world >> 64) as u64);
-        if high != 0 {
-            self.high.resize(self.low.len(), 0);
-            self.high.push(high);
-        }
-        self.low.push(low);
-        self.parents.push(parent.unwrap_or(id));
-        self.index(id);
+        self.parents.push(parent);
         id
     }
 
-    fn index(&mut self, id: WorldId) {
-        let world = self.get(id);
-        if let Some(word) = self.bitmap.get_mut(word_of(world)) {
-            *word |= 1 << (world % 64);
+    /// Adds a first world, unless the set contains it.
+    pub(super) fn insert_first(&mut self, world: &[u64]) {
+        if self.find(world).is_none() {
+            self.widen(world.len());
+            let (hash, id) = (WorldHash::of(world), self.push(world, self.len()));
+            self.words.resize(self.parents.len() * self.width, 0);
+            self.shards[hash.shard()].insert(hash, id);
         }
-        self.table.insert_unique(hash(world), id, |_| unreachable!("the table has room"));
     }
 
     /// Estimates the memory of the set, in bytes.
     pub(super) fn bytes(&self) -> usize {
-        let words = self.low.capacity() + self.high.capacity() + self.bitmap.len();
-        words * size_of::<u64>() + self.parents.capacity() * size_of::<WorldId>() + self.table.allocation_size()
+        let words = self.words.capacity() + self.shards.iter().map(|shard| shard.slots.len()).sum::<usize>();
+        words * size_of::<u64>() + self.parents.capacity() * size_of::<WorldId>()
     }
 }
 
-/// Returns the index of a world's word in the bitmap.
-fn word_of(world: Packed) -> usize {
-    usize::try_from(world / 64).unwrap_or(usize::MAX)
+/// Compares two worlds of the same width. For so few words, a loop is faster than the call that `==` makes.
+#[inline]
+pub(super) fn is_same(one: &[u64], other: &[u64]) -> bool {
+    match (one, other) {
+        ([one], [other]) => one == other,
+        _ => one.iter().zip(other).all(|(one, other)| one == other),
+    }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::search::related_rows::bits::Bits;
 
+    /// The worlds get wider, and each shard grows several times.
     #[test]
     fn worlds_that_differ_in_any_bit_have_their_own_numbers() {
-        let mut visited = VisitedWorlds::default();
-        let worlds: Vec<Packed> = (0..Packed::BITS).map(|bit| 1 << bit).chain([0, 3]).collect();
+        let mut visited = VisitedWorlds::new();
+        let pairs = (0..200).flat_map(|high| (0..=high).map(move |low| Bits::from_iter([low, high])));
+        let worlds: Vec<Bits> = pairs.chain([Bits::default()]).collect();
         for _ in 0..2 {
-            for (id, world) in (0..).zip(&worlds) {
-                assert_eq!(visited.insert(*world, WorldId::checked_sub(id, 1)), id);
-                assert_eq!((visited.get(id), visited.parent(id)), (*world, id.checked_sub(1)));
-            }
+            worlds.iter().for_each(|world| visited.insert_first(world.words()));
         }
-        assert_eq!(visited.find(3 << 63), None);
+        assert_eq!(visited.len() as usize, worlds.len());
+        for (id, world) in (0..).zip(&worlds) {
+            assert_eq!((visited.find(world.words()), trimmed(visited.get(id))), (Some(id), world.words()));
+        }
+        assert_eq!(visited.find(&[7]), None);
+    }
+
+    #[test]
+    fn worlds_with_the_same_tag_are_told_apart_at_the_end_of_a_shard() {
+        let (mut shard, hash) = (Shard { slots: vec![0; 16], len: 0 }, WorldHash(u64::MAX));
+        (0..40).for_each(|id| shard.insert(hash, id));
+        for id in 0..=40 {
+            assert_eq!(shard.find(hash.tag(), |found| found == id), Some(id).filter(|id| *id < 40));
+        }
     }
 }
