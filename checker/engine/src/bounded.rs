@@ -1,14 +1,14 @@
 //! Checks within a bound.
 
 use crate::declaration::{CommandError, Declaration};
-use crate::limits::MAX_COMMANDS;
+use crate::limits::{Limits, MAX_COMMANDS, Stop};
 use crate::options::{EngineChoice, Options, all_threads};
 use crate::report::{CheckRun, Report};
-use crate::search::{BreadthFirst, Engine, Exact};
+use crate::search::{BreadthFirst, Engine, Exact, Explored};
 use crate::slicing::Slicing;
 use crate::subject::Opaque;
 use crate::task::Task;
-use crate::verdict::Exit;
+use crate::verdict::{Exit, Verdict};
 use selvedge_spec::interpret::{self, Input};
 use selvedge_spec::ir::{CommandId, System};
 use std::sync::Arc;
@@ -66,18 +66,46 @@ pub(crate) fn check_within_bound(
         started,
         watch: Arc::clone(&options.watch),
     };
-    let explored = engine.explore(&task).map_err(|fault| CommandError {
+    let report = |explored: &Explored| {
+        let run = CheckRun {
+            declaration,
+            bound,
+            commands: &commands,
+            engine: options.engine,
+            subject: described,
+            symmetry: options.symmetry,
+            took: started.elapsed(),
+        };
+        run.report(explored)
+    };
+    run_engine(engine, &task, report).map_err(|fault| CommandError {
         message: format!("error: internal error of the checker, please report it: {fault}"),
         exit: Exit::Internal,
-    })?;
-    let run = CheckRun {
-        declaration,
-        bound,
-        commands: &commands,
-        engine: options.engine,
-        subject: described,
-        symmetry: options.symmetry,
-        took: started.elapsed(),
-    };
-    Ok(run.report(&explored))
+    })
+}
+
+/// Explores a task, and returns its report. With [`Limits::fail_fast`], that is complete or has a violation, unless
+/// another limit ended the search.
+fn run_engine(engine: &dyn Engine, task: &Task, report: impl Fn(&Explored) -> Report) -> Result<Report, String> {
+    let explore =
+        |depth, fail_fast| engine.explore(&Task { limits: Limits { depth, fail_fast, ..task.limits }, ..task.clone() });
+    // A violation that zones show counts only once a real run has confirmed it, after the search. So a system with time
+    // is searched again and again, each time twice as deep.
+    let mut depths = Vec::from_iter(task.limits.fail_fast.then_some(task.limits.depth));
+    if task.limits.fail_fast && task.system.uses_time() {
+        let powers = (2..u32::BITS).map(|power| 1 << power);
+        depths = powers.filter(|depth| task.limits.depth.is_none_or(|limit| *depth < limit)).map(Some).collect();
+    }
+    for depth in depths {
+        let mut explored = explore(depth, !task.system.uses_time())?;
+        if explored.stop == Some(Stop::Depth) && depth != task.limits.depth {
+            explored.stop = Some(Stop::Violation);
+        }
+        let report = report(&explored);
+        // A report drops a violation whose path loses a message, and then the search has to go on.
+        if explored.stop != Some(Stop::Violation) || report.verdict == Verdict::Violated {
+            return Ok(report);
+        }
+    }
+    Ok(report(&explore(task.limits.depth, false)?))
 }

@@ -26,6 +26,8 @@ pub struct Limits {
     pub time: Option<Duration>,
     /// Once the worlds take this many bytes, no further world is expanded.
     pub bytes: Option<u64>,
+    /// Once a search within a bound has found a violation, no further world is expanded.
+    pub fail_fast: bool,
 }
 
 impl Limits {
@@ -68,6 +70,8 @@ pub enum Stop {
     Interrupted,
     /// Zones left something undecided: see [`ZoneSummary`](crate::search::ZoneSummary).
     Undecided,
+    /// A rule is violated, and [`Limits::fail_fast`] is set.
+    Violation,
 }
 
 impl Stop {
@@ -82,6 +86,7 @@ impl Stop {
             Self::Numbers => "there are more worlds than 64 bits can count",
             Self::Interrupted => "interrupted",
             Self::Undecided => "zones left something undecided",
+            Self::Violation => "the search stopped at the first violation",
         }
     }
 }

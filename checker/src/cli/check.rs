@@ -42,6 +42,7 @@ pub(super) fn check(args: &CheckArgs, targets: Targets<'_>, output: &Output) -> 
             worlds: args.max_worlds,
             time: args.timeout.map(Duration::from_secs),
             bytes: memory.map(|mebibytes| mebibytes.saturating_mul(1 << 20)),
+            fail_fast: args.fail_fast,
         },
         symmetry,
         slicing: Slicing::default(),

@@ -14,7 +14,7 @@ use std::time::Duration;
 
 /// The limits of the check that finds violations for the pages.
 const LIMITS: Limits =
-    Limits { depth: None, worlds: None, time: Some(Duration::from_secs(20)), bytes: Some(512 << 20) };
+    Limits { depth: None, worlds: None, time: Some(Duration::from_secs(20)), bytes: Some(512 << 20), fail_fast: false };
 
 /// The time for which the first page waits for that check.
 const PATIENCE: Duration = Duration::from_secs(2);

@@ -93,6 +93,7 @@ pub(super) fn migrate(args: MigrateArgs, targets: Targets<'_>) -> Result<Exit, C
     let limits = Limits {
         time: args.timeout.map(Duration::from_secs),
         bytes: args.memory.map(|mebibytes| mebibytes.saturating_mul(1 << 20)),
+        fail_fast: false,
         ..Limits::default()
     };
     let unbounded = UnboundedOptions { solver: args.solver, ..UnboundedOptions::default() };

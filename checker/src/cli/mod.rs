@@ -161,6 +161,9 @@ struct CheckArgs {
     /// Stop the exploration after this many seconds
     #[arg(long, value_name = "SECONDS")]
     timeout: Option<u64>,
+    /// Stop the exploration at the first violation; the rules that it has not decided by then are incomplete
+    #[arg(long, conflicts_with_all = ["unbounded", "certificate"])]
+    fail_fast: bool,
     /// Number of threads [default: one for each processor]
     #[arg(long, value_name = "THREADS")]
     threads: Option<std::num::NonZero<usize>>,

@@ -9,7 +9,7 @@ mod time;
 pub use rule_status::{RuleScope, RuleStatus, scope_of_rule};
 pub use search::SearchResult;
 
-use crate::search::{Lockstep, Slicing};
+use crate::search::{Goal, Lockstep, Slicing};
 use crate::state_graph::{Action, Delivery, InFlightCommand, SystemState, world_id};
 use crate::subject::{Fault, Opaque, Subject};
 use crate::task::Task;
@@ -104,7 +104,7 @@ pub trait DynSession: Send + Sync {
 pub struct Session {
     task: Task,
     all: Vec<usize>,
-    /// The nearest worlds, for each size in [`search::STAGES`].
+    /// The nearest worlds of a search without a cache, for each size in [`search::STAGES`].
     searched: [OnceLock<ReachableWorlds>; search::STAGES.len()],
 }
 
@@ -263,7 +263,7 @@ impl DynSession for Session {
         if self.task.system.uses_time() {
             return self.nearest_in_time(selvedge_spec::ir::RuleBody::World(condition.clone()));
         }
-        self.search(|worlds| worlds.nearest(&self.task.system, condition))
+        self.search(Goal::World(condition))
     }
 
     fn nearest_example(&self, rule: usize) -> Option<SearchResult> {
@@ -271,7 +271,7 @@ impl DynSession for Session {
         if self.task.system.uses_time() {
             return Some(self.nearest_in_time(declared.body.clone()));
         }
-        Some(self.search(|worlds| worlds.nearest_example(rule)))
+        Some(self.search(Goal::Rule(rule)))
     }
 
     fn describe(&self) -> &'static str {

@@ -3,7 +3,7 @@
 use super::Session;
 use crate::limits::Limits;
 use crate::rules::RuleId;
-use crate::search::Lockstep;
+use crate::search::{Goal, Lockstep, nearest};
 use crate::state_graph::{Action, Delivery, SystemState, Witness, world_id};
 use crate::task::Task;
 use selvedge_spec::interpret::{Scope, World};
@@ -46,24 +46,45 @@ struct VisitedWorld {
 }
 
 /// Limits of the search: a person waits for the result.
-pub(super) const LIMITS: Limits =
-    Limits { depth: None, worlds: Some(300_000), time: Some(Duration::from_secs(30)), bytes: None };
+pub(super) const LIMITS: Limits = Limits {
+    depth: None,
+    worlds: Some(10_000_000),
+    time: Some(Duration::from_secs(30)),
+    bytes: Some(1 << 30),
+    fail_fast: false,
+};
 
-/// The numbers of worlds after which a search looks for its answer. Most answers are near, and need only the first.
-pub(super) const STAGES: [usize; 4] = [1_000, 8_000, 64_000, usize::MAX];
+/// The most worlds of a search without a cache.
+pub(super) const MAX_SLOW_WORLDS: usize = 300_000;
+
+/// The numbers of worlds after which such a search looks for its answer. Most answers are near, and need only the first.
+pub(super) const STAGES: [usize; 4] = [1_000, 8_000, 64_000, MAX_SLOW_WORLDS];
 
 impl Session {
-    /// Looks at more and more worlds, until there is an answer or a limit is reached.
-    pub(super) fn search(&self, look: impl Fn(&ReachableWorlds) -> SearchResult) -> SearchResult {
+    /// Searches with the cache of steps if the system fits it.
+    pub(super) fn search(&self, goal: Goal<'_>) -> SearchResult {
+        nearest(&Task { started: Instant::now(), ..self.task.clone() }, goal).unwrap_or_else(|| self.walk(goal))
+    }
+
+    /// Returns the limits of the session, with at most this many worlds.
+    pub(super) fn limits(&self, most: usize) -> Limits {
+        Limits { worlds: self.task.limits.worlds.map(|own| own.min(most)), ..self.task.limits }
+    }
+
+    /// Looks at more and more worlds without a cache, until there is an answer or a limit is reached.
+    fn walk(&self, goal: Goal<'_>) -> SearchResult {
         let mut stage = 0;
         loop {
             let most = STAGES[stage];
-            let limits = Limits { worlds: self.task.limits.worlds.map(|own| own.min(most)), ..self.task.limits };
+            let limits = self.limits(most);
             let explore = || ReachableWorlds::explore(&Task { limits, ..self.task.clone() }, &self.all);
             let reachable = self.searched[stage].get_or_init(explore);
-            let found = look(reachable);
+            let found = match goal {
+                Goal::World(condition) => reachable.nearest(&self.task.system, condition),
+                Goal::Rule(rule) => reachable.nearest_example(rule),
+            };
             // With fewer worlds than the stage permits, another limit has ended the search.
-            if found.path.is_some() || found.is_complete || reachable.worlds.len() < most {
+            if found.path.is_some() || found.is_complete || reachable.worlds.len() < most || most == MAX_SLOW_WORLDS {
                 return found;
             }
             stage += 1;
@@ -145,26 +166,63 @@ impl ReachableWorlds {
 mod tests {
     use crate::declaration::Declaration;
     use crate::interactive::{DynSession, Session, SessionInput};
+    use crate::search::{Goal, nearest};
     use crate::subject::Interpreted;
     use selvedge_spec::interpret;
-    use selvedge_spec::ir::Expr;
+    use selvedge_spec::ir::{Expr, RuleBody};
     use selvedge_tests::schedules::on_all;
     use std::sync::Arc;
     use std::time::{Duration, Instant};
 
-    fn loom_agent() -> Session {
-        let declaration = Declaration::parse("loom_agent.rs", selvedge_model::loom_agent::SOURCE, false)
-            .unwrap_or_else(|_| panic!("valid"));
-        let system = declaration.system;
-        let commands = interpret::commands(&system, &system.bounds[0]).collect();
+    fn session(path: &str, text: &str) -> Session {
+        let system = Declaration::parse(path, text, false).unwrap_or_else(|error| panic!("{}", error.message)).system;
+        let bound = &system.bounds[0];
         let input = SessionInput {
-            commands,
-            late: vec![0; system.entities.len()].into(),
-            first: [].into(),
+            commands: interpret::commands(&system, bound).collect(),
+            late: bound.late.clone().into(),
+            first: interpret::first_worlds(&system, bound).into(),
             bound: None,
             system: Arc::clone(&system),
         };
         Session::new(&input, Interpreted::new(system, Arc::clone(&input.commands)))
+    }
+
+    fn loom_agent() -> Session {
+        session("loom_agent.rs", selvedge_model::loom_agent::SOURCE)
+    }
+
+    /// The bound has several first worlds and commands in flight.
+    #[test]
+    fn the_search_with_a_cache_finds_what_the_walk_finds() {
+        let text = "context small.lamps {
+            entity Lamp { key number: Int; states initial Off, On; move light: Off -> On; move quench: On -> Off; }
+            command Press(number: Int) on Lamp[number] {
+                hung  when absent => create;
+                lit   when in Off && Lamp[1] is some => move light;
+                spent when in On  => move quench;
+                dark  otherwise   => keep;
+            }
+            bound two { Lamp: 2; Lamp.late: 1; start { Lamp[2] in {Off, On} } }
+            reach both: count(lamp in Lamp: lamp in On) == 2;
+            reach at_once: Lamp[2] in On;
+            reach none: count(lamp in Lamp) == 3;
+            reach quenched: step of Lamp: before in On && after in Off && after.number == 1;
+        }";
+        on_all(move || {
+            let session = session("lamps.life", text);
+            for (index, rule) in session.task.system.rules.iter().enumerate() {
+                let condition =
+                    if let RuleBody::World(condition) = &rule.body { Some(Goal::World(condition)) } else { None };
+                for goal in condition.into_iter().chain([Goal::Rule(index)]) {
+                    let (cached, walked) = (nearest(&session.task, goal).expect("it fits"), session.walk(goal));
+                    assert_eq!((&cached.path, cached.looked_at), (&walked.path, walked.looked_at), "{goal:?}");
+                    assert_eq!(
+                        (cached.path.is_none(), cached.is_complete || cached.path.is_some()),
+                        (index == 2, true)
+                    );
+                }
+            }
+        });
     }
 
     /// The time limit counts from the start of the search, not from the start of the session.

@@ -1,5 +1,6 @@
 //! The steps of a session that concern time: waits, and commands whose clock is off.
 
+use super::search::MAX_SLOW_WORLDS;
 use super::{SearchResult, Session};
 use crate::rules::RuleId;
 use crate::search::Lockstep;
@@ -46,7 +47,12 @@ impl Session {
         let mut system = System::clone(&self.task.system);
         let name = system.name.clone();
         system.rules = vec![Rule { name, docs: String::new(), kind: RuleKind::Reach, within: Vec::new(), body }];
-        let task = Task { system: Arc::new(system), started: Instant::now(), ..self.task.clone() };
+        let task = Task {
+            system: Arc::new(system),
+            limits: self.limits(MAX_SLOW_WORLDS),
+            started: Instant::now(),
+            ..self.task.clone()
+        };
         let mut found = SearchResult { path: None, looked_at: 0, is_complete: false, meaningless: None, unread: 0 };
         let Ok(explored) = zones::explore(&task, false) else { return found };
         let ruling = &explored.rulings[RuleId::declared(0).0];

@@ -245,9 +245,11 @@ impl RuleVerdicts<'_> {
     /// other bounds.
     fn is_not_applicable(&self, index: usize, rule: &RuleReport) -> bool {
         let system = &self.run.declaration.system;
+        // An instance may lie beyond the first violation.
+        let has_no_instance = rule.worlds_exercised == 0 && self.explored.stop != Some(Stop::Violation);
         match RuleId(index).rule() {
-            _ if TimerRule::of(system, RuleId(index)).is_some() => rule.worlds_exercised == 0,
-            RuleRef::Builtin(_) => rule.worlds_exercised == 0,
+            _ if TimerRule::of(system, RuleId(index)).is_some() => has_no_instance,
+            RuleRef::Builtin(_) => has_no_instance,
             RuleRef::Declared(declared) => {
                 let name = &self.run.bound.name.text;
                 let bound = system.bounds.iter().position(|other| other.name.text == *name);

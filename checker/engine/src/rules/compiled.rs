@@ -1,8 +1,9 @@
 //! Data derived from the declaration that every evaluation of a world or a step needs. It is computed once for each
 //! check.
 
-use crate::rules::{premise, rules_of};
+use crate::rules::{Kind, RuleId, RuleRef, premise, rules_of};
 use crate::search::clock::TimeAssumptions;
+use crate::state_graph::{StateGraph, Witness};
 use selvedge_spec::ir::{EntityId, Expr, Literal, Path, Root, Rule, RuleBody, RuleKind, Slot, Step, System};
 use std::collections::BTreeSet;
 
@@ -20,6 +21,8 @@ pub(crate) struct CompiledRules {
     /// True if a liveness rule applies to the bound, for which the search has to keep the edges of the state graph.
     pub(crate) needs_edges: bool,
     pub(crate) time: TimeAssumptions,
+    /// The kind of each declared rule that applies to the bound.
+    pub(crate) kinds: Vec<Option<Kind>>,
 }
 
 impl CompiledRules {
@@ -42,7 +45,23 @@ impl CompiledRules {
             needs_edges: system.rules.iter().any(is_about_runs)
                 || system.entities.iter().any(|entity| entity.is_resettable),
             time: TimeAssumptions::new(system, bound),
+            kinds: system.rules.iter().map(|rule| rule.is_decided_within(bound).then(|| rule.kind.into())).collect(),
         }
+    }
+
+    /// Returns true if a witness that decides a rule, or at which it cannot be evaluated, violates it.
+    pub(crate) fn is_violation(&self, rule: RuleId, is_error: bool) -> bool {
+        let RuleRef::Declared(index) = rule.rule() else { return true };
+        // The rules of timers come after the declared ones.
+        self.kinds.get(index).is_none_or(|kind| kind.is_some_and(|kind| is_error || !kind.is_search()))
+    }
+
+    /// Iterates over the witnesses in a graph that violate a rule.
+    pub(crate) fn violations(&self, graph: &StateGraph) -> impl Iterator<Item = Witness> {
+        (0..self.count).map(RuleId).filter_map(|rule| {
+            let record = graph.record(rule);
+            record.meaningless.or(record.decided).filter(|_| self.is_violation(rule, record.meaningless.is_some()))
+        })
     }
 }
 

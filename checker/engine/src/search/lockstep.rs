@@ -95,6 +95,8 @@ impl Lockstep {
             let worlds = progress.graph.worlds() as u64;
             let stop = self.limits.over(self.started, &self.watch).or_else(|| self.limits.reached(depth, worlds));
             let stop = stop.or_else(|| progress.memory.exceeds(self.limits.max_bytes()).then_some(Stop::Memory));
+            let is_violated = self.limits.fail_fast && self.rules.violations(&progress.graph).next().is_some();
+            let stop = stop.or(is_violated.then_some(Stop::Violation));
             progress.stop = progress.stop.or(stop);
             self.watch.expanded(u64::from(stop.is_none()));
             let Some(rows) = progress.graph.rows(id).filter(|_| stop.is_none()) else { return false };

@@ -29,6 +29,7 @@ pub use explored::{Explored, Method};
 pub(crate) use independent_rows::is_decided_by_single_rows;
 pub use independent_rows::{Exact, product};
 pub use lockstep::{Lockstep, Successor};
+pub(crate) use related_rows::{Goal, nearest};
 #[cfg(feature = "stateright")]
 pub use stateright::Stateright;
 

@@ -1,6 +1,7 @@
 //! Rules that relate several rows. They are evaluated on the combinations of the rows' state spaces, all other rules on
 //! each row alone.
 
+use crate::rules::compiled::CompiledRules;
 use crate::rules::{Evaluation, RuleId, RuleRef, evaluate};
 use crate::state_graph::StateGraph;
 use crate::support::sync::Mutex;
@@ -43,6 +44,12 @@ impl<'a> CrossRowRule<'a> {
             _ => None,
         });
         cross_row_rules.collect()
+    }
+
+    /// Returns true if some combination so far violates the rule.
+    pub(super) fn is_violated(&self, rules: &CompiledRules) -> bool {
+        let is_error = self.meaningless.lock().unwrap_or_else(PoisonError::into_inner).is_some();
+        (is_error || self.nearest.load(Ordering::Relaxed) != u32::MAX) && rules.is_violation(self.rule, is_error)
     }
 
     /// Evaluates the rule in one combination, which represents `count` equivalent ones. Of several witnesses, the
@@ -100,7 +107,6 @@ pub(super) fn is_violated(system: &System, graph: &StateGraph, rule: usize) -> b
 #[cfg(test)]
 mod tests {
     use crate::declaration::Declaration;
-    use crate::rules::compiled::CompiledRules;
     use crate::search::independent_rows::cross_row_rule::*;
     use crate::support::sync::thread;
     use selvedge_spec::interpret::{Row, Value};

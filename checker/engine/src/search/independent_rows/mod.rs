@@ -12,7 +12,7 @@ mod symmetry;
 
 pub(crate) use cross_row_rule::is_decided_by_single_rows;
 
-use crate::limits::Stop;
+use crate::limits::{Limits, Stop};
 use crate::liveness;
 use crate::rules::compiled::CompiledRules;
 use crate::search::{BreadthFirst, Engine, Explored, Method, related_rows};
@@ -45,11 +45,22 @@ impl Engine for Exact {
         }
         let rules = CompiledRules::compile(&task.system, task.bound);
         let rows = explore_rows(task)?;
+        let stopped = rows.iter().filter(|row| row.stop == Some(Stop::Violation)).map(|row| &row.graph);
+        let lengths = stopped
+            .flat_map(|graph| rules.violations(graph).map(|it| graph.depth_of(it.world) + u32::from(it.act.is_some())));
+        if let Some(length) = lengths.min() {
+            // The rows have stopped at different depths. Paths are the shortest only if all stop at the same.
+            let limits = Limits { depth: Some(length), fail_fast: false, ..task.limits };
+            let mut explored = self.explore(&Task { limits, ..task.clone() })?;
+            explored.stop = explored.stop.map(|stop| if stop == Stop::Depth { Stop::Violation } else { stop });
+            return Ok(explored);
+        }
         let cross_row_rules = CrossRowRule::collect(&task.system, &rules.premises);
         let components: Vec<Component> =
             rows.iter().map(|row| Component { successors: row.successors.clone() }).collect();
         let product = Product::new(&components);
-        ProductSearch { task, rows: &rows, product: &product, cross_row_rules: &cross_row_rules }.explore()
+        ProductSearch { task, rows: &rows, rules: &rules, product: &product, cross_row_rules: &cross_row_rules }
+            .explore()
     }
 }
 
@@ -57,6 +68,7 @@ impl Engine for Exact {
 struct ProductSearch<'a> {
     task: &'a Task,
     rows: &'a [RowStateSpace],
+    rules: &'a CompiledRules,
     product: &'a Product,
     cross_row_rules: &'a [CrossRowRule<'a>],
 }
@@ -116,9 +128,16 @@ impl ProductSearch<'_> {
         let is_needed = !self.cross_row_rules.is_empty() || self.has_size_limit();
         if fits && (is_needed || self.product.size() <= MAX_ENUMERATED) {
             let method = if self.task.subject.lags() { Method::OneByOne } else { Method::Exhaustion(self.sizes()) };
-            let result = self.product.sweep(self.task.threads, &self.limits(), &|depth, number, local_worlds| {
-                self.evaluate_rules((depth, number), 1, local_worlds);
-            });
+            let is_violated =
+                || self.task.limits.fail_fast && self.cross_row_rules.iter().any(|it| it.is_violated(self.rules));
+            let result = self.product.sweep_until(
+                self.task.threads,
+                &self.limits(),
+                &is_violated,
+                &|depth, number, local_worlds| {
+                    self.evaluate_rules((depth, number), 1, local_worlds);
+                },
+            );
             return (result, method);
         }
         let stop = is_needed.then_some(Stop::Memory);

@@ -127,6 +127,17 @@ impl Product {
         limits: &SweepLimits,
         visit: &(impl Fn(u32, u64, &[u32]) + Sync),
     ) -> SweepResult {
+        self.sweep_until(threads, limits, &|| false, visit)
+    }
+
+    /// Does the same as [`Product::sweep`], but expands no further level once a rule is violated.
+    pub(super) fn sweep_until(
+        &self,
+        threads: usize,
+        limits: &SweepLimits,
+        is_violated: &dyn Fn() -> bool,
+        visit: &(impl Fn(u32, u64, &[u32]) + Sync),
+    ) -> SweepResult {
         let words = usize::try_from(self.size.div_ceil(64)).expect("the caller asked how many bytes this needs");
         let bitmap = || -> Vec<AtomicU64> { (0..words).map(|_| AtomicU64::new(0)).collect() };
         let visited = bitmap();
@@ -139,7 +150,7 @@ impl Product {
         let mut result = SweepResult { levels: vec![1], ..SweepResult::default() };
         loop {
             let depth = u32::try_from(result.levels.len() - 1).unwrap_or(u32::MAX);
-            let stop = limits.reached(depth, result.worlds());
+            let stop = limits.reached(depth, result.worlds()).or_else(|| is_violated().then_some(Stop::Violation));
             let bitmaps = Bitmaps { visited: &visited, current: &current, next: &next };
             let level = Level { product: self, depth, may_expand: stop.is_none(), limits, bitmaps };
             let Counts { found, expanded } = level.run(threads, visit);

@@ -84,7 +84,7 @@ pub(super) fn explore_rows(task: &Task) -> Result<Vec<RowStateSpace>, String> {
         Ok(explore_row(&task, commands.clone()))
     })?;
     // The check of isolation would repeat an incomplete search, which needs its memory a second time.
-    if spaces.len() > 1 && spaces.iter().all(|space| space.stop != Some(Stop::Memory)) {
+    if spaces.len() > 1 && spaces.iter().all(|space| !matches!(space.stop, Some(Stop::Memory | Stop::Violation))) {
         let indices: Vec<usize> = (0..spaces.len()).collect();
         task.watch.begin(Stage::Beside, None);
         let failures = in_parallel(task.threads, &indices, |index| {

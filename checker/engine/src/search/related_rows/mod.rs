@@ -14,6 +14,7 @@
 //! | `terms`, `simplify`, `diagram` | evaluate such terms with decision diagrams |
 //! | `cache`, `answers`, `execute` | find the answers in a world, and compute those that are missing |
 //! | `batch`, `expand` | visit many worlds at once, on all threads |
+//! | `nearest` | search only for the nearest world with some property |
 //! | `graph`, `result` | provide paths, the graph for liveness checking, and the result |
 //!
 //! Terms only decide which worlds share an answer; each answer comes from the interpreter and the code under check. The
@@ -31,11 +32,14 @@ mod graph;
 mod ground;
 mod identities;
 mod keys;
+mod nearest;
 mod probes;
 mod result;
 mod simplify;
 mod terms;
 mod worlds;
+
+pub(crate) use nearest::{Goal, nearest};
 
 use crate::limits::Stop;
 use crate::progress::Stage;
@@ -59,13 +63,18 @@ const MAX_WORLDS: WorldId = WorldId::MAX / 2;
 
 /// Explores a system with related rows. Returns `None` if it does not fit this search.
 pub(super) fn explore(task: &Task) -> Option<Result<Explored, String>> {
-    if task.subject.lags() {
+    with_all_identities(task, |keys| RelatedRows::new(task, keys)?.run()).map(RelatedRows::result)
+}
+
+/// Repeats a search until it knows all identities. Returns `None` if the system does not fit this search.
+fn with_all_identities<T>(task: &Task, search: impl Fn(&BTreeSet<RowKey>) -> Result<T, Unfit>) -> Option<T> {
+    if task.subject.lags() || task.system.commands.iter().any(|command| !command.reads.is_empty()) {
         return None;
     }
     let mut keys = named_rows(task);
     loop {
-        match RelatedRows::new(task, &keys).and_then(RelatedRows::run) {
-            Ok(search) => return Some(search.result()),
+        match search(&keys) {
+            Ok(found) => return Some(found),
             Err(Unfit::NewIdentities(more)) => keys.extend(more),
             Err(Unfit::System) => return None,
         }
@@ -147,6 +156,7 @@ impl<'a> RelatedRows<'a> {
         }
         self.stop = self.stop.or_else(|| task.over()).or_else(|| self.is_full().then_some(Stop::Memory));
         self.stop = self.stop.or_else(|| task.limits.reached(self.depth, found.into()));
+        self.stop = self.stop.or_else(|| (task.limits.fail_fast && self.has_violation()).then_some(Stop::Violation));
         self.cache.split_large_groups(found);
         let batch = self.level.start..self.level.start + terms::narrow(self.batch_size());
         self.level.start = batch.end;
@@ -167,6 +177,11 @@ impl<'a> RelatedRows<'a> {
             size = size.min((limit - self.worlds.len() as usize) / most_steps);
         }
         size.clamp(1, self.level.len())
+    }
+
+    fn has_violation(&self) -> bool {
+        let Executor { rules, findings, .. } = &self.cache.answers.executor;
+        findings.keys().any(|(rule, is_error)| rules.is_violation(*rule, *is_error))
     }
 
     fn is_full(&self) -> bool {

@@ -51,7 +51,7 @@ impl RelatedRows<'_> {
         Ok(ruling)
     }
 
-    fn path_to_finding(&mut self, finding: &RuleFinding) -> Option<Vec<PathStep>> {
+    pub(super) fn path_to_finding(&mut self, finding: &RuleFinding) -> Option<Vec<PathStep>> {
         let (last, action) = match &finding.after {
             Some(after) => (self.worlds.find(after.words())?, None),
             None => (finding.world, finding.action),

@@ -1,0 +1,90 @@
+//! Searches only until it finds a world or a step that someone asks for.
+
+use crate::interactive::SearchResult;
+use crate::rules::RuleId;
+use crate::search::related_rows::diagram::DecisionDiagram;
+use crate::search::related_rows::execute::RuleFinding;
+use crate::search::related_rows::ground::Grounder;
+use crate::search::related_rows::identities::Unfit;
+use crate::search::related_rows::terms::Terms;
+use crate::search::related_rows::{RelatedRows, with_all_identities};
+use crate::state_graph::{Action, Delivery};
+use crate::task::Task;
+use selvedge_spec::interpret::Scope;
+use selvedge_spec::ir::Expr;
+
+/// What a search looks for.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Goal<'a> {
+    /// A world that satisfies this condition.
+    World(&'a Expr),
+    /// A world or a step that decides the declared rule with this index.
+    Rule(usize),
+}
+
+/// Finds the same path as a search without a cache. Returns `None` if the system does not fit this search.
+pub(crate) fn nearest(task: &Task, goal: Goal<'_>) -> Option<SearchResult> {
+    with_all_identities(task, |keys| {
+        let mut search = RelatedRows::new(task, keys)?;
+        search.keeps_edges = false;
+        let mut result = SearchResult { path: None, looked_at: 0, is_complete: false, meaningless: None, unread: 0 };
+        let finding = match goal {
+            Goal::World(condition) => search.seek_world(condition, &mut result.meaningless)?,
+            Goal::Rule(index) => search.seek_finding(RuleId::declared(index))?,
+        };
+        result.looked_at = finding.as_ref().map_or(search.worlds.len(), |finding| finding.world + 1) as usize;
+        result.is_complete = search.expanded == search.worlds.len();
+        if let Some(finding) = finding {
+            let steps = search.path_to_finding(&finding).ok_or(Unfit::System)?;
+            let first = search.steps_to(finding.world).first().map_or(finding.world, |(from, _)| *from);
+            let choice = Some(Action { command: first, way: Delivery::Start }).filter(|_| task.first.len() > 1);
+            result.path = Some(choice.into_iter().chain(steps.iter().map(|step| step.act)).collect());
+        }
+        Ok(result)
+    })
+}
+
+impl RelatedRows<'_> {
+    fn seek_finding(&mut self, rule: RuleId) -> Result<Option<RuleFinding>, Unfit> {
+        while self.visit_next_batch()? {
+            if let Some(finding) = self.cache.answers.executor.findings.remove(&(rule, false)) {
+                return Ok(Some(finding));
+            }
+        }
+        Ok(None)
+    }
+
+    /// Counts the worlds in which the condition cannot be evaluated in `meaningless`, with the first error.
+    fn seek_world(
+        &mut self,
+        condition: &Expr,
+        meaningless: &mut Option<(usize, String)>,
+    ) -> Result<Option<RuleFinding>, Unfit> {
+        let (system, mut terms) = (&self.task.system, Terms::new());
+        let key = Grounder::new(system, self.cache.identities(), &mut terms).conditions_key([condition]);
+        let mut diagram = DecisionDiagram::new(&terms, key);
+        // The interpreter's result for each leaf of the diagram.
+        let mut results = Vec::new();
+        let (mut world, mut next) = (self.unpacked(0), 0);
+        loop {
+            for id in next..self.worlds.len() {
+                self.cache.identities().unpack_into(self.worlds.get(id), &mut world);
+                let leaf = diagram.insert(&mut terms, self.cache.identities(), &world);
+                if leaf == results.len() {
+                    results.push(Scope::world(system, &self.rows_of(id)).holds(condition));
+                }
+                match &results[leaf] {
+                    Ok(true) => {
+                        return Ok(Some(RuleFinding { world: id, action: None, after: None, detail: String::new() }));
+                    }
+                    Ok(false) => {}
+                    Err(error) => meaningless.get_or_insert_with(|| (0, error.to_string())).0 += 1,
+                }
+            }
+            next = self.worlds.len();
+            if self.stop.is_some() || !self.visit_next_batch()? {
+                return Ok(None);
+            }
+        }
+    }
+}
