@@ -2,10 +2,10 @@
 
 use super::ProgressArgs;
 use super::output::{self, OutputFormat};
+use super::progress::MutantProgress;
 use super::signals::CaughtSignals;
 use super::target::Targets;
 use crate::seeded_faults::{self, SurveyWatch};
-use crate::sync::Mutex;
 use clap::Args;
 use selvedge_engine::check::all_threads;
 use selvedge_engine::declaration::CommandError;
@@ -14,8 +14,6 @@ use selvedge_engine::verdict::Exit;
 use selvedge_spec::names::nearest;
 use std::collections::BTreeSet;
 use std::num::NonZero;
-use std::sync::PoisonError;
-use std::time::Instant;
 
 #[derive(Debug, Args)]
 pub(super) struct MutantsArgs {
@@ -56,17 +54,10 @@ pub(super) fn mutants(args: &MutantsArgs, targets: Targets<'_>) -> Result<Exit, 
     let threads = args.threads.map_or_else(all_threads, NonZero::get);
     let signals = CaughtSignals::new()?;
     let watch = &signals.watch();
-    let last_line = Mutex::new(Instant::now());
-    let progress = &|begun, all| {
-        let mut last_line = last_line.lock().unwrap_or_else(PoisonError::into_inner);
-        if !args.progress.quiet && last_line.elapsed().as_secs() >= args.progress.progress_every.get() {
-            *last_line = Instant::now();
-            output::complain(&format!("{}: {begun} of {all} mutants", declaration.system.name));
-        }
-    };
-    let observer = SurveyWatch { watch, progress };
+    let progress = MutantProgress::start(&declaration.system.name.text, &args.progress);
+    let observer = SurveyWatch { watch, progress: &|begun, all| progress.show(begun, all) };
     let survey = seeded_faults::run_watched(&declaration, args.bound.as_deref(), &without, threads, observer)?;
-    drop(signals);
+    drop((progress, signals));
     output::print(&match args.format {
         OutputFormat::Text => seeded_faults::text(&survey, args.verbose),
         OutputFormat::Json => seeded_faults::json(&survey),

@@ -2,14 +2,15 @@
 
 use super::ProgressArgs;
 use super::output::complain;
+use crate::sync::Mutex;
 use crate::sync::mpsc::{RecvTimeoutError, Sender, channel};
 use crate::sync::thread::{self, JoinHandle};
-use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
+use indicatif::{ProgressBar, ProgressDrawTarget, ProgressFinish, ProgressStyle};
 use selvedge_engine::memory::bytes_in_use;
 use selvedge_engine::progress::{Progress, Stage, Watch};
 use selvedge_engine::support::numbers::grouped;
 use std::io::IsTerminal;
-use std::sync::Arc;
+use std::sync::{Arc, PoisonError};
 use std::time::{Duration, Instant};
 
 /// The time between two updates on a terminal.
@@ -28,8 +29,7 @@ impl ProgressReporter {
         if args.quiet {
             return Self { end: None, thread: None };
         }
-        let is_dumb = std::env::var_os("TERM").is_none_or(|term| term == "dumb");
-        let on_terminal = std::io::stderr().is_terminal() && !is_dumb;
+        let on_terminal = is_on_terminal();
         let every = if on_terminal { FRAME } else { Duration::from_secs(args.progress_every.get()) };
         let mut line_state = ProgressLine { name: name.to_owned(), stage: Stage::default(), since: Instant::now() };
         let (end, ended) = channel::<()>();
@@ -60,6 +60,45 @@ impl Drop for ProgressReporter {
         if let Some(thread) = self.thread.take() {
             // A panic of the progress thread must not fail the check.
             let _ = thread.join();
+        }
+    }
+}
+
+fn is_on_terminal() -> bool {
+    std::io::stderr().is_terminal() && std::env::var_os("TERM").is_some_and(|term| term != "dumb")
+}
+
+/// Shows how many mutants have been begun, until it is dropped.
+pub(super) struct MutantProgress<'a> {
+    name: &'a str,
+    args: &'a ProgressArgs,
+    bar: Option<ProgressBar>,
+    last_line: Mutex<Instant>,
+}
+
+impl<'a> MutantProgress<'a> {
+    pub(super) fn start(name: &'a str, args: &'a ProgressArgs) -> Self {
+        let bar = (!args.quiet && is_on_terminal()).then(|| {
+            let bar = bar().with_message(format!("{name}: exploring the system without faults"));
+            bar.enable_steady_tick(FRAME);
+            bar.with_finish(ProgressFinish::AndClear)
+        });
+        Self { name, args, bar, last_line: Mutex::new(Instant::now()) }
+    }
+
+    pub(super) fn show(&self, begun: usize, all: usize) {
+        let mut last_line = self.last_line.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(bar) = &self.bar {
+            if bar.length().is_none() {
+                let style = ProgressStyle::with_template("{spinner} {msg} {wide_bar} {pos} of {len} mutants");
+                bar.set_length(all as u64);
+                bar.set_message(self.name.to_owned());
+                bar.set_style(style.expect("the template is a sound one"));
+            }
+            bar.set_position(bar.position().max(begun as u64));
+        } else if !self.args.quiet && last_line.elapsed().as_secs() >= self.args.progress_every.get() {
+            *last_line = Instant::now();
+            complain(&format!("{}: {begun} of {all} mutants", self.name));
         }
     }
 }

@@ -7,10 +7,15 @@
 
 use super::sources::constants;
 use selvedge_engine::declaration::{CommandError, Declaration};
-use selvedge_engine::limits::MAX_COMMANDS;
-use selvedge_spec::interpret::{self, Input};
+use selvedge_engine::limits::{Limits, MAX_COMMANDS};
+use selvedge_engine::progress::Watch;
+use selvedge_engine::search::ReachableRows;
+use selvedge_spec::interpret::{self, Input, World};
 use selvedge_spec::ir::{Bound, Command, CommandId, Expr, Field, Literal, Root, Step, System, Type, TypeKind};
 use std::sync::Arc;
+
+/// The number of worlds that are kept for comparisons, however many commands the bound has.
+const MIN_WORLDS: usize = 2_000_000;
 
 /// A declaration with one of its bounds and the commands of that bound.
 pub(super) struct BoundedSystem {
@@ -20,6 +25,10 @@ pub(super) struct BoundedSystem {
     pub(super) name: String,
     /// Its commands.
     pub(super) commands: Arc<[(CommandId, Input)]>,
+    /// The index of the bound in the declaration.
+    index: usize,
+    /// The worlds of the unchanged system, if [`Bounds::explore`] has found them.
+    pub(super) reachable: Option<ReachableRows>,
 }
 
 impl BoundedSystem {
@@ -32,10 +41,21 @@ impl BoundedSystem {
         }
         let commands = interpret::commands(&system, &bound).collect();
         let name = bound.name.text.clone();
-        if system.bounds.iter().all(|other| other.name.text != name) {
+        let index = system.bounds.iter().position(|other| other.name.text == name).unwrap_or_else(|| {
             system.bounds.push(bound);
+            system.bounds.len() - 1
+        });
+        Ok(Self { system: Arc::new(system), name, commands, index, reachable: None })
+    }
+
+    /// The rows of each first world.
+    pub(super) fn first_worlds(&self) -> Vec<World> {
+        let bound = &self.system.bounds[self.index];
+        if bound.start.is_empty() {
+            vec![World::empty(&self.system)]
+        } else {
+            interpret::first_worlds(&self.system, bound)
         }
-        Ok(Self { system: Arc::new(system), name, commands })
     }
 
     /// The declaration with the bound added.
@@ -86,6 +106,20 @@ impl Bounds {
             }
         }
         Ok(())
+    }
+
+    /// Finds the worlds of the unchanged system in each bound: as many as `most_steps` cover, or [`MIN_WORLDS`].
+    pub(super) fn explore(&mut self, most_steps: usize, threads: usize, watch: &Arc<Watch>) {
+        // A path on which a message is lost is no counterexample, and only a whole check knows that.
+        if self.given.system.commands.iter().any(|command| command.inbox.is_some()) {
+            return;
+        }
+        for within in std::iter::once(&mut self.given).chain(&mut self.sharpened).chain(&mut self.widened) {
+            let worlds = MIN_WORLDS.max(most_steps / within.commands.len().max(1));
+            let limits = Limits { worlds: Some(worlds), ..Limits::default() };
+            within.reachable =
+                ReachableRows::explore((&within.system, within.index), &within.commands, limits, threads, watch);
+        }
     }
 
     /// The bounds within which a mutant is checked, in order.

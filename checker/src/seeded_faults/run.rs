@@ -1,7 +1,7 @@
 //! Checks every mutant of a system.
 
 use super::bounds::{BoundedSystem, Bounds};
-use super::compare::{ComparisonResult, compare};
+use super::compare::{ComparisonResult, Differences, compare};
 use super::subject::MutatedSystem;
 use super::{Mutant, mutants_of};
 use crate::check::{CheckOptions, EngineChoice, check_interpreted, check_subject};
@@ -37,7 +37,7 @@ pub enum MutantResult {
         /// The number of steps after which it shows.
         shows_after: u32,
     },
-    /// The bound is too large to decide whether the mutant is equivalent.
+    /// The bound is too large to decide whether the mutant is equivalent, or whether a rule finds it.
     Undecided {
         /// The bound.
         bound: String,
@@ -162,12 +162,13 @@ pub fn run_watched(
     observer: SurveyWatch<'_>,
 ) -> Result<Survey, CommandError> {
     let mut bounds = Bounds::derive(&declaration.system, declaration.bound(bound)?.1)?;
-    if !holds(declaration, &bounds.given, observer.watch)? {
+    if !holds(declaration, &bounds.given, threads, observer.watch)? {
         let message =
             format!("`{}` violates a rule within `{}` without any fault", declaration.path, bounds.given.name);
         return Err(CommandError { message: format!("error: {message}: see `selvedge check`"), exit: Exit::Violated });
     }
-    bounds.leave_out(|within| holds(declaration, within, observer.watch))?;
+    bounds.leave_out(|within| holds(declaration, within, threads, observer.watch))?;
+    bounds.explore(MOST_STEPS, threads, observer.watch);
     let mutants = mutants_of(&declaration.system);
     let results = results(declaration, &bounds, &mutants, without, threads, observer)?;
     let cases = mutants.into_iter().zip(results);
@@ -233,9 +234,16 @@ fn next_item<'i, T>(next: &AtomicUsize, items: &'i [T]) -> Option<(usize, &'i T)
 }
 
 /// Returns true if the unchanged declaration violates no rule. Otherwise that rule would kill every mutant.
-fn holds(declaration: &Declaration, within: &BoundedSystem, watch: &Arc<Watch>) -> Result<bool, CommandError> {
+fn holds(
+    declaration: &Declaration,
+    within: &BoundedSystem,
+    threads: usize,
+    watch: &Arc<Watch>,
+) -> Result<bool, CommandError> {
     let declaration = within.declaration(declaration);
-    let report = check_interpreted(&declaration, &options(within, EngineChoice::Exact, None, watch))?;
+    let mut options = CheckOptions { threads: Some(threads), ..options(within, EngineChoice::Exact, None, watch) };
+    options.limits.fail_fast = !declaration.system.uses_time();
+    let report = check_interpreted(&declaration, &options)?;
     Ok(report.verdict != Verdict::Violated)
 }
 
@@ -267,13 +275,14 @@ impl MutantRunner<'_> {
         let (mut proofs, mut given_up) = (Vec::new(), String::new());
         for within in bounds.for_mutant(mutant.crosses_rows()) {
             let bound = within.name.clone();
-            let (sound, mutated) = (MutatedSystem::sound(within), MutatedSystem::new(within, mutant));
-            match compare(&sound, &mutated, within.commands.len(), MOST_STEPS, self.watch) {
+            match compare(within, &MutatedSystem::new(within, mutant), MOST_STEPS, self.watch) {
                 ComparisonResult::Equal(worlds) => proofs.push(Proof { bound, worlds }),
                 ComparisonResult::TooMany => given_up = bound,
-                ComparisonResult::Differs(shows_after) => {
-                    let killed = self.killed(within, mutant, shows_after)?;
-                    return Ok(killed.unwrap_or(MutantResult::Survived { bound, shows_after }));
+                ComparisonResult::Differs(depth, differences) => {
+                    return match self.killed_at(within, mutant, depth, &differences) {
+                        Some(killed) => Ok(killed),
+                        None => self.check_rules(within, mutant, depth),
+                    };
                 }
             }
         }
@@ -304,23 +313,34 @@ impl MutantRunner<'_> {
         Ok(MutantResult::Unnoticed { bound })
     }
 
-    /// Checks a mutant: first up to the depth of the first difference, which finds the shortest counterexample of
-    /// nearly all mutants, and then completely.
-    fn killed(
-        &self,
-        within: &BoundedSystem,
-        mutant: &Mutant,
-        depth: u32,
-    ) -> Result<Option<MutantResult>, CommandError> {
+    /// Evaluates the rules where the first difference shows, which kills nearly all mutants. No counterexample is
+    /// shorter, because the mutant behaves like the system until then.
+    fn killed_at(&self, within: &BoundedSystem, mutant: &Mutant, depth: u32, at: &Differences) -> Option<MutantResult> {
+        let mut rules =
+            within.reachable.as_ref()?.violated_rules(MutatedSystem::new(within, mutant), &at.worlds, &at.steps);
+        rules.retain(|rule| !self.without.contains(rule));
+        let killed =
+            |rules| MutantResult::Killed { rules, path_length: Some(depth as usize), bound: within.name.clone() };
+        Some(rules).filter(|rules| !rules.is_empty()).map(killed)
+    }
+
+    /// Checks a mutant that differs: first up to the depth of the first difference, and then completely.
+    fn check_rules(&self, within: &BoundedSystem, mutant: &Mutant, depth: u32) -> Result<MutantResult, CommandError> {
+        let (bound, mut is_complete) = (within.name.clone(), false);
         let declaration = within.declaration(self.declaration);
         for (engine, depth) in [(EngineChoice::Walk, Some(depth)), (EngineChoice::Exact, None)] {
             let options = options(within, engine, depth, self.watch);
             let report = check_subject(&declaration, &options, |_, _| Ok(MutatedSystem::new(within, mutant)))?;
             if let Some(killed) = self.violated(&report, &within.name) {
-                return Ok(Some(killed));
+                return Ok(killed);
             }
+            is_complete = report.incomplete.is_none();
         }
-        Ok(None)
+        Ok(if is_complete {
+            MutantResult::Survived { bound, shows_after: depth }
+        } else {
+            MutantResult::Undecided { bound }
+        })
     }
 
     /// The rules that the shortest counterexample violates. Rules without a path count last.
@@ -361,6 +381,31 @@ mod tests {
                 |threads| run(&declaration, None, &BTreeSet::new(), threads).map_err(|refused| refused.message);
             assert_eq!(survey(3), *alone.get_or_init(|| survey(1)));
         });
+    }
+
+    /// The declarations have first rows, related rows, views, and guards whose mutants read other rows than they do.
+    #[test]
+    fn the_worlds_of_the_system_give_the_same_results_as_pairs_of_worlds() {
+        let started = LAMP.replace("Lamp: 1;", "Lamp: 1; start { Lamp[1] in {Off, On} }");
+        for text in
+            [&started, include_str!("../../tests/engine/roll.life"), include_str!("../../tests/engine/door.life")]
+        {
+            let declaration =
+                Declaration::parse("test.life", text, false).unwrap_or_else(|no| panic!("{}", no.message));
+            let (system, watch) = (&declaration.system, &Arc::default());
+            let runner = MutantRunner { declaration: &declaration, without: &BTreeSet::new(), watch };
+            let [pairs, mut shared] =
+                [(); 2].map(|()| Bounds::derive(system, &system.bounds[0]).ok().expect("a small bound"));
+            shared.explore(MOST_STEPS, 1, watch);
+            assert!(shared.all().all(|within| within.reachable.is_some()));
+            for mutant in mutants_of(system) {
+                let [expected, found] = [&pairs, &shared].map(|bounds| runner.check(bounds, &mutant).ok());
+                assert_eq!(found, expected, "{}", mutant.id);
+                if text == started && mutant.id.starts_with("move-retargeted") {
+                    assert!(matches!(found, Some(MutantResult::Killed { path_length: Some(1), .. })), "{found:?}");
+                }
+            }
+        }
     }
 
     /// Takes numbers on two threads until there are none; returns all of them.

@@ -38,6 +38,14 @@ impl InterpreterFault {
     }
 }
 
+/// The steps in which a mutant without a state of its own may differ from the system.
+pub(super) enum Suspects<'a> {
+    /// Any step, but its result depends only on the data that this declaration lets the command read.
+    Declared(&'a System),
+    /// The steps of this command, which may depend on any row.
+    Command(CommandId),
+}
+
 /// An event with its payload.
 type Emitted = (EventId, Vec<Option<Value>>);
 
@@ -85,6 +93,40 @@ impl MutatedSystem {
                 Self { system: Arc::new(changed), ..sound }
             }
         }
+    }
+
+    /// Returns the steps in which the mutant may differ; `None` if its fault has a state.
+    pub(super) fn suspects(&self) -> Option<Suspects<'_>> {
+        use InterpreterFault::{
+            AnswerForAnother, DeletionRemembered, EventRepeated, IdentitySkipped, OthersWritten, RejectionDeletes,
+            StateKept, ViewKeepsDeleted, ViewLate,
+        };
+        match self.fault {
+            // These two faults read only the addressed row and the outcome.
+            None | Some(StateKept(_) | RejectionDeletes(_)) => Some(Suspects::Declared(&self.system)),
+            Some(OthersWritten((command, _)) | IdentitySkipped(command) | AnswerForAnother(command)) => {
+                Some(Suspects::Command(command))
+            }
+            Some(EventRepeated(_) | ViewLate(_) | ViewKeepsDeleted(_) | DeletionRemembered(_)) => None,
+        }
+    }
+
+    /// Returns true if both declare the same views.
+    pub(super) fn has_views_of(&self, other: &Self) -> bool {
+        format!("{:?}", self.system.views) == format!("{:?}", other.system.views)
+    }
+
+    /// Returns the world with these rows, in which the fault remembers nothing.
+    pub(super) fn world(rows: World) -> MutantWorld {
+        MutantWorld { rows, memory: FaultMemory::Nothing }
+    }
+
+    /// Returns false if the fault can never show a deleted row again. Forgetting it spares many pairs of worlds.
+    fn may_show(&self, entity: EntityId, row: &Row) -> bool {
+        let Some(InterpreterFault::DeletionRemembered(remembered)) = self.fault else { return true };
+        // A created row lacks only optional fields.
+        let mut fields = self.system.entity(entity).fields.iter().zip(&row.fields);
+        remembered == entity && fields.any(|(field, value)| field.optional && value.is_some())
     }
 
     fn interpreted(&self, rows: &World, command: CommandId, input: &Input, now: i64) -> Result<StepResult, Fault> {
@@ -168,8 +210,10 @@ impl MutatedSystem {
                     _ => World::empty(&self.system),
                 };
                 match (&step.change, held.rows.row(step.entity, &step.key)) {
-                    (RowChange::Deleted, Some(row)) => deleted.put(step.entity, row.clone()),
-                    (RowChange::Created(_), _) => deleted.remove(step.entity, &step.key),
+                    (RowChange::Deleted, Some(row)) if self.may_show(step.entity, row) => {
+                        deleted.put(step.entity, row.clone())
+                    }
+                    (RowChange::Created(_) | RowChange::Deleted, _) => deleted.remove(step.entity, &step.key),
                     _ => {}
                 }
                 FaultMemory::Deleted(deleted)
@@ -208,11 +252,11 @@ impl Subject for MutatedSystem {
     type World = MutantWorld;
 
     fn first(&self) -> MutantWorld {
-        MutantWorld { rows: World::empty(&self.system), memory: FaultMemory::Nothing }
+        Self::world(World::empty(&self.system))
     }
 
     fn restore(&self, rows: &World) -> Option<MutantWorld> {
-        Some(MutantWorld { rows: rows.clone(), memory: FaultMemory::Nothing })
+        Some(Self::world(rows.clone()))
     }
 
     fn step(&self, world: &MutantWorld, command: usize) -> Result<(MutantWorld, Reply), Fault> {

@@ -56,11 +56,12 @@ impl CompiledRules {
         self.kinds.get(index).is_none_or(|kind| kind.is_some_and(|kind| is_error || !kind.is_search()))
     }
 
-    /// Iterates over the witnesses in a graph that violate a rule.
-    pub(crate) fn violations(&self, graph: &StateGraph) -> impl Iterator<Item = Witness> {
+    /// Iterates over the rules that a graph violates, each with its witness.
+    pub(crate) fn violations(&self, graph: &StateGraph) -> impl Iterator<Item = (RuleId, Witness)> {
         (0..self.count).map(RuleId).filter_map(|rule| {
             let record = graph.record(rule);
-            record.meaningless.or(record.decided).filter(|_| self.is_violation(rule, record.meaningless.is_some()))
+            let witness = record.meaningless.or(record.decided)?;
+            self.is_violation(rule, record.meaningless.is_some()).then_some((rule, witness))
         })
     }
 }

@@ -30,6 +30,7 @@ pub(crate) use independent_rows::is_decided_by_single_rows;
 pub use independent_rows::{Exact, product};
 pub use lockstep::{Lockstep, Successor};
 pub(crate) use related_rows::{Goal, nearest};
+pub use related_rows::{ReachableRows, StepAt};
 #[cfg(feature = "stateright")]
 pub use stateright::Stateright;
 

@@ -46,8 +46,9 @@ impl Engine for Exact {
         let rules = CompiledRules::compile(&task.system, task.bound);
         let rows = explore_rows(task)?;
         let stopped = rows.iter().filter(|row| row.stop == Some(Stop::Violation)).map(|row| &row.graph);
-        let lengths = stopped
-            .flat_map(|graph| rules.violations(graph).map(|it| graph.depth_of(it.world) + u32::from(it.act.is_some())));
+        let lengths = stopped.flat_map(|graph| {
+            rules.violations(graph).map(|(_, it)| graph.depth_of(it.world) + u32::from(it.act.is_some()))
+        });
         if let Some(length) = lengths.min() {
             // The rows have stopped at different depths. Paths are the shortest only if all stop at the same.
             let limits = Limits { depth: Some(length), fail_fast: false, ..task.limits };

@@ -15,6 +15,7 @@
 //! | `cache`, `answers`, `execute` | find the answers in a world, and compute those that are missing |
 //! | `batch`, `expand` | visit many worlds at once, on all threads |
 //! | `nearest` | search only for the nearest world with some property |
+//! | `reachable` | keep the worlds, to compare changed declarations in them |
 //! | `graph`, `result` | provide paths, the graph for liveness checking, and the result |
 //!
 //! Terms only decide which worlds share an answer; each answer comes from the interpreter and the code under check. The
@@ -34,12 +35,14 @@ mod identities;
 mod keys;
 mod nearest;
 mod probes;
+mod reachable;
 mod result;
 mod simplify;
 mod terms;
 mod worlds;
 
 pub(crate) use nearest::{Goal, nearest};
+pub use reachable::{ReachableRows, StepAt};
 
 use crate::limits::Stop;
 use crate::progress::Stage;
