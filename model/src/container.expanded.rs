@@ -5798,6 +5798,42 @@ impl ::selvedge::storage::Persistent for Containers {
         }
     };
 }
+#[automatically_derived]
+impl ::selvedge::serve::Served for Containers {
+    type Caller = ();
+    const SENT: &'static [(
+        &'static ::core::primitive::str,
+        &'static [::selvedge::serve::SuppliedPart],
+    )] = &[
+        ("CreateContainer", &[]),
+        ("StartContainer", &[]),
+        ("RestartContainer", &[]),
+        ("StopContainer", &[]),
+        ("DrainContainer", &[]),
+        ("FinishBuild", &[]),
+        ("BecomeHealthy", &[]),
+        ("BecomeUnhealthy", &[]),
+        ("Crash", &[]),
+        ("Exit", &[]),
+        ("Pause", &[]),
+        ("Resume", &[]),
+        ("RemoveByHand", &[]),
+        ("PlaceByHand", &[]),
+    ];
+    const ROWS: &'static [::selvedge::serve::RowAccess] = &[
+        ::selvedge::serve::RowAccess {
+            normalize: ::selvedge::__private::normalize::<ContainerId>,
+            tenants: &[],
+            owners: &[],
+        },
+    ];
+}
+#[automatically_derived]
+impl ::selvedge::storage::StoredRow for AnyContainer {
+    type Store = Containers;
+    type Key = ContainerId;
+    const TABLE: ::core::primitive::usize = 0usize;
+}
 /// The containers that an agent lists: those with its label.
 ///
 /// A row of the view `Containers` of `Container`.

@@ -4650,6 +4650,34 @@ impl ::selvedge::storage::Persistent for LoomAgents {
         }
     };
 }
+#[automatically_derived]
+impl ::selvedge::serve::Served for LoomAgents {
+    type Caller = ();
+    const SENT: &'static [(
+        &'static ::core::primitive::str,
+        &'static [::selvedge::serve::SuppliedPart],
+    )] = &[
+        ("ApplyLoomAgent", &[]),
+        ("DeleteLoomAgent", &[]),
+        ("RecordCheck", &[]),
+        ("ObserveDeployment", &[]),
+        ("ObserveRun", &[]),
+        ("ObserveScheduledRun", &[]),
+    ];
+    const ROWS: &'static [::selvedge::serve::RowAccess] = &[
+        ::selvedge::serve::RowAccess {
+            normalize: ::selvedge::__private::normalize::<ResourceName>,
+            tenants: &[],
+            owners: &[],
+        },
+    ];
+}
+#[automatically_derived]
+impl ::selvedge::storage::StoredRow for AnyLoomAgent {
+    type Store = LoomAgents;
+    type Key = ResourceName;
+    const TABLE: ::core::primitive::usize = 0usize;
+}
 /// Every LoomAgent, up to date as soon as a command returns.
 ///
 /// A row of the view `LoomAgents` of `LoomAgent`.

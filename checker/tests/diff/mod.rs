@@ -4,6 +4,7 @@
 mod brute_force;
 mod edits;
 mod pairs;
+mod queries;
 mod random;
 mod time;
 

@@ -87,6 +87,7 @@ fn every_code_is_given_by_some_text() {
         given.insert(code.name());
     }
     given.extend(alone::codes());
+    given.extend(queries::EDITS.iter().filter_map(|(.., code)| code.map(Code::name)));
     given.extend(time::EDITS.iter().chain(outside::EDITS).map(|(.., code)| code.name()));
     for (code, text) in [(Code::NestingTooDeep, deep(200)), (Code::TooManyCases, wide(12))] {
         let found = diagnosed(&format!("lifecycle! {{ {text} }}"));

@@ -19,10 +19,11 @@ const SOURCE: &str = r#"selvedge::lifecycle! { context shop {
         states initial final Placed;
     }
     event Made { id: Id }
+    error Full {}
     command Join(id: ref Account) on Account[id] { joined when absent => create; again otherwise => keep; }
     command Place(id: Id, parent: Id, other: Id?, size: Int, note: String?, tags: List<Id>) on Order[id] {
         again when present => keep;
-        full when input.size > 9 => keep;
+        full when input.size > 9 => reject Full;
         placed otherwise => create, set { parent, other, size, note, tags }, emit Made;
     }
     view Orders(parent: Id, least: Int) of Order {
@@ -37,7 +38,7 @@ const GUARD: &str = "input.size > 9";
 const RANGE: &str = "self.size >= input.least";
 
 /// A part of the declaration, its replacement, and the code of the one error, if there is one.
-const EDITS: &[(&str, &str, Option<Code>)] = &[
+pub(super) const EDITS: &[(&str, &str, Option<Code>)] = &[
     (RANGE, "input.least < self.size && self.note is some", None),
     (RANGE, "self.size == input.least && self.id.name == input.parent.name", None),
     (RANGE, "self.size != input.least", Some(BadQuery)),
@@ -126,7 +127,7 @@ const EDITS: &[(&str, &str, Option<Code>)] = &[
 
 #[test]
 fn one_mistake_with_a_query_or_a_caller_gives_one_message() {
-    assert!(diagnosed(SOURCE).is_empty(), "{:?}", diagnosed(SOURCE));
+    assert!(diagnosed(SOURCE).is_empty(), "{}", diagnosed(SOURCE)[0].message);
     let mut wrong = Vec::new();
     for &(find, replace, code) in EDITS {
         let found = diagnosed(&edited(SOURCE, find, replace));
@@ -151,6 +152,6 @@ fn the_new_words_are_still_names() {
                 view Sorted of E by {word} {{ order by {word} desc; fresh eventual; }}
             }} }}"
         );
-        assert!(diagnosed(&text).is_empty(), "{word}: {:?}", diagnosed(&text));
+        assert!(diagnosed(&text).is_empty(), "{word}: {}", diagnosed(&text)[0].message);
     }
 }

@@ -2275,6 +2275,44 @@ impl ::selvedge::storage::Persistent for CheckoutStore {
         }
     };
 }
+#[automatically_derived]
+impl ::selvedge::serve::Served for CheckoutStore {
+    type Caller = ();
+    const SENT: &'static [(
+        &'static ::core::primitive::str,
+        &'static [::selvedge::serve::SuppliedPart],
+    )] = &[
+        ("Place", &[]),
+        ("Ask", &[]),
+        ("Capture", &[]),
+        ("Cancel", &[]),
+        ("Close", &[]),
+    ];
+    const ROWS: &'static [::selvedge::serve::RowAccess] = &[
+        ::selvedge::serve::RowAccess {
+            normalize: ::selvedge::__private::normalize::<OrderId>,
+            tenants: &[],
+            owners: &[],
+        },
+        ::selvedge::serve::RowAccess {
+            normalize: ::selvedge::__private::normalize::<PaymentId>,
+            tenants: &[],
+            owners: &[],
+        },
+    ];
+}
+#[automatically_derived]
+impl ::selvedge::storage::StoredRow for AnyOrder {
+    type Store = CheckoutStore;
+    type Key = OrderId;
+    const TABLE: ::core::primitive::usize = 0usize;
+}
+#[automatically_derived]
+impl ::selvedge::storage::StoredRow for AnyPayment {
+    type Store = CheckoutStore;
+    type Key = PaymentId;
+    const TABLE: ::core::primitive::usize = 1usize;
+}
 /// A row of the view `Orders` of `Order`.
 #[derive(
     ::core::clone::Clone,

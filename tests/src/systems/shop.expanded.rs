@@ -2388,6 +2388,38 @@ impl ::selvedge::storage::Persistent for ShopStore {
         }
     };
 }
+#[automatically_derived]
+impl ::selvedge::serve::Served for ShopStore {
+    type Caller = ();
+    const SENT: &'static [(
+        &'static ::core::primitive::str,
+        &'static [::selvedge::serve::SuppliedPart],
+    )] = &[("Buy", &[]), ("Send", &[]), ("Cancel", &[]), ("Ask", &[]), ("Pay", &[])];
+    const ROWS: &'static [::selvedge::serve::RowAccess] = &[
+        ::selvedge::serve::RowAccess {
+            normalize: ::selvedge::__private::normalize::<OrderId>,
+            tenants: &[],
+            owners: &[],
+        },
+        ::selvedge::serve::RowAccess {
+            normalize: ::selvedge::__private::normalize::<PaymentId>,
+            tenants: &[],
+            owners: &[],
+        },
+    ];
+}
+#[automatically_derived]
+impl ::selvedge::storage::StoredRow for AnyOrder {
+    type Store = ShopStore;
+    type Key = OrderId;
+    const TABLE: ::core::primitive::usize = 0usize;
+}
+#[automatically_derived]
+impl ::selvedge::storage::StoredRow for AnyPayment {
+    type Store = ShopStore;
+    type Key = PaymentId;
+    const TABLE: ::core::primitive::usize = 1usize;
+}
 /// A row of the view `Payments` of `Payment`.
 #[derive(
     ::core::clone::Clone,

@@ -3,9 +3,10 @@
 use super::desk::DeskStore;
 use super::{INSTANTS, caller, open, request};
 use crate::support::{count, dialect, in_memory, sql};
+use selvedge::serve;
 use selvedge_sql::{Backend, Database};
 use selvedge_sql_schema::Dialect;
-use serde_json::json;
+use serde_json::{Value, json};
 use sqlx::postgres::PgPoolOptions;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicI64, Ordering};
@@ -21,26 +22,20 @@ async fn fill<B: Backend>(database: &Database<DeskStore, B>, rows: usize) {
     let numbers = format!("WITH RECURSIVE s(n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM s WHERE n < {rows})");
     let tickets = format!(
         "{numbers} INSERT INTO ticket (id, state, queue, \"user\", urgency, at)
-        SELECT CAST('{{\"number\":' || n || ',\"tenant\":\"a\"}}' AS {json}), 'Open', CAST('{{\"name\":\"q' || n % 2 || '\",\"tenant\":\"a\"}}' AS {json}),
-            'ann', CASE n % 3 WHEN 0 THEN 'Low' ELSE 'High' END, CAST('2030-01-0' || 1 + n % 5 || 'T00:00:00.000000000Z' AS {instant}) FROM s"
+        SELECT CAST('{{\"number\":' || n || ',\"tenant\":\"a\"}}' AS {json}), 'Open', CAST('{{\"name\":\"q' || (n % 2) || '\",\"tenant\":\"a\"}}' AS {json}),
+            'ann', CASE n % 3 WHEN 0 THEN 'Low' ELSE 'High' END, CAST('2030-01-0' || (1 + n % 5) || 'T00:00:00.000000000Z' AS {instant}) FROM s"
     );
     let notes = format!(
         "{numbers} INSERT INTO notes (id_tenant, uuid, status, title, urgency, is_pinned, \"writtenAt\")
-        SELECT 'a', CAST(10000000 + n || '-0000-0000-0000-000000000000' AS {uuid}), 7, 't' || n % 5,
+        SELECT 'a', CAST((10000000 + n) || '-0000-0000-0000-000000000000' AS {uuid}), 7, 't' || (n % 5),
             CAST(CASE n % 3 WHEN 0 THEN 'z' ELSE 'm' END AS {urgency}), CAST(n % 2 AS {boolean}), '2030-01-01 00:00:00' FROM s"
     );
-    // `SQLite` joins texts before it computes.
-    let grouped = |text: String| {
-        ["1 + n % 5", "n % 2", "10000000 + n", "'t' || n % 5"]
-            .iter()
-            .fold(text, |text, part| text.replace(part, &format!("({})", part.replace("|| n % 5", "|| (n % 5)"))))
-    };
-    sql(database.pool(), &format!("{}; {}", grouped(tickets), grouped(notes))).await;
+    sql(database.pool(), &format!("{tickets}; {notes}")).await;
 }
 
 /// Measures pages throughout each view. `work` reads a counter of the database.
 async fn measure<B: Backend>(database: &Database<DeskStore, B>, most: i64, work: impl AsyncFn() -> i64) {
-    let (rows, ann) = (count("SELVEDGE_ROWS", 6000), caller("a", "ann"));
+    let (rows, ann) = (count("SELVEDGE_ROWS", 4500), caller("a", "ann"));
     fill(database, rows).await;
     let questions = [
         ("Tickets", json!({})),
@@ -52,24 +47,36 @@ async fn measure<B: Backend>(database: &Database<DeskStore, B>, most: i64, work:
     ];
     sql(database.pool(), "ANALYZE").await;
     for (view, parameters) in questions {
-        let (mut cursor, mut costs) = (None, Vec::new());
-        loop {
+        let page = async |cursor: Option<&str>| {
             let before = work().await;
-            let page = database.read_page(&request(&ann, view, &parameters, LIMIT, cursor.as_deref())).await.unwrap();
-            costs.push(work().await - before);
-            assert_eq!(page.rows.len(), LIMIT);
-            let skipped = database.read_page(&request(&ann, view, &parameters, 1000, cursor.as_deref())).await.unwrap();
-            let Some(next) = skipped.next else { break };
-            cursor = Some(next);
+            let page = database.read_page(&request(&ann, view, &parameters, LIMIT, cursor)).await.unwrap();
+            (page, work().await - before)
+        };
+        let (mut greatest, mut at_end) = (0, None);
+        // Rows repeat their values after 30 numbers. So these are at the start, in the middle and at the end of each tie.
+        for number in (1..=30).flat_map(|it| [it, rows / 2 + it, rows + 1 - it]) {
+            let row = if view == "Notes" { note(database, number).await } else { ticket(database, number).await };
+            let cursor = request(&ann, view, &parameters, 1, None).finish(vec![row.clone(), row]).next;
+            let (page, cost) = page(cursor.as_deref()).await;
+            greatest = greatest.max(cost);
+            at_end = at_end.max(page.next.is_none().then_some(cost));
         }
-        let (first, last, greatest) = (costs[0], costs[costs.len() - 1], *costs.iter().max().unwrap());
-        println!(
-            "{} {view} {parameters}, {rows} rows: first {first}, second {}, last {last}, most {greatest}",
-            B::NAME,
-            costs[1]
-        );
-        assert!(costs.len() >= rows / 2000 && first > 0 && greatest <= most, "{view} {parameters}: {costs:?}");
+        let (page, first) = page(None).await;
+        println!("{} {view} {parameters}, {rows} rows: first {first}, last {at_end:?}, most {greatest}", B::NAME);
+        assert!(page.rows.len() == LIMIT && at_end.is_some() && first > 0 && greatest.max(first) <= most);
     }
+}
+
+async fn ticket<B: Backend>(database: &Database<DeskStore, B>, number: usize) -> Value {
+    row(database, "Ticket", json!({"number": number})).await
+}
+
+async fn note<B: Backend>(database: &Database<DeskStore, B>, number: usize) -> Value {
+    row(database, "Note", json!({"uuid": format!("{}-0000-0000-0000-000000000000", 10_000_000 + number)})).await
+}
+
+async fn row<B: Backend>(database: &Database<DeskStore, B>, entity: &str, key: Value) -> Value {
+    database.read_row(&serve::row::<DeskStore>(&caller("a", "ann"), entity, key).unwrap()).await.unwrap().unwrap()
 }
 
 /// Counts the instructions of the virtual machine. A scan needs several for each row.

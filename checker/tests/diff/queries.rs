@@ -1,0 +1,48 @@
+//! Changes of the parameters, the order and the actor of a view, and of supplied values.
+
+use super::{compare, parse};
+use selvedge_engine::verdict::Exit;
+
+const SOURCE: &str = "context shop.carts {
+    actor till;
+    newtype Tenant(String);
+    supplied tenant: Tenant isolates;
+    record CartId { tenant: Tenant, number: Int }
+    entity Cart { key id: CartId; owner: String; size: Int; states initial final Open; }
+    command Fill(id: CartId, owner: String, size: Int) on Cart[id] by till {
+        made when absent => create, set { owner, size }; kept otherwise => keep;
+    }
+    view Carts(least: Int) of Cart { order by size; fresh eventual; rows when self.size >= input.least; }
+    bound b { Cart: {CartId { tenant = \"a\", number = 1 }}; owner: {\"ann\"}; size: {1}; }
+}";
+
+#[test]
+fn a_change_of_what_a_request_means_is_reported() {
+    let old = parse(SOURCE).unwrap();
+    let head = "least: Int) of Cart { order by size; fresh eventual; rows when";
+    let with_owner = |parameter, test| head.replace("Int)", &format!("Int, {parameter})")) + test;
+    let mut wrong = Vec::new();
+    for (find, replace, exit, words) in [
+        ("self.size >= input.least", "input.least <= self.size", Exit::Holds, ""),
+        ("by size", "by size, id", Exit::Holds, ""),
+        (
+            head,
+            &with_owner("owner: String?", " (input.owner is none || self.owner == input.owner) &&"),
+            Exit::Holds,
+            "new parameter `owner`",
+        ),
+        (head, &with_owner("owner: String", " self.owner == input.owner &&"), Exit::Violated, "new parameter `owner`"),
+        (">= input", "> input", Exit::Violated, "`least` selects other rows"),
+        ("least", "smallest", Exit::Violated, "no longer has the parameter `least`"),
+        ("by size", "by size, id desc", Exit::Violated, "another order"),
+        ("of Cart {", "of Cart by till {", Exit::Violated, "is now read by `till`"),
+        ("actor till;", "actor till; supplied owner: String;", Exit::Violated, "now supplies `owner`"),
+    ] {
+        let compared = compare(&old, &parse(&SOURCE.replace(find, replace)).unwrap(), false, 2_000);
+        let text = selvedge_checker::diff::text(&compared, "old", "new");
+        if compared.exit() != exit || !text.contains(words) {
+            wrong.push(format!("{replace}: {text}"));
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
