@@ -6,6 +6,7 @@ mod cli_files;
 mod declared;
 mod doors;
 mod expansions;
+mod fail_fast;
 mod faults;
 mod interrupt;
 mod language;

@@ -14,11 +14,9 @@
 use crate::search::related_rows::RelatedRows;
 use crate::search::related_rows::expand::{Chunk, Expander, FoundStep};
 use crate::search::related_rows::identities::Unfit;
-use crate::search::related_rows::terms::narrow;
 use crate::search::related_rows::worlds::{SHARDS, Shard, WorldHash, is_same};
 use crate::state_graph::WorldId;
 use crate::support::sync::{Mutex, thread};
-use hashbrown::HashTable;
 use std::hint::black_box;
 use std::ops::Range;
 use std::sync::PoisonError;
@@ -40,46 +38,54 @@ pub(super) struct BatchBuffers {
 #[derive(Default)]
 #[repr(align(128))] // Threads write to neighbouring parts, which must not share a cache line.
 struct Part {
-    /// The index of each world in `firsts`.
-    table: HashTable<u32>,
-    /// For each world, the first step to it: the indices of its chunk and of the step there.
-    firsts: Vec<(u32, u32)>,
-    /// For each step to one of the worlds, in order, the index of its target in `firsts`.
+    /// Leads from a world to its index in `words`.
+    table: Shard,
+    /// The worlds, in the order of the first steps to them.
+    words: Vec<u64>,
+    /// For each step to one of the worlds, in order, the index of that world.
     targets: Vec<u32>,
     /// The hash and the number of each world.
     numbered: Vec<(WorldHash, WorldId)>,
 }
 
 impl Part {
-    /// Phase 3.
-    fn compare_targets(&mut self, chunks: &[Chunk], width: usize, is_own: impl Fn(WorldHash) -> bool) {
-        let Self { table, firsts, targets, numbered } = self;
-        table.clear();
-        firsts.clear();
+    /// Phase 3, for one of this many parts.
+    fn compare_targets(&mut self, chunks: &[Chunk], width: usize, parts: usize, is_own: impl Fn(WorldHash) -> bool) {
+        let Self { table, words, targets, numbered } = self;
+        table.reset(chunks.iter().map(|chunk| chunk.new_targets(width)).sum::<usize>() / parts);
+        words.clear();
         targets.clear();
         numbered.clear();
-        // The table uses the lowest and the highest bits of a hash, and the lowest of a product are weak.
-        let spread = |hash: WorldHash| hash.0 ^ hash.0 >> 32;
-        for (number, chunk) in (0..).zip(chunks) {
-            for (index, step) in (0..).zip(&chunk.steps) {
-                if step.to != FoundStep::NEW || !is_own(step.hash) {
-                    continue;
+        let (mut own, mut next) = (Vec::new(), 0);
+        for chunk in chunks {
+            // Whether a step belongs to the part is random, so this loop has no branch that depends on it.
+            let (mut count, mut index) = (0, 0);
+            own.resize(own.len().max(chunk.steps.len()), 0);
+            while let Some(step) = chunk.steps.get(index) {
+                own[count] = index;
+                count += usize::from(step.to == FoundStep::NEW) & usize::from(is_own(step.hash));
+                index += 1;
+            }
+            let mut read = 0;
+            for index in &own[..count] {
+                read ^= table.prefetch(chunk.steps[*index].hash);
+            }
+            black_box(read);
+            for index in &own[..count] {
+                let step = &chunk.steps[*index];
+                let target = chunk.target(step, width);
+                if let Some(world) =
+                    table.find(step.hash, |world| is_same(&words[world as usize * width..][..width], target))
+                {
+                    targets.push(world);
+                } else {
+                    table.insert(step.hash, next);
+                    for word in target {
+                        words.push(*word);
+                    }
+                    targets.push(next);
+                    next += 1;
                 }
-                let first = |world: &u32| {
-                    let (chunk, step) = firsts[*world as usize];
-                    (&chunks[chunk as usize], &chunks[chunk as usize].steps[step as usize])
-                };
-                let is_equal = |world: &u32| {
-                    let (other, first) = first(world);
-                    is_same(other.target(first, width), chunk.target(step, width))
-                };
-                let next = narrow(firsts.len());
-                let entry = table.entry(spread(step.hash), is_equal, |world| spread(first(world).1.hash));
-                let world = *entry.or_insert(next).get();
-                if world == next {
-                    firsts.push((number, index));
-                }
-                targets.push(world);
             }
         }
     }
@@ -88,7 +94,11 @@ impl Part {
     fn insert_into(&self, shards: &mut [Shard]) {
         let mask = shards.len() - 1;
         for block in self.numbered.chunks(128) {
-            black_box(block.iter().fold(0, |read, (hash, _)| read ^ shards[hash.shard() & mask].prefetch(*hash)));
+            let mut read = 0;
+            for (hash, _) in block {
+                read ^= shards[hash.shard() & mask].prefetch(*hash);
+            }
+            black_box(read);
             for (hash, id) in block {
                 shards[hash.shard() & mask].insert(*hash, *id);
             }
@@ -112,7 +122,9 @@ impl RelatedRows<'_> {
             let (parts, shift) = (&mut buffers.parts[..count], (SHARDS / count).ilog2());
             let part_of = move |hash: WorldHash| hash.shard() >> shift;
             share(threads, parts.iter_mut().enumerate(), |parts| {
-                parts.for_each(|(index, part)| part.compare_targets(chunks, width, |hash| part_of(hash) == index));
+                parts.for_each(|(index, part)| {
+                    part.compare_targets(chunks, width, count, |hash| part_of(hash) == index)
+                });
             });
             self.number(batch.end, chunks, parts, part_of);
             share(threads, parts.iter().zip(self.worlds.shards.chunks_mut(1 << shift)), |parts| {

@@ -82,6 +82,11 @@ impl Chunk {
         self.pending.extend(worlds);
     }
 
+    /// Returns the number of steps to new worlds.
+    pub(super) fn new_targets(&self, width: usize) -> usize {
+        self.targets.len() / width
+    }
+
     /// Returns the target of a step to a new world.
     #[inline]
     pub(super) fn target(&self, step: &FoundStep, width: usize) -> &[u64] {
@@ -145,8 +150,9 @@ impl<'s> Expander<'s> {
         let tally = cache.look_up(world, self.takes_steps, |flipped, transition| {
             steps.push(FoundStep { hash: WorldHash::default(), from, transition, to: FoundStep::NEW, start: 0 });
             targets.push(words[0] ^ flipped);
-            for (index, word) in words.iter().enumerate().skip(1) {
-                targets.push(word ^ transitions[transition as usize].flipped.word(index));
+            if words.len() > 1 {
+                let flipped = &transitions[transition as usize].flipped;
+                targets.extend((1..words.len()).map(|index| words[index] ^ flipped.word(index)));
             }
         })?;
         // HOOK(symmetry): the successors of this world are the words that this call has appended to `targets`.
@@ -157,21 +163,32 @@ impl<'s> Expander<'s> {
     /// Seeks the targets of the steps among the visited worlds, and moves the steps that matter into the chunk.
     fn seek_targets(&mut self, chunk: &mut Chunk) {
         let (worlds, width) = (self.worlds, self.worlds.width());
-        for (step, target) in self.steps.iter_mut().zip(self.targets.chunks_exact(width)) {
-            step.hash = WorldHash::of(target);
+        let mut start = 0;
+        for step in &mut self.steps {
+            step.hash = WorldHash::of(&self.targets[start..start + width]);
+            start += width;
         }
-        black_box(self.steps.iter().fold(0, |read, step| read ^ worlds.prefetch(step.hash)));
+        let mut read = 0;
+        for step in &self.steps {
+            read ^= worlds.prefetch(step.hash);
+        }
+        black_box(read);
         for step in &mut self.steps {
             step.to = worlds.guess(step.hash).unwrap_or(FoundStep::NEW);
         }
         let first = chunk.steps.len();
-        for (step, target) in self.steps.iter_mut().zip(self.targets.chunks_exact(width)) {
+        let mut rest = self.targets.as_slice();
+        for step in &mut self.steps {
+            let target;
+            (target, rest) = rest.split_at(width);
             if step.to != FoundStep::NEW && !is_same(worlds.get(step.to), target) {
                 step.to = worlds.find(target).unwrap_or(FoundStep::NEW);
             }
             if step.to == FoundStep::NEW {
                 step.start = super::terms::narrow(chunk.targets.len());
-                target.iter().for_each(|word| chunk.targets.push(*word));
+                for word in target {
+                    chunk.targets.push(*word);
+                }
             } else if !self.keeps_edges {
                 continue;
             }

@@ -61,8 +61,10 @@ pub(super) struct ContentSet([u64; 4]);
 impl ContentSet {
     pub(super) const ALL: Self = Self([u64::MAX; 4]);
 
+    #[inline]
     pub(super) fn is_subset(&self, other: &Self) -> bool {
-        self.0.iter().zip(&other.0).fold(0, |missing, (own, other)| missing | own & !other) == 0
+        let missing = |word: usize| self.0[word] & !other.0[word];
+        missing(0) | missing(1) | missing(2) | missing(3) == 0
     }
 
     pub(super) fn add(&mut self, other: &Self) {
@@ -172,7 +174,14 @@ impl Identities {
     /// Returns true if a world has a row outside a set of identities.
     #[inline]
     pub(super) fn has_row_outside(&self, world: &Unpacked, set: &IdentitySet) -> bool {
-        self.contents_in(world).enumerate().any(|(identity, content)| content.row.is_some() && !set.contains(identity))
+        let mut identity = 0;
+        while let Some(contents) = self.contents.get(identity) {
+            if contents.all[world.contents[identity] as usize].row.is_some() && !set.contains(identity) {
+                return true;
+            }
+            identity += 1;
+        }
+        false
     }
 
     /// Returns the contents of a world as a set.

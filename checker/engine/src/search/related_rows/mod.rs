@@ -9,7 +9,7 @@
 //!
 //! | module | job |
 //! |---|---|
-//! | `identities`, `bits`, `worlds` | number contents, pack worlds, and keep the visited ones |
+//! | `identities`, `bits`, `worlds`, `parents` | number contents, pack worlds, and keep the visited ones |
 //! | `keys`, `probes`, `ground` | derive terms over contents from the declaration |
 //! | `terms`, `simplify`, `diagram` | evaluate such terms with decision diagrams |
 //! | `cache`, `answers`, `execute` | find the answers in a world, and compute those that are missing |
@@ -34,6 +34,7 @@ mod ground;
 mod identities;
 mod keys;
 mod nearest;
+mod parents;
 mod probes;
 mod reachable;
 mod result;
@@ -59,7 +60,7 @@ use std::ops::Range;
 use worlds::VisitedWorlds;
 
 /// The largest number of steps in a batch. The search checks its time and its memory between batches.
-const MAX_BATCH_STEPS: usize = 1 << 21;
+const MAX_BATCH_STEPS: usize = 1 << 20;
 
 /// The largest number of worlds. Their numbers have 32 bits, and one batch can find millions.
 const MAX_WORLDS: WorldId = WorldId::MAX / 2;

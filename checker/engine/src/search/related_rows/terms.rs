@@ -127,6 +127,7 @@ pub(super) struct Terms {
 }
 
 /// Converts an index. The memory limit ends a search long before it has 2^32 of anything.
+#[inline]
 pub(super) fn narrow(index: usize) -> u32 {
     u32::try_from(index).expect("fewer than 2^32 items")
 }

@@ -4,7 +4,8 @@
 //! threads can fill different shards without locks, and the table never needs its memory twice while it grows.
 
 use crate::search::related_rows::bits::trimmed;
-use crate::state_graph::{WorldId, world_id};
+use crate::search::related_rows::parents::Parents;
+use crate::state_graph::WorldId;
 
 /// The number of shards, a power of two.
 pub(super) const SHARDS: usize = 64;
@@ -17,7 +18,11 @@ impl WorldHash {
     #[inline]
     pub(super) fn of(words: &[u64]) -> Self {
         let mix = |bits: u64| (bits ^ bits >> 32).wrapping_mul(0x9E37_79B9_7F4A_7C15);
-        Self(words.iter().rev().fold(0, |hash, word| mix(mix(hash ^ word))))
+        let (mut hash, mut rest) = (0, words);
+        while let [lower @ .., word] = rest {
+            (hash, rest) = (mix(mix(hash ^ word)), lower);
+        }
+        Self(hash)
     }
 
     #[inline]
@@ -40,15 +45,33 @@ pub(super) struct Shard {
     len: usize,
 }
 
+impl Default for Shard {
+    fn default() -> Self {
+        Self::with_slots(16)
+    }
+}
+
 impl Shard {
+    fn with_slots(slots: usize) -> Self {
+        Self { slots: vec![0; slots], len: 0 }
+    }
+
+    /// Removes all worlds, and makes room for this many.
+    pub(super) fn reset(&mut self, worlds: usize) {
+        self.slots.clear();
+        self.slots.resize(worlds * 3 / 2 + 4, 0);
+        self.len = 0;
+    }
+
     #[inline]
     fn home(&self, tag: u64) -> usize {
         ((tag * self.slots.len() as u64) >> 32) as usize
     }
 
-    /// Returns the first number with this tag that `is_it` accepts.
+    /// Returns the first number with the tag of this hash that `is_it` accepts.
     #[inline]
-    fn find(&self, tag: u64, is_it: impl Fn(WorldId) -> bool) -> Option<WorldId> {
+    pub(super) fn find(&self, hash: WorldHash, is_it: impl Fn(WorldId) -> bool) -> Option<WorldId> {
+        let tag = hash.tag();
         let mut index = self.home(tag);
         loop {
             let Some(slot) = self.slots.get(index) else {
@@ -81,13 +104,11 @@ impl Shard {
 
     #[cold]
     fn grow(&mut self) {
-        let used: Vec<u64> = self.slots.iter().copied().filter(|slot| *slot != 0).collect();
-        let size = self.slots.len() * 2;
-        // The allocator can often extend the block, whereas a new one would leave a hole that no larger shard fits.
-        self.slots.clear();
-        self.slots.resize(size, 0);
-        for slot in used {
-            self.place(slot);
+        let larger = vec![0; self.slots.len() * 2];
+        for slot in std::mem::replace(&mut self.slots, larger) {
+            if slot != 0 {
+                self.place(slot);
+            }
         }
     }
 
@@ -107,22 +128,25 @@ pub(super) struct VisitedWorlds {
     /// The number of words of each world.
     width: usize,
     words: Vec<u64>,
-    /// A first world is its own parent.
-    parents: Vec<WorldId>,
+    /// The number of first worlds. They have the lowest numbers, and their parents mean nothing.
+    first: WorldId,
+    parents: Parents,
     pub(super) shards: Box<[Shard; SHARDS]>,
 }
 
 impl VisitedWorlds {
     pub(super) fn new() -> Self {
         // Shards of different sizes grow at different times, so the memory of the table has no jumps.
-        let shards = std::array::from_fn(|index| Shard { slots: vec![0; 16 + index % 16], len: 0 });
-        Self { width: 1, words: Vec::new(), parents: Vec::new(), shards: Box::new(shards) }
+        let shards = std::array::from_fn(|index| Shard::with_slots(16 + index % 16));
+        Self { width: 1, words: Vec::new(), first: 0, parents: Parents::default(), shards: Box::new(shards) }
     }
 
+    #[inline]
     pub(super) fn len(&self) -> WorldId {
-        world_id(self.parents.len())
+        self.parents.len()
     }
 
+    #[inline]
     pub(super) fn width(&self) -> usize {
         self.width
     }
@@ -130,8 +154,8 @@ impl VisitedWorlds {
     /// Gives each world at least this many words.
     pub(super) fn widen(&mut self, width: usize) {
         if width > self.width {
-            self.words.resize(self.parents.len() * width, 0);
-            for id in (0..self.parents.len()).rev() {
+            self.words.resize(self.len() as usize * width, 0);
+            for id in (0..self.len() as usize).rev() {
                 self.words.copy_within(id * self.width..(id + 1) * self.width, id * width);
                 self.words[id * width + self.width..(id + 1) * width].fill(0);
             }
@@ -146,19 +170,19 @@ impl VisitedWorlds {
 
     /// Returns the world before this one on a shortest path; `None` for a first world.
     pub(super) fn parent(&self, id: WorldId) -> Option<WorldId> {
-        Some(self.parents[id as usize]).filter(|parent| *parent != id)
+        (id >= self.first).then(|| self.parents.get(id))
     }
 
     /// Returns the number of a world, which may have any number of words.
     pub(super) fn find(&self, world: &[u64]) -> Option<WorldId> {
         let hash = WorldHash::of(world);
-        self.shards[hash.shard()].find(hash.tag(), |id| trimmed(self.get(id)) == trimmed(world))
+        self.shards[hash.shard()].find(hash, |id| trimmed(self.get(id)) == trimmed(world))
     }
 
     /// Returns the first world that may have this hash. If there is none, no world has it.
     #[inline]
     pub(super) fn guess(&self, hash: WorldHash) -> Option<WorldId> {
-        self.shards[hash.shard()].find(hash.tag(), |_| true)
+        self.shards[hash.shard()].find(hash, |_| true)
     }
 
     /// Reads the slot at which the search for a hash begins. A loop of such reads has no branches, so the processor
@@ -168,7 +192,7 @@ impl VisitedWorlds {
         self.shards[hash.shard()].prefetch(hash)
     }
 
-    /// Numbers a new world of the set's width. The caller has to insert it into its shard.
+    /// Numbers a new world of the set's width, whose parent is not less than the last. The caller has to insert it into its shard.
     #[inline]
     pub(super) fn push(&mut self, world: &[u64], parent: WorldId) -> WorldId {
         let id = self.len();
@@ -179,12 +203,13 @@ impl VisitedWorlds {
         id
     }
 
-    /// Adds a first world, unless the set contains it.
+    /// Adds a first world, unless the set contains it. First worlds come before all others.
     pub(super) fn insert_first(&mut self, world: &[u64]) {
         if self.find(world).is_none() {
             self.widen(world.len());
-            let (hash, id) = (WorldHash::of(world), self.push(world, self.len()));
-            self.words.resize(self.parents.len() * self.width, 0);
+            let (hash, id) = (WorldHash::of(world), self.push(world, 0));
+            self.first += 1;
+            self.words.resize(self.len() as usize * self.width, 0);
             self.shards[hash.shard()].insert(hash, id);
         }
     }
@@ -192,7 +217,7 @@ impl VisitedWorlds {
     /// Estimates the memory of the set, in bytes.
     pub(super) fn bytes(&self) -> usize {
         let words = self.words.capacity() + self.shards.iter().map(|shard| shard.slots.len()).sum::<usize>();
-        words * size_of::<u64>() + self.parents.capacity() * size_of::<WorldId>()
+        words * size_of::<u64>() + self.parents.bytes()
     }
 }
 
@@ -228,10 +253,10 @@ mod tests {
 
     #[test]
     fn worlds_with_the_same_tag_are_told_apart_at_the_end_of_a_shard() {
-        let (mut shard, hash) = (Shard { slots: vec![0; 16], len: 0 }, WorldHash(u64::MAX));
+        let (mut shard, hash) = (Shard::default(), WorldHash(u64::MAX));
         (0..40).for_each(|id| shard.insert(hash, id));
         for id in 0..=40 {
-            assert_eq!(shard.find(hash.tag(), |found| found == id), Some(id).filter(|id| *id < 40));
+            assert_eq!(shard.find(hash, |found| found == id), Some(id).filter(|id| *id < 40));
         }
     }
 }

@@ -1,0 +1,69 @@
+//! The world from which a breadth-first search has reached each world, in about two bits for each.
+
+use crate::state_graph::WorldId;
+
+/// A list of parents. They never decrease, so the sums of a world's number and its parent's are all different, and a set
+/// of bits can hold them.
+#[derive(Debug, Default)]
+pub(super) struct Parents {
+    len: WorldId,
+    sums: Vec<u64>,
+    /// The parent of every 64th world, from which [`Parents::get`] counts bits.
+    samples: Vec<WorldId>,
+}
+
+impl Parents {
+    #[inline]
+    pub(super) fn len(&self) -> WorldId {
+        self.len
+    }
+
+    /// Adds the parent of the next world. It must not be less than the last.
+    #[inline]
+    pub(super) fn push(&mut self, parent: WorldId) {
+        if self.len.is_multiple_of(64) {
+            self.samples.push(parent);
+        }
+        let sum = self.len as usize + parent as usize;
+        while self.sums.len() <= sum / 64 {
+            self.sums.push(0);
+        }
+        debug_assert!(
+            self.sums.len() == sum / 64 + 1 && self.sums[sum / 64] >> (sum % 64) == 0,
+            "parents are in order"
+        );
+        self.sums[sum / 64] |= 1 << (sum % 64);
+        self.len += 1;
+    }
+
+    pub(super) fn get(&self, id: WorldId) -> WorldId {
+        let (mut world, mut parent) = (id / 64 * 64, self.samples[id as usize / 64]);
+        loop {
+            let sum = world as usize + parent as usize;
+            match self.sums[sum / 64] >> (sum % 64) & 1 {
+                0 => parent += 1,
+                _ if world == id => return parent,
+                _ => world += 1,
+            }
+        }
+    }
+
+    pub(super) fn bytes(&self) -> usize {
+        self.sums.capacity() * size_of::<u64>() + self.samples.capacity() * size_of::<WorldId>()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn parents_may_repeat_and_leave_gaps() {
+        let expected: Vec<WorldId> = (0..1000).map(|id| if id < 500 { id / 150 * 150 } else { id - 1 }).collect();
+        let mut parents = Parents::default();
+        for parent in &expected {
+            parents.push(*parent);
+        }
+        assert_eq!(Vec::from_iter((0..parents.len()).map(|id| parents.get(id))), expected);
+    }
+}
