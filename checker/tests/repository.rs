@@ -210,6 +210,8 @@ fn shared_state_uses_replaceable_types() {
         "checker/engine/src/limits.rs",
         // The first caller explores the worlds, and other callers wait for the result.
         "checker/engine/src/interactive/mod.rs",
+        // The same for a list that is computed from constant data.
+        "checker/engine/src/search/related_rows/reachable.rs",
         // One thread sets the report of a check once, and pages read it without waiting.
         "checker/src/web/session.rs",
     ];

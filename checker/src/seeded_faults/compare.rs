@@ -4,8 +4,8 @@
 //! because rules read nothing else.
 //!
 //! Most faults have no state of their own. Up to its first difference, such a mutant has the worlds of the system, which
-//! are explored once for all mutants. For the other faults, a search executes every command on pairs of worlds, one of
-//! each system.
+//! are explored once for all mutants if rows are related. Otherwise a search executes every command on pairs of worlds,
+//! one of each system.
 
 use super::bounds::BoundedSystem;
 use super::subject::{MutantWorld, MutatedSystem, Suspects};
@@ -22,14 +22,14 @@ pub(super) enum ComparisonResult {
     /// Equal in all reachable pairs of worlds; there are this many.
     Equal(usize),
     /// The first difference shows after this many steps.
-    Differs(u32, Differences),
+    Differs(u32, DifferingPlaces),
     /// Equal so far, but there are too many pairs to compare, or an interruption came.
     TooMany,
 }
 
 /// All places in [`BoundedSystem::reachable`] at which the first difference shows. Empty after a search over pairs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Differences {
+pub(super) struct DifferingPlaces {
     /// The worlds with other views.
     pub(super) worlds: Vec<WorldId>,
     /// The steps with other replies or changes.
@@ -65,13 +65,13 @@ fn compare_in_worlds(
     let suspected = (0..within.commands.len()).filter(|index| Some(within.commands[*index].0) == suspected);
     let suspected: BTreeSet<usize> = suspected.collect();
     let has_other_views = !mutant.has_views_of(sound);
-    let (mut found, mut depth) = (Differences::default(), 0);
+    let (mut found, mut depth) = (DifferingPlaces::default(), 0);
     for level in reachable.levels() {
         let worlds = || level.clone().take_while(|_| !watch.is_interrupted());
         if has_other_views {
             found.worlds.extend(worlds().filter(|id| !are_observed_equal(sound, mutant, &pair(*id))));
         }
-        if found != Differences::default() {
+        if found != DifferingPlaces::default() {
             break;
         }
         let mut commands = suspected.clone();
@@ -91,7 +91,7 @@ fn compare_in_worlds(
     }
     if watch.is_interrupted() {
         ComparisonResult::TooMany
-    } else if found != Differences::default() {
+    } else if found != DifferingPlaces::default() {
         ComparisonResult::Differs(depth, found)
     } else if reachable.is_complete() {
         ComparisonResult::Equal(reachable.levels().iter().map(ExactSizeIterator::len).sum())
@@ -102,7 +102,7 @@ fn compare_in_worlds(
 
 fn compare_pairs(within: &BoundedSystem, mutant: &MutatedSystem, most: usize, watch: &Watch) -> ComparisonResult {
     let (sound, commands) = (&MutatedSystem::sound(within), within.commands.len());
-    let differs = |depth| ComparisonResult::Differs(depth, Differences::default());
+    let differs = |depth| ComparisonResult::Differs(depth, DifferingPlaces::default());
     let first = within.first_worlds().into_iter().map(MutatedSystem::world);
     let (mut level, mut depth) = (Vec::from_iter(first.map(|world| (world.clone(), world))), 0);
     if !level.iter().all(|pair| are_observed_equal(sound, mutant, pair)) {

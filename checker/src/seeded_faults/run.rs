@@ -1,7 +1,7 @@
 //! Checks every mutant of a system.
 
 use super::bounds::{BoundedSystem, Bounds};
-use super::compare::{ComparisonResult, Differences, compare};
+use super::compare::{ComparisonResult, DifferingPlaces, compare};
 use super::subject::MutatedSystem;
 use super::{Mutant, mutants_of};
 use crate::check::{CheckOptions, EngineChoice, check_interpreted, check_subject};
@@ -168,7 +168,10 @@ pub fn run_watched(
         return Err(CommandError { message: format!("error: {message}: see `selvedge check`"), exit: Exit::Violated });
     }
     bounds.leave_out(|within| holds(declaration, within, threads, observer.watch))?;
-    bounds.explore(MOST_STEPS, threads, observer.watch);
+    // If rows are independent, most of the worlds of a bound may be those of one row, which share no cache keys.
+    if declaration.system.relates_rows() {
+        bounds.explore(MOST_STEPS, threads, observer.watch);
+    }
     let mutants = mutants_of(&declaration.system);
     let results = results(declaration, &bounds, &mutants, without, threads, observer)?;
     let cases = mutants.into_iter().zip(results);
@@ -315,7 +318,13 @@ impl MutantRunner<'_> {
 
     /// Evaluates the rules where the first difference shows, which kills nearly all mutants. No counterexample is
     /// shorter, because the mutant behaves like the system until then.
-    fn killed_at(&self, within: &BoundedSystem, mutant: &Mutant, depth: u32, at: &Differences) -> Option<MutantResult> {
+    fn killed_at(
+        &self,
+        within: &BoundedSystem,
+        mutant: &Mutant,
+        depth: u32,
+        at: &DifferingPlaces,
+    ) -> Option<MutantResult> {
         let mut rules =
             within.reachable.as_ref()?.violated_rules(MutatedSystem::new(within, mutant), &at.worlds, &at.steps);
         rules.retain(|rule| !self.without.contains(rule));
@@ -394,8 +403,11 @@ mod tests {
                 Declaration::parse("test.life", text, false).unwrap_or_else(|no| panic!("{}", no.message));
             let (system, watch) = (&declaration.system, &Arc::default());
             let runner = MutantRunner { declaration: &declaration, without: &BTreeSet::new(), watch };
-            let [pairs, mut shared] =
-                [(); 2].map(|()| Bounds::derive(system, &system.bounds[0]).ok().expect("a small bound"));
+            let [pairs, mut shared] = [(); 2].map(|()| {
+                let mut bounds = Bounds::derive(system, &system.bounds[0]).ok().expect("a small bound");
+                assert!(bounds.leave_out(|within| holds(&declaration, within, 1, watch)).is_ok());
+                bounds
+            });
             shared.explore(MOST_STEPS, 1, watch);
             assert!(shared.all().all(|within| within.reachable.is_some()));
             for mutant in mutants_of(system) {

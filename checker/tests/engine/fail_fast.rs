@@ -21,9 +21,8 @@ fn counters(guard: &str, rules: &str) -> String {
             bound two {{ Counter: 2; }}
             bound other {{ Counter: 1; }}
             always small: all c in Counter: c.n < 31;
-            always deep: all c in Counter: c.n < 29 || c.n > 31;
             reach far: some c in Counter: c.n == 28;
-            hazard near: some c in Counter: c.n == 0;
+            reach near: some c in Counter: c.n == 0;
             {rules}
         }}"
     )
@@ -49,7 +48,7 @@ fn each_search_stops_with_a_shortest_path_and_leaves_the_other_rules_incomplete(
             assert_eq!(ended(&report, Verdict::Violated), ["r"], "{what}");
             assert!(report.worlds < 100 && report.not_applicable.is_empty(), "{what}: {} worlds", report.worlds);
             // An example decides its rule, and complete coverage too.
-            let is_decided = |name: &&str| *name == "near" || name.starts_with("every_");
+            let is_decided = |name: &&str| ["near", "far"].contains(name) || name.starts_with("every_");
             assert!(ended(&report, Verdict::Holds).iter().all(is_decided), "{what}");
         }
     }
@@ -58,8 +57,7 @@ fn each_search_stops_with_a_shortest_path_and_leaves_the_other_rules_incomplete(
 #[test]
 fn only_a_violation_within_the_bound_stops_a_search() {
     for guard in GUARDS {
-        let text =
-            counters(guard, "never r within other: some c in Counter: c.n == 1;").replace("c.n < 29", "c.n < 31");
+        let text = counters(guard, "never r within other: some c in Counter: c.n == 1;");
         let (stopping, complete) =
             (checked(&text, EngineChoice::Exact), interpreted(&declared(&text), &Options::default()));
         assert_eq!((stopping.verdict, stopping.worlds, &stopping.incomplete), (Verdict::Holds, complete.worlds, &None));

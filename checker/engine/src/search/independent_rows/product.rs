@@ -153,7 +153,7 @@ impl Product {
             let stop = limits.reached(depth, result.worlds()).or_else(|| is_violated().then_some(Stop::Violation));
             let bitmaps = Bitmaps { visited: &visited, current: &current, next: &next };
             let level = Level { product: self, depth, may_expand: stop.is_none(), limits, bitmaps };
-            let Counts { found, expanded } = level.run(threads, visit);
+            let LevelCounts { found, expanded } = level.run(threads, visit);
             result.expanded += expanded;
             if expanded < result.levels[depth as usize] {
                 result.stop = stop.or_else(|| limits.is_over());
@@ -225,14 +225,14 @@ struct Bitmaps<'a> {
 
 /// The work of one thread, or of all threads, on a level.
 #[derive(Clone, Copy, Default)]
-struct Counts {
+struct LevelCounts {
     /// The number of new combinations, which form the next level.
     found: u64,
     /// The number of combinations of this level that were expanded.
     expanded: u64,
 }
 
-impl Counts {
+impl LevelCounts {
     fn add(&mut self, other: Self) {
         self.found += other.found;
         self.expanded += other.expanded;
@@ -241,10 +241,10 @@ impl Counts {
 
 impl Level<'_> {
     /// Visits and expands the level on several threads, which claim blocks of the bitmap.
-    fn run(&self, threads: usize, visit: &(impl Fn(u32, u64, &[u32]) + Sync)) -> Counts {
+    fn run(&self, threads: usize, visit: &(impl Fn(u32, u64, &[u32]) + Sync)) -> LevelCounts {
         let next_block = AtomicUsize::new(0);
         let work = || {
-            let mut counts = Counts::default();
+            let mut counts = LevelCounts::default();
             loop {
                 let start = next_block.fetch_add(BLOCK, Ordering::Relaxed);
                 if start >= self.bitmaps.current.len() {
@@ -266,11 +266,11 @@ impl Level<'_> {
 
     /// Visits and expands one block. After a limit was reached, it still visits the combinations of the level, which
     /// were counted, but expands none.
-    fn block(&self, start: usize, visit: &(impl Fn(u32, u64, &[u32]) + Sync)) -> Counts {
+    fn block(&self, start: usize, visit: &(impl Fn(u32, u64, &[u32]) + Sync)) -> LevelCounts {
         let end = (start + BLOCK).min(self.bitmaps.current.len());
         let may_expand = self.may_expand && self.limits.is_over().is_none();
         let mut odometer: Option<Odometer<'_>> = None;
-        let mut counts = Counts::default();
+        let mut counts = LevelCounts::default();
         for word in start..end {
             let mut bits = self.bitmaps.current[word].load(Ordering::Relaxed);
             while bits != 0 {
