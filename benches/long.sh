@@ -2,10 +2,10 @@
 # Long versions of tests that run briefly after every change. Prints rows for the table in docs/testing.md: subject, number of runs,
 # result, name, seed, date, commit. A run that finds a fault fails and prints it.
 #
-#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|diff|clients|values|outbox|tables|rollout|kills|charges|operator|operator-histories|agent|host|unbounded|trades|migrations|keys|zones|messages|pages]...     (all of them, if none is named)
+#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|diff|clients|values|outbox|tables|rollout|kills|charges|operator|operator-histories|agent|host|unbounded|trades|migrations|keys|classes|zones|messages]...     (all of them, if none is named)
 set -euo pipefail
 cd "$(dirname "$0")/.."
-known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs diff clients values outbox tables rollout kills charges operator operator-histories agent host unbounded trades migrations keys zones messages pages)
+known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs diff clients values outbox tables rollout kills charges operator operator-histories agent host unbounded trades migrations keys classes zones messages)
 asked=("${@:-${known[@]}}")
 for name in "${asked[@]}"; do
     [[ " ${known[*]} " == *" $name "* ]] || { echo "error: no long run is called \`$name\`; known are ${known[*]}" >&2; exit 2; }
@@ -90,6 +90,12 @@ for name in "${asked[@]}"; do
         variable=SELVEDGE_DECLARATIONS
         found=$(tried 4000 selvedge-checker checker soundness::keys::) || { echo "$found"; exit 1; }
         row "random declarations about keys: symmetry and the step cache against the walk; proofs of 1,000 against a wider bound" "4,000" "0 differences" "from 0"
+        ;;
+    classes)
+        variable=SELVEDGE_DECLARATIONS
+        found=$(tried 10000 selvedge-checker checker soundness::classes::) || { echo "$found"; exit 1; }
+        row "random declarations with related rows, half with something that tells keys apart: symmetry reduction against the walk" "10,000" \
+            "0 differences ($(grep -o '[0-9]* were reduced.*replayed' <<<"$found"))" "from 0"
         ;;
     zones)
         variable=SELVEDGE_DECLARATIONS

@@ -2,6 +2,7 @@
 # Compares four checkers on seven bounded systems: Selvedge's exact engine, SPIN and rumur on the exported systems, and stateright alone on
 # the generated code. All have to find the same numbers of worlds and steps. Figures are CPU seconds (user and system) of one thread,
 # without compilation. Selvedge also parses the declaration, evaluates every rule and reports paths; the others only explore.
+# A second table compares the symmetry reductions of Selvedge and rumur. The first has none.
 #
 #   benches/peers.sh        (Debian: spin rumur gcc time jq)
 #
@@ -41,8 +42,24 @@ race() {
     echo
 }
 
+# seats SIZE BOUND: prints the row of so many seats and bookings. rumur gets two minutes.
+seats() {
+    local size=$1 bound=$2 worlds classes states
+    sed "s/scalarset(N)/scalarset($size)/g" benches/seats.m >"$place/model.m"
+    (cd "$place" && rumur --quiet --deadlock-detection off --symmetry-reduction heuristic --threads 1 --output rumur.c model.m &&
+        cc -O3 -march=native -o rumur.pan rumur.c -lpthread)
+    measure exact 3 "$release/selvedge" check checker/tests/engine/seats.life --bound "$bound" --symmetry --threads 1 --quiet --format json
+    measure rumur 1 bash -c 'timeout 120 "$0" || (($? == 124))' "$place/rumur.pan"
+    worlds=$(grep -m1 -o '"worlds": [0-9]*' "$place/exact.out")
+    classes=$(jq -r '.systems[0].orbits' "$place/exact.out")
+    states=$(sed -n 's/^[[:space:]]*\([0-9]*\) states, [0-9]* rules fired.*/\1/p' "$place/rumur.out")
+    printf '| %s | %s | %s | %.3f | %s | ' "$size" "$(grouped "${worlds#*: }")" "$(grouped "$classes")" "${cpu[exact]}" "$(grouped "${states:-stopped}")"
+    awk -v own="${cpu[exact]}" -v other="${cpu[rumur]}" -v more="${states:+ }" \
+        'BEGIN { printf "%s%.2f (%.1f×) |\n", more == "" ? "over " : "", other, other / own }'
+}
+
 generated() { race "$1, \`$3\`" "$2" "$3" "$release/exact" "$2" "$3" 1; }
-interpreted() { race "$1, interpreted" "$2" model "$release/selvedge" check "$2" --bound model --threads 1 --quiet --format json; }
+interpreted() { race "$1, interpreted" "$2" model "$release/selvedge" check "$2" --bound model --no-symmetry --threads 1 --quiet --format json; }
 
 {
     printf '| system, bound | worlds | Selvedge | %s | %s | stateright %s |\n| --- | ---: | ---: | ---: | ---: | ---: |\n' \
@@ -55,5 +72,9 @@ interpreted() { race "$1, interpreted" "$2" model "$release/selvedge" check "$2"
     generated WorkerDeployment daemons/host/src/worker_deployment.rs wide
     generated "two-phase commit" checker/tests/engine/two_phase.life eight
     generated LoomAgent model/src/loom_agent.rs peers
+    printf '\n| seats and bookings | worlds | classes | Selvedge with symmetry | states of rumur | rumur with symmetry |\n| ---: | ---: | ---: | ---: | ---: | ---: |\n'
+    seats 6 six
+    seats 8 eight
+    seats 10 ten
 } >"$place/published"
 benches/publish.sh peers benches/peers.sh <"$place/published"

@@ -28,8 +28,11 @@ pub struct CheckOptions {
     pub engine: EngineChoice,
     /// Limits that end the search early.
     pub limits: Limits,
-    /// Symmetry reduction (exact engine): if worlds differ only by swapped identities, explore one of them.
+    /// Symmetry reduction (exact engine): if worlds differ only by swapped identities, explore one of them. A large
+    /// search does so by itself.
     pub symmetry: bool,
+    /// Keeps a large search from using symmetry reduction by itself.
+    pub no_symmetry: bool,
     /// Has no effect: every step is checked.
     #[doc(hidden)]
     pub slicing: Slicing,
@@ -50,6 +53,7 @@ impl CheckOptions {
             engine: self.engine,
             limits: self.limits,
             symmetry: self.symmetry,
+            no_symmetry: self.no_symmetry,
             threads: self.threads,
             watch: Arc::clone(&self.watch),
             unbounded: self.unbounded.clone(),

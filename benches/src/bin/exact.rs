@@ -1,5 +1,5 @@
 //! `exact FILE BOUND THREADS` checks generated code with the exact engine, and prints the report as JSON. The file
-//! declares `LoomAgent`, `WorkerDeployment` or two-phase commit, with any bounds.
+//! declares `LoomAgent`, `WorkerDeployment` or two-phase commit, with any bounds. It uses no symmetry reduction.
 
 use selvedge::Store;
 use selvedge_benches::two_phase::TwoPhaseStore;
@@ -26,8 +26,9 @@ fn main() -> Result<(), String> {
         TwoPhaseStore::SYSTEM => check::<TwoPhaseStore>,
         other => return Err(format!("this program contains no generated code of `{other}`")),
     };
-    let report =
-        check(&declaration, &Options { bound: Some(bound.clone()), threads: Some(threads), ..Options::default() })?;
+    let options =
+        Options { bound: Some(bound.clone()), threads: Some(threads), no_symmetry: true, ..Options::default() };
+    let report = check(&declaration, &options)?;
     println!("{}", json(report.verdict, std::slice::from_ref(&report)));
     Ok(())
 }

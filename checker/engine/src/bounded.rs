@@ -61,6 +61,7 @@ pub(crate) fn check_within_bound(
         bound: bound_index,
         late: bound.late.clone().into(),
         symmetry: options.symmetry,
+        no_symmetry: options.no_symmetry,
         slicing: Slicing::default(),
         threads: options.threads.unwrap_or_else(all_threads),
         started,

@@ -39,8 +39,11 @@ pub struct Options {
     pub engine: EngineChoice,
     /// Limits that end the search early.
     pub limits: Limits,
-    /// Symmetry reduction (exact engine): if worlds differ only by swapped identities, explore one of them.
+    /// Symmetry reduction (exact engine): if worlds differ only by swapped identities, explore one of them. A large
+    /// search does so by itself.
     pub symmetry: bool,
+    /// Keeps a large search from using symmetry reduction by itself.
+    pub no_symmetry: bool,
     /// The number of threads; by default one for each processor.
     pub threads: Option<usize>,
     /// Reports progress, and ends the search early on request.

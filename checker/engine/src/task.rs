@@ -10,6 +10,9 @@ use selvedge_spec::ir::{CommandId, System};
 use std::sync::Arc;
 use std::time::Instant;
 
+/// The number of worlds beyond which a search uses symmetry reduction by itself.
+const LARGE_SEARCH: u128 = 100_000;
+
 /// The system to explore, the bound, the limits and the options of a search.
 #[derive(Clone, Debug)]
 pub struct Task {
@@ -30,6 +33,8 @@ pub struct Task {
     /// Enables symmetry reduction in the engine `exact`: if worlds differ only by swapped identities, it explores one
     /// of them.
     pub symmetry: bool,
+    /// Keeps a large search from using symmetry reduction by itself.
+    pub no_symmetry: bool,
     /// Has no effect.
     #[doc(hidden)]
     pub slicing: Slicing,
@@ -50,6 +55,11 @@ impl Task {
     /// Returns true if the search starts in one world, and that has no rows.
     pub(crate) fn starts_without_rows(&self) -> bool {
         matches!(&*self.first, [first] if *first == self.subject.first())
+    }
+
+    /// Returns true if a search of this many worlds is to use symmetry reduction, provided that it can.
+    pub(crate) fn wants_symmetry(&self, worlds: u128) -> bool {
+        self.symmetry || (!self.no_symmetry && worlds > LARGE_SEARCH)
     }
 
     /// Returns true if the search has to end at once.

@@ -28,7 +28,7 @@ const JOB_SUMMARY: &str = "GITHUB_STEP_SUMMARY";
 /// Checks every target and reports on all of them.
 pub(super) fn check(args: &CheckArgs, targets: Targets<'_>, output: &Output) -> Result<Exit, CommandError> {
     let files = args.report.iter().map(|report| report_file(report)).collect::<Result<Vec<_>, _>>()?;
-    let ExactArgs { symmetry, memory, full: _ } = args.exact;
+    let ExactArgs { symmetry, no_symmetry, memory, full: _ } = args.exact;
     if args.engine != EngineChoice::Exact && symmetry {
         return Err(CommandError::usage("`--symmetry` needs the exact engine: omit it, or omit `--engine`"));
     }
@@ -45,6 +45,7 @@ pub(super) fn check(args: &CheckArgs, targets: Targets<'_>, output: &Output) -> 
             fail_fast: args.fail_fast,
         },
         symmetry,
+        no_symmetry,
         slicing: Slicing::default(),
         threads: args.threads.map(std::num::NonZero::get),
         watch: signals.watch(),

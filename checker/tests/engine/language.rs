@@ -117,7 +117,8 @@ fn events_may_only_notify() {
 #[test]
 fn a_rule_within_another_bound_costs_nothing() {
     let [slow, fast] = [text!("within_elsewhere_slow"), text!("within_elsewhere_fast")].map(|text| {
-        let report = interpreted(&declared(text), &within("large", EngineChoice::Exact));
+        let report =
+            interpreted(&declared(text), &Options { no_symmetry: true, ..within("large", EngineChoice::Exact) });
         (report.worlds, report.steps, report.method)
     });
     assert_eq!(slow, fast);
@@ -125,11 +126,11 @@ fn a_rule_within_another_bound_costs_nothing() {
     assert!(slow.2.starts_with("visited every world, and reused"), "{}", slow.2);
 }
 
-/// Symmetry reduction needs independent rows. The report says so instead of ignoring the option.
+/// The managers are interchangeable although one command creates them all.
 #[test]
-fn symmetry_without_effect_is_reported() {
+fn related_rows_are_reduced_by_symmetry() {
     let options = Options { symmetry: true, ..within("model", EngineChoice::Exact) };
     let report = interpreted(&declared(text!("twophase_six_any_order")), &options);
     assert_eq!(report.worlds, 50_880);
-    assert!(report.method.contains("symmetry reduction had no effect, because commands read"), "{}", report.method);
+    assert_eq!(report.orbits, Some(560), "{}", report.method);
 }

@@ -1,6 +1,7 @@
 //! Tests of the checker: it detects every seeded fault, and reports "holds" only for proved rules.
 
 mod changed_rows;
+mod classes;
 mod cli;
 mod cli_files;
 mod declared;

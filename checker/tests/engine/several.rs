@@ -8,7 +8,7 @@ use selvedge_checker::verdict::Verdict;
 
 /// Two-phase commit, generated from the text that the tests of the interpreter use.
 #[allow(unreachable_pub, missing_docs, clippy::pedantic, reason = "written for a crate of its own")]
-mod two_phase {
+pub(super) mod two_phase {
     selvedge::lifecycle!(file = "tests/engine/two_phase.life");
 }
 

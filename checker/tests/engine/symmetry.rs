@@ -25,7 +25,7 @@ fn comparable(report: &Report) -> String {
 }
 
 fn both(declaration: &Declaration, bound: &str) -> [Report; 2] {
-    let full = within(bound, EngineChoice::Exact);
+    let full = Options { no_symmetry: true, ..within(bound, EngineChoice::Exact) };
     [interpreted(declaration, &Options { symmetry: true, ..full.clone() }), interpreted(declaration, &full)]
 }
 
@@ -58,14 +58,14 @@ fn orbits_of_loom_agents_are_counted() {
     }
 }
 
-/// The combinations are too many to visit, and a rule relates rows. Symmetry reduction checks it on few
-/// representatives.
+/// The combinations are too many to visit, and a rule relates rows. Symmetry reduction, which nobody asked for,
+/// checks it on few representatives.
 #[test]
 fn more_than_a_million_million_worlds_are_checked() {
     let rule = "never r: count(door in Door: door in Bricked) > 12 && count(door in Door: door in Open) > 0;
         reach all_bricked: count(door in Door: door in Bricked) == 13;";
     let text = door_with(rule).text.replace("bound two { Door: 2;", "bound two { Door: 13;");
-    let options = Options { symmetry: true, ..within("two", EngineChoice::Exact) };
+    let options = within("two", EngineChoice::Exact);
     let report = interpreted(&declared(&text), &options);
     assert_eq!((report.verdict, &report.incomplete), (Verdict::Holds, &None), "{:#?}", report.rules);
     assert_eq!(report.worlds as u128, 9u128.pow(13), "2.5 million million");
@@ -73,7 +73,7 @@ fn more_than_a_million_million_worlds_are_checked() {
     assert_eq!(report.orbits.map(u128::from), Some(orbits(9, 13)));
     assert_eq!(rule_of(&report, "all_bricked").path.as_ref().map(Vec::len), Some(13 * 2));
     // Without symmetry reduction they do not fit into memory, so the check is incomplete.
-    let full = interpreted(&declared(&text), &Options { symmetry: false, ..options });
+    let full = interpreted(&declared(&text), &Options { no_symmetry: true, ..options });
     assert_eq!((full.verdict, full.orbits), (Verdict::Incomplete, None));
 }
 

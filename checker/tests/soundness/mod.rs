@@ -4,6 +4,7 @@
 //! reduction that only the second allows, with the code of the error that refuses the first, or with `verdict` if the
 //! rule `r` is violated only in the first.
 
+mod classes;
 mod keys;
 mod scopes;
 
@@ -41,6 +42,7 @@ fn is_kept(kind: &str, short: &str) -> Result<bool, String> {
     Ok(match kind {
         "independent rows" => report.method.contains("each identity alone"),
         "symmetry" => report.orbits.is_some(),
+        "classes" => report.orbits.is_some() && !report.method.contains("not all keys"),
         "step cache" => report.method.contains("reused"),
         "verdict" => rule(&report, "r").verdict == Verdict::Holds,
         _ => true,

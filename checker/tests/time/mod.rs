@@ -3,7 +3,7 @@
 mod brute_force;
 mod designs;
 mod limits;
-mod paths;
+pub(crate) mod paths;
 mod proofs;
 pub(crate) mod random;
 mod tools;

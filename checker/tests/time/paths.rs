@@ -14,7 +14,7 @@ use selvedge_spec::interpret;
 use std::sync::Arc;
 
 /// Saves a report, replays each of its paths, and returns their number.
-pub(super) fn replay_all(report: &Report) -> usize {
+pub(crate) fn replay_all(report: &Report) -> usize {
     let saved = json(report.verdict, std::slice::from_ref(report));
     let rules = report.rules.iter().filter(|rule| rule.path.is_some());
     rules.clone().for_each(|rule| {

@@ -138,6 +138,7 @@ impl Session {
             bound,
             late,
             symmetry: false,
+            no_symmetry: true,
             slicing: Slicing::Never,
             threads: 1,
             started: Instant::now(),

@@ -78,10 +78,10 @@ impl CheckRun<'_> {
             subject: self.subject,
             verdict: Verdict::Incomplete,
             incomplete,
-            method: method(&explored.method) + self.missed_symmetry(&explored.method),
+            method: method(&explored.method) + &self.missed_symmetry(explored),
             sliced: None,
             orbits: match explored.method {
-                Method::Symmetry { orbits, .. } => Some(orbits),
+                Method::Symmetry { orbits, .. } | Method::Classes { classes: orbits, .. } => Some(orbits),
                 _ => None,
             },
             factors: factors(system, self.bound),
@@ -101,17 +101,21 @@ impl CheckRun<'_> {
         report.judged()
     }
 
-    /// The reason why symmetry reduction had no effect, if it was asked for.
-    fn missed_symmetry(&self, method: &Method) -> &'static str {
-        if !self.symmetry || matches!(method, Method::Symmetry { .. }) {
-            ""
-        } else if matches!(method, Method::Zones(_)) {
-            "; symmetry reduction does not apply to zones"
-        } else if self.declaration.system.relates_rows() {
-            "; symmetry reduction had no effect, because commands read or change rows that they do not name"
-        } else {
-            "; symmetry reduction had no effect: a rule or the bound distinguishes the identities, or a limit is set"
-        }
+    /// The reason why symmetry reduction had no effect or less than it might, if it was asked for or tried.
+    fn missed_symmetry(&self, explored: &Explored) -> String {
+        let obstacles = explored.symmetry_obstacles.join("; ");
+        let reason = match explored.method {
+            Method::Classes { .. } if !obstacles.is_empty() => {
+                return format!("; not all keys were swapped: {obstacles}");
+            }
+            Method::Classes { .. } | Method::Symmetry { .. } => return String::new(),
+            _ if !obstacles.is_empty() => &obstacles,
+            _ if !self.symmetry => return String::new(),
+            Method::Zones(_) => return "; symmetry reduction does not apply to zones".to_owned(),
+            Method::OneByOne => "this system is searched as by the engine `walk`",
+            _ => "a rule or the bound distinguishes the identities, or a limit is set",
+        };
+        format!("; symmetry reduction had no effect: {reason}")
     }
 }
 
@@ -132,6 +136,12 @@ fn method(method: &Method) -> String {
         Method::Joined(executed) => format!(
             "visited every world, and reused the results of {executed} executed steps; this assumes that a command \
              depends only on the rows that its declaration names"
+        ),
+        Method::Classes { executed, classes } => format!(
+            "visited one world of each of {} classes of worlds that differ only by swapped keys or values (symmetry \
+             reduction), and reused the results of {executed} executed steps; this assumes that a command depends only on \
+             the rows that its declaration names",
+            grouped(*classes)
         ),
         Method::Exhaustion(sizes) if sizes.len() < 2 => "executed every command in every world".to_owned(),
         Method::Exhaustion(sizes) => {

@@ -1,6 +1,7 @@
 //! Time in words: instants, waits, and the assumptions of a bound.
 
 use crate::report::{Report, StepReport};
+use crate::support::numbers::grouped;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::print::duration;
 
@@ -39,12 +40,12 @@ pub(super) fn wait(time: i64, now: i64) -> StepReport {
 }
 
 impl Report {
-    /// Returns the method, followed by the assumptions about time.
+    /// Returns the method, followed by the assumptions.
     pub(super) fn method_with_assumptions(&self) -> String {
         self.assumptions().iter().fold(self.method.clone(), |text, assumption| format!("{text}; assumed: {assumption}"))
     }
 
-    /// Lists what the check assumed about time and messages; nothing for a system without them.
+    /// Lists what the check assumed about time, messages and symmetry; nothing for a check without them.
     #[must_use]
     pub fn assumptions(&self) -> Vec<String> {
         let system = &self.declaration.system;
@@ -58,6 +59,10 @@ impl Report {
         let skewed = system.actors.iter().zip(&bound.skew).filter(|(_, skew)| **skew > 0);
         let skews =
             skewed.map(|(actor, skew)| format!("the clock of {} is off by at most {}", actor.name, duration(*skew)));
-        delays.chain(skews).chain(super::messages::assumptions(system, bound)).collect()
+        let symmetry = self.orbits.map(|classes| {
+            let classes = grouped(classes);
+            format!("worlds that differ only by swapped keys or values behave alike (symmetry reduction to {classes})")
+        });
+        delays.chain(skews).chain(super::messages::assumptions(system, bound)).chain(symmetry).collect()
     }
 }

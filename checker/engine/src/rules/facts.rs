@@ -36,7 +36,7 @@ fn holds(fact: &Fact, value: Option<&Value>) -> bool {
 }
 
 /// Returns true if a value is among those that a fact allows.
-fn is_one_of(known: &Known, value: &Value) -> bool {
+pub(crate) fn is_one_of(known: &Known, value: &Value) -> bool {
     match (known, value) {
         (Known::Bool(known), Value::Bool(value)) => known == value,
         (Known::Int(set), Value::Int(value)) => set.contains(*value),

@@ -35,6 +35,8 @@ pub struct Explored {
     /// For each identity, its entity and the number of different contents that it had. The report shows them if the
     /// worlds do not fit into memory. Empty if the method lists them.
     pub contents: Vec<(EntityId, usize)>,
+    /// What kept symmetry reduction from swapping all keys, or any, in words. Empty if the search did not try.
+    pub symmetry_obstacles: Vec<String>,
     /// Always `None`.
     #[doc(hidden)]
     pub sliced: Option<Sliced>,
@@ -62,6 +64,14 @@ pub enum Method {
     /// Searched world by world, but executed each command only once for each combination of the data that it reads;
     /// this is the number of executions. Assumes that commands read only the data that the declaration names.
     Joined(usize),
+    /// Did the same with symmetry reduction: visited one representative of each class of worlds that differ only by
+    /// swapped keys or values. Also assumes that the code under check treats these alike.
+    Classes {
+        /// The number of executions.
+        executed: usize,
+        /// The number of classes.
+        classes: u64,
+    },
     /// Searched over zones, each of which stands for many instants. Assumes what the bound says about time.
     Zones(Box<ZoneSummary>),
 }
@@ -105,6 +115,7 @@ impl Explored {
             stop: stop.or(liveness_result.stop),
             method,
             contents: if stop == Some(Stop::Memory) { graph.contents() } else { Vec::new() },
+            symmetry_obstacles: Vec::new(),
             sliced: None,
         })
     }

@@ -44,6 +44,7 @@ impl BoundedSystem {
             bound: 0,
             late: vec![0; self.system.entities.len()].into(),
             symmetry: self.symmetry,
+            no_symmetry: false,
             slicing: Slicing::default(),
             threads,
             started: Instant::now(),

@@ -234,6 +234,7 @@ fn nothing_explored(rules: usize) -> Explored {
         stop: None,
         method: Method::OneByOne,
         contents: Vec::new(),
+        symmetry_obstacles: Vec::new(),
         sliced: None,
     }
 }

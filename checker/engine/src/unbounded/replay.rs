@@ -48,6 +48,7 @@ impl UnboundedCheck<'_> {
             bound: 0,
             late: vec![0; system.entities.len()].into(),
             symmetry: false,
+            no_symmetry: true,
             slicing: Slicing::default(),
             threads: 1,
             started: self.started,

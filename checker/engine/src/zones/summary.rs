@@ -108,6 +108,7 @@ impl ZoneCheck<'_> {
             stop: self.stop.or_else(|| (!self.summary.reasons().is_empty()).then_some(Stop::Undecided)),
             method: Method::Zones(Box::new(self.summary)),
             contents: Vec::new(),
+            symmetry_obstacles: Vec::new(),
             sliced: None,
         }
     }

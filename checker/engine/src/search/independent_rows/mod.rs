@@ -21,6 +21,7 @@ use cross_row_rule::CrossRowRule;
 use product::{Component, Product, SweepLimits, SweepResult};
 use row_state_space::{RowStateSpace, explore_rows};
 use selvedge_spec::interpret::World;
+use selvedge_spec::print::Printer;
 use std::sync::Arc;
 use symmetry::{SymmetricRow, SymmetryClasses, distinguishes_keys};
 
@@ -146,16 +147,11 @@ impl ProductSearch<'_> {
         (result, Method::Decomposition(self.sizes()))
     }
 
-    /// Returns the symmetry classes of the combinations if the task asks for symmetry reduction, and it is possible and
+    /// Returns the symmetry classes of the combinations if the search wants symmetry reduction, and it is possible and
     /// useful.
     fn symmetry_classes(&self) -> Option<SymmetryClasses> {
-        let distinguishes_keys =
-            |rule: &CrossRowRule<'_>| distinguishes_keys(rule.body, &[]) || distinguishes_keys(rule.premise, &[]);
-        if !self.task.symmetry
-            || self.has_size_limit()
-            || self.exceeds_64_bits()
-            || self.cross_row_rules.iter().any(distinguishes_keys)
-        {
+        let is_excluded = self.has_size_limit() || self.exceeds_64_bits() || !self.symmetry_obstacles().is_empty();
+        if !self.wants_symmetry() || is_excluded {
             return None;
         }
         let previous = std::iter::once(None).chain(self.rows.iter().map(Some));
@@ -164,6 +160,19 @@ impl ProductSearch<'_> {
             is_like_previous: previous.is_some_and(|previous| previous.equals_except_key(row)),
         });
         Some(SymmetryClasses::new(rows.collect())).filter(SymmetryClasses::are_fewer)
+    }
+
+    fn wants_symmetry(&self) -> bool {
+        // Unless a rule relates rows, no combination is evaluated, so only the option makes the reduction worthwhile.
+        self.task.wants_symmetry(if self.cross_row_rules.is_empty() { 0 } else { self.product.size() })
+    }
+
+    /// Names the rules that exclude symmetry reduction, if the search wants it.
+    fn symmetry_obstacles(&self) -> Vec<String> {
+        let rules = self.cross_row_rules.iter().filter(|_| self.wants_symmetry());
+        let rules = rules.filter(|rule| distinguishes_keys(rule.body, &[]) || distinguishes_keys(rule.premise, &[]));
+        let printer = Printer::new(&self.task.system);
+        rules.map(|rule| format!("`{}` may tell keys apart", printer.expr(rule.body))).collect()
     }
 
     /// Enumerates one representative of each symmetry class.

@@ -47,6 +47,7 @@ impl ProductSearch<'_> {
             stop,
             method,
             contents: Vec::new(),
+            symmetry_obstacles: self.symmetry_obstacles(),
             sliced: None,
         }
     }

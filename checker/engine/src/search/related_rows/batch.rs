@@ -166,6 +166,7 @@ impl RelatedRows<'_> {
         let threads = self.threads_for(chunks.iter().map(|chunk| chunk.pending.len()).sum());
         share(threads, chunks.iter_mut().filter(|chunk| !chunk.pending.is_empty()), |chunks| {
             let mut expander = Expander::new(&self.cache, &self.worlds, self.stop.is_none(), self.keeps_edges);
+            expander.reducer = self.reduction.as_ref().map(|it| it.reducer(self.cache.identities(), &self.worlds));
             chunks.for_each(|chunk| expander.expand_chunk(chunk));
         });
     }

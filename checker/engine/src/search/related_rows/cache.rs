@@ -7,7 +7,7 @@ use crate::rules::{Builtin, RuleSet};
 use crate::search::related_rows::answers::{CachedAnswers, Query};
 use crate::search::related_rows::diagram::DecisionDiagram;
 use crate::search::related_rows::execute::{Executor, Tally};
-use crate::search::related_rows::identities::{ContentSet, Identities, IdentitySet, Unfit, Unpacked};
+use crate::search::related_rows::identities::{ContentSet, Identities, IdentitySet, Packed, Unfit, Unpacked};
 use crate::search::related_rows::terms::{Operator, Term, Terms};
 use crate::state_graph::WorldId;
 use selvedge_spec::ir::RuleBody;
@@ -194,6 +194,15 @@ impl<'a> AnswerCache<'a> {
     #[inline]
     fn contents_to_test(&self, world: &Unpacked) -> ContentSet {
         if self.answers.checks_code { self.identities().content_set(world) } else { ContentSet::default() }
+    }
+
+    /// Returns the target and the transition of each step from a world to another.
+    pub(super) fn successors(&mut self, (id, world): (WorldId, &Unpacked)) -> Result<Vec<(Packed, u32)>, Unfit> {
+        self.fill((id, world), true)?;
+        let (packed, transitions, mut successors) = (world.packed(), &self.answers.executor.transitions, Vec::new());
+        let add = |_, number: u32| successors.push((packed.xor(&transitions[number as usize].flipped), number));
+        self.look_up(world, true, add).ok_or(Unfit::System)?;
+        Ok(successors)
     }
 
     /// Halves each group whose diagram is too large for a search that has found this many worlds.

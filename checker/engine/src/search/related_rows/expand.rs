@@ -4,6 +4,7 @@ use crate::rules::RuleSet;
 use crate::search::related_rows::cache::AnswerCache;
 use crate::search::related_rows::execute::Tally;
 use crate::search::related_rows::identities::Unpacked;
+use crate::search::related_rows::symmetry::Reducer;
 use crate::search::related_rows::worlds::{VisitedWorlds, WorldHash, is_same};
 use crate::state_graph::WorldId;
 use crate::support::fast_map::Map;
@@ -101,6 +102,7 @@ pub(super) struct Expander<'s> {
     /// False after a limit, when only the rules over worlds are evaluated.
     takes_steps: bool,
     keeps_edges: bool,
+    pub(super) reducer: Option<Reducer<'s>>,
     world: Unpacked,
     /// The steps whose targets are yet to be sought, and these targets.
     steps: Vec<FoundStep>,
@@ -115,7 +117,7 @@ impl<'s> Expander<'s> {
         keeps_edges: bool,
     ) -> Self {
         let world = cache.identities().unpack(&[]);
-        Self { cache, worlds, takes_steps, keeps_edges, world, steps: Vec::new(), targets: Vec::new() }
+        Self { cache, worlds, takes_steps, keeps_edges, reducer: None, world, steps: Vec::new(), targets: Vec::new() }
     }
 
     /// Expands the pending worlds of a chunk. Those for which the cache lacks something stay pending.
@@ -147,6 +149,7 @@ impl<'s> Expander<'s> {
         let words = self.worlds.get(from);
         cache.identities().unpack_into(words, world);
         let transitions = &cache.answers.executor.transitions;
+        let (first, start) = (steps.len(), targets.len());
         let tally = cache.look_up(world, self.takes_steps, |flipped, transition| {
             steps.push(FoundStep { hash: WorldHash::default(), from, transition, to: FoundStep::NEW, start: 0 });
             targets.push(words[0] ^ flipped);
@@ -155,8 +158,14 @@ impl<'s> Expander<'s> {
                 targets.extend((1..words.len()).map(|index| words[index] ^ flipped.word(index)));
             }
         })?;
-        // HOOK(symmetry): the successors of this world are the words that this call has appended to `targets`.
-        counts.add(tally, 1);
+        let weight = match &mut self.reducer {
+            Some(reducer) => {
+                let steps = steps[first..].iter().map(|step| &transitions[step.transition as usize]);
+                reducer.reduce((words, world), steps, &mut targets[start..])?
+            }
+            None => 1,
+        };
+        counts.add(tally, weight);
         Some(())
     }
 

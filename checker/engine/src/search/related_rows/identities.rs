@@ -6,6 +6,7 @@
 
 use crate::memory::list_elements;
 use crate::search::related_rows::bits::Bits;
+use crate::search::related_rows::symmetry::SymmetryMode;
 use crate::state_graph::InFlightCommand;
 use crate::support::fast_map::Map;
 use crate::task::Task;
@@ -36,13 +37,15 @@ pub(super) enum Unfit {
     NewIdentities(Vec<RowKey>),
     /// The system breaks an assumption of the search, or has too many identities.
     System,
+    /// The search has to start again with another use of symmetry reduction.
+    Symmetry(SymmetryMode),
 }
 
 /// The part of a world that belongs to one identity.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-struct Content {
-    row: Option<Arc<Row>>,
-    in_flight: Vec<InFlightCommand>,
+pub(super) struct Content {
+    pub(super) row: Option<Arc<Row>>,
+    pub(super) in_flight: Vec<InFlightCommand>,
 }
 
 /// The contents of one identity. The empty content has the number 0.
@@ -236,6 +239,18 @@ impl Identities {
         }
     }
 
+    /// Returns the world with this content number for each identity.
+    pub(super) fn with_contents(&self, numbers: &[u32]) -> Unpacked {
+        let mut words = vec![0; self.width()];
+        self.pack_into(numbers, &mut words);
+        Unpacked { words, contents: numbers.to_vec() }
+    }
+
+    /// Returns the content with this number.
+    pub(super) fn content(&self, identity: Identity, number: u32) -> &Content {
+        &self.contents[usize::from(identity)].all[number as usize]
+    }
+
     fn contents_in<'s>(&'s self, world: &'s Unpacked) -> impl Iterator<Item = &'s Content> {
         self.contents.iter().zip(&world.contents).map(|(contents, number)| &contents.all[*number as usize])
     }
@@ -285,7 +300,7 @@ impl Identities {
     }
 
     /// Returns the number of a content, and adds the content if it is new.
-    fn number(&mut self, identity: Identity, content: Content) -> Result<u32, Unfit> {
+    pub(super) fn number(&mut self, identity: Identity, content: Content) -> Result<u32, Unfit> {
         let contents = &mut self.contents[usize::from(identity)];
         if let Some(number) = contents.numbers.get(&content) {
             return Ok(*number);

@@ -14,6 +14,7 @@
 //! | `terms`, `simplify`, `diagram` | evaluate such terms with decision diagrams |
 //! | `cache`, `answers`, `execute` | find the answers in a world, and compute those that are missing |
 //! | `batch`, `expand` | visit many worlds at once, on all threads |
+//! | `symmetry` | visit only one of the worlds that differ by swapped keys; then the order is another |
 //! | `nearest` | search only for the nearest world with some property |
 //! | `reachable` | keep the worlds, to compare changed declarations in them |
 //! | `graph`, `result` | provide paths, the graph for liveness checking, and the result |
@@ -39,6 +40,7 @@ mod probes;
 mod reachable;
 mod result;
 mod simplify;
+mod symmetry;
 mod terms;
 mod worlds;
 
@@ -57,6 +59,7 @@ use expand::Counts;
 use identities::{Identities, Packed, RowKey, Unfit, named_rows};
 use std::collections::BTreeSet;
 use std::ops::Range;
+use symmetry::{Reduction, SymmetryMode};
 use worlds::VisitedWorlds;
 
 /// The largest number of steps in a batch. The search checks its time and its memory between batches.
@@ -67,11 +70,12 @@ const MAX_WORLDS: WorldId = WorldId::MAX / 2;
 
 /// Explores a system with related rows. Returns `None` if it does not fit this search.
 pub(super) fn explore(task: &Task) -> Option<Result<Explored, String>> {
-    with_all_identities(task, |keys| RelatedRows::new(task, keys)?.run()).map(RelatedRows::result)
+    let mut mode = SymmetryMode::Undecided;
+    with_all_identities(task, |keys| RelatedRows::search(task, keys, &mut mode)).map(|search| search.result(mode))
 }
 
 /// Repeats a search until it knows all identities. Returns `None` if the system does not fit this search.
-fn with_all_identities<T>(task: &Task, search: impl Fn(&BTreeSet<RowKey>) -> Result<T, Unfit>) -> Option<T> {
+fn with_all_identities<T>(task: &Task, mut search: impl FnMut(&BTreeSet<RowKey>) -> Result<T, Unfit>) -> Option<T> {
     if task.subject.lags() || task.system.commands.iter().any(|command| !command.reads.is_empty()) {
         return None;
     }
@@ -80,7 +84,7 @@ fn with_all_identities<T>(task: &Task, search: impl Fn(&BTreeSet<RowKey>) -> Res
         match search(&keys) {
             Ok(found) => return Some(found),
             Err(Unfit::NewIdentities(more)) => keys.extend(more),
-            Err(Unfit::System) => return None,
+            Err(Unfit::System | Unfit::Symmetry(_)) => return None,
         }
     }
 }
@@ -102,6 +106,8 @@ struct RelatedRows<'a> {
     depth: u32,
     counts: Counts,
     buffers: BatchBuffers,
+    /// With symmetry reduction, `worlds` has only representatives.
+    reduction: Option<Reduction<'a>>,
     stop: Option<Stop>,
 }
 
@@ -113,7 +119,6 @@ impl<'a> RelatedRows<'a> {
         for world in task.first_states() {
             let known = executor.identities.content_count();
             let rows = task.subject.observe(&world.store).map_err(|_| Unfit::System)?.rows;
-            // HOOK(symmetry): first worlds.
             worlds.insert_first(executor.pack(&rows, &world)?.words());
             // The step that produces a content checks its facts and its views. No step has produced these.
             if executor.identities.content_count() > known {
@@ -137,13 +142,19 @@ impl<'a> RelatedRows<'a> {
             depth: 0,
             counts: Counts::default(),
             buffers: BatchBuffers::default(),
+            reduction: None,
             stop: None,
         })
     }
 
     /// Visits all worlds, level by level. After a limit, it still evaluates the rules in those that it has found.
-    fn run(mut self) -> Result<Self, Unfit> {
-        while self.visit_next_batch()? {}
+    fn run(mut self, mode: &mut SymmetryMode) -> Result<Self, Unfit> {
+        while self.visit_next_batch()? {
+            if self.stop.is_none() && !(self.task.limits.fail_fast && self.has_violation()) {
+                mode.decide(self.task, self.worlds.len())?;
+            }
+        }
+        self.find_real_paths()?;
         self.buffers = BatchBuffers::default();
         Ok(self)
     }
@@ -162,6 +173,7 @@ impl<'a> RelatedRows<'a> {
         self.stop = self.stop.or_else(|| task.limits.reached(self.depth, found.into()));
         self.stop = self.stop.or_else(|| (task.limits.fail_fast && self.has_violation()).then_some(Stop::Violation));
         self.cache.split_large_groups(found);
+        self.reduction.iter_mut().for_each(Reduction::trim);
         let batch = self.level.start..self.level.start + terms::narrow(self.batch_size());
         self.level.start = batch.end;
         self.visit(batch)?;
@@ -190,23 +202,21 @@ impl<'a> RelatedRows<'a> {
 
     fn is_full(&self) -> bool {
         let edges = 2 * (size_of_val(&*self.edges) + size_of_val(&*self.edge_ends));
-        let bytes = self.worlds.bytes() + self.cache.bytes() + edges;
+        let bytes =
+            self.worlds.bytes() + self.cache.bytes() + edges + self.reduction.as_ref().map_or(0, Reduction::bytes);
         bytes as u64 > self.task.limits.max_bytes() || self.worlds.len() > MAX_WORLDS
     }
 
     /// Adds everything to the cache that threads need to expand a world.
     fn fill(&mut self, id: WorldId) -> Result<(), Unfit> {
+        if self.reduction.is_some() {
+            return self.fill_class(id);
+        }
         self.cache.fill((id, &self.unpacked(id)), self.stop.is_none())
-        // HOOK(symmetry): if `self.stop.is_none()`, intern what the representatives of `self.successors(id)?` need.
     }
 
     /// Returns the target and the transition of each step from a world to another.
     fn successors(&mut self, id: WorldId) -> Result<Vec<(Packed, u32)>, Unfit> {
-        let (world, mut successors) = (self.unpacked(id), Vec::new());
-        self.cache.fill((id, &world), true)?;
-        let (packed, transitions) = (world.packed(), &self.cache.answers.executor.transitions);
-        let add = |_, number: u32| successors.push((packed.xor(&transitions[number as usize].flipped), number));
-        self.cache.look_up(&world, true, add).ok_or(Unfit::System)?;
-        Ok(successors)
+        self.cache.successors((id, &self.unpacked(id)))
     }
 }

@@ -60,6 +60,7 @@ impl ReachableRows {
             bound,
             late: vec![0; system.entities.len()].into(),
             symmetry: false,
+            no_symmetry: true,
             slicing: Slicing::default(),
             threads,
             started: Instant::now(),

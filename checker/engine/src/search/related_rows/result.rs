@@ -5,13 +5,14 @@ use crate::rules::{Builtin, RuleId, Ruling};
 use crate::search::related_rows::RelatedRows;
 use crate::search::related_rows::execute::{LocalAction, RuleFinding};
 use crate::search::related_rows::identities::Packed;
+use crate::search::related_rows::symmetry::SymmetryMode;
 use crate::search::{Explored, Method};
 use crate::state_graph::{PathStep, WorldId};
 use std::sync::Arc;
 
 impl RelatedRows<'_> {
     /// Checks the liveness rules, and returns the result of the search.
-    pub(super) fn result(mut self) -> Result<Explored, String> {
+    pub(super) fn result(mut self, mode: SymmetryMode) -> Result<Explored, String> {
         let mut liveness = liveness::check(self.task, &[&self])?;
         liveness.rulings.insert(Builtin::RowsComeBack.into(), liveness::check_resettable(&self.task.system, &self));
         let rules = (0..self.cache.answers.executor.rules.count).map(RuleId);
@@ -19,6 +20,14 @@ impl RelatedRows<'_> {
         let rulings = rulings.collect::<Result<_, _>>()?;
         let identities = self.cache.identities();
         let contents = identities.all().map(|row| (identities.key(row).0, identities.contents_of(row))).collect();
+        let executed = self.cache.answers.executed;
+        let (method, symmetry_obstacles) = match (&self.reduction, mode) {
+            (Some(reduction), _) => {
+                (Method::Classes { executed, classes: self.worlds.len().into() }, reduction.obstacles())
+            }
+            (None, SymmetryMode::Off(reasons)) => (Method::Joined(executed), reasons),
+            (None, _) => (Method::Joined(executed), Vec::new()),
+        };
         let coverage = self.cache.answers.executor.coverage;
         Ok(Explored {
             worlds: saturated(self.counts.worlds),
@@ -30,7 +39,8 @@ impl RelatedRows<'_> {
             event_faults: coverage.event_faults,
             rulings,
             stop: self.stop.or(liveness.stop),
-            method: Method::Joined(self.cache.answers.executed),
+            method,
+            symmetry_obstacles,
             contents,
             sliced: None,
         })
@@ -42,7 +52,9 @@ impl RelatedRows<'_> {
         let mut ruling = Ruling { exercised, ..Ruling::default() };
         for (is_error, path) in [(false, &mut ruling.decided), (true, &mut ruling.meaningless)] {
             let Some(finding) = self.cache.answers.executor.findings.remove(&(rule, is_error)) else { continue };
-            let steps = self.path_to_finding(&finding).ok_or("no cached step leads to a visited world")?;
+            let real = self.reduction.as_mut().and_then(|reduction| reduction.paths.remove(&(rule, is_error)));
+            let steps =
+                real.or_else(|| self.path_to_finding(&finding)).ok_or("no cached step leads to a visited world")?;
             let first = steps.first().map(|step| Arc::clone(&step.before));
             ruling.first = Some(first.unwrap_or_else(|| self.rows_of(finding.world)));
             ruling.detail = finding.detail;

@@ -1,0 +1,90 @@
+//! Tests that the code under check is as symmetric as its declaration.
+//!
+//! A fault may concern one key, and no representative need have that key in the right role. So if a representative
+//! makes the cache execute something, the cache is also filled for renamed worlds: for all rotations of the blocks, in
+//! which each atom takes each role, and for the neighbours of each world that made it execute something again. The
+//! renamings that lead to neighbours generate all others. So, within a budget, the code is executed for the same cache
+//! keys as without the reduction.
+
+use super::labelling::Labels;
+use super::{Reduction, SymmetryMode};
+use crate::rules::{Builtin, RuleRef};
+use crate::search::related_rows::cache::AnswerCache;
+use crate::search::related_rows::identities::Unfit;
+use crate::state_graph::WorldId;
+
+/// The number of a renamed world in findings. It sorts last, so a finding of a representative replaces it.
+pub(super) const RENAMED: WorldId = WorldId::MAX;
+
+/// The budget of neighbours, to which each class adds one. Cache keys can be nearly as many as worlds.
+const MAX_NEIGHBOURS: usize = 50_000;
+
+impl Reduction<'_> {
+    /// Fills the cache for a representative, and tests the code under check if that executes something.
+    pub(super) fn fill(
+        &mut self,
+        cache: &mut AnswerCache<'_>,
+        (id, world): (WorldId, &[u32]),
+        takes_steps: bool,
+    ) -> Result<(), Unfit> {
+        if fill_cache(cache, (id, world), takes_steps)? && cache.answers.checks_code && takes_steps {
+            self.test_renamed_worlds(cache, world, MAX_NEIGHBOURS + id as usize)?;
+        }
+        Ok(())
+    }
+
+    fn test_renamed_worlds(&mut self, cache: &mut AnswerCache<'_>, world: &[u32], budget: usize) -> Result<(), Unfit> {
+        let blocks = self.images.renamings.blocks.clone();
+        let rotation = |steps| blocks.iter().fold(Labels::same(), |labels, block| labels.rotated(block.clone(), steps));
+        let rotations: Vec<_> =
+            (1..blocks.iter().map(ExactSizeIterator::len).max().unwrap_or(0)).map(rotation).collect();
+        let generators = self.images.renamings.generators();
+        let mut open = vec![world.to_vec()];
+        for labels in &rotations {
+            open.extend(self.test_renamed(cache, world, labels)?);
+        }
+        while let Some(world) = open.pop().filter(|_| self.tested < budget && !cache.answers.executor.task.is_to_end())
+        {
+            for labels in &generators {
+                self.tested += 1;
+                open.extend(self.test_renamed(cache, &world, labels)?);
+            }
+        }
+        Ok(())
+    }
+
+    /// Fills the cache for a renamed world. Returns that world if something was executed.
+    fn test_renamed(
+        &mut self,
+        cache: &mut AnswerCache<'_>,
+        world: &[u32],
+        labels: &Labels,
+    ) -> Result<Option<Vec<u32>>, Unfit> {
+        self.images.learn(&mut cache.answers.executor.identities, world, labels)?;
+        let renamed = self.images.image(world, labels).ok_or(Unfit::System)?;
+        Ok(fill_cache(cache, (RENAMED, &renamed), true)?.then_some(renamed))
+    }
+}
+
+/// Fills the cache for a world, and returns true if that executed something. The error ends the reduction: code that
+/// differs from its declaration need not be symmetric.
+pub(super) fn fill_cache(
+    cache: &mut AnswerCache<'_>,
+    (id, world): (WorldId, &[u32]),
+    takes_steps: bool,
+) -> Result<bool, Unfit> {
+    let work = |cache: &AnswerCache<'_>| cache.answers.all.len() + cache.answers.executed;
+    let before = work(cache);
+    let world = cache.identities().with_contents(world);
+    cache.fill((id, &world), takes_steps)?;
+    for ((rule, _), finding) in &cache.answers.executor.findings {
+        let reason = match rule.rule() {
+            // The declaration alone can violate this rule.
+            RuleRef::Builtin(Builtin::EventsRebuildRows) | RuleRef::Declared(_) if finding.world != RENAMED => continue,
+            RuleRef::Builtin(rule) => format!("`{}` is violated: {}", rule.name(), finding.detail),
+            RuleRef::Declared(_) => "a rule has different values in two worlds of one class".to_owned(),
+        };
+        return Err(Unfit::Symmetry(SymmetryMode::Off(vec![reason])));
+    }
+    Ok(work(cache) > before)
+}

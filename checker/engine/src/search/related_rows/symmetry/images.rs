@@ -1,0 +1,190 @@
+//! Renames worlds, given as the number of each identity's content.
+//!
+//! Renaming a content builds values, which is slow. So its images are cached, and threads only read them.
+
+use super::labelling::{Atom, CanonicalImage, ContentSignature, Labeller, LabellingGap, Labels};
+use super::renamings::Renamings;
+use super::shapes::{ValueShape, record_to_row, row_to_record};
+use crate::search::related_rows::execute::{LocalAction, Transition};
+use crate::search::related_rows::identities::{Content, Identities, Identity, Unfit};
+use crate::state_graph::InFlightCommand;
+use crate::support::fast_map::{Map, hash};
+use crate::task::Task;
+use selvedge_spec::interpret::{Input, Row, Value};
+use selvedge_spec::ir::{CommandId, EntityId};
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+/// The number of cached images beyond which they are forgotten.
+const MAX_IMAGES: usize = 1 << 20;
+
+/// The estimated memory of a cached image.
+const BYTES_PER_IMAGE: usize = 64;
+
+struct RenamedContent {
+    signature: ContentSignature,
+    /// The identity and the number of the image, by the labels of the signature's atoms.
+    images: Map<Box<[Atom]>, (Identity, u32)>,
+}
+
+/// The known images of all contents.
+pub(super) struct ContentImages<'a> {
+    task: &'a Task,
+    pub(super) renamings: Renamings,
+    /// The index of each command of the bound, if commands can be in flight.
+    commands: Map<&'a (CommandId, Input), u32>,
+    /// The atoms in the inputs of each command of the bound.
+    command_atoms: Vec<Vec<Atom>>,
+    /// By identity and number.
+    contents: Vec<Vec<RenamedContent>>,
+    count: usize,
+}
+
+impl<'a> ContentImages<'a> {
+    pub(super) fn new(task: &'a Task, renamings: Renamings) -> Self {
+        let has_late = task.late.iter().any(|late| *late > 0);
+        let commands = if has_late { task.commands.iter().zip(0..).collect() } else { Map::default() };
+        let atoms_of = |(id, input): &(CommandId, Input)| {
+            let (input, mut atoms) = (Value::Record(input.0.as_slice().into()), Vec::new());
+            renamings.inputs[id.0].visit(&input, 0, &mut |sort, value, _| atoms.extend(renamings.atom(sort, value)));
+            atoms
+        };
+        let command_atoms = task.commands.iter().map(atoms_of).collect();
+        Self { task, renamings, commands, command_atoms, contents: Vec::new(), count: 0 }
+    }
+
+    /// Returns true if a step from a representative need not be taken. Swapping one of its atoms with an earlier one then
+    /// keeps the world, and gives a step with smaller atoms into the same class. The smallest of these steps is taken.
+    pub(super) fn is_redundant(&self, representative: &CanonicalImage, step: &Transition) -> bool {
+        let (LocalAction::AtOnce(command) | LocalAction::Issued(command) | LocalAction::Late(command, _)) = step.action;
+        let atoms = &self.command_atoms[command as usize];
+        atoms.iter().any(|atom| representative.follows_twin(*atom) && !atoms.contains(&(atom - 1)))
+    }
+
+    /// Calls [`Labeller::first_image`].
+    pub(super) fn first_image(&self, world: &[u32]) -> Result<Vec<u32>, LabellingGap> {
+        Labeller::new(&self.renamings.blocks, self.signatures(world)?, |labels| self.image(world, labels)).first_image()
+    }
+
+    /// Calls [`Labeller::canonical_image`].
+    pub(super) fn canonical_image(&self, world: &[u32]) -> Result<CanonicalImage, LabellingGap> {
+        let image = |labels: &Labels| self.image(world, labels);
+        Labeller::new(&self.renamings.blocks, self.signatures(world)?, image).canonical_image()
+    }
+
+    fn signatures(&self, world: &[u32]) -> Result<Vec<&ContentSignature>, LabellingGap> {
+        let mut signatures = Vec::with_capacity(world.len());
+        for (identity, number) in world.iter().enumerate().filter(|(_, number)| **number != 0) {
+            let content = self.contents.get(identity).and_then(|all| all.get(*number as usize));
+            signatures.push(&content.ok_or_else(|| LabellingGap::Image(Box::new(Labels::same())))?.signature);
+        }
+        Ok(signatures)
+    }
+
+    /// Renames a world; `None` if the image of a content is unknown.
+    pub(super) fn image(&self, world: &[u32], labels: &Labels) -> Option<Vec<u32>> {
+        let mut image = vec![0; world.len()];
+        let mut key = Vec::with_capacity(8);
+        for (identity, number) in world.iter().enumerate().filter(|(_, number)| **number != 0) {
+            let content = self.contents.get(identity)?.get(*number as usize)?;
+            key.clear();
+            key.extend(content.signature.atoms.iter().map(|(atom, _)| labels[*atom]));
+            let (identity, number) = content.images.get(key.as_slice())?;
+            image[usize::from(*identity)] = *number;
+        }
+        Some(image)
+    }
+
+    /// Adds all that [`ContentImages::image`] lacks, and numbers the contents that are new.
+    pub(super) fn learn(&mut self, identities: &mut Identities, world: &[u32], labels: &Labels) -> Result<(), Unfit> {
+        self.contents.resize_with(world.len(), Vec::new);
+        for (identity, number) in identities.all().zip(world).filter(|(_, number)| **number != 0) {
+            for unknown in (0..=*number).skip(self.contents[usize::from(identity)].len()) {
+                let signature = self.signature(identities.key(identity), identities.content(identity, unknown));
+                self.contents[usize::from(identity)].push(RenamedContent { signature, images: Map::default() });
+            }
+            let known = &self.contents[usize::from(identity)][*number as usize];
+            let key: Box<[Atom]> = known.signature.atoms.iter().map(|(atom, _)| labels[*atom]).collect();
+            if !known.images.contains_key(&key) {
+                let image = self.rename(identities, (identity, *number), labels)?;
+                self.contents[usize::from(identity)][*number as usize].images.insert(key, image);
+                self.count += 1;
+            }
+        }
+        Ok(())
+    }
+
+    fn signature(&self, (entity, key): &(EntityId, Value), content: &Content) -> ContentSignature {
+        let renamings = &self.renamings;
+        let mut atoms: BTreeMap<Atom, u64> = BTreeMap::new();
+        // Adds the roles of a value's atoms, and returns a hash of the rest.
+        let mut add = |shape: &ValueShape, value: &Value| {
+            let blank = |sort, value: &Value| renamings.atom(sort, value).map(|_| Value::Bool(false));
+            let rest = hash((entity, shape.renamed(value, &blank)));
+            shape.visit(value, rest, &mut |sort, value, role| {
+                if let Some(atom) = renamings.atom(sort, value) {
+                    let roles = atoms.entry(atom).or_default();
+                    *roles = roles.wrapping_add(role);
+                }
+            });
+            rest
+        };
+        let row = &renamings.rows[entity.0];
+        let mut rest = add(row.field(0), key);
+        rest = rest.wrapping_add(content.row.as_ref().map_or(0, |own| add(row, &row_to_record(own))));
+        // The order of commands in flight depends on their atoms, so their hashes are added up.
+        for InFlightCommand { command, basis, is_gone } in &content.in_flight {
+            let (id, input) = &self.task.commands[*command as usize];
+            let input = Value::Record(input.0.as_slice().into());
+            let parts = [
+                Some(input),
+                basis.as_deref().map(row_to_record),
+                Some(Value::Variant(id.0)),
+                Some(Value::Bool(*is_gone)),
+            ];
+            let shape = ValueShape::Record([renamings.inputs[id.0].clone(), row.clone()].into());
+            rest = rest.wrapping_add(add(&shape, &Value::Record(parts.into())));
+        }
+        ContentSignature { rest, atoms: atoms.into_iter().collect() }
+    }
+
+    fn rename(
+        &self,
+        identities: &mut Identities,
+        (identity, number): (Identity, u32),
+        labels: &Labels,
+    ) -> Result<(Identity, u32), Unfit> {
+        let (entity, key) = identities.key(identity);
+        let shape = &self.renamings.rows[entity.0];
+        let key = self.renamings.renamed(shape.field(0), key, labels);
+        let image = identities.find(*entity, &key).ok_or(Unfit::System)?;
+        let row = |row: &Arc<Row>| Arc::new(record_to_row(&self.renamings.renamed(shape, &row_to_record(row), labels)));
+        let Content { row: own, in_flight } = identities.content(identity, number);
+        let in_flight = in_flight.iter().map(|InFlightCommand { command, basis, is_gone }| {
+            let (id, input) = &self.task.commands[*command as usize];
+            let input = Value::Record(input.0.as_slice().into());
+            let Value::Record(input) = self.renamings.renamed(&self.renamings.inputs[id.0], &input, labels) else {
+                return None;
+            };
+            let command = *self.commands.get(&(*id, Input(input.to_vec())))?;
+            Some(InFlightCommand { command, basis: basis.as_ref().map(row), is_gone: *is_gone })
+        });
+        let mut in_flight: Vec<_> = in_flight.collect::<Option<_>>().ok_or(Unfit::System)?;
+        in_flight.sort();
+        let content = Content { row: own.as_ref().map(row), in_flight };
+        Ok((image, identities.number(image, content)?))
+    }
+
+    /// Forgets the images if they are many. A content with many atoms has more than any memory can hold.
+    pub(super) fn trim(&mut self) {
+        if self.count > MAX_IMAGES {
+            self.contents.iter_mut().flatten().for_each(|content| content.images = Map::default());
+            self.count = 0;
+        }
+    }
+
+    /// Estimates the memory of the images, in bytes.
+    pub(super) fn bytes(&self) -> usize {
+        self.count * BYTES_PER_IMAGE
+    }
+}

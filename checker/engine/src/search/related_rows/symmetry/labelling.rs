@@ -1,0 +1,362 @@
+//! Canonical labelling by individualisation and refinement, as for graphs (`McKay` and Piperno, "Practical graph
+//! isomorphism, II").
+//!
+//! The atoms are arranged in *cells*, at first one for each block. *Refinement* splits cells by a hash of the contents in
+//! which each atom occurs. Where that leaves a choice, the search *individualises* each atom of a cell in turn: it gives
+//! it a cell of its own, and refines again. At a leaf of this tree, the position of each atom is its *label*, and
+//! renaming each atom to its label gives an *image* of the world.
+//!
+//! No step looks at the name of an atom. So all worlds of a class have the same images, and the least is the
+//! representative. Equal hashes only leave more choices: each conclusion rests on a comparison of whole images.
+
+use std::ops::{Index, IndexMut, Range};
+
+/// The number of an interchangeable value, and also a position among all of them.
+pub(super) type Atom = u8;
+
+/// The most atoms. The size of a cell fits into an [`Atom`].
+pub(super) const MAX_ATOMS: usize = Atom::MAX as usize;
+
+/// The most rounds of refinement for one world. Sixty equal pairs of rows need a third of them.
+const MAX_ROUNDS: u32 = 10_000;
+
+/// An atom or a position for each atom or position. Any index is valid, which saves the bounds checks.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Labels([Atom; MAX_ATOMS + 1]);
+
+impl Index<Atom> for Labels {
+    type Output = Atom;
+
+    #[inline]
+    fn index(&self, atom: Atom) -> &Atom {
+        &self.0[usize::from(atom)]
+    }
+}
+
+impl IndexMut<Atom> for Labels {
+    #[inline]
+    fn index_mut(&mut self, atom: Atom) -> &mut Atom {
+        &mut self.0[usize::from(atom)]
+    }
+}
+
+impl Labels {
+    /// Returns the labels that rename nothing.
+    pub(super) fn same() -> Self {
+        const {
+            let (mut labels, mut atom) = ([0; MAX_ATOMS + 1], 0);
+            while atom < Atom::MAX {
+                atom += 1;
+                labels[atom as usize] = atom;
+            }
+            Self(labels)
+        }
+    }
+
+    /// Moves the labels of some consecutive atoms around by a number of steps.
+    pub(super) fn rotated(mut self, atoms: Range<usize>, steps: usize) -> Self {
+        let steps = steps % atoms.len().max(1);
+        self.0[atoms].rotate_left(steps);
+        self
+    }
+
+    /// Returns the leader of an atom, if the labels are a union-find structure.
+    fn leader(&self, mut atom: Atom) -> Atom {
+        while self[atom] != atom {
+            atom = self[atom];
+        }
+        atom
+    }
+
+    fn unite(&mut self, one: Atom, other: Atom) {
+        let (one, other) = (self.leader(one), self.leader(other));
+        self[one.max(other)] = one.min(other);
+    }
+}
+
+#[inline]
+fn to_atom(index: usize) -> Atom {
+    Atom::try_from(index).expect("there are at most 255 atoms")
+}
+
+/// What refinement knows about a content. A renaming changes only the atoms.
+#[derive(Clone, Debug, Default)]
+pub(super) struct ContentSignature {
+    /// A hash of all but the atoms.
+    pub(super) rest: u64,
+    /// Each atom of the content once, with a hash of its roles.
+    pub(super) atoms: Box<[(Atom, u64)]>,
+}
+
+/// The reason why a search has no result.
+#[derive(Debug)]
+pub(super) enum LabellingGap {
+    /// The image for these labels is unknown.
+    Image(Box<Labels>),
+    /// The world needs more than [`MAX_ROUNDS`].
+    TooExpensive,
+}
+
+/// The cells. Each is an interval of positions, and is named by the first.
+#[derive(Clone, Copy)]
+struct AtomCells {
+    /// The atom at each position.
+    atoms: Labels,
+    /// The cell of each atom.
+    cells: Labels,
+    /// The size of each cell, and 0 at the other positions.
+    sizes: Labels,
+    len: Atom,
+}
+
+impl AtomCells {
+    fn new(blocks: &[Range<usize>]) -> Self {
+        let empty = Labels([0; MAX_ATOMS + 1]);
+        let mut cells = Self { atoms: Labels::same(), cells: empty, sizes: empty, len: 0 };
+        for block in blocks.iter().filter(|block| !block.is_empty()) {
+            cells.cells.0[block.clone()].fill(to_atom(block.start));
+            cells.sizes.0[block.start] = to_atom(block.len());
+            cells.len = to_atom(block.end);
+        }
+        cells
+    }
+
+    #[inline]
+    fn positions(&self, cell: Atom) -> Range<usize> {
+        usize::from(cell)..usize::from(cell + self.sizes[cell])
+    }
+
+    /// Iterates over the *open* cells: those with several atoms.
+    fn open(&self) -> impl Iterator<Item = Atom> {
+        (0..self.len).filter(|cell| self.sizes[*cell] > 1)
+    }
+
+    /// Splits all cells by the hashes of their atoms. Returns true if there are more cells now.
+    fn split(&mut self, hashes: &[u64]) -> bool {
+        let hash = |atom: Atom| hashes[usize::from(atom)];
+        let (mut start, mut is_split) = (0, false);
+        while start < self.len {
+            let (positions, end) = (self.positions(start), start + self.sizes[start]);
+            self.atoms.0[positions].sort_unstable_by_key(|atom| hash(*atom));
+            let mut cell = start;
+            for position in start + 1..end {
+                if hash(self.atoms[position]) != hash(self.atoms[position - 1]) {
+                    self.sizes[cell] = position - cell;
+                    (cell, is_split) = (position, true);
+                }
+                self.cells[self.atoms[position]] = cell;
+            }
+            self.sizes[cell] = end - cell;
+            start = end;
+        }
+        is_split
+    }
+
+    /// Moves the atom at a position to the start of its cell, and gives it a cell of its own.
+    fn individualise(&mut self, cell: Atom, position: usize) {
+        let positions = self.positions(cell);
+        self.atoms.0.swap(positions.start, position);
+        self.sizes[cell + 1] = self.sizes[cell] - 1;
+        self.sizes[cell] = 1;
+        positions.skip(1).for_each(|position| self.cells[self.atoms.0[position]] = cell + 1);
+    }
+
+    fn labels(&self) -> Labels {
+        let mut labels = self.atoms;
+        (0..self.len).for_each(|position| labels[self.atoms[position]] = position);
+        labels
+    }
+}
+
+/// The least image below a node of the tree, and the *automorphisms* there: the renamings that change neither the world
+/// nor the node's cells.
+pub(super) struct CanonicalImage {
+    pub(super) image: Vec<u32>,
+    labels: Labels,
+    /// The number of automorphisms is the product of these numbers.
+    factors: Vec<Atom>,
+    /// A union-find structure. An automorphism maps any two atoms with one leader to each other.
+    orbits: Labels,
+    /// The cells of the leaf, by their first labels. Every permutation within them is an automorphism of the image.
+    cell_sizes: Labels,
+}
+
+impl CanonicalImage {
+    /// Records the automorphism that two labellings with this image give.
+    fn add_automorphism(&mut self, other: &Labels, len: Atom) {
+        let mut atoms = self.labels;
+        (0..len).for_each(|atom| atoms[self.labels[atom]] = atom);
+        (0..len).for_each(|atom| self.orbits.unite(atom, atoms[other[atom]]));
+    }
+
+    /// Returns true if swapping an atom with the one before it is known to leave the image as it is.
+    #[inline]
+    pub(super) fn follows_twin(&self, atom: Atom) -> bool {
+        self.cell_sizes[atom] == 0
+    }
+
+    /// Returns the number of worlds in the class, or the largest `u128`: the renamings divided by the automorphisms.
+    pub(super) fn class_size(&self, blocks: &[Range<usize>]) -> u128 {
+        // Either number may exceed 128 bits, so the division subtracts the exponents of primes.
+        let mut exponents = vec![0i32; blocks.iter().map(Range::len).max().unwrap_or(0) + 1];
+        blocks.iter().flat_map(|block| 1..=block.len()).for_each(|factor| exponents[factor] += 1);
+        self.factors.iter().for_each(|factor| exponents[usize::from(*factor)] -= 1);
+        let mut size = 1u128;
+        for number in (2..exponents.len()).rev() {
+            let exponent = exponents[number];
+            if let Some(divisor) = (2..=number.isqrt()).find(|divisor| number.is_multiple_of(*divisor)) {
+                exponents[divisor] += exponent;
+                exponents[number / divisor] += exponent;
+            } else {
+                let exponent = u32::try_from(exponent).expect("the order of a subgroup divides that of its group");
+                size = size.saturating_mul((number as u128).saturating_pow(exponent));
+            }
+        }
+        size
+    }
+}
+
+/// The search for the representative of one world.
+pub(super) struct Labeller<'a, F> {
+    blocks: &'a [Range<usize>],
+    signatures: Vec<&'a ContentSignature>,
+    /// Returns the image for some labels, if it is known.
+    image_for: F,
+    hashes: Vec<u64>,
+    rounds: u32,
+}
+
+impl<'a, F: Fn(&Labels) -> Option<Vec<u32>>> Labeller<'a, F> {
+    pub(super) fn new(blocks: &'a [Range<usize>], signatures: Vec<&'a ContentSignature>, image_for: F) -> Self {
+        Self { blocks, signatures, image_for, hashes: vec![0; blocks.last().map_or(0, |last| last.end)], rounds: 0 }
+    }
+
+    /// Returns the image at the first leaf. It is in the class of the world, and nearly always its representative.
+    pub(super) fn first_image(mut self) -> Result<Vec<u32>, LabellingGap> {
+        let labels = self.first_leaf(AtomCells::new(self.blocks));
+        self.image(&labels)
+    }
+
+    /// Returns the representative.
+    pub(super) fn canonical_image(mut self) -> Result<CanonicalImage, LabellingGap> {
+        self.search(AtomCells::new(self.blocks))
+    }
+
+    fn image(&self, labels: &Labels) -> Result<Vec<u32>, LabellingGap> {
+        (self.image_for)(labels).ok_or_else(|| LabellingGap::Image(Box::new(*labels)))
+    }
+
+    /// Refines the cells until none splits. Returns the first open cell of a content that has two atoms in open cells.
+    fn refine(&mut self, cells: &mut AtomCells) -> Option<Atom> {
+        loop {
+            self.rounds += 1;
+            self.hashes.fill(0);
+            let mut choice = Atom::MAX;
+            for ContentSignature { rest, atoms } in &self.signatures {
+                let (mut whole, mut open, mut first_open) = (*rest, 0, Atom::MAX);
+                for (atom, role) in atoms {
+                    let cell = cells.cells[*atom];
+                    whole = whole.wrapping_add(mix(*role, cell.into()));
+                    if cells.sizes[cell] > 1 {
+                        open += 1;
+                        first_open = first_open.min(cell);
+                    }
+                }
+                for (atom, role) in atoms.iter().filter(|_| open > 0) {
+                    let hash = &mut self.hashes[usize::from(*atom)];
+                    *hash = hash.wrapping_add(mix(*role, whole));
+                }
+                choice = choice.min(if open > 1 { first_open } else { Atom::MAX });
+            }
+            // Without a choice, no hash depends on another open cell, so a further round would split nothing.
+            if !cells.split(&self.hashes) || choice == Atom::MAX {
+                return (choice != Atom::MAX).then_some(choice);
+            }
+        }
+    }
+
+    fn first_leaf(&mut self, mut cells: AtomCells) -> Labels {
+        while let Some(cell) = self.refine(&mut cells) {
+            cells.individualise(cell, cell.into());
+        }
+        cells.labels()
+    }
+
+    fn search(&mut self, mut cells: AtomCells) -> Result<CanonicalImage, LabellingGap> {
+        if self.rounds > MAX_ROUNDS {
+            return Err(LabellingGap::TooExpensive);
+        }
+        if let Some(cell) = self.refine(&mut cells) {
+            return self.branch(&cells, cell);
+        }
+        let labels = cells.labels();
+        let mut leaf = CanonicalImage {
+            image: self.image(&labels)?,
+            labels,
+            factors: vec![],
+            orbits: Labels::same(),
+            cell_sizes: cells.sizes,
+        };
+        let mut rotated = cells;
+        for cell in cells.open() {
+            rotated.atoms = rotated.atoms.rotated(cells.positions(cell), 1);
+            leaf.factors.extend(2..=cells.sizes[cell]);
+        }
+        let Some(first_open) = cells.open().next() else { return Ok(leaf) };
+        // No content has two atoms in open cells. So if rotating the cells changes nothing, all atoms of a cell occur
+        // in the same contents, and every permutation within cells is an automorphism.
+        let rotated = rotated.labels();
+        if self.image(&rotated)? != leaf.image {
+            return self.branch(&cells, first_open);
+        }
+        leaf.add_automorphism(&rotated, cells.len);
+        Ok(leaf)
+    }
+
+    /// Individualises each atom of a cell, unless an automorphism maps it to an earlier one.
+    fn branch(&mut self, cells: &AtomCells, cell: Atom) -> Result<CanonicalImage, LabellingGap> {
+        let child = |position| {
+            let mut child = *cells;
+            child.individualise(cell, position);
+            child
+        };
+        let positions = cells.positions(cell);
+        let atoms = &cells.atoms.0[positions.clone()];
+        let (mut least, mut chosen) = (self.search(child(positions.start))?, atoms[0]);
+        for (index, atom) in atoms.iter().enumerate().skip(1) {
+            if atoms[..index].iter().any(|earlier| least.orbits.leader(*earlier) == least.orbits.leader(*atom)) {
+                continue;
+            }
+            // Each leaf below this node keeps the cells in place, and gives the individualised atom the same label. So
+            // two equal images show an automorphism that maps one such atom to the other.
+            let labels = self.first_leaf(child(positions.start + index));
+            if self.image(&labels)? == least.image {
+                least.add_automorphism(&labels, cells.len);
+                continue;
+            }
+            let mut other = self.search(child(positions.start + index))?;
+            if other.image < least.image {
+                std::mem::swap(&mut least, &mut other);
+                chosen = *atom;
+            } else if other.image == least.image {
+                least.add_automorphism(&other.labels, cells.len);
+            }
+            (0..cells.len).for_each(|atom| least.orbits.unite(atom, other.orbits[atom]));
+        }
+        // The automorphisms of the child are those of this node that keep the chosen atom (orbit and stabiliser).
+        let orbit = atoms.iter().filter(|atom| least.orbits.leader(**atom) == least.orbits.leader(chosen));
+        least.factors.push(to_atom(orbit.count()));
+        Ok(least)
+    }
+}
+
+/// Hashes two numbers by a folded multiplication.
+#[allow(clippy::cast_possible_truncation, reason = "it splits the product into its halves")]
+#[inline]
+fn mix(one: u64, other: u64) -> u64 {
+    let product = u128::from(one ^ 0x243f_6a88_85a3_08d3) * u128::from(other ^ 0x1319_8a2e_0370_7344);
+    (product as u64) ^ (product >> 64) as u64
+}
+
+#[cfg(test)]
+mod tests;

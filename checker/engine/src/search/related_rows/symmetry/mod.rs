@@ -1,0 +1,180 @@
+//! Symmetry reduction: of the worlds that differ only by swapped keys or values, the search visits one.
+//!
+//! A *renaming* permutes values that neither the declaration nor the bound tells apart. It maps first worlds to first
+//! worlds and steps to steps, and keeps the value of each rule. So the worlds that result from each other by renamings,
+//! a *class*, have the same depth, steps and verdicts. The search replaces each world by the *representative* of its
+//! class, and counts that as often as the class has worlds.
+//!
+//! | module | job |
+//! |---|---|
+//! | `shapes`, `uses`, `renamings` | derive the renamings from the declaration and the bound |
+//! | `labelling`, `images` | find the representative of a world, and the size of its class |
+//! | `mode`, `search` | decide whether to use the reduction, and join it to the search |
+//! | `code` | test that the code under check is symmetric too |
+//! | `paths` | turn a path through classes into a real one |
+
+mod code;
+mod images;
+mod labelling;
+mod mode;
+mod paths;
+mod renamings;
+mod search;
+mod shapes;
+mod uses;
+
+pub(super) use mode::SymmetryMode;
+
+use crate::rules::RuleId;
+use crate::search::related_rows::execute::Transition;
+use crate::search::related_rows::identities::{Identities, RowKey, Unfit, Unpacked};
+use crate::search::related_rows::worlds::VisitedWorlds;
+use crate::state_graph::PathStep;
+use crate::support::fast_map::{Map, Set};
+use crate::task::Task;
+use images::ContentImages;
+use labelling::LabellingGap;
+use renamings::Renamings;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The symmetry reduction of one search. Worlds are given as the number of each identity's content.
+pub(super) struct Reduction<'a> {
+    images: ContentImages<'a>,
+    /// The number of times that a block was split.
+    splits: usize,
+    /// The number of renamed worlds in which the code under check was tested.
+    tested: usize,
+    /// The first images of this batch for whose representatives nothing is missing.
+    learnt: Set<Vec<u32>>,
+    /// The real path to each finding, once the search has ended.
+    pub(super) paths: BTreeMap<(RuleId, bool), Vec<PathStep>>,
+}
+
+/// Replaces worlds by their representatives on one thread. It only reads the reduction.
+pub(super) struct Reducer<'s> {
+    images: &'s ContentImages<'s>,
+    identities: &'s Identities,
+    worlds: &'s VisitedWorlds,
+    successor: Unpacked,
+    /// The representatives that this thread has found, by the first image.
+    known: Map<Vec<u32>, Vec<u32>>,
+}
+
+impl Reducer<'_> {
+    /// Replaces the packed successors of a representative, and returns the size of its class. Returns `None` if
+    /// something has to be learnt first.
+    pub(super) fn reduce<'t>(
+        &mut self,
+        (packed, world): (&[u64], &Unpacked),
+        steps: impl Iterator<Item = &'t Transition>,
+        successors: &mut [u64],
+    ) -> Option<u128> {
+        let canonical = self.images.canonical_image(world.contents()).ok()?;
+        for (step, words) in steps.zip(successors.chunks_exact_mut(self.worlds.width())) {
+            if self.images.is_redundant(&canonical, step) {
+                // The search drops a step to a visited world.
+                words.copy_from_slice(packed);
+                continue;
+            }
+            // Only representatives are visited, so finding a world of the class saves the proof that it is one.
+            if self.worlds.find(words).is_some() {
+                continue;
+            }
+            self.identities.unpack_into(words, &mut self.successor);
+            let first = self.images.first_image(self.successor.contents()).ok()?;
+            self.identities.pack_into(&first, words);
+            if self.worlds.find(words).is_some() {
+                continue;
+            }
+            if !self.known.contains_key(&first) {
+                self.known.insert(first.clone(), self.images.canonical_image(&first).ok()?.image);
+            }
+            self.identities.pack_into(&self.known[&first], words);
+        }
+        Some(canonical.class_size(&self.images.renamings.blocks))
+    }
+}
+
+impl<'a> Reduction<'a> {
+    /// Creates the reduction if a mode asks for it.
+    fn new(task: &'a Task, mode: &SymmetryMode) -> Option<Self> {
+        let SymmetryMode::On(splits) = *mode else { return None };
+        let mut renamings = Renamings::new(task).ok()?;
+        (0..splits).for_each(|_| renamings.split_largest_block());
+        let images = ContentImages::new(task, renamings);
+        Some(Self { images, splits, tested: 0, learnt: Set::default(), paths: BTreeMap::new() })
+    }
+
+    /// Adds each key to which a renaming maps one of these keys. A search needs them as identities.
+    fn with_renamed_keys(&self, keys: &BTreeSet<RowKey>) -> BTreeSet<RowKey> {
+        let mut keys = keys.clone();
+        let renamings = &self.images.renamings;
+        let generators = renamings.generators();
+        let mut open: Vec<RowKey> = keys.iter().cloned().collect();
+        while let Some((entity, key)) = open.pop() {
+            let shape = renamings.rows[entity.0].field(0);
+            let renamed = generators.iter().map(|labels| (entity, renamings.renamed(shape, &key, labels)));
+            open.extend(renamed.filter(|key| keys.insert(key.clone())));
+        }
+        keys
+    }
+
+    pub(super) fn reducer<'s>(&'s self, identities: &'s Identities, worlds: &'s VisitedWorlds) -> Reducer<'s> {
+        Reducer { images: &self.images, identities, worlds, successor: identities.unpack(&[]), known: Map::default() }
+    }
+
+    /// Adds all that [`Reducer::reduce`] lacks for a successor.
+    fn learn_successor(
+        &mut self,
+        identities: &mut Identities,
+        worlds: &VisitedWorlds,
+        words: &[u64],
+    ) -> Result<(), Unfit> {
+        if worlds.find(words).is_none() {
+            let successor = identities.unpack(words);
+            let first = self.learn(identities, successor.contents(), ContentImages::first_image)?;
+            let is_visited = worlds.find(identities.with_contents(&first).packed().words()).is_some();
+            if !is_visited && self.learnt.insert(first.clone()) {
+                self.learn(identities, &first, ContentImages::canonical_image)?;
+            }
+        }
+        Ok(())
+    }
+
+    fn learn_representative(&mut self, identities: &mut Identities, world: &[u32]) -> Result<Vec<u32>, Unfit> {
+        Ok(self.learn(identities, world, ContentImages::canonical_image)?.image)
+    }
+
+    /// Repeats a search for an image until it lacks nothing.
+    fn learn<T>(
+        &mut self,
+        identities: &mut Identities,
+        world: &[u32],
+        search: impl Fn(&ContentImages<'a>, &[u32]) -> Result<T, LabellingGap>,
+    ) -> Result<T, Unfit> {
+        loop {
+            match search(&self.images, world) {
+                Ok(found) => return Ok(found),
+                Err(LabellingGap::Image(labels)) => self.images.learn(identities, world, &labels)?,
+                Err(LabellingGap::TooExpensive) => return Err(Unfit::Symmetry(SymmetryMode::On(self.splits + 1))),
+            }
+        }
+    }
+
+    /// Frees memory. Nothing that was learnt before is sure to be known afterwards.
+    pub(super) fn trim(&mut self) {
+        self.images.trim();
+        self.learnt.clear();
+    }
+
+    /// Estimates the memory of the reduction, in bytes.
+    pub(super) fn bytes(&self) -> usize {
+        self.images.bytes()
+    }
+
+    /// Lists what kept the reduction from swapping all keys.
+    pub(super) fn obstacles(&self) -> Vec<String> {
+        let expensive = (self.splits > 0).then(|| "finding the representatives took too long".to_owned());
+        self.images.renamings.obstacles.iter().cloned().chain(expensive).collect()
+    }
+}

@@ -1,0 +1,73 @@
+//! Decides whether a search uses symmetry reduction.
+
+use super::renamings::Renamings;
+use crate::search::related_rows::identities::Unfit;
+use crate::state_graph::WorldId;
+use crate::task::Task;
+use selvedge_spec::ir::RuleBody;
+
+/// The fewest renamings for which a search uses the reduction by itself. A class costs as much time as about ten
+/// worlds, and most classes have fewer worlds than there are renamings.
+const MIN_RENAMINGS: u64 = 100;
+
+/// The use of symmetry reduction in one attempt to search.
+#[derive(Clone, Debug)]
+pub(in crate::search::related_rows) enum SymmetryMode {
+    /// The search has not been large enough to ask.
+    Undecided,
+    /// The reduction is used, after the largest block was split this many times.
+    On(usize),
+    /// It is not used, for these reasons.
+    Off(Vec<String>),
+}
+
+impl SymmetryMode {
+    /// Decides once a search has found enough worlds. The error asks to start again with the reduction.
+    pub(in crate::search::related_rows) fn decide(&mut self, task: &Task, found: WorldId) -> Result<(), Unfit> {
+        if matches!(self, Self::Undecided) && task.wants_symmetry(found.into()) {
+            let reasons = reasons_against(task);
+            if reasons.is_empty() {
+                return Err(Unfit::Symmetry(Self::On(0)));
+            }
+            *self = Self::Off(reasons);
+        }
+        Ok(())
+    }
+}
+
+/// Lists the reasons not to use the reduction.
+fn reasons_against(task: &Task) -> Vec<String> {
+    if let Some(reason) = need_for_all_worlds(task) {
+        return vec![reason];
+    }
+    let (count, mut obstacles) = match Renamings::new(task) {
+        Ok(renamings) => (renamings.count(), renamings.obstacles),
+        Err(reason) => return vec![reason],
+    };
+    if count == 1 {
+        obstacles.extend(obstacles.is_empty().then(|| "the bound has no keys to swap".to_owned()));
+    } else if count < MIN_RENAMINGS && !task.symmetry {
+        obstacles.push(format!("`--symmetry` would visit at most {count} times fewer worlds, and each takes longer"));
+    } else {
+        obstacles.clear();
+    }
+    obstacles
+}
+
+/// Names the part of a task that is about the real worlds, and not about their classes.
+fn need_for_all_worlds(task: &Task) -> Option<String> {
+    // Fairness and obligations belong to single rows. A cycle through classes does not show which row has moved, so it
+    // can look fair although no run is, and the other way round.
+    let mut rules = task.system.rules.iter().filter(|rule| rule.is_decided_within(task.bound));
+    if let Some(rule) = rules.find(|rule| matches!(rule.body, RuleBody::Run(_))) {
+        return Some(format!(
+            "the liveness rule `{}` is checked without it, on all worlds (`within` can restrict it to a smaller bound)",
+            rule.name
+        ));
+    }
+    if let Some(entity) = task.system.entities.iter().find(|entity| entity.is_resettable) {
+        return Some(format!("`resettable` in `{}` is checked without it, on all worlds", entity.name));
+    }
+    let has_limit = task.limits.depth.is_some() || task.limits.worlds.is_some();
+    has_limit.then(|| "the depth or the number of worlds is limited".to_owned())
+}

@@ -1,0 +1,96 @@
+//! Turns a path through classes into a real one.
+//!
+//! A step from a representative leads to some world of the next class, which need not be its representative. But each
+//! world of a class has a step into the next. So the real path begins in the first representative, and takes the first
+//! such step each time.
+
+use super::code::{RENAMED, fill_cache};
+use super::{Reduction, SymmetryMode};
+use crate::rules::{RuleId, RuleRef};
+use crate::search::related_rows::cache::AnswerCache;
+use crate::search::related_rows::execute::{Executor, LocalAction};
+use crate::search::related_rows::identities::{Unfit, Unpacked};
+use crate::state_graph::PathStep;
+use selvedge_spec::ir::RuleBody;
+use std::sync::Arc;
+
+impl Reduction<'_> {
+    /// Returns a real path to a finding, given the representatives on the way to it.
+    pub(super) fn real_path(
+        &mut self,
+        cache: &mut AnswerCache<'_>,
+        representatives: &[Vec<u32>],
+        finding: (RuleId, bool),
+    ) -> Result<Vec<PathStep>, Unfit> {
+        let mut world = cache.identities().with_contents(&representatives[0]);
+        let mut path = Vec::new();
+        for next in &representatives[1..] {
+            let (action, after) = self.step_into(cache, &world, next)?;
+            path.push(path_step(&cache.answers.executor, &world, action, Some(&after)));
+            world = after;
+        }
+        let executor = &mut cache.answers.executor;
+        let action = repeat_finding(executor, &world, finding)?;
+        path.extend(action.map(|action| path_step(executor, &world, action, None)));
+        Ok(path)
+    }
+
+    /// Returns the first step from a world into the class of a representative, and the world after it.
+    fn step_into(
+        &mut self,
+        cache: &mut AnswerCache<'_>,
+        world: &Unpacked,
+        representative: &[u32],
+    ) -> Result<(LocalAction, Unpacked), Unfit> {
+        fill_cache(cache, (RENAMED, world.contents()), true)?;
+        let mut successors = cache.successors((RENAMED, world))?;
+        let executor = &mut cache.answers.executor;
+        successors.sort_by_key(|(_, transition)| executor.transitions[*transition as usize].action);
+        for (after, transition) in successors {
+            let after = executor.identities.unpack(after.words());
+            if self.learn_representative(&mut executor.identities, after.contents())? == representative {
+                return Ok((executor.transitions[transition as usize].action, after));
+            }
+        }
+        Err(not_real())
+    }
+}
+
+/// Finds in the last world of a real path what the search found in its representative. Returns the step that is the
+/// witness, unless the world is.
+fn repeat_finding(
+    executor: &mut Executor<'_>,
+    world: &Unpacked,
+    key: (RuleId, bool),
+) -> Result<Option<LocalAction>, Unfit> {
+    let task = executor.task;
+    let findings = std::mem::take(&mut executor.findings);
+    if let Some(action) = findings[&key].action {
+        let kind = task.commands[action.action(Vec::new).command as usize].0;
+        for command in (0..task.commands.len()).filter(|command| task.commands[*command].0 == kind) {
+            executor.command(command, RENAMED, world)?;
+            if executor.findings.contains_key(&key) {
+                break;
+            }
+        }
+    } else if let RuleRef::Declared(index) = key.0.rule()
+        && let RuleBody::World(body) = &task.system.rules[index].body
+    {
+        executor.rule(index, body, RENAMED, world);
+    }
+    let repeated = std::mem::replace(&mut executor.findings, findings).remove(&key);
+    Ok(repeated.ok_or_else(not_real)?.action)
+}
+
+fn not_real() -> Unfit {
+    Unfit::Symmetry(SymmetryMode::Off(vec!["a path through the classes is no real one".to_owned()]))
+}
+
+fn path_step(executor: &Executor<'_>, before: &Unpacked, action: LocalAction, after: Option<&Unpacked>) -> PathStep {
+    let rows = |world| Arc::new(executor.identities.rows(&executor.task.system, world));
+    PathStep {
+        before: rows(before),
+        act: action.action(|| executor.identities.in_flight(before)),
+        after: after.map(rows),
+    }
+}

@@ -1,0 +1,196 @@
+//! The renamings under which a bounded system is symmetric.
+//!
+//! Two values of a sort are *interchangeable* if no expression tells them apart, and swapping them maps the commands of
+//! the bound and its first worlds to themselves. That is an equivalence, because the swap of `a` and `c` is a product of
+//! those of `a` and `b` and of `b` and `c`. Its classes with several values are the *blocks*, and their values the
+//! *atoms*. Swaps generate all permutations, so each permutation within blocks is a symmetry: a *renaming*.
+
+use super::labelling::{Atom, Labels, MAX_ATOMS};
+use super::shapes::{Place, SortLimits, ValueShape, row_to_record};
+use super::uses::ValueUses;
+use crate::support::fast_map::{Map, Set};
+use crate::task::Task;
+use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::{EntityId, System};
+use std::collections::BTreeMap;
+use std::ops::Range;
+use std::sync::Arc;
+
+/// The blocks of a bounded system.
+#[derive(Debug)]
+pub(super) struct Renamings {
+    /// The sorts within the rows of each entity, and within the inputs of each command.
+    pub(super) rows: Vec<ValueShape>,
+    pub(super) inputs: Vec<ValueShape>,
+    atoms: Map<(Place, Value), Atom>,
+    values: Vec<Value>,
+    /// The atoms of each block. They are consecutive.
+    pub(super) blocks: Vec<Range<usize>>,
+    /// What tells keys apart, in words, for each entity whose keys are not all interchangeable.
+    pub(super) obstacles: Vec<String>,
+}
+
+/// The commands of a bound and its first worlds, which are its *items*.
+struct BoundItems<'a> {
+    system: &'a System,
+    /// The shape of each command, and then that of a world.
+    shapes: Vec<ValueShape>,
+    /// The index of each item's shape, and its value.
+    items: &'a [(usize, Value)],
+    all: Set<&'a (usize, Value)>,
+}
+
+/// The values of a sort, each with the items in which it occurs.
+type Occurrences = BTreeMap<Value, Vec<usize>>;
+
+impl Renamings {
+    /// Finds the blocks of a task. The error says why nothing can be renamed.
+    pub(super) fn new(task: &Task) -> Result<Self, String> {
+        let system = &*task.system;
+        let uses = ValueUses::new(system, !task.subject.interprets(system));
+        if let Some(expression) = uses.unknown {
+            return Err(format!("{expression} may tell keys apart"));
+        }
+        let resolved =
+            |shapes: &[ValueShape]| shapes.iter().map(|shape| uses.sorts.resolved(shape)).collect::<Vec<_>>();
+        let (rows, inputs) = (resolved(&uses.rows), resolved(&uses.inputs));
+        let world = ValueShape::Record(rows.iter().map(|row| ValueShape::Set(Arc::new(row.clone()))).collect());
+        let items = items_of(task).ok_or("a first world cannot be read")?;
+        let shapes = inputs.iter().cloned().chain([world]).collect();
+        let bound = BoundItems { system, shapes, items: &items, all: items.iter().collect() };
+        if bound.all.len() < items.len() {
+            return Err("the bound has a command twice".to_owned());
+        }
+        // The entities of each sort. Keys come first, because the number of atoms is limited.
+        let owners = |sort: Place| {
+            let entities = (0..rows.len()).filter(|entity| rows[*entity].field(0).places().contains(&sort));
+            let declared = entities.map(EntityId).filter(|entity| !system.is_hidden(*entity));
+            declared.map(|entity| format!("`{}`", system.entity(entity).name)).collect::<Vec<_>>().join(" and ")
+        };
+        let mut sorts: Vec<_> = bound.occurrences().into_iter().map(|(sort, all)| (owners(sort), sort, all)).collect();
+        sorts.sort_by_key(|(owners, ..)| owners.is_empty());
+        let limits = uses.sorts.limits();
+        let mut renamings =
+            Self { rows, inputs, atoms: Map::default(), values: Vec::new(), blocks: Vec::new(), obstacles: Vec::new() };
+        for (owners, sort, values) in sorts.iter().filter(|(.., values)| values.len() > 1) {
+            let (blocks, obstacle) = bound.blocks(*sort, values, &limits[*sort]);
+            blocks.iter().for_each(|block| renamings.add_block(*sort, block));
+            let obstacle = obstacle.filter(|_| !owners.is_empty());
+            renamings.obstacles.extend(obstacle.map(|obstacle| format!("{obstacle} tells keys of {owners} apart")));
+        }
+        Ok(renamings)
+    }
+
+    /// Adds as many values of a block as there is room for. Any part of a block is interchangeable too.
+    fn add_block(&mut self, sort: Place, block: &[&Value]) {
+        let start = self.values.len();
+        let block = &block[..block.len().min(MAX_ATOMS - start)];
+        if block.len() > 1 {
+            for (atom, value) in (0..=Atom::MAX).skip(start).zip(block) {
+                self.atoms.insert((sort, (*value).clone()), atom);
+                self.values.push((*value).clone());
+            }
+            self.blocks.push(start..self.values.len());
+        }
+    }
+
+    /// Splits the largest block in two. Fewer renamings give more classes, whose representatives are easier to find.
+    pub(super) fn split_largest_block(&mut self) {
+        let Some(index) = (0..self.blocks.len()).max_by_key(|index| self.blocks[*index].len()) else { return };
+        let Range { start, end } = self.blocks[index];
+        let middle = start.midpoint(end);
+        self.blocks.splice(index..=index, [start..middle, middle..end]);
+    }
+
+    /// Returns the number of renamings, or the largest `u64`.
+    pub(super) fn count(&self) -> u64 {
+        self.blocks.iter().flat_map(|block| 1..=block.len() as u64).fold(1, u64::saturating_mul)
+    }
+
+    /// Returns renamings of which all others are products: for each block, a swap and a rotation.
+    pub(super) fn generators(&self) -> Vec<Labels> {
+        let blocks = self.blocks.iter().filter(|block| block.len() > 1);
+        let cycles = blocks.flat_map(|block| [block.start..block.start + 2, block.clone()]);
+        cycles.map(|atoms| Labels::same().rotated(atoms, 1)).collect()
+    }
+
+    pub(super) fn atom(&self, sort: Place, value: &Value) -> Option<Atom> {
+        self.atoms.get(&(sort, value.clone())).copied()
+    }
+
+    /// Replaces each atom in a value by its label.
+    pub(super) fn renamed(&self, shape: &ValueShape, value: &Value, labels: &Labels) -> Value {
+        shape.renamed(value, &|sort, value| Some(self.values[usize::from(labels[self.atom(sort, value)?])].clone()))
+    }
+}
+
+/// Lists the commands and the first worlds of a task as values.
+fn items_of(task: &Task) -> Option<Vec<(usize, Value)>> {
+    let system = &task.system;
+    let commands = task.commands.iter().map(|(id, input)| Some((id.0, Value::Record(input.0.as_slice().into()))));
+    let worlds = task.first.iter().map(|world| {
+        let world = task.subject.observe(world).ok()?.rows;
+        let rows = |entity| Some(Value::List(world.rows(EntityId(entity)).map(row_to_record).collect()));
+        Some((system.commands.len(), Value::Record((0..system.entities.len()).map(rows).collect())))
+    });
+    commands.chain(worlds).collect()
+}
+
+impl BoundItems<'_> {
+    fn occurrences(&self) -> BTreeMap<Place, Occurrences> {
+        let mut sorts: BTreeMap<Place, Occurrences> = BTreeMap::new();
+        for (index, (shape, item)) in self.items.iter().enumerate() {
+            self.shapes[*shape].visit(item, 0, &mut |sort, value, _| {
+                let items = sorts.entry(sort).or_default().entry(value.clone()).or_default();
+                items.extend(Some(index).filter(|index| items.last() != Some(index)));
+            });
+        }
+        sorts
+    }
+
+    /// Divides the values of a sort into blocks. Also returns the first thing that tells two values apart.
+    fn blocks<'v>(
+        &self,
+        sort: Place,
+        values: &'v Occurrences,
+        limits: &SortLimits<'_>,
+    ) -> (Vec<Vec<&'v Value>>, Option<String>) {
+        let mut blocks: Vec<Vec<&Value>> = Vec::new();
+        let mut obstacle = None;
+        'values: for value in values.keys().take(MAX_ATOMS) {
+            if let Some(expression) = limits.expression_about(value) {
+                obstacle.get_or_insert_with(|| expression.to_owned());
+                continue;
+            }
+            for block in &mut blocks {
+                let difference = if limits.allows_alike(self.system, block[0], value) {
+                    self.changed_by_swap(sort, values, [block[0], value])
+                } else {
+                    Some("a range of values".to_owned())
+                };
+                if difference.is_none() {
+                    block.push(value);
+                    continue 'values;
+                }
+                obstacle = obstacle.or(difference);
+            }
+            blocks.push(vec![value]);
+        }
+        (blocks, obstacle)
+    }
+
+    /// Names an item that a swap of two values maps to something that the bound lacks, if there is one.
+    fn changed_by_swap(&self, sort: Place, values: &Occurrences, [one, other]: [&Value; 2]) -> Option<String> {
+        let swap = |place, value: &Value| {
+            let partner = if value == one { Some(other) } else { (value == other).then_some(one) };
+            partner.filter(|_| place == sort).cloned()
+        };
+        let mut items = values[one].iter().chain(&values[other]).map(|index| &self.items[*index]);
+        let (shape, _) =
+            items.find(|(shape, item)| !self.all.contains(&(*shape, self.shapes[*shape].renamed(item, &swap))))?;
+        Some(match self.system.commands.get(*shape) {
+            Some(command) => format!("the bound of `{}`", command.name),
+            None => "`start` in the bound".to_owned(),
+        })
+    }
+}

@@ -1,0 +1,71 @@
+//! The parts of the search that only symmetry reduction has.
+
+use super::images::ContentImages;
+use super::{Reduction, SymmetryMode};
+use crate::search::related_rows::RelatedRows;
+use crate::search::related_rows::execute::Executor;
+use crate::search::related_rows::identities::{RowKey, Unfit};
+use crate::search::related_rows::worlds::VisitedWorlds;
+use crate::state_graph::WorldId;
+use crate::task::Task;
+use std::collections::BTreeSet;
+
+impl<'a> RelatedRows<'a> {
+    /// Searches, and starts again whenever the use of the reduction changes.
+    pub(in crate::search::related_rows) fn search(
+        task: &'a Task,
+        keys: &BTreeSet<RowKey>,
+        mode: &mut SymmetryMode,
+    ) -> Result<Self, Unfit> {
+        loop {
+            match mode.decide(task, 0).and_then(|()| Self::start(task, keys, mode)?.run(mode)) {
+                Err(Unfit::Symmetry(other)) => *mode = other,
+                result => return result,
+            }
+        }
+    }
+
+    fn start(task: &'a Task, keys: &BTreeSet<RowKey>, mode: &SymmetryMode) -> Result<Self, Unfit> {
+        let Some(mut reduction) = Reduction::new(task, mode) else { return Self::new(task, keys) };
+        let mut search = Self::new(task, &reduction.with_renamed_keys(keys))?;
+        let first = std::mem::replace(&mut search.worlds, VisitedWorlds::new());
+        let identities = &mut search.cache.answers.executor.identities;
+        for id in 0..first.len() {
+            let world = identities.unpack(first.get(id));
+            let representative = reduction.learn_representative(identities, world.contents())?;
+            search.worlds.insert_first(identities.with_contents(&representative).packed().words());
+        }
+        search.worlds.widen(identities.width());
+        Ok(Self { level: 0..search.worlds.len(), reduction: Some(reduction), ..search })
+    }
+
+    /// Adds everything that threads need to expand a representative.
+    pub(in crate::search::related_rows) fn fill_class(&mut self, id: WorldId) -> Result<(), Unfit> {
+        let world = self.unpacked(id);
+        let Some(reduction) = &mut self.reduction else { return Ok(()) };
+        reduction.fill(&mut self.cache, (id, world.contents()), self.stop.is_none())?;
+        let successors = if self.stop.is_none() { self.cache.successors((id, &world))? } else { Vec::new() };
+        let Executor { identities, transitions, .. } = &mut self.cache.answers.executor;
+        let canonical = reduction.learn(identities, world.contents(), ContentImages::canonical_image)?;
+        for (successor, transition) in successors {
+            if !reduction.images.is_redundant(&canonical, &transitions[transition as usize]) {
+                reduction.learn_successor(identities, &self.worlds, successor.words())?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Finds a real path to each finding. That may still show that the code under check is not symmetric.
+    pub(in crate::search::related_rows) fn find_real_paths(&mut self) -> Result<(), Unfit> {
+        let Some(mut reduction) = self.reduction.take() else { return Ok(()) };
+        let findings = self.cache.answers.executor.findings.iter();
+        for (key, last) in findings.map(|(key, finding)| (*key, finding.world)).collect::<Vec<_>>() {
+            let classes = self.steps_to(last).into_iter().map(|(from, _)| from).chain([last]);
+            let representatives: Vec<_> = classes.map(|id| self.unpacked(id).contents().to_vec()).collect();
+            let path = reduction.real_path(&mut self.cache, &representatives, key)?;
+            reduction.paths.insert(key, path);
+        }
+        self.reduction = Some(reduction);
+        Ok(())
+    }
+}
