@@ -2,10 +2,10 @@
 # Long versions of tests that run briefly after every change. Prints rows for the table in docs/testing.md: subject, number of runs,
 # result, name, seed, date, commit. A run that finds a fault fails and prints it.
 #
-#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|diff|clients|values|outbox|tables|rollout|kills|charges|operator|operator-histories|agent|host|unbounded|trades|migrations|keys|classes|zones|messages]...     (all of them, if none is named)
+#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|diff|clients|values|outbox|tables|rollout|kills|charges|operator|operator-histories|agent|host|unbounded|trades|migrations|keys|classes|zones|messages|service]...     (all of them, if none is named)
 set -euo pipefail
 cd "$(dirname "$0")/.."
-known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs diff clients values outbox tables rollout kills charges operator operator-histories agent host unbounded trades migrations keys classes zones messages)
+known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs diff clients values outbox tables rollout kills charges operator operator-histories agent host unbounded trades migrations keys classes zones messages service)
 asked=("${@:-${known[@]}}")
 for name in "${asked[@]}"; do
     [[ " ${known[*]} " == *" $name "* ]] || { echo "error: no long run is called \`$name\`; known are ${known[*]}" >&2; exit 2; }
@@ -186,6 +186,17 @@ for name in "${asked[@]}"; do
         cargo run --quiet --release -- trace sql/testing/src/orders.life target/charges.jsonl >&2
         row "kills of one of three workers that call an unreliable provider: its ledger, \`selvedge trace\`" "1,000" \
             "each order charged once or refunded ($(sed -n 's/^charges: //p' <<<"$found"))" 1
+        ;;
+    service)
+        place=$(mktemp -d)
+        cargo run --quiet --release -- init --template service "$place/shop" >&2
+        cp Cargo.lock "$place/shop"
+        (cd "$place/shop" && CARGO_TARGET_DIR=$OLDPWD/target/service cargo test --quiet >&2)
+        rm -r "$place"
+        cargo build --quiet --workspace --bins
+        found=$(examples/tickets/clients/run.sh 1000) || { echo "$found"; exit 1; }
+        row "requests of schemathesis to the tickets, on SQLite and PostgreSQL; the template is built alone" \
+            "$(awk '/ generated, / { n += $1 } END { print n }' <<<"$found")" "0 responses outside the description, 0 with status 500" 1
         ;;
     threads)
         # A factor for the number of schedules in the tests. Exhaustive tests are not repeated.

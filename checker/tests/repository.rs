@@ -55,6 +55,12 @@ fn servers_of_the_example_systems_are_optional() {
     }
 }
 
+#[test]
+fn a_database_needs_no_http_and_the_router_no_parser() {
+    must_not_know("selvedge-sql", "normal", &["axum", "hyper", "selvedge-http"]);
+    must_not_know("selvedge-http", "normal,no-proc-macro", &["selvedge-spec", "selvedge-engine"]);
+}
+
 /// A user's test of a lifecycle compiles the engine without a command line, a server, an example system or stateright.
 #[test]
 fn the_engine_needs_no_command_line_no_server_no_system() {
@@ -257,6 +263,7 @@ fn type_names_are_unique_within_a_crate() {
         "checker/engine",
         "sql",
         "sql/schema",
+        "http",
     ] {
         let mut seen: BTreeSet<String> = BTreeSet::new();
         // Expansions repeat the declared types.

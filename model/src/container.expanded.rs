@@ -5801,6 +5801,145 @@ impl ::selvedge::storage::Persistent for Containers {
 #[automatically_derived]
 impl ::selvedge::serve::Served for Containers {
     type Caller = ();
+    const OPERATIONS: &'static [::selvedge::serve::Operation] = {
+        #[allow(unused_imports)]
+        use ::selvedge::serve as s;
+        &[
+            s::Operation {
+                path: "/commands/CreateContainer",
+                name: "CreateContainer",
+                entity: "Container",
+                action: s::Action::Command,
+                actor: ::core::option::Option::Some("agent"),
+                parameters: &[],
+            },
+            s::Operation {
+                path: "/commands/StartContainer",
+                name: "StartContainer",
+                entity: "Container",
+                action: s::Action::Command,
+                actor: ::core::option::Option::Some("agent"),
+                parameters: &[],
+            },
+            s::Operation {
+                path: "/commands/RestartContainer",
+                name: "RestartContainer",
+                entity: "Container",
+                action: s::Action::Command,
+                actor: ::core::option::Option::Some("agent"),
+                parameters: &[],
+            },
+            s::Operation {
+                path: "/commands/StopContainer",
+                name: "StopContainer",
+                entity: "Container",
+                action: s::Action::Command,
+                actor: ::core::option::Option::Some("agent"),
+                parameters: &[],
+            },
+            s::Operation {
+                path: "/commands/DrainContainer",
+                name: "DrainContainer",
+                entity: "Container",
+                action: s::Action::Command,
+                actor: ::core::option::Option::Some("agent"),
+                parameters: &[],
+            },
+            s::Operation {
+                path: "/commands/FinishBuild",
+                name: "FinishBuild",
+                entity: "Container",
+                action: s::Action::Command,
+                actor: ::core::option::Option::Some("engine"),
+                parameters: &[],
+            },
+            s::Operation {
+                path: "/commands/BecomeHealthy",
+                name: "BecomeHealthy",
+                entity: "Container",
+                action: s::Action::Command,
+                actor: ::core::option::Option::Some("engine"),
+                parameters: &[],
+            },
+            s::Operation {
+                path: "/commands/BecomeUnhealthy",
+                name: "BecomeUnhealthy",
+                entity: "Container",
+                action: s::Action::Command,
+                actor: ::core::option::Option::Some("environment"),
+                parameters: &[],
+            },
+            s::Operation {
+                path: "/commands/Crash",
+                name: "Crash",
+                entity: "Container",
+                action: s::Action::Command,
+                actor: ::core::option::Option::Some("environment"),
+                parameters: &[],
+            },
+            s::Operation {
+                path: "/commands/Exit",
+                name: "Exit",
+                entity: "Container",
+                action: s::Action::Command,
+                actor: ::core::option::Option::Some("environment"),
+                parameters: &[],
+            },
+            s::Operation {
+                path: "/commands/Pause",
+                name: "Pause",
+                entity: "Container",
+                action: s::Action::Command,
+                actor: ::core::option::Option::Some("environment"),
+                parameters: &[],
+            },
+            s::Operation {
+                path: "/commands/Resume",
+                name: "Resume",
+                entity: "Container",
+                action: s::Action::Command,
+                actor: ::core::option::Option::Some("environment"),
+                parameters: &[],
+            },
+            s::Operation {
+                path: "/commands/RemoveByHand",
+                name: "RemoveByHand",
+                entity: "Container",
+                action: s::Action::Command,
+                actor: ::core::option::Option::Some("environment"),
+                parameters: &[],
+            },
+            s::Operation {
+                path: "/commands/PlaceByHand",
+                name: "PlaceByHand",
+                entity: "Container",
+                action: s::Action::Command,
+                actor: ::core::option::Option::Some("environment"),
+                parameters: &[],
+            },
+            s::Operation {
+                path: "/views/Containers",
+                name: "Containers",
+                entity: "Container",
+                action: s::Action::Rows,
+                actor: ::core::option::Option::None,
+                parameters: &[],
+            },
+            s::Operation {
+                path: "/rows/Containers",
+                name: "Containers",
+                entity: "Container",
+                action: s::Action::Row,
+                actor: ::core::option::Option::None,
+                parameters: &[
+                    s::UrlParameter {
+                        path: &["key"],
+                        is_text: true,
+                    },
+                ],
+            },
+        ]
+    };
     const SENT: &'static [(
         &'static ::core::primitive::str,
         &'static [::selvedge::serve::SuppliedPart],

@@ -4653,6 +4653,81 @@ impl ::selvedge::storage::Persistent for LoomAgents {
 #[automatically_derived]
 impl ::selvedge::serve::Served for LoomAgents {
     type Caller = ();
+    const OPERATIONS: &'static [::selvedge::serve::Operation] = {
+        #[allow(unused_imports)]
+        use ::selvedge::serve as s;
+        &[
+            s::Operation {
+                path: "/commands/ApplyLoomAgent",
+                name: "ApplyLoomAgent",
+                entity: "LoomAgent",
+                action: s::Action::Command,
+                actor: ::core::option::Option::None,
+                parameters: &[],
+            },
+            s::Operation {
+                path: "/commands/DeleteLoomAgent",
+                name: "DeleteLoomAgent",
+                entity: "LoomAgent",
+                action: s::Action::Command,
+                actor: ::core::option::Option::None,
+                parameters: &[],
+            },
+            s::Operation {
+                path: "/commands/RecordCheck",
+                name: "RecordCheck",
+                entity: "LoomAgent",
+                action: s::Action::Command,
+                actor: ::core::option::Option::None,
+                parameters: &[],
+            },
+            s::Operation {
+                path: "/commands/ObserveDeployment",
+                name: "ObserveDeployment",
+                entity: "LoomAgent",
+                action: s::Action::Command,
+                actor: ::core::option::Option::None,
+                parameters: &[],
+            },
+            s::Operation {
+                path: "/commands/ObserveRun",
+                name: "ObserveRun",
+                entity: "LoomAgent",
+                action: s::Action::Command,
+                actor: ::core::option::Option::None,
+                parameters: &[],
+            },
+            s::Operation {
+                path: "/commands/ObserveScheduledRun",
+                name: "ObserveScheduledRun",
+                entity: "LoomAgent",
+                action: s::Action::Command,
+                actor: ::core::option::Option::None,
+                parameters: &[],
+            },
+            s::Operation {
+                path: "/views/LoomAgents",
+                name: "LoomAgents",
+                entity: "LoomAgent",
+                action: s::Action::Rows,
+                actor: ::core::option::Option::None,
+                parameters: &[],
+            },
+            s::Operation {
+                path: "/rows/LoomAgents",
+                name: "LoomAgents",
+                entity: "LoomAgent",
+                action: s::Action::Row,
+                actor: ::core::option::Option::None,
+                parameters: &[
+                    s::UrlParameter {
+                        path: &["key"],
+                        is_text: true,
+                    },
+                ],
+            },
+        ]
+    };
     const SENT: &'static [(
         &'static ::core::primitive::str,
         &'static [::selvedge::serve::SuppliedPart],

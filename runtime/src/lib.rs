@@ -71,6 +71,7 @@ mod authorize;
 mod hold;
 mod json;
 mod macros;
+mod operation;
 mod out_of_range;
 pub mod query;
 mod rejected;

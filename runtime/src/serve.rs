@@ -4,6 +4,7 @@
 //! fills in the supplied values and refuses a request that contains one. So what it returns reaches only the rows of the
 //! caller's tenant. None of them checks the actor.
 
+pub use crate::operation::{Action, Operation, UrlParameter};
 pub use crate::query::RequestError;
 
 use crate::query::PageRequest;
@@ -19,6 +20,9 @@ use serde_json::{Map, Value};
 pub trait Served: Persistent {
     /// The struct of the supplied values, or `()` if the declaration has none.
     type Caller: Serialize + Clone + Debug + Send + Sync + 'static;
+
+    /// The paths of `selvedge export openapi`.
+    const OPERATIONS: &'static [Operation];
 
     /// The name and the supplied parts of each command without `due` and `from`.
     #[doc(hidden)]

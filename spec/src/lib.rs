@@ -34,6 +34,7 @@ pub mod export;
 mod foreign_words;
 #[cfg(feature = "tools")]
 pub mod format;
+pub mod interface;
 #[cfg(feature = "tools")]
 pub mod interpret;
 pub mod ir;

@@ -214,13 +214,9 @@ fn openapi_requires_a_field_that_a_rule_requires() {
         ("reach r: all s in Stay: s in Done implies s.code is some", false),
     ] {
         let hotel = system(&HOTEL.replace("command Put", &format!("{rule}; command Put")));
-        let requires =
-            |row: &serde_json::Value| row["anyOf"][1]["required"].as_array().unwrap().contains(&json!("code"));
-        assert_eq!(
-            requires(&export::openapi(&hotel).unwrap()["components"]["schemas"]["row.Stay"]),
-            is_required,
-            "{rule}"
-        );
-        assert!(!requires(&export::schema(&hotel)["$defs"]["row.Stay"]));
+        let requires = |row: &serde_json::Value| row["required"].as_array().unwrap().contains(&json!("code"));
+        let described = export::openapi(&hotel).unwrap();
+        assert_eq!(requires(&described["components"]["schemas"]["row.Stay.Done"]), is_required, "{rule}");
+        assert!(!requires(&export::schema(&hotel)["$defs"]["row.Stay"]["anyOf"][1]));
     }
 }

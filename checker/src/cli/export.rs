@@ -42,6 +42,9 @@ pub(super) struct ExportArgs {
     /// A JSON file with CEL rules and descriptions for the fields of the spec (crd)
     #[arg(long, value_name = "PATH")]
     spec_rules: Option<PathBuf>,
+    /// Describe only what this actor may call (openapi)
+    #[arg(long, value_name = "NAME")]
+    actor: Option<String>,
     /// Write to this file instead of stdout
     #[arg(long, short, value_name = "PATH")]
     output: Option<PathBuf>,
@@ -111,7 +114,10 @@ pub(super) fn export(args: &ExportArgs, targets: Targets<'_>) -> Result<Exit, Co
         ExportFormat::Sql => sql(args, system)?,
         ExportFormat::Adoption => return script(args, &adoption(system, &args.create, dialect(args)?)?),
         ExportFormat::Audit => return script(args, &audit(system, dialect(args)?)?),
-        ExportFormat::Openapi => document(&export::openapi(system)?),
+        ExportFormat::Openapi => document(&match &args.actor {
+            Some(actor) => export::openapi_for_actor(system, actor)?,
+            None => export::openapi(system)?,
+        }),
         ExportFormat::Crd => document(&crd(args, &target)?),
     };
     output::print_or_write(args.output.as_deref(), &text)?;
@@ -126,6 +132,7 @@ fn check_options(args: &ExportArgs) -> Result<(), CommandError> {
         ("--dialect", args.dialect.is_some(), args.format.is_sql()),
         ("--create", !args.create.is_empty(), args.format == ExportFormat::Adoption),
         ("--without-rules", args.without_rules, is_bounded),
+        ("--actor", args.actor.is_some(), args.format == ExportFormat::Openapi),
         ("--group", args.group.is_some(), is_crd),
         ("--entity", args.entity.is_some(), is_crd),
         ("--spec-rules", args.spec_rules.is_some(), is_crd),

@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 pub(super) struct InitArgs {
     /// The directory of the new crate, which also gives it its name; it must not exist yet, or be empty
     directory: PathBuf,
-    /// The lifecycle to begin with: `order` or `resource`
+    /// The lifecycle to begin with: `order`, `resource`, or `service` for a program that serves it over HTTP
     #[arg(long, value_name = "NAME")]
     template: Option<String>,
     /// The repository of Selvedge that the new crate depends on: a URL, or the directory of a clone; the one that this
@@ -44,9 +44,14 @@ pub(super) fn init(args: &InitArgs) -> Result<Exit, CommandError> {
         None => Source::of_this_program(),
     };
     write_all(directory, &template.files_from(&name, &source, is_nested(&absolute)))?;
+    let next = if template.is_service() {
+        "`cargo run` serves it on http://127.0.0.1:3000"
+    } else {
+        "`cargo test` compiles it and explores every interleaving"
+    };
     let report = format!(
-        "{shown}: created the crate `{name}`, {}\n  src/lifecycle.life declares its lifecycle\n  `cargo test` compiles it and \
-         explores every interleaving; `selvedge check {shown}/src/lifecycle.life` explores without compiling\n",
+        "{shown}: created the crate `{name}`, {}\n  src/lifecycle.life declares its lifecycle\n  {next}; \
+         `selvedge check {shown}/src/lifecycle.life` explores without compiling\n",
         template.about
     );
     output::print(&report)?;

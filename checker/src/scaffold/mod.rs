@@ -16,6 +16,8 @@ pub struct Template {
     pub about: &'static str,
     declaration: &'static str,
     tests: &'static str,
+    /// The further files of a crate that has a program.
+    program: &'static [(&'static str, &'static str)],
 }
 
 /// Every template; the first is the default.
@@ -25,16 +27,39 @@ pub const TEMPLATES: &[Template] = &[
         about: "orders that are placed, paid, and shipped or called off",
         declaration: include_str!("../../templates/order/lifecycle.life"),
         tests: include_str!("../../templates/order/tests.rs"),
+        program: &[],
     },
     Template {
         name: "resource",
         about: "a custom resource with generations, as a controller observes it",
         declaration: include_str!("../../templates/resource/lifecycle.life"),
         tests: include_str!("../../templates/resource/tests.rs"),
+        program: &[],
+    },
+    // These files are links to `examples/tickets`, which the workspace builds and tests.
+    Template {
+        name: "service",
+        about: "an HTTP service that sells tickets for several tenants",
+        declaration: include_str!("../../templates/service/lifecycle.life"),
+        tests: include_str!("../../templates/service/tests.rs"),
+        program: &[
+            ("src/main.rs", include_str!("../../templates/service/main.rs")),
+            ("schema/postgres.sql", include_str!("../../templates/service/postgres.sql")),
+            ("schema/sqlite.sql", include_str!("../../templates/service/sqlite.sql")),
+        ],
     },
 ];
 
+/// The name of the library in the files of `examples/tickets`.
+const EXAMPLE_LIBRARY: &str = "selvedge_example_tickets";
+
 impl Template {
+    /// Returns true if `cargo run` starts a service in the crate.
+    #[must_use]
+    pub fn is_service(&self) -> bool {
+        !self.program.is_empty()
+    }
+
     /// The template of this name.
     ///
     /// # Errors
@@ -60,14 +85,16 @@ impl Template {
     #[must_use]
     pub fn files_from(&self, name: &str, source: &Source, is_nested: bool) -> Vec<(PathBuf, String)> {
         let library = name.replace('-', "_");
+        let rename = |text: &str| text.replace(EXAMPLE_LIBRARY, &library).replace("{crate}", &library);
         let files = [
-            ("Cargo.toml", manifest(name, source, is_nested)),
-            (".gitignore", "/target\n".to_owned()),
+            ("Cargo.toml", manifest(name, source, is_nested, self.is_service())),
+            (".gitignore", if self.is_service() { "/target\n/*.db*\n" } else { "/target\n" }.to_owned()),
             ("src/lib.rs", LIBRARY.to_owned()),
             ("src/lifecycle.life", self.declaration.to_owned()),
-            ("tests/lifecycle.rs", self.tests.replace("{crate}", &library)),
+            ("tests/lifecycle.rs", rename(self.tests)),
         ];
-        files.into_iter().map(|(path, text)| (PathBuf::from(path), text)).collect()
+        let program = self.program.iter().map(|(path, text)| (*path, rename(text)));
+        files.into_iter().chain(program).map(|(path, text)| (PathBuf::from(path), text)).collect()
     }
 }
 
@@ -81,9 +108,19 @@ const OWN_WORKSPACE: &str = "
 [workspace]
 ";
 
-fn manifest(name: &str, source: &Source, is_nested: bool) -> String {
+const SERVICE_DEPENDENCIES: &str = r#"axum = { version = "0.8", default-features = false, features = ["json"] }
+tokio = { version = "1", features = ["macros", "rt-multi-thread"] }
+tracing-subscriber = { version = "0.3", default-features = false, features = ["fmt"] }
+"#;
+
+fn manifest(name: &str, source: &Source, is_nested: bool, is_service: bool) -> String {
     let (selvedge, engine) = (source.dependency("runtime"), source.dependency("checker/engine"));
     let workspace = if is_nested { OWN_WORKSPACE } else { "" };
+    let (mut for_service, mut for_its_tests) = (String::new(), String::new());
+    if is_service {
+        for_service = format!("selvedge-http = {}\n{SERVICE_DEPENDENCIES}", source.dependency("http"));
+        for_its_tests = format!("selvedge-sql-schema = {}\n", source.dependency("sql/schema"));
+    }
     format!(
         r#"[package]
 name = "{name}"
@@ -92,11 +129,11 @@ edition = "2024"
 
 [dependencies]
 selvedge = {selvedge}
-
+{for_service}
 # The model checker, which explores the generated code in a test.
 [dev-dependencies]
 selvedge-engine = {engine}
-
+{for_its_tests}
 # Test builds without debug information for the dependencies, which take a third less time.
 [profile.dev]
 debug = "line-tables-only"

@@ -20,11 +20,40 @@ fn every_template_is_sound() {
             &["lint", "src/lifecycle.life"],
             &["fmt", "--check", "src/lifecycle.life"],
         ] {
+            // The tests of `examples/tickets` make this check, which takes long.
+            if template.is_service() && arguments[0] == "check" {
+                continue;
+            }
             let Ran { exit, out, err } = run_in(&krate, arguments);
             assert_eq!((exit, err.as_str()), (0, ""), "{}: {arguments:?}\n{out}", template.name);
         }
-        tested(&krate);
+        // The workspace builds the files of the service, and `benches/long.sh service` the crate itself.
+        if !template.is_service() {
+            tested(&krate);
+        }
     }
+}
+
+/// The workspace builds and tests `examples/tickets`, which spares this test a build of `sqlx`.
+#[test]
+fn the_service_is_the_example_under_another_name() {
+    let scratch = Scratch::new("init-service");
+    let Ran { exit, out, .. } = run_in(scratch.directory(), &["init", "--template", "service", "my-shop"]);
+    assert!(exit == 0 && out.contains("`cargo run` serves it"), "{out}");
+    let example = Path::new(env!("CARGO_MANIFEST_DIR")).join("../examples/tickets");
+    for file in ["src/lifecycle.life", "src/main.rs", "schema/postgres.sql", "schema/sqlite.sql", "tests/lifecycle.rs"]
+    {
+        let expected = fs::read_to_string(example.join(file)).expect("the example has the file");
+        assert_eq!(scratch.read(&format!("my-shop/{file}")), expected.replace("selvedge_example_tickets", "my_shop"));
+    }
+    let dependencies = |manifest: &str| {
+        let table = manifest.lines().skip_while(|line| *line != "[dependencies]").skip(1);
+        let names = table.take_while(|line| !line.is_empty()).filter_map(|line| line.split([' ', '.']).next());
+        names.map(str::to_owned).collect::<std::collections::BTreeSet<_>>()
+    };
+    let expected = dependencies(&fs::read_to_string(example.join("Cargo.toml")).expect("it has a manifest"));
+    assert!(expected.contains("selvedge-http"));
+    assert_eq!(dependencies(&scratch.read("my-shop/Cargo.toml")), expected);
 }
 
 /// Runs the tests of a crate with the dependency versions of this workspace, so that nothing is downloaded.

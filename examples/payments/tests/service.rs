@@ -1,5 +1,8 @@
 //! The model check of the SQL store, and the program on both databases.
 
+mod router;
+mod throughput;
+
 use selvedge_engine::{GeneratedSystem, system};
 use selvedge_example_payments::{Authorize, Cents, PaymentStore};
 use selvedge_sql::Database;
@@ -79,7 +82,8 @@ fn serves(url: Option<String>) {
         let capture = r#"{"Capture":{"id":"p1","amount":300}}"#;
         assert_eq!(["b", "b", "c", "a"].map(|key| post(key, capture)), [200, 200, 409, 422]);
         let payment = client.get(format!("{address}/payments/p1")).call().unwrap().body_mut().read_to_string().unwrap();
-        assert_eq!(payment, r#"{"id":"p1","authorized":500,"captured":300,"state":"Open"}"#);
+        let expected = serde_json::json!({ "id": "p1", "authorized": 500, "captured": 300, "state": "Open" });
+        assert_eq!(payment.parse::<serde_json::Value>().unwrap(), expected);
         assert_eq!(client.get(format!("{address}/payments/p2")).call().unwrap().status(), 404);
 
         let id = format!("of process {}", service.0.id());

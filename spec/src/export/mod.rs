@@ -38,7 +38,7 @@ mod tla;
 pub use crd::{crd, crd_with_spec_rules};
 pub use declaration::declaration;
 pub use machine::Machine;
-pub use openapi::openapi;
+pub use openapi::{openapi, openapi_for_actor};
 pub use schema::schema;
 
 use crate::ir::System;

@@ -1,7 +1,8 @@
 //! JSON Schema of the wire format. It is as strict as the decoders, except for the points listed in `docs/exports.md`.
 
 use crate::ir::{
-    Command, Entity, Fact, Facts, Field, IntRange, IntSet, Known, Payload, Presence, Slot, System, Type, TypeKind, View,
+    Command, Entity, Fact, Facts, Field, IntRange, IntSet, Known, Payload, Presence, Slot, StateId, System, Type,
+    TypeKind, View,
 };
 use serde_json::{Map, Value, json};
 
@@ -18,15 +19,26 @@ pub fn schema(system: &System) -> Value {
         "$schema": "https://json-schema.org/draft/2020-12/schema",
         "title": system.name.text,
         "description": system.docs,
-        "$defs": Schema { system, place: "#/$defs/" }.definitions(),
+        "$defs": Schema { system, place: "#/$defs/", used_for: SchemaUse::Whole }.definitions(),
     })
 }
 
+/// The values that a schema describes.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum SchemaUse {
+    /// Whole values, as the service writes them.
+    Whole,
+    /// The values in a request, which lack the tenant.
+    Request,
+}
+
 /// Creates schemas for one system.
+#[derive(Clone, Copy)]
 pub(super) struct Schema<'a> {
     pub(super) system: &'a System,
     /// The prefix of references to definitions.
     pub(super) place: &'static str,
+    pub(super) used_for: SchemaUse,
 }
 
 impl Schema<'_> {
@@ -41,7 +53,7 @@ impl Schema<'_> {
             defs.insert(format!("row.{}", entity.name), documented(self.row(entity), &entity.docs));
         }
         for view in &system.views {
-            defs.insert(format!("view.{}", view.name), documented(self.view_row(view), &view.docs));
+            defs.insert(format!("view.{}", view.name), documented(self.view_row(view, None), &view.docs));
         }
         defs.insert("command".to_owned(), self.command());
         defs.insert("event".to_owned(), self.payloads(&system.events));
@@ -54,7 +66,12 @@ impl Schema<'_> {
         defs
     }
 
-    fn kind(&self, kind: &TypeKind) -> Value {
+    /// Returns true if the described values of a type lack a tenant that its whole values contain.
+    pub(super) fn lacks_tenant(&self, ty: &Type) -> bool {
+        self.used_for == SchemaUse::Request && self.system.contains_tenant(ty) && !self.system.is_tenant(ty)
+    }
+
+    pub(super) fn kind(&self, kind: &TypeKind) -> Value {
         match kind {
             TypeKind::Newtype(_, Some(IntRange { low, high })) => {
                 json!({ "type": "integer", "minimum": low, "maximum": high })
@@ -68,7 +85,7 @@ impl Schema<'_> {
         }
     }
 
-    fn ty(&self, ty: &Type) -> Value {
+    pub(super) fn ty(&self, ty: &Type) -> Value {
         match ty {
             Type::Bool => json!({ "type": "boolean" }),
             Type::Int => json!({ "type": "integer", "minimum": i64::MIN, "maximum": i64::MAX }),
@@ -78,7 +95,10 @@ impl Schema<'_> {
             Type::List(item) => json!({ "type": "array", "items": self.ty(item) }),
             Type::Set(item) => json!({ "type": "array", "items": self.ty(item), "uniqueItems": true }),
             Type::Ref(entity) => self.ty(self.system.identity(*entity)),
-            Type::Named(id) => self.reference(&format!("type.{}", self.system.type_def(*id).name)),
+            Type::Named(id) => {
+                let kind = if self.lacks_tenant(ty) { "request" } else { "type" };
+                self.reference(&format!("{kind}.{}", self.system.type_def(*id).name))
+            }
         }
     }
 
@@ -102,7 +122,7 @@ impl Schema<'_> {
         for (index, field) in fields.enumerate() {
             let fact = facts.and_then(|facts| facts.get(index));
             let presence = fact.map_or(Presence::Either, |fact| fact.presence);
-            if presence == Presence::Absent {
+            if presence == Presence::Absent || self.used_for == SchemaUse::Request && self.system.is_tenant(&field.ty) {
                 continue;
             }
             properties.insert(field.wire.clone(), documented(self.field(field, fact), &field.docs));
@@ -126,7 +146,7 @@ impl Schema<'_> {
 
     fn known(&self, ty: &Type, known: &Known) -> Value {
         match (known, self.system.underlying_kind(ty)) {
-            (Known::Bool(value), _) => json!({ "enum": [value] }),
+            (Known::Bool(value), _) => json!({ "type": "boolean", "enum": [value] }),
             (Known::Int(set), _) => integers(set),
             (Known::Enum(variants), Some(TypeKind::Enum(names))) => {
                 json!({ "enum": variants.iter().map(|index| names[*index].0.as_str()).collect::<Vec<_>>() })
@@ -148,24 +168,27 @@ impl Schema<'_> {
         json!({ "anyOf": states.collect::<Vec<_>>() })
     }
 
-    fn view_row(&self, view: &View) -> Value {
+    /// The schema of a view's rows in one state, or in any.
+    pub(super) fn view_row(&self, view: &View, state: Option<StateId>) -> Value {
         let entity = self.system.entity(view.entity);
+        let facts = state.and_then(|id| entity.facts[id.0].as_ref());
         let mut object = closed(Map::new(), &[]);
         for shown in &view.fields {
-            let field = match shown.slot {
-                Slot::Key => &entity.key,
-                Slot::Field(id) => entity.field(id),
+            let (field, fact) = match shown.slot {
+                Slot::Key => (&entity.key, None),
+                Slot::Field(id) => (entity.field(id), facts.map(|facts| &facts.fields[id.0])),
                 Slot::State => {
                     let names: Vec<&str> = entity.states.iter().map(|state| state.wire.as_str()).collect();
-                    add(&mut object, &shown.wire, json!({ "enum": names }));
+                    let schema = state.map_or(json!({ "enum": names }), |id| json!({ "const": names[id.0] }));
+                    add(&mut object, &shown.wire, schema);
                     continue;
                 }
             };
-            let schema = documented(self.field(field, None), &field.docs);
-            if field.optional {
-                object["properties"][&shown.wire] = schema;
-            } else {
-                add(&mut object, &shown.wire, schema);
+            let schema = documented(self.field(field, fact), &field.docs);
+            match fact.map_or(Presence::Either, |fact| fact.presence) {
+                Presence::Absent => {}
+                Presence::Either if field.optional => object["properties"][&shown.wire] = schema,
+                Presence::Either | Presence::Present => add(&mut object, &shown.wire, schema),
             }
         }
         object
@@ -185,7 +208,7 @@ impl Schema<'_> {
     }
 
     /// The schema of an event or error.
-    pub(super) fn payload(&self, payload: &Payload) -> Value {
+    fn payload(&self, payload: &Payload) -> Value {
         named(&payload.name.text, self.object(payload.fields.iter(), None), &payload.docs)
     }
 

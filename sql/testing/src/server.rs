@@ -89,6 +89,14 @@ impl Server {
         self.process = launch(&self.programs, self.folder.path(), &self.more_settings);
     }
 
+    /// Shuts the server down, calls a function, and starts the server again.
+    pub fn while_stopped(&mut self, meanwhile: impl FnOnce()) {
+        kill_process(Pid::from_child(&self.process), Signal::INT).expect("the server runs");
+        self.process.wait().expect("the server ends");
+        meanwhile();
+        self.process = launch(&self.programs, self.folder.path(), &self.more_settings);
+    }
+
     /// Restarts the server with a new certificate on a port of the loopback interface. Returns its new address, which
     /// verifies the certificate. Without `openssl`, this skips the test and returns `None`.
     #[must_use]

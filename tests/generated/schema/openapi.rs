@@ -39,7 +39,11 @@ fn every_schema_reference_resolves_to_a_valid_name() {
         .flat_map(|path| path.as_object().expect("a path").values())
         .map(|operation| operation["operationId"].to_string())
         .collect();
-    assert_eq!((openapi["openapi"].as_str(), ids.len()), (Some("3.1.0"), 7), "six commands and a view: {ids:?}");
+    assert_eq!(
+        (openapi["openapi"].as_str(), ids.len()),
+        (Some("3.1.0"), 8),
+        "six commands, a view and one row of it: {ids:?}"
+    );
 }
 
 /// Each reply of the generated code satisfies the response schema of its status code, and no other.
@@ -52,6 +56,10 @@ fn replies_match_the_schema() {
         let command = reply["command"].as_str().expect("a command");
         let responses = &openapi["paths"][format!("/commands/{command}")]["post"]["responses"];
         for (status, response) in responses.as_object().expect("responses") {
+            // The other responses are problems.
+            if response.get("$ref").is_some() {
+                continue;
+            }
             let validator = validator(&openapi, &response["content"]["application/json"]["schema"]);
             let is_rejection = reply.get("error").is_some();
             assert_eq!(validator.is_valid(reply), (status == "409") == is_rejection, "{status} {reply}");

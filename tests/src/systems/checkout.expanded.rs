@@ -2278,6 +2278,81 @@ impl ::selvedge::storage::Persistent for CheckoutStore {
 #[automatically_derived]
 impl ::selvedge::serve::Served for CheckoutStore {
     type Caller = ();
+    const OPERATIONS: &'static [::selvedge::serve::Operation] = {
+        #[allow(unused_imports)]
+        use ::selvedge::serve as s;
+        &[
+            s::Operation {
+                path: "/commands/Place",
+                name: "Place",
+                entity: "Order",
+                action: s::Action::Command,
+                actor: ::core::option::Option::None,
+                parameters: &[],
+            },
+            s::Operation {
+                path: "/commands/Ask",
+                name: "Ask",
+                entity: "Order",
+                action: s::Action::Command,
+                actor: ::core::option::Option::None,
+                parameters: &[],
+            },
+            s::Operation {
+                path: "/commands/Capture",
+                name: "Capture",
+                entity: "Payment",
+                action: s::Action::Command,
+                actor: ::core::option::Option::None,
+                parameters: &[],
+            },
+            s::Operation {
+                path: "/commands/Cancel",
+                name: "Cancel",
+                entity: "Order",
+                action: s::Action::Command,
+                actor: ::core::option::Option::None,
+                parameters: &[],
+            },
+            s::Operation {
+                path: "/commands/Close",
+                name: "Close",
+                entity: "Order",
+                action: s::Action::Command,
+                actor: ::core::option::Option::None,
+                parameters: &[],
+            },
+            s::Operation {
+                path: "/views/Orders",
+                name: "Orders",
+                entity: "Order",
+                action: s::Action::Rows,
+                actor: ::core::option::Option::None,
+                parameters: &[],
+            },
+            s::Operation {
+                path: "/rows/Orders",
+                name: "Orders",
+                entity: "Order",
+                action: s::Action::Row,
+                actor: ::core::option::Option::None,
+                parameters: &[
+                    s::UrlParameter {
+                        path: &["key"],
+                        is_text: true,
+                    },
+                ],
+            },
+            s::Operation {
+                path: "/views/Owed",
+                name: "Owed",
+                entity: "Payment",
+                action: s::Action::Rows,
+                actor: ::core::option::Option::None,
+                parameters: &[],
+            },
+        ]
+    };
     const SENT: &'static [(
         &'static ::core::primitive::str,
         &'static [::selvedge::serve::SuppliedPart],

@@ -2391,6 +2391,115 @@ impl ::selvedge::storage::Persistent for ShopStore {
 #[automatically_derived]
 impl ::selvedge::serve::Served for ShopStore {
     type Caller = ();
+    const OPERATIONS: &'static [::selvedge::serve::Operation] = {
+        #[allow(unused_imports)]
+        use ::selvedge::serve as s;
+        &[
+            s::Operation {
+                path: "/commands/Buy",
+                name: "Buy",
+                entity: "Order",
+                action: s::Action::Command,
+                actor: ::core::option::Option::None,
+                parameters: &[],
+            },
+            s::Operation {
+                path: "/commands/Send",
+                name: "Send",
+                entity: "Order",
+                action: s::Action::Command,
+                actor: ::core::option::Option::None,
+                parameters: &[],
+            },
+            s::Operation {
+                path: "/commands/Cancel",
+                name: "Cancel",
+                entity: "Order",
+                action: s::Action::Command,
+                actor: ::core::option::Option::None,
+                parameters: &[],
+            },
+            s::Operation {
+                path: "/commands/Ask",
+                name: "Ask",
+                entity: "Payment",
+                action: s::Action::Command,
+                actor: ::core::option::Option::None,
+                parameters: &[],
+            },
+            s::Operation {
+                path: "/commands/Pay",
+                name: "Pay",
+                entity: "Payment",
+                action: s::Action::Command,
+                actor: ::core::option::Option::None,
+                parameters: &[],
+            },
+            s::Operation {
+                path: "/views/Payments",
+                name: "Payments",
+                entity: "Payment",
+                action: s::Action::Rows,
+                actor: ::core::option::Option::None,
+                parameters: &[],
+            },
+            s::Operation {
+                path: "/rows/Payments",
+                name: "Payments",
+                entity: "Payment",
+                action: s::Action::Row,
+                actor: ::core::option::Option::None,
+                parameters: &[
+                    s::UrlParameter {
+                        path: &["key"],
+                        is_text: false,
+                    },
+                ],
+            },
+            s::Operation {
+                path: "/views/Orders",
+                name: "Orders",
+                entity: "Order",
+                action: s::Action::Rows,
+                actor: ::core::option::Option::None,
+                parameters: &[],
+            },
+            s::Operation {
+                path: "/rows/Orders",
+                name: "Orders",
+                entity: "Order",
+                action: s::Action::Row,
+                actor: ::core::option::Option::None,
+                parameters: &[
+                    s::UrlParameter {
+                        path: &["key"],
+                        is_text: true,
+                    },
+                ],
+            },
+            s::Operation {
+                path: "/views/Settled",
+                name: "Settled",
+                entity: "Order",
+                action: s::Action::Rows,
+                actor: ::core::option::Option::None,
+                parameters: &[],
+            },
+            s::Operation {
+                path: "/rows/Settled",
+                name: "Settled",
+                entity: "Order",
+                action: s::Action::Row,
+                actor: ::core::option::Option::None,
+                parameters: &[
+                    s::UrlParameter {
+                        path: &["key"],
+                        is_text: true,
+                    },
+                ],
+            },
+        ]
+    };
     const SENT: &'static [(
         &'static ::core::primitive::str,
         &'static [::selvedge::serve::SuppliedPart],

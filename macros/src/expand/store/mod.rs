@@ -6,6 +6,7 @@ mod dispatch;
 mod layout;
 mod messages;
 mod multi_row;
+mod operations;
 mod queries;
 mod row_access;
 mod served;

@@ -1,5 +1,6 @@
 //! `impl Served`, the struct of the supplied values, and the key of each row type.
 
+use super::operations::expand_operations;
 use crate::expand::scope::{Scope, docs};
 use crate::expand::types::expand_struct;
 use crate::expand::types::struct_field::StructField;
@@ -34,6 +35,7 @@ pub(super) fn expand_served(store: &Ident, scope: &Scope<'_>) -> TokenStream {
     });
     let owners = system.entities.iter().map(|entity| expand_parts(&owners(system, entity)));
     let (rows, tables) = (system.entities.iter().map(|entity| scope.any_type(entity)), 0..system.entities.len());
+    let operations = expand_operations(scope);
     quote! {
         #caller_struct
 
@@ -41,6 +43,7 @@ pub(super) fn expand_served(store: &Ident, scope: &Scope<'_>) -> TokenStream {
         impl #krate::serve::Served for #store {
             type Caller = #caller;
 
+            #operations
             const SENT: &'static [(&'static ::core::primitive::str, &'static [#krate::serve::SuppliedPart])] = &[#(#sent),*];
             #asked
             const ROWS: &'static [#krate::serve::RowAccess] = &[#(

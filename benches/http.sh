@@ -1,0 +1,12 @@
+#!/usr/bin/env bash
+# Compares the throughput of the router of `selvedge-http` with hand-written handlers. Prints the result and publishes it in
+# docs/performance.md. Fails if the router reaches less than 0.9 of them.
+#
+#   benches/http.sh [ROUNDS]                                                                                   (Debian: postgresql)
+set -euo pipefail
+cd "$(dirname "$0")/.."
+rounds=${1:-101}
+result=$(CI=1 SELVEDGE_HTTP_ROUNDS=$rounds cargo test --quiet --release --package selvedge-example-payments --test payments_service \
+    -- --nocapture throughput:: | grep '^|')
+benches/publish.sh http "benches/http.sh $rounds" <<<"$result"
+awk -F'|' 'NR > 2 && $5 < 0.9 { print "error: the router is too slow on" $2 >"/dev/stderr"; failed = 1 } END { exit failed }' <<<"$result"

@@ -1,0 +1,1 @@
+../../../examples/tickets/schema/postgres.sql

@@ -1,0 +1,1 @@
+../../../examples/tickets/schema/sqlite.sql

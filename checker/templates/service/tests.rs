@@ -1,0 +1,1 @@
+../../../examples/tickets/tests/lifecycle.rs

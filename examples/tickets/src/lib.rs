@@ -1,0 +1,2 @@
+//! The types that `lifecycle.life` declares.
+selvedge::lifecycle!(file = "src/lifecycle.life");

@@ -1,0 +1,243 @@
+//! The routes of a declaration.
+
+use crate::parameters::Parameters;
+use crate::session::Session;
+use crate::{AnyDatabase, Identity, Problem, request};
+use axum::Router;
+use axum::extract::{FromRequestParts, RawPathParams, Request};
+use axum::http::header::{CACHE_CONTROL, CONTENT_TYPE};
+use axum::http::request::Parts;
+use axum::http::{HeaderValue, StatusCode};
+use axum::response::{IntoResponse, Response};
+use axum::routing::{MethodFilter, MethodRouter, any, on};
+use futures_util::future::BoxFuture;
+use percent_encoding::{CONTROLS, utf8_percent_encode};
+use selvedge::Json;
+use selvedge::serve::{Action, Operation, Served};
+use selvedge::wire::{self, Decode};
+use serde_json::Value;
+use std::fmt;
+use std::sync::Arc;
+use std::time::Duration;
+use tracing::{Instrument, Span, field, info_span};
+
+/// Finds the sender of a request.
+type Identify = dyn Fn(Parts) -> BoxFuture<'static, Result<Box<dyn Session>, Problem>> + Send + Sync;
+
+/// The routes of `selvedge export openapi`.
+#[derive(Clone)]
+pub struct Api {
+    identify: Arc<Identify>,
+    operations: &'static [Operation],
+    body_limit: usize,
+    timeout: Duration,
+}
+
+/// The way in which a route finds its operation and its values.
+#[derive(Clone, Copy)]
+enum Target {
+    /// As the description says.
+    Described(&'static Operation),
+    /// The body names the command.
+    AnyCommand,
+    /// The last parameter of the path is the key of a row.
+    KeyInPath(&'static Operation),
+}
+
+impl fmt::Debug for Api {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self { body_limit, timeout, .. } = self;
+        f.debug_struct("Api").field("body_limit", body_limit).field("timeout", timeout).finish_non_exhaustive()
+    }
+}
+
+impl Api {
+    /// Serves a database to the senders that `identify` accepts. It gets the head of each request, with the extensions
+    /// of your layers, before the body is read. Its [`Problem`] is the response.
+    #[must_use]
+    pub fn new<S, Identified>(
+        database: impl Into<AnyDatabase<S>>,
+        identify: impl Fn(Parts) -> Identified + Send + Sync + 'static,
+    ) -> Self
+    where
+        S: Served<Reply: Decode> + 'static,
+        Identified: Future<Output = Result<Identity<S>, Problem>> + Send + 'static,
+    {
+        let database = database.into();
+        let identify: Arc<Identify> = Arc::new(move |head| {
+            let (database, identified) = (database.clone(), identify(head));
+            Box::pin(async move { Ok(Box::new((database, identified.await?)) as Box<dyn Session>) })
+        });
+        Self { identify, operations: S::OPERATIONS, body_limit: 1 << 20, timeout: Duration::from_secs(5) }
+    }
+
+    /// Answers 413 to a body with more bytes. The default is 1 MiB.
+    #[must_use]
+    pub fn with_body_limit(self, bytes: usize) -> Self {
+        Self { body_limit: bytes, ..self }
+    }
+
+    /// Answers 503 if the database takes longer, the wait for a connection included. The default is 5 seconds.
+    #[must_use]
+    pub fn with_timeout(self, timeout: Duration) -> Self {
+        Self { timeout, ..self }
+    }
+
+    /// The routes below `/commands`, `/views` and `/rows`. You can nest or merge them, and add layers.
+    pub fn router<State: Clone + Send + Sync + 'static>(&self) -> Router<State> {
+        let mut router = Router::new();
+        for operation in self.operations {
+            // A router compares paths as they are sent, and a name can have letters beyond ASCII.
+            let path = utf8_percent_encode(operation.path, CONTROLS).to_string();
+            router = router.route(&path, self.route(Target::Described(operation)));
+        }
+        for (path, detail) in [
+            ("/commands/{name}", "clients have no command of this name"),
+            ("/views/{name}", "no view has this name"),
+            ("/rows/{name}", "no view of this name gives single rows"),
+        ] {
+            router = router.route(path, any(Problem::new(StatusCode::NOT_FOUND, detail)));
+        }
+        router.with_state(())
+    }
+
+    /// A route for `POST` that takes any command of the [`router`](Self::router) in its wire format, such as
+    /// `{"Book": {...}}`, with the same checks.
+    pub fn command_route<State: Clone + Send + Sync + 'static>(&self) -> MethodRouter<State> {
+        self.route(Target::AnyCommand).with_state(())
+    }
+
+    /// A route for `GET` like `/rows/VIEW`, for a path whose last parameter is the key, such as `/payments/{id}`.
+    ///
+    /// # Panics
+    /// If there is no such route, or its key has not exactly one parameter.
+    pub fn row_route<State: Clone + Send + Sync + 'static>(&self, view: &str) -> MethodRouter<State> {
+        let operation = self.find(Action::Row, view).filter(|operation| operation.parameters.len() == 1);
+        let operation = operation.unwrap_or_else(|| panic!("no route `/rows/{view}` has a key of one parameter"));
+        self.route(Target::KeyInPath(operation)).with_state(())
+    }
+
+    fn find(&self, action: Action, name: &str) -> Option<&'static Operation> {
+        self.operations.iter().find(|operation| operation.action == action && operation.name == name)
+    }
+
+    fn route(&self, target: Target) -> MethodRouter {
+        let api = self.clone();
+        let (method, remedy) = match target {
+            Target::AnyCommand | Target::Described(Operation { action: Action::Command, .. }) => {
+                (MethodFilter::POST, "use `POST`")
+            }
+            Target::Described(_) | Target::KeyInPath(_) => (MethodFilter::GET, "use `GET`"),
+        };
+        let handler = move |request: Request| async move { api.respond(target, request).await };
+        on(method, handler).fallback(Problem::new(StatusCode::METHOD_NOT_ALLOWED, remedy))
+    }
+
+    async fn respond(&self, target: Target, request: Request) -> Response {
+        let (span, answer);
+        match target {
+            Target::Described(operation) | Target::KeyInPath(operation) if operation.action != Action::Command => {
+                span = info_span!("view", view = operation.name, actor = field::Empty, status = field::Empty);
+                let has_key_in_path = matches!(target, Target::KeyInPath(_));
+                answer = self.read(operation, has_key_in_path, request, &span).instrument(span.clone()).await;
+            }
+            _ => {
+                let empty = || field::Empty;
+                span = info_span!("command", command = empty(), actor = empty(), outcome = empty(), status = empty());
+                let operation = if let Target::Described(operation) = target { Some(operation) } else { None };
+                answer = self.execute(operation, request, &span).instrument(span.clone()).await;
+            }
+        }
+        let mut response = answer.unwrap_or_else(IntoResponse::into_response);
+        // The response depends on the sender, and a cache cannot know by which headers.
+        response.headers_mut().insert(CACHE_CONTROL, HeaderValue::from_static("no-store"));
+        span.record("status", response.status().as_u16());
+        span.in_scope(|| tracing::debug!("answered"));
+        response
+    }
+
+    /// Executes the command of an operation, or else the one that the body names.
+    async fn execute(&self, operation: Option<&Operation>, request: Request, span: &Span) -> Result<Response, Problem> {
+        span.record("command", operation.map(|operation| operation.name));
+        let (head, body) = request.into_parts();
+        let key = request::require_json(&head.headers).and_then(|()| request::idempotency_key(&head.headers));
+        let session = (self.identify)(head).await?;
+        span.record("actor", session.actor());
+        if let Some(operation) = operation {
+            permit(&*session, operation)?;
+        }
+        let key = key?;
+        let Json(body) = wire::from_str(&request::text(body, self.body_limit).await?)?;
+        let (operation, inputs) = if let Some(operation) = operation {
+            (operation, body)
+        } else {
+            let (operation, inputs) = self.named_command(body)?;
+            span.record("command", operation.name);
+            permit(&*session, operation)?;
+            (operation, inputs)
+        };
+        let reply = self.in_time(session.command(operation.name, inputs, key.as_deref())).await?;
+        span.record("outcome", reply["outcome"].as_str());
+        Ok(json(if reply.get("error").is_some() { StatusCode::CONFLICT } else { StatusCode::OK }, &reply))
+    }
+
+    fn named_command(&self, body: Value) -> Result<(&'static Operation, Value), Problem> {
+        let entry = match body {
+            Value::Object(entries) if entries.len() == 1 => entries.into_iter().next(),
+            _ => None,
+        };
+        let command = entry.and_then(|(name, inputs)| Some((self.find(Action::Command, &name)?, inputs)));
+        command.ok_or_else(|| Problem::unprocessable("expected a map whose only key is a command for clients"))
+    }
+
+    async fn read(
+        &self,
+        operation: &Operation,
+        has_key_in_path: bool,
+        request: Request,
+        span: &Span,
+    ) -> Result<Response, Problem> {
+        let (mut head, _) = request.into_parts();
+        let pairs = if has_key_in_path {
+            let path = RawPathParams::from_request_parts(&mut head, &()).await;
+            let key = path.ok().and_then(|path| path.iter().last().map(|(_, key)| key.to_owned()));
+            let pair = key.map(|key| vec![(operation.parameters[0].path.join("."), key)]);
+            pair.ok_or_else(|| Problem::bad_request("the path has no key in UTF-8"))
+        } else {
+            request::query_pairs(head.uri.query().unwrap_or_default())
+        };
+        let session = (self.identify)(head).await?;
+        span.record("actor", session.actor());
+        permit(&*session, operation)?;
+        let mut parameters = Parameters::read(operation, pairs?)?;
+        let answer = match operation.action {
+            Action::Page => session.page(operation.name, parameters),
+            Action::Row if parameters.values["key"].is_null() && !operation.parameters.is_empty() => {
+                let name = operation.parameters[0].path.join(".");
+                return Err(Problem::bad_request(format!("the parameter `{name}` is missing")));
+            }
+            Action::Row => session.row(operation, parameters.values["key"].take()),
+            Action::Rows | Action::Command => session.rows(operation.name),
+        };
+        Ok(json(StatusCode::OK, &self.in_time(answer).await?))
+    }
+
+    /// A call that is dropped stores its command wholly or not at all.
+    async fn in_time(&self, call: BoxFuture<'_, Result<Value, Problem>>) -> Result<Value, Problem> {
+        tokio::time::timeout(self.timeout, call).await.unwrap_or_else(|elapsed| Err(Problem::unavailable(&elapsed)))
+    }
+}
+
+/// Refuses an operation of another actor.
+fn permit(session: &dyn Session, operation: &Operation) -> Result<(), Problem> {
+    match operation.actor {
+        Some(actor) if session.actor() != Some(actor) => {
+            Err(Problem::forbidden(format!("only `{actor}` may use `{}`", operation.name)))
+        }
+        _ => Ok(()),
+    }
+}
+
+fn json(status: StatusCode, value: &Value) -> Response {
+    (status, [(CONTENT_TYPE, HeaderValue::from_static("application/json"))], value.to_string()).into_response()
+}

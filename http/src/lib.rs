@@ -1,0 +1,36 @@
+//! Serves the commands and views of a lifecycle over HTTP, with `axum`. `docs/services.md` in the repository is the
+//! manual.
+//!
+//! | item | purpose |
+//! |---|---|
+//! | [`Api`], [`Identity`] | the routes of `selvedge export openapi`; who sends a request |
+//! | [`Problem`] | the response to a request that has no reply |
+//! | [`AnyDatabase`] | `PostgreSQL` or `SQLite`, as a URL chooses |
+//! | [`Service`] | a whole program, made of the items below |
+//! | [`health`], [`run_timers`], [`run_outbox`], [`stop_signal`] | these parts alone, for an existing application |
+//!
+//! The features `postgres` and `sqlite`, both on by default, and `tls` are those of `selvedge-sql`.
+
+#[cfg(not(any(feature = "postgres", feature = "sqlite")))]
+compile_error!("`selvedge-http` needs the feature `postgres` or `sqlite`");
+
+mod api;
+mod connections;
+mod database;
+mod identity;
+mod parameters;
+mod problem;
+mod request;
+mod service;
+mod session;
+mod start_error;
+mod workers;
+
+pub use api::Api;
+pub use database::{AnyDatabase, Schemas};
+pub use identity::Identity;
+pub use problem::Problem;
+pub use selvedge_sql::{self, Message};
+pub use service::{Service, health, stop_signal};
+pub use start_error::StartError;
+pub use workers::{run_outbox, run_timers};

@@ -1,0 +1,73 @@
+//! Reads the body, the idempotency key and the query of a request.
+
+use crate::Problem;
+use axum::body::{Body, HttpBody};
+use axum::http::header::CONTENT_TYPE;
+use axum::http::{HeaderMap, StatusCode};
+use futures_util::StreamExt;
+use percent_encoding::percent_decode_str;
+use std::borrow::Cow;
+use std::time::Duration;
+
+/// The time in which a client must send the body.
+const BODY_TIMEOUT: Duration = Duration::from_secs(20);
+/// The longest idempotency key. The `OpenAPI` description states it too.
+const MOST_KEY_BYTES: usize = 255;
+
+/// Refuses a body that is not declared as JSON. So a form on another site cannot send a command with the user's cookies.
+pub(crate) fn require_json(headers: &HeaderMap) -> Result<(), Problem> {
+    let media_type = headers.get(CONTENT_TYPE).and_then(|value| value.to_str().ok()?.split(';').next());
+    let media_type = media_type.unwrap_or_default().trim().to_ascii_lowercase();
+    match media_type.strip_prefix("application/") {
+        Some(subtype) if subtype == "json" || subtype.ends_with("+json") => Ok(()),
+        _ => Err(Problem::new(StatusCode::UNSUPPORTED_MEDIA_TYPE, "send `Content-Type: application/json`")),
+    }
+}
+
+/// The header `Idempotency-Key`.
+pub(crate) fn idempotency_key(headers: &HeaderMap) -> Result<Option<String>, Problem> {
+    let mut values = headers.get_all("idempotency-key").iter();
+    match (values.next().map(|value| value.to_str()), values.next()) {
+        (None, _) => Ok(None),
+        (Some(Ok(key)), None) if (1..=MOST_KEY_BYTES).contains(&key.len()) => Ok(Some(key.to_owned())),
+        _ => Err(Problem::bad_request(format!(
+            "send one `Idempotency-Key` with 1 to {MOST_KEY_BYTES} printable characters of ASCII"
+        ))),
+    }
+}
+
+/// Reads a body of at most `limit` bytes.
+pub(crate) async fn text(body: Body, limit: usize) -> Result<String, Problem> {
+    let too_large = || Problem::new(StatusCode::PAYLOAD_TOO_LARGE, format!("a body has at most {limit} bytes"));
+    if usize::try_from(body.size_hint().lower()).map_or(true, |announced| announced > limit) {
+        return Err(too_large());
+    }
+    let read = async {
+        let (mut chunks, mut bytes) = (body.into_data_stream(), Vec::new());
+        while let Some(chunk) = chunks.next().await {
+            let chunk = chunk.map_err(|_| Problem::bad_request("the body is incomplete"))?;
+            if chunk.len() > limit - bytes.len() {
+                return Err(too_large());
+            }
+            bytes.extend_from_slice(&chunk);
+        }
+        String::from_utf8(bytes).map_err(|_| Problem::bad_request("the body is not UTF-8"))
+    };
+    tokio::time::timeout(BODY_TIMEOUT, read).await.unwrap_or_else(|_| {
+        let detail = format!("send the body within {} seconds", BODY_TIMEOUT.as_secs());
+        Err(Problem::new(StatusCode::REQUEST_TIMEOUT, detail))
+    })
+}
+
+/// The names and values of a query, in their order.
+pub(crate) fn query_pairs(query: &str) -> Result<Vec<(String, String)>, Problem> {
+    let decode = |text: &str| decoded(&text.replace('+', " ")).map(Cow::into_owned);
+    let pairs = query.split('&').filter(|pair| !pair.is_empty());
+    let pairs = pairs.map(|pair| pair.split_once('=').unwrap_or((pair, "")));
+    pairs.map(|(name, value)| Ok((decode(name)?, decode(value)?))).collect()
+}
+
+/// Decodes a part of a URL. Decoders of forms replace wrong bytes, so that two texts would name one row.
+fn decoded(text: &str) -> Result<Cow<'_, str>, Problem> {
+    percent_decode_str(text).decode_utf8().map_err(|_| Problem::bad_request("the URL is not UTF-8"))
+}

@@ -1,0 +1,89 @@
+//! The part of the router that depends on the store. The rest is compiled once for all stores.
+
+use crate::database::with_database;
+use crate::parameters::Parameters;
+use crate::{AnyDatabase, Identity, Problem};
+use axum::http::StatusCode;
+use futures_util::future::BoxFuture;
+use selvedge::serve::{self, Operation, Served};
+use selvedge::wire::{self, Decode};
+use selvedge::{Json, Store};
+use serde_json::{Value, json};
+
+/// The JSON of a response, or the reason why there is none.
+type Answer<'a> = BoxFuture<'a, Result<Value, Problem>>;
+
+/// A database together with the sender of a request. The router has checked the actor before it calls an operation.
+pub(crate) trait Session: Send + Sync {
+    fn actor(&self) -> Option<&str>;
+    fn command<'a>(&'a self, name: &'a str, inputs: Value, key: Option<&'a str>) -> Answer<'a>;
+    fn rows<'a>(&'a self, view: &'a str) -> Answer<'a>;
+    fn page<'a>(&'a self, view: &'a str, parameters: Parameters) -> Answer<'a>;
+    fn row<'a>(&'a self, operation: &'a Operation, key: Value) -> Answer<'a>;
+}
+
+impl<S: Served<Reply: Decode>> Session for (AnyDatabase<S>, Identity<S>) {
+    fn actor(&self) -> Option<&str> {
+        self.1.actor.as_deref()
+    }
+
+    fn command<'a>(&'a self, name: &'a str, inputs: Value, key: Option<&'a str>) -> Answer<'a> {
+        let (database, identity) = self;
+        Box::pin(async move {
+            let command = serve::command::<S>(&identity.supplied, name, inputs).map_err(Problem::of_body)?;
+            let reply = with_database!(database, database => match (key, &identity.name) {
+                (None, _) => database.run(command).await,
+                (Some(key), None) => database.run_once(key, command).await,
+                (Some(key), Some(name)) => {
+                    database.run_once_as(&(name, &identity.actor, &identity.supplied), key, command).await
+                }
+            })?;
+            wire::to_value(&reply).map_err(|error| Problem::internal(&error))
+        })
+    }
+
+    fn rows<'a>(&'a self, view: &'a str) -> Answer<'a> {
+        Box::pin(async move {
+            let store = with_database!(&self.0, database => database.snapshot().await)?;
+            Ok(rows_of(&store, view).into())
+        })
+    }
+
+    fn page<'a>(&'a self, view: &'a str, parameters: Parameters) -> Answer<'a> {
+        let (database, identity) = self;
+        Box::pin(async move {
+            let Parameters { values, limit, cursor } = parameters;
+            let request = serve::page::<S>(&identity.supplied, view, values, limit, cursor.as_deref());
+            let request = request.map_err(Problem::of_url)?;
+            let page = with_database!(database, database => database.read_page(&request).await)?;
+            wire::to_value(&page).map_err(|error| Problem::internal(&error))
+        })
+    }
+
+    /// Finds the row by its primary key, and lets the view judge it in memory. Only a view whose filter reads nothing
+    /// but the row has this operation.
+    fn row<'a>(&'a self, operation: &'a Operation, key: Value) -> Answer<'a> {
+        let ((database, identity), &Operation { name: view, entity, .. }) = (self, operation);
+        Box::pin(async move {
+            let key = serve::row::<S>(&identity.supplied, entity, key).map_err(Problem::of_url)?.key().clone();
+            let mut store = S::default();
+            if let Some(Json(row)) = with_database!(database, database => database.get(entity, key).await)? {
+                store.load(entity, &row).map_err(|error| Problem::internal(&format!("a row of {entity}: {error}")))?;
+            }
+            let mut rows = if S::QUERIES.iter().any(|query| query.name == view) {
+                let page = serve::page::<S>(&identity.supplied, view, json!({}), 1, None).map_err(Problem::of_url)?;
+                store.read_page(&page).rows
+            } else {
+                // The store computes its other views too, and they may read the clock.
+                store.advance_clock(selvedge_sql::now());
+                rows_of(&store, view)
+            };
+            rows.pop().ok_or_else(|| Problem::new(StatusCode::NOT_FOUND, "the view has no row with this key"))
+        })
+    }
+}
+
+/// The rows of a view that is no query.
+fn rows_of(store: &impl Store, view: &str) -> Vec<Value> {
+    store.views().into_iter().filter(|(name, _)| *name == view).flat_map(|(_, rows)| rows).collect()
+}

@@ -1,0 +1,73 @@
+//! The loops that send due commands and the messages of the outbox.
+
+use futures_util::FutureExt;
+use selvedge::storage::Persistent;
+use selvedge::wire::Decode;
+use selvedge_sql::{Backend, Error, Message, Outbox, Timers};
+use std::pin::{Pin, pin};
+use std::time::Duration;
+use tracing::{error, warn};
+
+/// The pause after a round that has failed as a whole.
+const PAUSE_AFTER_ERROR: Duration = Duration::from_secs(1);
+
+/// Sends due commands until `stop` completes, and logs the failures. A round that has begun is finished.
+pub async fn run_timers<S: Persistent<Reply: Decode>, B: Backend>(
+    mut timers: Timers<S, B>,
+    stop: impl Future<Output = ()>,
+) {
+    let mut stop = pin!(stop);
+    loop {
+        let pause = timers.run_due().await.map(|round| {
+            for failure in &round.failures {
+                warn!(command = failure.command, key = ?failure.key, error = ?failure.error.to_string(), "a timer has failed");
+            }
+            round.pause
+        });
+        if is_stopped("timers", pause, stop.as_mut()).await {
+            return;
+        }
+    }
+}
+
+/// Passes the messages of the outbox to `send` until `stop` completes, and logs the failures. A round that has begun is
+/// finished, so no message waits for the end of a lease.
+pub async fn run_outbox<S, B, Event, Sent, E>(
+    mut outbox: Outbox<S, B>,
+    send: impl Fn(Message, Event) -> Sent,
+    stop: impl Future<Output = ()>,
+) where
+    S: Persistent<Reply: Decode>,
+    B: Backend,
+    Event: Decode,
+    Sent: Future<Output = Result<(), E>>,
+    E: Into<Box<dyn std::error::Error + Send + Sync>>,
+{
+    let mut stop = pin!(stop);
+    loop {
+        let pause = outbox.send_due(&send).await.map(|round| {
+            for failure in &round.failures {
+                let (seq, attempts, error) = (failure.seq, failure.attempts, failure.error.to_string());
+                if failure.is_set_aside {
+                    error!(seq, attempts, ?error, "a message is set aside");
+                } else {
+                    warn!(seq, attempts, ?error, "a message has failed");
+                }
+            }
+            round.pause
+        });
+        if is_stopped("outbox", pause, stop.as_mut()).await {
+            return;
+        }
+    }
+}
+
+/// Waits until the next round. Returns true if the worker is to stop instead.
+async fn is_stopped(worker: &str, pause: Result<Duration, Error>, stop: Pin<&mut impl Future<Output = ()>>) -> bool {
+    let pause = pause.unwrap_or_else(|error| {
+        error!(worker, error = ?error.to_string(), "a round has failed");
+        PAUSE_AFTER_ERROR
+    });
+    // Even a sleep of no time lasts until the next millisecond.
+    if pause.is_zero() { stop.now_or_never().is_some() } else { tokio::time::timeout(pause, stop).await.is_ok() }
+}
