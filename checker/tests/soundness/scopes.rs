@@ -45,6 +45,28 @@ fn a_row_outside_its_type_is_found_and_never_assumed_away() {
 }
 
 #[test]
+fn facts_from_comparisons_with_constants_hold_for_references_too() {
+    for (key, values, constant) in [("Kind", "{X, Y, Z}", "Z"), ("Int", "{1, 2, 3}", "3")] {
+        for ty in [key, "ref Node"] {
+            for guard in ["input.to != C", "input.to == C", "!(C == input.to)", "(input.to != C || input.to == C)"] {
+                let guard = guard.replace('C', constant);
+                let text = format!(
+                    "context test {{ enum Kind {{ X, Y, Z }}
+                    entity Node {{ key id: {key}; to: {ty}; kind: Kind; states initial final Made; }}
+                    command Make(id: {key}, to: {ty}) on Node[id] {{
+                        made when absent && {guard} => create, set {{ to = input.to, kind = X }};
+                        refused when absent || present => keep;
+                    }}
+                    bound b {{ Node: {values}; to: {values}; }} }}"
+                );
+                let report = checked(&declared(&text), &Options::default());
+                assert_eq!(rule(&report, "facts_hold").verdict, Verdict::Holds, "{text}\n{}", shown(&report));
+            }
+        }
+    }
+}
+
+#[test]
 fn the_summary_counts_safety_rules_that_name_bounds() {
     for rule in [
         "always r within one: count(x in E) < 9;",

@@ -77,11 +77,11 @@ impl<'s> AbstractState<'s> {
     fn compare(self, op: Comparison, left: &Expr, right: &Expr) -> Option<Self> {
         match (left, right) {
             (Expr::Path(path), Expr::Literal(literal)) => {
-                let known = self.comparing(op, literal, path);
+                let known = self.comparing(op, literal);
                 self.narrow(path, &known)
             }
             (Expr::Literal(literal), Expr::Path(path)) => {
-                let known = self.comparing(op.mirrored(), literal, path);
+                let known = self.comparing(op.mirrored(), literal);
                 self.narrow(path, &known)
             }
             (Expr::Path(left), Expr::Path(right)) if op == Comparison::Eq => {
@@ -93,26 +93,17 @@ impl<'s> AbstractState<'s> {
     }
 
     /// The values for which a comparison with a constant is true.
-    fn comparing(&self, op: Comparison, literal: &Literal, path: &Path) -> Known {
+    fn comparing(&self, op: Comparison, literal: &Literal) -> Known {
         match (literal, op) {
             (Literal::Int(value), _) => Known::Int(IntSet::comparing(op, *value)),
             (Literal::Bool(value), Comparison::Eq) => Known::Bool(*value),
             (Literal::Bool(value), Comparison::Ne) => Known::Bool(!value),
             (Literal::Variant(_, index), Comparison::Eq) => Known::Enum(BTreeSet::from([*index])),
-            (Literal::Variant(_, index), Comparison::Ne) => {
-                let count = self.variants(path);
-                Known::Enum((0..count).filter(|other| other != index).collect())
-            }
+            (Literal::Variant(ty, index), Comparison::Ne) => match &self.system.type_def(*ty).kind {
+                TypeKind::Enum(variants) => Known::Enum((0..variants.len()).filter(|other| other != index).collect()),
+                _ => Known::Any,
+            },
             _ => Known::Any,
-        }
-    }
-
-    fn variants(&self, path: &Path) -> usize {
-        let ty = path_type(self.system, self.command, path);
-        let Type::Named(id) = ty else { return 0 };
-        match &self.system.type_def(id).kind {
-            TypeKind::Enum(variants) => variants.len(),
-            _ => 0,
         }
     }
 
@@ -238,10 +229,6 @@ pub(in crate::analysis) fn path_field<'s>(
         field = &fields[*index];
     }
     field
-}
-
-fn path_type(system: &System, command: &Command, path: &Path) -> Type {
-    path_field(system, command, None, path).ty.clone()
 }
 
 /// The intersection of two facts. `None` if it is empty.
