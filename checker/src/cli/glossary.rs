@@ -48,6 +48,10 @@ pub(super) const TERMS: &[(&[&str], &str)] = &[
         "In a check without a bound, a class of worlds whose values are in the same order, relative to each other and to \
          the declared constants. Comparisons cannot tell them apart, so one stands for all.",
     ),
+    (
+        &["symmetry", "class", "classes"],
+        "Worlds that differ only by swapped keys or values form a class. Symmetry reduction visits one world of each class.",
+    ),
     (&["ground"], "In a check without a bound, the method that gave a verdict, or the reason why none did."),
     (&["induction"], "A proof that a rule holds in the initial world and that no step from any such world breaks it."),
     (&["invariant"], "A condition that holds in every world. The checker infers some if a proof needs them."),

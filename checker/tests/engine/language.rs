@@ -123,7 +123,7 @@ fn a_rule_within_another_bound_costs_nothing() {
     });
     assert_eq!(slow, fast);
     assert_eq!(slow.0, 117_649);
-    assert!(slow.2.starts_with("visited every world, and reused"), "{}", slow.2);
+    assert!(slow.2.starts_with("visited the worlds one by one, and reused"), "{}", slow.2);
 }
 
 /// The managers are interchangeable although one command creates them all.

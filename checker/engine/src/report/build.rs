@@ -134,7 +134,7 @@ fn method(method: &Method) -> String {
             "explored every command at every instant up to the year 4000: each world is a zone".to_owned()
         }
         Method::Joined(executed) => format!(
-            "visited every world, and reused the results of {executed} executed steps; this assumes that a command \
+            "visited the worlds one by one, and reused the results of {executed} executed steps; this assumes that a command \
              depends only on the rows that its declaration names"
         ),
         Method::Classes { executed, classes } => format!(

@@ -121,7 +121,8 @@ fn summary(survey: &Survey) -> String {
         return "no mutants: there is nothing to change".to_owned();
     }
     let are_all_found = survived == 0 && undecided == 0;
-    let verdict = if are_all_found { "survived: the rules find every observable fault" } else { "survived" };
+    let verdict =
+        if are_all_found { "survived: the rules find every fault that this bound can show" } else { "survived" };
     let undecided = if undecided > 0 { format!(", {undecided} undecided") } else { String::new() };
     let is_interrupted = survey.cases.iter().any(|case| case.fate == MutantResult::Interrupted);
     let interrupted = if is_interrupted { "; interrupted" } else { "" };

@@ -78,6 +78,8 @@ impl Renamings {
             let obstacle = obstacle.filter(|_| !owners.is_empty());
             renamings.obstacles.extend(obstacle.map(|obstacle| format!("{obstacle} tells keys of {owners} apart")));
         }
+        // The parts of a record key can have the same obstacle.
+        renamings.obstacles.dedup();
         Ok(renamings)
     }
 
