@@ -229,7 +229,7 @@ mod tests {
     /// Programs of two releases exclude each other only while these numbers stay.
     #[test]
     fn the_numbers_of_locks_never_change() {
-        let mut locks = Locks::new(Dialect::Postgres, "shop", LAYOUT, Some("k"));
+        let mut locks = Locks::new(Dialect::Postgres, "shop", LAYOUT, Some(["shop", "k"]));
         let expected =
             "SELECT pg_advisory_xact_lock_shared(6486829488643582092), pg_advisory_xact_lock(9051598817088111014)";
         assert_eq!([statement(&locks.take_missing()), statement(&locks.take_missing())], [expected, ""]);

@@ -120,6 +120,7 @@ enum Command {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Args)]
+#[expect(clippy::struct_excessive_bools, reason = "independent options")]
 struct CheckArgs {
     /// Systems by name, or files that contain a declaration [default: all compiled systems]
     targets: Vec<String>,

@@ -104,7 +104,7 @@ fn compare_pairs(within: &BoundedSystem, mutant: &MutatedSystem, most: usize, wa
     let (sound, commands) = (&MutatedSystem::sound(within), within.commands.len());
     let differs = |depth| ComparisonResult::Differs(depth, DifferingPlaces::default());
     let first = within.first_worlds().into_iter().map(MutatedSystem::world);
-    let (mut level, mut depth) = (Vec::from_iter(first.map(|world| (world.clone(), world))), 0);
+    let (mut level, mut depth) = (first.map(|world| (world.clone(), world)).collect::<Vec<_>>(), 0);
     if !level.iter().all(|pair| are_observed_equal(sound, mutant, pair)) {
         return differs(0);
     }

@@ -404,7 +404,7 @@ mod tests {
             let (system, watch) = (&declaration.system, &Arc::default());
             let runner = MutantRunner { declaration: &declaration, without: &BTreeSet::new(), watch };
             let [pairs, mut shared] = [(); 2].map(|()| {
-                let mut bounds = Bounds::derive(system, &system.bounds[0]).ok().expect("a small bound");
+                let Ok(mut bounds) = Bounds::derive(system, &system.bounds[0]) else { panic!("the bound is small") };
                 assert!(bounds.leave_out(|within| holds(&declaration, within, 1, watch)).is_ok());
                 bounds
             });

@@ -211,7 +211,7 @@ impl MutatedSystem {
                 };
                 match (&step.change, held.rows.row(step.entity, &step.key)) {
                     (RowChange::Deleted, Some(row)) if self.may_show(step.entity, row) => {
-                        deleted.put(step.entity, row.clone())
+                        deleted.put(step.entity, row.clone());
                     }
                     (RowChange::Created(_) | RowChange::Deleted, _) => deleted.remove(step.entity, &step.key),
                     _ => {}

@@ -81,12 +81,12 @@ impl ViewSchema {
             self.add_index(
                 "pages",
                 table,
-                format!("{source} ({}){filter}", Vec::from_iter(index.iter().map(column)).join(", ")),
+                format!("{source} ({}){filter}", index.iter().map(column).collect::<Vec<_>>().join(", ")),
             );
         }
         let stored = table.columns.iter().flat_map(StoredColumn::leaves).map(|column| name(&column.name));
         let sorted = values.iter().enumerate().map(|(index, value)| format!("\n        {value} AS selvedge_{index}"));
-        let columns = [Vec::from_iter(stored).join(", ")].into_iter().chain(sorted).collect::<Vec<_>>().join(",");
+        let columns = [stored.collect::<Vec<_>>().join(", ")].into_iter().chain(sorted).collect::<Vec<_>>().join(",");
         // Otherwise the view would show what row-level security hides from its reader.
         let (view, options) = (name(&query.name), dialect.choose(" WITH (security_invoker)", ""));
         let create = format!("CREATE VIEW {view}{options} AS\n    SELECT {columns}\n    FROM {source}{filter};\n");

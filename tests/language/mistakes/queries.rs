@@ -3,7 +3,7 @@
 use super::{diagnosed, edited};
 use selvedge_spec::Code::{self, BadQuery, BadSupplied, BreaksIsolation};
 
-const SOURCE: &str = r#"selvedge::lifecycle! { context shop {
+const SOURCE: &str = r"selvedge::lifecycle! { context shop {
     newtype Tenant(Int in 0..=9);
     supplied tenant: Tenant isolates;
     supplied user: String;
@@ -32,7 +32,7 @@ const SOURCE: &str = r#"selvedge::lifecycle! { context shop {
         fresh read_your_writes;
         show all;
     }
-} }"#;
+} }";
 
 const GUARD: &str = "input.size > 9";
 const RANGE: &str = "self.size >= input.least";

@@ -4,7 +4,7 @@
 //! that these rows have in its column, and is also left out if it is optional.
 
 use crate::subject::{Fault, Observed};
-use crate::support::fast_map::Map;
+use crate::support::fast_map::Set;
 use crate::support::sync::RwLock;
 use selvedge::Store;
 use selvedge::query::{Page, PageRequest};
@@ -33,9 +33,12 @@ pub(crate) fn read<S: Store>(
     Ok(store.read_page(&request))
 }
 
-/// The sets of rows whose pages are as declared, each with the index of the view.
+/// The index of a view, and the rows of its entity.
+type ViewRows = (usize, Vec<Arc<Row>>);
+
+/// The sets of rows whose pages are as declared.
 #[derive(Debug, Default)]
-pub(super) struct PageCheck(RwLock<Map<(usize, Vec<Arc<Row>>), ()>>);
+pub(super) struct PageCheck(RwLock<Set<ViewRows>>);
 
 impl PageCheck {
     /// Compares the queries of a store. If `lags`, an `eventual` view is compared only when it has caught up.
@@ -59,10 +62,10 @@ impl PageCheck {
             }
             let rows = observed.rows.shared_rows().filter(|(entity, _)| *entity == view.entity);
             let key = (index, rows.map(|(_, row)| Arc::clone(row)).collect());
-            if !self.0.read().unwrap_or_else(PoisonError::into_inner).contains_key(&key) {
+            if !self.0.read().unwrap_or_else(PoisonError::into_inner).contains(&key) {
                 compare_view(system, view, &observed.rows, &LIMITS, read)
                     .map_err(|words| Fault::Pages(view.freshness, words))?;
-                self.0.write().unwrap_or_else(PoisonError::into_inner).insert(key, ());
+                self.0.write().unwrap_or_else(PoisonError::into_inner).insert(key);
             }
         }
         Ok(())

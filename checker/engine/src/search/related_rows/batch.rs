@@ -123,7 +123,7 @@ impl RelatedRows<'_> {
             let part_of = move |hash: WorldHash| hash.shard() >> shift;
             share(threads, parts.iter_mut().enumerate(), |parts| {
                 parts.for_each(|(index, part)| {
-                    part.compare_targets(chunks, width, count, |hash| part_of(hash) == index)
+                    part.compare_targets(chunks, width, count, |hash| part_of(hash) == index);
                 });
             });
             self.number(batch.end, chunks, parts, part_of);

@@ -64,6 +64,6 @@ mod tests {
         for parent in &expected {
             parents.push(*parent);
         }
-        assert_eq!(Vec::from_iter((0..parents.len()).map(|id| parents.get(id))), expected);
+        assert_eq!((0..parents.len()).map(|id| parents.get(id)).collect::<Vec<_>>(), expected);
     }
 }

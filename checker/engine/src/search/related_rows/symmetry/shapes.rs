@@ -184,7 +184,7 @@ impl Sorts {
     /// Records that a constant is copied to a shape, or compared with it.
     pub(super) fn pin(&mut self, shape: &ValueShape, constant: &Value, expression: &dyn Fn() -> String) {
         shape.visit(constant, 0, &mut |place, value, _| {
-            self.places[place].constants.push((value.clone(), expression()))
+            self.places[place].constants.push((value.clone(), expression()));
         });
     }
 

@@ -304,7 +304,7 @@ impl<'a> ValueUses<'a> {
                     UseScope { enclosing: scope.enclosing.or(Some((expr, scope.bound.len()))), ..scope.clone() };
                 self.elements(elements, inner, &text);
             }
-            _ => self.unknown = Some(text()),
+            Expr::Time(_) => self.unknown = Some(text()),
         }
         COMPUTED
     }
