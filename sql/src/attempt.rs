@@ -255,7 +255,7 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
             if index > 0 || row.is_some() {
                 writes.end_statement();
             }
-            cell::check_depth("event", event)?;
+            cell::check_readable("event", event)?;
             let (entity, key) = row.unwrap_or((table.entity, key));
             let values = [S::SYSTEM, entity, &key.to_string(), &event.to_string()];
             writes.record("selvedge_outbox (system, entity, key, event)", &values);
@@ -263,11 +263,11 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
         if !is_reply_stored {
             return Ok(writes);
         }
-        cell::check_depth("reply", &reply)?;
+        cell::check_readable("reply", &reply)?;
         let command = self.command_text();
         let reply = reply.to_string();
         if self.history == History::Recorded {
-            cell::check_depth("command", &wire::to_value(&self.command).expect(ENCODES))?;
+            cell::check_readable("command", &wire::to_value(&self.command).expect(ENCODES))?;
             let values = [S::SYSTEM, &command, &reply];
             writes.record_with_time("selvedge_history (system, command, reply, created_at)", &values)?;
         }

@@ -12,6 +12,8 @@ use std::time::{SystemTime, UNIX_EPOCH};
 
 /// The number of nested arrays and objects that `serde_json` parses.
 const MOST_LEVELS: usize = 127;
+/// With some of its features, `serde_json` parses an object whose key starts so as a raw value or a number.
+const RESERVED_KEYS: &str = "$serde_json::private::";
 
 /// The current time in whole microseconds, which both databases store exactly.
 ///
@@ -33,17 +35,22 @@ pub(crate) fn canonical(value: &Value) -> String {
     sorted.to_string()
 }
 
-/// Refuses a value whose JSON text could be written but not parsed.
-pub(crate) fn check_depth(column: &'static str, value: &Value) -> Result<(), Error> {
-    fn fits(value: &Value, levels: usize) -> bool {
+/// Refuses a value whose JSON text could be written but not parsed to the same value.
+pub(crate) fn check_readable(column: &'static str, value: &Value) -> Result<(), Error> {
+    fn problem(value: &Value, levels: usize) -> Option<&'static str> {
         match value {
-            Value::Array(items) => levels > 0 && items.iter().all(|item| fits(item, levels - 1)),
-            Value::Object(fields) => levels > 0 && fields.values().all(|field| fits(field, levels - 1)),
-            _ => true,
+            Value::Array(_) | Value::Object(_) if levels == 0 => {
+                Some("JSON with more than 127 levels could not be read back: nest the value less deeply")
+            }
+            Value::Object(fields) if fields.keys().any(|name| name.starts_with(RESERVED_KEYS)) => {
+                Some("a key that starts with `$serde_json::private::` could not be read back: rename it")
+            }
+            Value::Array(items) => items.iter().find_map(|item| problem(item, levels - 1)),
+            Value::Object(fields) => fields.values().find_map(|field| problem(field, levels - 1)),
+            _ => None,
         }
     }
-    let problem = "JSON with more than 127 levels could not be read back: nest the value less deeply";
-    if fits(value, MOST_LEVELS) { Ok(()) } else { Err(Error::Value { column, problem }) }
+    problem(value, MOST_LEVELS).map_or(Ok(()), |problem| Err(Error::Value { column, problem }))
 }
 
 /// Refuses a row or a message that its decoder would refuse. Rust code can make only one such value: `Json(Null)` in an
@@ -91,7 +98,7 @@ pub(crate) fn encode(dialect: Dialect, column: &Column, value: &Value) -> Result
 pub(crate) fn encode_plain(dialect: Dialect, column: &Column, value: &Value) -> Result<String, Error> {
     let refuse = |problem| Err(Error::Value { column: column.name, problem });
     let is_postgres = dialect == Dialect::Postgres;
-    check_depth(column.name, value)?;
+    check_readable(column.name, value)?;
     match (column.ty, value) {
         _ if is_postgres && contains_nul(value) => refuse("PostgreSQL stores no U+0000: remove this character"),
         (ColumnType::Bool, Value::Bool(value)) => Ok(u8::from(*value).to_string()),

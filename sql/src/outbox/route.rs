@@ -5,14 +5,22 @@
 //!
 //! The deletion comes last. A transaction that holds the row of a message thus waits for no lock of a command, and a
 //! command that waits keeps no other worker from updating the outbox.
+//!
+//! Each command takes its locks in order, but those of several commands together have none. So such a transaction waits
+//! only briefly for a lock, and then starts again with the lock of the whole system, under which it needs no other.
 
 use super::{Message, illegal};
 use crate::backend::Backend;
+use crate::backend::driver::Dialect;
 use crate::database::RETRIES;
+use crate::locks::{self, Locks};
 use crate::{Database, Error};
 use selvedge::storage::Persistent;
 use selvedge::wire::{self, Decode};
 use sqlx::Transaction;
+
+/// Ends a wait long before the server would look for a deadlock, which by default is after a second.
+const WAIT_BRIEFLY: &str = "SET LOCAL lock_timeout = 50";
 
 impl Message {
     /// The commands of the service that come from the event.
@@ -24,18 +32,30 @@ impl Message {
 impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
     /// Executes the commands of a message and deletes it, or does neither. Succeeds if the message is gone afterwards.
     pub(super) async fn route(&self, seq: i64, commands: &[S::Command]) -> Result<(), Error> {
+        let mut first_statement = None;
+        if commands.len() > 1 && B::DIALECT == Dialect::Postgres {
+            match self.route_once(seq, commands, Some(WAIT_BRIEFLY)).await {
+                Err(error) if error.is_lock_timeout() || matches!(error, Error::Conflict(_)) => {}
+                result => return result,
+            }
+            let mut locks = Locks::new(B::DIALECT, S::SYSTEM, S::LAYOUT, None);
+            locks.want_system();
+            first_statement = Some(locks::statement(&locks.take_missing()));
+        }
         let mut retries = 0;
         loop {
-            // Each command takes its locks in order, but several in one transaction can deadlock.
-            match self.route_once(seq, commands).await {
+            match self.route_once(seq, commands, first_statement.as_deref()).await {
                 Err(Error::Conflict(_)) if retries < RETRIES => retries += 1,
                 result => return result,
             }
         }
     }
 
-    async fn route_once(&self, seq: i64, commands: &[S::Command]) -> Result<(), Error> {
+    async fn route_once(&self, seq: i64, commands: &[S::Command], first_statement: Option<&str>) -> Result<(), Error> {
         let mut transaction = self.begin().await?;
+        if let Some(statement) = first_statement {
+            B::fetch(&mut transaction, statement.to_owned(), Vec::new()).await?;
+        }
         let rejection = self.run_all(&mut transaction, commands).await?;
         let delete = format!("DELETE FROM selvedge_outbox WHERE seq = {seq} RETURNING system");
         let is_gone = B::fetch(&mut transaction, delete, Vec::new()).await?.is_empty();

@@ -14,7 +14,7 @@ mod system {
     selvedge::lifecycle!(file = "tests/databases/values.life");
 }
 
-on_both!(random_values, deep_values);
+on_both!(random_values, json_that_could_not_be_read_back_is_refused);
 
 const FIRST_SECOND: i64 = -62_167_219_200;
 const LAST_SECOND: i64 = 253_402_207_200;
@@ -122,7 +122,7 @@ async fn random_values<B: Backend>(pool: Pool<B>) {
 }
 
 /// An event puts two levels around the value, and the reply a third.
-async fn deep_values<B: Backend>(pool: Pool<B>) {
+async fn json_that_could_not_be_read_back_is_refused<B: Backend>(pool: Pool<B>) {
     let database = open::<CellStore, B>(&pool, include_str!("values.life")).await;
     let mut inputs = json!({
         "id": 1, "flag": true, "number": 0, "small": 0, "colour": "Red", "text": "", "at": "2026-01-01T00:00:00Z",
@@ -135,5 +135,11 @@ async fn deep_values<B: Backend>(pool: Pool<B>) {
         let without_key = database.run(command(&inputs)).await;
         assert_eq!([without_key.is_ok(), outbox(&database).await.len() == 1], [levels <= 125; 2], "{levels}");
         let _ = database.run(Clear { id: 1 }).await.unwrap();
+    }
+    for key in ["$serde_json::private::RawValue", "$serde_json::private::Number"] {
+        for value in [json!({ key: "x" }), json!([{ "a": { key: "1" } }])] {
+            inputs["any"] = value;
+            assert!(!reads_back(&database, "reserved", &inputs).await, "{inputs}");
+        }
     }
 }

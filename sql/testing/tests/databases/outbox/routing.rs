@@ -2,7 +2,7 @@
 
 use super::{Answer, Receiver, answer, assert_nothing_is_left, number};
 use crate::support::{declare, fails, on_both, open, schema, sql};
-use relay::{Count, Event, Pass, RelayStore};
+use relay::{Count, Event, Link, Pass, RelayStore};
 use selvedge_checker::engine::check::{Options, check_interpreted};
 use selvedge_checker::engine::verdict::Verdict;
 use selvedge_sql::{Backend, Database, Message, Outbox, OutboxRound};
@@ -129,6 +129,25 @@ async fn an_outcome_that_keeps_its_row_locks_it_and_writes_its_message<B: Backen
         let count = format!("SELECT count(*) FROM selvedge_outbox WHERE entity = 'Source' AND key = '{key}'");
         assert_eq!(number(&pool, &count).await, messages);
     }
+}
+
+#[tokio::test]
+async fn messages_whose_commands_lock_in_opposite_orders_do_not_deadlock() {
+    let Some(server) = Server::start() else { return };
+    let pool = sqlx::PgPool::connect(&server.url()).await.unwrap();
+    let database = open_relay(&pool, &[]).await;
+    // The trigger keeps each transaction at its first row until the others have theirs.
+    let slow =
+        "CREATE FUNCTION slow() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN PERFORM pg_sleep(0.1); RETURN NEW; END';
+        CREATE TRIGGER slow BEFORE INSERT ON flag FOR EACH ROW EXECUTE FUNCTION slow()";
+    sql(&pool, slow).await;
+    for id in 0..12 {
+        let _ = database.run(Link { id, left: id % 3, right: (id + 1 + id / 6) % 3 }).await.unwrap();
+    }
+    let mut worker = database.outbox().with_attempts(1);
+    while round(&mut worker, &mut accept).await.pause.is_zero() {}
+    assert_nothing_is_left(&pool).await;
+    assert!(!server.log().contains("deadlock"), "{}", server.log());
 }
 
 #[test]
