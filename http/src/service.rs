@@ -85,7 +85,7 @@ impl<S: Persistent<Reply: Decode> + 'static> Service<S> {
     /// and the rounds of the workers, and closes the pool.
     ///
     /// # Panics
-    /// If your routes have `GET /health` too, and if the function of [`on_event`](Self::on_event) panics.
+    /// If your routes have `GET /health` too.
     pub async fn run_until(self, listener: TcpListener, stop: impl Future<Output = ()> + Send + 'static) {
         let Self { database, routes, outbox } = self;
         let stop = stop.boxed().shared();

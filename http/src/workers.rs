@@ -4,12 +4,15 @@ use futures_util::FutureExt;
 use selvedge::storage::Persistent;
 use selvedge::wire::Decode;
 use selvedge_sql::{Backend, Error, Message, Outbox, Timers};
+use std::panic::AssertUnwindSafe;
 use std::pin::{Pin, pin};
 use std::time::Duration;
 use tracing::{error, warn};
 
 /// The pause after a round that has failed as a whole.
 const PAUSE_AFTER_ERROR: Duration = Duration::from_secs(1);
+
+type SendError = Box<dyn std::error::Error + Send + Sync>;
 
 /// Sends due commands until `stop` completes, and logs the failures. A round that has begun is finished.
 pub async fn run_timers<S: Persistent<Reply: Decode>, B: Backend>(
@@ -31,7 +34,7 @@ pub async fn run_timers<S: Persistent<Reply: Decode>, B: Backend>(
 }
 
 /// Passes the messages of the outbox to `send` until `stop` completes, and logs the failures. A round that has begun is
-/// finished, so no message waits for the end of a lease.
+/// finished, so no message waits for the end of a lease. A panic of `send` counts as a failure of its message.
 pub async fn run_outbox<S, B, Event, Sent, E>(
     mut outbox: Outbox<S, B>,
     send: impl Fn(Message, Event) -> Sent,
@@ -43,6 +46,12 @@ pub async fn run_outbox<S, B, Event, Sent, E>(
     Sent: Future<Output = Result<(), E>>,
     E: Into<Box<dyn std::error::Error + Send + Sync>>,
 {
+    // Otherwise one message could end the program at each start, and never be set aside.
+    let send = &send;
+    let send = |message, event| {
+        let sent = AssertUnwindSafe(async move { send(message, event).await.map_err(Into::into) });
+        sent.catch_unwind().map(|result| result.unwrap_or_else(|_| Err(SendError::from("the function has panicked"))))
+    };
     let mut stop = pin!(stop);
     loop {
         let pause = outbox.send_due(&send).await.map(|round| {

@@ -44,7 +44,7 @@ pub(super) fn lint(args: &LintArgs, targets: Targets<'_>) -> Result<Exit, Comman
 
 /// The line for a declaration without errors.
 fn contents(declaration: &Declaration) -> String {
-    let system = &declaration.system;
+    let system = declaration.system.as_declared();
     let outcomes: usize = system.commands.iter().map(|command| command.outcomes.len()).sum();
     let entities = match system.entities.len() {
         count @ (0 | 1) => plural(count, "entity"),

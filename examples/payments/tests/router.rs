@@ -5,8 +5,8 @@ use axum::http::request::Parts;
 use axum::http::{Request, StatusCode};
 use axum::{Extension, Router};
 use futures_util::{StreamExt, stream};
-use selvedge_example_payments::{Authorize, Capture, Cents, PaymentStore, SCHEMAS, routes};
-use selvedge_http::{AnyDatabase, Api, Identity, Problem};
+use selvedge_example_payments::{Authorize, Capture, Cents, Event, PaymentStore, SCHEMAS, routes};
+use selvedge_http::{AnyDatabase, Api, Identity, Message, Problem, run_outbox};
 use serde_json::{Value, json};
 use std::io;
 use std::time::Duration;
@@ -155,4 +155,20 @@ async fn each_command_has_a_span() {
     let mut spans = text.lines().filter_map(|line| Some(line.parse::<Value>().ok()?["span"].take()));
     let expected = json!({ "name": "command", "command": "Void", "outcome": "unknown", "status": 409 });
     assert!(spans.any(|span| span == expected) && !text.contains("secret"), "{text}");
+}
+
+#[tokio::test]
+async fn a_panic_fails_only_its_message() {
+    let database = database().await;
+    let _ = database.run(Authorize { id: "q".into(), amount: Cents::new(1).unwrap() }).await.unwrap();
+    let AnyDatabase::Sqlite(database) = database else { panic!("it is in memory") };
+    let send = |message: Message, _: Event| {
+        assert!(message.key != "p", "the receiver breaks");
+        std::future::ready(Ok::<_, io::Error>(()))
+    };
+    run_outbox(database.outbox().with_attempts(1), send, std::future::ready(())).await;
+    let set_aside = database.outbox().list_set_aside(0, 9).await.unwrap();
+    assert_eq!(set_aside.iter().map(|it| it.cause.as_str()).collect::<Vec<_>>(), ["the function has panicked"]);
+    let count = sqlx::query_scalar::<_, i64>("SELECT count(*) FROM selvedge_outbox").fetch_one(database.pool());
+    assert_eq!(count.await.unwrap(), 1);
 }

@@ -1,7 +1,7 @@
 //! Serves the tickets on `ADDRESS` from `DATABASE_URL`.
 use axum::http::{StatusCode, request::Parts};
 use axum::{Json, extract::State, routing::post};
-use selvedge::{ActorOf, Store, wire};
+use selvedge_example_tickets::Command::{ChargeFailed, ChargeSucceeded, RefundAnswered};
 use selvedge_example_tickets::{Caller, Command, Event, Reply, Tenant, TicketsStore};
 use selvedge_http::{AnyDatabase, Api, Identity, Message, Problem, Schemas, Service, StartError};
 use std::io::{self, Write};
@@ -25,8 +25,8 @@ fn header<'a>(head: &'a Parts, name: &str) -> Result<&'a str, Problem> {
 async fn identify(head: Parts) -> Result<Identity<TicketsStore>, Problem> {
     let (tenant, user) = (Tenant::new(header(&head, "x-tenant")?), header(&head, "x-user")?);
     let actor = match header(&head, "x-role")? {
-        "customer" => ActorOf::<Command>::Customer,
-        "staff" => ActorOf::<Command>::Staff,
+        "customer" => selvedge::ActorOf::<Command>::Customer,
+        "staff" => selvedge::ActorOf::<Command>::Staff,
         _ => return Err(Problem::forbidden("the role is unknown")),
     };
     Ok(Identity::new(user, Caller { tenant, user: user.to_owned() }).acting_as(actor))
@@ -34,8 +34,8 @@ async fn identify(head: Parts) -> Result<Identity<TicketsStore>, Problem> {
 
 /// Executes a command that comes `from` an event of the provider, which repeats it unless the status is 200.
 async fn webhook(database: State<Database>, head: Parts, body: String) -> Result<(StatusCode, Json<Reply>), Problem> {
-    let (role, command) = (header(&head, "x-role")?, wire::from_str(&body)?);
-    if role != "provider" || TicketsStore::source_event(&command).is_none() {
+    let (role, command) = (header(&head, "x-role")?, selvedge::wire::from_str(&body)?);
+    if role != "provider" || !matches!(command, ChargeSucceeded(_) | ChargeFailed(_) | RefundAnswered(_)) {
         return Err(Problem::forbidden("this route is for the events of the provider"));
     }
     let reply = database.run(command).await?;

@@ -34,11 +34,11 @@ pub(crate) fn read<S: Store>(
 }
 
 /// The index of a view, and the rows of its entity.
-type ViewRows = (usize, Vec<Arc<Row>>);
+type ComparedRows = (usize, Vec<Arc<Row>>);
 
 /// The sets of rows whose pages are as declared.
 #[derive(Debug, Default)]
-pub(super) struct PageCheck(RwLock<Set<ViewRows>>);
+pub(super) struct PageCheck(RwLock<Set<ComparedRows>>);
 
 impl PageCheck {
     /// Compares the queries of a store. If `lags`, an `eventual` view is compared only when it has caught up.
