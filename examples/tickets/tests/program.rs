@@ -20,7 +20,8 @@ pub(crate) struct Program {
     process: Child,
     pub(crate) address: String,
     url: String,
-    events: Mutex<Receiver<String>>,
+    /// The printed events, and those of them that no test has asked for yet.
+    events: Mutex<(Receiver<String>, Vec<Value>)>,
     folder: TempDir,
 }
 
@@ -51,7 +52,13 @@ impl Program {
         let (sender, events) = channel();
         std::thread::spawn(move || lines.try_for_each(|line| sender.send(line)));
         let url = url.unwrap_or_else(|| format!("sqlite:{}", folder.path().join("tickets.db").display()));
-        Self { process, address: first.replace("listening on http://", ""), url, events: events.into(), folder }
+        Self {
+            process,
+            address: first.replace("listening on http://", ""),
+            url,
+            events: (events, Vec::new()).into(),
+            folder,
+        }
     }
 
     pub(crate) fn is_on_postgres(&self) -> bool {
@@ -82,12 +89,15 @@ impl Program {
         self.stranger().with("x-role", "provider").post_until_answered("/provider", &json!({ command: inputs }))
     }
 
-    /// Waits for the next event that the outbox delivers with this name.
+    /// Waits for the next event that the outbox delivers with this name. Events of different rows come in any order.
     pub(crate) fn event(&self, name: &str) -> Value {
-        let events = self.events.lock().unwrap();
-        let mut events =
-            std::iter::repeat_with(|| events.recv_timeout(PATIENCE).expect(name).parse::<Value>().unwrap());
-        events.find_map(|event| event.get(name).cloned()).unwrap()
+        let (printed, others) = &mut *self.events.lock().unwrap();
+        loop {
+            if let Some(index) = others.iter().position(|event| event.get(name).is_some()) {
+                return others.remove(index)[name].take();
+            }
+            others.push(printed.recv_timeout(PATIENCE).expect(name).parse().unwrap());
+        }
     }
 
     /// Runs a statement beside the program.
