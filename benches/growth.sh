@@ -31,6 +31,7 @@ row() {
     row 1
     row 1 'expected: 1..=100'
     row 1 'Context: 2' 'Demand: 2'
+    row 1 'Context: 4'
     row 2 'Context: 4'
 } >"$place/published"
 benches/publish.sh growth benches/growth.sh <"$place/published"

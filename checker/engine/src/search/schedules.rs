@@ -4,7 +4,7 @@ use crate::declaration::Declaration;
 use crate::limits::{Limits, Stop};
 use crate::progress::Watch;
 use crate::rules::Ruling;
-use crate::search::{Engine, Exact, Explored, Method, Slicing};
+use crate::search::{BreadthFirst, Engine, Exact, Explored, Method, Slicing};
 use crate::subject::{Generated, Interpreted, Opaque, Subject};
 use crate::support::sync::thread;
 use crate::task::Task;
@@ -18,9 +18,10 @@ use std::time::Instant;
 
 /// A system with a bound, from which each search creates its task.
 #[derive(Clone)]
-struct BoundedSystem {
+pub(super) struct BoundedSystem {
     system: Arc<System>,
     commands: Arc<[(CommandId, Input)]>,
+    bound: usize,
     symmetry: bool,
 }
 
@@ -28,9 +29,9 @@ impl BoundedSystem {
     fn parse(path: &str, text: &str, bound: &str) -> Self {
         let declared = Declaration::parse(path, text, false).unwrap_or_else(|error| panic!("{}", error.message));
         let system = declared.system;
-        let bound = system.bounds.iter().find(|declared| declared.name.text == bound).expect("the bound is declared");
-        let commands = interpret::commands(&system, bound).collect();
-        Self { system, commands, symmetry: false }
+        let bound = system.bounds.iter().position(|it| it.name.text == bound).expect("the bound is declared");
+        let commands = interpret::commands(&system, &system.bounds[bound]).collect();
+        Self { system, commands, bound, symmetry: false }
     }
 
     fn task(&self, subject: impl Subject, threads: usize, watch: &Arc<Watch>) -> Task {
@@ -38,10 +39,10 @@ impl BoundedSystem {
         Task {
             system: Arc::clone(&self.system),
             commands: Arc::clone(&self.commands),
-            first: [subject.first()].into(),
+            first: subject.first_worlds(&self.system, &self.system.bounds[self.bound]).expect("first worlds"),
             subject,
             limits: Limits::default(),
-            bound: 0,
+            bound: self.bound,
             late: vec![0; self.system.entities.len()].into(),
             symmetry: self.symmetry,
             no_symmetry: false,
@@ -52,9 +53,12 @@ impl BoundedSystem {
         }
     }
 
+    pub(super) fn interpreted_task(&self, threads: usize, watch: &Arc<Watch>) -> Task {
+        self.task(Interpreted::new(Arc::clone(&self.system), Arc::clone(&self.commands)), threads, watch)
+    }
+
     fn interpreted(&self, threads: usize, watch: &Arc<Watch>) -> Explored {
-        let subject = Interpreted::new(Arc::clone(&self.system), Arc::clone(&self.commands));
-        Exact.explore(&self.task(subject, threads, watch)).expect("no contradiction")
+        Exact.explore(&self.interpreted_task(threads, watch)).expect("no contradiction")
     }
 
     fn generated(&self, threads: usize, watch: &Arc<Watch>) -> Explored {
@@ -146,6 +150,16 @@ fn roll() -> BoundedSystem {
     BoundedSystem::parse("roll.life", &text.replace("never undone", &format!("{rule} never undone")), "two")
 }
 
+/// Seats and bookings, this many of each, with a violated rule. No rule needs the edges.
+pub(super) fn seats(size: usize) -> BoundedSystem {
+    let text = include_str!("../../../tests/engine/seats.life");
+    let more = format!(
+        "bound sized {{ Seat: {size}; Booking: {size}; start {{ each Seat in Free; }} }}
+        never two_paid: count(b in Booking: b in Paid) == 2; always one_owner"
+    );
+    BoundedSystem::parse("seats.life", &text.replace("always one_owner", &more), "sized")
+}
+
 #[test]
 fn combinations() {
     let doors = doors();
@@ -172,6 +186,22 @@ fn related_rows() {
     assert_independent_of_schedule(60, move |threads, watch| {
         let found = roll.interpreted(threads, watch);
         assert!(matches!(found.method, Method::Joined(_)) && found.worlds == 84);
+        found
+    });
+}
+
+/// Each thread drops other steps as repeated.
+#[test]
+fn related_rows_without_edges() {
+    let seats = seats(2);
+    assert_independent_of_schedule(20, move |threads, watch| {
+        let found = seats.interpreted(threads, watch);
+        if threads == 1 {
+            let walked = BreadthFirst.explore(&seats.interpreted_task(1, watch)).expect("no contradiction");
+            let [walked, own] = [&walked, &found].map(|it| format!("{} {} {:#?}", it.worlds, it.steps, it.rulings));
+            assert_eq!(walked, own);
+        }
+        assert!(matches!(found.method, Method::Joined(_)));
         found
     });
 }

@@ -5,13 +5,16 @@ use crate::search::related_rows::cache::AnswerCache;
 use crate::search::related_rows::execute::Tally;
 use crate::search::related_rows::identities::Unpacked;
 use crate::search::related_rows::symmetry::Reducer;
-use crate::search::related_rows::worlds::{VisitedWorlds, WorldHash, is_same};
+use crate::search::related_rows::worlds::{SHARDS, VisitedWorlds, WorldHash, is_same};
 use crate::state_graph::WorldId;
 use crate::support::fast_map::Map;
 use std::hint::black_box;
 
 /// The number of steps whose targets are sought together, so that their reads from memory overlap.
 const STEPS_AT_ONCE: usize = 192;
+
+/// The number of targets that a thread remembers. They fit into the processor's nearest cache.
+const RECENT_TARGETS: usize = if cfg!(test) { 8 } else { 2048 };
 
 /// The sums of the tallies of some worlds.
 #[derive(Debug, Default)]
@@ -46,8 +49,6 @@ impl Counts {
 /// A step to another world.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct FoundStep {
-    /// The hash of the target.
-    pub(super) hash: WorldHash,
     pub(super) from: WorldId,
     pub(super) transition: u32,
     /// The number of the target, or [`FoundStep::NEW`].
@@ -68,9 +69,14 @@ pub(super) struct Chunk {
     /// The worlds that are still to be expanded.
     pub(super) pending: Vec<WorldId>,
     pub(super) counts: Counts,
-    /// The steps to new worlds, or all if a rule needs the edges, in the order in which `--engine walk` takes them.
+    /// The first steps to new worlds and some others, in the order in which `--engine walk` takes them. It has all steps
+    /// if a rule needs the edges.
     pub(super) steps: Vec<FoundStep>,
     targets: Vec<u64>,
+    /// The target's hash and the index of each step to a new world, sorted by shard and then by index.
+    by_shard: Vec<(WorldHash, u32)>,
+    /// The start of each shard in `by_shard`, and the end of the last.
+    shard_starts: Vec<u32>,
 }
 
 impl Chunk {
@@ -83,9 +89,28 @@ impl Chunk {
         self.pending.extend(worlds);
     }
 
-    /// Returns the number of steps to new worlds.
-    pub(super) fn new_targets(&self, width: usize) -> usize {
-        self.targets.len() / width
+    /// Lists the steps to new worlds of a shard, each with its target's hash and its index.
+    #[inline]
+    pub(super) fn new_targets(&self, shard: usize) -> &[(WorldHash, u32)] {
+        &self.by_shard[self.shard_starts[shard] as usize..self.shard_starts[shard + 1] as usize]
+    }
+
+    /// Fills `by_shard` by a counting sort.
+    fn sort_by_shard(&mut self, width: usize, unsorted: &mut Vec<(WorldHash, u32)>) {
+        let new = self.steps.iter().zip(0..).filter(|(step, _)| step.to == FoundStep::NEW);
+        unsorted.clear();
+        unsorted.extend(new.map(|(step, index)| (WorldHash::of(self.target(step, width)), index)));
+        let mut ends = [0; SHARDS + 1];
+        unsorted.iter().for_each(|(hash, _)| ends[hash.shard()] += 1);
+        (1..=SHARDS).for_each(|shard| ends[shard] += ends[shard - 1]);
+        self.by_shard.resize(unsorted.len(), Default::default());
+        for entry in unsorted.iter().rev() {
+            let end = &mut ends[entry.0.shard()];
+            *end -= 1;
+            self.by_shard[*end as usize] = *entry;
+        }
+        self.shard_starts.clear();
+        self.shard_starts.extend(ends);
     }
 
     /// Returns the target of a step to a new world.
@@ -107,6 +132,10 @@ pub(super) struct Expander<'s> {
     /// The steps whose targets are yet to be sought, and these targets.
     steps: Vec<FoundStep>,
     targets: Vec<u64>,
+    /// The target's hash and the index of some steps.
+    hashes: Vec<(WorldHash, u32)>,
+    /// Some targets of earlier steps, each with the world from which that step started. Empty if it is not used.
+    recent: Vec<(WorldHash, WorldId)>,
 }
 
 impl<'s> Expander<'s> {
@@ -117,7 +146,19 @@ impl<'s> Expander<'s> {
         keeps_edges: bool,
     ) -> Self {
         let world = cache.identities().unpack(&[]);
-        Self { cache, worlds, takes_steps, keeps_edges, reducer: None, world, steps: Vec::new(), targets: Vec::new() }
+        let (steps, targets, hashes, recent) = Default::default();
+        Self { cache, worlds, takes_steps, keeps_edges, reducer: None, world, steps, targets, hashes, recent }
+    }
+
+    /// Lets the expander drop steps whose target it has just reached from an earlier world. Neighbouring worlds share
+    /// many successors, because most commands commute.
+    ///
+    /// Only the first step to a world matters unless a rule needs the edges, and a dropped step is never the first. So
+    /// the result does not depend on which steps are dropped. Only with worlds of one word does a hash identify them.
+    pub(super) fn skip_repeated_targets(&mut self) {
+        if !self.keeps_edges && self.worlds.width() == 1 {
+            self.recent = vec![(WorldHash::default(), WorldId::MAX); RECENT_TARGETS];
+        }
     }
 
     /// Expands the pending worlds of a chunk. Those for which the cache lacks something stay pending.
@@ -140,6 +181,9 @@ impl<'s> Expander<'s> {
         if is_retry {
             chunk.steps.sort_by_key(|step| step.from);
         }
+        if chunk.pending.is_empty() {
+            chunk.sort_by_shard(self.worlds.width(), &mut self.hashes);
+        }
     }
 
     /// Appends the steps from a world, and counts it. Returns `None` if the cache lacks something.
@@ -151,7 +195,7 @@ impl<'s> Expander<'s> {
         let transitions = &cache.answers.executor.transitions;
         let (first, start) = (steps.len(), targets.len());
         let tally = cache.look_up(world, self.takes_steps, |flipped, transition| {
-            steps.push(FoundStep { hash: WorldHash::default(), from, transition, to: FoundStep::NEW, start: 0 });
+            steps.push(FoundStep { from, transition, to: FoundStep::NEW, start: 0 });
             targets.push(words[0] ^ flipped);
             if words.len() > 1 {
                 let flipped = &transitions[transition as usize].flipped;
@@ -169,27 +213,33 @@ impl<'s> Expander<'s> {
         Some(())
     }
 
+    /// Removes steps from `hashes`. Whether a target is repeated is random, so no branch depends on it.
+    fn drop_repeated_targets(&mut self) {
+        let Ok(recent) = <&mut [_; RECENT_TARGETS]>::try_from(self.recent.as_mut_slice()) else { return };
+        let mut kept = 0;
+        for index in 0..self.hashes.len() {
+            let ((hash, _), from) = (self.hashes[index], self.steps[index].from);
+            let (known, known_from) =
+                std::mem::replace(&mut recent[(hash.0 >> 48) as usize % RECENT_TARGETS], (hash, from));
+            self.hashes[kept] = self.hashes[index];
+            kept += usize::from((known != hash) | (known_from >= from));
+        }
+        self.hashes.truncate(kept);
+    }
+
     /// Seeks the targets of the steps among the visited worlds, and moves the steps that matter into the chunk.
     fn seek_targets(&mut self, chunk: &mut Chunk) {
         let (worlds, width) = (self.worlds, self.worlds.width());
-        let mut start = 0;
-        for step in &mut self.steps {
-            step.hash = WorldHash::of(&self.targets[start..start + width]);
-            start += width;
-        }
-        let mut read = 0;
-        for step in &self.steps {
-            read ^= worlds.prefetch(step.hash);
-        }
-        black_box(read);
-        for step in &mut self.steps {
-            step.to = worlds.guess(step.hash).unwrap_or(FoundStep::NEW);
+        self.hashes.clear();
+        self.hashes.extend(self.targets.chunks_exact(width).map(WorldHash::of).zip(0..));
+        self.drop_repeated_targets();
+        black_box(self.hashes.iter().fold(0, |read, (hash, _)| read ^ worlds.prefetch(*hash)));
+        for (hash, index) in &self.hashes {
+            self.steps[*index as usize].to = worlds.guess(*hash).unwrap_or(FoundStep::NEW);
         }
         let first = chunk.steps.len();
-        let mut rest = self.targets.as_slice();
-        for step in &mut self.steps {
-            let target;
-            (target, rest) = rest.split_at(width);
+        for (_, index) in &self.hashes {
+            let (step, target) = (&mut self.steps[*index as usize], &self.targets[*index as usize * width..][..width]);
             if step.to != FoundStep::NEW && !is_same(worlds.get(step.to), target) {
                 step.to = worlds.find(target).unwrap_or(FoundStep::NEW);
             }

@@ -13,7 +13,7 @@
 //! | `keys`, `probes`, `ground` | derive terms over contents from the declaration |
 //! | `terms`, `simplify`, `diagram` | evaluate such terms with decision diagrams |
 //! | `cache`, `answers`, `execute` | find the answers in a world, and compute those that are missing |
-//! | `batch`, `expand` | visit many worlds at once, on all threads |
+//! | `batch`, `expand`, `new_worlds` | visit many worlds at once, on all threads |
 //! | `symmetry` | visit only one of the worlds that differ by swapped keys; then the order is another |
 //! | `nearest` | search only for the nearest world with some property |
 //! | `reachable` | keep the worlds, to compare changed declarations in them |
@@ -35,6 +35,7 @@ mod ground;
 mod identities;
 mod keys;
 mod nearest;
+mod new_worlds;
 mod parents;
 mod probes;
 mod reachable;

@@ -7,10 +7,12 @@ use crate::search::related_rows::bits::trimmed;
 use crate::search::related_rows::parents::Parents;
 use crate::state_graph::WorldId;
 
-/// The number of shards, a power of two.
-pub(super) const SHARDS: usize = 64;
+/// The number of shards. More would be smaller, and allocators keep the memory of small blocks that are freed.
+pub(super) const SHARDS: usize = 16;
 
 /// The hash of a packed world. Words of 0 at its end do not change it, so it stays valid when worlds get wider.
+///
+/// Worlds of one word have different hashes, because each operation of the mixing can be undone.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct WorldHash(pub(super) u64);
 
@@ -131,13 +133,13 @@ pub(super) struct VisitedWorlds {
     /// The number of first worlds. They have the lowest numbers, and their parents mean nothing.
     first: WorldId,
     parents: Parents,
-    pub(super) shards: Box<[Shard; SHARDS]>,
+    shards: Box<[Shard; SHARDS]>,
 }
 
 impl VisitedWorlds {
     pub(super) fn new() -> Self {
         // Shards of different sizes grow at different times, so the memory of the table has no jumps.
-        let shards = std::array::from_fn(|index| Shard::with_slots(16 + index % 16));
+        let shards = std::array::from_fn(|index| Shard::with_slots(16 + index));
         Self { width: 1, words: Vec::new(), first: 0, parents: Parents::default(), shards: Box::new(shards) }
     }
 
@@ -192,22 +194,26 @@ impl VisitedWorlds {
         self.shards[hash.shard()].prefetch(hash)
     }
 
-    /// Numbers a new world of the set's width, whose parent is not less than the last. The caller has to insert it into its shard.
-    #[inline]
-    pub(super) fn push(&mut self, world: &[u64], parent: WorldId) -> WorldId {
-        let id = self.len();
-        for word in world {
-            self.words.push(*word);
-        }
-        self.parents.push(parent);
-        id
+    /// Returns the two parts that have to get each new world, so that different threads can fill them. The function
+    /// appends a world of the set's width with its parent, which is not less than the last.
+    pub(super) fn list_and_shards(&mut self) -> (impl FnMut(&[u64], WorldId), &mut [Shard]) {
+        let Self { words, parents, shards, .. } = self;
+        let push = |world: &[u64], parent| {
+            for word in world {
+                words.push(*word);
+            }
+            parents.push(parent);
+        };
+        (push, &mut **shards)
     }
 
     /// Adds a first world, unless the set contains it. First worlds come before all others.
     pub(super) fn insert_first(&mut self, world: &[u64]) {
         if self.find(world).is_none() {
             self.widen(world.len());
-            let (hash, id) = (WorldHash::of(world), self.push(world, 0));
+            let (hash, id) = (WorldHash::of(world), self.len());
+            self.words.extend(world);
+            self.parents.push(0);
             self.first += 1;
             self.words.resize(self.len() as usize * self.width, 0);
             self.shards[hash.shard()].insert(hash, id);

@@ -69,3 +69,38 @@ impl<'a> RelatedRows<'a> {
         Ok(())
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::search::Method;
+    use crate::search::related_rows::with_all_identities;
+    use crate::search::schedules::seats;
+    use selvedge_tests::schedules::on_many;
+    use std::sync::Arc;
+
+    /// After expensive representatives, the search starts again with one more split, until nothing is swapped.
+    #[test]
+    fn split_blocks_give_more_classes_and_the_same_answers() {
+        on_many(1, || {
+            let task = seats(3).interpreted_task(1, &Arc::default());
+            let explore = |mut mode: SymmetryMode| {
+                let search = with_all_identities(&task, |keys| RelatedRows::search(&task, keys, &mut mode));
+                let found = search.expect("the system fits").result(mode).expect("no contradiction");
+                let rulings: Vec<_> =
+                    found.rulings.iter().map(|it| (it.exercised, it.decided.as_ref().map(Vec::len))).collect();
+                ((found.worlds, found.steps, found.depth, rulings), found.method)
+            };
+            let (expected, _) = explore(SymmetryMode::Off(Vec::new()));
+            let mut visited = 0;
+            for splits in 0..=4 {
+                let (answers, Method::Classes { classes, .. }) = explore(SymmetryMode::On(splits)) else {
+                    panic!("the search has no reduction")
+                };
+                assert!(answers == expected && classes > visited, "{splits} splits: {classes} classes, {answers:?}");
+                visited = classes;
+            }
+            assert_eq!(visited, expected.0 as u64);
+        });
+    }
+}
