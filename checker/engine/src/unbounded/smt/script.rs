@@ -238,7 +238,7 @@ impl<'a> SmtScript<'a> {
                 format!("(|{name} after| {key}{element})")
             }
             RowFunction::Exists if self.is_finite => {
-                format!("(and {} (|{name}| {key}))", is_among(key, &self.named[entity.0]))
+                and(&[is_among(key, &self.named[entity.0]), format!("(|{name}| {key})")])
             }
             RowFunction::Occurrences(_) => self.occurrences(format!("(|{name}| {key}{element})")),
             _ => format!("(|{name}| {key})"),
@@ -262,5 +262,9 @@ impl<'a> SmtScript<'a> {
 
 /// States that a key is one of some keys.
 pub(super) fn is_among(key: &str, keys: &[String]) -> String {
+    // This case would be much of the text of a script with finitely many rows, and Z3 reads slowly.
+    if keys.iter().any(|other| other == key) {
+        return and(&[]);
+    }
     or(&keys.iter().map(|other| format!("(= {key} {other})")).collect::<Vec<_>>())
 }
