@@ -2,10 +2,10 @@
 # Long versions of tests that run briefly after every change. Prints rows for the table in docs/testing.md: subject, number of runs,
 # result, name, seed, date, commit. A run that finds a fault fails and prints it.
 #
-#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|diff|clients|values|outbox|tables|rollout|kills|charges|operator|operator-histories|agent|host|unbounded|trades|migrations|keys|classes|zones|messages|pages|service]...     (all of them, if none is named)
+#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|diff|clients|values|outbox|tables|rollout|kills|charges|operator|operator-histories|agent|host|unbounded|trades|migrations|keys|classes|zones|timed-proofs|messages|pages|service]...     (all of them, if none is named)
 set -euo pipefail
 cd "$(dirname "$0")/.."
-known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs diff clients values outbox tables rollout kills charges operator operator-histories agent host unbounded trades migrations keys classes zones messages pages service)
+known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs diff clients values outbox tables rollout kills charges operator operator-histories agent host unbounded trades migrations keys classes zones timed-proofs messages pages service)
 asked=("${@:-${known[@]}}")
 for name in "${asked[@]}"; do
     [[ " ${known[*]} " == *" $name "* ]] || { echo "error: no long run is called \`$name\`; known are ${known[*]}" >&2; exit 2; }
@@ -104,6 +104,12 @@ for name in "${asked[@]}"; do
         variable=SELVEDGE_COMPILED
         found=$(tried "${SELVEDGE_COMPILED:-10000}" selvedge-checker checker time::random::timed_paths) || { echo "$found"; exit 1; }
         row "the same, compiled: generated code, interpreter" "${SELVEDGE_COMPILED:-10000}" "0 differences ($(sed -n 's/.*replayed: //p' <<<"$found"))" "from 0"
+        ;;
+    timed-proofs)
+        variable=SELVEDGE_TIMED_PROOFS
+        found=$(tried "${SELVEDGE_TIMED_PROOFS:-1000}" selvedge-checker checker time::random::induction) || { echo "$found"; exit 1; }
+        row "random declarations with time: induction alone, ticks of 1 ms with late timers" "${SELVEDGE_TIMED_PROOFS:-1000}" \
+            "0 wrong proofs ($(sed -n 's/.*timed proofs: //p' <<<"$found"))" "from 0"
         ;;
     messages)
         variable=SELVEDGE_DECLARATIONS

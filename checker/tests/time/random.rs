@@ -3,12 +3,14 @@
 use super::brute_force::BruteForce;
 use super::paths::replay_all;
 use crate::random::programs::Programs;
-use crate::unbounded::support::{checked, rule, shown};
+use crate::unbounded::support::{checked, has_z3, rule, shown};
 use fastrand::Rng;
 use selvedge_engine::check::Options;
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::report::CellStatus;
+use selvedge_engine::unbounded::{Induction, prove_by_induction};
 use selvedge_engine::verdict::Verdict;
+use selvedge_spec::ir::RuleKind;
 use std::collections::BTreeMap;
 
 /// A declaration in the making. It has one row with two instants, or two rows with one.
@@ -157,6 +159,36 @@ fn zones_agree_with_ticks_of_one_millisecond() {
     println!("timed: {tally:?}");
     assert!(tally["holds"] > count && tally["violated"] > count, "{tally:?}");
     assert!(tally.get("incomplete").is_none_or(|open| *open <= count / 20), "{tally:?}");
+}
+
+/// A check runs zones first, and so never asks the induction about a rule that they break. This test does.
+#[test]
+#[ignore = "slow: needs Z3"]
+fn induction_proves_no_rule_that_ticks_break() {
+    if !has_z3() {
+        return;
+    }
+    let count = std::env::var("SELVEDGE_TIMED_PROOFS").map_or(8, |count| count.parse().expect("a number"));
+    let (mut proved, mut broken) = (0, 0);
+    for (seed, declaration) in declarations().take(count) {
+        let proofs = prove_by_induction(&declaration, &Options::default()).expect("Z3 answers");
+        // A proof assumes no delay, so it must also hold in the runs in which timers are late.
+        let text =
+            (0..3).fold(declaration.text.to_string(), |text, ms| text.replace(&format!("Fire.delay: {ms}ms;"), ""));
+        let late = Declaration::parse("drawn.life", &text, false).unwrap_or_else(|no| panic!("{}", no.message));
+        let ticks = BruteForce::explore(&late.system);
+        for (index, declared) in late.system.rules.iter().enumerate() {
+            if matches!(declared.kind, RuleKind::Always | RuleKind::Never) {
+                let (is_proved, is_broken) =
+                    (proofs[index] == Induction::Proved, ticks.verdict(index) == Verdict::Violated);
+                assert!(!(is_proved && is_broken), "seed {seed}: {} is false\n{}", declared.name, declaration.text);
+                proved += usize::from(is_proved);
+                broken += usize::from(is_broken);
+            }
+        }
+    }
+    println!("timed proofs: {proved} rules proved, {broken} broken, {} neither", 3 * count - proved - broken);
+    assert!(proved > 0 && broken > 0);
 }
 
 pub(crate) const COMPARE: &str = r#"
