@@ -20,6 +20,14 @@ fn exports_of_the_service_contain_nothing_outside() {
             assert!(!text.contains(word), "`{word}` in {format}: {text}");
         }
     }
+    for (name, words) in
+        [("webhooks", ["Remote", "Change"]), ("early-webhook", ["Charge", "Pay\""]), ("refunds", ["PayBack", "Refund"])]
+    {
+        for format in ["schema", "openapi"] {
+            let (exit, text) = selvedge(&format!("export {format} {}", example_path(name)));
+            assert!(exit == Some(0) && !words.iter().any(|word| text.contains(word)), "{format} of {name}: {text}");
+        }
+    }
 }
 
 #[test]

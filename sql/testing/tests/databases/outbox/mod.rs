@@ -1,5 +1,6 @@
 //! Workers for the outbox, and `deliver` when messages fail.
 
+mod designs;
 mod failing;
 mod routing;
 mod scale;
