@@ -133,7 +133,11 @@ impl World {
         // The operator waits until the Job of a failed pod has ended too.
         let is_ending = |job: &Value| self.pod_of(job).is_some_and(|pod| pod["status"]["phase"] == "Failed");
         let may_start = |job: &Value| self.works(Job, job) || (!has_ended(job) && (is_young(job) || is_ending(job)));
-        is_live(workload) && if kind == CronJob { self.runs(workload).all(may_start) } else { is_young(workload) }
+        is_live(workload)
+            && match kind {
+                CronJob => self.runs(workload).all(may_start),
+                _ => is_young(workload) || (is_scheduled(workload) && is_ending(workload)),
+            }
     }
 
     /// A word of the reason why the pod of a workload cannot start.

@@ -165,6 +165,30 @@ fn a_schedule_before_its_first_run_outlasts_a_refused_spec_and_still_has_its_pre
 }
 
 #[test]
+fn a_predecessor_comes_back_as_soon_as_the_last_run_of_a_failed_schedule_has_ended() {
+    let (world, mut operator) = with_incumbent(Deployment);
+    apply(&world, CronJob, "broken");
+    operator.come_to_rest(&world, false).expect("no promise is broken");
+    let advance_run = |last: &str| {
+        let world = &mut *world.borrow_mut();
+        let cron_job = world.store.all(CronJob).next().expect("it is created").clone();
+        let started = world.tick(&cron_job);
+        world.log.extend(started);
+        let job = world.store.all(Job).find(|it| !has_ended(it)).expect("a run is active").clone();
+        assert!((0..8).any(|_| world.next_stage(Job, &job) == Some(last)));
+    };
+    // Two runs begin before the operator sees the first.
+    advance_run("fails");
+    advance_run("fails to start");
+    apply(&world, CronJob, "a b");
+    operator.come_to_rest(&world, true).expect("no promise is broken");
+    assert_eq!(live(&world), ["2"]);
+    advance_run("fails");
+    operator.come_to_rest(&world, false).expect("no promise is broken");
+    assert_eq!(live(&world), ["1"]);
+}
+
+#[test]
 fn no_operator_resumes_a_workload_while_another_creates_its_successor() {
     for (incumbent, kind) in [(Deployment, Deployment), (Deployment, Job), (CronJob, Deployment), (CronJob, CronJob)] {
         for request in 1..30 {
