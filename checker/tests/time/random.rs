@@ -3,7 +3,7 @@
 use super::brute_force::BruteForce;
 use super::paths::replay_all;
 use crate::random::programs::Programs;
-use crate::unbounded::support::{checked, has_z3, rule, shown};
+use crate::unbounded::support::{checked, declared, has_z3, rule, shown, with_rules};
 use fastrand::Rng;
 use selvedge_engine::check::Options;
 use selvedge_engine::declaration::Declaration;
@@ -161,6 +161,18 @@ fn zones_agree_with_ticks_of_one_millisecond() {
     assert!(tally.get("incomplete").is_none_or(|open| *open <= count / 20), "{tally:?}");
 }
 
+/// Most drawn rules are false by far. These limit one difference ever more strictly, so that one of them is often just
+/// true, and the next just false.
+fn limits(seed: u64, fields: usize) -> Vec<String> {
+    let mut draw = TimedDraw { random: Rng::with_seed(seed), fields: &["a", "b"][..fields] };
+    let (state, instant) = (draw.one(&["Idle", "Busy", "Done"]), draw.instant("r"));
+    let other = if instant == "r.a" && fields > 1 { "r.b" } else { "now" };
+    let [left, right] =
+        [[instant.as_str(), "now"], [&instant, "now"], [&instant, other], [other, &instant]][draw.random.usize(..4)];
+    let limit = |ms| format!("always limit{ms}: all r in Row: r in {state} implies {left} < {right} + {ms}ms;");
+    (0..=4).map(limit).collect()
+}
+
 /// A check runs zones first, and so never asks the induction about a rule that they break. This test does.
 #[test]
 #[ignore = "slow: needs Z3"]
@@ -168,26 +180,28 @@ fn induction_proves_no_rule_that_ticks_break() {
     if !has_z3() {
         return;
     }
-    let count = std::env::var("SELVEDGE_TIMED_PROOFS").map_or(8, |count| count.parse().expect("a number"));
-    let (mut proved, mut broken) = (0, 0);
-    for (seed, declaration) in declarations().take(count) {
+    let count = std::env::var("SELVEDGE_TIMED_PROOFS").map_or(6, |count| count.parse().expect("a number"));
+    let (mut proved, mut broken, mut open) = (0, 0, 0);
+    for (seed, drawn) in declarations().take(count) {
+        let declaration = declared(&with_rules(&drawn.text, &limits(seed, drawn.system.entities[0].fields.len())));
         let proofs = prove_by_induction(&declaration, &Options::default()).expect("Z3 answers");
         // A proof assumes no delay, so it must also hold in the runs in which timers are late.
         let text =
             (0..3).fold(declaration.text.to_string(), |text, ms| text.replace(&format!("Fire.delay: {ms}ms;"), ""));
-        let late = Declaration::parse("drawn.life", &text, false).unwrap_or_else(|no| panic!("{}", no.message));
+        let late = declared(&text);
         let ticks = BruteForce::explore(&late.system);
-        for (index, declared) in late.system.rules.iter().enumerate() {
-            if matches!(declared.kind, RuleKind::Always | RuleKind::Never) {
+        for (index, rule) in late.system.rules.iter().enumerate() {
+            if matches!(rule.kind, RuleKind::Always | RuleKind::Never) {
                 let (is_proved, is_broken) =
                     (proofs[index] == Induction::Proved, ticks.verdict(index) == Verdict::Violated);
-                assert!(!(is_proved && is_broken), "seed {seed}: {} is false\n{}", declared.name, declaration.text);
+                assert!(!(is_proved && is_broken), "seed {seed}: {} is false\n{}", rule.name, declaration.text);
                 proved += usize::from(is_proved);
                 broken += usize::from(is_broken);
+                open += usize::from(!is_proved && !is_broken);
             }
         }
     }
-    println!("timed proofs: {proved} rules proved, {broken} broken, {} neither", 3 * count - proved - broken);
+    println!("timed proofs: {proved} rules proved, {broken} broken, {open} neither");
     assert!(proved > 0 && broken > 0);
 }
 

@@ -7,7 +7,7 @@ use selvedge_sql::Database;
 use sqlx::Sqlite;
 
 macro_rules! design {
-    ($name:ident, $file:literal, $store:ident) => {
+    ($name:ident, $file:tt, $store:ident) => {
         #[allow(dead_code, unreachable_pub)]
         mod $name {
             selvedge::lifecycle!(file = $file);
