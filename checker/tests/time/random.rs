@@ -8,10 +8,11 @@ use fastrand::Rng;
 use selvedge_engine::check::Options;
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::report::CellStatus;
+use selvedge_engine::state_graph::Cell;
 use selvedge_engine::unbounded::{Induction, prove_by_induction};
 use selvedge_engine::verdict::Verdict;
-use selvedge_spec::ir::RuleKind;
-use std::collections::BTreeMap;
+use selvedge_spec::ir::{Due, RuleKind};
+use std::collections::{BTreeMap, BTreeSet};
 
 /// A declaration in the making. It has one row with two instants, or two rows with one.
 struct TimedDraw {
@@ -150,8 +151,15 @@ fn zones_agree_with_ticks_of_one_millisecond() {
             );
         }
         let reached = report.cells.iter().filter(|cell| cell.seen == CellStatus::Reached);
-        let cells = reached.map(|cell| (cell.command, cell.place, cell.outcome)).collect();
-        assert_eq!(ticks.cells, cells, "{}", context());
+        let cells: BTreeSet<_> = reached.map(|cell| (cell.command, cell.place, cell.outcome)).collect();
+        // No rule requires that a timer is sent early, so zones may end before they find a real run in which it is.
+        let is_early =
+            |(id, _, outcome): &Cell| declaration.system.command(*id).due.is_some() && *outcome == Due::NOT_DUE;
+        assert!(
+            cells.is_subset(&ticks.cells) && ticks.cells.difference(&cells).all(is_early),
+            "{cells:?}\n{}",
+            context()
+        );
         let is_stuck = report.rules.iter().any(|it| it.name == "timers_advance" && it.verdict == Verdict::Violated);
         assert_eq!(ticks.has_stuck_timer, is_stuck, "{}", context());
         *tally.entry("paths").or_default() += replay_all(&report);
