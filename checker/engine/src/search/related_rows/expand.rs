@@ -213,7 +213,8 @@ impl<'s> Expander<'s> {
         Some(())
     }
 
-    /// Removes steps from `hashes`. Whether a target is repeated is random, so no branch depends on it.
+    /// Removes steps from `hashes`.
+    #[expect(clippy::needless_bitwise_bool, reason = "the processor could not predict a branch")]
     fn drop_repeated_targets(&mut self) {
         let Ok(recent) = <&mut [_; RECENT_TARGETS]>::try_from(self.recent.as_mut_slice()) else { return };
         let mut kept = 0;

@@ -100,7 +100,7 @@ mod tests {
                 assert!(answers == expected && classes > visited, "{splits} splits: {classes} classes, {answers:?}");
                 visited = classes;
             }
-            assert_eq!(visited, expected.0 as u64);
+            assert_eq!(visited, expected.0);
         });
     }
 }
