@@ -43,12 +43,13 @@ const BREAKERS: [[&str; 2]; 14] = [
     ["make", " && sum(x.id for x in A) != 1"],
     ["guard", " && input.other <order> input.id"],
     ["guard", " && A[1] is <presence>"],
-    ["guard", " && (all x in A: x.next is none || x.next != 2)"],
+    // A constant in `next` tells keys apart only if `next` also meets a key.
+    ["guard", " && (all x in A: x.next is none || x.next != 2 || x.next == x.id)"],
     [
         "change",
         ", also each z in A: z.id != input.id && z in S1 { clear { next }, emit Changed { id = z.id, by = input.id } }",
     ],
-    ["change", ", also each z in A: z.id != input.id && z in S1 { set { next = 1 } }"],
+    ["change", ", also each z in A: z.id != input.id && z in S1 && z.next != z.id { set { next = 1 } }"],
     ["bound", " other: {1};"],
     ["bound", " start { A[2] in S0 }"],
     ["bound", " start { each A in S0; A[1] in S1 { next = 1 } }"],
