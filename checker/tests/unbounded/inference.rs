@@ -237,3 +237,21 @@ fn too_many_fields_end_with_the_budget_and_do_not_pass() {
         assert!(shown(&report).contains("Inference reached its budget"), "{}", shown(&report));
     }
 }
+
+#[test]
+fn an_invariant_that_no_row_exists_is_a_valid_rule() {
+    if !has_z3() {
+        return;
+    }
+    let text = expanded(
+        "fields a: N;
+        newtype N(Int in -2..=9);
+        make(p: N) when input.p + 1 >= 0 && (some y in E: y.a >= 0) => set { a = (input.p + 1) % 4 }
+        step(p: N) when input.p * 2 == 0 && (all y in E: y.a * 2 == 0) => set { a = max(self.a, 0) }
+        never jumps: step of E: before.a + 1 > 0 implies after.a * 2 >= before.a;
+        always even: step of E: before.a == after.a || after.a * 2 == 0;",
+    );
+    let report = checked(&declared(&text), &with_short_searches());
+    assert!(invariants(&report).iter().any(|rule| rule.ends_with("false;")), "{}", shown(&report));
+    declared(&with_rules(&text, invariants(&report)));
+}

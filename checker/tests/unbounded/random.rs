@@ -1,6 +1,6 @@
 //! Random declarations: no check within a bound contradicts a check without one.
 //!
-//! `SELVEDGE_DECLARATIONS=10000` sets their number. A failing test names the seed.
+//! `SELVEDGE_DECLARATIONS=10000` sets their number. A failing test names the seed, and `SELVEDGE_SEED` continues from it.
 
 use crate::unbounded::support::{
     certificate, checked, confirm, declared, has_z3, invariants, shown, unbounded, with_rules,
@@ -37,16 +37,18 @@ fn limits(worlds: usize) -> Limits {
 fn no_bound_contradicts_a_proof() {
     let (has_z3, mut counts) = (has_z3(), BTreeMap::new());
     let mut count = |what: &str, number| *counts.entry(what.to_owned()).or_insert(0) += number;
+    let first = std::env::var("SELVEDGE_SEED").map_or(0, |it| it.parse().expect("the variable is a number"));
     let asked = std::env::var("SELVEDGE_DECLARATIONS").map_or(60, |it| it.parse().expect("the variable is a number"));
-    for (seed, declaration, with_bounds) in declarations().take(asked) {
+    for (seed, declaration, with_bounds) in declarations().take(asked).filter(|(seed, ..)| *seed >= first) {
         let mut options = Options { limits: limits(ARRANGEMENTS), ..unbounded() };
         // The solver takes much longer than the searches.
         let uses_solver = has_z3 && seed % 10 == 0;
         options.unbounded.solver = (!uses_solver).then(|| "./no-solver".into());
         options.unbounded.certificate = uses_solver;
         let report = checked(&declaration, &options);
+        let pasted = Declaration::parse("random.life", &with_rules(&with_bounds, invariants(&report)), false);
         let mut result =
-            compare_with_bounds(&report, &declared(&with_rules(&with_bounds, invariants(&report))), &mut count);
+            pasted.map_err(|refusal| refusal.message).and_then(|it| compare_with_bounds(&report, &it, &mut count));
         if uses_solver {
             result = result.and(confirm(certificate(&report)).map(|questions| count("questions to Z3", questions)));
         }

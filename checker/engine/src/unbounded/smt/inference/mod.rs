@@ -34,7 +34,8 @@ use crate::support::numbers::grouped;
 use crate::unbounded::UnboundedCheck;
 use crate::unbounded::places::PathRoots;
 use candidates::MAX_CANDIDATES;
-use selvedge_spec::ir::Expr;
+use selvedge_spec::interpret::{Scope, World};
+use selvedge_spec::ir::{Expr, System};
 use selvedge_spec::print::Printer;
 use templates::MAX_GUESSES;
 
@@ -102,7 +103,7 @@ impl<'a> UnboundedCheck<'a> {
         let mut proved = Vec::new();
         for mut claim in claims {
             let Some((name, condition)) = named.iter().find(|(name, _)| *name == claim.name) else { continue };
-            let rule = format!("always {name}: {};", Printer::new(system).expr(condition));
+            let rule = format!("always {name}: {};", Printer::new(system).expr(&folded(system, condition)));
             if self.options.unbounded.certificate {
                 self.report.certificate += &format!("; {rule}\n");
             }
@@ -112,4 +113,17 @@ impl<'a> UnboundedCheck<'a> {
         }
         Ok(proved)
     }
+}
+
+/// Replaces each comparison of two constants by `true` or `false`, because a declaration must not contain one.
+fn folded(system: &System, condition: &Expr) -> Expr {
+    let varies =
+        |part: &Expr| !matches!(part, Expr::Compare(..) | Expr::Arithmetic(..) | Expr::Convert(..) | Expr::Literal(_));
+    if matches!(condition, Expr::Compare(..))
+        && !condition.contains(varies)
+        && let Ok(value) = Scope::world(system, &World::empty(system)).holds(condition)
+    {
+        return if value { Expr::All(Vec::new()) } else { Expr::Any(Vec::new()) };
+    }
+    condition.map_children(|child, _| folded(system, child))
 }
