@@ -36,7 +36,7 @@ fn parse_source(tokens: TokenStream) -> Result<Source, (Span, &'static str)> {
     let all: Vec<TokenTree> = tokens.clone().into_iter().collect();
     match all.as_slice() {
         [TokenTree::Ident(file), TokenTree::Punct(equals), rest @ ..] if file == "file" && equals.as_char() == '=' => {
-            match rest {
+            match rest.iter().flat_map(ungrouped).collect::<Vec<_>>().as_slice() {
                 [TokenTree::Literal(name)] => Ok(Source::File(name.clone())),
                 [TokenTree::Literal(name), TokenTree::Punct(comma)] if comma.as_char() == ',' => {
                     Ok(Source::File(name.clone()))
@@ -48,5 +48,15 @@ fn parse_source(tokens: TokenStream) -> Result<Source, (Span, &'static str)> {
             }
         }
         _ => Ok(Source::Inline(tokens)),
+    }
+}
+
+/// Removes the invisible groups in which another macro passes on a `literal` or an `expr`.
+fn ungrouped(token: &TokenTree) -> Vec<TokenTree> {
+    match token {
+        TokenTree::Group(group) if group.delimiter() == Delimiter::None => {
+            group.stream().into_iter().flat_map(|inner| ungrouped(&inner)).collect()
+        }
+        _ => vec![token.clone()],
     }
 }

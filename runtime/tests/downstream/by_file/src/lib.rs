@@ -6,6 +6,21 @@ pub mod sound {
     selvedge::lifecycle!(file = "door.life");
 }
 
+/// The name of the file passes through other macros.
+pub mod forwarded {
+    macro_rules! as_expression {
+        ($file:expr) => {
+            selvedge::lifecycle!(file = $file);
+        };
+    }
+    macro_rules! as_literal {
+        ($file:literal) => {
+            as_expression!($file);
+        };
+    }
+    as_literal!("door.life");
+}
+
 /// Mistaken, but its types are there.
 #[cfg(feature = "wrong")]
 pub mod wrong {
