@@ -284,8 +284,11 @@ async fn a_transaction_that_sqlite_has_rolled_back_cannot_commit() {
         let fixture = Fixture { observer: database.clone(), database, gate: gate_of(&pool).await };
         fixture.reset().await;
         sql(&pool, cause).await;
-        let mut silent_rollbacks = 0;
-        for point in points() {
+        let mut has_rolled_back_silently = false;
+        let mut remaining_points = points();
+        // Two answers that arrive together save a wait, so one pass over the points can miss the statement that fails.
+        let mut remaining_passes = 50;
+        while let Some(point) = remaining_points.next() {
             sql(&pool, "UPDATE item SET stock = 0 WHERE item > 1").await;
             let mut outer = fixture.begin_and_write().await;
             let key = "k".repeat(1000);
@@ -308,11 +311,15 @@ async fn a_transaction_that_sqlite_has_rolled_back_cannot_commit() {
                 .await
                 .unwrap();
             assert_eq!(stocks, [commits, commits || !has_foreign_keys], "{cause} at {point:?}");
-            silent_rollbacks += usize::from(result.is_none() && !commits);
-            if let Some(result) = result {
-                assert!(result.is_err() && !commits && silent_rollbacks > 0, "{cause}: {result:?}");
+            has_rolled_back_silently |= result.is_none() && !commits;
+            let Some(result) = result else { continue };
+            assert!(result.is_err() && !commits, "{cause}: {result:?}");
+            if has_rolled_back_silently {
                 break;
             }
+            remaining_passes -= 1;
+            assert!(remaining_passes > 0, "{cause}: no call was dropped during the statement that fails");
+            remaining_points = points();
         }
     }
 }
