@@ -15,8 +15,9 @@ mod outcome;
 mod statement;
 
 use crate::code::Code;
+use crate::parse::parse;
 use crate::source::{self, LexError};
-use crate::{Analysis, declare};
+use crate::{Analysis, Diagnostic, Sink, Spans, declare};
 use node::{SyntaxKind, SyntaxNode, nodes};
 use proc_macro2::TokenStream;
 use statement::Ends;
@@ -73,9 +74,16 @@ pub fn rust(text: &str) -> Result<String, FormatError> {
 
 /// Returns an error if the declaration has syntax errors. Other errors do not prevent formatting.
 fn check_syntax(tokens: &TokenStream) -> Result<(), FormatError> {
+    let is_syntax_error = |problem: &Diagnostic| matches!(problem.code, Code::Syntax | Code::NestingTooDeep);
+    // Parsing suffices for a correct text, and the analysis takes much longer.
+    let sink = Sink::default();
+    parse(tokens.clone(), &Spans::default(), &sink);
+    if !sink.into_diagnostics().iter().any(is_syntax_error) {
+        return Ok(());
+    }
     let mut declared = declare(tokens.clone());
-    declared.diagnostics.retain(|problem| matches!(problem.code, Code::Syntax | Code::NestingTooDeep));
-    if declared.diagnostics.is_empty() { Ok(()) } else { Err(FormatError::Syntax(Box::new(declared))) }
+    declared.diagnostics.retain(is_syntax_error);
+    Err(FormatError::Syntax(Box::new(declared)))
 }
 
 /// The indentation of the line on which a bracket opens, in spaces.

@@ -97,6 +97,9 @@ fn only_syntax_errors_prevent_formatting() {
     let unknown = "context a { view V of Nothing { rows all; } }";
     assert!(!declare(source::tokens(unknown).expect("tokens")).diagnostics.is_empty());
     assert_eq!(set(unknown), "context a {\n    view V of Nothing { rows all; }\n}\n");
+    let without_key = "context a { entity E { states initial A; } }";
+    assert!(declare(source::tokens(without_key).expect("tokens")).diagnostics.iter().any(|it| it.code == Code::Syntax));
+    assert_eq!(tokens(&set(without_key)), tokens(without_key));
 }
 
 #[test]
