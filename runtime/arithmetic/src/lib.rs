@@ -68,6 +68,14 @@ impl Arithmetic {
 mod tests {
     use super::Arithmetic::{self, Add, Div, Mul, Rem};
 
+    /// The compiler cannot count variants, so this reads the source.
+    #[test]
+    fn the_list_has_every_operation() {
+        let source = include_str!("lib.rs").lines().skip_while(|line| !line.starts_with("pub enum"));
+        let variants = source.skip(1).take_while(|line| *line != "}").filter(|line| !line.contains("///"));
+        assert!(Arithmetic::ALL.iter().map(|operation| *operation as usize).eq(0..variants.count()));
+    }
+
     #[test]
     fn a_symbol_names_one_operation() {
         for operation in Arithmetic::ALL {

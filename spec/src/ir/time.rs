@@ -72,8 +72,15 @@ impl Expr {
     pub fn is_instant(&self) -> bool {
         match self {
             Self::Time(_) => true,
-            Self::Arithmetic(Arithmetic::Sub, left, right) => left.is_instant() && !right.is_instant(),
-            Self::Arithmetic(_, left, right) => left.is_instant() || right.is_instant(),
+            Self::Arithmetic(operation, left, right) => match operation {
+                Arithmetic::Sub => left.is_instant() && !right.is_instant(),
+                Arithmetic::Add
+                | Arithmetic::Mul
+                | Arithmetic::Div
+                | Arithmetic::Rem
+                | Arithmetic::Min
+                | Arithmetic::Max => left.is_instant() || right.is_instant(),
+            },
             _ => false,
         }
     }

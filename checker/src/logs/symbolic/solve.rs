@@ -202,7 +202,7 @@ fn around(constants: &BTreeSet<i128>, reach: i128) -> impl Iterator<Item = i128>
 #[cfg(test)]
 mod tests {
     use super::*;
-    use selvedge_spec::ir::Arithmetic::{Add, Div, Max, Min, Mul, Rem, Sub};
+    use selvedge_spec::ir::Arithmetic::{Div, Rem};
     use selvedge_spec::ir::Comparison::{Eq, Ge, Gt, Le, Lt, Ne};
 
     fn number(random: &mut fastrand::Rng, leaves: &[Term; 2], depth: u8) -> Term {
@@ -210,7 +210,7 @@ mod tests {
             0 => Term::Int(random.i128(-9..10)),
             1 | 2 => leaves[usize::from(random.u8(..4) == 0)].clone(),
             _ => {
-                let operator = [Add, Sub, Mul, Div, Rem, Min, Max][random.usize(..7)];
+                let operator = Arithmetic::ALL[random.usize(..Arithmetic::ALL.len())];
                 let left = number(random, leaves, depth - 1);
                 let is_division = matches!(operator, Div | Rem);
                 let right = if is_division { Term::Int(random.i128(1..5)) } else { number(random, leaves, 0) };

@@ -109,7 +109,9 @@ impl LocalScope<'_> {
                 left.unit
             }
             Arithmetic::Mul => self.product(decl.at, left.unit, right.unit)?,
-            _ => self.agree(decl.at, left.unit, right.unit)?,
+            Arithmetic::Add | Arithmetic::Sub | Arithmetic::Min | Arithmetic::Max => {
+                self.agree(decl.at, left.unit, right.unit)?
+            }
         };
         let Some(range) = left.range.combine(decl.operator, right.range) else {
             let message = "this number may need more than 128 bits";

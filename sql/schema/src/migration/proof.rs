@@ -175,7 +175,9 @@ fn fits(operand: &Operand) -> Condition {
             let remainder = Operand::Computed(Arithmetic::Rem, a.clone(), b.clone());
             Operand::Computed(Arithmetic::Sub, a.clone(), remainder.into())
         }
-        _ => operand.clone(),
+        Arithmetic::Add | Arithmetic::Sub | Arithmetic::Mul | Arithmetic::Rem | Arithmetic::Min | Arithmetic::Max => {
+            operand.clone()
+        }
     };
     Condition::all([fits(a), fits(b), has_64_bits(&result)])
 }

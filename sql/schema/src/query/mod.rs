@@ -205,16 +205,15 @@ impl<'a> Scope<'a> {
             Expr::Path(path) => self.path(path).and_then(|(value, ty)| self.translator.exact(&value, ty))?,
             Expr::Convert(_, inner) => self.term(inner)?,
             Expr::Time(time) => self.instant(time)?,
-            // These two can drop a number that has overflowed.
-            Expr::Arithmetic(operation @ (Arithmetic::Min | Arithmetic::Max), a, b) => {
-                let term = |it: &Expr| if is_computed(it) { self.checked(it) } else { self.term(it) };
+            Expr::Arithmetic(operation, a, b) => {
+                let can_hide_overflow = match operation {
+                    Arithmetic::Min | Arithmetic::Max => true,
+                    Arithmetic::Add | Arithmetic::Sub | Arithmetic::Mul | Arithmetic::Div | Arithmetic::Rem => false,
+                };
+                let term =
+                    |it: &Expr| if can_hide_overflow && is_computed(it) { self.checked(it) } else { self.term(it) };
                 dialect.computed(*operation, &term(a)?, &term(b)?)
             }
-            Expr::Arithmetic(
-                operation @ (Arithmetic::Add | Arithmetic::Sub | Arithmetic::Mul | Arithmetic::Div | Arithmetic::Rem),
-                a,
-                b,
-            ) => dialect.computed(*operation, &self.term(a)?, &self.term(b)?),
             Expr::Count(rows) | Expr::Sum(_, rows) => {
                 let (inner, row) = self.bind(rows.entity);
                 let summand = if let Expr::Sum(path, _) = operand { Some(path) } else { None };

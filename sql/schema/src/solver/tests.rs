@@ -8,8 +8,8 @@ fn place(index: usize) -> Place {
 }
 
 fn operand(rng: &mut Rng, depth: u8) -> Operand {
-    use Arithmetic::{Add, Div, Max, Min, Mul, Rem, Sub};
-    match (rng.u8(..3 + depth), [Add, Sub, Mul, Div, Rem, Min, Max][rng.usize(..7)]) {
+    use Arithmetic::{Div, Rem};
+    match (rng.u8(..3 + depth), Arithmetic::ALL[rng.usize(..Arithmetic::ALL.len())]) {
         (0, _) => Operand::int(rng.i64(-3..=3)),
         (1 | 2, _) => Operand::Place(place(rng.usize(..3))),
         (_, it @ (Div | Rem)) => {

@@ -30,11 +30,14 @@ fn duration_type(places: &ValuePlaces<'_>, number: &Expr, roots: &PathRoots) -> 
 }
 
 fn as_duration(number: &Expr, ty: TypeId) -> Expr {
-    use Arithmetic::{Add, Max, Min, Mul, Sub};
+    use Arithmetic::{Add, Div, Max, Min, Mul, Rem, Sub};
     let millis = |count| Expr::Literal(Literal::Newtype(ty, Literal::Int(count).into()));
     match number {
         Expr::Literal(Literal::Int(count)) => millis(*count),
-        Expr::Arithmetic(Add | Sub | Min | Max, ..) => number.map_children(|part, _| as_duration(part, ty)),
+        Expr::Arithmetic(operation, ..) => match operation {
+            Add | Sub | Min | Max => number.map_children(|part, _| as_duration(part, ty)),
+            Mul | Div | Rem => number.clone(),
+        },
         Expr::Count(_) => Expr::Arithmetic(Mul, number.clone().into(), millis(1).into()),
         _ => number.clone(),
     }
