@@ -96,7 +96,8 @@ install)
     ;;
 run)
     shift
-    has etcd kube-apiserver kube-controller-manager kubectl curl openssl python3 ||
+    has curl openssl python3 || { echo "error: \`$program\` is missing; on Debian, \`apt install $program\` installs it" >&2; exit 69; }
+    has etcd kube-apiserver kube-controller-manager kubectl ||
         { echo "error: \`$program\` is missing; \`daemons/operator/cluster.sh install\` installs etcd and Kubernetes" >&2; exit 69; }
     directory=$(mktemp -d)
     trap remove EXIT

@@ -7,7 +7,11 @@ use std::process::Command;
 #[must_use]
 pub fn is_installed(program: &str, package: &str) -> bool {
     let started = Command::new(program).arg("--version").output();
-    let is_missing = started.is_err_and(|error| error.kind() == ErrorKind::NotFound);
+    // A version manager's script exits with 127, as a shell does, if it does not find the real program.
+    let is_missing = match started {
+        Ok(output) => output.status.code() == Some(127),
+        Err(error) => error.kind() == ErrorKind::NotFound,
+    };
     if is_missing {
         skip(&format!("`{program}` is missing; on Debian, `apt install {package}` installs it"));
     }

@@ -96,6 +96,9 @@ fn vectors_are_exported_line_by_line() {
 
 #[test]
 fn the_implementation_passes_every_vector() {
+    if !selvedge_tests::is_installed("python3", "python3") {
+        return;
+    }
     let (exit, report) = json(&[]);
     assert_eq!((exit, &report["verdict"]), (0, &"holds".into()), "{report:#}");
     assert_eq!(report["passed"], report["vectors"]);
@@ -105,6 +108,9 @@ fn the_implementation_passes_every_vector() {
 /// Vectors of related rows contain all rows, before and after the command.
 #[test]
 fn an_implementation_of_related_rows_passes_every_vector() {
+    if !selvedge_tests::is_installed("python3", "python3") {
+        return;
+    }
     let (exit, report) = parsed(conform_of(ROLL, "roll.py", &["--format", "json"], &[]));
     assert_eq!((exit, &report["verdict"]), (0, &"holds".into()), "{report:#}");
     assert_eq!(report["passed"], report["vectors"]);
@@ -126,6 +132,9 @@ fn an_implementation_of_related_rows_passes_every_vector() {
 
 #[test]
 fn every_seeded_fault_in_related_rows_is_detected() {
+    if !selvedge_tests::is_installed("python3", "python3") {
+        return;
+    }
     for fault in RELATED_ROW_FAULTS {
         let (exit, report) = parsed(conform_of(ROLL, "roll.py", &["--format", "json"], &["--fault", fault]));
         assert_eq!((exit, &report["verdict"]), (1, &"violated".into()), "{fault}");
@@ -136,6 +145,9 @@ fn every_seeded_fault_in_related_rows_is_detected() {
 #[test]
 #[ignore = "slow: explores large systems"]
 fn every_planted_fault_is_found() {
+    if !selvedge_tests::is_installed("python3", "python3") {
+        return;
+    }
     for fault in FAULTS {
         let (exit, report) = json(&["--fault", fault]);
         let failed = report["failed"].as_array().expect("a list").len();
@@ -151,6 +163,9 @@ fn every_planted_fault_is_found() {
 
 #[test]
 fn unsupported_vectors_are_counted_separately() {
+    if !selvedge_tests::is_installed("python3", "python3") {
+        return;
+    }
     let (exit, report) = json(&["--unsupported", "ObserveRun"]);
     let unsupported = report["unsupported"].as_array().expect("a list");
     assert_eq!((exit, &report["verdict"]), (4, &"incomplete".into()));
@@ -164,6 +179,9 @@ fn unsupported_vectors_are_counted_separately() {
 #[test]
 #[ignore = "slow: explores large systems"]
 fn crashes_hangs_and_invalid_output_are_reported() {
+    if !selvedge_tests::is_installed("python3", "python3") {
+        return;
+    }
     let cases: [(&str, &str, &str); 5] = [
         (
             "die",
@@ -199,6 +217,9 @@ fn crashes_hangs_and_invalid_output_are_reported() {
 
 #[test]
 fn the_transcript_is_this() {
+    if !selvedge_tests::is_installed("python3", "python3") {
+        return;
+    }
     let text = |implementation: &[&str]| {
         let Ran { exit, out, .. } = conform(&[], implementation);
         format!(

@@ -280,6 +280,9 @@ fn revisions_of_git_are_read() {
 
 #[test]
 fn the_transcript_is_this() {
+    if !selvedge_tests::is_installed("z3", "z3") {
+        return;
+    }
     transcript(
         "diff.txt",
         &[

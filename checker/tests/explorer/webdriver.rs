@@ -27,7 +27,9 @@ impl Browser {
     /// Starts a browser with a fresh profile. Returns `None` if there is no browser, which is an error in continuous
     /// integration.
     pub(crate) fn start(name: &str, preferences: &Value) -> Option<Self> {
-        if !selvedge_tests::is_installed("chromedriver", "chromium-driver") {
+        if !selvedge_tests::is_installed("chromedriver", "chromium-driver")
+            || !selvedge_tests::is_installed("chromium", "chromium")
+        {
             return None;
         }
         let spawned = Command::new("chromedriver").arg("--port=0").stdout(Stdio::piped()).stderr(Stdio::null()).spawn();

@@ -22,7 +22,10 @@ fn every_example_works() {
     let pages: Vec<Page> = Page::manual().into_iter().filter(|page| !page.has_own_test(&tests)).collect();
     assert!(pages.len() > 5, "the manual has pages");
     let failures: Vec<String> = std::thread::scope(|scope| {
-        let threads: Vec<_> = pages.iter().map(|page| scope.spawn(|| examples(page))).collect();
+        // The name appears where a block is skipped.
+        let named = |page: &Page| std::thread::Builder::new().name(page.name.clone());
+        let threads = pages.iter().map(|page| named(page).spawn_scoped(scope, || examples(page)));
+        let threads: Vec<_> = threads.map(|thread| thread.expect("a thread starts")).collect();
         threads.into_iter().flat_map(|thread| thread.join().expect("a page's examples do not panic")).collect()
     });
     assert!(failures.is_empty(), "{}", failures.join("\n\n"));

@@ -77,6 +77,9 @@ fn the_summary_of_a_job_is_added_to() {
 
 #[test]
 fn the_page_has_its_date_and_the_revision_of_the_declaration() {
+    if !selvedge_tests::is_installed("git", "git") {
+        return;
+    }
     let directory = directory("stamp");
     let run = |program: &str, arguments: &str| {
         let mut command = Command::new(program);

@@ -27,7 +27,7 @@ pub(crate) struct Witnesses {
 impl Witnesses {
     /// Returns `None` if a tool is not installed, which is an error in continuous integration.
     pub(crate) fn installed() -> Option<Self> {
-        let tools = [("spin", "spin"), ("rumur", "rumur"), ("cc", "gcc")];
+        let tools = [("spin", "spin"), ("rumur", "rumur"), ("cc", "gcc"), ("gcc", "gcc")];
         let are_installed = tools.iter().all(|(program, package)| selvedge_tests::is_installed(program, package));
         are_installed.then_some(Self { optimisation: "-O0" })
     }

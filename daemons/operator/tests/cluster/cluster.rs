@@ -55,6 +55,9 @@ pub(crate) struct Cluster {
 impl Cluster {
     /// Starts an empty cluster. Returns `None` if Kubernetes is not installed, except in CI.
     pub(crate) fn start(options: &[&str]) -> Option<Self> {
+        if !["curl", "openssl", "python3"].iter().all(|program| selvedge_tests::is_installed(program, program)) {
+            return None;
+        }
         let mut command = Command::new(Path::new(ROOT).join("daemons/operator/cluster.sh"));
         command.arg("run").args(options).args(["sh", "-c", "printenv KUBECONFIG PATH; exec cat"]);
         let mut script = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().expect("the script runs");

@@ -69,6 +69,9 @@ fn health(tenant: &Tenant, agent: &Value) -> String {
 #[test]
 #[ignore = "slow: needs Kubernetes"]
 fn conditions_follow_the_conventions() {
+    if !selvedge_tests::is_installed("lua5.1", "lua5.1") {
+        return;
+    }
     let Some((tenant, _)) = operated("conditions") else { return };
     tenant.try_agent("a", json!({ "command": {} })).expect("a valid agent");
     let unseen = tenant.get(LoomAgent, "a");

@@ -15,6 +15,9 @@ use std::time::{Duration, Instant};
 #[test]
 #[ignore = "slow: needs Kubernetes"]
 fn nobody_stops_during_an_upgrade() {
+    if !selvedge_tests::is_installed("jq", "jq") {
+        return;
+    }
     let Some(cluster) = Cluster::start(&[]) else { return };
     let tenant = Tenant::new(&cluster, "default");
     let operator = tenant.operator();

@@ -17,7 +17,8 @@ pub(crate) fn under_each_policy(scenario: impl Fn(Policy) + Sync) {
     thread::scope(|scope| {
         for policy in Policy::ALL {
             let scenario = &scenario;
-            scope.spawn(move || scenario(policy));
+            let name = format!("{} under {policy:?}", thread::current().name().unwrap_or_default());
+            thread::Builder::new().name(name).spawn_scoped(scope, move || scenario(policy)).expect("a thread starts");
         }
     });
 }
