@@ -10,6 +10,9 @@ use shuttle::scheduler::{DfsScheduler, PctScheduler, RandomScheduler, Scheduler}
 use shuttle::{Config, MaxSteps, Runner};
 use std::sync::Arc;
 
+/// All tests have this one type, so that the large runner of `shuttle` is compiled once and not for each of them.
+type Test = Arc<dyn Fn() + Send + Sync>;
+
 /// The seed of the random schedules. The variable `SHUTTLE_RANDOM_SEED` replaces it.
 const SEED: u64 = 1;
 
@@ -25,13 +28,15 @@ const MAX_STEPS: usize = 10_000_000;
 /// # Panics
 /// If a schedule fails.
 pub fn on_many(schedules: usize, test: impl Fn() + Send + Sync + 'static) {
+    run_many(schedules, Arc::new(test));
+}
+
+fn run_many(schedules: usize, test: Test) {
     let factor = std::env::var("SELVEDGE_SCHEDULES")
         .map_or(1, |factor| factor.parse().expect("`SELVEDGE_SCHEDULES` is a number"));
     let schedules = schedules * factor;
-    let test = Arc::new(test);
-    let random = Arc::clone(&test);
-    report(run(RandomScheduler::new_from_seed(SEED, schedules), move || random()));
-    report(run(PctScheduler::new_from_seed(SEED, PREEMPTIONS, schedules), move || test()));
+    report(run(RandomScheduler::new_from_seed(SEED, schedules), Arc::clone(&test)));
+    report(run(PctScheduler::new_from_seed(SEED, PREEMPTIONS, schedules), test));
 }
 
 /// Runs the test on every schedule.
@@ -39,19 +44,23 @@ pub fn on_many(schedules: usize, test: impl Fn() + Send + Sync + 'static) {
 /// # Panics
 /// If there are a hundred thousand or more.
 pub fn on_all(test: impl Fn() + Send + Sync + 'static) {
+    run_all(Arc::new(test));
+}
+
+fn run_all(test: Test) {
     let limit = 100_000;
     let schedules = run(DfsScheduler::new(Some(limit), false), test);
     assert!(schedules < limit, "the test has {limit} schedules or more: use `on_many`");
     report(schedules);
 }
 
-fn run(scheduler: impl Scheduler + 'static, test: impl Fn() + Send + Sync + 'static) -> usize {
+fn run(scheduler: impl Scheduler + 'static, test: Test) -> usize {
     let mut config = Config::new();
     config.stack_size = 1 << 22;
     config.max_steps = MaxSteps::FailAfter(MAX_STEPS);
     // `shuttle` warns that it ignores memory orderings; the module's documentation says so.
     config.silence_warnings = true;
-    Runner::new(scheduler, config).run(test)
+    Runner::new(scheduler, config).run(move || test())
 }
 
 fn report(schedules: usize) {

@@ -24,6 +24,11 @@ impl ChildRole {
 impl Expr {
     /// Calls `visit` for each direct child, in the order of the source. The key in `Node[self.node + 1]` is a child too.
     pub fn for_each_child<'a>(&'a self, mut visit: impl FnMut(&'a Self, ChildRole)) {
+        self.visit_children(&mut visit);
+    }
+
+    /// This is not generic, because it has dozens of callers and would be compiled for each.
+    fn visit_children<'a>(&'a self, visit: &mut dyn FnMut(&'a Self, ChildRole)) {
         let mut children = |children: &[Option<&'a Self>], role| {
             children.iter().flatten().for_each(|child| visit(child, role));
         };
@@ -58,7 +63,10 @@ impl Expr {
     /// Returns a copy in which `map` has replaced each child that [`Expr::for_each_child`] visits, in the same order.
     #[must_use]
     pub fn map_children(&self, mut map: impl FnMut(&Self, ChildRole) -> Self) -> Self {
-        let map: &mut Map<'_> = &mut |child, role| Box::new(map(child, role));
+        self.replace_children(&mut |child, role| Box::new(map(child, role)))
+    }
+
+    fn replace_children(&self, map: &mut Map<'_>) -> Self {
         match self {
             Self::Literal(_) | Self::Gone => self.clone(),
             Self::Path(path) => Self::Path(path.map_key(VALUE, map)),

@@ -150,11 +150,16 @@ fn share_beside<T>(
     }
     let items = Mutex::new(items);
     let take_items = || work(&mut std::iter::from_fn(|| items.lock().unwrap_or_else(PoisonError::into_inner).next()));
+    run_on_threads(Box::new(first), threads, &take_items);
+}
+
+/// This is not generic, because starting a thread takes much code, which would be compiled for each caller.
+fn run_on_threads(first: Box<dyn FnOnce() + '_>, threads: usize, work: &(dyn Fn() + Sync)) {
     thread::scope(|scope| {
         for _ in 1..threads {
-            scope.spawn(take_items);
+            scope.spawn(work);
         }
         first();
-        take_items();
+        work();
     });
 }
