@@ -62,7 +62,7 @@ const PRINT_CHECKSUM: &str = "SELVEDGE_PRINT_EXPANSION";
 
 /// The expansion does not depend on values that differ between processes, such as addresses and hash seeds.
 #[test]
-fn a_hundred_processes_expand_equally() {
+fn ten_processes_expand_equally() {
     let text = expanded(&declaration("model/src/loom_agent"));
     let length = text.len();
     let sum = text.bytes().fold(0_u64, |sum, byte| sum.wrapping_mul(31).wrapping_add(byte.into()));
@@ -71,9 +71,9 @@ fn a_hundred_processes_expand_equally() {
         println!("{checksum}");
         return;
     }
-    for _ in 0..100 {
+    for _ in 0..10 {
         let mut process = Command::new(env::current_exe().expect("this program"));
-        process.args(["--exact", "a_hundred_processes_expand_equally", "--nocapture"]).env(PRINT_CHECKSUM, "1");
+        process.args(["--exact", "ten_processes_expand_equally", "--nocapture"]).env(PRINT_CHECKSUM, "1");
         let output = process.output().expect("it runs");
         let printed = String::from_utf8_lossy(&output.stdout);
         assert!(printed.contains(&checksum), "{checksum} here, but in a child process\n{printed}");

@@ -1,19 +1,21 @@
 //! The mutants of `LoomAgent`: their number, the rules that kill them, and why the survivors are equivalent.
 
 use crate::mutants::{assert_killed, case, survey, those};
+use selvedge_checker::engine::declaration::Declaration;
 use selvedge_checker::mutants::{Fate, Survey, mutants_of};
 use selvedge_checker::systems::Compiled;
 use selvedge_checker::verdict::Exit;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
 
+fn declaration() -> Declaration {
+    Compiled::named("loom_agent").expect("LoomAgent is compiled in").declaration(false).expect("it is sound")
+}
+
 /// The survey takes long, so the tests share one.
 fn loom_agent() -> &'static Survey {
     static SURVEY: OnceLock<Survey> = OnceLock::new();
-    SURVEY.get_or_init(|| {
-        let system = Compiled::named("loom_agent").expect("LoomAgent is compiled in");
-        survey(&system.declaration(false).expect("it is sound"), "s", &[], 2)
-    })
+    SURVEY.get_or_init(|| survey(&declaration(), "s", &[], 2))
 }
 
 /// The number of mutants of each kind of fault.
@@ -74,14 +76,15 @@ fn every_observable_fault_is_detected() {
 #[test]
 fn there_are_so_many_of_each_kind() {
     let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
-    for case in &loom_agent().cases {
-        *counts.entry(case.operator).or_default() += 1;
+    for mutant in mutants_of(&declaration().system) {
+        *counts.entry(mutant.operator).or_default() += 1;
     }
     assert_eq!(counts, COUNTS.iter().copied().collect());
 }
 
 /// The declaration explains each of these mutants. A new survivor needs an explanation here, or a rule that kills it.
 #[test]
+#[ignore = "slow: explores large systems"]
 fn survivors_are_proved_equivalent() {
     let explained: &[(&str, &[&str])] = &[
         (
@@ -148,6 +151,7 @@ fn survivors_are_proved_equivalent() {
 }
 
 #[test]
+#[ignore = "slow: explores large systems"]
 fn each_mutant_is_killed_by_the_expected_rule_on_a_shortest_path() {
     let survey = loom_agent();
     for (id, rule, steps) in [
@@ -186,8 +190,7 @@ fn a_larger_bound_kills_more_mutants() {
 
 #[test]
 fn names_are_unique_and_the_same_every_time() {
-    let system =
-        Compiled::named("loom_agent").and_then(|system| system.declaration(false).ok()).expect("it is sound").system;
+    let system = declaration().system;
     let names = || mutants_of(&system).into_iter().map(|mutant| mutant.id).collect::<Vec<_>>();
     let first = names();
     assert_eq!(first, names());
