@@ -2,6 +2,8 @@
 
 # Everything is built only once, so incremental compilation would only cost time and disk space.
 export CARGO_INCREMENTAL=0
+# Huge pages in the allocator of rustc save about a twentieth of its time.
+export MALLOC_CONF=thp:always,metadata_thp:always
 
 # step COMMAND...: runs a command, and prints its cost
 step() {

@@ -169,6 +169,43 @@ fn no_crate_of_ours_runs_code_while_it_is_built_or_is_unsafe() {
     }
 }
 
+/// Manifests turn off empty test targets and debug assertions, which cost time. Nothing that is added later may then be skipped.
+#[test]
+fn no_test_or_assertion_is_turned_off() {
+    let workspace = include_str!("../../Cargo.toml");
+    let ours = packages(WORKSPACES[0]).into_iter().filter(|package| package["source"].is_null());
+    for package in ours.filter(|package| !is_released(package)) {
+        let name = package["name"].as_str().expect("a name");
+        let targets = package["targets"].as_array().expect("targets");
+        let is_library = |target: &&serde_json::Value| ["lib", "proc-macro"].iter().any(|it| target["kind"][0] == *it);
+        let Some(library) = targets.iter().find(is_library) else { continue };
+        let folder = Path::new(library["src_path"].as_str().expect("a path")).parent().expect("a folder");
+        for path in sources(folder) {
+            let text = std::fs::read_to_string(&path).expect("it is text");
+            let place = path.display();
+            let has_tests = text.contains("#[cfg(test)]");
+            assert!(library["test"] == true || !has_tests, "{place} has tests: remove `test = false` from {name}");
+            let mut opening_fences =
+                text.lines().filter(|line| line.contains("// ```") || line.contains("//! ```")).step_by(2);
+            let has_examples = opening_fences
+                .any(|line| ["```", "rust", "no_run", "compile_fail"].iter().any(|it| line.ends_with(it)));
+            assert!(
+                library["doctest"] == true || !has_examples,
+                "{place} has examples: remove `doctest = false` from {name}"
+            );
+            // This assertion is for users of the public type. Expected outputs cover our own tables.
+            if path.ends_with("docgen/markdown/table.rs") {
+                continue;
+            }
+            let setting = format!("{name}.debug-assertions = true");
+            assert!(
+                workspace.contains(&setting) || !text.contains("debug_assert"),
+                "{place} needs `{setting}` in Cargo.toml"
+            );
+        }
+    }
+}
+
 /// Returns true if a file, apart from its tests, uses `std` types that share data between threads.
 fn shares(text: &str) -> bool {
     let text = text.split("\n#[cfg(test)]\nmod ").next().unwrap_or_default();

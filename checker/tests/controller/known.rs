@@ -86,16 +86,16 @@ fn two_workloads_at_once_are_known() {
 }
 
 /// The larger bounds, which take minutes without optimisation. The largest bound runs in parallel with the others.
-#[cfg_attr(not(debug_assertions), test)]
-#[cfg_attr(debug_assertions, allow(dead_code, reason = "it is a test only where the code is optimised"))]
+#[cfg_attr(feature = "test-large-bounds", test)]
+#[cfg_attr(not(feature = "test-large-bounds"), allow(dead_code, reason = "it needs an optimised build"))]
 fn larger_bounds_are_known() {
     assert_size(Policy::Published, "stale", (42_964, 363_628, 28));
     assert_size(Policy::Steady, "stale", (228_776, 1_815_812, 33));
     assert_size(Policy::Published, "full", (228_160, 2_630_745, 31));
 }
 
-#[cfg_attr(not(debug_assertions), test)]
-#[cfg_attr(debug_assertions, allow(dead_code, reason = "it is a test only where the code is optimised"))]
+#[cfg_attr(feature = "test-large-bounds", test)]
+#[cfg_attr(not(feature = "test-large-bounds"), allow(dead_code, reason = "it needs an optimised build"))]
 fn the_largest_bound_is_known() {
     assert_size(Policy::Steady, "full", (2_893_100, 32_884_425, 51));
 }

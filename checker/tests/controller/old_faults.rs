@@ -113,8 +113,8 @@ fn each_earlier_fault_violates_a_rule_by_its_shortest_path() {
 }
 
 /// In larger bounds, where the code is optimised: otherwise they take a minute.
-#[cfg_attr(not(debug_assertions), test)]
-#[cfg_attr(debug_assertions, allow(dead_code, reason = "it is a test only where the code is optimised"))]
+#[cfg_attr(feature = "test-large-bounds", test)]
+#[cfg_attr(not(feature = "test-large-bounds"), allow(dead_code, reason = "it needs an optimised build"))]
 fn each_earlier_fault_is_found_in_larger_bounds() {
     assert_found(|bound| bound != "small");
 }

@@ -79,10 +79,10 @@ fn t_is_two_names_that_do_not_touch_each_other() {
 /// The largest bound runs with one engine in builds without optimisation, because it takes seconds there.
 #[test]
 fn m_is_known() {
-    if cfg!(debug_assertions) {
-        assert_known(&M, &[EngineChoice::Exact], None);
-    } else {
+    if cfg!(feature = "test-large-bounds") {
         assert_known(&M, &ENGINES, Some(EngineChoice::Exact));
+    } else {
+        assert_known(&M, &[EngineChoice::Exact], None);
     }
 }
 

@@ -10,8 +10,7 @@ use std::{env, fs, thread};
 const IN_ONE: usize = 50;
 
 /// The settings of a long run. They pay off only there, because other tests cannot share the dependencies then.
-const LONG_PROFILE: &str =
-    "panic = \"abort\"\ndebug-assertions = false\ncodegen-units = 1\npackage.\"*\".opt-level = 1\n";
+const LONG_PROFILE: &str = "panic = \"abort\"\ncodegen-units = 1\npackage.\"*\".opt-level = 1\n";
 
 /// A temporary package of programs. Each must succeed and print a number.
 pub(crate) struct Programs<'a, T> {

@@ -146,7 +146,7 @@ impl MachineBuilder<'_> {
         };
         for field in change.clears {
             let fits = write(&self.shapes[table][field.0], &Symbolic::Nothing, &mut put);
-            debug_assert!(fits, "absence fits every shape");
+            assert!(fits, "absence fits every shape");
         }
         for set in change.sets {
             if !write(&self.shapes[table][set.field.0], &scope.source(&set.value)?, &mut put) {

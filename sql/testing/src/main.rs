@@ -29,7 +29,7 @@ async fn main() -> Result<(), Box<dyn Error>> {
             print!("{log}");
             eprintln!("charges: {summary}");
         }
-        ["charge-worker", url, provider] => charges::worker(url, provider).await,
+        ["charge-worker", url, provider] => Box::pin(charges::worker(url, provider)).await,
         ["timer-worker", url] => timers::worker(url).await,
         _ => {
             return Err("expected `load COMMANDS`, `kills COUNT`, `throughput ROUNDS`, `timer-kills COUNT PENDING`, \

@@ -28,10 +28,7 @@ impl Parents {
         while self.sums.len() <= sum / 64 {
             self.sums.push(0);
         }
-        debug_assert!(
-            self.sums.len() == sum / 64 + 1 && self.sums[sum / 64] >> (sum % 64) == 0,
-            "parents are in order"
-        );
+        assert!(self.sums.len() == sum / 64 + 1 && self.sums[sum / 64] >> (sum % 64) == 0, "parents are in order");
         self.sums[sum / 64] |= 1 << (sum % 64);
         self.len += 1;
     }

@@ -137,7 +137,7 @@ impl Terms {
         let mut terms = Self::default();
         let truth = |holds| Constant::Value(Value::Bool(holds));
         let first = [truth(false), truth(true), Constant::Absent, Constant::Error].map(|value| terms.constant(value));
-        debug_assert_eq!(first, [Term::FALSE, Term::TRUE, Term::ABSENT, Term::ERROR]);
+        assert_eq!(first, [Term::FALSE, Term::TRUE, Term::ABSENT, Term::ERROR]);
         terms.data[Term::ERROR.0 as usize].may_fail = true;
         terms
     }
