@@ -5,13 +5,14 @@ use std::path::Path;
 
 #[test]
 fn every_path_of_a_released_report_is_replayed() {
-    assert_eq!(replayed("released/0068c49/report.json"), 8);
-    assert_eq!(replayed("released/30538c1/report.json"), 1);
+    assert_eq!(replayed(".", "released/0068c49/report.json"), 8);
+    assert_eq!(replayed(".", "released/30538c1/report.json"), 1);
+    assert_eq!(replayed("released/e58821b2", "report.json"), 1);
 }
 
-/// Replays every path of a report, and returns their number.
-fn replayed(file: &str) -> usize {
-    let root = Path::new(TESTS).join("../..");
+/// Replays every path of a report in the folder in which it was written, and returns their number.
+fn replayed(folder: &str, file: &str) -> usize {
+    let root = Path::new(TESTS).join("../..").join(folder);
     let text = std::fs::read_to_string(root.join(file)).expect("the report is in the repository");
     let report: serde_json::Value = serde_json::from_str(&text).expect("it is JSON");
     let systems = report["systems"].as_array().expect("systems");
