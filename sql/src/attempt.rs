@@ -80,7 +80,7 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
                 problem: "an idempotency key has 1 to 1000 bytes and no U+0000",
             });
         }
-        let mut locks = Locks::new(B::DIALECT, S::SYSTEM, S::LAYOUT, self.key.map(|key| [self.keys, key]));
+        let mut locks = Locks::new(B::DIALECT, S::SYSTEM, S::layout(), self.key.map(|key| [self.keys, key]));
         let mut was_key_taken = false;
         loop {
             let mut execution = Execution::<S>::new(self.command.clone());
@@ -121,7 +121,7 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
         let mut has_snapshot = false;
         loop {
             for chunk in selections.chunks(MOST_PARTS) {
-                let mut query = Query::new(B::DIALECT, S::LAYOUT);
+                let mut query = Query::new(B::DIALECT, S::layout());
                 if is_first {
                     query.versions(S::SYSTEM, self.owner);
                     self.key.inspect(|key| query.request(self.keys, key));
@@ -149,7 +149,7 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
                 }
                 for cells in rows.into_iter().filter(|cells| cells[0].as_deref() != Some(VERSION)) {
                     let selection = &chunk[tag_index(cells[0].as_deref())];
-                    let table = &S::LAYOUT.tables[selection.read.table];
+                    let table = &S::layout().tables[selection.read.table];
                     cell::load_row(table, cells.into_iter().skip(1), |row| execution.supply(selection, row))?;
                 }
             }
@@ -181,7 +181,7 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
         written.map_err(|error| Self::explain(error, &addressed, &changes, has_snapshot))?;
         // The triggers of a backfill change rows on purpose.
         if self.reads_back && !is_converting {
-            read_back::check::<B>(connection, S::LAYOUT, &changes).await?;
+            read_back::check::<B>(connection, S::layout(), &changes).await?;
         }
         Ok(Executed { reply, changes })
     }
@@ -189,7 +189,7 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
     fn select(mut query: Query, selections: &[Selection]) -> Result<Query, Error> {
         for (tag, selection) in selections.iter().enumerate() {
             let read = selection.read;
-            let table = &S::LAYOUT.tables[read.table];
+            let table = &S::layout().tables[read.table];
             let filter = Filter::of(table, selection);
             // The row lock also detects a snapshot that is older than the row.
             let is_target = read.may_change && matches!(filter, Filter::Key(_));
@@ -240,7 +240,7 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
     ) -> Result<Writes, Error> {
         let (table, key) = Self::row(addressed);
         for change in changes {
-            let table = &S::LAYOUT.tables[change.table];
+            let table = &S::layout().tables[change.table];
             if let Some(row) = &change.after {
                 cell::check_nulls(table.name, row, |row| S::default().load(table.entity, row))?;
             }
@@ -280,7 +280,7 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
 
     /// The table and the key of the addressed row.
     fn row(addressed: &Selection) -> (&'static Table, &Value) {
-        (&S::LAYOUT.tables[addressed.read.table], addressed.equal.as_ref().map_or(&Value::Null, |(_, key)| key))
+        (&S::layout().tables[addressed.read.table], addressed.equal.as_ref().map_or(&Value::Null, |(_, key)| key))
     }
 
     /// Classifies the failure of a write.
@@ -292,7 +292,7 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
             return Error::Row { table: table.name, key: key.to_string(), problem }.into();
         }
         // A row or an idempotency key has appeared that the command did not see.
-        let is_read = |name| name == "selvedge_requests" || S::LAYOUT.tables.iter().any(|table| table.name == name);
+        let is_read = |name| name == "selvedge_requests" || S::layout().tables.iter().any(|table| table.name == name);
         if refusal.is_unique_violation()
             && refusal.constraint().is_some_and(|name| name.ends_with("_pkey"))
             && refusal.table().is_some_and(is_read)
@@ -310,10 +310,10 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
 
     fn long_indexed_column(change: &RowChange) -> Option<&'static str> {
         let row = change.after.as_ref()?;
-        let columns = S::LAYOUT.tables[change.table].columns.iter().enumerate();
+        let columns = S::layout().tables[change.table].columns.iter().enumerate();
         let values = S::QUERIES.iter().filter(|query| query.table == change.table).flat_map(|query| query.values);
         let is_sorted = |wire| values.clone().any(|value| value.path[0] == wire);
-        let indexed = columns.filter(|(index, it)| is_indexed(S::LAYOUT, change.table, *index) || is_sorted(it.wire));
+        let indexed = columns.filter(|(index, it)| is_indexed(S::layout(), change.table, *index) || is_sorted(it.wire));
         let sizes = indexed.filter_map(|(_, column)| Some((row.get(column.wire)?.to_string().len(), column.name)));
         // The index of a view has several columns, which can be too long together.
         let is_long = sizes.clone().map(|(size, _)| size).sum::<usize>() > INDEXABLE_BYTES;

@@ -57,7 +57,7 @@ impl Clock {
         &self,
         connection: &mut B::Connection,
     ) -> sqlx::Result<Timestamp> {
-        let mut query = Query::new(B::DIALECT, S::LAYOUT);
+        let mut query = Query::new(B::DIALECT, S::layout());
         self.ask(&mut query);
         let is_local = query.statement.text.is_empty();
         Ok(self.take(&mut if is_local { Vec::new() } else { fetch::<B>(connection, query.statement).await? }))

@@ -58,7 +58,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
             let mut connection = pool.acquire().await?;
             let mut guard = Guard::<B>::for_reading(&mut connection).await?;
             schema::verify::<S, B>(guard.connection()).await?;
-            read_back::is_needed::<B>(guard.connection(), S::LAYOUT).await?
+            read_back::is_needed::<B>(guard.connection(), S::layout()).await?
         };
         Ok(Self {
             clock: Arc::new(Clock::new(None)),

@@ -48,7 +48,7 @@ pub(crate) async fn read<S: Persistent, B: Backend>(
     connection: &mut B::Connection,
     request: &PageRequest,
 ) -> Result<Page<Value>, Error> {
-    let table = &S::LAYOUT.tables[request.layout().table];
+    let table = &S::layout().tables[request.layout().table];
     let ranges = request.ranges();
     if ranges.is_empty() {
         return Ok(request.finish(Vec::new()));

@@ -115,13 +115,13 @@ pub(crate) fn tag_index(tag: Option<&str>) -> usize {
 
 /// Reads all rows of a system in one statement.
 pub(crate) async fn all_rows<S: Persistent, B: Backend>(connection: &mut B::Connection) -> Result<S, Error> {
-    let mut query = Query::new(B::DIALECT, S::LAYOUT);
-    for (index, table) in S::LAYOUT.tables.iter().enumerate() {
+    let mut query = Query::new(B::DIALECT, S::layout());
+    for (index, table) in S::layout().tables.iter().enumerate() {
         query.rows(index, table, Filter::All, &[], RowLock::None)?;
     }
     let mut store = S::default();
     for cells in fetch::<B>(connection, query.statement).await? {
-        let table = &S::LAYOUT.tables[tag_index(cells[0].as_deref())];
+        let table = &S::layout().tables[tag_index(cells[0].as_deref())];
         cell::load_row(table, cells.into_iter().skip(1), |row| store.load(table.entity, &row))?;
     }
     Ok(store)

@@ -18,7 +18,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
     /// If the row is illegal, or the database fails.
     pub async fn find<R: StoredRow<Store = S>>(&self, key: &R::Key) -> Result<Option<R>, Error> {
         let key = wire::to_value(key).map_err(|error| Error::Request(error.into()))?;
-        self.row(&S::LAYOUT.tables[R::TABLE], &key, |row| wire::from_value(&row)).await
+        self.row(&S::layout().tables[R::TABLE], &key, |row| wire::from_value(&row)).await
     }
 
     /// Like [`find`](Self::find), with the name of the entity and the key in its wire format.
@@ -26,7 +26,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
     /// # Errors
     /// As [`find`](Self::find), and if the entity is unknown.
     pub async fn get<Row: Decode>(&self, entity: &str, key: impl Into<Value>) -> Result<Option<Row>, Error> {
-        let table = S::LAYOUT.tables.iter().find(|table| table.entity == entity);
+        let table = S::layout().tables.iter().find(|table| table.entity == entity);
         let table = table.ok_or_else(|| Error::UnknownEntity(entity.to_owned()))?;
         self.row(table, &key.into(), |row| wire::from_value(&row)).await
     }
@@ -36,7 +36,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
     /// # Errors
     /// As [`find`](Self::find).
     pub async fn read_row(&self, request: &RowRequest) -> Result<Option<Value>, Error> {
-        let table = &S::LAYOUT.tables[request.table()];
+        let table = &S::layout().tables[request.table()];
         let admitted = |row| request.admits(&row).then(|| checked::<S>(table, row)).transpose();
         Ok(self.row(table, request.key(), admitted).await?.flatten())
     }
@@ -46,7 +46,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
     #[must_use]
     pub fn columns<R: StoredRow<Store = S>>(&self, alias: &'static str) -> String {
         let mut sql = Statement::new(B::DIALECT);
-        for (index, column) in mapping::all_leaves(&S::LAYOUT.tables[R::TABLE]).enumerate() {
+        for (index, column) in mapping::all_leaves(&S::layout().tables[R::TABLE]).enumerate() {
             // With the name of the column, `ORDER BY` would sort by this text instead of the stored value.
             cell_of(sql.push(if index == 0 { "" } else { ", " }), alias, column)
                 .push(" AS ")
@@ -60,7 +60,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
     /// # Errors
     /// If the row lacks these columns, or is illegal.
     pub fn decode<R: StoredRow<Store = S>>(&self, row: &B::Row) -> Result<R, Error> {
-        let table = &S::LAYOUT.tables[R::TABLE];
+        let table = &S::layout().tables[R::TABLE];
         let cells = (0..mapping::all_leaves(table).count()).map(|index| B::cell(row, &own_name::<R>(index)));
         let cells = cells.collect::<Result<Vec<_>, _>>().map_err(|_| Error::Value {
             column: table.name,
@@ -75,7 +75,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
         key: &Value,
         load: impl FnOnce(Value) -> Result<T, WireError>,
     ) -> Result<Option<T>, Error> {
-        let mut query = Query::new(B::DIALECT, S::LAYOUT);
+        let mut query = Query::new(B::DIALECT, S::layout());
         query.rows(0, table, Filter::Key(key), &[], RowLock::None)?;
         let mut connection = self.pool().acquire().await?;
         let mut guard = Guard::<B>::for_reading(&mut connection).await?;

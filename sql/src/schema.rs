@@ -80,10 +80,10 @@ pub(crate) async fn verify<S: Persistent, B: Backend>(connection: &mut B::Connec
 }
 
 pub(crate) fn check_version<'a, S: Persistent>(accepted: impl Iterator<Item = &'a str> + Clone) -> Result<(), Error> {
-    if accepted.clone().any(|version| version == S::LAYOUT.version) {
+    if accepted.clone().any(|version| version == S::layout().version) {
         return Ok(());
     }
-    Err(Error::Version { system: S::SYSTEM, code: S::LAYOUT.version, schema: accepted.map(str::to_owned).collect() })
+    Err(Error::Version { system: S::SYSTEM, code: S::layout().version, schema: accepted.map(str::to_owned).collect() })
 }
 
 async fn versions<B: Backend>(connection: &mut B::Connection, system: &str) -> sqlx::Result<Vec<String>> {

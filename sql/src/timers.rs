@@ -108,7 +108,11 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
     /// Creates a worker for the commands with `due`.
     #[must_use]
     pub fn timers(&self) -> Timers<S, B> {
-        Timers { database: self.clone(), sweeps: vec![Sweep::default(); S::TIMERS.len()], short_waits_until: i64::MIN }
+        Timers {
+            database: self.clone(),
+            sweeps: vec![Sweep::default(); S::timer_views().len()],
+            short_waits_until: i64::MIN,
+        }
     }
 }
 
@@ -123,7 +127,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Timers<S, B> {
     pub async fn run_due(&mut self) -> Result<TimerRound, Error> {
         let Self { database, sweeps, short_waits_until } = self;
         let mut round = TimerRound { pause: pause::IDLE, ..TimerRound::default() };
-        for (view, sweep) in S::TIMERS.iter().zip(sweeps) {
+        for (view, sweep) in S::timer_views().iter().zip(sweeps) {
             let connection = &mut *database.pool().acquire().await?;
             let (now, page) = match next_page(database, connection, view, sweep).await {
                 Ok(found) => found,
@@ -200,7 +204,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Turn<'_, S, B> {
 
     async fn execute(&mut self, timer: &Cells, wait: Duration) -> Result<Sent, Error> {
         let view = self.view;
-        let table = &S::LAYOUT.tables[view.table];
+        let table = &S::layout().tables[view.table];
         let (command, key) = cell::load_row(table, timer[1..].iter().cloned(), |mut row| {
             let key = row[key_column(table).wire].take();
             Ok((wire::from_value(&json!({ view.command: { view.input: key } }))?, key))
@@ -232,7 +236,7 @@ fn instant(timer: &Cells) -> i64 {
 /// The instant that a view would list for a row of its table.
 fn instant_of_row<S: Persistent>(view: &TimerView, row: &Value) -> Option<i64> {
     let mut store = S::default();
-    store.load(S::LAYOUT.tables[view.table].entity, row).ok()?;
+    store.load(S::layout().tables[view.table].entity, row).ok()?;
     let is_of_view = |command: &S::Command| wire::to_value(command).is_ok_and(|json| json.get(view.command).is_some());
     store.timers().iter().find(|timer| is_of_view(&timer.command)).map(|timer| timer.at.millis())
 }
@@ -249,7 +253,7 @@ async fn next_page<S: Persistent<Reply: Decode>, B: Backend>(
         Some((start, _)) => *start,
         None => database.clock.read::<S, B>(guard.connection()).await?.millis(),
     };
-    let key = mapping::leaves(key_column(&S::LAYOUT.tables[view.table]));
+    let key = mapping::leaves(key_column(&S::layout().tables[view.table]));
     let order: String = key.iter().flat_map(|column| [", t.\"", column.name, "\""]).collect();
     let mut sql = Statement::new(B::DIALECT);
     sql.push("SELECT CAST(t.selvedge_due AS text)");
@@ -273,5 +277,5 @@ async fn next_page<S: Persistent<Reply: Decode>, B: Backend>(
 
 /// Returns true if the reply to a command with `due` is `not_due`. A system spells that outcome in one way.
 pub(crate) fn is_not_due<S: Persistent>(reply: &S::Reply) -> bool {
-    wire::to_value(reply).is_ok_and(|reply| S::TIMERS.iter().any(|view| reply["outcome"] == view.not_due))
+    wire::to_value(reply).is_ok_and(|reply| S::timer_views().iter().any(|view| reply["outcome"] == view.not_due))
 }

@@ -46,7 +46,7 @@ pub struct Execution<S: Persistent> {
 impl<S: Persistent> Execution<S> {
     /// Starts the execution of a command.
     pub fn new(command: S::Command) -> Self {
-        Self { reads: PendingReads::new(S::LAYOUT, encode(&command)), command, store: S::default() }
+        Self { reads: PendingReads::new(S::layout(), encode(&command)), command, store: S::default() }
     }
 
     /// The footprint of the command.
@@ -65,7 +65,7 @@ impl<S: Persistent> Execution<S> {
     /// # Errors
     /// If the declaration does not allow the row.
     pub fn supply(&mut self, selection: &Selection, row: Value) -> Result<(), WireError> {
-        self.store.load(S::LAYOUT.tables[selection.read.table].entity, &row)?;
+        self.store.load(S::layout().tables[selection.read.table].entity, &row)?;
         self.reads.rows[selection.index].get_or_insert_default().push(row);
         Ok(())
     }
@@ -83,7 +83,7 @@ impl<S: Persistent> Execution<S> {
         assert!(self.next_selections().is_none(), "`{}` reads more rows", self.footprint().command);
         let before = self.store.clone();
         let reply = self.store.execute(self.command);
-        (reply, if before == self.store { Vec::new() } else { changes(S::LAYOUT, before.rows(), self.store.rows()) })
+        (reply, if before == self.store { Vec::new() } else { changes(S::layout(), before.rows(), self.store.rows()) })
     }
 }
 

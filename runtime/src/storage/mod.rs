@@ -16,6 +16,21 @@ pub trait Persistent: Store {
 
     /// One entry for each command with `due`, in declared order.
     const TIMERS: &'static [TimerView] = &[];
+
+    /// Returns [`LAYOUT`](Self::LAYOUT). `selvedge-sql` asks this function, so that its tests can run declarations that
+    /// are drawn at run time.
+    #[doc(hidden)]
+    #[must_use]
+    fn layout() -> &'static StorageLayout {
+        Self::LAYOUT
+    }
+
+    /// Returns [`TIMERS`](Self::TIMERS), for the same reason.
+    #[doc(hidden)]
+    #[must_use]
+    fn timer_views() -> &'static [TimerView] {
+        Self::TIMERS
+    }
 }
 
 /// A row of an entity in any state, such as `AnyBooking`. `lifecycle!` implements it.

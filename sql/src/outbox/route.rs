@@ -38,7 +38,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
                 Err(error) if error.is_lock_timeout() || matches!(error, Error::Conflict(_)) => {}
                 result => return result,
             }
-            let mut locks = Locks::new(B::DIALECT, S::SYSTEM, S::LAYOUT, None);
+            let mut locks = Locks::new(B::DIALECT, S::SYSTEM, S::layout(), None);
             locks.want_system();
             first_statement = Some(locks::statement(&locks.take_missing()));
         }

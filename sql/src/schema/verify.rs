@@ -13,7 +13,7 @@ const MOST_NAME_BYTES: usize = 63;
 pub(super) async fn tables<S: Persistent, B: Backend>(connection: &mut B::Connection) -> Result<(), Error> {
     let fingerprints = fingerprints::<S, B>(connection).await?;
     let mut found: Vec<(&'static str, String)> = Vec::new();
-    for table in S::LAYOUT.tables {
+    for table in S::layout().tables {
         let mut problems = column_problems::<B>(connection, table).await?;
         if problems.is_empty() {
             let stored = fingerprints.iter().find(|it| cell(it, 0) == table.name).map(|it| cell(it, 1));
@@ -30,7 +30,7 @@ pub(super) async fn tables<S: Persistent, B: Backend>(connection: &mut B::Connec
                  `selvedge migrate` leads to one)",
                 query.sql_view, query.name
             );
-            found.push((S::LAYOUT.tables[query.table].name, problem));
+            found.push((S::layout().tables[query.table].name, problem));
         }
     }
     let mut found = found.into_iter();
@@ -44,18 +44,18 @@ async fn missing_views<S: Persistent, B: Backend>(
     connection: &mut B::Connection,
 ) -> sqlx::Result<Vec<(&'static str, String)>> {
     let mut missing = Vec::new();
-    for view in S::TIMERS {
+    for view in S::timer_views() {
         if columns::<B>(connection, view.name).await?.is_empty() {
             missing.push(view);
         }
     }
-    let table = |view: &TimerView| S::LAYOUT.tables[view.table].name;
+    let table = |view: &TimerView| S::layout().tables[view.table].name;
     // The name of a view depends on the version too. Only a view that exists shows that the version is not the cause.
-    if let Some(first) = missing.first().filter(|_| missing.len() == S::TIMERS.len()) {
+    if let Some(first) = missing.first().filter(|_| missing.len() == S::timer_views().len()) {
         let problem = format!(
             "lacks the views for the timers of version \"{}\" (only `selvedge migrate` leads to a new version, and a \
              new or changed timer needs one)",
-            S::LAYOUT.version
+            S::layout().version
         );
         return Ok(vec![(table(first), problem)]);
     }
@@ -201,7 +201,7 @@ async fn fingerprints<S: Persistent, B: Backend>(connection: &mut B::Connection)
         return Ok(Vec::new());
     }
     let text = "SELECT \"table\", fingerprint FROM selvedge_fingerprints WHERE system = $1 AND version = $2";
-    B::fetch(connection, text.into(), vec![Some(S::SYSTEM.into()), Some(S::LAYOUT.version.into())]).await
+    B::fetch(connection, text.into(), vec![Some(S::SYSTEM.into()), Some(S::layout().version.into())]).await
 }
 
 /// The name and the type of each column of a table.
