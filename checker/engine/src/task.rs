@@ -49,7 +49,7 @@ pub struct Task {
 impl Task {
     /// Returns the worlds in which the search starts, without commands in flight.
     pub(crate) fn first_states(&self) -> impl Iterator<Item = SystemState> {
-        self.first.iter().cloned().map(SystemState::idle)
+        self.first.iter().map(|store| SystemState::first(store.clone(), &self.system))
     }
 
     /// Returns true if the search starts in one world, and that has no rows.

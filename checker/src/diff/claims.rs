@@ -48,6 +48,8 @@ pub(super) fn list(Versions { old, new }: Versions<'_>) -> Vec<DiffClaim<'_>> {
         // Both versions are services alone. `Claim::OutsideRule` compares what the rest promises.
         boundary: _,
         declared: _,
+        // It follows from the constants, which are compared where they stand.
+        clock_start: _,
         // These are in no message.
         version: _,
         docs: _,

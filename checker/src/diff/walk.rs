@@ -14,7 +14,7 @@ use super::{Comparison, Deadline, Versions};
 use fastrand::Rng;
 use selvedge_engine::support::numbers::grouped;
 use selvedge_spec::interpret::{self, Input, RowChange, Value, World, wire};
-use selvedge_spec::ir::{Bound, CLOCK_START, CommandId, EntityId, System, Type};
+use selvedge_spec::ir::{Bound, CommandId, EntityId, System, Type};
 
 /// The number of worlds in which a search tries its subject, unless the options say otherwise.
 const DEFAULT_WORLDS: usize = 100_000;
@@ -73,7 +73,13 @@ impl<'a> ExampleSearch<'a> {
             let bound = bound.filter(|_| random.bool());
             let hints = random.choice(hints).filter(|_| random.bool()).copied().unwrap_or_default();
             let first = first[random.usize(..first.len())].clone();
-            let run = Run { leader, first, path: Vec::new(), instants: Vec::new(), now: CLOCK_START };
+            let run = Run {
+                leader,
+                first,
+                path: Vec::new(),
+                instants: Vec::new(),
+                now: self.versions.old.clock_start.min(self.versions.new.clock_start),
+            };
             self.left -= 1;
             self.walk(run, bound, &mut Habits::new(random.fork(), leader, &constants, hints, length), notes);
         }

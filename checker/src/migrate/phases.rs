@@ -184,6 +184,9 @@ impl<'a> Phases<'a> {
         }
         let (rule, reason) = ("events_rebuild_rows", String::new());
         system.exemptions.push(Exemption { rule, part: ExemptPart::System, reason });
+        // The defaults of the migration can name instants too.
+        let starts = [self.union.old.clock_start, self.union.new.clock_start];
+        system.clock_start = starts.into_iter().fold(system.start_before_constants(None), i64::min);
         forget_analysis(&mut system);
         system.entities.iter_mut().for_each(|entity| entity.is_resettable &= self.purpose == Purpose::Runs);
         Ok(system)

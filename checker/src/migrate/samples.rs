@@ -3,7 +3,7 @@
 use super::union::range;
 use jiff::{SignedDuration, Timestamp};
 use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::{CLOCK_START, Expr, Literal, RuleBody, System, Type, TypeKind};
+use selvedge_spec::ir::{Expr, Literal, RuleBody, System, Type, TypeKind};
 use selvedge_spec::storage::record_fields;
 
 /// Values to try, the most promising first.
@@ -19,8 +19,9 @@ impl Samples {
     pub(super) fn new(versions: [&System; 2], numbers: &[i64]) -> Self {
         let mut samples = Self { numbers: [numbers, &[1, 2]].concat(), ..Self::default() };
         if versions.iter().any(|system| system.reads_clock()) {
+            let start = versions[0].clock_start.min(versions[1].clock_start);
             // Instants of 1970 would all lie in the past.
-            [-1, 1].into_iter().for_each(|days| samples.add(Value::instant((CLOCK_START + days * 86_400_000).into())));
+            [-1, 1].into_iter().for_each(|days| samples.add(Value::instant((start + days * 86_400_000).into())));
         }
         let rules = versions.iter().flat_map(|system| &system.rules).flat_map(|rule| match &rule.body {
             RuleBody::World(condition) => vec![condition],

@@ -65,8 +65,9 @@ pub fn replay(
     // The saved path determines the number of commands in flight, so no smaller limit applies.
     let late = vec![count; system.entities.len()].into();
     let session = first_world(system, saved).and_then(|first| {
-        let input =
-            SessionInput { system: Arc::clone(system), commands: distinct(&commands), late, first, bound: None };
+        // The waits of the path count from its own start, whichever instants the declaration names by now.
+        let system = Arc::new(System { clock_start: saved.clock_start, ..System::clone(system) });
+        let input = SessionInput { system, commands: distinct(&commands), late, first, bound: None };
         start_session(&input).map(|session| (input, session))
     });
     let (input, session) = match session {

@@ -4,7 +4,6 @@ use super::{Replayed, SavedPath};
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::report::{Late, instant_text};
 use selvedge_spec::interpret::wire;
-use selvedge_spec::ir::CLOCK_START;
 use std::fmt::Write as _;
 
 /// The source of a test that executes the path on this store and expects the current result.
@@ -14,7 +13,7 @@ pub fn promoted(declaration: &Declaration, saved: &SavedPath, replayed: &Replaye
     let type_name = store.rsplit("::").next().unwrap_or(store);
     let mut steps = String::new();
     let mut instants = String::new();
-    let mut now = CLOCK_START;
+    let mut now = saved.clock_start;
     // A command in flight changes nothing before its delivery.
     for step in replayed.steps.iter().filter(|step| step.told.late != Some(Late::Issued)) {
         if let Some(time) = step.told.passes_ms {

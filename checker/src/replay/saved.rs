@@ -4,6 +4,7 @@ use crate::controller::reconcile::Policy;
 use clap::ValueEnum;
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::report::{FirstRowReport, Late, StepReport};
+use selvedge_spec::ir::CLOCK_START;
 use selvedge_spec::names::nearest;
 use serde::{Deserialize, Serialize};
 use serde_json::Value as Json;
@@ -20,6 +21,8 @@ pub struct SavedPath {
     pub leads_to: String,
     /// The rows of the world in which it starts.
     pub start: Vec<FirstRowReport>,
+    /// The instant at which it starts, in milliseconds since 1970.
+    pub clock_start: i64,
     /// Its steps.
     pub steps: Vec<SavedStep>,
     /// The number of steps before the cycle, if the path is an infinite run.
@@ -62,6 +65,8 @@ struct PathFile<'a> {
     bound: &'a str,
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     start: &'a [FirstRowReport],
+    #[serde(skip_serializing_if = "Option::is_none")]
+    clock_start_ms: Option<i64>,
     steps: &'a [StepReport],
 }
 
@@ -74,7 +79,15 @@ pub fn saved(declaration: &Declaration, bound: &str, steps: &[StepReport]) -> St
 /// Writes a path that starts with these rows as a file.
 #[must_use]
 pub fn saved_from(declaration: &Declaration, bound: &str, start: &[FirstRowReport], steps: &[StepReport]) -> String {
-    let file = PathFile { schema_version: SCHEMA_VERSION, declaration: &declaration.path, bound, start, steps };
+    let clock_start_ms = Some(declaration.system.clock_start).filter(|start| *start != CLOCK_START);
+    let file = PathFile {
+        schema_version: SCHEMA_VERSION,
+        declaration: &declaration.path,
+        bound,
+        start,
+        clock_start_ms,
+        steps,
+    };
     let mut text = serde_json::to_string_pretty(&file).unwrap_or_default();
     text.push('\n');
     text
@@ -92,11 +105,38 @@ struct SinglePath {
     declaration: String,
     #[serde(default)]
     start: Vec<FirstRowReport>,
+    #[serde(default)]
+    clock_start_ms: ClockStart,
     steps: Vec<SavedStep>,
+}
+
+/// The start of a path's clock. A file names it only if it is earlier than usual.
+#[derive(Clone, Copy, Deserialize)]
+#[serde(try_from = "i64")]
+struct ClockStart(i64);
+
+impl Default for ClockStart {
+    fn default() -> Self {
+        Self(CLOCK_START)
+    }
+}
+
+impl TryFrom<i64> for ClockStart {
+    type Error = &'static str;
+
+    fn try_from(start: i64) -> Result<Self, Self::Error> {
+        if (0..=CLOCK_START).contains(&start) {
+            Ok(Self(start))
+        } else {
+            Err("`clock_start_ms` is not between 1970 and 2028")
+        }
+    }
 }
 
 #[derive(Deserialize)]
 struct SystemEntry {
+    #[serde(default)]
+    clock_start_ms: ClockStart,
     declaration: String,
     #[serde(default)]
     bound: String,
@@ -134,7 +174,7 @@ impl SavedPath {
             return Err(format!("it has schema version {found}, but this program reads version {SCHEMA_VERSION}"));
         }
         let Some(systems) = version.systems else {
-            let SinglePath { declaration, start, steps } =
+            let SinglePath { declaration, start, clock_start_ms, steps } =
                 SinglePath::deserialize(&json).map_err(|error| format!("{neither}: {error}"))?;
             if rule.is_some() {
                 return Err("it holds one path and no rules, so `--rule` chooses nothing".to_owned());
@@ -143,6 +183,7 @@ impl SavedPath {
                 declaration,
                 leads_to: "the saved path".to_owned(),
                 start,
+                clock_start: clock_start_ms.0,
                 steps,
                 loop_from: None,
                 in_loop: None,
@@ -179,7 +220,15 @@ impl RulePaths {
                     let what = if loop_from.is_some() { "the run that violates" } else { "the path to" };
                     let (declaration, leads_to) = (system.declaration.clone(), format!("{what} `{name}`"));
                     let in_loop = in_loop.clone();
-                    paths.with.push(SavedPath { declaration, leads_to, start, steps, loop_from, in_loop });
+                    paths.with.push(SavedPath {
+                        declaration,
+                        leads_to,
+                        start,
+                        clock_start: system.clock_start_ms.0,
+                        steps,
+                        loop_from,
+                        in_loop,
+                    });
                     paths.names.push(name);
                 }
             }

@@ -6,7 +6,7 @@ use selvedge_engine::report::{FirstRowReport, Report, StepReport, describe_path_
 use selvedge_engine::rules::{RuleInfo, rules_of};
 use selvedge_engine::state_graph::{Action, Delivery, PathStep};
 use selvedge_spec::interpret::{self, World};
-use selvedge_spec::ir::{CLOCK_START, System};
+use selvedge_spec::ir::System;
 use selvedge_spec::source;
 use std::sync::{Arc, OnceLock};
 
@@ -206,7 +206,7 @@ impl WebSession {
         }
         let mut before = first.rows.as_ref().ok();
         let mut steps = Vec::new();
-        let mut now = CLOCK_START;
+        let mut now = self.system().clock_start;
         for preview in &previews {
             let Some(rows) = before else { break };
             steps.extend(self.report(rows, preview, now));

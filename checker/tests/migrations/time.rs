@@ -31,6 +31,14 @@ fn a_changed_assumption_touches_the_rules_that_depend_on_its_command() {
 }
 
 #[test]
+fn a_migration_starts_before_the_instants_of_both_versions() {
+    let postdated = ("lent = now", r#"lent = max(now, "2026-06-01T00:00:00Z")"#);
+    let new = next(LOANS, &[postdated, ("l in Recalled && now < l.lent + 14d", "now < l.lent")]);
+    let options = if has_z3() { options(&["skip late"]) } else { without_solver(&["skip late"]) };
+    expect(LOANS, &new, &options, Exit::Violated, &["`early`: violated"]);
+}
+
+#[test]
 fn the_old_timer_fires_until_the_old_code_stops() {
     let new = next(LOANS, &[("14d", "21d")]);
     let path =

@@ -2,6 +2,7 @@
 
 mod brute_force;
 mod designs;
+mod hidden_bounds;
 mod limits;
 pub(crate) mod paths;
 mod proofs;

@@ -70,6 +70,7 @@ pub(crate) fn check(context: &Context, poisoned: NameSet, sink: &Sink, is_expand
         bounds: Vec::new(),
         rules: Vec::new(),
         exemptions: Vec::new(),
+        clock_start: crate::ir::CLOCK_START,
         boundary: None,
         declared: None,
     };
@@ -87,9 +88,13 @@ pub(crate) fn check(context: &Context, poisoned: NameSet, sink: &Sink, is_expand
     facts::analyse(context, &mut system, &sound, &by_entity, &scope);
     (0..system.commands.len()).filter(|id| sound[*id]).for_each(|id| overflow::check(&system, CommandId(id), &scope));
     system.views = views::views(context, &scope, &styles, &system, &members);
-    system.bounds = bounds::bounds(context, &scope, &system, &members);
+    let (bounds, earliest_in_bounds) = bounds::bounds(context, &scope, &system, &members);
+    system.bounds = bounds;
     system.rules = rules::rules(context, &scope, &system, &members);
     boundary::draw(context, &mut system, &scope);
+    if sink.count() == 0 {
+        bounds::start_clock(context, &scope, &mut system, &members, earliest_in_bounds);
+    }
     messages::check_emissions(&system, &scope);
     lints::missing_causation(context, &scope);
     if sink.count() == 0 && !system.supplied.is_empty() {

@@ -192,6 +192,14 @@ impl<'a> GlobalScope<'a> {
         self.references.borrow_mut().declared.push((name.at, declared));
     }
 
+    /// Resolves something a second time, without recording its references again.
+    pub(super) fn resolve_again<T>(&self, resolve: impl FnOnce() -> T) -> T {
+        let known = self.references.take();
+        let resolved = resolve();
+        self.references.replace(known);
+        resolved
+    }
+
     /// Records the name that a condition binds to a row.
     pub(super) fn add_row_name(&self, name: &Name, entity: EntityId) {
         self.references.borrow_mut().rows.push((name.clone(), entity));

@@ -5,6 +5,7 @@
 //! [`System`] every id is in range and every name is resolved.
 
 mod binders;
+mod clock_start;
 mod command;
 mod edit_paths;
 mod expr;
@@ -144,6 +145,9 @@ pub struct System {
     pub rules: Vec<Rule>,
     /// The parts of the declaration to which a built-in rule does not apply.
     pub exemptions: Vec<Exemption>,
+    /// The clock in the first worlds of a check, which `now` means in a bound: [`CLOCK_START`], or the start of an
+    /// earlier leap year if the declaration names an instant that needs it.
+    pub clock_start: i64,
     /// The end of the service's own items, if the declaration has an `outside` block.
     pub boundary: Option<Boundary>,
     /// The declaration as written, if this system is derived from it: see [`System::with_messages`].

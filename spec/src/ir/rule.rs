@@ -103,7 +103,7 @@ pub struct Bound {
     /// The keys of each entity, indexed by [`EntityId`].
     pub keys: Vec<Vec<Literal>>,
     /// The values of each input, indexed by [`CommandId`](super::CommandId) and input. `None` is absent. For the input
-    /// that addresses the row, these are some of `keys`.
+    /// that addresses the row, these are some of `keys`. A timer also has the keys of rows that an `also` creates.
     pub inputs: Vec<Vec<Vec<Option<Literal>>>>,
     /// The number of commands to one row that can be in flight at the same time, indexed by [`EntityId`].
     pub late: Vec<usize>,

@@ -5,7 +5,7 @@ use super::{
     ValueExpr, View,
 };
 
-/// The clock in the first worlds of a check: `2028-01-01T00:00:00Z`, the start of a leap year.
+/// The latest [start of the clock](System::clock_start) in a check: `2028-01-01T00:00:00Z`, the start of a leap year.
 pub const CLOCK_START: i64 = 1_830_297_600_000;
 
 /// An instant. Except for [`Time::Instant`] it is a number: the milliseconds since the Unix epoch.

@@ -59,6 +59,7 @@ pub(crate) fn desk() -> System {
         bounds: vec![bound()],
         rules: Vec::new(),
         exemptions: Vec::new(),
+        clock_start: selvedge_spec::ir::CLOCK_START,
         boundary: None,
         declared: None,
     }

@@ -150,8 +150,8 @@ impl Session {
     /// The only first world, or one without rows if the first step chooses among several.
     fn initial(&self) -> SystemState {
         match &*self.task.first {
-            [first] => SystemState::idle(first.clone()),
-            _ => SystemState::idle(self.task.subject.first()),
+            [first] => SystemState::first(first.clone(), &self.task.system),
+            _ => SystemState::first(self.task.subject.first(), &self.task.system),
         }
     }
 
@@ -174,7 +174,7 @@ impl Session {
     fn choose(&self, act: Action) -> (Option<SystemState>, StepPreview) {
         let (graph, _) = Lockstep::new(&self.task).finish();
         let lights = rule_statuses(&self.task.system, &graph, RuleScope::Step);
-        let first = self.task.first.get(act.command as usize).cloned().map(SystemState::idle);
+        let first = self.task.first_states().nth(act.command as usize);
         let answered = match &first {
             Some(world) => Ok((None, self.view_state(world))),
             None => Err("there is no such first world".to_owned()),

@@ -30,6 +30,8 @@ struct SystemEntry<'a> {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     assumptions: Vec<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
+    clock_start_ms: Option<i64>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     orbits: Option<u64>,
     verdict: Verdict,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -132,6 +134,7 @@ fn system(report: &Report) -> SystemEntry<'_> {
         subject: report.subject,
         method: &report.method,
         assumptions: report.assumptions(),
+        clock_start_ms: report.early_clock_start(),
         orbits: report.orbits,
         verdict: report.verdict,
         incomplete: report.incomplete.as_deref(),

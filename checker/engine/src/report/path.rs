@@ -5,7 +5,7 @@ use crate::report::{FirstRowReport, first_rows_text, time};
 use crate::state_graph::Delivery;
 use crate::state_graph::PathStep;
 use selvedge_spec::interpret::{self, Input, Row, RowEvent, Value, World, wire};
-use selvedge_spec::ir::{CLOCK_START, CommandId, Effect, Entity, EntityId, Field, Outcome, Payload, System, View};
+use selvedge_spec::ir::{CommandId, Effect, Entity, EntityId, Field, Outcome, Payload, System, View};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
@@ -163,7 +163,7 @@ pub struct ChangedRow {
 /// Describes each step of a path. If a step has no recorded world after it, the interpreter computes one.
 #[must_use]
 pub fn describe_path(declaration: &Declaration, commands: &[(CommandId, Input)], path: &[PathStep]) -> Vec<StepReport> {
-    describe_path_from(declaration, commands, path, CLOCK_START)
+    describe_path_from(declaration, commands, path, declaration.system.clock_start)
 }
 
 /// Does the same as [`describe_path`] for a path that starts at this instant.

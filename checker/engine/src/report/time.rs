@@ -3,6 +3,7 @@
 use crate::report::{Report, StepReport};
 use crate::support::numbers::grouped;
 use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::CLOCK_START;
 use selvedge_spec::print::duration;
 
 /// Formats milliseconds since 1970 as in RFC 3339.
@@ -45,6 +46,11 @@ impl Report {
         self.assumptions().iter().fold(self.method.clone(), |text, assumption| format!("{text}; assumed: {assumption}"))
     }
 
+    /// Returns the start of the clock, unless it is the usual one.
+    pub(super) fn early_clock_start(&self) -> Option<i64> {
+        Some(self.declaration.system.clock_start).filter(|start| *start != CLOCK_START)
+    }
+
     /// Lists what the check assumed about time, messages and symmetry; nothing for a check without them.
     #[must_use]
     pub fn assumptions(&self) -> Vec<String> {
@@ -63,6 +69,13 @@ impl Report {
             let classes = grouped(classes);
             format!("worlds that differ only by swapped keys or values behave alike (symmetry reduction to {classes})")
         });
-        delays.chain(skews).chain(super::messages::assumptions(system, bound)).chain(symmetry).collect()
+        let start = self.early_clock_start().map(|start| format!("the clock starts at {}", instant_text(start)));
+        start
+            .into_iter()
+            .chain(delays)
+            .chain(skews)
+            .chain(super::messages::assumptions(system, bound))
+            .chain(symmetry)
+            .collect()
     }
 }

@@ -9,7 +9,7 @@ use crate::state_graph::{Action, Clock, Delivery, StateGraph, SystemState, Witne
 use crate::subject::OpaqueWorld;
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{Input, World, due_at, is_owed};
-use selvedge_spec::ir::{CLOCK_START, CommandId, Due, System};
+use selvedge_spec::ir::{CommandId, Due, System};
 use std::sync::Arc;
 
 /// The last instant of a run, in the year 9000. Declarations can add centuries to it without leaving the range.
@@ -43,14 +43,14 @@ impl TimeAssumptions {
 fn due(system: &System, (id, input): &(CommandId, Input), rows: &World) -> Option<i64> {
     let command = system.command(*id);
     if command.inbox.is_some() {
-        return is_owed(system, rows, *id, input).then_some(CLOCK_START);
+        return is_owed(system, rows, *id, input).then_some(system.clock_start);
     }
     due_at(system, *id, rows.row(command.entity, input.0[command.key_input].as_ref()?)?).ok()?
 }
 
 /// Returns the instant from which a timer of a first world is due.
 pub(crate) fn first_due_since(system: &System, command: &(CommandId, Input), rows: &World) -> Option<i64> {
-    due(system, command, rows).map(|due| due.max(CLOCK_START))
+    due(system, command, rows).map(|due| due.max(system.clock_start))
 }
 
 impl Lockstep {

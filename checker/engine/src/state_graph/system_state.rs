@@ -6,7 +6,7 @@
 
 use crate::subject::OpaqueWorld;
 use selvedge_spec::interpret::Row;
-use selvedge_spec::ir::CLOCK_START;
+use selvedge_spec::ir::{CLOCK_START, System};
 use std::sync::Arc;
 
 /// A world (system state): everything that the next step depends on.
@@ -16,7 +16,7 @@ pub struct SystemState {
     pub store: OpaqueWorld,
     /// The commands in flight, sorted, so that worlds which differ only in the order of issue are equal.
     pub flights: Vec<InFlightCommand>,
-    /// The clock; `None` as long as it is at its start, which it always is in a system without time.
+    /// The clock; `None` as long as it is at [`CLOCK_START`], where it always is in a system without time.
     pub clock: Option<Arc<Clock>>,
 }
 
@@ -103,6 +103,11 @@ impl SystemState {
     #[must_use]
     pub fn idle(store: OpaqueWorld) -> Self {
         Self { store, flights: Vec::new(), clock: None }
+    }
+
+    /// Creates such a world at the start of a system's clock.
+    pub(crate) fn first(store: OpaqueWorld, system: &System) -> Self {
+        if system.clock_start == CLOCK_START { Self::idle(store) } else { Self::at(store, system.clock_start) }
     }
 
     /// Creates such a world at an instant.

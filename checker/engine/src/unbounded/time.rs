@@ -46,7 +46,7 @@ impl UnboundedCheck<'_> {
             self.runs.count += 1;
             inputs.change_style();
             let mut world = self.first[inputs.random.usize(..self.first.len())].clone();
-            let mut now = CLOCK_START;
+            let mut now = system.clock_start;
             for _ in 0..RUNS.1 {
                 if inputs.random.u8(..4) == 0 {
                     now = next_instant(system, &world, now, &waits, &mut inputs.random);

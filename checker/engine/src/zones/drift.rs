@@ -33,7 +33,7 @@ pub(super) enum RangeEnd {
 }
 
 impl RangeEnd {
-    /// Returns its instant, counted from the start of the clock.
+    /// Returns its instant, counted from [`CLOCK_START`].
     pub(super) fn instant(self) -> i64 {
         let beyond = if self == Self::First { i128::MIN } else { i128::MAX };
         Value::instant(beyond).millis().expect("an instant has milliseconds") - CLOCK_START

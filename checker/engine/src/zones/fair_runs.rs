@@ -77,7 +77,12 @@ impl RunGraph {
             commands
                 .any(|all| all.iter().any(|it| duty.is_done_by(model, it)) && all.iter().any(|it| !it.guard.is_exact()))
         };
-        duties(model, rule).iter().all(|duty| duty.is_enabled(model, node) || !is_vague(duty))
+        let is_declined = |duty: &Duty<'_>| {
+            let mut own =
+                node.possible.iter().filter(|it| duty.commands.iter().any(|own| it.of == BranchOf::Command(*own)));
+            own.any(|it| it.result.declined.iter().any(|(rule, _)| rule.is_none()))
+        };
+        duties(model, rule).iter().all(|duty| duty.is_enabled(model, node) || !(is_vague(duty) || is_declined(duty)))
     }
 }
 

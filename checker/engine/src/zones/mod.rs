@@ -54,8 +54,8 @@ use model::{ModelInput, TimedModel};
 use probe::Prober;
 use replay::{Confirmed, RealRun};
 use search::{Precision, ZoneSearch};
-use selvedge_spec::interpret::{Row, World};
-use selvedge_spec::ir::{CLOCK_START, Effect, EntityId, RuleBody, RunBody};
+use selvedge_spec::interpret::{Row, World, due_at};
+use selvedge_spec::ir::{CommandId, Effect, EntityId, RuleBody, RunBody};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -183,11 +183,18 @@ impl ZoneCheck<'_> {
         }
         let mut first = Vec::new();
         for (index, store) in task.first.iter().enumerate() {
-            let Ok(observed) = task.subject.observe_at(store, CLOCK_START) else {
+            let Ok(observed) = task.subject.observe_at(store, task.system.clock_start) else {
                 self.confirmed.add(input, &RealRun::execute(input, index, &[]));
                 self.summary.declined = Some("the rows of a first world cannot be read".to_owned());
                 return None;
             };
+            for (entity, row) in observed.rows.all_rows() {
+                let is_set = |timer: &CommandId| !matches!(due_at(&task.system, *timer, row), Ok(None));
+                if let Some(timer) = input.unsent_timers(entity, &row.key).into_iter().find(is_set) {
+                    self.summary.declined = Some(input.lacks_timer(timer, &row.key));
+                    return None;
+                }
+            }
             first.push(observed.rows);
         }
         Some(first)

@@ -13,7 +13,7 @@ use crate::search::Lockstep;
 use crate::search::clock::{TimeAssumptions, first_due_since};
 use crate::support::fast_map::Map;
 use crate::task::Task;
-use selvedge_spec::interpret::{Scope, Value, World, is_repeat};
+use selvedge_spec::interpret::{Scope, Value, World, is_repeat, wire};
 use selvedge_spec::ir::{CLOCK_START, CommandId, EntityId, Expr, RuleBody, StateId};
 use selvedge_spec::print::Printer;
 use std::collections::BTreeSet;
@@ -39,6 +39,8 @@ pub(super) struct ModelInput<'a> {
     /// The indices of the commands that the model executes.
     pub(super) commands: &'a [usize],
     pub(super) timers: Vec<DelayedTimer<'a>>,
+    /// The keys to which the bound sends each command with `due`.
+    timer_keys: BTreeSet<(CommandId, &'a Value)>,
     pub(super) step_rules: Vec<RuleParts<'a>>,
     world_rules: Vec<RuleParts<'a>>,
 }
@@ -62,7 +64,45 @@ impl<'a> ModelInput<'a> {
                 RuleBody::Run(_) | RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState => {}
             }
         }
-        Self { task, rules, time, commands, timers: timers.collect(), step_rules, world_rules }
+        let timer_keys = task.commands.iter().filter_map(|(id, input)| {
+            let command = task.system.command(*id);
+            command.due.as_ref().and(input.0[command.key_input].as_ref()).map(|key| (*id, key))
+        });
+        Self {
+            task,
+            rules,
+            time,
+            commands,
+            timers: timers.collect(),
+            timer_keys: timer_keys.collect(),
+            step_rules,
+            world_rules,
+        }
+    }
+
+    /// Lists the timers of an entity that the bound never sends to the row with this key.
+    pub(super) fn unsent_timers(&self, entity: EntityId, key: &Value) -> Vec<CommandId> {
+        let timers = self.task.system.commands_on(entity).filter(|(_, command)| command.due.is_some());
+        timers.map(|(id, _)| id).filter(|id| !self.timer_keys.contains(&(*id, key))).collect()
+    }
+
+    /// Says that a row has a timer which the bound never sends, and how to mend that.
+    pub(super) fn lacks_timer(&self, timer: CommandId, key: &Value) -> String {
+        let system = &self.task.system;
+        let command = system.command(timer);
+        let entity = system.entity(command.entity);
+        let mut listed = system.bounds.get(self.task.bound).into_iter().flat_map(|bound| &bound.keys[command.entity.0]);
+
+        let entry = if listed.any(|listed| Value::from(listed) == *key) {
+            format!("{}.{}", command.name, command.inputs[command.key_input].name)
+        } else {
+            entity.name.text.clone()
+        };
+        let key = wire::encode_value(system, &entity.key.ty, key);
+        format!(
+            "the row `{}[{key}]` has the timer `{}`, which the bound does not send to it: add its key to `{entry}`",
+            entity.name, command.name
+        )
     }
 
     /// Creates an executor of concrete steps. They count for no progress, and end at no limit.
@@ -127,7 +167,7 @@ pub(super) struct Location {
 pub(super) struct TimedModel<'a> {
     pub(super) input: &'a ModelInput<'a>,
     pub(super) shapes: Shapes,
-    /// The first worlds, as arrivals from the start of the clock.
+    /// The first worlds, as arrivals from [`CLOCK_START`], the instant from which zones count.
     pub(super) first: Rc<[Arrival]>,
     /// The commands whose steps have a case for an end of the range of `Timestamp`.
     pub(super) drifts: Drifts,
@@ -144,7 +184,8 @@ impl<'a> TimedModel<'a> {
             (0..input.timers.len()).map(|timer| shapes.number_slot(TimeSlot::DueSince(timer))).collect();
         let first = first.iter().map(|rows| {
             let mut shape = Shape { rows: rows.clone(), slots: Vec::new() };
-            let mut values: Vec<Offset> = vec![ZERO.into(), NOW.into()];
+            let mut values: Vec<Offset> =
+                vec![ZERO.into(), Offset { variable: NOW, by: input.task.system.clock_start - CLOCK_START }];
             for (timer, slot) in input.timers.iter().zip(&slots) {
                 if let Some(since) = first_due_since(&input.task.system, &input.task.commands[timer.index], rows) {
                     shape.slots.push(*slot);

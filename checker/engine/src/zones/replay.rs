@@ -28,7 +28,7 @@ impl RealRun {
     /// assumptions exclude.
     pub(super) fn execute(input: &ModelInput<'_>, first: usize, steps: &[Action]) -> Self {
         let lockstep = input.lockstep();
-        let mut world = Arc::new(SystemState::idle(input.task.first[first].clone()));
+        let mut world = Arc::new(SystemState::first(input.task.first[first].clone(), &input.task.system));
         lockstep.start_at(&world);
         let mut worlds = vec![0];
         let mut actions = Vec::new();

@@ -10,7 +10,7 @@ use super::model::TimedModel;
 use super::symbolic::months;
 use super::zone::{Constraint, NOW, Offset, UNLIMITED, Variable, ZERO, Zone};
 use crate::state_graph::{Action, Delivery, world_id};
-use selvedge_spec::ir::System;
+use selvedge_spec::ir::{CLOCK_START, System};
 use std::rc::Rc;
 
 /// The most variables of a schedule. Its zone takes 8 bytes for each pair.
@@ -256,7 +256,7 @@ impl<'a> Schedule<'a> {
         let value = |sum: &Linear| i64::try_from(sum.at(point)).ok();
         let mut actions = Vec::new();
         let mut ends = Vec::new();
-        let mut last = 0;
+        let mut last = self.system.clock_start - CLOCK_START;
         for (now, command) in &self.appointments {
             let now = value(now)?;
             if now > last {

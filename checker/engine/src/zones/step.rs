@@ -67,7 +67,9 @@ impl SymbolicStep<'_, '_, '_> {
         if has_fired {
             self.timer_rule(command, key, after)?;
         }
-        if changed.is_some() || has_fired {
+        if let Some(reason) = self.unsent_timer(after, &touched)? {
+            self.result.declined.push((None, reason));
+        } else if changed.is_some() || has_fired {
             self.result.arrival = self.arrive(after, &touched, has_fired)?;
         }
         Ok(())
@@ -189,6 +191,19 @@ impl SymbolicStep<'_, '_, '_> {
         let Some((due, row)) = command.due.as_ref().zip(rows.row(command.entity, key)) else { return Ok(None) };
         let at = Surroundings { scope: Scope::row(&self.input.task.system, rows, command.entity, row), rows };
         self.symbolic.holds(&due.condition, &at)?.then(|| self.symbolic.number(&due.instant, &at)).transpose()
+    }
+
+    /// Describes a timer of a touched row that the bound never sends. The runs after such a step would all lack it.
+    fn unsent_timer(&mut self, after: &World, touched: &TouchedRows) -> Result<Option<String>, NoValue> {
+        let input = self.input;
+        for (entity, key) in touched {
+            for timer in input.unsent_timers(*entity, key) {
+                if self.due(input.task.system.command(timer), key, after)?.is_some() {
+                    return Ok(Some(input.lacks_timer(timer, key)));
+                }
+            }
+        }
+        Ok(None)
     }
 
     /// Evaluates the built-in rule that a timer's step ends or postpones its `due`.

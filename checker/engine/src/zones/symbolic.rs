@@ -1,6 +1,6 @@
 //! Evaluates expressions on a shape, in one case of their comparisons.
 //!
-//! Paths are read by the interpreter, and parts are evaluated in its order. Instants count from the start of the clock:
+//! Paths are read by the interpreter, and parts are evaluated in its order. Instants count from [`CLOCK_START`]:
 //! the language only adds durations to them and subtracts them from each other, so their origin does not matter.
 
 use super::cases::{NoValue, TimeCase, Unknown};
@@ -391,7 +391,7 @@ impl<'a, 'c> Symbolic<'a, 'c> {
 
 const KEY: NoValue = NoValue::Undecidable("the key of a row depends on the clock");
 
-/// Returns `months(from, count)` as the interpreter computes it. Both instants count from the start of the clock.
+/// Returns `months(from, count)` as the interpreter computes it. Both instants count from [`CLOCK_START`].
 pub(super) fn months(system: &System, from: i128, count: i64) -> Option<i128> {
     let from = i64::try_from(from).ok()?.checked_add(CLOCK_START)?;
     let [from, count] = [from, count].map(|number| Box::new(Expr::Literal(Literal::Int(number))));

@@ -6,7 +6,7 @@ use selvedge_engine::state_graph::Delivery;
 use selvedge_engine::support::numbers::plural;
 use selvedge_spec::document::{AnyState, Diagram, DiagramMarks, Edge, NodeKind};
 use selvedge_spec::interpret::{self, RowChange, World};
-use selvedge_spec::ir::{CLOCK_START, EntityId};
+use selvedge_spec::ir::EntityId;
 
 pub(super) fn section(session: &WebSession, position: &PathPosition, title: &str, notice: &Html) -> Html {
     let mut html = Html::default();
@@ -52,7 +52,7 @@ fn marked_diagrams(session: &WebSession, position: &PathPosition, world: &World)
         (Diagram::new(system, id, AnyState::Once), DiagramMarks { current, ..DiagramMarks::default() })
     });
     let mut all: Vec<_> = unlinked.collect();
-    let now = position.here().map_or(CLOCK_START, |here| here.now);
+    let now = position.here().map_or(system.clock_start, |here| here.now);
     for (report, preview) in position.offered.iter().filter(|(_, preview)| preview.act.way == Delivery::AtOnce) {
         let (command, input) = &session.input.commands[preview.act.command as usize];
         let Ok(step) = interpret::step_at(system, world, *command, input, now) else { continue };

@@ -42,11 +42,15 @@ impl BoundResolver<'_> {
                     Type::Named(id) => matches!(self.system.type_def(*id).kind, TypeKind::Record(_)),
                     _ => false,
                 };
-                if let (Type::Timestamp, Some(instant)) = (ty, super::time::from_start(operand)) {
+                if let (Type::Timestamp, Some(instant)) =
+                    (ty, super::time::from_start(operand, self.system.clock_start))
+                {
                     return Some(instant);
                 }
                 if !is_composite {
-                    return self.local.literal(operand, ty);
+                    let constant = self.local.literal(operand, ty)?;
+                    self.earliest.set(self.earliest.get().into_iter().chain(constant.earliest_instant()).min());
+                    return Some(constant);
                 }
                 operand.location()
             }

@@ -20,13 +20,36 @@ use std::cell::{Cell, RefCell};
 /// The values of an input or entity. `None` is an absent value.
 type Values = Vec<Option<Literal>>;
 
-/// The bounds, in declared order.
-pub(super) fn bounds(context: &Context, scope: &GlobalScope<'_>, system: &System, members: &Members) -> Vec<Bound> {
+/// The bounds, in declared order, and the earliest instant that they name without `now`.
+pub(super) fn bounds(
+    context: &Context,
+    scope: &GlobalScope<'_>,
+    system: &System,
+    members: &Members,
+) -> (Vec<Bound>, Option<i64>) {
     scope.check_distinct("bound", &mut context.bounds.iter().map(|decl| &decl.name));
     let resolved: NameSet = system.commands.iter().filter(|it| it.from.is_some()).map(|it| it.name.as_str()).collect();
     let declared = context.commands.iter().filter(|decl| decl.from.is_some()).map(|decl| decl.name.as_str());
     let bad_triggers = declared.filter(|name| !resolved.contains(name)).collect();
-    context.bounds.iter().map(|decl| bound(decl, scope, system, members, &bad_triggers)).collect()
+    let earliest = Cell::new(None);
+    let bounds =
+        context.bounds.iter().map(|decl| bound(decl, scope, system, members, &bad_triggers, &earliest)).collect();
+    (bounds, earliest.get())
+}
+
+/// Sets the start of the clock, given the earliest instant in the bounds. `now` in a bound moves with it.
+pub(super) fn start_clock(
+    context: &Context,
+    scope: &GlobalScope<'_>,
+    system: &mut System,
+    members: &Members,
+    earliest: Option<i64>,
+) {
+    let start = system.start_before_constants(earliest);
+    if start != system.clock_start {
+        system.clock_start = start;
+        system.bounds = scope.resolve_again(|| bounds(context, scope, system, members).0);
+    }
 }
 
 /// Resolves one bound.
@@ -44,6 +67,8 @@ struct BoundResolver<'a> {
     missing: RefCell<NameMap<MissingInput<'a>>>,
     /// True if every entry could be parsed and has a known subject. Only then are missing entries reported.
     whole: Cell<bool>,
+    /// The earliest instant that a bound has named without `now`.
+    earliest: &'a Cell<Option<i64>>,
 }
 
 /// An input without values.
@@ -60,6 +85,7 @@ fn bound(
     system: &System,
     members: &Members,
     bad_triggers: &NameSet,
+    earliest: &Cell<Option<i64>>,
 ) -> Bound {
     let subjects: Vec<Name> =
         decl.entries.iter().map(|entry| Name { text: subject(entry), at: entry.subject[0].at }).collect();
@@ -70,12 +96,22 @@ fn bound(
     }
     let local = LocalScope::world(system, scope, members);
     let (read, missing) = (RefCell::default(), RefCell::default());
-    let resolver =
-        BoundResolver { decl, system, local, bad_triggers, entries, read, missing, whole: Cell::new(decl.whole) };
+    let resolver = BoundResolver {
+        decl,
+        system,
+        local,
+        bad_triggers,
+        entries,
+        read,
+        missing,
+        whole: Cell::new(decl.whole),
+        earliest,
+    };
     resolver.check_subjects();
     let keys: Vec<Vec<Literal>> = system.entities.iter().map(|entity| resolver.keys(entity)).collect();
     let late = system.entities.iter().map(|entity| resolver.late(entity)).collect();
-    let inputs = system.commands.iter().map(|command| resolver.inputs(command, &keys)).collect();
+    let mut inputs: Vec<_> = system.commands.iter().map(|command| resolver.inputs(command, &keys)).collect();
+    resolver.add_timers_of_created_rows(&mut inputs);
     resolver.report_missing();
     let start = resolver.starts(&keys);
     let delay = system.commands.iter().map(|command| resolver.delay(command)).collect();

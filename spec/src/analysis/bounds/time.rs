@@ -1,11 +1,69 @@
-//! Time in bounds: assumptions about delay and skew, and instants relative to the start of the clock.
+//! Time in bounds: assumptions about delay and skew, the rows that have timers, and instants relative to the start of the clock.
 
-use super::BoundResolver;
+use super::{BoundResolver, Values};
 use crate::ast::{DomainDecl, LiteralDecl, Operand};
-use crate::ir::{Actor, Arithmetic, CLOCK_START, Command, Literal, Name, SpanId};
+use crate::ir::{
+    Actor, Arithmetic, Command, Effect, Expr, Literal, Lookup, Name, Root, SpanId, Step, Target, Type, TypeKind,
+};
 use selvedge_instant::Instant;
 
+/// The most values of a range that all get a timer.
+const MOST_TIMER_KEYS: u64 = 32;
+
 impl BoundResolver<'_> {
+    /// Lets each timer address the rows that an `also` can create, as far as their keys are known without a search. The
+    /// timer of a row that never exists changes nothing, and the search refuses to create a row that lacks one.
+    pub(super) fn add_timers_of_created_rows(&self, inputs: &mut [Vec<Values>]) {
+        let commands = &self.system.commands;
+        for (index, timer) in commands.iter().enumerate().filter(|(_, command)| command.due.is_some()) {
+            let Some(key) = timer.inputs.get(timer.key_input) else { continue };
+            if self.entry(&format!("{}.{}", timer.name, key.name)).is_some() {
+                continue;
+            }
+
+            let mut created = Vec::new();
+            for (command, domains) in commands.iter().zip(&*inputs) {
+                for also in command.outcomes.iter().flat_map(|outcome| &outcome.also) {
+                    if let (Target::One(lookup), Effect::Create) = (&also.target, &also.effect)
+                        && lookup.entity == timer.entity
+                    {
+                        created.extend(self.possible_keys(lookup, domains));
+                    }
+                }
+            }
+
+            let keys = &mut inputs[index][timer.key_input];
+            for key in created.into_iter().map(Some) {
+                if !keys.contains(&key) {
+                    keys.push(key);
+                }
+            }
+        }
+    }
+
+    /// Lists values of a key, given the domains of the command's inputs.
+    fn possible_keys(&self, lookup: &Lookup, domains: &[Values]) -> Vec<Literal> {
+        if let (Root::Input, [Step::Input(input)]) = (&lookup.key.root, &lookup.key.steps[..])
+            && !domains[*input].is_empty()
+        {
+            return domains[*input].iter().flatten().cloned().collect();
+        }
+
+        if let Root::Key(_, key) = &lookup.key.root
+            && let Expr::Literal(constant) = &**key
+        {
+            return vec![constant.clone()];
+        }
+
+        let Type::Named(id) = self.system.identity(lookup.entity) else { return Vec::new() };
+        match &self.system.type_def(*id).kind {
+            TypeKind::Newtype(_, Some(range)) if range.high.abs_diff(range.low) < MOST_TIMER_KEYS => {
+                (range.low..=range.high).map(|key| Literal::Newtype(*id, Box::new(Literal::Int(key)))).collect()
+            }
+            _ => Vec::new(),
+        }
+    }
+
     /// The declaration of `owner`, if the subject is `Command.delay`, `Command.messages` or `actor.skew`. An input or a field of that name
     /// takes precedence.
     pub(super) fn assumption_about(&self, owner: &Name, word: &Name) -> Option<SpanId> {
@@ -52,16 +110,16 @@ impl BoundResolver<'_> {
 }
 
 /// Resolves `now`, `now + 1h` or `now - 1h` as a constant. In a bound, `now` is the clock of the first worlds.
-pub(super) fn from_start(operand: &Operand) -> Option<Literal> {
-    Some(Literal::Timestamp(Instant::from_millis(millis_from_start(operand)?).to_string()))
+pub(super) fn from_start(operand: &Operand, start: i64) -> Option<Literal> {
+    Some(Literal::Timestamp(Instant::from_millis(millis_from_start(operand, start)?).to_string()))
 }
 
-fn millis_from_start(operand: &Operand) -> Option<i128> {
+fn millis_from_start(operand: &Operand, start: i64) -> Option<i128> {
     match operand {
-        Operand::Path(path) => (path.bare()?.text == "now").then_some(CLOCK_START.into()),
+        Operand::Path(path) => (path.bare()?.text == "now").then_some(start.into()),
         Operand::Arithmetic(decl) if matches!(decl.operator, Arithmetic::Add | Arithmetic::Sub) => {
             let Operand::Literal(_, LiteralDecl::Duration(millis)) = decl.right else { return None };
-            decl.operator.apply(millis_from_start(&decl.left)?, millis.into())
+            decl.operator.apply(millis_from_start(&decl.left, start)?, millis.into())
         }
         _ => None,
     }

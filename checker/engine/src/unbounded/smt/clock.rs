@@ -10,7 +10,7 @@ use super::script::SmtScript;
 use super::{between, integer};
 use crate::unbounded::time::CLOCK_END;
 use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::{CLOCK_START, Command, Time};
+use selvedge_spec::ir::{Command, Time};
 
 /// The true time of the step.
 pub(super) const NOW: &str = "now";
@@ -22,7 +22,7 @@ impl SmtScript<'_> {
     pub(super) fn declare_clock(&mut self) {
         self.text += &format!("(declare-const {NOW} Int)\n(declare-fun months (Int Int) Int)\n");
         self.clock = Some(NOW.to_owned());
-        self.assert(&between(NOW, (CLOCK_START.into(), CLOCK_END.into())));
+        self.assert(&between(NOW, (self.places.system.clock_start.into(), CLOCK_END.into())));
     }
 
     /// Returns the term for the time that a command reads. Its error is the greatest that any bound allows its actor.

@@ -15,8 +15,8 @@ use crate::unbounded::UnboundedCheck;
 use crate::unbounded::evidence::RuleEvidence;
 use selvedge_spec::interpret::{Scope, World};
 use selvedge_spec::ir::{
-    CLOCK_START, CommandId, EntityId, Expr, FieldId, Lookup, OutcomeId, Path, Root, Rule, RuleBody, RuleKind, Slot,
-    Step, System, Type,
+    CommandId, EntityId, Expr, FieldId, Lookup, OutcomeId, Path, Root, Rule, RuleBody, RuleKind, Slot, Step, System,
+    Type,
 };
 
 /// A statement that the induction tries to prove.
@@ -66,7 +66,7 @@ impl<'a> InductiveClaim<'a> {
     pub(super) fn holds_in(&self, system: &System, world: &World) -> bool {
         match &self.body {
             ClaimBody::World(condition, value) => {
-                Scope::world(system, world).at(CLOCK_START).holds(condition).ok() == Some(*value)
+                Scope::world(system, world).at(system.clock_start).holds(condition).ok() == Some(*value)
             }
             ClaimBody::Facts(entity) => {
                 world.rows(*entity).all(|row| contradiction(system.entity(*entity), row).is_none())

@@ -7,7 +7,7 @@ use super::terms::{BoundRow, conjunction, not};
 use crate::unbounded::UnboundedCheck;
 use crate::unbounded::lists::has_list_operations;
 use selvedge_spec::interpret::Scope;
-use selvedge_spec::ir::{CLOCK_START, EntityId, Expr, Path, Root, RuleBody, RuleKind, StateId, System};
+use selvedge_spec::ir::{EntityId, Expr, Path, Root, RuleBody, RuleKind, StateId, System};
 use std::collections::BTreeSet;
 
 /// The most candidates that the solver gets.
@@ -103,7 +103,7 @@ impl UnboundedCheck<'_> {
     fn observed_rows(&self, entity: EntityId) -> Vec<Vec<Scope<'_>>> {
         let system = self.places.system;
         let mut states = vec![Vec::new(); system.entity(entity).states.len()];
-        let first = self.first.iter().map(|world| (world, CLOCK_START));
+        let first = self.first.iter().map(|world| (world, system.clock_start));
         for (world, now) in first.chain(self.runs.worlds.iter().map(|(world, now)| (&**world, *now))) {
             world.rows(entity).for_each(|row| states[row.state.0].push((world, now, row)));
         }
