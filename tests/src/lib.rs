@@ -1,5 +1,6 @@
 //! Fixtures that the tests of several crates share.
 
+pub mod generator;
 mod programs;
 mod released;
 pub mod schedules;

@@ -1,0 +1,186 @@
+//! The one generator of random declarations.
+//!
+//! A test takes every [`Construct`], and names those that it must leave out:
+//!
+//! ```text
+//! let generator = Generator::all().with(Construct::Timers).without(Construct::Reads, "zones do not examine it");
+//! for drawn in generator.declarations().take(60) { ... drawn.text ... }
+//! ```
+//!
+//! A seed chooses some constructs. The *part* of each adds its fields and commands to a draft, and its conditions,
+//! values and effects to a grammar. All guards, effects and rules are then drawn from that one grammar. So a timer
+//! sends messages, and a message sets a deadline, although neither part knows the other.
+//!
+//! Every declaration has the entity `Lamp` with the field `level`, the commands `Go` and usually `Make`, and the bound
+//! `drawn`. Each key is called `id`.
+
+mod construct;
+mod draft;
+mod grammar;
+mod occurrence;
+pub mod outline;
+mod parts;
+
+pub use construct::Construct;
+pub use outline::Outline;
+pub use parts::TimeUnit;
+
+use draft::Draft;
+use fastrand::Rng;
+use selvedge_spec::diagnostics::Diagnostic;
+use selvedge_spec::ir::System;
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+
+/// A generator that fails for so many seeds in a row cannot write what its test asks for.
+const MOST_FAILURES: usize = 1_000;
+
+/// The declarations that a test asks for.
+#[derive(Clone, Debug, Default)]
+pub struct Generator {
+    required: BTreeSet<Construct>,
+    left_out: BTreeMap<Construct, &'static str>,
+    time_unit: TimeUnit,
+}
+
+impl Generator {
+    /// Declarations with any constructs.
+    #[must_use]
+    pub fn all() -> Self {
+        Self::default()
+    }
+
+    /// Every declaration has this construct.
+    #[must_use]
+    pub fn with(mut self, construct: Construct) -> Self {
+        self.required.insert(construct);
+        self
+    }
+
+    /// No declaration has this construct, nor one that [needs](Construct::needs) it.
+    #[must_use]
+    pub fn without(mut self, construct: Construct, reason: &'static str) -> Self {
+        self.left_out.insert(construct, reason);
+        self
+    }
+
+    /// Sets the unit of all durations, which is a millisecond otherwise. No duration has more than 3 units.
+    #[must_use]
+    pub fn in_units_of(mut self, unit: TimeUnit) -> Self {
+        self.time_unit = unit;
+        self
+    }
+
+    /// The valid declarations, in the order of their seeds. The iterator does not end.
+    pub fn declarations(&self) -> impl Iterator<Item = Drawn> + use<> {
+        self.declarations_from(0)
+    }
+
+    /// The same from a later seed on.
+    ///
+    /// # Panics
+    /// If the generator finds no declaration of the kind that is asked for.
+    pub fn declarations_from(&self, first_seed: u64) -> impl Iterator<Item = Drawn> + use<> {
+        let generator = self.clone();
+        let mut seeds = first_seed..;
+
+        std::iter::repeat_with(move || {
+            let drawn = seeds.by_ref().take(MOST_FAILURES).find_map(|seed| generator.draw(seed));
+            drawn.unwrap_or_else(|| panic!("no valid declaration for {generator:?}"))
+        })
+    }
+
+    /// The declaration of a seed. `None` if it is invalid, or not of the kind that is asked for.
+    #[must_use]
+    pub fn draw(&self, seed: u64) -> Option<Drawn> {
+        let drawn = Drawn::of(seed, self.outline(seed)).ok()?;
+
+        let has_required = self.required.is_subset(&drawn.constructs);
+        let has_left_out = self.left_out.keys().any(|construct| drawn.has(*construct));
+        (has_required && !has_left_out).then_some(drawn)
+    }
+
+    /// What a seed gives, before it is checked.
+    #[must_use]
+    pub fn outline(&self, seed: u64) -> Outline {
+        let mut random = Rng::with_seed(seed);
+        let chosen = self.choose(&mut random);
+
+        let mut draft = Draft::new(random, chosen, self.time_unit);
+        parts::write(&mut draft);
+        draft.finish()
+    }
+
+    /// Chooses the constructs of one declaration. All at once would have too many worlds, so it takes any two, and a
+    /// few more.
+    fn choose(&self, random: &mut Rng) -> BTreeSet<Construct> {
+        let is_allowed =
+            |construct: &Construct| construct.with_needs().iter().all(|it| !self.left_out.contains_key(it));
+        let allowed: Vec<Construct> = Construct::ALL.iter().copied().filter(is_allowed).collect();
+
+        let pair = random.choose_multiple(allowed.iter().copied(), 2);
+        let mut chosen: BTreeSet<_> = self.required.iter().chain(&pair).flat_map(|it| it.with_needs()).collect();
+
+        for construct in allowed {
+            let needs = construct.needs();
+            let one_in = if needs.is_empty() { 10 } else { 4 };
+            if needs.iter().all(|need| chosen.contains(need)) && random.u8(..one_in) == 0 {
+                chosen.insert(construct);
+            }
+        }
+        chosen
+    }
+}
+
+/// A valid declaration. It is displayed as its seed and its text, for the message of a failing test.
+#[derive(Clone, Debug)]
+pub struct Drawn {
+    /// The seed, which gives the same declaration with the same [`Generator`].
+    pub seed: u64,
+    /// The items, for tests that edit them.
+    pub outline: Outline,
+    /// The text of the outline.
+    pub text: String,
+    /// The checked declaration as written: its messages are not yet rows.
+    pub system: System,
+    /// The constructs that occur in the checked declaration.
+    pub constructs: BTreeSet<Construct>,
+}
+
+impl Drawn {
+    /// Checks an outline.
+    ///
+    /// # Errors
+    /// If the declaration is invalid.
+    ///
+    /// # Panics
+    /// If its text has no tokens of Rust.
+    pub fn of(seed: u64, outline: Outline) -> Result<Self, Vec<Diagnostic>> {
+        let text = outline.to_string();
+        let tokens = selvedge_spec::source::tokens(&text).unwrap_or_else(|_| panic!("no tokens:\n{text}"));
+        let (system, _) = selvedge_spec::declare(tokens).into_valid().map_err(|analysis| analysis.diagnostics)?;
+
+        let constructs = occurrence::constructs_in(&system);
+        Ok(Self { seed, outline, text, system, constructs })
+    }
+
+    /// Returns true if the declaration has a construct.
+    #[must_use]
+    pub fn has(&self, construct: Construct) -> bool {
+        self.constructs.contains(&construct)
+    }
+
+    /// The declaration after an edit. `None` if that makes it invalid.
+    #[must_use]
+    pub fn edited(&self, edit: impl FnOnce(&mut Outline)) -> Option<Self> {
+        let mut outline = self.outline.clone();
+        edit(&mut outline);
+        Self::of(self.seed, outline).ok()
+    }
+}
+
+impl fmt::Display for Drawn {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "seed {}:\n{}", self.seed, self.text)
+    }
+}

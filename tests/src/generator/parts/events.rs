@@ -1,0 +1,33 @@
+//! Events from which no command comes. `Changed` has all fields of a lamp, and `Noted` a number.
+
+use crate::generator::Construct;
+use crate::generator::draft::Draft;
+use crate::generator::outline::{Event, Field};
+
+pub(super) fn add(draft: &mut Draft) {
+    let has_several = draft.has(Construct::SeveralEvents);
+    if !draft.has(Construct::Events) || draft.has(Construct::Messages) && !has_several {
+        return;
+    }
+
+    let lamp = draft.outline.entity("Lamp").clone();
+    let id = Field::new("id", &lamp.key_type);
+    let fields = [id.clone()].into_iter().chain(lamp.fields).collect();
+    draft.outline.events.push(Event { name: "Changed".to_owned(), is_outside: false, fields });
+
+    if has_several {
+        let fields = vec![id, Field::new("size", "Int")];
+        draft.outline.events.push(Event { name: "Noted".to_owned(), is_outside: false, fields });
+
+        let grammar = &mut draft.grammar;
+        grammar.add("size", &["0", "Int(self.level)", "len(self.items)", "len(self.tags)"]);
+        grammar.add("emit", &["emit Noted { size = <size> }"]);
+        grammar.add("also_emit", &[", emit Changed", ", emit Changed, emit Noted { size = <size> }"]);
+        // The events of these rows come in the order of their keys, which tells keys apart.
+        grammar.add("each_emit", &[", emit Changed<distinct>", ", emit Noted { size = Int(z.level) }<distinct>"]);
+        if draft.has(Construct::DistinctKeys) {
+            draft.grammar.add("distinct", &[""]);
+        }
+        draft.outcome_mut("Go", "quenched").effects.push("emit Noted { size = <size> }".to_owned());
+    }
+}

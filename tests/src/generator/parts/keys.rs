@@ -1,0 +1,128 @@
+//! The keys of lamps: records, tenants, and what tells one key from another.
+
+use crate::generator::Construct;
+use crate::generator::draft::Draft;
+use crate::generator::outline::Sender;
+
+pub(super) fn add(draft: &mut Draft) {
+    search_all_tenants(draft);
+    draft.grammar.add("number", &["$"]);
+    draft.input("other", "ref Lamp", "");
+
+    if draft.has(Construct::RecordKeys) {
+        if !draft.has(Construct::Tenants) && draft.has(Construct::RelatedRows) && draft.one_in(3) {
+            add_links(draft);
+        } else {
+            use_records(draft);
+        }
+    }
+    if draft.has(Construct::Tenants) {
+        draft.outline.definitions.push("supplied tenant: Tenant isolates;".to_owned());
+        draft.grammar.set("own", &["$.id.tenant == input.id.tenant && "]);
+        draft.grammar.set("if_own", &["$.id.tenant == input.id.tenant implies "]);
+    }
+    if draft.has(Construct::DistinctKeys) {
+        tell_keys_apart(draft);
+    }
+}
+
+/// From now on, searches are not limited to a tenant.
+pub(super) fn search_all_tenants(draft: &mut Draft) {
+    draft.grammar.set("own", &[""]);
+    draft.grammar.set("if_own", &[""]);
+}
+
+/// Returns true if the keys of lamps are numbers.
+pub(super) fn are_numbers(draft: &Draft) -> bool {
+    draft.outline.entities[0].keys.is_empty()
+}
+
+/// Makes the key a record, flat or nested. The second key differs from the first only in its first or its last part.
+fn use_records(draft: &mut Draft) {
+    draft.define("Tenant", "newtype Tenant(String);");
+    let is_nested = draft.one_in(3);
+    if is_nested {
+        draft.define("Place", "record Place { lit: Bool, number: Int }");
+        draft.define("Key", "record Key { tenant: Tenant, place: Place }");
+        draft.grammar.set("number", &["$.place.number"]);
+        draft.grammar.add("part", &["tenant", "place", "place.number"]);
+        draft.grammar.add("key_of", &["{ tenant = input.id.tenant, place = $.place }"]);
+    } else {
+        draft.define("Key", "record Key { tenant: Tenant, number: Int }");
+        draft.grammar.set("number", &["$.number"]);
+        draft.grammar.add("part", &["tenant", "number"]);
+        draft.grammar.add("key_of", &["{ tenant = input.id.tenant, number = $.number }"]);
+    }
+
+    let key = |(tenant, number): (&str, u8)| {
+        if is_nested {
+            format!("Key {{ tenant = \"{tenant}\", place = Place {{ lit = true, number = {number} }} }}")
+        } else {
+            format!("Key {{ tenant = \"{tenant}\", number = {number} }}")
+        }
+    };
+    let keys = draft.one_of(&[[("a", 1), ("a", 2), ("b", 1), ("b", 2)], [("a", 1), ("b", 1), ("a", 2), ("b", 2)]]);
+    let lamp = draft.entity_mut("Lamp");
+    lamp.key_type = "Key".to_owned();
+    lamp.keys = keys.map(key).into();
+
+    // Both sides of a comparison take the same part.
+    let part = draft.expand("<part>");
+    draft.grammar.set("part", &[&part]);
+    draft.grammar.add("pair", &["x.id.<part> <is> y.id.<part>"]);
+    draft.grammar.add("test", &["input.other <is> input.id", "input.other.<part> <is> input.id.<part>"]);
+}
+
+/// Adds an entity whose key consists of keys of lamps. The second of them can be optional.
+fn add_links(draft: &mut Draft) {
+    let is_optional = draft.one_in(3);
+    let keys = if is_optional {
+        draft.define("Ends", "record Ends { one: Int, two: Int? }");
+        ["one = 1, two = 1", "one = 2", "one = 2, two = 1", "one = 1"]
+    } else {
+        draft.define("Ends", "record Ends { one: Int, two: Int }");
+        ["one = 1, two = 2", "one = 2, two = 1", "one = 1, two = 1", "one = 2, two = 2"]
+    };
+
+    let link = draft.entity("Link", &["initial final S0"], &[]);
+    link.key_type = "Ends".to_owned();
+    link.keys = keys.map(|key| format!("Ends {{ {key} }}")).into();
+    let rows = if is_optional { 3 } else { draft.one_of(&[2, 4]) };
+    draft.set_rows("Link", rows);
+
+    let linked = "linked when absent && Lamp[input.id.one] in <states> && count(w in Link) < 2 => create";
+    draft.command("Join", "Link", Sender::Client, &[linked, "kept when absent || present => keep"]);
+    draft.grammar.add(
+        "world",
+        &[
+            "(some w in Link: w.id.one <is> w.id.two)",
+            "(all w in Link: all v in Link: w.id.one <is> v.id.one)",
+            "(some w in Link: all v in Link: w.id.two <is> v.id.two)",
+        ],
+    );
+}
+
+fn tell_keys_apart(draft: &mut Draft) {
+    let grammar = &mut draft.grammar;
+    grammar.add("test", &["<number:input.id> != 2", "<number:input.other> <order> <number:input.id>"]);
+    grammar.add("row", &["<number:$.id> <is> 2"]);
+    grammar.add("pair", &["(<number:x.id> <order> <number:y.id> && <lamp:x> && <lamp:y>)"]);
+    grammar.add("world", &["sum(<number:x.id> for x in Lamp: <own:x><lamp:x>) != 1"]);
+
+    if are_numbers(draft) {
+        draft.grammar.add("constant_key", &["1", "2"]);
+        draft.grammar.add(
+            "world",
+            &[
+                "Lamp[<constant_key>] in <states>",
+                "Lamp[<constant_key>] is <presence>",
+                "(some x in Lamp: Lamp[x.id - 1] in <states>)",
+                "(Lamp[input.id <plus_one>] is <presence>)",
+            ],
+        );
+        draft.input("other", "ref Lamp", "{<constant_key>}");
+        if draft.one_in(2) {
+            draft.input("other", "ref Lamp", "");
+        }
+    }
+}

@@ -1,0 +1,72 @@
+//! Commands that read other rows, and the second entity `Room`.
+
+use crate::generator::Construct;
+use crate::generator::draft::Draft;
+use crate::generator::outline::Sender;
+
+pub(super) fn add(draft: &mut Draft) {
+    let is_related = draft.has(Construct::RelatedRows);
+    if draft.has(Construct::ComputedKeys) || draft.one_in(if is_related { 3 } else { 6 }) {
+        add_rooms(draft);
+    }
+    if !is_related {
+        return;
+    }
+
+    let grammar = &mut draft.grammar;
+    // An alternative that contains this symbol is used only where rows may be related.
+    grammar.add("related", &[""]);
+    grammar.add("others", &["<world>"]);
+    grammar.add("test", &["<world>"]);
+    grammar.add(
+        "test",
+        &[
+            "Lamp[input.other] is <presence>",
+            "Lamp[input.other] in <states>",
+            "(Lamp[input.other] is some && <row:Lamp[input.other]>)",
+            "(some x in Lamp: <own:x>x.id != input.id && <lamp:x>)",
+            "(all x in Lamp: <if_own:x>x.level <op> input.n)",
+            "(some x in Lamp: <own:x>x.id != self.id && x.level <op> self.level)",
+            "count(x in Lamp: <own:x>x.level <op> input.n) < 2",
+        ],
+    );
+    grammar.add("level", &["Lamp[input.other].level«Lamp[input.other] is some»", "input.n", "input.n"]);
+    grammar.add("step", &["(after in <states> implies <world>)", "(all x in Lamp: x.level <op> before.level)"]);
+}
+
+fn add_rooms(draft: &mut Draft) {
+    draft.entity("Room", &["initial S0", "final S1"], &["move shut: S0 -> S1"]);
+    draft.field("Room", "level", "<level_type>");
+
+    let built = "built when absent<if_others> => create; set { <new_room> }";
+    let shut = "shut when in S0 && <room_test> => move shut";
+    draft.command("Build", "Room", Sender::Client, &[built, shut, "kept when absent || present => <idle>"]);
+    if draft.has(Construct::Deletion) && draft.one_in(2) {
+        draft.outcome("Build", "razed when in S1<if_others> => delete");
+    }
+
+    // Keys that are computed are numbers, and so these rooms belong to no tenant.
+    if draft.has(Construct::ComputedKeys) {
+        let is_shared = draft.has(Construct::Tenants);
+        let room = draft.entity_mut("Room");
+        room.key_type = "Int".to_owned();
+        room.keys.clear();
+        room.allow = is_shared.then(|| "#[allow(shared_rows, reason = \"all tenants use them\")]".to_owned());
+
+        draft.grammar.add("own_room", &[""]);
+        draft.grammar.add("room_key", &["<number:input.id>"]);
+        draft.grammar.add("world", &["(some x in Lamp: <own:x>(some r in Room: r.id <is> <number:x.id>))"]);
+    } else {
+        draft.grammar.add("own_room", &["<own:$>"]);
+        draft.grammar.add("room_key", &["input.id"]);
+        draft.grammar.add("world", &["(some x in Lamp: <own:x>(some r in Room: <own:r>r.id <is> x.id))"]);
+    }
+
+    let grammar = &mut draft.grammar;
+    grammar.add("if_others", &["", " && <others>"]);
+    grammar.add("room", &["$ in S<bit>", "$.level <is_level>"]);
+    grammar.add("room_test", &["self.level <op> input.n", "input.n <is_level>", "<others>"]);
+    grammar.add("world", &["(some r in Room: <own_room:r><room:r>)", "count(r in Room: <own_room:r><room:r>) <op> 1"]);
+    grammar.add("test", &["<related>Room[<room_key>] is <presence>", "<related>Room[<room_key>] in S<bit>"]);
+    grammar.add("claim", &["step of Room: <room:before> implies <room:after>"]);
+}
