@@ -191,6 +191,14 @@ impl<'a> ValuePlaces<'a> {
         flat
     }
 
+    /// Takes the records of the value at a place apart.
+    #[cfg(feature = "solver")]
+    pub(super) fn flatten_value(&self, place: PlaceId, value: &Value) -> FlatValues {
+        let mut flat = Vec::new();
+        self.append(place, &[Some(value.clone())], &mut flat);
+        flat
+    }
+
     fn append(&self, first: PlaceId, values: &[Option<Value>], flat: &mut FlatValues) {
         for value in values {
             match value {

@@ -81,7 +81,7 @@ impl UnboundedCheck<'_> {
                         step.refute(&broken, &format!("{name} breaks {}", rule.name));
                     }
                 }
-                script.unsupported = step.unsupported;
+                script.unsupported = step.unsupported.or(step.approximated);
                 text += &format!("(push 1)\n{}(pop 1)\n", step.text);
             }
         }
@@ -96,7 +96,7 @@ impl SmtScript<'_> {
 
     /// Lists the parameters of the invariant.
     fn parameters(&self, entity: EntityId) -> Vec<RowFunction> {
-        [vec![RowFunction::At(self.places.key(entity))], self.functions(entity)].concat()
+        [self.places.components(self.places.key(entity)), self.functions(entity)].concat()
     }
 
     fn parameter(&self, entity: EntityId, function: RowFunction) -> String {

@@ -91,9 +91,6 @@ impl<'a> ConditionSolver<'a> {
 /// States that the only outcome of the only command answers, in a world that satisfies the facts.
 fn encode<'a>(places: &'a ValuePlaces<'a>, rows: Option<&[usize]>) -> SmtScript<'a> {
     let mut script = SmtScript::new(places, rows);
-    // Keys that are records do no harm to a step that writes nothing. Number all records: then the place of a record
-    // holds its number, and each real world satisfies the script.
-    script.unsupported = None;
     let scope = script.step((CommandId(0), OutcomeId(0)));
     script.assert_answers(OutcomeId(0), &scope);
     for entity in (0..places.entities.len()).map(EntityId) {

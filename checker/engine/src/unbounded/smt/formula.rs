@@ -95,7 +95,7 @@ impl SmtScript<'_> {
                     script.quantify(rows.entity, Quantifier::of_universal(value), scope.moment, &|script, other| {
                         let first = scope.bind(rows.entity, one);
                         let second = scope.bind(rows.entity, other);
-                        let equal = format!("(= {} {})", script.scalar(path, &first), script.scalar(path, &second));
+                        let equal = script.are_equal([(path, &first), (path, &second)], true);
                         let parts = [
                             has_value(format!("(= {one} {other})"), value),
                             script.condition(&rows.condition, !value, &first),
@@ -113,6 +113,12 @@ impl SmtScript<'_> {
 
     fn atom(&mut self, atom: &Expr, scope: &TermScope) -> String {
         match atom {
+            Expr::Compare(comparison, left, right)
+                if let (Expr::Path(left), Expr::Path(right)) = (&**left, &**right)
+                    && self.record_at(left, scope).and(self.record_at(right, scope)).is_some() =>
+            {
+                self.are_equal([(left, scope), (right, scope)], *comparison == Comparison::Eq)
+            }
             Expr::Compare(comparison, left, right) => {
                 let operator = match comparison {
                     Comparison::Eq => "=",
@@ -133,7 +139,7 @@ impl SmtScript<'_> {
         }
     }
 
-    fn refuse(&mut self, construct: &'static str) -> String {
+    pub(super) fn refuse(&mut self, construct: &'static str) -> String {
         self.unsupported = Some(construct);
         String::new()
     }
@@ -159,20 +165,20 @@ impl SmtScript<'_> {
         }
         // Outside all variables, the witness depends on nothing, so a new constant can name it (Skolemisation).
         if !all && self.depth == 0 {
-            let key = self.constant();
+            let key = self.new_key(entity);
             self.name_key(entity, &key);
             return instance(self, &key);
         }
-        self.with_variable(all, &instance)
+        self.with_variable(all, &self.places.key_sort(entity), &instance)
     }
 
-    /// States that all integers, or some integer, satisfy a formula.
-    pub(super) fn with_variable(&mut self, all: bool, body: &dyn Fn(&mut Self, &str) -> String) -> String {
+    /// States that all values of a sort, or some value, satisfy a formula.
+    pub(super) fn with_variable(&mut self, all: bool, sort: &str, body: &dyn Fn(&mut Self, &str) -> String) -> String {
         let variable = format!("k{}", self.depth);
         self.depth += 1;
         let formula = body(self, &variable);
         self.depth -= 1;
-        format!("({} (({variable} Int)) {formula})", if all { "forall" } else { "exists" })
+        format!("({} (({variable} {sort})) {formula})", if all { "forall" } else { "exists" })
     }
 
     pub(super) fn operand(&mut self, operand: &Expr, scope: &TermScope) -> String {
@@ -207,9 +213,8 @@ impl SmtScript<'_> {
     }
 
     fn scalar(&mut self, path: &Path, scope: &TermScope) -> String {
-        let place = if matches!(path.root, Root::Element(_)) { None } else { self.places.of_path(path, &scope.roots) };
-        if place.is_some_and(|place| self.places.with_fields(place).len() > 1) {
-            return self.refuse("comparisons of records");
+        if self.record_at(path, scope).is_some() {
+            return self.refuse("records as operands");
         }
         self.path(path, 0, scope).1
     }
@@ -244,7 +249,7 @@ impl SmtScript<'_> {
         let key = match root {
             Root::Basis => self.refuse("`basis`"),
             Root::Bound(depth) => scope.keys[*depth].clone(),
-            Root::Other(lookup) => self.path(&lookup.key, 0, scope).1,
+            Root::Other(lookup) => self.key_at(entity, &lookup.key, scope),
             Root::Row | Root::Before | Root::After | Root::Input | Root::Key(..) | Root::Element(_) => {
                 scope.key.clone()
             }
@@ -275,7 +280,8 @@ impl SmtScript<'_> {
         let sum = (rows.entity, term(self, "k0"));
         let index = self.sums.iter().position(|known| *known == sum).unwrap_or(self.sums.len());
         if index == self.sums.len() {
-            self.text += &format!("(define-fun term{index} ((k0 Int)) Int {})\n", sum.1);
+            let sort = self.places.key_sort(rows.entity);
+            self.text += &format!("(define-fun term{index} ((k0 {sort})) Int {})\n", sum.1);
             self.text += &format!("(declare-const sum{index} Int)\n(declare-const rest{index} Int)\n");
             if path.is_none() {
                 // No real world has more rows.
@@ -301,11 +307,12 @@ impl SmtScript<'_> {
                 terms.push(format!("(ite {} 0 (term{one} {key}))", is_among(key, &named[..index])));
             }
             self.assert(&format!("(= sum{one} {})", apply("+", "0", &terms)));
+            let sort = self.places.key_sort(*entity);
             let mut unless = |law: String, exception: &dyn Fn(&str) -> String| {
-                let key = self.constant();
+                let key = self.new_key(*entity);
                 self.assert(&format!("(or {law} (and (not {}) {}))", is_among(&key, &named), exception(&key)));
             };
-            let each = format!("(forall ((k0 Int)) (or {} (<= (term{one} k0) rest{one})))", is_among("k0", &named));
+            let each = format!("(forall ((k0 {sort})) (or {} (<= (term{one} k0) rest{one})))", is_among("k0", &named));
             unless(format!("(and (>= rest{one} 0) {each})"), &|key| format!("(< (term{one} {key}) 0)"));
             unless(format!("(<= rest{one} 0)"), &|key| format!("(> (term{one} {key}) 0)"));
             for other in (0..entities.len()).filter(|other| *other != one && entities[*other] == *entity) {

@@ -103,7 +103,12 @@ impl<'a> InductiveClaim<'a> {
         step: (CommandId, OutcomeId),
     ) -> Option<SmtScript<'s>> {
         let scope = script.step(step);
+
+        // A value without an encoding matters only to the claims that read what the step writes.
+        let of_step = script.unsupported.take();
         let broken = self.violation(&mut script, step.1, &scope)?;
+        script.unsupported = script.unsupported.or(of_step);
+
         script.assert(&broken);
         script.assert_answers(step.1, &scope);
         Some(script)

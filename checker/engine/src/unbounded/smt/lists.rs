@@ -2,6 +2,7 @@
 //!
 //! That decides `v in list`, `len`, `all` and `some`, and each edit. The order, the fields of elements and most sums
 //! are not encoded: such a part gets a value that the solver is free to choose, of which the real one is a choice.
+//! If the part reads nothing but the elements, it has the same value for every copy of a list.
 
 use super::formula::{Moment, TermScope};
 use super::script::{KEY, RowFunction, SmtScript, is_among};
@@ -102,7 +103,8 @@ impl SmtScript<'_> {
                 for key in if self.is_finite { self.named[entity.0].clone() } else { vec![KEY.to_owned()] } {
                     let list = self.stored_list(entity, place, &key, Moment::Before);
                     let laws = self.list_laws(place, &list, self.is_finite);
-                    self.assert(&if self.is_finite { laws } else { format!("(forall (({KEY} Int)) {laws})") });
+                    let sort = self.places.key_sort(entity);
+                    self.assert(&if self.is_finite { laws } else { format!("(forall (({KEY} {sort})) {laws})") });
                 }
             }
         }
@@ -164,33 +166,53 @@ impl SmtScript<'_> {
         for (edit, element) in edits {
             let value = match element {
                 // Number all records: the solver can choose the number of this one.
-                _ if self.element_sort(place).0 == ValueSort::Record => self.any_for_each_row(),
+                _ if self.element_sort(place).0 == ValueSort::Record => self.any_for_each_row(place),
                 ValueExpr::Literal(literal) => self.literal(&literal.into()),
                 ValueExpr::Path(path) => self.path(path, 0, scope).1,
                 ValueExpr::Number(number) => self.operand(number, scope),
-                ValueExpr::Record(..) | ValueExpr::List(..) | ValueExpr::Absent => self.any_for_each_row(),
+                ValueExpr::Record(..) | ValueExpr::List(..) | ValueExpr::Absent => self.any_for_each_row(place),
             };
-            if self.is_finite && self.depth == 0 && self.element_sort(place).0 != ValueSort::Record {
-                self.assert_if_taken(&format!("(let (({KEY} {})) {})", scope.key, is_among(&value, &self.elements)));
+            let is_chosen = self.element_sort(place).0 == ValueSort::Record || matches!(element, ValueExpr::List(..));
+            if self.is_finite && self.depth == 0 && !is_chosen {
+                self.assert_if_taken(&is_among(&value, &self.elements));
             }
             list = list.edited(*edit, &value);
         }
         list
     }
 
-    /// Returns a value for an assignment that the solver can choose for each changed row.
-    pub(super) fn any_for_each_row(&mut self) -> String {
+    /// Returns a value for an assignment to a place, which the solver can choose for each changed row.
+    pub(super) fn any_for_each_row(&mut self, place: PlaceId) -> String {
+        let entity = self.places.entities.iter().position(|places| places.contains(place));
+        let sort = self.places.key_sort(EntityId(entity.expect("an assignment is to a field")));
         let name = self.new_name();
-        self.text += &format!("(declare-fun {name} (Int) Int)\n");
+        self.text += &format!("(declare-fun {name} ({sort}) Int)\n");
         format!("({name} {KEY})")
     }
 
-    /// Returns any integer for a part without an encoding. One constant cannot stand for a part that depends on a variable.
-    fn any_value(&mut self, construct: &'static str, scope: &TermScope) -> String {
-        self.approximate(construct, scope);
-        self.constant()
+    /// Returns any integer for a question about a list that has no encoding.
+    fn any_value(&mut self, elements: &Elements, construct: &'static str, scope: &TermScope) -> String {
+        if !scope.elements.is_empty() || !reads_only_elements(elements) {
+            self.approximate(construct, scope);
+            return self.constant();
+        }
+
+        // Number all lists: the real answer is then some function of that number, and the solver can choose any.
+        self.approximated = Some(construct);
+        let query = (elements.query.clone(), elements.condition.clone());
+        let index = self.list_queries.iter().position(|known| *known == query).unwrap_or(self.list_queries.len());
+        if index == self.list_queries.len() {
+            self.text += &format!("(declare-fun query{index} (Int) Int)\n");
+            if elements.is_number() {
+                let empty = self.literal(&Value::List([].into()));
+                self.assert(&format!("(= (query{index} {empty}) 0)"));
+            }
+            self.list_queries.push(query);
+        }
+        format!("(query{index} {})", self.path(&elements.list, 0, scope).1)
     }
 
+    /// Notes that a part gets a constant of the solver's choice. That cannot stand for a part that depends on a variable.
     fn approximate(&mut self, construct: &'static str, scope: &TermScope) {
         if self.depth > 0 {
             self.unsupported = Some(construct);
@@ -203,7 +225,8 @@ impl SmtScript<'_> {
     /// States that `all`, `some` or `first` has a value. Like [`SmtScript::condition`], the result may be weaker.
     pub(super) fn over_elements(&mut self, elements: &Elements, value: bool, scope: &TermScope) -> String {
         if reads_inside_elements(elements) {
-            return format!("(= 1 {})", self.any_value("the fields of elements of a list", scope));
+            let answer = self.any_value(elements, "the fields of elements of a list", scope);
+            return has_value(format!("(= 1 {answer})"), value);
         }
         let list = self.list_at(&elements.list, 0, scope);
         if let Some(sought) = sought_value(elements, scope).filter(|_| elements.query == ListQuery::Some) {
@@ -228,7 +251,7 @@ impl SmtScript<'_> {
             let witness = self.constant();
             instance(self, &witness)
         } else {
-            self.with_variable(all, &instance)
+            self.with_variable(all, "Int", &instance)
         };
         if is_first && !value { or(&[format!("(= {} 0)", list.length), formula]) } else { formula }
     }
@@ -244,7 +267,7 @@ impl SmtScript<'_> {
                 return list.count(&self.operand(sought, scope));
             }
         }
-        self.any_value("sums and counts over the elements of a list", scope)
+        self.any_value(elements, "sums and counts over the elements of a list", scope)
     }
 
     /// Names the values that the lists of a script with finitely many rows can contain.
@@ -263,6 +286,33 @@ fn reads_inside_elements(elements: &Elements) -> bool {
     Expr::from(elements.clone())
         .visit_paths(&mut |path| reads |= matches!(path.root, Root::Element(_)) && path.steps != [Step::Element]);
     reads
+}
+
+/// Returns true if the answer to a question about a list depends on nothing but its elements.
+fn reads_only_elements(elements: &Elements) -> bool {
+    let is_element = |path: &Path| matches!(path.root, Root::Element(_));
+    let reads_more = elements.condition.contains(|part| match part {
+        Expr::Path(path) | Expr::Is(path, _) => !is_element(path),
+        Expr::Literal(_)
+        | Expr::Compare(..)
+        | Expr::Not(_)
+        | Expr::All(_)
+        | Expr::Any(_)
+        | Expr::Implies(..)
+        | Expr::Arithmetic(..)
+        | Expr::Convert(..) => false,
+        Expr::In(..)
+        | Expr::Exists(..)
+        | Expr::Gone
+        | Expr::Quantified { .. }
+        | Expr::Count(_)
+        | Expr::Sum(..)
+        | Expr::Unique(..)
+        | Expr::Elements(_)
+        | Expr::Time(_) => true,
+    });
+    let adds_more = matches!(&elements.query, ListQuery::Sum(summand) if !is_element(summand));
+    !reads_more && !adds_more
 }
 
 /// Returns `v` if the condition is that the element equals `v`.

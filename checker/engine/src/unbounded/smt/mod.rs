@@ -12,6 +12,7 @@ mod induction;
 mod inference;
 mod lists;
 mod paths;
+mod records;
 mod rows;
 mod script;
 mod session;

@@ -68,7 +68,7 @@ impl UnboundedCheck<'_> {
                     reached.push((*goal, script.implying(&formula)));
                 }
             }
-            script.advance();
+            script.advance(first);
             steps.push(step);
             while !reached.is_empty() {
                 let names: Vec<_> = reached.iter().map(|(_, name)| name.clone()).collect();
@@ -122,28 +122,63 @@ impl SolverModel<'_, '_, '_> {
 }
 
 impl<'a> SmtScript<'a> {
-    /// Declares a world with the keys of the first worlds and this many others for each entity. Strings have no order,
-    /// so such keys are fixed, which saves the solver many cases.
+    /// Declares a world with the keys of the first worlds and this many others for each entity.
     pub(super) fn small(places: &'a ValuePlaces<'a>, rows: usize, first: &[World]) -> Self {
         let mut script = Self::untyped(places, Some(&vec![0; places.entities.len()]));
         for (entity, row) in first.iter().flat_map(World::all_rows) {
-            let key = script.literal(&row.key);
+            let key = script.key_literal(entity, &row.key);
             if !script.named[entity.0].contains(&key) {
                 script.named[entity.0].push(key);
             }
         }
+
+        let tenant = script.only_tenant(first);
         for entity in (0..places.entities.len()).map(EntityId) {
             for index in 0..rows {
-                if places.all[places.key(entity)].sort == ValueSort::Unordered {
-                    script.named[entity.0].push((FIRST_KEY + index).to_string());
-                } else {
-                    script.name_new_key(entity);
+                match script.fixed_key(entity, index, &tenant) {
+                    Some(key) => script.named[entity.0].push(key),
+                    None => script.name_new_key(entity),
                 }
             }
         }
         script.name_elements(rows + 1);
         script.assert_list_laws();
         script
+    }
+
+    /// Returns the tenant of the fixed keys: that of a first row, or else a new one.
+    fn only_tenant(&mut self, first: &[World]) -> String {
+        let places = self.places;
+        let mut values = first
+            .iter()
+            .flat_map(World::all_rows)
+            .flat_map(|(entity, row)| places.key(entity).onwards().zip(places.flatten(entity, row)));
+        match values.find(|(place, _)| places.system.is_tenant(&places.all[*place].ty)) {
+            Some((_, Some(tenant))) => self.literal(&tenant),
+            _ => FIRST_KEY.to_string(),
+        }
+    }
+
+    /// Returns the key with an index, if the keys of an entity are one string, perhaps with a tenant. Strings have no
+    /// order and tenants are kept apart, so fixing such keys loses few paths, and saves the solver many cases.
+    fn fixed_key(&self, entity: EntityId, index: usize, tenant: &str) -> Option<String> {
+        let places = self.places;
+        let key = places.key(entity);
+        let mut components = Vec::new();
+        let mut strings = 0;
+        for component in places.components(key) {
+            let RowFunction::At(place) = component else { return None };
+            if places.all[place].sort != ValueSort::Unordered {
+                return None;
+            }
+            if place != key && places.system.is_tenant(&places.all[place].ty) {
+                components.push(tenant.to_owned());
+            } else {
+                components.push((FIRST_KEY + index).to_string());
+                strings += 1;
+            }
+        }
+        (strings == 1).then(|| self.key_from(entity, &components))
     }
 
     /// Asserts that the world is one of some worlds. Returns the integer that is its index.
@@ -159,7 +194,7 @@ impl<'a> SmtScript<'a> {
         let places = self.places;
         let mut parts = Vec::new();
         for entity in (0..places.entities.len()).map(EntityId) {
-            let keys: Vec<_> = world.rows(entity).map(|row| self.literal(&row.key)).collect();
+            let keys: Vec<_> = world.rows(entity).map(|row| self.key_literal(entity, &row.key)).collect();
             for key in self.named[entity.0].clone() {
                 parts
                     .push(has_value(self.read(entity, RowFunction::Exists, &key, Moment::Before), keys.contains(&key)));
@@ -172,7 +207,7 @@ impl<'a> SmtScript<'a> {
                         let has = self.read(entity, RowFunction::Has(place), key, Moment::Before);
                         parts.push(has_value(has, value.is_some()));
                     }
-                    let Some(value) = value else { continue };
+                    let Some(value) = value.filter(|_| !places.is_record(place)) else { continue };
                     let stored = self.read(entity, RowFunction::At(place), key, Moment::Before);
                     parts.push(format!("(= {stored} {})", self.literal(&value)));
                     if self.is_list(place) {
@@ -219,7 +254,7 @@ impl<'a> SmtScript<'a> {
     }
 
     /// Makes the world after the step the one before the next.
-    fn advance(&mut self) {
+    fn advance(&mut self, first: &[World]) {
         let mut equations = Vec::new();
         for entity in (0..self.places.entities.len()).map(EntityId) {
             for function in self.functions(entity) {
@@ -243,10 +278,10 @@ impl<'a> SmtScript<'a> {
         }
         self.assert_list_laws();
         // Keys are interchangeable, so a path may as well use them in order: its first steps need only the first keys.
+        let tenant = self.only_tenant(first);
         for entity in (0..self.places.entities.len()).map(EntityId) {
-            let is_fixed = |key: &&String| key.parse().is_ok_and(|code: usize| code >= FIRST_KEY + 2 * self.time);
-            let is_text = self.places.all[self.places.key(entity)].sort == ValueSort::Unordered;
-            let unused: Vec<_> = self.named[entity.0].iter().filter(is_fixed).filter(|_| is_text).cloned().collect();
+            let later = (2 * self.time..MAX_ROWS).filter_map(|index| self.fixed_key(entity, index, &tenant));
+            let unused: Vec<_> = later.filter(|key| self.named[entity.0].contains(key)).collect();
             for key in unused {
                 let exists = self.read(entity, RowFunction::Exists, &key, Moment::Before);
                 self.assert(&has_value(exists, false));

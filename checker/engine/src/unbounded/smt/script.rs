@@ -8,7 +8,7 @@ use crate::unbounded::lists::has_list_operations;
 use crate::unbounded::place_id::PlaceId;
 use crate::unbounded::places::{ValuePlaces, ValueSort, number};
 use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::EntityId;
+use selvedge_spec::ir::{EntityId, Expr, ListQuery};
 
 /// A function from the keys of an entity.
 #[derive(Clone, Copy, PartialEq)]
@@ -61,6 +61,8 @@ pub(super) struct SmtScript<'a> {
     pub(super) clock: Option<String>,
     /// With finitely many rows, the only values that lists can contain.
     pub(super) elements: Vec<String>,
+    /// The questions about lists that are encoded as functions of the list alone.
+    pub(super) list_queries: Vec<(ListQuery, Expr)>,
     /// The number of steps before the current one.
     pub(super) time: usize,
     /// The condition under which the outcome answers that is being encoded, if the script has several.
@@ -96,19 +98,18 @@ impl<'a> SmtScript<'a> {
             has_lists: has_list_operations(places.system),
             clock: None,
             elements: Vec::new(),
+            list_queries: Vec::new(),
             time: 0,
             taken: and(&[]),
             changes: Vec::new(),
             constants: 0,
         };
+        script.declare_tuples();
         script.declare_world();
         if places.system.uses_time() {
             script.declare_clock();
         }
         for entity in (0..places.entities.len()).map(EntityId) {
-            if places.all[places.key(entity)].sort == ValueSort::Record {
-                script.unsupported = Some("keys that are records");
-            }
             (0..rows.map_or(0, |rows| rows[entity.0])).for_each(|_| script.name_new_key(entity));
         }
         script.name_elements(rows.and_then(|rows| rows.iter().max()).map_or(0, |rows| rows + 1));
@@ -119,17 +120,18 @@ impl<'a> SmtScript<'a> {
     /// Declares the functions of the world before the step.
     pub(super) fn declare_world(&mut self) {
         for entity in (0..self.places.entities.len()).map(EntityId) {
+            let key = self.places.key_sort(entity);
             for function in self.functions(entity) {
-                let arguments = if matches!(function, RowFunction::Occurrences(_)) { "Int Int" } else { "Int" };
-                self.text +=
-                    &format!("(declare-fun |{}| ({arguments}) {})\n", self.name(entity, function), function.sort());
+                let name = self.name(entity, function);
+                let element = if matches!(function, RowFunction::Occurrences(_)) { " Int" } else { "" };
+                self.text += &format!("(declare-fun |{name}| ({key}{element}) {})\n", function.sort());
             }
         }
     }
 
     /// Adds a key that can have a row, to a script with finitely many.
     pub(super) fn name_new_key(&mut self, entity: EntityId) {
-        let key = self.constant();
+        let key = self.new_key(entity);
         self.assert(&format!("(not {})", is_among(&key, &self.named[entity.0])));
         self.named[entity.0].push(key);
     }
@@ -191,12 +193,15 @@ impl<'a> SmtScript<'a> {
         index.to_string()
     }
 
-    /// Lists the functions that describe the rows of an entity.
+    /// Lists the functions that describe the rows of an entity, beyond what their keys say.
     pub(super) fn functions(&self, entity: EntityId) -> Vec<RowFunction> {
         let mut functions = vec![RowFunction::Exists, RowFunction::State];
-        for place in self.places.entities[entity.0].iter().skip(1) {
-            functions.extend(self.places.all[place].optional.then_some(RowFunction::Has(place)));
-            functions.push(RowFunction::At(place));
+        let key = self.places.with_fields(self.places.key(entity));
+        for place in self.places.entities[entity.0].iter() {
+            if !key.contains(place) {
+                functions.extend(self.places.all[place].optional.then_some(RowFunction::Has(place)));
+                functions.extend((!self.places.is_record(place)).then_some(RowFunction::At(place)));
+            }
             if self.is_list(place) {
                 functions.extend([RowFunction::Length(place), RowFunction::Occurrences(place)]);
             }
@@ -225,13 +230,18 @@ impl<'a> SmtScript<'a> {
 
     /// Applies a function to a key, before or after the step.
     pub(super) fn read(&mut self, entity: EntityId, function: RowFunction, key: &str, moment: Moment) -> String {
+        if let Some(part) = self.part_of_key(entity, function, key) {
+            return part;
+        }
+
         let writes =
             |change: &EncodedChange| change.entity == entity && change.writes.iter().any(|write| write.0 == function);
         let name = self.name(entity, function);
         let element =
             if matches!(function, RowFunction::Occurrences(_)) { format!(" {ELEMENT}") } else { String::new() };
         match function {
-            RowFunction::At(place) if place == self.places.key(entity) => key.to_owned(),
+            // The fields of a record have places of their own.
+            RowFunction::At(place) if self.places.is_record(place) => integer(1),
             RowFunction::Has(place) if !self.places.all[place].optional => and(&[]),
             _ if moment == Moment::After && self.changes.iter().any(writes) => {
                 self.reads_changes = true;

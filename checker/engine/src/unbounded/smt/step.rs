@@ -6,7 +6,9 @@ use super::script::{KEY, RowFunction, SmtScript, is_among};
 use super::{and, or};
 use crate::unbounded::place_id::PlaceId;
 use crate::unbounded::places::PathRoots;
-use selvedge_spec::ir::{Change, CommandId, Effect, EntityId, OutcomeId, Rule, RuleBody, RuleKind, Target, ValueExpr};
+use selvedge_spec::ir::{
+    Change, CommandId, Effect, EntityId, OutcomeId, Path, Root, Rule, RuleBody, RuleKind, Step, Target, ValueExpr,
+};
 
 /// A change of the rows whose key satisfies a formula.
 #[derive(Clone)]
@@ -42,9 +44,10 @@ impl SmtScript<'_> {
                 self.declare_input_list(place);
             }
         }
-        let key = self.input(places.input(id, command.key_input)).1;
         let roots = PathRoots::new(Some(command.entity), Some(id));
-        TermScope { roots, key, clock: self.clock_of(command), ..TermScope::world(Moment::Before) }
+        let scope = TermScope { roots, clock: self.clock_of(command), ..TermScope::world(Moment::Before) };
+        let key = Path { root: Root::Input, steps: vec![Step::Input(command.key_input)] };
+        TermScope { key: self.key_at(command.entity, &key, &scope), ..scope }
     }
 
     /// Encodes the changes of an outcome.
@@ -58,7 +61,7 @@ impl SmtScript<'_> {
         for also in &outcome.also {
             match &also.target {
                 Target::One(lookup) => {
-                    let key = self.path(&lookup.key, 0, scope).1;
+                    let key = self.key_at(lookup.entity, &lookup.key, scope);
                     self.change_one(answer, also.change(), &key, scope);
                 }
                 Target::Each { entity, condition } => {
@@ -131,7 +134,7 @@ impl SmtScript<'_> {
         }
         match source {
             // Number all lists: the solver can choose the number of this one.
-            ValueExpr::List(..) => writes.push((RowFunction::At(place), self.any_for_each_row())),
+            ValueExpr::List(..) => writes.push((RowFunction::At(place), self.any_for_each_row(place))),
             ValueExpr::Absent => {}
             ValueExpr::Literal(literal) => writes.push((RowFunction::At(place), self.literal(&literal.into()))),
             ValueExpr::Number(number) => writes.push((RowFunction::At(place), self.operand(number, scope))),
@@ -171,18 +174,27 @@ impl SmtScript<'_> {
                 let (name, sort) = (self.name(entity, function), function.sort());
                 let is_binary = matches!(function, RowFunction::Occurrences(_));
                 let element = if is_binary { format!(" ({ELEMENT} Int)") } else { String::new() };
-                self.text += &format!("(define-fun |{name} after| (({KEY} Int){element}) {sort} {after})\n");
+                let key = self.places.key_sort(entity);
+                self.text += &format!("(define-fun |{name} after| (({KEY} {key}){element}) {sort} {after})\n");
             }
         }
     }
 
-    /// Asserts that an outcome answers: its guard holds, and none above it.
+    /// Asserts that an outcome answers: its guard holds, and none above it. Leaving out a guard without an encoding only
+    /// admits more steps.
     pub(super) fn assert_answers(&mut self, outcome: OutcomeId, scope: &TermScope) {
         for (index, above) in self.places.system.command(scope.roots.command).outcomes[..=outcome.0].iter().enumerate()
         {
-            if let Some(guard) = &above.guard {
-                let formula = self.condition(guard, index == outcome.0, scope);
-                self.assert_if_taken(&formula);
+            let Some(guard) = &above.guard else { continue };
+            let mut construct = None;
+            let formula = self.attempt(|script| {
+                let formula = script.condition(guard, index == outcome.0, scope);
+                construct = script.unsupported;
+                formula
+            });
+            match formula {
+                Some(formula) => self.assert_if_taken(&formula),
+                None => self.approximated = construct,
             }
         }
     }

@@ -135,7 +135,7 @@ impl Screening<'_, '_> {
                 continue;
             }
             let broken = claim.violation(&mut script, step.1, &scope);
-            // Finitely many rows declare nothing that a failed encoding could leave behind.
+            // With finitely many rows, a failed encoding leaves nothing behind that the solver cannot read.
             if script.unsupported.take().is_some() {
                 self.is_alive[index] = false;
             } else if let Some(formula) = broken {

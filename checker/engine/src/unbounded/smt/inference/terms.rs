@@ -2,8 +2,8 @@
 
 use crate::unbounded::places::{ValueSort, sort_of};
 use selvedge_spec::ir::{
-    Arithmetic, Comparison, Elements, EntityId, Expr, Field, FieldId, ListQuery, Literal, Lookup, Path, Root, Rows,
-    Slot, StateId, Step, System, Time, Type, TypeKind,
+    Arithmetic, Comparison, Elements, Entity, EntityId, Expr, Field, FieldId, ListQuery, Literal, Lookup, Path, Root,
+    Rows, Slot, StateId, Step, System, Time, Type, TypeKind,
 };
 use std::collections::BTreeSet;
 
@@ -110,10 +110,24 @@ pub(super) fn fields_of<'s>(system: &'s System, entity: EntityId, root: &Root) -
 
 /// Lists the values of a row that conditions can compare, and the lengths of its lists if the script encodes them.
 pub(super) fn terms_of(system: &System, entity: EntityId, root: &Root, has_lists: bool) -> Vec<RowValue> {
+    let fields = fields_of(system, entity, root);
+    let is_record_key = |field: &Field| {
+        let is_key = |entity: &Entity| system.are_interchangeable(&entity.key.ty, &field.ty);
+        sort_of(system, &field.ty).0 == ValueSort::Record && system.entities.iter().any(is_key)
+    };
+    let record_keys: Vec<Path> = fields.iter().filter(|it| is_record_key(it.1)).map(|it| it.0.clone()).collect();
+
     let mut terms = Vec::new();
-    for (path, field) in fields_of(system, entity, root) {
+    for (path, field) in fields {
         let (sort, range) = sort_of(system, &field.ty);
+        let is_in_key = record_keys.iter().any(|key| path != *key && path.steps.starts_with(&key.steps));
         match (system.underlying_type(&field.ty), sort) {
+            // A key is compared as a whole. Guesses about each of its strings would be many, and mostly say the same.
+            (_, ValueSort::Record) if record_keys.contains(&path) => {
+                let ty = Some(field.ty.clone());
+                terms.push(RowValue { expr: Expr::Path(path), ty, sort, range, is_identity: true });
+            }
+            (_, ValueSort::Unordered) if is_in_key => {}
             (Type::List(_) | Type::Set(_), _) => {
                 terms.extend(has_lists.then(|| RowValue::count(Elements::length(path).into())));
             }
