@@ -6,7 +6,6 @@ use selvedge_spec::docgen::{self, AnyState, Diagram, Edge, Node, NodeKind, Taker
 use selvedge_spec::ir::{EntityId, System};
 use selvedge_spec::{declare, export, source};
 use serde_json::Value;
-use std::fs;
 use std::path::Path;
 
 const LOOM_AGENT: &str = include_str!("../../model/src/loom_agent.rs");
@@ -20,21 +19,7 @@ fn loom_agent() -> System {
 /// Compares a document with the committed file, or updates the file.
 fn golden(name: &str, document: &str) {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("language/golden").join(name);
-    if std::env::var_os("SELVEDGE_BLESS").is_some() {
-        fs::write(&path, document).expect("the golden files can be written");
-        return;
-    }
-    let kept = fs::read_to_string(&path).unwrap_or_default();
-    if kept != document {
-        let line = kept.lines().zip(document.lines()).take_while(|(kept, new)| kept == new).count();
-        panic!(
-            "language/golden/{name} differs from line {}:\n  kept: {:?}\n  new:  {:?}\nif that is meant, run \
-             `SELVEDGE_BLESS=1 cargo test --workspace --test language documents`",
-            line + 1,
-            kept.lines().nth(line),
-            document.lines().nth(line)
-        );
-    }
+    selvedge_tests::assert_expected(path, document);
 }
 
 #[test]

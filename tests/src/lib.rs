@@ -1,10 +1,18 @@
-//! Fixtures that the tests of several crates share.
+//! The harness and the fixtures that the tests of several crates share.
 
+mod expected;
 pub mod generator;
+mod process;
 mod programs;
 mod released;
 pub mod schedules;
+mod scratch;
 pub mod systems;
+mod variables;
 
+pub use expected::{assert_expected, is_blessing};
+pub use process::{Ran, Running, command};
 pub use programs::{is_installed, skip};
 pub use released::assert_takes_released_options;
+pub use scratch::Scratch;
+pub use variables::{asked, asked_or};

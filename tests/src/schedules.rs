@@ -32,9 +32,7 @@ pub fn on_many(schedules: usize, test: impl Fn() + Send + Sync + 'static) {
 }
 
 fn run_many(schedules: usize, test: Test) {
-    let factor = std::env::var("SELVEDGE_SCHEDULES")
-        .map_or(1, |factor| factor.parse().expect("`SELVEDGE_SCHEDULES` is a number"));
-    let schedules = schedules * factor;
+    let schedules = schedules * crate::asked_or("SELVEDGE_SCHEDULES", 1);
     report(run(RandomScheduler::new_from_seed(SEED, schedules), Arc::clone(&test)));
     report(run(PctScheduler::new_from_seed(SEED, PREEMPTIONS, schedules), test));
 }

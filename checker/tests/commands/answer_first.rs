@@ -1,7 +1,6 @@
 //! The terminal shows the answer first, and the words and options of the command can be looked up.
 
-use crate::commands::support::{Scratch, TESTS, run, run_in, selvedge};
-use std::process::Command;
+use crate::commands::support::{SELVEDGE, Scratch, TESTS, run, run_in, selvedge};
 
 const DOOR: &str = include_str!("../engine/door.life");
 
@@ -98,9 +97,9 @@ fn the_report_on_a_log_is_wrapped_only_on_a_terminal() {
         return;
     }
     let arguments = ["trace", "loom_agent", "traces/checked_twice.bad.jsonl"];
-    let mut command = Command::new("python3");
-    command.args(["-c", "import pty, sys; pty.spawn(sys.argv[1:])", env!("CARGO_BIN_EXE_selvedge")]).args(arguments);
-    let output = command.current_dir(TESTS).env("COLUMNS", "50").stdin(std::process::Stdio::null()).output();
+    let mut command = selvedge_tests::command("python3");
+    command.args(["-c", "import pty, sys; pty.spawn(sys.argv[1:])", SELVEDGE]).args(arguments);
+    let output = command.current_dir(TESTS).env("COLUMNS", "50").output();
     let shown = String::from_utf8(output.expect("Python runs").stdout).expect("UTF-8");
     let piped = run(&arguments).out;
     assert!(

@@ -9,7 +9,7 @@ use std::process::Command;
 fn changes(from: &str, to: &str) -> (i32, Vec<Json>) {
     let door = fs::read_to_string(format!("{TESTS}/engine/door.life")).expect("the door");
     assert_eq!(door.matches(from).count(), 1, "`{from}`");
-    let scratch = Scratch::new(&format!("diff-{}", from.len() * 1000 + to.len()));
+    let scratch = Scratch::new("diff");
     scratch.file("old.life", &door);
     scratch.file("new.life", door.replace(from, to));
     let Ran { exit, out, err } = run_in(scratch.directory(), &["diff", "old.life", "new.life", "--format", "json"]);

@@ -1,8 +1,9 @@
 //! Every command has a transcript. The list of commands comes from the command line itself.
 
-use crate::commands::support::{Ran, Scratch, TESTS, golden, run, run_in, run_with, transcribed};
+use crate::commands::support::{Ran, SELVEDGE, Scratch, TESTS, golden, run, run_in, run_with, transcribed};
 use lsp_server::Message;
 use selvedge_checker::cli;
+use selvedge_tests::Running;
 use serde_json::{Value, json};
 use std::fs;
 use std::io::{BufRead, BufReader};
@@ -167,9 +168,9 @@ fn the_transcript_of_a_replay_is_current() {
 fn the_transcript_of_the_explorer_is_current() {
     let arguments = ["explore", "engine/door.life", "--port", "0"];
     // Processes of a background shell ignore interrupts, and so do their children.
-    let mut command = Command::new("env");
-    command.args(["--default-signal=INT", env!("CARGO_BIN_EXE_selvedge")]).args(arguments).current_dir(TESTS);
-    let mut explorer = command.stdout(Stdio::piped()).spawn().expect("the command runs");
+    let mut command = selvedge_tests::command("env");
+    command.args(["--default-signal=INT", SELVEDGE]).args(arguments).current_dir(TESTS);
+    let mut explorer = Running::start(command.stdout(Stdio::piped()));
     let mut line = String::new();
     BufReader::new(explorer.stdout.take().expect("a pipe")).read_line(&mut line).expect("UTF-8");
     let interrupted = Command::new("kill").args(["-INT", &explorer.id().to_string()]).status().expect("kill runs");

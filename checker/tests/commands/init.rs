@@ -1,6 +1,6 @@
 //! `selvedge init`: the crate of each template compiles, passes its tests, checks and lints, and is formatted.
 
-use crate::commands::support::{Ran, Scratch, run_in, transcript_in};
+use crate::commands::support::{Ran, SELVEDGE, Scratch, run_in, transcript_in};
 use selvedge_checker::init::TEMPLATES;
 use std::fs;
 use std::path::Path;
@@ -152,7 +152,7 @@ fn a_program_installed_in_any_root_names_its_repository() {
     let _ = fs::remove_dir_all(&root);
     fs::create_dir_all(root.join("bin")).expect("a directory");
     // A copy could still be open for writing in a process that another test forks, and would then not start.
-    fs::hard_link(env!("CARGO_BIN_EXE_selvedge"), root.join("bin/selvedge")).expect("a link");
+    fs::hard_link(SELVEDGE, root.join("bin/selvedge")).expect("a link");
     let package = format!("selvedge-checker {} (git+file:///srv/selvedge#0a1b)", env!("CARGO_PKG_VERSION"));
     fs::write(root.join(".crates2.json"), serde_json::json!({ "installs": { package: {} } }).to_string())
         .expect("a file");

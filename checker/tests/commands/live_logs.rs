@@ -3,9 +3,10 @@
 use crate::commands::support::{Scratch, run_with, selvedge};
 use selvedge_log::Log;
 use selvedge_model::loom_agent::{ApplyLoomAgent, Command, LoomAgents, ResourceName};
+use selvedge_tests::Running;
 use serde_json::{Value, json};
 use std::io::{self, BufRead, BufReader};
-use std::process::{Child, Stdio};
+use std::process::Stdio;
 
 fn agent(name: &str, generation: u32) -> Value {
     json!({ "name": name, "observedGeneration": generation, "state": "Pending" })
@@ -70,30 +71,21 @@ fn threads_share_a_rotating_log_of_sampled_rows() -> io::Result<()> {
     Ok(())
 }
 
-/// A process that ends with the test.
-struct Running(Child);
-
-impl Drop for Running {
-    fn drop(&mut self) {
-        let _ = self.0.kill().and_then(|()| self.0.wait());
-    }
-}
-
 #[test]
 fn a_live_log_is_followed_across_rotations() -> io::Result<()> {
     let scratch = Scratch::new("follow");
     let log = Log::rotating(scratch.directory().join("log"), 500, 50)?;
     let mut command = selvedge(scratch.directory(), &["trace", "loom_agent", "log", "--follow"]);
-    let mut child = Running(command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn()?);
-    let mut findings = BufReader::new(child.0.stderr.take().expect("a pipe")).lines().map_while(Result::ok);
+    let mut child = Running::start(command.stdout(Stdio::piped()).stderr(Stdio::piped()));
+    let mut findings = BufReader::new(child.stderr.take().expect("a pipe")).lines().map_while(Result::ok);
     let write = |generation| log.row("LoomAgent", "a", agent("a", generation));
     [2, 1].into_iter().try_for_each(write)?;
     assert_eq!(findings.next().as_deref(), Some("line 2 is unexplained"));
     (2..100).chain([7]).try_for_each(write)?;
-    std::process::Command::new("sh").args(["-c", &format!("kill -TERM {}", child.0.id())]).status()?;
+    std::process::Command::new("sh").args(["-c", &format!("kill -TERM {}", child.id())]).status()?;
     assert_eq!(findings.filter(|line| line.starts_with("line")).collect::<Vec<_>>(), ["line 101 is unexplained"]);
-    let report = io::read_to_string(child.0.stdout.take().expect("a pipe"))?;
+    let report = io::read_to_string(child.stdout.take().expect("a pipe"))?;
     assert!(report.ends_with("101 lines, 101 valid, 2 unexplained\n"), "{report}");
-    assert_eq!(child.0.wait()?.code(), Some(1));
+    assert_eq!(child.wait()?.code(), Some(1));
     Ok(())
 }

@@ -1,7 +1,6 @@
 //! `selvedge trace`: small logs of systems whose rows are related, unknown or out of order.
 
 use crate::commands::support::{Ran, Scratch, run_with};
-use std::sync::atomic::{AtomicUsize, Ordering};
 
 /// Creating a `B` moves every `A` out.
 const ALSO: &str = "context min.also {
@@ -41,10 +40,9 @@ const DOOR: &str = "context min.door {
 
 #[track_caller]
 pub(super) fn assert_exit(declaration: &str, lines: &[&str], arguments: &[&str], exit: i32) -> String {
-    static NEXT: AtomicUsize = AtomicUsize::new(0);
-    let scratch = Scratch::new(&format!("log{}", NEXT.fetch_add(1, Ordering::Relaxed)));
+    let scratch = Scratch::new("log");
     let file = scratch.file("small.life", declaration);
-    let command = [&["trace", file.to_str().expect("a path"), "-"], arguments].concat();
+    let command = [&["trace", &file, "-"], arguments].concat();
     let Ran { exit: found, out, .. } = run_with(&command, &(lines.join("\n") + "\n"));
     assert_eq!(found, exit, "{lines:#?}\n{out}");
     out

@@ -1,9 +1,10 @@
 //! `selvedge completions`, `selvedge man` and `selvedge check --watch`.
 
 use crate::commands::support::{Ran, Scratch, TESTS, run, run_in, selvedge, transcript};
+use selvedge_tests::Running;
 use std::fs;
 use std::io::{BufRead, BufReader, Lines};
-use std::process::{Child, Stdio};
+use std::process::Stdio;
 
 /// Lists every command, from the help of the program.
 fn commands() -> Vec<String> {
@@ -38,17 +39,7 @@ fn the_manual_has_a_page_for_every_command() {
         assert!(scratch.read(&format!("pages/selvedge-{command}.1")).contains(".TH"), "{command}");
     }
     let file = scratch.file("file", "");
-    assert_eq!(run_in(scratch.directory(), &["man", "--output", file.to_str().expect("UTF-8")]).exit, 2);
-}
-
-/// A child process that is killed at the end of the test, even if the test fails.
-struct Watching(Child);
-
-impl Drop for Watching {
-    fn drop(&mut self) {
-        let _ = self.0.kill();
-        let _ = self.0.wait();
-    }
+    assert_eq!(run_in(scratch.directory(), &["man", "--output", &file]).exit, 2);
 }
 
 /// Reads lines until one contains these words.
@@ -64,10 +55,9 @@ fn a_file_is_watched() {
     let door = fs::read_to_string(format!("{TESTS}/engine/door.life")).expect("the door");
     scratch.file("door.life", &door);
     let mut command = selvedge(scratch.directory(), &["check", "--watch", "door.life"]);
-    let mut watching =
-        Watching(command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the command runs"));
-    let mut out = BufReader::new(watching.0.stdout.take().expect("a pipe")).lines();
-    let mut err = BufReader::new(watching.0.stderr.take().expect("a pipe")).lines();
+    let mut watching = Running::start(command.stdout(Stdio::piped()).stderr(Stdio::piped()));
+    let mut out = BufReader::new(watching.stdout.take().expect("a pipe")).lines();
+    let mut err = BufReader::new(watching.stderr.take().expect("a pipe")).lines();
     until(&mut out, "example.door, bound two: holds");
     until(&mut err, "watching door.life");
     scratch.file("door.life", door.replace("// More rules come here.", "never r: some door in Door: door in Open;"));
@@ -78,7 +68,7 @@ fn a_file_is_watched() {
     until(&mut err, "watching door.life");
     scratch.file("door.life", &door);
     until(&mut out, "example.door, bound two: holds");
-    assert!(watching.0.try_wait().expect("it is ours").is_none(), "it watches on");
+    assert!(watching.try_wait().expect("it is ours").is_none(), "it watches on");
 }
 
 #[test]

@@ -135,7 +135,7 @@ fn a_change_is_explained_by_an_outcome_with_that_result() {
     let marked = |mark: u32| {
         let rows = ["\"state\": \"Open\"", &format!("\"mark\": {mark}, \"state\": \"Closed\"")]
             .map(|more| format!("{{\"row\": {{\"id\": 1, \"page\": 3, {more}}}}}\n"));
-        run_with(&["trace", book.to_str().expect("a path"), "-"], &rows.concat()).exit
+        run_with(&["trace", &book, "-"], &rows.concat()).exit
     };
     assert_eq!((marked(3), marked(2)), (0, 1));
 }
@@ -284,7 +284,7 @@ fn an_input_that_is_not_kept_may_have_been_any() {
             .replace("taken_out otherwise   => delete,", &format!("taken_out when {guard} => delete,"))
             .replace("emit DoorGone;", "emit DoorGone;\n        stuck otherwise => keep;")
             .replace("who: {\"ann\", \"ben\"};", "who: {\"ann\", \"ben\"}; force: {0, 5};");
-        scratch.file(name, door).to_str().expect("UTF-8").to_owned()
+        scratch.file(name, door)
     };
     let log = "{\"row\": {\"number\": 1, \"state\": \"Shut\", \"width\": 1}}\n{\"deleted\": 1}\n";
     let verdict = |path: &str| run_with(&["trace", path, "-"], log);

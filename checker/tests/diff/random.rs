@@ -8,6 +8,7 @@ use fastrand::Rng;
 use selvedge_checker::diff::{Concern, text};
 use selvedge_engine::verdict::Exit;
 use selvedge_spec::ir::System;
+use selvedge_tests::asked_or;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -17,13 +18,9 @@ const SEARCHED_WORLDS: usize = 1_000;
 /// Brute force tries up to about four times as many worlds.
 const TRIED_WORLDS: usize = 25;
 
-fn variable(name: &str, default: usize) -> usize {
-    std::env::var(name).map_or(default, |number| number.parse().expect("the variable is a number"))
-}
-
 /// Valid declarations of all kinds, each with its seed and its text.
 fn declarations() -> impl Iterator<Item = (usize, String, Arc<System>)> {
-    (variable("SELVEDGE_FIRST_PAIR", 0)..).filter_map(|seed| {
+    (asked_or("SELVEDGE_FIRST_PAIR", 0)..).filter_map(|seed| {
         let text = KINDS[seed % KINDS.len()](&mut Draw::of(seed as u64));
         let system = parse(&text).ok()?;
         Some((seed, text, system))
@@ -42,7 +39,7 @@ fn verdicts_on_mutants_agree_with_brute_force() {
         attempts.take(2)
     });
     let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
-    for (index, (sources, name, old, new)) in pairs.take(variable("SELVEDGE_PAIRS", 42)).enumerate() {
+    for (index, (sources, name, old, new)) in pairs.take(asked_or("SELVEDGE_PAIRS", 42)).enumerate() {
         let compared = compare(&old, &new, has_z3 && index % 4 != 0, SEARCHED_WORLDS);
         let context = format!("{sources}\n{}", text(&compared, "old", "new"));
         for change in &compared.changes {
@@ -81,7 +78,7 @@ fn harmless_edits_are_decided() {
         ("reordered", |text, random| Some(edits::reordered(text, random))),
         ("added", edits::with_added_command),
     ];
-    let count = variable("SELVEDGE_PAIRS", 42) / edits.len();
+    let count = asked_or("SELVEDGE_PAIRS", 42) / edits.len();
     for (kind, edit) in edits {
         let pairs = declarations().filter_map(|(seed, source, old)| {
             let edited = edit(&source, &mut Rng::with_seed(seed as u64)).filter(|edited| *edited != source)?;

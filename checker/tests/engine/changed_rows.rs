@@ -1,8 +1,8 @@
 //! A path shows every row that a step changed, and the whole outcome.
 
 use super::cli::run;
-use super::cli_files::Scratch;
 use super::support::{ENGINES, declared, interpreted, rule, within};
+use selvedge_tests::Scratch;
 
 const CLOSING: &str = r#"context example.closing {
     entity Shop { key id: Int; states initial Open, final Closed; move close: Open -> Closed; }

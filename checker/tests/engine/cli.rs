@@ -1,37 +1,21 @@
 //! The command `selvedge` as users and scripts run it: subcommands, formats, options and exit codes.
 
-use super::cli_files::Scratch;
 use super::support::{DOOR, LOOM_AGENT};
+use crate::commands::support;
+use selvedge_tests::{Ran, Scratch};
 use serde_json::Value;
 use std::io::Read;
-use std::process::{Command, Output, Stdio};
+use std::process::{Command, Stdio};
 use std::sync::LazyLock;
 
-/// The command without environment variables that influence its output.
+/// The command in the folder of this crate.
 pub(crate) fn selvedge(arguments: &[&str]) -> Command {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_selvedge"));
-    command.args(arguments).env_remove("NO_COLOR").env_remove("COLUMNS").stdin(Stdio::null());
-    command
-}
-
-/// The result of a run.
-pub(crate) struct Ran {
-    pub(crate) exit: i32,
-    pub(crate) out: String,
-    pub(crate) err: String,
+    support::selvedge(env!("CARGO_MANIFEST_DIR").as_ref(), arguments)
 }
 
 #[track_caller]
 pub(crate) fn run(arguments: &[&str]) -> Ran {
-    ran(selvedge(arguments).output().expect("the command runs"))
-}
-
-/// Removes the progress line that appears every ten seconds, because it depends on the load of the machine.
-pub(crate) fn ran(output: Output) -> Ran {
-    let text = |bytes| String::from_utf8(bytes).expect("the output is UTF-8");
-    let is_progress = |line: &&str| line.contains(" worlds, ") && line.contains("/s · frontier ");
-    let err = text(output.stderr).split_inclusive('\n').filter(|line| !is_progress(line)).collect();
-    Ran { exit: output.status.code().expect("no signal"), out: text(output.stdout), err }
+    Ran::of(&mut selvedge(arguments))
 }
 
 /// Asserts that a run fails with this exit code, an empty stdout, and these words on stderr.
@@ -43,7 +27,6 @@ pub(crate) fn assert_refused(arguments: &[&str], exit: i32, words: &[&str]) {
     for word in words {
         assert!(err.contains(word), "{arguments:?}: `{word}` is missing in: {err}");
     }
-    assert!(!err.contains("panicked"), "{err}");
 }
 
 /// One check of every system, as text and as JSON.
@@ -187,9 +170,8 @@ fn a_violation_in_the_initial_world_is_reported() {
 fn a_file_can_have_the_name_of_a_subcommand() {
     let scratch = Scratch::new("called");
     scratch.file("chek", DOOR);
-    let mut command = Command::new(env!("CARGO_BIN_EXE_selvedge"));
-    let output = command.arg("chek").current_dir(scratch.path("")).output().expect("it runs");
-    assert_eq!(output.status.code(), Some(0), "{}", String::from_utf8_lossy(&output.stderr));
+    let Ran { exit, err, .. } = support::run_in(scratch.directory(), &["chek"]);
+    assert_eq!(exit, 0, "{err}");
 }
 
 #[test]
@@ -250,7 +232,7 @@ fn colours_are_for_terminals() {
     let coloured = |arguments: &[&str], no_color: Option<&str>| {
         let mut command = selvedge(arguments);
         no_color.map(|value| command.env("NO_COLOR", value));
-        ran(command.output().expect("the command runs")).out.contains('\u{1b}')
+        Ran::of(&mut command).out.contains('\u{1b}')
     };
     let check = ["check", "loom_agent"];
     let coloured = |more: &[&str], no_color| coloured(&[more, &check].concat(), no_color);
@@ -270,8 +252,8 @@ fn narrow_columns_are_kept() {
     let broken = DOOR.replace("// More rules come here.", "never r: some door in Door: door in Bricked;");
     let broken = scratch.file("broken.life", &broken);
     for arguments in [&["check", "--verbose", "loom_agent", "container"][..], &["check", &broken]] {
-        let output = selvedge(arguments).env("COLUMNS", "40").output().expect("the command runs");
-        for line in ran(output).out.lines().filter(|line| line.chars().count() > 40) {
+        let ran = Ran::of(selvedge(arguments).env("COLUMNS", "40"));
+        for line in ran.out.lines().filter(|line| line.chars().count() > 40) {
             assert!(!line.trim().contains(' '), "this line could be broken: {line}");
         }
     }

@@ -1,46 +1,10 @@
 //! The command `selvedge` and files: unreadable inputs, and outputs.
 
-use super::cli::{Ran, assert_refused, run, selvedge};
+use super::cli::{assert_refused, run, selvedge};
 use super::support::{DOOR, changed};
+use selvedge_tests::{Ran, Scratch};
 use serde_json::Value;
 use std::fs;
-use std::path::PathBuf;
-
-/// A temporary directory of one test.
-pub(crate) struct Scratch(PathBuf);
-
-impl Scratch {
-    pub(crate) fn new(name: &str) -> Self {
-        let directory = std::env::temp_dir().join(format!("selvedge-{name}-{}", std::process::id()));
-        fs::create_dir_all(&directory).expect("a directory");
-        Self(directory)
-    }
-
-    pub(crate) fn path(&self, name: &str) -> String {
-        self.0.join(name).to_str().expect("UTF-8").to_owned()
-    }
-
-    /// Writes a file and returns its path.
-    pub(crate) fn file(&self, name: &str, text: impl AsRef<[u8]>) -> String {
-        fs::write(self.0.join(name), text).expect("a file");
-        self.path(name)
-    }
-
-    /// The names of all files in the directory.
-    fn names(&self) -> Vec<String> {
-        let entries = fs::read_dir(&self.0).expect("a directory");
-        let mut names: Vec<String> =
-            entries.map(|entry| entry.expect("an entry").file_name().into_string().expect("UTF-8")).collect();
-        names.sort();
-        names
-    }
-}
-
-impl Drop for Scratch {
-    fn drop(&mut self) {
-        let _ = fs::remove_dir_all(&self.0);
-    }
-}
 
 #[test]
 fn unreadable_files_are_reported() {

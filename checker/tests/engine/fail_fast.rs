@@ -1,12 +1,12 @@
 //! `--fail-fast` ends each kind of search at the first violation, and lets nothing pass that it has not decided.
 
 use super::cli::run;
-use super::cli_files::Scratch;
 use super::support::{ENGINES, assert_violated, declared, ended, interpreted, within};
 use selvedge_checker::check::{EngineChoice, Options};
 use selvedge_checker::explore::Limits;
 use selvedge_checker::report::Report;
 use selvedge_checker::verdict::Verdict;
+use selvedge_tests::Scratch;
 
 /// Two counters up to 30. The guard can relate the rows, or read the clock.
 fn counters(guard: &str, rules: &str) -> String {

@@ -1,8 +1,9 @@
 //! Ctrl-C and progress, tested with real signals on a long check.
 
 use super::cli::selvedge;
-use super::cli_files::Scratch;
 use super::support::ENGINES;
+use crate::commands::support::SELVEDGE;
+use selvedge_tests::Scratch;
 use serde_json::Value;
 use std::io::{BufRead, BufReader, Read};
 use std::process::{Child, Command, Stdio};
@@ -90,10 +91,9 @@ fn a_terminal_gets_one_line_that_lives() {
     }
     let scratch = Scratch::new("terminal");
     let (drawn, result) = (scratch.path("drawn"), scratch.path("result"));
-    let selvedge = env!("CARGO_BIN_EXE_selvedge");
-    let check = format!("'{selvedge}' check loom_agent --bound xl --engine walk --timeout 2 >'{result}'");
-    let mut script = Command::new("script");
-    script.args(["--quiet", "--return", "--command", &check, &drawn]).env("TERM", "xterm").stdin(Stdio::null());
+    let check = format!("'{SELVEDGE}' check loom_agent --bound xl --engine walk --timeout 2 >'{result}'");
+    let mut script = selvedge_tests::command("script");
+    script.args(["--quiet", "--return", "--command", &check, &drawn]).env("TERM", "xterm");
     let output = script.output().expect("`script` of the package bsdutils runs");
     assert_eq!(output.status.code(), Some(4), "{}", String::from_utf8_lossy(&output.stdout));
     let drawn = String::from_utf8_lossy(&std::fs::read(&drawn).expect("what was drawn")).into_owned();

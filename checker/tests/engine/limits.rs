@@ -1,8 +1,9 @@
 //! Every limit ends in a report, also where a single world, rule or question to Z3 is too large.
 
-use super::cli::{ran, run, selvedge};
-use super::cli_files::Scratch;
+use super::cli::{run, selvedge};
+use crate::commands::support::SELVEDGE;
 use crate::unbounded::support::expanded;
+use selvedge_tests::{Ran, Scratch};
 use serde_json::Value;
 use std::io::{BufRead, BufReader};
 use std::os::unix::fs::PermissionsExt;
@@ -55,14 +56,9 @@ fn the_address_limit_of_the_process_is_a_memory_limit() {
         "fields n: Int; {fields}\nmake() => set {{ n = 0 }}\nstep() when self.n < 1000000 => set {{ n = self.n + 1 }}\nbound b {{ E: 1; }}"
     );
     let file = scratch.file("wide.life", expanded(&short));
-    let mut shell = Command::new("sh");
-    shell.args([
-        "-c",
-        r#"ulimit -v 400000 && exec "$0" check "$1" --format json"#,
-        env!("CARGO_BIN_EXE_selvedge"),
-        &file,
-    ]);
-    let ran = ran(shell.output().expect("the shell runs"));
+    let mut shell = selvedge_tests::command("sh");
+    shell.args(["-c", r#"ulimit -v 400000 && exec "$0" check "$1" --format json"#, SELVEDGE, &file]);
+    let ran = Ran::of(&mut shell);
     assert_eq!(ran.exit, 4, "{}", ran.err);
     assert_ends_for(&system(&ran.out), "memory");
 }

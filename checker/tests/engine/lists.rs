@@ -1,5 +1,6 @@
 //! Declarations with lists, sets and several events: their generated code, their events and their logs.
 
+use crate::commands::support::run;
 use selvedge::{Store, wire};
 use selvedge_checker::check::{Options, check_interpreted};
 use selvedge_checker::declaration::Declaration;
@@ -8,6 +9,7 @@ use selvedge_checker::engine::subject::Generated;
 use selvedge_checker::logs::{TraceOptions, trace};
 use selvedge_checker::verdict::Verdict;
 use selvedge_spec::interpret::wire::decode_reply;
+use selvedge_tests::Scratch;
 use serde_json::json;
 
 const PRINTER: &str = include_str!("../../../examples/lifecycles/printer.life");
@@ -113,7 +115,7 @@ fn a_log_of_rows_with_an_impossible_edit_is_refused() {
 /// Such a system has few worlds, but large ones. The test starts processes, because some engines measure theirs.
 #[test]
 fn a_list_without_a_guard_ends_at_the_memory_limit() {
-    let file = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("growing.life");
+    let scratch = Scratch::new("growing");
     let relates_rows = "&& count(x in Log: x in Open) > 0";
     for (engine, rows, guard) in
         [("exact", 1, ""), ("exact", 6, ""), ("exact", 1, relates_rows), ("walk", 1, ""), ("stateright", 1, "")]
@@ -129,10 +131,8 @@ fn a_list_without_a_guard_ends_at_the_memory_limit() {
                 bound all {{ Log: {rows}; n: {{1}}; }}
             }}"
         );
-        std::fs::write(&file, text).expect("it can be written");
-        let mut check = std::process::Command::new(env!("CARGO_BIN_EXE_selvedge"));
-        check.args(["check", "--engine", engine, "--memory", "30", "--format", "json"]).arg(&file);
-        let report = String::from_utf8(check.output().expect("it runs").stdout).expect("it is text");
+        let file = scratch.file("growing.life", text);
+        let report = run(&["check", "--engine", engine, "--memory", "30", "--format", "json", &file]).out;
         assert!(report.contains("make sure that a guard limits the length of Log.items"), "{report}");
         let report: serde_json::Value = serde_json::from_str(&report).expect("it is JSON");
         let bytes = report["systems"][0]["peak_bytes"].as_u64().expect("a number");

@@ -1,9 +1,11 @@
 //! The search for related rows at its limits: memory, the width of a world, and the number of rules.
 
 use super::support::{ENGINES, declared, interpreted, rule, within};
+use crate::commands::support::run;
 use selvedge_checker::check::{EngineChoice, Options};
 use selvedge_checker::explore::Limits;
 use selvedge_checker::verdict::Verdict;
+use selvedge_tests::Scratch;
 
 /// A queue of tickets, which are drawn in the order of their numbers and carry one of some marks.
 fn queue(tickets: usize, marks: usize, rules: &str) -> String {
@@ -36,11 +38,9 @@ fn a_bound_too_large_for_memory_is_incomplete_and_names_its_factors() {
 /// A search without a cache measures the memory of its process, so this test starts one.
 #[test]
 fn the_search_without_a_cache_has_the_same_limit() {
-    let file = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("large_queue.life");
-    std::fs::write(&file, queue(6, 20, "")).expect("it can be written");
-    let mut check = std::process::Command::new(env!("CARGO_BIN_EXE_selvedge"));
-    let output = check.args(["check", "--engine", "walk", "--memory", "1", "--format", "json"]).arg(file).output();
-    let report = String::from_utf8(output.expect("it runs").stdout).expect("it is text");
+    let scratch = Scratch::new("large-queue");
+    let file = scratch.file("queue.life", queue(6, 20, ""));
+    let report = run(&["check", "--engine", "walk", "--memory", "1", "--format", "json", &file]).out;
     assert!(report.contains("× Ticket with up to 21 contents"), "{report}");
 }
 

@@ -1,7 +1,9 @@
 //! The explorer and the report in a real browser, operated by keyboard only: with shortcuts, and without any script.
 
-use crate::explorer::support::{Explorer, file, noted_desk};
+use crate::commands::support::run;
+use crate::explorer::support::{Explorer, noted_desk};
 use crate::explorer::webdriver::{Browser, ENTER, ESCAPE, TAB};
+use selvedge_tests::Scratch;
 use serde_json::json;
 
 fn address(explorer: &Explorer) -> String {
@@ -118,12 +120,12 @@ fn assert_accessible(browser: &Browser, width: u32) {
 #[test]
 #[ignore = "slow: needs a browser"]
 fn drawing_and_report_work_by_keyboard_and_for_screen_readers() {
+    let scratch = Scratch::new("explorer");
     let explorer = Explorer::start(&[]);
     let Some(browser) = Browser::start("accessible", &json!({})) else { return };
-    let desk = file("accessible.life", &noted_desk());
-    let mut check = std::process::Command::new(env!("CARGO_BIN_EXE_selvedge"));
-    let page = check.arg("check").arg(desk).args(["--format", "html"]).output().expect("it runs").stdout;
-    let report = file("accessible.html", &String::from_utf8(page).expect("UTF-8"));
+    let desk = scratch.file("accessible.life", noted_desk());
+    let page = run(&["check", &desk, "--format", "html"]).out;
+    let report = scratch.file("accessible.html", page);
     for width in [1280, 390] {
         browser.narrow(width);
         browser.open(&address(&explorer));
@@ -134,7 +136,7 @@ fn drawing_and_report_work_by_keyboard_and_for_screen_readers() {
         }
         assert_accessible(&browser, width);
 
-        browser.open(&format!("file://{}", report.display()));
+        browser.open(&format!("file://{report}"));
         let is_at_rules = (0..20).any(|_| {
             browser.press(TAB);
             browser.script("return document.activeElement.matches('#s1-rules:not([open]) > summary')") == true

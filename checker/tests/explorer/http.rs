@@ -1,6 +1,8 @@
 //! The HTTP interface of the explorer: valid requests, and requests that it rejects.
 
-use crate::explorer::support::{Explorer, selvedge};
+use crate::commands::support::run_in_root;
+use crate::explorer::support::Explorer;
+use selvedge_tests::Ran;
 use std::net::TcpListener;
 
 #[test]
@@ -88,11 +90,10 @@ fn invalid_requests_are_rejected_without_harm() {
 fn a_port_in_use_is_a_clear_error() {
     let taken = TcpListener::bind("127.0.0.1:0").expect("some port is free");
     let port = taken.local_addr().expect("it has an address").port().to_string();
-    let output = selvedge(&["explore", "--port", &port]);
-    let complaint = String::from_utf8_lossy(&output.stderr);
-    assert_eq!(output.status.code(), Some(2));
+    let Ran { exit, out, err: complaint } = run_in_root(&["explore", "--port", &port]);
+    assert_eq!(exit, 2);
     assert!(complaint.contains(&format!("port {port} is in use")) && complaint.contains("--port"), "{complaint}");
-    assert!(output.stdout.is_empty());
+    assert!(out.is_empty());
 }
 
 #[test]
@@ -103,9 +104,8 @@ fn an_unexplorable_target_is_a_clear_error() {
         (&["explore", "no/such.life"], 2, "cannot read"),
         (&["explore", "--port", "70000"], 2, "70000"),
     ] {
-        let output = selvedge(arguments);
-        let complaint = String::from_utf8_lossy(&output.stderr);
-        assert_eq!(output.status.code(), Some(code), "{arguments:?}");
+        let Ran { exit, out, err: complaint } = run_in_root(arguments);
+        assert_eq!((exit, out.as_str()), (code, ""), "{arguments:?}");
         assert!(complaint.contains(words), "{complaint}");
     }
 }

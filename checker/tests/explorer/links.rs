@@ -1,6 +1,7 @@
 //! Links of the explorer: those on its pages work, and outdated ones get an explanation.
 
 use crate::explorer::support::Explorer;
+use selvedge_tests::Scratch;
 use std::collections::{BTreeSet, VecDeque};
 
 /// The number of pages that the test follows.
@@ -39,10 +40,11 @@ fn a_link_for_another_declaration_or_bound_is_refused_politely() {
 
 #[test]
 fn a_link_is_the_same_in_another_process_and_spacing() {
+    let scratch = Scratch::new("explorer");
     let text = include_str!("../reports/desk.life");
-    let spaced = crate::explorer::support::file("spaced.life", &format!("\n\n{}", text.replace("    ", "  \t ")));
-    let original = crate::explorer::support::file("original.life", text);
-    let first = |path: &std::path::Path| Explorer::start(&[path.to_str().expect("UTF-8")]).first();
+    let spaced = scratch.file("spaced.life", format!("\n\n{}", text.replace("    ", "  \t ")));
+    let original = scratch.file("original.life", text);
+    let first = |path: &str| Explorer::start(&[path]).first();
     assert_eq!(first(&original), first(&spaced));
 }
 

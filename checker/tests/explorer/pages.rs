@@ -1,6 +1,7 @@
 //! The content of the explorer's pages.
 
-use crate::explorer::support::{Explorer, file};
+use crate::explorer::support::Explorer;
+use selvedge_tests::Scratch;
 use std::time::{Duration, Instant};
 
 fn has(page: &str, all: &[&str]) {
@@ -96,13 +97,14 @@ fn an_invalid_condition_is_explained() {
 
 #[test]
 fn a_declaration_is_text_wherever_it_shows() {
+    let scratch = Scratch::new("explorer");
     let text = include_str!("../reports/desk.life").replacen(
         "always ",
         "/// <script>alert(1)</script> & \"more\"\n    always ",
         1,
     );
-    let path = file("markup.life", &text);
-    let explorer = Explorer::start(&[path.to_str().expect("UTF-8")]);
+    let path = scratch.file("markup.life", &text);
+    let explorer = Explorer::start(&[&path]);
     let page = explorer.get(&explorer.first()).body;
     assert!(!page.contains("<script>alert"), "{page}");
     has(&page, &["&lt;script&gt;alert(1)", "the interpreter alone: no generated code was checked"]);
@@ -110,9 +112,10 @@ fn a_declaration_is_text_wherever_it_shows() {
 
 #[test]
 fn the_preview_of_a_step_shows_violated_rules() {
+    let scratch = Scratch::new("explorer");
     let reach = "reach shut: some d in Desk: d in {Shut};\n    never noted:";
-    let path = file("broken.life", &crate::explorer::support::noted_desk().replace("never noted:", reach));
-    let explorer = Explorer::start(&[path.to_str().expect("UTF-8"), "--bound", "one"]);
+    let path = scratch.file("broken.life", crate::explorer::support::noted_desk().replace("never noted:", reach));
+    let explorer = Explorer::start(&[&path, "--bound", "one"]);
     let open = explorer.get(&explorer.get(&explorer.first()).step(&["OpenDesk"]));
     has(&open.body, &["✗ violates</span> noted", "✓ reaches</span> shut"]);
     let shut = explorer.get(&open.step(&["ShutDesk"]));
@@ -122,8 +125,9 @@ fn the_preview_of_a_step_shows_violated_rules() {
 
 #[test]
 fn every_row_has_a_table_that_marks_changes() {
-    let path = file("two.life", include_str!("../reports/desk.life"));
-    let explorer = Explorer::start(&[path.to_str().expect("UTF-8"), "--bound", "two"]);
+    let scratch = Scratch::new("explorer");
+    let path = scratch.file("two.life", include_str!("../reports/desk.life"));
+    let explorer = Explorer::start(&[&path, "--bound", "two"]);
     // `OpenDesk` for both desks, then `ShutDesk` for the first.
     let page = explorer.get(&format!("{}0.1.2", explorer.first()));
     assert_eq!(page.body.matches("<caption>").count(), 2);
@@ -185,6 +189,7 @@ fn top(explorer: &Explorer, link: &str) -> String {
 /// The link of the first page leads to the violation, whatever kind of steps its path has.
 #[test]
 fn a_violation_is_on_top_of_the_first_page_and_of_its_own() {
+    let scratch = Scratch::new("explorer");
     let lamps = |rule: &str, bound: &str| {
         format!(
             "context lamps {{ entity Lamp {{ key id: Int; since: Timestamp?; states initial Off, On; move on: Off -> On; move off: On -> Off; }}
@@ -202,7 +207,7 @@ fn a_violation_is_on_top_of_the_first_page_and_of_its_own() {
         (lamps("eventually r: all l in Lamp: l in On leads to l in Off;", ""), "This run violates"),
         (timed.replace("\"2020-01-01T00:00:00Z\"", "now"), "This world violates"),
     ] {
-        let explorer = Explorer::start(&[file("violated.life", &text).to_str().expect("UTF-8")]);
+        let explorer = Explorer::start(&[&scratch.file("violated.life", &text)]);
         has(&top(&explorer, &explorer.first()), &["<code>r</code> is violated", "href=\"/search?rule=r\""]);
         has(&top(&explorer, "/search?rule=r"), &[words]);
     }

@@ -1,30 +1,26 @@
 //! `selvedge replay`: a reproducible path, an outdated file, and a test written from a path.
 
-use crate::explorer::support::{Explorer, file, noted_desk, selvedge};
+use crate::commands::support::run_in_root;
+use crate::explorer::support::{Explorer, noted_desk};
+use selvedge_tests::{Scratch, assert_expected};
 use std::path::Path;
-use std::process::Output;
 
 const PROMOTED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/explorer/promoted.rs");
 
-fn report(name: &str) -> String {
-    let output = selvedge(&["check", "loom_agent", "--format", "json"]);
-    let path = file(name, &String::from_utf8(output.stdout).expect("UTF-8"));
-    path.to_str().expect("UTF-8").to_owned()
-}
-
-fn text(output: &Output) -> String {
-    format!("{}{}", String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr))
+fn report(scratch: &Scratch, name: &str) -> String {
+    scratch.file(name, run_in_root(&["check", "loom_agent", "--format", "json"]).out)
 }
 
 fn ends(arguments: &[&str], code: i32, words: &str) {
-    let output = selvedge(arguments);
-    assert_eq!(output.status.code(), Some(code), "{arguments:?}: {}", text(&output));
-    assert!(text(&output).contains(words), "{words:?} is not in {}", text(&output));
+    let ran = run_in_root(arguments);
+    assert_eq!(ran.exit, code, "{arguments:?}: {}", ran.text());
+    assert!(ran.text().contains(words), "{words:?} is not in {}", ran.text());
 }
 
 #[test]
 fn every_reported_hazard_is_found_again() {
-    let report = report("again.json");
+    let scratch = Scratch::new("explorer");
+    let report = report(&scratch, "again.json");
     let json: serde_json::Value =
         serde_json::from_str(&std::fs::read_to_string(&report).expect("it is there")).expect("JSON");
     let findings = json["systems"][0]["findings"].as_array().expect("findings");
@@ -38,133 +34,138 @@ fn every_reported_hazard_is_found_again() {
 #[test]
 #[ignore = "slow: explores large systems"]
 fn a_path_with_commands_in_flight_is_replayed_and_promoted() {
-    let output = selvedge(&["check", "loom_agent", "--bound", "late", "--format", "json"]);
-    let json = String::from_utf8(output.stdout).expect("UTF-8");
-    let report = file("late.json", &json);
-    let written = Path::new(env!("CARGO_TARGET_TMPDIR")).join("crossed_generation.rs");
-    let _ = std::fs::remove_file(&written);
-    let report = report.to_str().expect("UTF-8");
-    let promote = ["--promote", written.to_str().expect("UTF-8")];
-    ends(&[&["replay", report, "--rule", "crossed_generation"], &promote[..]].concat(), 0, "failed: delivered late, ");
+    let scratch = Scratch::new("explorer");
+    let ran = run_in_root(&["check", "loom_agent", "--bound", "late", "--format", "json"]);
+    let json = ran.out;
+    let report = scratch.file("late.json", &json);
+    let written = scratch.path("crossed_generation.rs");
+    let promote = ["--promote", &written];
+    ends(&[&["replay", &report, "--rule", "crossed_generation"], &promote[..]].concat(), 0, "failed: delivered late, ");
     let test = std::fs::read_to_string(&written).expect("it was written");
     assert!(!test.contains("under way"), "a command in flight has no outcome: {test}");
-    let never_issued = file("never-issued.json", &json.replace("\"late\": \"issued\",", ""));
-    let replay = ["replay", never_issued.to_str().expect("UTF-8"), "--rule", "crossed_generation"];
+    let never_issued = scratch.file("never-issued.json", json.replace("\"late\": \"issued\",", ""));
+    let replay = ["replay", &never_issued, "--rule", "crossed_generation"];
     ends(&replay, 1, "is not in flight there");
 }
 
 /// An infinite run is replayed, and its last step has to lead back to the start of the cycle.
 #[test]
 fn an_infinite_run_is_replayed() {
+    let scratch = Scratch::new("explorer");
     let rule = "eventually opened under fair OpenDesk, fair ShutDesk: all d in Desk: d in Shut leads to d.note is none && d in Shut;";
     let rests = "eventually rests: all d in Desk: d in Open leads to d in Shut;";
-    let declaration = file("runs.life", &noted_desk().replace("bound one", &format!("{rule} {rests} bound one")));
-    let output = selvedge(&["check", declaration.to_str().expect("UTF-8"), "--bound", "one", "--format", "json"]);
-    assert_eq!(output.status.code(), Some(1), "{}", text(&output));
-    let json = String::from_utf8(output.stdout).expect("UTF-8");
-    let report = file("runs.json", &json);
-    let replay = ["replay", report.to_str().expect("UTF-8"), "--rule", "opened"];
+    let declaration =
+        scratch.file("runs.life", noted_desk().replace("bound one", &format!("{rule} {rests} bound one")));
+    let ran = run_in_root(&["check", &declaration, "--bound", "one", "--format", "json"]);
+    assert_eq!(ran.exit, 1, "{}", ran.text());
+    let json = ran.out;
+    let report = scratch.file("runs.json", &json);
+    let replay = ["replay", &report, "--rule", "opened"];
     ends(&replay, 0, "Steps 3 to 4 repeat forever.");
-    ends(&["replay", report.to_str().expect("UTF-8"), "--rule", "rests"], 0, "From here on nothing changes.");
+    ends(&["replay", &report, "--rule", "rests"], 0, "From here on nothing changes.");
     for (way, words) in [("1", "differs from the world after 1 step."), ("9", "differs from the world after 9 steps.")]
     {
-        let open = file("open.json", &json.replace("\"loop_from\": 2", &format!("\"loop_from\": {way}")));
-        let replay = ["replay", open.to_str().expect("UTF-8"), "--rule", "opened"];
+        let open = scratch.file("open.json", json.replace("\"loop_from\": 2", &format!("\"loop_from\": {way}")));
+        let replay = ["replay", &open, "--rule", "opened"];
         ends(&replay, 1, words);
-        assert!(!text(&selvedge(&replay)).contains("repeat forever"), "it is no cycle");
+        assert!(!run_in_root(&replay).text().contains("repeat forever"), "it is no cycle");
     }
 }
 
 /// The agent makes its decisions again on the path to each of its defects.
 #[test]
 fn a_path_of_the_agent_in_its_loop_is_replayed() {
-    let output = selvedge(&["check", "reconcile", "--format", "json"]);
-    let json = String::from_utf8(output.stdout).expect("UTF-8");
-    let report = file("loop.json", &json);
-    let report = report.to_str().expect("UTF-8");
+    let scratch = Scratch::new("explorer");
+    let ran = run_in_root(&["check", "reconcile", "--format", "json"]);
+    let json = ran.out;
+    let report = scratch.file("loop.json", &json);
     let read: serde_json::Value = serde_json::from_str(&json).expect("JSON");
     let findings = read["systems"][0]["findings"].as_array().expect("findings");
     assert_eq!(findings.len(), 2);
     for finding in findings {
         let name = finding["name"].as_str().expect("a name");
-        ends(&["replay", report, "--rule", name], 0, "The results of all steps are as saved");
+        ends(&["replay", &report, "--rule", name], 0, "The results of all steps are as saved");
     }
-    let replay = ["replay", report, "--rule", "removes_the_only_healthy"];
+    let replay = ["replay", &report, "--rule", "removes_the_only_healthy"];
     ends(&replay, 0, "replayed on the controller in its loop");
     ends(&[&replay[..], &["--against", "container"]].concat(), 2, "omit `--against`");
     ends(&[&replay[..], &["--promote", "roll.rs"]].concat(), 2, "without `--promote`");
     // The agent behaves differently under the other policy.
-    let other = file("other-policy.json", &json.replace("\"policy\": \"seed\"", "\"policy\": \"steady\""));
-    let other = ["replay", other.to_str().expect("UTF-8"), "--rule", "removes_the_only_healthy"];
+    let other = scratch.file("other-policy.json", json.replace("\"policy\": \"seed\"", "\"policy\": \"steady\""));
+    let other = ["replay", &other, "--rule", "removes_the_only_healthy"];
     ends(&other, 1, "step 6 of 6 is the first with another result");
-    let gone = file("gone-bound.json", &json.replace("\"bound\": \"small\"", "\"bound\": \"smal\""));
-    ends(&["replay", gone.to_str().expect("UTF-8"), "--rule", "wedged"], 2, "did you mean `small`?");
-    let lost = file("lost-step.json", &json.replace("\"Look\": {}", "\"Issue\": {}"));
-    ends(&["replay", lost.to_str().expect("UTF-8"), "--rule", "wedged"], 1, "step 1 cannot come next there");
+    let gone = scratch.file("gone-bound.json", json.replace("\"bound\": \"small\"", "\"bound\": \"smal\""));
+    ends(&["replay", &gone, "--rule", "wedged"], 2, "did you mean `small`?");
+    let lost = scratch.file("lost-step.json", json.replace("\"Look\": {}", "\"Issue\": {}"));
+    ends(&["replay", &lost, "--rule", "wedged"], 1, "step 1 cannot come next there");
 }
 
 #[test]
 fn the_path_to_a_broken_rule_breaks_it_again() {
-    let declaration = file("noted.life", &noted_desk());
-    let output = selvedge(&["check", declaration.to_str().expect("UTF-8"), "--bound", "one", "--format", "json"]);
-    assert_eq!(output.status.code(), Some(1));
-    let report = file("noted.json", &String::from_utf8(output.stdout).expect("UTF-8"));
-    let replay = ["replay", report.to_str().expect("UTF-8"), "--rule", "noted"];
+    let scratch = Scratch::new("explorer");
+    let declaration = scratch.file("noted.life", noted_desk());
+    let ran = run_in_root(&["check", &declaration, "--bound", "one", "--format", "json"]);
+    assert_eq!(ran.exit, 1);
+    let report = scratch.file("noted.json", ran.out);
+    let replay = ["replay", &report, "--rule", "noted"];
     ends(&replay, 0, "violates noted");
     ends(&replay, 0, "replayed on the interpreter alone");
     // An event that lacks a field of the view violates a built-in rule.
     let lossy = include_str!("../reports/desk.life")
         .replace("DeskShut { name: DeskName, note: String }", "DeskShut { name: DeskName }");
-    let lossy = file("lossy.life", &lossy);
-    let output = selvedge(&["check", lossy.to_str().expect("UTF-8"), "--bound", "one", "--format", "json"]);
-    let report = file("lossy.json", &String::from_utf8(output.stdout).expect("UTF-8"));
-    let replay = ["replay", report.to_str().expect("UTF-8"), "--rule", "events_rebuild_rows"];
+    let lossy = scratch.file("lossy.life", &lossy);
+    let ran = run_in_root(&["check", &lossy, "--bound", "one", "--format", "json"]);
+    let report = scratch.file("lossy.json", ran.out);
+    let replay = ["replay", &report, "--rule", "events_rebuild_rows"];
     ends(&replay, 0, "violates events_rebuild_rows: `DeskShut` does not carry");
 }
 
 #[test]
 fn a_path_saved_by_the_explorer_is_replayed() {
+    let scratch = Scratch::new("explorer");
     let explorer = Explorer::start(&[]);
     let saved = explorer.get(&format!("{}0.3.15", explorer.first().replace("/w/", "/saved/")));
     assert!(saved.headers["content-disposition"].starts_with("attachment"), "{:?}", saved.headers);
-    let path = file("saved.json", &saved.body);
-    ends(&["replay", path.to_str().expect("UTF-8")], 0, "The results of all steps are as saved (3)");
+    let path = scratch.file("saved.json", &saved.body);
+    ends(&["replay", &path], 0, "The results of all steps are as saved (3)");
 }
 
 #[test]
 fn an_outdated_file_is_compared_step_by_step() {
-    let report = report("stale.json");
+    let scratch = Scratch::new("explorer");
+    let report = report(&scratch, "stale.json");
     let source = include_str!("../../../model/src/loom_agent.rs");
     let changed = source.replace("running      when input.exit_code == 0 ", "running      when input.exit_code == 1 ");
     assert_ne!(source, changed);
-    let changed = file("changed.rs", &changed);
-    let against = ["replay", &report, "--rule", "job_of_a_server", "--against", changed.to_str().expect("UTF-8")];
+    let changed = scratch.file("changed.rs", &changed);
+    let against = ["replay", &report, "--rule", "job_of_a_server", "--against", &changed];
     ends(&against, 1, "differs: the saved outcome is `running`, the current one is `refused`");
     ends(&against, 1, "The file is stale: step 2 of 3 is the first with another result.");
-    let renamed = file("renamed.rs", &source.replace("ObserveRun", "ObserveEnd"));
-    let against = ["replay", &report, "--rule", "job_of_a_server", "--against", renamed.to_str().expect("UTF-8")];
+    let renamed = scratch.file("renamed.rs", source.replace("ObserveRun", "ObserveEnd"));
+    let against = ["replay", &report, "--rule", "job_of_a_server", "--against", &renamed];
     ends(&against, 1, "the declaration cannot decode the command of step 3");
 }
 
 #[test]
 fn a_file_with_other_changes_is_outdated() {
-    let report = report("edited.json");
+    let scratch = Scratch::new("explorer");
+    let report = report(&scratch, "edited.json");
     let text = std::fs::read_to_string(&report).expect("it is there");
-    let edited = file("edited.json", &text.replace("{\\\"exitCode\\\":0,\\\"message\\\":\\\"m\\\"}", "{}"));
-    ends(&["replay", edited.to_str().expect("UTF-8"), "--rule", "job_of_a_server"], 1, "the changed fields differ");
+    let edited = scratch.file("edited.json", text.replace("{\\\"exitCode\\\":0,\\\"message\\\":\\\"m\\\"}", "{}"));
+    ends(&["replay", &edited, "--rule", "job_of_a_server"], 1, "the changed fields differ");
 }
 
 #[test]
 fn an_impossible_replay_is_a_clear_error() {
-    let report = report("plain.json");
-    let not_json = file("not.json", "{");
-    let other = file("other.json", "{\"schema_version\": 1}");
-    let newer = file("newer.json", "{\"schema_version\": 2, \"systems\": []}");
-    let path = |path: &Path| path.to_str().expect("UTF-8").to_owned();
+    let scratch = Scratch::new("explorer");
+    let report = report(&scratch, "plain.json");
+    let not_json = scratch.file("not.json", "{");
+    let other = scratch.file("other.json", "{\"schema_version\": 1}");
+    let newer = scratch.file("newer.json", "{\"schema_version\": 2, \"systems\": []}");
     ends(&["replay", "no/such.json"], 2, "cannot read `no/such.json`");
-    ends(&["replay", &path(&not_json)], 2, "it is not JSON");
-    ends(&["replay", &path(&other)], 2, "neither a report");
-    ends(&["replay", &path(&newer)], 2, "schema version 2");
+    ends(&["replay", &not_json], 2, "it is not JSON");
+    ends(&["replay", &other], 2, "neither a report");
+    ends(&["replay", &newer], 2, "schema version 2");
     ends(&["replay", &report], 2, "`--rule` is one of: ");
     ends(&["replay", &report, "--rule", "job_of_a_serve"], 2, "did you mean `job_of_a_server`?");
     ends(&["replay", &report, "--rule", "only_growing"], 2, "has no path");
@@ -173,32 +174,28 @@ fn an_impossible_replay_is_a_clear_error() {
 /// `SELVEDGE_BLESS=1` updates the committed test. That test runs like any other.
 #[test]
 fn a_path_becomes_a_test() {
-    let report = report("promote.json");
-    let written = Path::new(env!("CARGO_TARGET_TMPDIR")).join("job_of_a_server.rs");
-    let _ = std::fs::remove_file(&written);
-    let name = written.to_str().expect("UTF-8");
-    let promote = ["replay", &report, "--rule", "job_of_a_server", "--promote", name];
+    let scratch = Scratch::new("explorer");
+    let report = report(&scratch, "promote.json");
+    let written = scratch.path("job_of_a_server.rs");
+    let promote = ["replay", &report, "--rule", "job_of_a_server", "--promote", &written];
     ends(&promote, 0, "Wrote the test ");
     let test = std::fs::read_to_string(&written).expect("it was written");
-    if std::env::var_os("SELVEDGE_BLESS").is_some() {
-        std::fs::write(PROMOTED, &test).expect("it can be written");
-    }
-    assert_eq!(test, std::fs::read_to_string(PROMOTED).expect("it is committed"));
+    assert_expected(PROMOTED, &test);
     ends(&promote, 2, "already exists");
     assert_eq!(test, std::fs::read_to_string(&written).expect("it is still there"));
 }
 
 #[test]
 fn no_test_is_written_for_an_impossible_or_different_path() {
-    let report = report("undriven.json");
-    let written = Path::new(env!("CARGO_TARGET_TMPDIR")).join("undriven.rs");
-    let name = written.to_str().expect("UTF-8");
-    let promote = ["replay", &report, "--rule", "job_of_a_server", "--promote", name, "--against"];
+    let scratch = Scratch::new("explorer");
+    let report = report(&scratch, "undriven.json");
+    let written = scratch.path("undriven.rs");
+    let promote = ["replay", &report, "--rule", "job_of_a_server", "--promote", &written, "--against"];
     ends(&[&promote[..], &["model/src/loom_agent.rs"]].concat(), 2, "no code generated from this declaration");
     let changed = include_str!("../../../model/src/loom_agent.rs").replace("== 0   ", "== 1   ");
-    let changed = file("undriven_declaration.rs", &changed);
-    ends(&[&promote[..], &[changed.to_str().expect("UTF-8")]].concat(), 1, "no test is written");
+    let changed = scratch.file("undriven_declaration.rs", &changed);
+    ends(&[&promote[..], &[&changed]].concat(), 1, "no test is written");
     ends(&["replay", &report, "--rule", "job_of_a_server", "--promote", "Job.rs"], 2, "snake case");
     ends(&["replay", &report, "--rule", "job_of_a_server", "--promote", "jOb.rs"], 2, "snake case");
-    assert!(!written.exists());
+    assert!(!Path::new(&written).exists());
 }

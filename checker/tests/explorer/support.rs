@@ -1,29 +1,12 @@
 //! A running explorer, and a minimal HTTP client.
 
+use crate::commands::support::{ROOT, selvedge};
+use selvedge_tests::Running;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::{Ipv4Addr, TcpStream};
-use std::path::PathBuf;
-use std::process::{Child, Command, Output, Stdio};
+use std::process::Stdio;
 use std::time::Duration;
-
-/// Runs `selvedge` in the root of the workspace.
-pub(crate) fn selvedge(arguments: &[&str]) -> Output {
-    command().args(arguments).output().expect("it runs")
-}
-
-fn command() -> Command {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_selvedge"));
-    command.current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/.."));
-    command
-}
-
-/// Writes a file for one test.
-pub(crate) fn file(name: &str, text: &str) -> PathBuf {
-    let path = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(name);
-    std::fs::write(&path, text).expect("it can be written");
-    path
-}
 
 /// A declaration with a violated rule: a closed desk has a note.
 pub(crate) fn noted_desk() -> String {
@@ -35,22 +18,18 @@ pub(crate) fn noted_desk() -> String {
 
 /// An explorer process, killed when it is dropped.
 pub(crate) struct Explorer {
-    child: Child,
+    _process: Running,
     pub(crate) port: u16,
 }
 
 impl Explorer {
     pub(crate) fn start(arguments: &[&str]) -> Self {
-        let mut child = command()
-            .args(["explore", "--port", "0"])
-            .args(arguments)
-            .stdout(Stdio::piped())
-            .spawn()
-            .expect("the explorer starts");
+        let mut command = selvedge(ROOT.as_ref(), &["explore", "--port", "0"]);
+        let mut child = Running::start(command.args(arguments).stdout(Stdio::piped()));
         let mut line = String::new();
         BufReader::new(child.stdout.take().expect("stdout is piped")).read_line(&mut line).expect("it says a line");
         let port = line.split_once("127.0.0.1:").and_then(|(_, rest)| rest.split('/').next()?.parse().ok());
-        Self { child, port: port.unwrap_or_else(|| panic!("no address in {line:?}")) }
+        Self { _process: child, port: port.unwrap_or_else(|| panic!("no address in {line:?}")) }
     }
 
     pub(crate) fn connect(&self) -> TcpStream {
@@ -74,13 +53,6 @@ impl Explorer {
     /// The link to the initial world.
     pub(crate) fn first(&self) -> String {
         self.get("/").headers["location"].clone()
-    }
-}
-
-impl Drop for Explorer {
-    fn drop(&mut self) {
-        let _ = self.child.kill();
-        let _ = self.child.wait();
     }
 }
 

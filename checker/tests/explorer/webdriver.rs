@@ -1,10 +1,11 @@
 //! A small `WebDriver` client that controls a browser through `chromedriver`.
 
+use selvedge_tests::Running;
 use serde_json::{Value, json};
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::{Ipv4Addr, TcpStream};
 use std::path::PathBuf;
-use std::process::{Child, ChildStdout, Command, Stdio};
+use std::process::{ChildStdout, Command, Stdio};
 use std::time::{Duration, Instant};
 
 /// The key Enter, as `WebDriver` writes it.
@@ -16,7 +17,7 @@ pub(crate) const ESCAPE: &str = "\u{e00c}";
 
 /// A browser with one window, closed when it is dropped.
 pub(crate) struct Browser {
-    driver: Child,
+    _driver: Running,
     // The driver ends if its output pipe is closed.
     _says: BufReader<ChildStdout>,
     port: u16,
@@ -32,11 +33,11 @@ impl Browser {
         {
             return None;
         }
-        let spawned = Command::new("chromedriver").arg("--port=0").stdout(Stdio::piped()).stderr(Stdio::null()).spawn();
-        let mut driver = spawned.expect("`chromedriver` starts");
+        let mut driver =
+            Running::start(Command::new("chromedriver").arg("--port=0").stdout(Stdio::piped()).stderr(Stdio::null()));
         let mut says = BufReader::new(driver.stdout.take().expect("stdout is piped"));
         let port = port(&mut says);
-        let mut browser = Self { driver, _says: says, port, session: String::new() };
+        let mut browser = Self { _driver: driver, _says: says, port, session: String::new() };
         let opened = browser.ask("POST", "/session", &capabilities(name, preferences));
         opened["sessionId"].as_str().expect("a session").clone_into(&mut browser.session);
         Some(browser)
@@ -117,8 +118,6 @@ impl Drop for Browser {
         if !self.session.is_empty() && !std::thread::panicking() {
             self.ask("DELETE", &format!("/session/{}", self.session), &Value::Null);
         }
-        let _ = self.driver.kill();
-        let _ = self.driver.wait();
     }
 }
 

@@ -1,10 +1,10 @@
 //! The server outlives random and broken messages.
 
+use crate::commands::support::{TESTS, selvedge};
 use crate::lsp::{URI, door};
 use fastrand::Rng;
+use selvedge_tests::Ran;
 use serde_json::{Value, json};
-use std::io::Write;
-use std::process::{Command, Stdio};
 
 const MESSAGES: usize = 10_000;
 
@@ -66,16 +66,8 @@ fn every_request_among_broken_messages_is_answered() {
         });
     }
     input.extend([json!({ "id": "end", "method": "shutdown" }), json!({ "method": "exit" })].iter().flat_map(whole));
-    let mut server = Command::new(env!("CARGO_BIN_EXE_selvedge"));
-    server.arg("lsp").stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
-    let mut server = server.spawn().expect("the command runs");
-    let mut pipe = server.stdin.take().expect("a pipe");
-    let writer = std::thread::spawn(move || pipe.write_all(&input));
-    let output = server.wait_with_output().expect("it ends");
-    let errors = String::from_utf8_lossy(&output.stderr);
-    assert_eq!(output.status.code(), Some(0), "{:?}", errors.lines().rev().take(4).collect::<Vec<_>>());
-    writer.join().expect("no panic").expect("the server reads everything");
-    let text = String::from_utf8(output.stdout).expect("UTF-8");
+    let Ran { exit, out: text, err } = Ran::with_stdin(&mut selvedge(TESTS.as_ref(), &["lsp"]), input);
+    assert_eq!(exit, 0, "{:?}", err.lines().rev().take(4).collect::<Vec<_>>());
     let bodies = text.split("Content-Length: ").filter_map(|frame| frame.split_once("\r\n\r\n"));
     let answers: Vec<Value> = bodies.map(|(_, body)| serde_json::from_str(body).expect("JSON")).collect();
     let answered: Vec<u64> = answers[1..].iter().filter_map(|answer| answer["id"].as_u64()).collect();

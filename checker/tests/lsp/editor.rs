@@ -1,13 +1,15 @@
 //! An editor that runs `selvedge lsp` and exchanges messages with it over pipes.
 
+use crate::commands::support::{TESTS, selvedge};
 use lsp_server::{Message, Notification, Request, RequestId};
+use selvedge_tests::Running;
 use serde_json::{Value, json};
 use std::io::BufReader;
-use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};
+use std::process::{ChildStdin, ChildStdout, Stdio};
 
 /// An editor and its server. The server ends with it.
 pub(crate) struct Editor {
-    server: Child,
+    server: Running,
     to: Option<ChildStdin>,
     from: BufReader<ChildStdout>,
     asked: i32,
@@ -16,9 +18,8 @@ pub(crate) struct Editor {
 impl Editor {
     /// Starts a server, and returns it with its capabilities.
     pub(crate) fn start() -> (Self, Value) {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_selvedge"));
-        let mut server =
-            command.arg("lsp").stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().expect("the command runs");
+        let mut command = selvedge(TESTS.as_ref(), &["lsp"]);
+        let mut server = Running::start(command.stdin(Stdio::piped()).stdout(Stdio::piped()));
         let (to, from) = (server.stdin.take(), BufReader::new(server.stdout.take().expect("a pipe")));
         let mut editor = Self { server, to, from, asked: 0 };
         let reads =
@@ -88,13 +89,6 @@ impl Editor {
         self.tell("exit", &Value::Null);
         self.to = None;
         self.server.wait().expect("it ends").code()
-    }
-}
-
-impl Drop for Editor {
-    fn drop(&mut self) {
-        let _ = self.server.kill();
-        let _ = self.server.wait();
     }
 }
 

@@ -54,7 +54,7 @@ fn examples(page: &Page) -> Vec<String> {
         }
     }
     renewed.push_str(&page.text[copied..]);
-    if page::bless() && renewed != page.text {
+    if selvedge_tests::is_blessing() && renewed != page.text {
         page.write(&renewed);
         return Vec::new();
     }

@@ -9,11 +9,6 @@ pub(crate) fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("..")
 }
 
-/// Returns true if the test should write outputs and generated parts instead of comparing them.
-pub(crate) fn bless() -> bool {
-    std::env::var_os("SELVEDGE_BLESS").is_some()
-}
-
 /// A Markdown file.
 pub(crate) struct Page {
     /// The path from the root of the repository.

@@ -1,6 +1,6 @@
 //! `docs/cli.md` lists every command and option, as the program itself defines them.
 
-use crate::manual::page::{Page, bless};
+use crate::manual::page::Page;
 use clap::{Arg, Command};
 use selvedge_checker::cli;
 use selvedge_checker::rules::Builtin;
@@ -15,7 +15,7 @@ fn every_command_is_listed() {
     let (before, rest) = page.text.split_once(MARKS[0]).expect("the page marks where the commands begin");
     let (listed, after) = rest.split_once(MARKS[1]).expect("the page marks where the commands end");
     let current = reference();
-    if bless() {
+    if selvedge_tests::is_blessing() {
         page.write(&[before, MARKS[0], &current, MARKS[1], after].concat());
     } else {
         let changed = listed.lines().zip(current.lines()).find(|(listed, current)| listed != current);

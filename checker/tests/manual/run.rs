@@ -1,30 +1,28 @@
 //! Runs one block: transcripts in the page's folder, declarations with the language's parser, and quotations against
 //! their file.
 
+use crate::commands::support::SELVEDGE;
 use crate::manual::block::Block;
 use crate::manual::{commands, page};
 use selvedge_spec::{declare, source};
-use selvedge_tests::is_installed;
+use selvedge_tests::{Scratch, is_installed};
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
 
 /// Marks omitted lines of an output or of a quoted file.
 const LEFT_OUT: &str = "...";
 
 /// The folder in which the commands of one page run. It is removed with this value.
 pub(crate) struct Folder {
-    root: PathBuf,
+    root: Scratch,
     /// The current directory after the last command.
     current: PathBuf,
 }
 
 impl Folder {
     pub(crate) fn new(page: &str) -> Self {
-        let name = format!("selvedge-manual-{}-{}", page.replace(['/', '.'], "-"), std::process::id());
-        let root = std::env::temp_dir().join(name);
-        fs::create_dir_all(&root).expect("a folder");
-        Self { current: root.clone(), root }
+        let root = Scratch::new(&page.replace(['/', '.'], "-"));
+        Self { current: root.directory().to_owned(), root }
     }
 
     /// Runs a block and returns its text with current outputs.
@@ -50,9 +48,9 @@ impl Folder {
             quoted(block.text, path)?;
         }
         if let Some(path) = block.value("file") {
-            let path = self.root.join(path);
-            let written =
-                fs::create_dir_all(path.parent().unwrap_or(&self.root)).and_then(|()| fs::write(&path, block.text));
+            let path = self.root.directory().join(path);
+            let written = fs::create_dir_all(path.parent().unwrap_or(self.root.directory()))
+                .and_then(|()| fs::write(&path, block.text));
             written.map_err(|error| format!("{}: {error}", path.display()))?;
         }
         Ok(block.text.to_owned())
@@ -94,19 +92,16 @@ impl Folder {
 
     /// Runs a command with the built `selvedge`. Returns its exit code and everything that a terminal would show.
     fn shell(&mut self, command: &str) -> (i32, String) {
-        let place = self.root.with_extension("place");
-        let program = Path::new(env!("CARGO_BIN_EXE_selvedge")).parent().expect("a folder");
+        let place = self.root.directory().with_extension("place");
+        let program = Path::new(SELVEDGE).parent().expect("a folder");
         let others = std::env::var("PATH").unwrap_or_default();
-        let output = Command::new("bash")
+        let output = selvedge_tests::command("bash")
             .args(["-c", "exec 2>&1\ntrap 'pwd >\"$PLACE\"' EXIT\neval \"$COMMAND\""])
             .env("COMMAND", command)
             .env("PLACE", &place)
             .env("PATH", format!("{}:{others}", program.display()))
             .env("COLUMNS", "100")
-            .env_remove("NO_COLOR")
-            .env_remove("GITHUB_STEP_SUMMARY")
             .current_dir(&self.current)
-            .stdin(Stdio::null())
             .output()
             .expect("bash runs");
         if let Ok(current) = fs::read_to_string(&place) {
@@ -118,7 +113,7 @@ impl Folder {
 
     /// Applies a diff to the only matching place of its `file`.
     fn edit(&self, block: &Block<'_>) -> Result<(), String> {
-        let path = self.root.join(block.value("file").ok_or("a diff names its `file`")?);
+        let path = self.root.directory().join(block.value("file").ok_or("a diff names its `file`")?);
         let text = fs::read_to_string(&path).map_err(|error| format!("{}: {error}", path.display()))?;
         let side = |sign: char| -> String {
             let lines = block.text.lines().filter(|line| line.starts_with([' ', sign]));
@@ -129,12 +124,6 @@ impl Folder {
             1 => fs::write(&path, text.replacen(&old, &new, 1)).map_err(|error| error.to_string()),
             count => Err(format!("the old lines occur {count} times in the file:\n{text}")),
         }
-    }
-}
-
-impl Drop for Folder {
-    fn drop(&mut self) {
-        let _ = fs::remove_dir_all(&self.root);
     }
 }
 

@@ -6,6 +6,7 @@ use super::{declare, judge, options, printed};
 use fastrand::Rng;
 use selvedge_checker::migrate::MigrateOptions;
 use selvedge_engine::checklist::Finding;
+use selvedge_tests::asked_or;
 use std::cell::LazyCell;
 use std::collections::BTreeMap;
 
@@ -136,19 +137,15 @@ impl Steps for Drawn {
     }
 }
 
-fn variable(name: &str, default: u64) -> u64 {
-    std::env::var(name).map_or(default, |text| text.parse().expect("a number"))
-}
-
 #[test]
 #[ignore = "slow: needs Z3"]
 fn migrations_agree_with_brute_force_in_a_wider_bound() {
     if !selvedge_tests::is_installed("z3", "z3") {
         return;
     }
-    let first = variable("SELVEDGE_MIGRATIONS_SEED", 0);
+    let first = asked_or("SELVEDGE_MIGRATIONS_SEED", 0);
     let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
-    for seed in first..first + variable("SELVEDGE_MIGRATIONS", 12) {
+    for seed in first..first + asked_or("SELVEDGE_MIGRATIONS", 12) {
         let mut drawn = Drawn::new(seed);
         let texts = [drawn.old.text(1), drawn.new.text(2)];
         let mut judged = judge(&texts[0], &texts[1], &drawn.limited_options());

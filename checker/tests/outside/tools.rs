@@ -1,14 +1,14 @@
 //! Each command of `selvedge` handles outside items, or refuses them in words.
 
 use super::example_path;
-use std::process::Command;
+use crate::commands::support::run;
 
 /// Runs the program with `FILE` as the charge. Returns its exit code and everything that it prints.
 fn selvedge(arguments: &str) -> (Option<i32>, String) {
     let file = example_path("charge");
     let arguments = arguments.split(' ').map(|word| if word == "FILE" { &file } else { word });
-    let output = Command::new(env!("CARGO_BIN_EXE_selvedge")).args(arguments).output().expect("it runs");
-    (output.status.code(), String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned())
+    let ran = run(&arguments.collect::<Vec<_>>());
+    (Some(ran.exit), ran.text())
 }
 
 #[test]

@@ -11,14 +11,14 @@ use selvedge_checker::drive::{Drive, drive_by};
 use selvedge_model::container::{self, Containers};
 use selvedge_model::loom_agent::{self, LoomAgents};
 use selvedge_model::worker_deployment::{self, WorkerDeploymentStore};
+use selvedge_tests::asked_or;
 
 /// The default number of commands for each system.
 const FEW: usize = 40_000;
 
 fn agree<S: Store>(text: &str, bound: &str, seed: u64, execute: impl Fn(&mut S, S::Command) -> S::Reply) {
     let declaration = Declaration::parse("system.rs", text, false).expect("it is sound");
-    let asked = std::env::var("SELVEDGE_COMMANDS").ok();
-    let commands = asked.map_or(FEW, |asked| asked.parse().expect("SELVEDGE_COMMANDS is a number"));
+    let commands = asked_or("SELVEDGE_COMMANDS", FEW);
     let how = Drive { commands, seed, bound: Some(bound.to_owned()), ..Drive::default() };
     let driven = drive_by::<S>(&declaration.system, &how, execute).unwrap_or_else(|difference| panic!("{difference}"));
     let (answered, declared) = (driven.outcomes.len(), driven.declared);

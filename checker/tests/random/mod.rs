@@ -23,6 +23,7 @@ use selvedge_checker::declaration::Declaration;
 use selvedge_checker::explore::Limits;
 use selvedge_checker::report::Report;
 use selvedge_checker::verdict::Verdict;
+use selvedge_tests::asked_or;
 use std::collections::BTreeMap;
 
 /// Declarations with more worlds take long and find no other faults than small ones.
@@ -30,8 +31,7 @@ const MOST_WORLDS: usize = 400;
 
 /// The number of declarations of each kind.
 pub(crate) fn count() -> usize {
-    let asked = std::env::var("SELVEDGE_DECLARATIONS").ok();
-    asked.map_or(64, |asked| asked.parse().expect("SELVEDGE_DECLARATIONS is a number"))
+    asked_or("SELVEDGE_DECLARATIONS", 64)
 }
 
 /// The declaration with this seed, if it is valid.

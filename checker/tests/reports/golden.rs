@@ -4,7 +4,6 @@
 use crate::reports::examples;
 use selvedge_checker::report::{Format, Report, Style};
 use selvedge_checker::verdict::Verdict;
-use std::fs;
 use std::path::Path;
 
 const WIDE: Style = Style { colour: false, width: 100, verbose: false };
@@ -19,13 +18,7 @@ fn reports() -> Vec<Report> {
 #[track_caller]
 fn golden(name: &str, found: &str) {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/reports/golden").join(name);
-    if std::env::var_os("SELVEDGE_BLESS").is_some() {
-        fs::write(&path, found).expect("it can be written");
-    }
-    let expected = fs::read_to_string(&path).expect("a committed file");
-    let differs = found.lines().zip(expected.lines()).enumerate().find(|(_, (found, expected))| found != expected);
-    assert_eq!(differs, None, "{name}: run this test with SELVEDGE_BLESS=1 and read the difference");
-    assert_eq!(found.len(), expected.len(), "{name}");
+    selvedge_tests::assert_expected(path, found);
 }
 
 #[track_caller]

@@ -12,6 +12,7 @@ use selvedge_engine::state_graph::Cell;
 use selvedge_engine::unbounded::{Induction, prove_by_induction};
 use selvedge_engine::verdict::Verdict;
 use selvedge_spec::ir::{Due, RuleKind};
+use selvedge_tests::asked_or;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A declaration in the making. It has one row with two instants, or two rows with one.
@@ -131,7 +132,7 @@ fn declarations() -> impl Iterator<Item = (u64, Declaration)> {
 
 #[test]
 fn zones_agree_with_ticks_of_one_millisecond() {
-    let count = std::env::var("SELVEDGE_DECLARATIONS").map_or(60, |count| count.parse().expect("a number"));
+    let count = asked_or("SELVEDGE_DECLARATIONS", 60);
     let mut tally: BTreeMap<&str, usize> = BTreeMap::new();
     for (seed, declaration) in declarations().take(count) {
         let report = checked(&declaration, &Options::default());
@@ -188,7 +189,7 @@ fn induction_proves_no_rule_that_ticks_break() {
     if !has_z3() {
         return;
     }
-    let count = std::env::var("SELVEDGE_TIMED_PROOFS").map_or(6, |count| count.parse().expect("a number"));
+    let count = asked_or("SELVEDGE_TIMED_PROOFS", 6);
     let (mut proved, mut broken, mut open) = (0, 0, 0);
     for (seed, drawn) in declarations().take(count) {
         let declaration = declared(&with_rules(&drawn.text, &limits(seed, drawn.system.entities[0].fields.len())));

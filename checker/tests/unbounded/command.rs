@@ -1,29 +1,25 @@
 //! `selvedge check` without a bound.
 
+use crate::commands::support::selvedge;
 use crate::unbounded::support::expanded;
-use std::path::Path;
-use std::process::Command;
+use selvedge_tests::{Ran, Scratch};
 
 /// Runs the command in a folder that has this declaration in `short.life`. Returns the exit code and all output.
-fn run(folder: &str, short: &str, arguments: &str) -> (i32, String) {
-    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("unbounded-commands").join(folder);
-    std::fs::create_dir_all(&folder).expect("a folder");
-    std::fs::write(folder.join("short.life"), expanded(short)).expect("it can be written");
-    let mut command = Command::new(env!("CARGO_BIN_EXE_selvedge"));
-    command.args(arguments.split(' ')).env("COLUMNS", "400").env_remove("GITHUB_STEP_SUMMARY");
-    let output = command.current_dir(folder).output().expect("the command runs");
-    (
-        output.status.code().expect("no signal"),
-        String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned(),
-    )
+fn run(scratch: &Scratch, short: &str, arguments: &str) -> (i32, String) {
+    scratch.file("short.life", expanded(short));
+
+    let arguments: Vec<&str> = arguments.split(' ').collect();
+    let ran = Ran::of(selvedge(scratch.directory(), &arguments).env("COLUMNS", "400"));
+    (ran.exit, ran.text())
 }
 
 #[test]
 fn a_missing_solver_is_mentioned_once_and_the_check_goes_on() {
+    let scratch = Scratch::new("solver");
     let short = "fields a: Int;\nmake(a: Int) when input.a > 0 => set { a }\nalways r: all x in E: x.a > 0;
         always s: all x in E: x.a + 1 > 0;\nalways t: all x in E: x.a + 2 > 0;";
     for solver in ["./missing", "true"] {
-        let (exit, text) = run("solver", short, &format!("check short.life --solver {solver}"));
+        let (exit, text) = run(&scratch, short, &format!("check short.life --solver {solver}"));
         assert_eq!((exit, text.matches("Install Z3").count()), (4, 1), "{text}");
         assert!(text.contains("holds      always r") && text.contains("incomplete always s"), "{text}");
     }
@@ -31,36 +27,39 @@ fn a_missing_solver_is_mentioned_once_and_the_check_goes_on() {
 
 #[test]
 fn a_counterexample_appears_in_every_format_and_replays() {
+    let scratch = Scratch::new("formats");
     let short = "fields a: Int;\nmake(a: Int) => set { a }\nstep(a: Int) => set { a }
         never stale: step of E: basis.a == 4711 && before.a < basis.a;";
     for format in ["text", "json", "junit", "sarif", "github", "markdown", "html"] {
         let (exit, text) =
-            run("formats", short, &format!("check short.life --format {format} --report json=report.json"));
+            run(&scratch, short, &format!("check short.life --format {format} --report json=report.json"));
         assert!(exit == 1 && text.contains("stale") && text.contains("C2"), "{format}: {text}");
     }
-    let (_, text) = run("formats", short, "replay report.json");
+    let (_, text) = run(&scratch, short, "replay report.json");
     assert!(text.contains("a: 4711") && text.matches("stale").count() >= 2, "{text}");
 }
 
 #[test]
 fn wrong_requests_name_their_remedy() {
+    let scratch = Scratch::new("wrong");
     for (arguments, words) in [
         ("check short.life --bound small", "omit `--bound`"),
         ("check reconcile --unbounded", "omit `--unbounded`"),
         ("check short.life --certificate missing/proof.smt2", "cannot write"),
     ] {
-        let (exit, text) = run("wrong", "make()", arguments);
+        let (exit, text) = run(&scratch, "make()", arguments);
         assert!(exit == 2 && text.contains(words), "{arguments}: {text}");
     }
 }
 
 #[test]
 fn reports_for_people_give_each_rule_its_scope_and_its_grounds() {
+    let scratch = Scratch::new("scopes");
     let short = "fields a: Int;\nmake(a: Int) when input.a > 0 => set { a }\nbound b { E: 2; a: 0..=1; }
         always proved: all x in E: x.a > 0;\nalways few: count(x in E) < 50;\nalways wrong: all x in E: x.a != 42;";
     for format in ["text", "markdown", "html"] {
         let (_, text) =
-            run("scopes", short, &format!("check short.life --unbounded --solver ./missing --format {format}"));
+            run(&scratch, short, &format!("check short.life --unbounded --solver ./missing --format {format}"));
         let text = text.replace('\\', "");
         let after = |name: &str, words: &str| {
             let rest = text.lines().find_map(|line| line.split_once(name)?.1.split_once(words));
@@ -80,6 +79,7 @@ fn reports_for_people_give_each_rule_its_scope_and_its_grounds() {
 /// The rules are about the second entity, so the first row exercises none of them.
 #[test]
 fn a_bound_with_more_worlds_than_64_bits_holds_and_marks_its_counts() {
+    let scratch = Scratch::new("many");
     let short = "fields a: Int;\nmake(a: Int) => set { a }
         entity F { key id: Int; states initial New, final Done; move end: New -> Done; }
         command Go(id: Int) on F[id] { made when absent => create; ended when in New => move end; idle otherwise => keep; }
@@ -95,7 +95,7 @@ fn a_bound_with_more_worlds_than_64_bits_holds_and_marks_its_counts() {
         ("junit", "counts_saturated"),
     ] {
         for bound in ["few", "many"] {
-            let (exit, text) = run("many", short, &format!("check short.life --bound {bound} --format {format}"));
+            let (exit, text) = run(&scratch, short, &format!("check short.life --bound {bound} --format {format}"));
             assert_eq!((exit, text.contains(mark)), (0, bound == "many"), "{text}");
         }
     }

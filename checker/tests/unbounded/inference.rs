@@ -91,7 +91,7 @@ fn the_rules_of_owners_are_proved_and_their_faults_found() {
     if !has_z3() {
         return;
     }
-    let asked = std::env::var("SELVEDGE_TRADES").ok().map(|it| it.parse().expect("the variable is a number"));
+    let asked = selvedge_tests::asked("SELVEDGE_TRADES");
     let mut options = with_short_searches();
     options.limits.worlds = if asked.is_some() { None } else { Some(500) };
     let (mut rules, mut inferred) = (0, 0);

@@ -12,6 +12,7 @@ use selvedge_engine::limits::Limits;
 use selvedge_engine::report::{Extent, Report};
 use selvedge_engine::rules::Kind;
 use selvedge_engine::verdict::Verdict;
+use selvedge_tests::asked_or;
 use std::collections::BTreeMap;
 
 /// The valid declarations with their seeds: without a bound, and the text with bounds.
@@ -37,8 +38,8 @@ fn limits(worlds: usize) -> Limits {
 fn no_bound_contradicts_a_proof() {
     let (has_z3, mut counts) = (has_z3(), BTreeMap::new());
     let mut count = |what: &str, number| *counts.entry(what.to_owned()).or_insert(0) += number;
-    let first = std::env::var("SELVEDGE_SEED").map_or(0, |it| it.parse().expect("the variable is a number"));
-    let asked = std::env::var("SELVEDGE_DECLARATIONS").map_or(60, |it| it.parse().expect("the variable is a number"));
+    let first = asked_or("SELVEDGE_SEED", 0);
+    let asked = asked_or("SELVEDGE_DECLARATIONS", 60);
     for (seed, declaration, with_bounds) in declarations().take(asked).filter(|(seed, ..)| *seed >= first) {
         let mut options = Options { limits: limits(ARRANGEMENTS), ..unbounded() };
         // The solver takes much longer than the searches.
@@ -70,8 +71,7 @@ fn no_bound_contradicts_a_proof_with_inferred_invariants() {
     let mut counts = BTreeMap::new();
     let mut count = |what: &str, number| *counts.entry(what.to_owned()).or_insert(0) += number;
     // One of these takes as long as ten of the other declarations with Z3.
-    let asked = std::env::var("SELVEDGE_DECLARATIONS")
-        .map_or(4, |it| it.parse::<u64>().expect("the variable is a number") / 10);
+    let asked = asked_or::<u64>("SELVEDGE_DECLARATIONS", 40) / 10;
     for seed in 0..asked {
         let (text, with_bounds) = draw_accounts::declaration(seed);
         let mut options = Options { limits: limits(ARRANGEMENTS), ..unbounded() };
@@ -91,7 +91,7 @@ fn no_bound_contradicts_a_proof_with_inferred_invariants() {
 #[test]
 #[ignore = "slow: needs Z3"]
 fn no_bound_contradicts_a_proof_about_records_as_keys() {
-    let asked = std::env::var("SELVEDGE_DECLARATIONS").map_or(8, |it| it.parse().expect("the variable is a number"));
+    let asked = asked_or("SELVEDGE_DECLARATIONS", 8);
     let drawn = (0..).filter_map(|seed| Some((seed, crate::random::sound(seed, crate::random::draw::Draw::keyed)?)));
     let mut decided = 0;
     for (seed, (text, declaration)) in drawn.take(asked) {

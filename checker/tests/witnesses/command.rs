@@ -2,34 +2,22 @@
 //!
 //! `SELVEDGE_BLESS=1 cargo test --workspace --test checker witnesses:: -- --include-ignored` updates the committed files.
 
+use crate::commands::support::{TESTS, run_in_root};
+use selvedge_tests::{Ran, assert_expected};
 use std::path::Path;
-use std::process::{Command, Output};
-
-fn selvedge(arguments: &[&str]) -> Output {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_selvedge"));
-    command.current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/.."));
-    command.args(arguments).output().expect("it runs")
-}
 
 /// Compares the command's output with the committed file of this name.
 #[track_caller]
 fn assert_golden(name: &str, arguments: &[&str]) {
-    let ran = selvedge(arguments);
-    assert!(ran.status.success(), "{}", String::from_utf8_lossy(&ran.stderr));
-    let text = String::from_utf8(ran.stdout).expect("UTF-8");
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/witnesses/golden").join(name);
-    if std::env::var_os("SELVEDGE_BLESS").is_some() {
-        std::fs::write(&path, &text).expect("it can be written");
-    }
-    let committed = std::fs::read_to_string(&path).unwrap_or_default();
-    assert!(committed == text, "{name} is out of date: run with SELVEDGE_BLESS=1 and read the difference");
+    let Ran { exit, out, err } = run_in_root(arguments);
+    assert_eq!(exit, 0, "{err}");
+    assert_expected(Path::new(TESTS).join("witnesses/golden").join(name), &out);
 }
 
 #[track_caller]
 fn assert_refused(arguments: &[&str], words: &[&str]) {
-    let ran = selvedge(arguments);
-    let said = String::from_utf8_lossy(&ran.stderr);
-    assert_eq!((ran.status.code(), ran.stdout.is_empty()), (Some(2), true), "{said}");
+    let Ran { exit, out, err: said } = run_in_root(arguments);
+    assert_eq!((exit, out.as_str()), (2, ""), "{said}");
     assert!(words.iter().all(|word| said.contains(word)), "{said} lacks one of {words:?}");
 }
 

@@ -18,13 +18,8 @@ fn the_table_is_current() {
     let table = table(&lines(&witnesses));
     let page = std::fs::read_to_string(PAGE).expect("the page is there");
     let (before, rest) = page.split_once(MARKS[0]).expect("the table begins");
-    let (committed, after) = rest.split_once(MARKS[1]).expect("the table ends");
-    if std::env::var_os("SELVEDGE_BLESS").is_some() {
-        let page = [before, MARKS[0], &table, MARKS[1], after].concat();
-        std::fs::write(PAGE, page).expect("the page can be written");
-    } else {
-        assert_eq!(committed, table, "docs/other-checkers.md is out of date: run with SELVEDGE_BLESS=1");
-    }
+    let (_, after) = rest.split_once(MARKS[1]).expect("the table ends");
+    selvedge_tests::assert_expected(PAGE, &[before, MARKS[0], &table, MARKS[1], after].concat());
 }
 
 fn table(lines: &[Line]) -> String {

@@ -5,9 +5,8 @@ use selvedge_checker::declaration::Declaration;
 use selvedge_checker::report::Report;
 use selvedge_spec::export;
 use selvedge_spec::interpret::first_worlds;
-use std::path::{Path, PathBuf};
+use selvedge_tests::Scratch;
 use std::process::Command;
-use std::sync::atomic::{AtomicUsize, Ordering};
 
 /// The result of another checker.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -88,29 +87,24 @@ pub(crate) fn index(declaration: &Declaration, bound: &str) -> usize {
 }
 
 /// A temporary directory for one run.
-struct Place(PathBuf);
+struct Place(Scratch);
 
 impl Place {
     fn new(declaration: &Declaration, bound: &str, tool: &str) -> Self {
-        static RUNS: AtomicUsize = AtomicUsize::new(0);
-        let run = RUNS.fetch_add(1, Ordering::Relaxed);
-        let name = format!("{}-{bound}-{tool}-{run}", declaration.system.name);
-        let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("witnesses").join(name);
-        std::fs::create_dir_all(&path).expect("a directory");
-        Self(path)
+        Self(Scratch::new(&format!("{}-{bound}-{tool}", declaration.system.name)))
     }
 
     fn write(&self, name: &str, text: &str) {
-        std::fs::write(self.0.join(name), text).expect("a file");
+        self.0.file(name, text);
     }
 
     /// Runs a tool. Returns its stdout, and its stderr if it fails.
     fn run(&self, tool: &str, arguments: &[&str]) -> String {
-        let program = if tool.starts_with("./") { self.0.join(tool) } else { PathBuf::from(tool) };
-        let ran = Command::new(program).args(arguments).current_dir(&self.0).output().expect("it runs");
+        let program = if tool.starts_with("./") { self.0.path(tool) } else { tool.to_owned() };
+        let ran = Command::new(program).args(arguments).current_dir(self.0.directory()).output().expect("it runs");
         let said = format!("{}{}", String::from_utf8_lossy(&ran.stdout), String::from_utf8_lossy(&ran.stderr));
         // A model checker reports a violation by its exit code, which is no failure. A failed compiler is one.
-        assert!(ran.status.success() || tool.starts_with("./"), "{tool} {arguments:?} in {}: {said}", self.0.display());
+        assert!(ran.status.success() || tool.starts_with("./"), "{tool} {arguments:?}: {said}");
         said
     }
 }

@@ -8,8 +8,9 @@ use selvedge_example_payments::{Authorize, Cents, PaymentStore};
 use selvedge_sql::Database;
 use selvedge_sql::check::{InSqlite, Schema};
 use selvedge_sql_schema::{Dialect, schema};
+use selvedge_tests::Running;
 use std::io::{BufRead, BufReader};
-use std::process::{Child, Command, Stdio};
+use std::process::{Command, Stdio};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 struct Tables;
@@ -56,22 +57,14 @@ async fn a_command_commits_with_other_writes() -> Result<(), Box<dyn std::error:
     Ok(())
 }
 
-struct Service(Child);
-
-impl Drop for Service {
-    fn drop(&mut self) {
-        let _ = self.0.kill().and_then(|()| self.0.wait());
-    }
-}
-
 /// Sends the same requests to the program before and after a restart.
 fn serves(url: Option<String>) {
     let folder = tempfile::tempdir().unwrap();
     let mut program = Command::new(env!("CARGO_BIN_EXE_selvedge-example-payments"));
     program.env_clear().env("ADDRESS", "127.0.0.1:0").envs(url.map(|url| ("DATABASE_URL", url)));
     for _ in 0..2 {
-        let mut service = Service(program.current_dir(&folder).stdout(Stdio::piped()).spawn().unwrap());
-        let mut lines = BufReader::new(service.0.stdout.take().unwrap()).lines().map(Result::unwrap);
+        let mut service = Running::start(program.current_dir(&folder).stdout(Stdio::piped()));
+        let mut lines = BufReader::new(service.stdout.take().unwrap()).lines().map(Result::unwrap);
         let address = lines.next().unwrap().replace("listening on ", "");
         let client = ureq::Agent::config_builder().http_status_as_error(false).proxy(None).build().new_agent();
         let post = |key: &str, body: &str| {
@@ -86,7 +79,7 @@ fn serves(url: Option<String>) {
         assert_eq!(payment.parse::<serde_json::Value>().unwrap(), expected);
         assert_eq!(client.get(format!("{address}/payments/p2")).call().unwrap().status(), 404);
 
-        let id = format!("of process {}", service.0.id());
+        let id = format!("of process {}", service.id());
         assert_eq!(post(&id, &format!(r#"{{"Authorize":{{"id":"{id}","amount":1}}}}"#)), 200);
         assert!(lines.any(|line| line.contains("PaymentAuthorized") && line.contains(&id)));
     }

@@ -42,7 +42,7 @@ async fn client(address: SocketAddr, folder: &str, name: String, payments: u32) 
 
 /// Returns a row of the table, with the medians of the rounds.
 async fn compare(name: &str, url: &str) -> String {
-    let asked = std::env::var("SELVEDGE_HTTP_ROUNDS").map(|rounds| rounds.parse().unwrap());
+    let asked = selvedge_tests::asked("SELVEDGE_HTTP_ROUNDS");
     let (rounds, payments): (usize, u32) = asked.map_or((1, 1), |rounds| (rounds, 20));
     let database = AnyDatabase::<PaymentStore>::connect(url, SCHEMAS).await.unwrap();
     let handlers = Router::new()

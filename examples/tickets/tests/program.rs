@@ -1,12 +1,13 @@
 //! The running program, and clients for it.
 
 use selvedge_sql_testing::Server;
+use selvedge_tests::Running;
 use serde_json::{Value, json};
 use sqlx::{AssertSqlSafe, Connection, PgConnection, SqliteConnection};
 use std::fs::{self, File};
 use std::io::{BufRead, BufReader};
 use std::path::Path;
-use std::process::{Child, Command, ExitStatus, Stdio};
+use std::process::{Command, ExitStatus, Stdio};
 use std::sync::Mutex;
 use std::sync::mpsc::{Receiver, channel};
 use std::time::Duration;
@@ -17,7 +18,7 @@ pub(crate) const PATIENCE: Duration = Duration::from_mins(2);
 
 /// The program with a database of its own. Dropping it kills the process.
 pub(crate) struct Program {
-    process: Child,
+    process: Running,
     pub(crate) address: String,
     url: String,
     /// The printed events, and those of them that no test has asked for yet.
@@ -46,7 +47,7 @@ impl Program {
         let mut command = command(folder.path());
         command.envs(url.iter().map(|url| ("DATABASE_URL", url)));
         let log = File::create(folder.path().join("log")).unwrap();
-        let mut process = command.stdout(Stdio::piped()).stderr(log).spawn().unwrap();
+        let mut process = Running::start(command.stdout(Stdio::piped()).stderr(log));
         let mut lines = BufReader::new(process.stdout.take().unwrap()).lines().map_while(Result::ok);
         let first = lines.next().unwrap_or_else(|| panic!("{:?}", fs::read_to_string(folder.path().join("log"))));
         let (sender, events) = channel();
@@ -119,12 +120,6 @@ impl Program {
 
     pub(crate) fn wait(&mut self) -> ExitStatus {
         self.process.wait().unwrap()
-    }
-}
-
-impl Drop for Program {
-    fn drop(&mut self) {
-        let _ = self.process.kill().and_then(|()| self.process.wait());
     }
 }
 

@@ -4,7 +4,7 @@ mod provider;
 
 use crate::Server;
 use crate::orders::{Confirm, Event, OrdersStore, Place};
-use crate::process::WorkerProcess;
+use crate::process::start_worker;
 use provider::{Provider, REFUSED, call};
 use selvedge_sql_schema::{Dialect, schema};
 use sqlx::postgres::PgPoolOptions;
@@ -73,7 +73,7 @@ pub async fn kills(server: &Server, program: &Path, kills: u32) -> (String, Stri
     // The provider goes on answering while a worker starts.
     let start = || {
         let (program, url, address) = (program.to_owned(), url.clone(), address.clone());
-        tokio::task::spawn_blocking(move || WorkerProcess::start(&program, &["charge-worker", &url, &address]))
+        tokio::task::spawn_blocking(move || start_worker(&program, &["charge-worker", &url, &address]))
     };
     let mut workers = Vec::new();
     for _ in 0..WORKERS {

@@ -2,9 +2,9 @@
 
 use crate::Server;
 use crate::server::command;
+use selvedge_tests::Running;
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::Child;
 use std::time::{Duration, Instant};
 
 const PROGRAM: &str = "/usr/sbin/pgbouncer";
@@ -13,7 +13,7 @@ const PROGRAM: &str = "/usr/sbin/pgbouncer";
 #[derive(Debug)]
 pub struct PgBouncer {
     folder: PathBuf,
-    process: Child,
+    _process: Running,
 }
 
 impl Server {
@@ -32,8 +32,8 @@ impl Server {
             folder.display()
         );
         fs::write(folder.join("pgbouncer.ini"), settings).expect("a file");
-        let process = command(Path::new(PROGRAM), &folder).arg("pgbouncer.ini").spawn().expect("pgbouncer runs");
-        let bouncer = PgBouncer { folder, process };
+        let process = Running::start(command(Path::new(PROGRAM), &folder).arg("pgbouncer.ini"));
+        let bouncer = PgBouncer { folder, _process: process };
         let started = Instant::now();
         while !self.log().contains("process up") {
             assert!(started.elapsed() < Duration::from_mins(3), "{}", self.log());
@@ -48,12 +48,5 @@ impl PgBouncer {
     #[must_use]
     pub fn url(&self) -> String {
         format!("postgres:///postgres?user=test&port=6432&sslmode=disable&host={}", self.folder.display())
-    }
-}
-
-impl Drop for PgBouncer {
-    fn drop(&mut self) {
-        let _ = self.process.kill();
-        let _ = self.process.wait();
     }
 }

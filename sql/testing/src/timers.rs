@@ -1,7 +1,7 @@
 //! Timers on `PostgreSQL`: workers that are killed, and a comparison with a hand-written loop.
 
 use crate::Server;
-use crate::process::WorkerProcess;
+use crate::process::start_worker;
 use selvedge_sql_schema::{Dialect, schema};
 use selvedge_tests::systems::plans::{PlansStore, SOURCE};
 use sqlx::postgres::PgPoolOptions;
@@ -78,7 +78,7 @@ pub async fn kills(server: &mut Server, program: &Path, kills: u32, pending: u32
     let mut rng = fastrand::Rng::with_seed(1);
     let url = server.url();
     let mut database = with_pending(&url, pending).await;
-    let mut workers: Vec<_> = (0..WORKERS).map(|_| WorkerProcess::start(program, &["timer-worker", &url])).collect();
+    let mut workers: Vec<_> = (0..WORKERS).map(|_| start_worker(program, &["timer-worker", &url])).collect();
     let mut of_servers = 0;
     for batch in 0..kills {
         add_due(database.pool(), batch, DUE_PER_KILL, 300).await;
@@ -89,7 +89,7 @@ pub async fn kills(server: &mut Server, program: &Path, kills: u32, pending: u32
             of_servers += 1;
         } else {
             drop(workers.swap_remove(rng.usize(..workers.len())));
-            workers.push(WorkerProcess::start(program, &["timer-worker", &url]));
+            workers.push(start_worker(program, &["timer-worker", &url]));
         }
     }
     until_all_fired(database.pool()).await;

@@ -20,6 +20,7 @@ use selvedge::wire::{Decode, from_value};
 use selvedge_model::loom_agent::{AnyLoomAgent, Command, LoomAgentSpec, LoomAgentsRow, Reply, SOURCE};
 use selvedge_spec::ir::System;
 use selvedge_spec::{declare, export, source};
+use selvedge_tests::asked_or;
 use serde_json::{Value, json};
 
 /// The default number of documents.
@@ -53,8 +54,7 @@ fn validator(schema: &Value, definition: &str) -> Validator {
 
 #[test]
 fn schema_and_decoders_agree() {
-    let asked = std::env::var("SELVEDGE_DOCUMENTS").ok();
-    let count = asked.map_or(FEW, |asked| asked.parse().expect("SELVEDGE_DOCUMENTS is a number"));
+    let count = asked_or("SELVEDGE_DOCUMENTS", FEW);
     let schema = export::schema(&system());
     let originals = originals();
     let mut dice = Dice::new(1);

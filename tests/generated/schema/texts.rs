@@ -11,6 +11,7 @@ use selvedge_model::loom_agent::{AnyLoomAgent, Command, LoomAgentSpec, LoomAgent
 use selvedge_spec::export;
 use selvedge_spec::interpret::wire as oracle;
 use selvedge_spec::ir::{EntityId, System, Type, TypeId};
+use selvedge_tests::asked_or;
 use serde::Serialize;
 use serde_json::{Deserializer, Value};
 
@@ -61,8 +62,7 @@ fn read<T: Decode + Serialize>(text: &str) -> [Result<String, String>; 2] {
 
 #[test]
 fn decoders_agree_on_mutated_texts() {
-    let asked = std::env::var("SELVEDGE_TEXTS").ok();
-    let count = asked.map_or(FEW, |asked| asked.parse().expect("SELVEDGE_TEXTS is a number"));
+    let count = asked_or("SELVEDGE_TEXTS", FEW);
     let (system, schema, originals) = (system(), export::schema(&system()), originals());
     let mut dice = Dice::new(3);
     for ((definition, _), ((write, read, interpret), documents)) in KINDS.iter().zip(WAYS.iter().zip(&originals)) {

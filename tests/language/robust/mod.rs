@@ -74,5 +74,5 @@ const USUAL_CASES: usize = 8_000;
 
 /// The number of cases.
 pub(crate) fn cases() -> usize {
-    std::env::var("SELVEDGE_CASES").ok().and_then(|cases| cases.parse().ok()).unwrap_or(USUAL_CASES)
+    selvedge_tests::asked_or("SELVEDGE_CASES", USUAL_CASES)
 }

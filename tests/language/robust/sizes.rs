@@ -5,13 +5,13 @@
 use crate::robust::many::FORMS;
 use crate::robust::survive::survive;
 use selvedge_spec::{Code, declare, source};
+use selvedge_tests::asked_or;
 
 /// The default number of items.
 const FEW: usize = 500;
 
 fn size() -> usize {
-    let asked = std::env::var("SELVEDGE_SIZE").ok();
-    asked.map_or(FEW, |asked| asked.parse().expect("SELVEDGE_SIZE is a number"))
+    asked_or("SELVEDGE_SIZE", FEW)
 }
 
 #[test]

@@ -12,6 +12,7 @@ use run::{Kept, Line, Run};
 use selvedge_checker::declaration::Declaration;
 use selvedge_checker::logs::{TraceOptions, Traced, trace};
 use selvedge_spec::ir::System;
+use selvedge_tests::asked_or;
 use std::collections::BTreeSet;
 
 /// The number of runs of each declaration.
@@ -19,7 +20,7 @@ const RUNS: usize = 3;
 
 /// The number of logs of each test.
 fn wanted() -> usize {
-    std::env::var("SELVEDGE_LOGS").map_or(1_000, |asked| asked.parse().expect("a number of logs"))
+    asked_or("SELVEDGE_LOGS", 1_000)
 }
 
 fn traced(system: &System, lines: &[Line], options: TraceOptions) -> (Traced, String) {

@@ -21,10 +21,7 @@ fn the_help_text_is_current() {
     let help = Place::new("true").command(&["--help"]).stdin(Stdio::null()).env_remove("COLUMNS").output().unwrap();
     let help = String::from_utf8(help.stdout).unwrap();
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/http/help.txt");
-    if std::env::var_os("SELVEDGE_BLESS").is_some() {
-        fs::write(path, &help).unwrap();
-    }
-    assert_eq!(help, fs::read_to_string(path).unwrap(), "SELVEDGE_BLESS=1 writes it anew");
+    selvedge_tests::assert_expected(path, &help);
 }
 
 #[test]

@@ -8,6 +8,7 @@ use crate::support::{own_address, uid, update_body};
 use fastrand::Rng;
 use selvedge_host::worker_deployment::{AcceptContext, Command, ContextKind, OfferContext, RetireContext};
 use selvedge_host::{Entry, Journal, Redb};
+use selvedge_tests::asked_or;
 use std::collections::BTreeSet;
 use std::fs;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -16,10 +17,6 @@ use std::time::{Duration, Instant};
 
 /// The number of clients that send requests at once.
 const CLIENTS: usize = 16;
-
-fn number(variable: &str, otherwise: usize) -> usize {
-    std::env::var(variable).map_or(otherwise, |number| number.parse().expect("a number"))
-}
 
 /// Writes finished requests as the host of commit 0068c49 did: the commands by which each was offered, accepted and retired, 1,000 to
 /// an entry.
@@ -66,8 +63,8 @@ fn send(client: &Client, count: usize) -> Vec<Duration> {
 
 #[test]
 fn a_host_stays_small_and_quick_whatever_was_finished_and_killing_it_loses_and_doubles_nothing() {
-    let (finished, requests) = (number("SELVEDGE_FINISHED", 20_000), number("SELVEDGE_REQUESTS", 200));
-    let kills = number("SELVEDGE_KILLS", 3);
+    let (finished, requests) = (asked_or("SELVEDGE_FINISHED", 20_000), asked_or("SELVEDGE_REQUESTS", 200));
+    let kills = asked_or("SELVEDGE_KILLS", 3);
     let place = Place::new("exec cat");
     let address = own_address(7341);
     let start = || place.start_with(&["--listen", &address]);

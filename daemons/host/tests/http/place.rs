@@ -6,7 +6,7 @@ use std::fs::{self, File, Permissions};
 use std::io::{BufRead, BufReader};
 use std::os::unix::fs::PermissionsExt;
 use std::path::PathBuf;
-use std::process::{Child, Command, Output, Stdio};
+use std::process::{Command, Output, Stdio};
 use tempfile::TempDir;
 
 pub(crate) const FORM: &str = "https://edge.forms.takoform.com/forms/WorkerVersion/0.6.0/";
@@ -52,7 +52,7 @@ impl Place {
     /// The same with additional arguments.
     pub(crate) fn start_with(&self, arguments: &[&str]) -> (Running, Client) {
         let log = File::options().create(true).append(true).open(self.path("log")).unwrap();
-        let mut child = self.command(arguments).stdout(Stdio::piped()).stderr(log).spawn().unwrap();
+        let mut child = selvedge_tests::Running::start(self.command(arguments).stdout(Stdio::piped()).stderr(log));
         let mut line = String::new();
         BufReader::new(child.stdout.take().unwrap()).read_line(&mut line).unwrap();
         let url = line.trim().strip_prefix("listening on ").unwrap_or_else(|| panic!("{}", self.log()));
@@ -81,7 +81,7 @@ pub(crate) fn version(uid: &str, program: &str, more: &str) -> String {
 }
 
 /// A running host, killed when it is dropped.
-pub(crate) struct Running(pub(crate) Child);
+pub(crate) struct Running(pub(crate) selvedge_tests::Running);
 
 impl Running {
     pub(crate) fn signal(&self, signal: Signal) {
@@ -92,12 +92,5 @@ impl Running {
     pub(crate) fn kill(mut self) {
         self.0.kill().unwrap();
         self.0.wait().unwrap();
-    }
-}
-
-impl Drop for Running {
-    fn drop(&mut self) {
-        drop(self.0.kill());
-        drop(self.0.wait());
     }
 }

@@ -64,8 +64,3 @@ struct Change {
     key: String,
     body: String,
 }
-
-/// A count that an environment variable can raise.
-fn count(variable: &str, default: u64) -> u64 {
-    std::env::var(variable).map_or(default, |count| count.parse().expect("it is a number"))
-}

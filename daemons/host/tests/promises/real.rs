@@ -1,11 +1,12 @@
 //! The program `selvedge-host`, with a store in a file and real processes.
 
-use super::{Change, Machine, SPACES, count, history};
+use super::{Change, Machine, SPACES, history};
 use crate::http::client::{Answer, Client, until};
 use crate::http::place::{Place, Running};
 use crate::support::alive;
 use rustix::process::{Pid, Signal, kill_process, kill_process_group};
 use selvedge_host::http::ROOT;
+use selvedge_tests::asked_or;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::fs::{self, Permissions};
@@ -22,7 +23,7 @@ const PROGRAM: &str = "trap 'kill $!; echo more; : >done-$$; exit' USR1; sleep 9
 
 #[test]
 fn random_histories_keep_the_promises() {
-    let histories = count("SELVEDGE_OPERATIONS", 100).div_ceil(LENGTH);
+    let histories = asked_or::<u64>("SELVEDGE_OPERATIONS", 100).div_ceil(LENGTH);
     for seed in 0..histories {
         let mut machine = Real::new();
         history::run(&mut machine, seed, LENGTH).unwrap_or_else(|broken| panic!("{broken}\n{}", machine.place.log()));

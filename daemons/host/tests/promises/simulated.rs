@@ -1,17 +1,18 @@
 //! The host's decisions, with a journal in memory and imagined programs.
 
-use super::{Change, Machine, count, history};
+use super::{Change, Machine, history};
 use crate::support::{Hands, InMemory};
 use selvedge_host::program::Workers;
 use selvedge_host::worker_deployment::{ContextKind, Uid};
 use selvedge_host::{GRACE, Host, InPlace, Memory, NotStarted, Presence, Principal, Query, Refusal, Request, Runtime};
+use selvedge_tests::asked_or;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 
 #[test]
 fn random_histories_keep_the_promises() {
-    let histories = count("SELVEDGE_HISTORIES", 60);
-    let first = count("SELVEDGE_SEED", 0);
+    let histories = asked_or("SELVEDGE_HISTORIES", 60);
+    let first = asked_or("SELVEDGE_SEED", 0);
     for seed in first..first + histories {
         let hands = Hands::default();
         let host = Host::open(Memory::default(), hands.clone()).unwrap();

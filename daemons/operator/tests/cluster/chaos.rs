@@ -10,6 +10,7 @@ use fastrand::Rng;
 use selvedge_operator::api::Kind::{self, ConfigMap, CronJob, Deployment, Job, LoomAgent};
 use selvedge_operator::api::condition;
 use selvedge_operator::children::{GENERATION, UID};
+use selvedge_tests::asked_or;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::fs;
@@ -21,7 +22,7 @@ const AGENTS: u32 = 12;
 const OPERATIONS_PER_KILL: u32 = 50;
 
 fn operations() -> u32 {
-    std::env::var("SELVEDGE_OPERATIONS").map_or(150, |count| count.parse().expect("a number"))
+    asked_or("SELVEDGE_OPERATIONS", 150)
 }
 
 /// It also shows that the simulated server is faithful, and that the rights of the manifests are enough.

@@ -1,10 +1,11 @@
 //! The program on a real Docker Engine.
 
-use super::{Machine, Seen, count, history};
+use super::{Machine, Seen, history};
 use crate::docker::agent::Scenario;
 use bollard::models::ContainerInspectResponse;
 use bollard::query_parameters::ListContainersOptionsBuilder;
 use selvedge_reconcile::WorkloadSpec;
+use selvedge_tests::asked_or;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::time::Duration;
@@ -19,7 +20,7 @@ const AT_ONCE: u64 = 10;
 #[test]
 #[ignore = "slow: needs Docker"]
 fn random_histories_keep_the_promises() {
-    let histories = count("SELVEDGE_OPERATIONS", 20).div_ceil(LENGTH);
+    let histories = asked_or::<u64>("SELVEDGE_OPERATIONS", 20).div_ceil(LENGTH);
     let run = |seed| {
         let Some(scenario) = Scenario::new(&format!("random{seed}"), history::policy(seed)) else { return };
         let mut host = Host(scenario);

@@ -52,11 +52,6 @@ pub(crate) async fn outbox<S: Persistent<Reply: Decode>, B: Backend>(database: &
     messages
 }
 
-/// The value of an environment variable that raises the size of a test.
-pub(crate) fn count(variable: &str, default: usize) -> usize {
-    std::env::var(variable).map_or(default, |text| text.parse().expect("a number"))
-}
-
 #[track_caller]
 pub(crate) fn fails<T>(result: Result<T, Error>, words: &str) {
     let Err(error) = result else { panic!("no error with {words:?}") };

@@ -3,18 +3,19 @@
 mod engine;
 
 use super::wish::{Kind, Wish, file};
-use super::{Machine, Seen, count, history};
+use super::{Machine, Seen, history};
 use engine::{Fault, Simulated};
 use futures_util::FutureExt;
 use selvedge_reconcile::docker::{Api, DockerError, Driver, Labels};
 use selvedge_reconcile::{
     Agent, Call, Container, ContainerId, DesiredState, Engine, ImageRef, Order, Policy, WorkloadSpec,
 };
+use selvedge_tests::asked_or;
 
 #[test]
 fn random_histories_keep_the_promises() {
-    let histories = count("SELVEDGE_HISTORIES", 300);
-    let first = count("SELVEDGE_SEED", 0);
+    let histories = asked_or("SELVEDGE_HISTORIES", 300);
+    let first = asked_or("SELVEDGE_SEED", 0);
     let run = |seed: u64| {
         let mut host = Host { policy: history::policy(seed), engine: Simulated::default() };
         host.engine.is_isolated = seed.is_multiple_of(5);

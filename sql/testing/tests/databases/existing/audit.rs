@@ -1,7 +1,7 @@
 //! The audit lists what the interpreter refuses, on random rows. `SELVEDGE_WORLDS` sets the number of random databases.
 
 use super::{Readable, rows};
-use crate::support::{count, declare, dialect, on_both, schema, sql};
+use crate::support::{declare, dialect, on_both, schema, sql};
 use fastrand::Rng;
 use selvedge_checker::engine::rules::facts::contradiction;
 use selvedge_spec::interpret::wire::decode_row;
@@ -9,6 +9,7 @@ use selvedge_spec::interpret::{Scope, World};
 use selvedge_spec::ir::{EntityId, Expr, Field, RuleBody, RuleKind, SqlType, System, Type, TypeKind};
 use selvedge_spec::storage::{self, StoredColumn, StoredType};
 use selvedge_sql_schema::{Dialect, audit};
+use selvedge_tests::asked_or;
 use serde_json::{Value, json};
 use sqlx::Pool;
 use std::collections::BTreeSet;
@@ -226,7 +227,7 @@ async fn agrees<B: Readable>(pool: &Pool<B>, text: &str) {
     // A view is parsed once.
     sql(pool, &format!("CREATE VIEW illegal AS {}", script.sql)).await;
     let mut broken = BTreeSet::new();
-    let worlds = count("SELVEDGE_WORLDS", 80);
+    let worlds = asked_or("SELVEDGE_WORLDS", 80);
     for seed in 0..worlds {
         let rng = &mut Rng::with_seed(seed as u64);
         let mut all = random_rows(system, rng);

@@ -2,10 +2,11 @@
 
 use super::desk::DeskStore;
 use super::{INSTANTS, caller, open, request};
-use crate::support::{count, dialect, in_memory, sql};
+use crate::support::{dialect, in_memory, sql};
 use selvedge::serve;
 use selvedge_sql::{Backend, Database};
 use selvedge_sql_schema::Dialect;
+use selvedge_tests::asked_or;
 use serde_json::{Value, json};
 use sqlx::postgres::PgPoolOptions;
 use std::sync::Arc;
@@ -35,7 +36,7 @@ async fn fill<B: Backend>(database: &Database<DeskStore, B>, rows: usize) {
 
 /// Measures pages throughout each view. `work` reads a counter of the database.
 async fn measure<B: Backend>(database: &Database<DeskStore, B>, most: i64, work: impl AsyncFn() -> i64) {
-    let (rows, ann) = (count("SELVEDGE_ROWS", 4500), caller("a", "ann"));
+    let (rows, ann) = (asked_or("SELVEDGE_ROWS", 4500), caller("a", "ann"));
     fill(database, rows).await;
     let questions = [
         ("Tickets", json!({})),
