@@ -8,6 +8,7 @@ use super::logic::{FALSE, TRUE, all, any, differ};
 use super::observe::ComparedItem;
 use super::outcomes::Differences;
 use super::proof::{Method, ProofResult, Question};
+use super::timers::runs_unasked;
 use super::translate::{Gap, Translator};
 use super::walk::ExampleSearch;
 use super::{Comparison, Paired, Versions, paired};
@@ -17,8 +18,8 @@ pub(super) fn command<'a>(comparison: &mut Comparison<'a>, before: &'a Command, 
     let (breaks, accepts) = match Differences::new(comparison.versions, before, after) {
         Ok(Differences { breaks, accepts }) => {
             let mut ask = |condition| comparison.prover.answer(&Question::about_command(before, condition));
-            // A timer that accepts more acts in more cases, and no client has asked for that.
-            if after.due.is_some() { (ask(any([breaks, accepts])), ask(FALSE)) } else { (ask(breaks), ask(accepts)) }
+            // A timer or a delivery that accepts more acts in more cases, and no client has asked for that.
+            if runs_unasked(after) { (ask(any([breaks, accepts])), ask(FALSE)) } else { (ask(breaks), ask(accepts)) }
         }
         Err(gap) => (ProofResult::Unknown(gap.cause()), ProofResult::Unknown(gap.cause())),
     };

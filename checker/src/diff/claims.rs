@@ -15,7 +15,8 @@ pub(super) enum DiffClaim<'a> {
     Rows(Paired<'a, Entity>),
     Behaviour(&'a Command, &'a Command),
     Actor(&'a Command, &'a Command),
-    Timer(Paired<'a, Command>),
+    /// A command that a timer or a message sends.
+    Unasked(Paired<'a, Command>),
     Skews,
     Lifecycle(&'a Entity, &'a Entity),
     View(Paired<'a, View>),
@@ -67,10 +68,10 @@ pub(super) fn list(Versions { old, new }: Versions<'_>) -> Vec<DiffClaim<'_>> {
     claims.extend(entities().map(DiffClaim::Rows));
     claims.extend(commands().filter_map(Paired::both).map(|(old, new)| DiffClaim::Behaviour(old, new)));
     claims.extend(commands().filter_map(Paired::both).map(|(old, new)| DiffClaim::Actor(old, new)));
-    let has_timer = |command: &Paired<'_, Command>| {
-        command.item().due.is_some() || matches!(command, Paired::Both(_, after) if after.due.is_some())
+    let runs_unasked = |command: &Paired<'_, Command>| {
+        timers::runs_unasked(command.item()) || matches!(command, Paired::Both(_, after) if timers::runs_unasked(after))
     };
-    claims.extend(commands().filter(has_timer).map(DiffClaim::Timer));
+    claims.extend(commands().filter(runs_unasked).map(DiffClaim::Unasked));
     claims.extend((old.reads_clock() || new.reads_clock()).then_some(DiffClaim::Skews));
     claims.extend(entities().filter_map(Paired::both).map(|(old, new)| DiffClaim::Lifecycle(old, new)));
     claims.extend(views().map(DiffClaim::View));
@@ -90,7 +91,10 @@ impl<'a> DiffClaim<'a> {
             Self::Rows(entity) => format!("the rows of `{}`", entity.item().name),
             Self::Behaviour(command, _) => format!("the behaviour of `{}`", command.name),
             Self::Actor(command, _) => format!("the actor of `{}`", command.name),
-            Self::Timer(command) => format!("the timer of `{}`", command.item().name),
+            Self::Unasked(command) if command.item().from.is_some() => {
+                format!("the delivery of `{}`", command.item().name)
+            }
+            Self::Unasked(command) => format!("the timer of `{}`", command.item().name),
             Self::Skews => "the clocks of the actors".to_owned(),
             Self::Lifecycle(entity, _) => format!("the lifecycle of `{}`", entity.name),
             Self::View(view) => format!("the view `{}`", view.item().name),
@@ -107,7 +111,7 @@ impl<'a> DiffClaim<'a> {
             Self::Context | Self::Messages(_) | Self::Payload(..) | Self::Rows(_) => Concern::Wire,
             Self::Behaviour(..) => Concern::Behaviour,
             Self::Actor(..)
-            | Self::Timer(_)
+            | Self::Unasked(_)
             | Self::Skews
             | Self::Lifecycle(..)
             | Self::View(_)
@@ -132,7 +136,7 @@ impl<'a> DiffClaim<'a> {
             Self::Rows(entity) => wire::rows(versions, entity, &mut notes),
             Self::Behaviour(old, new) => behaviour::command(comparison, old, new, &mut notes),
             Self::Actor(old, new) => promises::actor(versions, old, new, &mut notes),
-            Self::Timer(command) => timers::timer(versions, command, &mut notes),
+            Self::Unasked(command) => timers::unasked(versions, command, &mut notes),
             Self::Skews => timers::skews(versions, &mut notes),
             Self::Lifecycle(old, new) => promises::lifecycle(old, new, &mut notes),
             Self::View(view) => {

@@ -7,7 +7,7 @@
 //! |---|---|
 //! | `claims` | list the claims, and record what is found for each |
 //! | `wire`, `samples` | decide whether each side decodes all that the other encodes |
-//! | `promises`, `timers`, `rules`, `bounds` | compare actors, lifecycles, views, timers, rules and first rows |
+//! | `promises`, `timers`, `rules`, `bounds` | compare actors, lifecycles, views, timers, deliveries, rules and first rows |
 //! | `behaviour` | compare commands and the rows of views: by a proof, or else by an example |
 //! | `logic`, `translate`, `outcomes` | write both declarations in one normal form, and state when they differ |
 //! | `proof` | show that they never do, by the analysis of guards or by Z3 |

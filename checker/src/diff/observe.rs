@@ -1,6 +1,7 @@
 //! Executes a command, or reads a view, under both declarations, and describes the difference.
 
 use super::Versions;
+use super::timers::runs_unasked;
 use selvedge_spec::interpret::wire::{self, Reply};
 use selvedge_spec::interpret::{self, Input, Row, RowChange, StepResult, Value, World};
 use selvedge_spec::ir::{CommandId, Entity, EntityId, Field, StateId, System, View};
@@ -171,7 +172,7 @@ fn observe_step(
     let (breaking, what, first, second) = match other {
         Err(error) => (true, format!("{outcome} has become an error"), one.reply, error.to_string().into()),
         Ok(other) if *outcome != other.reply["outcome"] => {
-            let accepts = one.rejects && !other.rejects && new.command(after).due.is_none();
+            let accepts = one.rejects && !other.rejects && !runs_unasked(new.command(after));
             let end = if accepts { ", which accepts what was rejected" } else { "" };
             let what = format!("the outcome was {outcome} and is now {}{end}", other.reply["outcome"]);
             (!accepts, what, one.reply, other.reply)

@@ -1,6 +1,7 @@
 //! Compares what a request leaves to the server, and the parameters, the order and the actor of a view.
 
 use super::claims::Notes;
+use super::timers::runs_unasked;
 use super::{Paired, Versions, paired};
 use selvedge_spec::ir::{Field, Path, Query, Step, System, View};
 use selvedge_spec::print::Printer;
@@ -21,8 +22,7 @@ pub(super) fn supplied(Versions { old, new }: Versions<'_>, notes: &mut Notes) {
     for (before, after) in
         paired(&old.commands, &new.commands, |it| it.name.as_str()).into_iter().filter_map(Paired::both)
     {
-        let is_sent = after.due.is_none() && after.from.is_none();
-        if is_sent && !old.supplied.is_empty() {
+        if !runs_unasked(after) && !old.supplied.is_empty() {
             filled(Versions { old, new }, [&before.inputs, &after.inputs], &format!("`{}`", before.name), notes);
         }
     }

@@ -1,14 +1,24 @@
-//! Compares timers and clocks. Nobody asks for the step of a timer, so clients notice it without sending anything new.
+//! Compares timers, deliveries of messages, and clocks. Nobody asks for the step of a timer or of a command with `from`,
+//! so clients notice it without sending anything new.
 //!
 //! The instant and the condition of a timer are the guard of `not_due`, which `behaviour` compares.
 
 use super::claims::Notes;
 use super::{Paired, Versions, paired};
-use selvedge_spec::ir::{Command, Effect, System};
+use selvedge_spec::ir::{Command, Effect, Name, Outcome, System};
 use selvedge_spec::print::duration;
 
-/// Compares the timer of a command that has one in some version.
-pub(super) fn timer(versions @ Versions { old, new }: Versions<'_>, command: &Paired<'_, Command>, notes: &mut Notes) {
+/// Returns true if a timer or a message sends the command, and no client.
+pub(super) fn runs_unasked(command: &Command) -> bool {
+    command.due.is_some() || command.from.is_some()
+}
+
+/// Compares when a command runs that runs unasked in some version. `promises` compares its `from`.
+pub(super) fn unasked(
+    versions @ Versions { old, new }: Versions<'_>,
+    command: &Paired<'_, Command>,
+    notes: &mut Notes,
+) {
     let name = &command.item().name;
     let (before, after) = match command {
         // `wire` reports that.
@@ -30,37 +40,49 @@ pub(super) fn timer(versions @ Versions { old, new }: Versions<'_>, command: &Pa
     }
 }
 
-fn added(versions @ Versions { new, .. }: Versions<'_>, command: &Command, notes: &mut Notes) {
-    let name = &command.name;
+fn added(versions @ Versions { old, new }: Versions<'_>, command: &Command, notes: &mut Notes) {
+    let subject = match &command.from {
+        Some(from) => format!("the new command `{}` from `{}`", command.name, from.name),
+        None => format!("the new timer `{}`", command.name),
+    };
+    let mut breaks = |what: String| notes.breaks(format!("{subject} {what}, although no client asks"), None);
     let own = new.entity(command.entity);
+
     for outcome in &command.outcomes {
         for change in outcome.changes(command.entity).filter(|it| versions.share(new.entity(it.entity))) {
             let writes = !change.sets.is_empty() || !change.clears.is_empty();
             if writes || matches!(change.effect, Effect::Create | Effect::Move(_) | Effect::Delete) {
-                let entity = &new.entity(change.entity).name;
-                notes.breaks(
-                    format!("the new timer `{name}` changes rows of `{entity}`, although no client asks"),
-                    None,
-                );
+                breaks(format!("changes rows of `{}`", new.entity(change.entity).name));
             }
         }
-        let emits = outcome.emits.is_some() || outcome.also.iter().any(|also| !also.emits.is_empty());
-        if emits && versions.share(own) {
-            let what =
-                format!("the new timer `{name}` emits events for rows of `{}`, although no client asks", own.name);
-            notes.breaks(what, None);
+
+        for emission in outcome.emissions() {
+            let event = &new.events[emission.event.0].name;
+            let receives = |other: &&Command| other.from.as_ref().is_some_and(|from| from.name.text == event.text);
+            if versions.share(own) {
+                breaks(format!("emits events for rows of `{}`", own.name));
+            } else if let Some(receiver) = old.as_declared().commands.iter().find(receives) {
+                breaks(format!("emits `{event}`, which sends `{}`", receiver.name));
+            }
         }
+    }
+
+    // The commands of an event share one transaction, and the messages of a row one queue.
+    let is_old = |event: &Name| old.events.iter().any(|other| other.name.text == event.text);
+    let has_old_event = command.from.as_ref().is_some_and(|from| is_old(&from.name));
+    if has_old_event && command.outcomes.iter().any(Outcome::is_rejection) {
+        notes.breaks(format!("{subject} can reject, which holds back the messages of the emitting row"), None);
     }
 }
 
-/// The greatest `delay` that a bound states for a timer. `selvedge trace` holds a system to it.
+/// The greatest `delay` that a bound states for a command. `selvedge trace` holds a system to it.
 fn delay(system: &System, command: &Command) -> Option<i64> {
     let index = system.commands.iter().position(|other| other.name.text == command.name.text)?;
     system.bounds.iter().filter_map(|bound| bound.delay[index]).max()
 }
 
 /// Compares the greatest skew of each actor. A smaller one demands a better clock of the actor; a greater one lets its
-/// timers fire earlier and later.
+/// timers and messages come earlier and later.
 pub(super) fn skews(Versions { old, new }: Versions<'_>, notes: &mut Notes) {
     let actors = paired(&old.actors, &new.actors, |actor| actor.name.as_str());
     for (actor, _) in actors.into_iter().filter_map(Paired::both) {
@@ -69,11 +91,11 @@ pub(super) fn skews(Versions { old, new }: Versions<'_>, notes: &mut Notes) {
             let index = system.actors.iter().position(|other| other.name.text == name.text);
             system.bounds.iter().filter_map(|bound| Some(bound.skew[index?])).max().unwrap_or(0)
         });
-        let mut timers = new.commands.iter().filter(|command| command.due.is_some());
-        let has_timer = timers.any(|command| new.actor_of(command).is_some_and(|it| it.name.text == name.text));
+        let mut unasked = new.commands.iter().filter(|command| runs_unasked(command));
+        let acts_unasked = unasked.any(|command| new.actor_of(command).is_some_and(|it| it.name.text == name.text));
         if before != after {
             let what = format!("the skew of `{name}` was {} and is now {}", duration(before), duration(after));
-            notes.add(after < before || has_timer, what, None);
+            notes.add(after < before || acts_unasked, what, None);
         }
     }
 }

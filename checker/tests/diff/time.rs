@@ -85,3 +85,55 @@ fn whatever_lets_a_timer_act_unasked_or_later_is_breaking() {
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
+
+const LOANS: &str = r#"#[allow(events_rebuild_rows, reason = "the events only notify")]
+context library.loans {
+    actor clerk;
+    entity Loan { key id: Int; since: Timestamp; states initial final Open; }
+    entity Fine { key id: Int; states initial final Owed; }
+    event Lent { id: Int }
+    event Late { id: Int }
+    error Unknown {}
+    command Lend(id: Int) on Loan[id] {
+        lent when absent => create, set { since = now }, emit Lent; late otherwise => keep, emit Late;
+    }
+    command Charge(id: Int) on Fine[id] by clerk from Late {
+        waived when input.id == 1 => reject Unknown; charged when absent => create; known otherwise => keep;
+    }
+    bound b { Loan: 1; Fine: 1; Charge.delay: 5min; }
+}"#;
+
+#[test]
+fn whatever_lets_a_message_act_unasked_or_later_is_breaking() {
+    let on_loans = |outcome: &str| {
+        format!("command Audit(id: Int) on Loan[id] from Lent {{ gone when absent => keep; {outcome}; }} bound")
+    };
+    let on_notes = |effects: &str| {
+        format!(
+            "entity Note {{ key id: Int; states initial final Kept; }}
+            command Jot(id: Int) on Note[id] from Lent {{ made when absent => {effects}; known otherwise => keep; }}
+            bound b {{ Note: 1;"
+        )
+    };
+    let old = parse(LOANS).unwrap();
+    let mut wrong = Vec::new();
+    for (find, replace, exit, words) in [
+        ("bound", &*on_loans("done otherwise => delete"), Exit::Violated, "`Audit` from `Lent` changes rows of `Loan`"),
+        ("bound", &on_loans("done otherwise => keep"), Exit::Holds, "the command `Audit` is new"),
+        ("bound", &on_loans("done otherwise => reject Unknown"), Exit::Violated, "holds back the messages"),
+        ("bound b {", &on_notes("create"), Exit::Holds, "the command `Jot` is new"),
+        ("bound b {", &on_notes("create, emit Late"), Exit::Violated, "emits `Late`, which sends `Charge`"),
+        ("input.id == 1", "input.id == 1 && present", Exit::Violated, r#"is now "charged""#),
+        ("delay: 5min", "delay: 6min", Exit::Violated, "the delay of `Charge` was 5min and is now 6min"),
+        ("Charge.delay: 5min;", "", Exit::Violated, "is now unlimited"),
+        ("delay: 5min", "delay: 1min", Exit::Holds, "the delay of `Charge`"),
+        ("delay: 5min;", "delay: 5min; clerk.skew: 1s;", Exit::Violated, "the skew of `clerk`"),
+    ] {
+        let compared = compare(&old, &parse(&LOANS.replace(find, replace)).unwrap(), false, 20_000);
+        let text = selvedge_checker::diff::text(&compared, "old", "new");
+        if compared.exit() != exit || !text.contains(words) {
+            wrong.push(format!("{replace}: {text}"));
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
