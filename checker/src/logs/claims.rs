@@ -2,8 +2,9 @@
 
 use super::judge::Subject;
 use super::knowledge::has_first_rows;
+use super::messages::Messages;
 use super::standing::{Standing, Standings};
-use super::timeline::{Timeline, greatest_delay};
+use super::timeline::{Timeline, Tolerance};
 use super::{TraceOptions, Traced};
 use selvedge_engine::checklist::{Checklist, EntryId, Finding};
 use selvedge_engine::support::numbers::{grouped, plural};
@@ -53,6 +54,7 @@ impl<'a> Claims<'a> {
         coverage: &Coverage,
         standings: &Standings,
         timeline: &Timeline,
+        messages: &Messages,
     ) -> Checklist {
         let stop = coverage.interrupted_after.map(|line| format!("interrupted after line {line}"));
         self.list.record(self.lines, lines(traced, stop.clone()));
@@ -73,11 +75,16 @@ impl<'a> Claims<'a> {
             };
             self.list.record(entry, finding);
         }
-        for (index, command) in self.system.commands.iter().enumerate().filter(|(_, command)| command.due.is_some()) {
-            let finding = match (timeline.overdue.get(&CommandId(index)), &stop) {
+        for (index, command) in self.system.commands.iter().enumerate() {
+            let id = CommandId(index);
+            // Most messages have no delay, and then there is nothing to claim.
+            if command.due.is_none() && Tolerance::of(self.system, id).is_none() {
+                continue;
+            }
+            let finding = match (timeline.overdue.get(&id).or(messages.overdue.get(&id)), &stop) {
                 (Some(words), _) => Finding::Refuted { example: words.clone() },
                 (_, Some(stop)) => Finding::NotExamined { cause: stop.clone() },
-                _ => self.in_time(CommandId(index), traced, coverage, timeline),
+                _ => self.in_time(id, traced, coverage, timeline, messages),
             };
             let entry = self.list.add(format!("the delay of `{}`", command.name));
             self.list.record(entry, finding);
@@ -110,29 +117,46 @@ impl<'a> Claims<'a> {
         self.list
     }
 
-    /// The finding for a command none of whose timers was found overdue.
-    fn in_time(&self, command: CommandId, traced: &Traced, coverage: &Coverage, timeline: &Timeline) -> Finding {
-        let entity = self.system.command(command).entity;
+    /// The finding for a command none of whose timers or messages was found overdue.
+    fn in_time(
+        &self,
+        id: CommandId,
+        traced: &Traced,
+        coverage: &Coverage,
+        timeline: &Timeline,
+        messages: &Messages,
+    ) -> Finding {
+        if Tolerance::of(self.system, id).is_none() {
+            return left_out("no bound states a `delay`");
+        }
+        if !self.options.is_complete() {
+            return left_out("the log may lack steps, or have them in another order");
+        }
+        if traced.read == 0 {
+            return Finding::Vacuous { cause: "the log has no valid line".to_owned() };
+        }
+        if !traced.unreadable.is_empty() {
+            return Finding::NotExamined { cause: "some lines could not be checked".to_owned() };
+        }
+
+        let command = self.system.command(id);
+        let has_row_lines = coverage.commands < traced.read;
         let outcomes = self.system.commands.iter().flat_map(|command| &command.outcomes);
-        let has_also = outcomes.flat_map(|outcome| &outcome.also).any(|also| also.entity() == entity);
-        match greatest_delay(self.system, command) {
-            None => left_out("no bound states a `delay`"),
-            _ if !self.options.is_complete() => left_out("the log may lack steps, or have them in another order"),
-            _ if traced.read == 0 => Finding::Vacuous { cause: "the log has no valid line".to_owned() },
-            _ if !traced.unreadable.is_empty() => {
-                Finding::NotExamined { cause: "some lines could not be checked".to_owned() }
-            }
-            _ if coverage.commands < traced.read => {
-                left_out("`row` lines show only the timers that are still overdue at them")
-            }
-            _ if has_also
-                || self.options.midway
-                || timeline.unknown.is_some()
-                || has_first_rows(self.system, entity) =>
-            {
-                left_out("evaluated only for known rows that a line addresses")
-            }
-            Some(_) => Finding::Established { scope: "until the last line".to_owned() },
+        let has_also = outcomes.flat_map(|outcome| &outcome.also).any(|also| also.entity() == command.entity);
+        let has_unknown_rows =
+            self.options.midway || timeline.unknown.is_some() || has_first_rows(self.system, command.entity);
+        let gap = match &command.from {
+            Some(from) if from.event.is_none() => Some("a log does not show when another system emits an event".into()),
+            Some(_) if self.options.midway => Some("messages from before the log may hold others back".into()),
+            Some(_) if has_row_lines => Some("`row` lines show no messages".into()),
+            Some(_) => messages.gap(id),
+            None if has_row_lines => Some("`row` lines show only the timers that are still overdue at them".into()),
+            None if has_also || has_unknown_rows => Some("evaluated only for known rows that a line addresses".into()),
+            None => None,
+        };
+        match gap {
+            Some(cause) => Finding::LeftOut { cause },
+            None => Finding::Established { scope: "until the last line".to_owned() },
         }
     }
 

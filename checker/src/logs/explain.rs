@@ -7,7 +7,8 @@ use super::symbolic::{Evaluator, Possibility, RowRef, Satisfiable, Solver, Term,
 use selvedge_engine::support::fast_map::Set;
 use selvedge_spec::interpret::{EvalError, Row, StepResult, Value, step_by_at};
 use selvedge_spec::ir::{
-    Change, Command, Effect, EntityId, Outcome, OutcomeId, Path, RelatedChange, Root, Step, System, ValueExpr,
+    Change, Command, Effect, EntityId, Expr, Outcome, OutcomeId, Path, RelatedChange, Root, Step, System, Target,
+    ValueExpr,
 };
 use std::cell::Cell;
 
@@ -35,6 +36,8 @@ pub(super) struct Cause<'a> {
     pub(super) change: Change<'a>,
     /// The clause that makes the change; `None` for the addressed row.
     pub(super) also: Option<&'a RelatedChange>,
+    /// True if the command reads or edits a list. Terms cannot express that for an input which the log does not show.
+    has_lists: bool,
 }
 
 impl<'a> Explainer<'a> {
@@ -42,11 +45,12 @@ impl<'a> Explainer<'a> {
     pub(super) fn new(system: &'a System, plans: &mut IndexPlans<'a>) -> Self {
         let mut causes: Vec<Vec<Cause>> = system.entities.iter().map(|_| Vec::new()).collect();
         for command in &system.commands {
+            let has_lists = command.outcomes.iter().any(has_lists);
             for (id, outcome) in command.outcome_ids().zip(&command.outcomes) {
                 let clauses = std::iter::once(None).chain(outcome.also.iter().map(Some));
                 for (change, also) in outcome.changes(command.entity).zip(clauses) {
                     if !matches!(change.effect, Effect::Keep | Effect::Reject { .. }) {
-                        causes[change.entity.0].push(Cause { command, id, change, also });
+                        causes[change.entity.0].push(Cause { command, id, change, also, has_lists });
                     }
                 }
             }
@@ -91,6 +95,7 @@ impl<'a> Explainer<'a> {
             let input = cause.input(&mut Variables::new(self.system), (&seen.key).into(), after);
             let step = Evaluator::new(self.system, others, &input, before.into()).during(self.window.get());
             let condition = step.answers(cause.command, cause.id).and(|| step.sets(cause.change, after));
+            solver.is_strict = others.is_some_and(|others| cause.is_determined_by(others));
             best = best.max(solver.solve(&condition));
             if best == Satisfiable::Yes {
                 break;
@@ -175,6 +180,11 @@ impl<'a> Cause<'a> {
         self.command.outcome(self.id)
     }
 
+    /// Returns true if these rows, an input and an instant leave nothing about the step unknown.
+    pub(super) fn is_determined_by(&self, rows: &Knowledge) -> bool {
+        !self.has_lists && rows.knows_all()
+    }
+
     /// An input for the row of this key. Inputs that the change copies to `after` have its values; the others are variables.
     pub(super) fn input(&self, variables: &mut Variables, key: Term, after: Option<&Row>) -> Vec<Term> {
         let fields = &self.command.inputs;
@@ -205,6 +215,24 @@ impl<'a> Cause<'a> {
 /// The change of the row that a command addresses.
 pub(super) fn own_change<'a>(command: &Command, outcome: &'a Outcome) -> Change<'a> {
     Change { entity: command.entity, effect: &outcome.effect, sets: &outcome.sets, clears: &outcome.clears }
+}
+
+fn has_lists(outcome: &Outcome) -> bool {
+    fn is_edit(value: &ValueExpr) -> bool {
+        match value {
+            ValueExpr::List(..) => true,
+            ValueExpr::Record(_, fields) => fields.iter().any(is_edit),
+            ValueExpr::Number(number) => reads_list(number),
+            ValueExpr::Literal(_) | ValueExpr::Path(_) | ValueExpr::Absent => false,
+        }
+    }
+    fn reads_list(expr: &Expr) -> bool {
+        expr.contains(|part| matches!(part, Expr::Elements(_)))
+    }
+
+    let selects =
+        |also: &RelatedChange| matches!(&also.target, Target::Each { condition, .. } if reads_list(condition));
+    outcome.guard.as_ref().is_some_and(reads_list) || outcome.sources().any(is_edit) || outcome.also.iter().any(selects)
 }
 
 /// Gives the inputs from which a value is copied their part of that value.

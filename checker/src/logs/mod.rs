@@ -5,6 +5,7 @@
 //!         -> search, order (the possible explanations so far) -> track (knowledge of the rows)
 //!                explain, whole_step (steps that lead to a row) -> symbolic
 //!                judge (the declared rules) -> index
+//!         -> timeline, messages (the timers and deliveries that are overdue)
 //!         -> claims (a finding for the lines and for each rule) -> render
 //! ```
 //!
@@ -21,6 +22,7 @@ mod judge;
 mod knowledge;
 mod lenient;
 mod line;
+mod messages;
 mod order;
 mod parse;
 mod reader;
@@ -116,8 +118,10 @@ pub struct Traced {
     pub further_unreadable: u64,
     /// The declared rules that the log violates and the hazards that occur, each with its first line.
     pub broken: Vec<Broken>,
-    /// The first timer of each command that is later than the bounds assume, in words.
+    /// The first timer or message of each command that is later than the bounds assume, in words.
     pub overdue: Vec<String>,
+    /// True if one of these is a message.
+    pub has_overdue_message: bool,
     /// True if rules over worlds that relate several rows were not evaluated at each line.
     pub skipped_world_rules: bool,
     /// The deviations from the wire format in valid lines.
@@ -144,7 +148,7 @@ pub(crate) enum LogFinding {
     /// The line is invalid or could not be decided.
     Unchecked(u64, String),
     Broken(Broken),
-    /// A timer is later than the bounds assume.
+    /// A timer or a message is later than the bounds assume.
     Overdue(String),
     /// The rule of this name is not decided, for this reason.
     Doubted(String, String),
@@ -191,5 +195,5 @@ impl Traced {
 /// # Errors
 /// If the log cannot be read.
 pub fn trace(system: &System, mut log: impl BufRead, options: TraceOptions) -> io::Result<Traced> {
-    trace_live(system, &mut log, (options, LineDefaults::default()), &Watch::default(), &mut |_| {})
+    trace_live(&system.service(), &mut log, (options, LineDefaults::default()), &Watch::default(), &mut |_| {})
 }

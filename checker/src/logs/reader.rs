@@ -7,6 +7,7 @@ use super::explain::Explainer;
 use super::index::IndexPlans;
 use super::judge::Judge;
 use super::line::{LogLine, LogRecord};
+use super::messages::Messages;
 use super::records::{self, LONGEST, RecordEnd};
 use super::search::Search;
 use super::standing::Doubt;
@@ -47,6 +48,7 @@ pub(crate) fn trace_live(
         header: None,
         latest: None,
         timeline: Timeline::new(system, options.is_complete()),
+        messages: Messages::new(system, options.is_complete() && !options.midway),
         coverage: Coverage::default(),
         traced: Traced::default(),
     };
@@ -69,10 +71,11 @@ pub(crate) fn trace_live(
         read?;
         reader.finish(last, notify);
     }
-    let LogReader { traced, coverage, lines, timeline, .. } = reader;
-    let checklist = claims.conclude(&traced, &coverage, &judge.standings, &timeline);
+    let LogReader { traced, coverage, lines, timeline, messages, .. } = reader;
+    let checklist = claims.conclude(&traced, &coverage, &judge.standings, &timeline, &messages);
     let skipped_world_rules = judge.rules.iter().any(|rule| judge.standings.get(rule.id).was_skipped);
-    Ok(Traced { skipped_world_rules, checklist, passed_over: lines.passed_over, ..traced })
+    let has_overdue_message = !messages.overdue.is_empty();
+    Ok(Traced { has_overdue_message, skipped_world_rules, checklist, passed_over: lines.passed_over, ..traced })
 }
 
 /// The state of a check.
@@ -85,6 +88,7 @@ struct LogReader<'a> {
     header: Option<Header>,
     latest: Option<jiff::Timestamp>,
     timeline: Timeline<'a>,
+    messages: Messages<'a>,
     coverage: Coverage,
     traced: Traced,
 }
@@ -143,7 +147,9 @@ impl LogReader<'_> {
     fn add(&mut self, line: LogLine) {
         let line = Rc::new(line);
         let mut overdue = self.timeline.before(&line, self.search.certain());
+        overdue.extend(self.messages.before(&line));
         self.search.add(&line);
+        overdue.extend(self.messages.after(&line, self.search.certain()));
         overdue.extend(self.timeline.after(&line, self.search.certain()));
         self.search.findings.extend(overdue.into_iter().map(LogFinding::Overdue));
         self.for_rules.iter_mut().for_each(|search| search.add(&line));

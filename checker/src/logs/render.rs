@@ -68,7 +68,11 @@ fn headline(traced: &Traced) -> String {
     let words = lines.detail();
     let gaps = list.gaps().map_or(String::new(), |gaps| format!("; of {} checks, {gaps}", list.entries().len()));
     let is_only_late = !traced.overdue.is_empty() && traced.broken.iter().all(|rule| rule.is_hazard);
-    let fault = if is_only_late { "a timer is overdue" } else { "a declared rule is broken" };
+    let fault = match (is_only_late, traced.has_overdue_message) {
+        (true, true) => "a message is overdue",
+        (true, false) => "a timer is overdue",
+        (false, _) => "a declared rule is broken",
+    };
     match (lines, list.verdict()) {
         (Finding::Established { .. }, Verdict::Violated) => format!("{words}, and {fault}"),
         (Finding::NotExamined { .. }, Verdict::Violated) => fault.to_owned(),

@@ -1,4 +1,5 @@
 //! The instants of a log: the window in which the step of each line read the clock, and the timers that are overdue.
+//! `messages` does the same for deliveries.
 
 use super::knowledge::Knowledge;
 use super::line::{LogLine, LogRecord};
@@ -13,6 +14,51 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The timer of a command for the row with a key.
 type RowTimer = (CommandId, Value);
 
+/// The instant of a line. A command reads the clock of its actor, which the actor's `skew` allows to be wrong.
+#[derive(Clone, Copy)]
+pub(super) struct LineInstant {
+    pub(super) shown: i64,
+    /// The limits of the true instant.
+    pub(super) earliest: i64,
+    pub(super) latest: i64,
+}
+
+impl LineInstant {
+    pub(super) fn of(system: &System, line: &LogLine) -> Option<Self> {
+        let shown = millis(line)?;
+        let skew = match &line.record {
+            LogRecord::Command(exchange) => greatest_skew(system, exchange.command),
+            LogRecord::Row(_) | LogRecord::Unreadable(_) => 0,
+        };
+        Some(Self { shown, earliest: shown - skew, latest: shown + skew })
+    }
+}
+
+/// The time by which the bounds allow a timer or a message to be late.
+#[derive(Clone, Copy)]
+pub(super) struct Tolerance {
+    delay: i64,
+    skew: i64,
+}
+
+impl Tolerance {
+    /// The greatest delay and skew of all bounds; `None` if none states a delay.
+    pub(super) fn of(system: &System, command: CommandId) -> Option<Self> {
+        let delay = system.bounds.iter().filter_map(|bound| *bound.delay.get(command.0)?).max()?;
+        Some(Self { delay, skew: greatest_skew(system, command) })
+    }
+
+    /// The last instant for a command that is due from this one on.
+    pub(super) fn limit(self, since: i64) -> i64 {
+        since + self.delay + self.skew
+    }
+
+    pub(super) fn words(self) -> String {
+        let skew = if self.skew == 0 { String::new() } else { format!(" plus a skew of {}", duration(self.skew)) };
+        format!("the bounds assume at most {}{skew}", duration(self.delay))
+    }
+}
+
 pub(super) struct Timeline<'a> {
     system: &'a System,
     /// True if a command or a rule reads `now`.
@@ -20,7 +66,7 @@ pub(super) struct Timeline<'a> {
     /// The instant of the last line of each row that exists.
     seen: BTreeMap<(EntityId, Value), i64>,
     /// The commands whose delay is watched, with its limit.
-    watched: BTreeMap<CommandId, i64>,
+    watched: BTreeMap<CommandId, Tolerance>,
     /// The instant at which each timer is due, and the last at which it may fire.
     timers: BTreeMap<RowTimer, (i64, i64)>,
     by_limit: BTreeSet<(i64, RowTimer)>,
@@ -33,12 +79,13 @@ pub(super) struct Timeline<'a> {
 impl<'a> Timeline<'a> {
     /// Delays are watched only if `is_complete`, which says that the log has all steps in their order.
     pub(super) fn new(system: &'a System, is_complete: bool) -> Self {
-        let commands = (0..system.commands.len()).map(CommandId).filter(|_| is_complete);
+        let commands =
+            (0..system.commands.len()).map(CommandId).filter(|id| is_complete && system.command(*id).due.is_some());
         Self {
             system,
             reads_clock: system.commands.iter().any(Command::reads_clock) || system.rules.iter().any(Rule::uses_time),
             seen: BTreeMap::new(),
-            watched: commands.filter_map(|id| Some((id, greatest_delay(system, id)?))).collect(),
+            watched: commands.filter_map(|id| Some((id, Tolerance::of(system, id)?))).collect(),
             timers: BTreeMap::new(),
             by_limit: BTreeSet::new(),
             overdue: BTreeMap::new(),
@@ -66,8 +113,10 @@ impl<'a> Timeline<'a> {
     /// Finds the timers that have not fired in time before a command. A log of commands shows every step.
     pub(super) fn before(&mut self, line: &LogLine, rows: Option<&Knowledge>) -> Vec<String> {
         let mut found = Vec::new();
-        let Some(now) = millis(line).filter(|_| matches!(line.record, LogRecord::Command(_))) else { return found };
-        while self.by_limit.first().is_some_and(|(limit, _)| *limit < now) {
+        let (LogRecord::Command(_), Some(now)) = (&line.record, LineInstant::of(self.system, line)) else {
+            return found;
+        };
+        while self.by_limit.first().is_some_and(|(limit, _)| *limit < now.earliest) {
             let Some((_, timer)) = self.by_limit.pop_first() else { break };
             // An `also` may have changed the row.
             self.update(&timer, line.number, now, rows);
@@ -79,7 +128,10 @@ impl<'a> Timeline<'a> {
     /// Takes the timers of a line's row. A row that is only observed may have changed long before its next line, so its
     /// timer is overdue only if a line shows that it is still there.
     pub(super) fn after(&mut self, line: &LogLine, rows: Option<&Knowledge>) -> Vec<String> {
-        let (Some(now), Some((entity, key))) = (millis(line), line.record.row(self.system)) else { return Vec::new() };
+        let (Some(now), Some((entity, key))) = (LineInstant::of(self.system, line), line.record.row(self.system))
+        else {
+            return Vec::new();
+        };
         let commands = self.watched.keys().filter(|id| self.system.command(**id).entity == entity);
         let timers: Vec<RowTimer> = commands.map(|id| (*id, key.clone())).collect();
         let check = |timer: &RowTimer| {
@@ -100,7 +152,7 @@ impl<'a> Timeline<'a> {
     }
 
     /// Computes a timer from its row. The delay of a deadline in the past counts from the line that shows it.
-    fn update(&mut self, timer: &RowTimer, line: u64, now: i64, rows: Option<&Knowledge>) {
+    fn update(&mut self, timer: &RowTimer, line: u64, now: LineInstant, rows: Option<&Knowledge>) {
         let (command, key) = timer;
         let entity = self.system.command(*command).entity;
         let rows = rows.filter(|rows| rows.knows_row(entity, key));
@@ -112,35 +164,37 @@ impl<'a> Timeline<'a> {
         if due != self.timers.get(timer).map(|(due, _)| *due) {
             self.remove(timer);
             let Some(due) = due else { return };
-            let limit = due.max(now) + self.watched[command];
+            let limit = self.watched[command].limit(due.max(now.latest));
             self.timers.insert(timer.clone(), (due, limit));
             self.by_limit.insert((limit, timer.clone()));
         }
     }
 
     /// Describes a timer that is overdue, if it is the first of its command.
-    fn report(&mut self, timer: &RowTimer, line: u64, now: i64) -> Option<String> {
+    fn report(&mut self, timer: &RowTimer, line: u64, now: LineInstant) -> Option<String> {
         let (id, key) = timer;
-        let (due, _) = self.timers.get(timer).filter(|(_, limit)| *limit < now && !self.overdue.contains_key(id))?;
+        let (due, _) =
+            self.timers.get(timer).filter(|(_, limit)| *limit < now.earliest && !self.overdue.contains_key(id))?;
         let command = self.system.command(*id);
         let entity = self.system.entity(command.entity);
         let words = format!(
-            "at line {line} `{}` is overdue for {} {}: it has been due for {}, since {}, and the bounds assume at most {}",
+            "at line {line} `{}` is overdue for {} {}: it has been due for {}, since {}, and {}",
             command.name,
             entity.name,
             wire::encode_value(self.system, &entity.key.ty, key),
-            duration(now - due),
+            duration(now.earliest - due),
             instant(*due),
-            duration(self.watched[id]),
+            self.watched[id].words(),
         );
         self.overdue.insert(*id, words.clone());
         Some(words)
     }
 }
 
-/// The greatest delay of a timer that a bound states.
-pub(super) fn greatest_delay(system: &System, command: CommandId) -> Option<i64> {
-    system.bounds.iter().filter_map(|bound| *bound.delay.get(command.0)?).max()
+/// The greatest skew that a bound states for the actor of a command.
+fn greatest_skew(system: &System, command: CommandId) -> i64 {
+    let Some(actor) = system.command(command).actor else { return 0 };
+    system.bounds.iter().map(|bound| bound.skew[actor.0]).max().unwrap_or(0)
 }
 
 /// The instant of a line, rounded down as a clock is.

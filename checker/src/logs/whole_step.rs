@@ -24,6 +24,7 @@ pub(super) fn search(explainer: &Explainer, knowledge: &Knowledge, shown: &[Obse
     let mut found = WholeStep { complete: Satisfiable::No, partial: Satisfiable::No };
     let fits = |cause: &&Cause| cause.unexplained_fields(before, after).next().is_none();
     for cause in explainer.leading(before.into(), first).filter(fits) {
+        solver.is_strict = cause.is_determined_by(knowledge);
         for (key, addressed) in addressed_rows(explainer, knowledge, &mut variables, cause, shown) {
             let input = cause.input(&mut variables, key.clone(), after);
             let evaluator =

@@ -4,6 +4,7 @@ mod brute_force;
 mod designs;
 mod hidden_bounds;
 mod limits;
+mod logs;
 pub(crate) mod paths;
 mod proofs;
 pub(crate) mod random;

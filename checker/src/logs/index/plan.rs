@@ -3,7 +3,7 @@
 //! The condition of an aggregate is split into conjuncts. In `count(b in Booking: b in Held && b.show == s.id)`,
 //! `b in Held` is a *filter*: it depends on nothing outside the aggregate. `b.show == s.id` is a *join*: it equates a
 //! value of the row with one from outside. The index holds the rows that pass all filters, grouped by their side of the
-//! joins.
+//! joins. An index outlives the step, so the clock is outside like an input: `now < b.until` is no filter.
 
 use super::reads::{Aggregate, Reads};
 use selvedge_spec::ir::{Comparison, EntityId, Expr, Path};

@@ -1,7 +1,7 @@
 //! Finds the rows and columns that a condition reads.
 
 use crate::logs::symbolic::RowRef;
-use selvedge_spec::ir::{Change, Effect, EntityId, Expr, Path, Root, Slot, Step};
+use selvedge_spec::ir::{Change, Effect, EntityId, Expr, Path, Root, Slot, Step, Time};
 use std::collections::BTreeSet;
 
 /// An expression over all rows of an entity: `all`, `some`, `count`, `sum` or `unique`.
@@ -35,7 +35,7 @@ pub(in crate::logs) struct Reads {
     slots: BTreeSet<(EntityId, Slot)>,
     /// The depths of the bound rows.
     bound: BTreeSet<usize>,
-    /// True if the input or a row of the step is read.
+    /// True if something of the step is read: its input, its row, or the clock.
     has_step: bool,
     pub(super) has_aggregate: bool,
 }
@@ -101,7 +101,7 @@ impl Reads {
             Expr::Path(path) | Expr::Is(path, _) => self.add_path(path, scope),
             Expr::In(root, _) => self.add_root(root, Slot::State, scope),
             Expr::Exists(root, _) => self.add_root(root, Slot::Key, scope),
-            Expr::Gone => self.has_step = true,
+            Expr::Gone | Expr::Time(Time::Now | Time::Next(..)) => self.has_step = true,
             Expr::Elements(elements) => elements.paths().for_each(|path| self.add_path(path, scope)),
             _ => {}
         }

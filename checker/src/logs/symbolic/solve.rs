@@ -32,6 +32,9 @@ pub(in crate::logs) enum Satisfiable {
 #[derive(Default)]
 pub(in crate::logs) struct Solver {
     spent: usize,
+    /// True if the log has shown all that the conditions read. An unknown part is then a failure of the evaluation, and
+    /// explains nothing.
+    pub(in crate::logs) is_strict: bool,
 }
 
 impl Solver {
@@ -55,7 +58,7 @@ impl Solver {
         let mut variables = Vec::new();
         condition.add_variables(&mut variables);
         let Some(variable) = variables.iter().copied().min_by_key(|variable| !is_finite(*variable)) else {
-            return Satisfiable::Yes;
+            return if self.is_strict { Satisfiable::Undecided } else { Satisfiable::Yes };
         };
         let mut connected = vec![variable];
         let (own, rest) = condition.split(&mut connected);
@@ -236,6 +239,20 @@ mod tests {
             let key = Term::Variable(Variable { id: 0, domain });
             let is_new = Term::all((0..10_000).map(|used| key.compare(Ne, &Term::Int(used))));
             assert_eq!(Solver::default().solve(&is_new), Satisfiable::Yes);
+        }
+    }
+
+    #[test]
+    fn an_unknown_part_satisfies_nothing_if_everything_is_known() {
+        let flag = Term::Variable(Variable { id: 0, domain: VariableDomain::Bool });
+        let strictly = |condition: &Term| Solver { is_strict: true, spent: 0 }.solve(condition);
+        for (condition, answer) in [
+            (Term::Unknown, Satisfiable::Undecided),
+            (Term::all([flag.clone(), Term::Unknown]), Satisfiable::Undecided),
+            (Term::any([Term::Unknown, flag]), Satisfiable::Yes),
+        ] {
+            assert_eq!(strictly(&condition), answer, "{condition:?}");
+            assert_eq!(Solver::default().solve(&condition), Satisfiable::Yes, "{condition:?}");
         }
     }
 

@@ -22,6 +22,13 @@ struct Execution<'p> {
     after: Possibility,
 }
 
+impl Execution<'_> {
+    /// Returns true if neither the outcome nor the row that it leaves depends on anything unknown.
+    fn is_certain(&self) -> bool {
+        self.after.condition.is(true) && (self.after.row.is_none() || self.after.constant().is_some())
+    }
+}
+
 /// A row that a command may have changed with `also`.
 struct OtherRow {
     entity: EntityId,
@@ -44,28 +51,39 @@ impl<'a> Tracker<'a> {
         let is_optional = exchange.is_uncertain && !branches;
         let knows_now =
             setup.explainer.window.get().exact().is_some() || !system.command(exchange.command).reads_clock();
-        // The interpreter has no indexes.
-        if self.knows_all_for(exchange) && knows_now && !is_optional && !setup.explainer.is_indexed[exchange.command.0]
-        {
-            let is_reply = |step: &StepResult, reply: &Reply| {
-                (step.outcome, &step.event, &step.error) == (reply.outcome, &reply.event, &reply.error)
-                    && step.more_events == reply.more_events
-            };
-            match setup.explainer.interpret(&self.knowledge, exchange) {
-                Ok(step) if exchange.reply.as_ref().is_none_or(|reply| is_reply(&step, reply)) => {
-                    self.apply(step, exchange);
-                }
-                Ok(_) => return LineResult::Unexplained,
-                // The row contradicts the facts of its state, and an earlier line was reported for it.
-                Err(_) => _ = self.accept_exchange(exchange),
-            }
+        let is_known = self.knows_all_for(exchange) && knows_now && !is_optional;
+
+        // The interpreter has no indexes, so it comes second where they can answer.
+        let is_explained = if is_known && !setup.explainer.is_indexed[exchange.command.0] {
+            self.interpret(exchange)
         } else {
             let before = self.knowledge.possibilities(system, exchange.entity, exchange.key(system));
-            if !self.execute(exchange, exchange.reply.as_ref(), &before, is_optional) {
-                return LineResult::Unexplained;
+            let (best, executions) = self.executions(exchange, exchange.reply.as_ref(), &before);
+            if is_known && !executions.iter().all(Execution::is_certain) {
+                self.interpret(exchange)
+            } else {
+                self.take(exchange, (best, &executions), &before, is_optional)
             }
+        };
+        if !is_explained {
+            return LineResult::Unexplained;
         }
         without_effect.map_or(LineResult::Explained, LineResult::Ambiguous)
+    }
+
+    /// Executes a command on known rows at a known instant. Returns false if it gives another reply.
+    fn interpret(&mut self, exchange: &Exchange) -> bool {
+        let Ok(step) = self.setup.explainer.interpret(&self.knowledge, exchange) else {
+            // The row contradicts the facts of its state, and an earlier line was reported for it.
+            self.accept_exchange(exchange);
+            return true;
+        };
+        if exchange.reply.as_ref().is_some_and(|reply| *reply != Reply::from_step(exchange.command, &step)) {
+            return false;
+        }
+
+        self.apply(step, exchange);
+        true
     }
 
     fn evaluator<'e>(&'e self, input: &'e [Term], row: RowRef<'e>) -> Evaluator<'e> {
@@ -131,10 +149,28 @@ impl<'a> Tracker<'a> {
         before: &[Possibility],
         is_optional: bool,
     ) -> bool {
-        let (system, entity) = (self.setup.system, exchange.entity);
-        let (command, key) = (system.command(exchange.command), exchange.key(system));
+        let (best, executions) = self.executions(exchange, reply, before);
+        self.take(exchange, (best, &executions), before, is_optional)
+    }
+
+    /// The ways in which a command gives the reply on these contents of its row, and the best answer of the solver.
+    fn executions<'p>(
+        &self,
+        exchange: &Exchange,
+        reply: Option<&Reply>,
+        before: &'p [Possibility],
+    ) -> (Satisfiable, Vec<Execution<'p>>)
+    where
+        'a: 'p,
+    {
+        let system = self.setup.system;
+        let command = system.command(exchange.command);
+        let key = exchange.key(system);
         let input: Vec<Term> = exchange.input.0.iter().map(Term::from).collect();
-        let (mut solver, mut best, mut executions) = (Solver::default(), Satisfiable::No, Vec::new());
+
+        let mut solver = Solver::default();
+        let mut best = Satisfiable::No;
+        let mut executions = Vec::new();
         for possibility in before {
             let before = possibility.row();
             let step = self.evaluator(&input, before);
@@ -151,15 +187,29 @@ impl<'a> Tracker<'a> {
                 }
             }
         }
+        (best, executions)
+    }
+
+    /// Records that one of these executions took place, or none if that is optional. Returns false if there is none.
+    fn take(
+        &mut self,
+        exchange: &Exchange,
+        (best, executions): (Satisfiable, &[Execution]),
+        before: &[Possibility],
+        is_optional: bool,
+    ) -> bool {
         if !self.assume(best) {
             return false;
         }
-        let changed = self.change_others(&input, &executions, is_optional);
+
+        let system = self.setup.system;
+        let input: Vec<Term> = exchange.input.0.iter().map(Term::from).collect();
+        let changed = self.change_others(&input, executions, is_optional);
         let unchanged = before.iter().filter(|_| is_optional);
         let after = unchanged.chain(executions.iter().map(|execution| &execution.after)).cloned().collect();
-        self.knowledge.put_one_of(system, entity, key, after);
+        self.knowledge.put_one_of(system, exchange.entity, exchange.key(system), after);
         if exchange.is_uncertain || !is_optional {
-            self.judge_executions(exchange, &executions, &changed, is_optional);
+            self.judge_executions(exchange, executions, &changed, is_optional);
         }
         true
     }

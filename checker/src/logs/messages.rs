@@ -1,0 +1,343 @@
+//! The messages that wait in the outbox according to a log of commands, and those that are overdue.
+//!
+//! A message is *owed* from the moment at which all earlier messages of its row are accepted. A log shows less than the
+//! outbox knows: it lacks deliveries to other systems, it may lack attempts that were rejected and rolled back, and it
+//! does not say which of two equal messages a delivery belongs to. Wherever that could excuse a late message, the
+//! message is not watched, and the report says so.
+
+use super::knowledge::Knowledge;
+use super::line::{Exchange, LogLine, LogRecord};
+use super::timeline::{LineInstant, Tolerance, instant};
+use selvedge_engine::support::fast_map::Set;
+use selvedge_spec::interpret::wire::{self, Reply};
+use selvedge_spec::interpret::{Input, Value, step_at};
+use selvedge_spec::ir::{Command, CommandId, EntityId, EventId, Outcome, System};
+use selvedge_spec::print::duration;
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
+
+/// The greatest number of owed messages of which each line asks whether they would be rejected.
+const MOST_REJECTABLE: usize = 100;
+
+/// A command that a message sends.
+type Delivery = (CommandId, Input);
+
+/// The row that has emitted a message.
+type Origin = (EntityId, Value);
+
+/// A place in the queue of a row.
+#[derive(PartialEq, Eq)]
+enum Queued {
+    /// A message, with its deliveries that are not accepted yet.
+    Shown(Vec<Delivery>),
+    /// Messages of which the log does not show when they are accepted.
+    Hidden,
+}
+
+/// The reason why some message of a command was not watched.
+#[derive(Clone, Copy)]
+enum Excuse {
+    HeldBack,
+    Equal,
+    Rejectable,
+}
+
+pub(super) struct Messages<'a> {
+    system: &'a System,
+    /// The commands whose delay is watched. If there are none, nothing is tracked.
+    watched: BTreeMap<CommandId, Tolerance>,
+    queues: BTreeMap<Origin, VecDeque<Queued>>,
+    /// The row of each delivery that a queue shows, and the instant since which it is owed.
+    waiting: BTreeMap<Delivery, (Origin, Option<i64>)>,
+    /// The owed deliveries that are watched, by the last instant at which each may come.
+    by_limit: BTreeSet<(i64, Delivery)>,
+    /// Those of them whose command has a rejection.
+    rejectable: BTreeSet<Delivery>,
+    /// The hashes of all deliveries so far. A collision only leaves a message unwatched.
+    emitted: Set<u64>,
+    excuses: BTreeMap<CommandId, Excuse>,
+    /// The first line whose events or instant are unknown. Nothing is tracked from there on.
+    lost_at: Option<u64>,
+    /// The first overdue message of each command, in words.
+    pub(super) overdue: BTreeMap<CommandId, String>,
+}
+
+impl<'a> Messages<'a> {
+    /// Delays are watched only if `is_whole`, which says that the log has all steps from the first, in their order.
+    pub(super) fn new(system: &'a System, is_whole: bool) -> Self {
+        let mut watched = BTreeMap::new();
+        for (index, command) in system.commands.iter().enumerate() {
+            let has_own_event = command.from.as_ref().is_some_and(|from| from.event.is_some());
+            if is_whole && has_own_event {
+                watched.extend(Tolerance::of(system, CommandId(index)).map(|it| (CommandId(index), it)));
+            }
+        }
+
+        Self {
+            system,
+            watched,
+            queues: BTreeMap::new(),
+            waiting: BTreeMap::new(),
+            by_limit: BTreeSet::new(),
+            rejectable: BTreeSet::new(),
+            emitted: Set::default(),
+            excuses: BTreeMap::new(),
+            lost_at: None,
+            overdue: BTreeMap::new(),
+        }
+    }
+
+    /// Says why not all messages of a command were watched, if that is so.
+    pub(super) fn gap(&self, command: CommandId) -> Option<String> {
+        if let Some(line) = self.lost_at {
+            return Some(format!("evaluated only before line {line}, which does not show its events or its instant"));
+        }
+
+        let which = match self.excuses.get(&command)? {
+            Excuse::HeldBack => "that may have waited for a delivery which the log does not show",
+            Excuse::Equal => "that is equal to another one",
+            Excuse::Rejectable => "that may have been rejected",
+        };
+        Some(format!("not evaluated for a message {which}"))
+    }
+
+    /// Finds the messages that were not delivered in time before a command.
+    pub(super) fn before(&mut self, line: &LogLine) -> Vec<String> {
+        let mut found = Vec::new();
+        if self.watched.is_empty() || !matches!(line.record, LogRecord::Command(_)) {
+            return found;
+        }
+        let Some(now) = LineInstant::of(self.system, line) else { return found };
+
+        while self.by_limit.first().is_some_and(|(limit, _)| *limit < now.earliest) {
+            let Some((_, delivery)) = self.by_limit.pop_first() else { break };
+            self.rejectable.remove(&delivery);
+            found.extend(self.report(&delivery, line.number, now));
+        }
+        found
+    }
+
+    /// Takes the message that a line accepts, and those that it emits. `rows` are the rows after the line.
+    pub(super) fn after(&mut self, line: &LogLine, rows: Option<&Knowledge>) -> Option<String> {
+        if self.watched.is_empty() {
+            return None;
+        }
+        let exchange = match &line.record {
+            LogRecord::Command(exchange) => exchange,
+            LogRecord::Row(_) => return None,
+            LogRecord::Unreadable(_) => {
+                self.lose_track(line.number);
+                return None;
+            }
+        };
+        let (Some(reply), Some(now)) = (&exchange.reply, LineInstant::of(self.system, line)) else {
+            self.lose_track(line.number);
+            return None;
+        };
+
+        let mut found = None;
+        if reply.error.is_none() {
+            let delivery = (exchange.command, exchange.input.clone());
+            if self.is_late_alone(&delivery, now, rows) {
+                found = self.report(&delivery, line.number, now);
+            }
+            self.accept(&delivery, now);
+        }
+        self.emit_all(exchange, reply, now);
+
+        // A rejected attempt is rolled back, and may have no line.
+        for delivery in self.rejectable.clone() {
+            if self.rejects(&delivery, now, rows) != Some(false) {
+                self.excuse(&delivery, Excuse::Rejectable);
+            }
+        }
+        found
+    }
+
+    fn lose_track(&mut self, line: u64) {
+        let overdue = std::mem::take(&mut self.overdue);
+        *self = Self { lost_at: Some(line), overdue, ..Self::new(self.system, false) };
+    }
+
+    fn emit_all(&mut self, exchange: &Exchange, reply: &Reply, now: LineInstant) {
+        let addressed = (exchange.entity, exchange.key(self.system).clone());
+        if let Some((event, values)) = &reply.event {
+            self.emit(&addressed, *event, values, now);
+        }
+        for more in &reply.more_events {
+            self.emit(more.row.as_ref().unwrap_or(&addressed), more.event.0, &more.event.1, now);
+        }
+    }
+
+    fn emit(&mut self, origin: &Origin, event: EventId, values: &[Option<Value>], now: LineInstant) {
+        let mut deliveries = Vec::new();
+        let mut is_hidden = false;
+        for (index, command) in self.system.as_declared().commands.iter().enumerate() {
+            let Some(from) = command.from.as_ref().filter(|from| from.event == Some(event)) else { continue };
+            if index < self.system.commands.len() {
+                let input = from.fields.iter().map(|field| values[*field].clone());
+                deliveries.push((CommandId(index), Input(input.collect())));
+            } else {
+                is_hidden = true;
+            }
+        }
+        if deliveries.is_empty() && !is_hidden {
+            return;
+        }
+
+        for delivery in &deliveries {
+            if !self.emitted.insert(BuildHasherDefault::<DefaultHasher>::new().hash_one(delivery)) {
+                self.hide(delivery);
+                self.excuse(delivery, Excuse::Equal);
+                is_hidden = true;
+            }
+        }
+
+        let queue = self.queues.entry(origin.clone()).or_default();
+        if is_hidden && queue.back() != Some(&Queued::Hidden) {
+            queue.push_back(Queued::Hidden);
+        }
+        if queue.contains(&Queued::Hidden) {
+            for (command, _) in &deliveries {
+                self.excuses.entry(*command).or_insert(Excuse::HeldBack);
+            }
+        }
+        if !is_hidden {
+            self.waiting.extend(deliveries.iter().map(|delivery| (delivery.clone(), (origin.clone(), None))));
+            queue.push_back(Queued::Shown(deliveries));
+            self.owe_first(origin, now);
+        }
+    }
+
+    /// Stops tracking the waiting message with this delivery, because the next such line may be that of an equal message.
+    fn hide(&mut self, delivery: &Delivery) {
+        let Some((origin, position)) = self.place_of(delivery) else { return };
+        let Some(queue) = self.queues.get_mut(&origin) else { return };
+        let Queued::Shown(deliveries) = std::mem::replace(&mut queue[position], Queued::Hidden) else { return };
+
+        for later in queue.range(position..) {
+            let Queued::Shown(later) = later else { continue };
+            self.excuses.extend(later.iter().map(|(command, _)| (*command, Excuse::HeldBack)));
+        }
+        for delivery in deliveries {
+            self.excuse(&delivery, Excuse::Equal);
+            self.waiting.remove(&delivery);
+        }
+    }
+
+    fn accept(&mut self, delivery: &Delivery, now: LineInstant) {
+        let Some((origin, position)) = self.place_of(delivery) else { return };
+        self.unwatch(delivery);
+        self.waiting.remove(delivery);
+
+        let Some(queue) = self.queues.get_mut(&origin) else { return };
+        if let Queued::Shown(deliveries) = &mut queue[position] {
+            deliveries.retain(|other| other != delivery);
+            if deliveries.is_empty() {
+                queue.remove(position);
+            }
+        }
+        // The messages before it have been accepted too.
+        for earlier in (0..position).rev() {
+            if queue[earlier] == Queued::Hidden {
+                queue.remove(earlier);
+            }
+        }
+
+        if queue.is_empty() {
+            self.queues.remove(&origin);
+        }
+        self.owe_first(&origin, now);
+    }
+
+    /// The row of a waiting delivery, and the position of its message in the queue.
+    fn place_of(&self, delivery: &Delivery) -> Option<(Origin, usize)> {
+        let (origin, _) = self.waiting.get(delivery)?;
+        let has_it = |queued: &Queued| matches!(queued, Queued::Shown(deliveries) if deliveries.contains(delivery));
+        Some((origin.clone(), self.queues.get(origin)?.iter().position(has_it)?))
+    }
+
+    /// Starts the delays of the first message of a row, unless they run already.
+    fn owe_first(&mut self, origin: &Origin, now: LineInstant) {
+        let Some(Queued::Shown(deliveries)) = self.queues.get(origin).and_then(VecDeque::front) else { return };
+        let system = self.system;
+        let has_rejection = deliveries.iter().any(|(id, _)| can_reject(system.command(*id)));
+
+        for delivery in deliveries {
+            let Some((_, since @ None)) = self.waiting.get_mut(delivery) else { continue };
+            *since = Some(now.latest);
+            let Some(tolerance) = self.watched.get(&delivery.0) else { continue };
+
+            // The rows at the lines tell whether a command rejects only if it runs alone and does not read the clock.
+            let is_predictable = deliveries.len() == 1 && !system.command(delivery.0).reads_clock();
+            if has_rejection && (!is_predictable || self.rejectable.len() == MOST_REJECTABLE) {
+                self.excuses.entry(delivery.0).or_insert(Excuse::Rejectable);
+                continue;
+            }
+            if has_rejection {
+                self.rejectable.insert(delivery.clone());
+            }
+            self.by_limit.insert((tolerance.limit(now.latest), delivery.clone()));
+        }
+    }
+
+    /// Returns true if a command accepts its message late, while the only other command of the event still rejects it.
+    /// The rejections excuse nothing then, because this system does not run the two in one transaction.
+    fn is_late_alone(&self, delivery: &Delivery, now: LineInstant, rows: Option<&Knowledge>) -> bool {
+        let Some((origin, Some(since))) = self.waiting.get(delivery) else { return false };
+        let is_late = self.watched.get(&delivery.0).is_some_and(|tolerance| tolerance.limit(*since) < now.earliest);
+        if !is_late || can_reject(self.system.command(delivery.0)) {
+            return false;
+        }
+
+        let Some(Queued::Shown(deliveries)) = self.queues.get(origin).and_then(VecDeque::front) else { return false };
+        let others: Vec<_> = deliveries.iter().filter(|other| *other != delivery).collect();
+        matches!(others[..], [other] if self.rejects(other, now, rows) == Some(true))
+    }
+
+    /// Returns true if the command would reject the delivery now; `None` if that depends on unknown rows.
+    fn rejects(&self, (command, input): &Delivery, now: LineInstant, rows: Option<&Knowledge>) -> Option<bool> {
+        let rows = rows.filter(|rows| rows.knows_all())?;
+        let step = step_at(self.system, &rows.world, *command, input, now.shown).ok()?;
+        Some(step.error.is_some())
+    }
+
+    fn excuse(&mut self, delivery: &Delivery, excuse: Excuse) {
+        self.unwatch(delivery);
+        self.excuses.entry(delivery.0).or_insert(excuse);
+    }
+
+    fn unwatch(&mut self, delivery: &Delivery) {
+        self.rejectable.remove(delivery);
+        if let (Some((_, Some(since))), Some(tolerance)) = (self.waiting.get(delivery), self.watched.get(&delivery.0)) {
+            self.by_limit.remove(&(tolerance.limit(*since), delivery.clone()));
+        }
+    }
+
+    /// Describes a message that is overdue, if it is the first of its command.
+    fn report(&mut self, delivery: &Delivery, line: u64, now: LineInstant) -> Option<String> {
+        let (id, input) = delivery;
+        if self.overdue.contains_key(id) {
+            return None;
+        }
+
+        let since = self.waiting.get(delivery)?.1?;
+        let command = self.system.command(*id);
+        let entity = self.system.entity(command.entity);
+        let words = format!(
+            "at line {line} `{}` is overdue for {} {}: its message has waited for {}, since {}, and {}",
+            command.name,
+            entity.name,
+            wire::encode_value(self.system, &entity.key.ty, input.0[command.key_input].as_ref()?),
+            duration(now.earliest - since),
+            instant(since),
+            self.watched[id].words(),
+        );
+        self.overdue.insert(*id, words.clone());
+        Some(words)
+    }
+}
+
+fn can_reject(command: &Command) -> bool {
+    command.outcomes.iter().any(Outcome::is_rejection)
+}

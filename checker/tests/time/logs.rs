@@ -1,0 +1,181 @@
+//! Logs of declarations with time: guards and rules that search rows by the clock, overdue timers, overdue messages.
+
+use selvedge_checker::declaration::Declaration;
+use selvedge_checker::logs::{self, TraceOptions};
+use selvedge_checker::verdict::Verdict::{self, Holds, Violated};
+use selvedge_spec::interpret::Value;
+use selvedge_spec::interpret::wire;
+use selvedge_spec::ir::Type;
+use serde_json::json;
+
+/// The first instant of each log, in seconds since 1970.
+const START: i128 = 1_900_000_000;
+
+/// Checks a log. Each line has its second, and a record or the short form `Command ID outcome Event...`.
+#[track_caller]
+fn assert_traced(text: &str, lines: &[(i128, &str)], verdict: Verdict, words: &str) {
+    let system = Declaration::parse("test.life", text, false).unwrap_or_else(|no| panic!("{}", no.message)).system;
+    let instant = |second| wire::encode_value(&system, &Type::Timestamp, &Value::instant((START + second) * 1_000));
+    let mut log = String::new();
+    for (second, line) in lines {
+        let mut record = match line.split(' ').collect::<Vec<_>>()[..] {
+            ["row", id, until] => {
+                let until = instant(until.parse().expect("a second"));
+                json!({ "row": { "id": id, "gate": 1, "weight": 1, "until": until, "state": "Valid" } })
+            }
+            [command, id, outcome, ref rest @ ..] => {
+                let mut reply = json!({ "command": command, "outcome": outcome });
+                if let [name] = rest {
+                    reply[if *name == "No" { "error" } else { "event" }] = json!({ *name: { "id": id } });
+                }
+                json!({ "command": { command: { "id": id } }, "reply": reply })
+            }
+            _ => panic!("`{line}` is too short"),
+        };
+        record["at"] = instant(*second);
+        log.push_str(&format!("{record}\n"));
+    }
+
+    let traced = logs::trace(&system, log.as_bytes(), TraceOptions::default()).expect("the log can be read");
+    let report = logs::text(&traced, "test", "log");
+    let has_words = if words.is_empty() { !report.contains("left out") } else { report.contains(words) };
+    assert!(traced.verdict() == verdict && has_words, "{verdict:?}, `{words}`:\n{report}{log}{text}");
+}
+
+/// A pass is valid for a minute.
+fn passes(guard: &str, rule: &str) -> String {
+    format!(
+        "context gate.passes {{
+            newtype Weight(Int in 0..=1);
+            entity Pass {{ key id: Int; gate: Int; weight: Weight; until: Timestamp; states initial final Valid; }}
+            error No {{ id: Int }}
+            command Issue(id: Int) on Pass[id] {{
+                full when {guard} => reject No;
+                issued when absent => create, set {{ gate = 1, weight = 1, until = now + 1min }};
+                known otherwise => keep;
+            }}
+            {rule}
+        }}"
+    )
+}
+
+#[test]
+fn a_guard_that_searches_rows_by_the_clock_is_decided() {
+    for guard in [
+        "some p in Pass: p.until > now",
+        "!(all p in Pass: p.id == input.id || now >= p.until)",
+        "count(p in Pass: p.gate == 1 && p.until - now > 0s) >= 1",
+        "sum(p.weight for p in Pass: p in Valid && now + 1s <= p.until) > 0",
+        "some p in Pass: p.gate == 1 && (some q in Pass: q.id == p.id && now < q.until)",
+        "some p in Pass: next(p.until, 1h) == p.until",
+    ] {
+        let text = passes(guard, "");
+        let first = (0, "Issue 1 issued");
+        assert_traced(&text, &[first, (59, "Issue 2 full No"), (60, "Issue 2 issued")], Holds, "");
+        assert_traced(&text, &[first, (59, "Issue 2 issued")], Violated, "line 2 is unexplained");
+        assert_traced(&text, &[first, (60, "Issue 2 full No")], Violated, "line 2 is unexplained");
+        assert_traced(&text, &[(0, "row 1 60"), (70, "row 2 120")], Holds, "");
+        assert_traced(&text, &[(0, "row 1 60"), (70, "row 2 119")], Violated, "line 2 is unexplained");
+    }
+}
+
+#[test]
+fn a_rule_that_searches_rows_by_the_clock_is_decided() {
+    for rule in [
+        "never two: sum(p.weight for p in Pass: p.until > now) > 1;",
+        "always two: unique(p.gate for p in Pass: now < p.until);",
+        "never two: some p in Pass: now < p.until && (some q in Pass: q.id != p.id && now < q.until);",
+    ] {
+        let text = passes("input.id < 0", rule);
+        assert_traced(&text, &[(0, "Issue 1 issued"), (60, "Issue 2 issued")], Holds, "it reads `now`");
+        assert_traced(&text, &[(0, "Issue 1 issued"), (59, "Issue 2 issued")], Violated, "line 2 breaks the rule");
+    }
+}
+
+#[test]
+fn a_timer_is_overdue_only_beyond_the_skews() {
+    let text = "context kitchen.eggs {
+        actor cook;
+        entity Egg { key id: Int; done: Timestamp; states initial final Boiling; }
+        command Boil(id: Int) on Egg[id] { put when absent => create, set { done = now + 100s }; known otherwise => keep; }
+        command Lift(id: Int) on Egg[id] by cook due self.done { lifted otherwise => delete; }
+        bound b { Egg: 1; Lift.delay: 10s; cook.skew: 5s; }
+    }";
+    let first = (0, "Boil 1 put");
+    assert_traced(text, &[first, (115, "Boil 1 known")], Holds, "");
+    assert_traced(text, &[first, (116, "Boil 1 known")], Violated, "at most 10s plus a skew of 5s");
+    // The cook's own clock may be fast, too.
+    assert_traced(text, &[first, (120, "Lift 1 lifted")], Holds, "");
+    assert_traced(text, &[first, (121, "Lift 1 lifted")], Violated, "a timer is overdue");
+}
+
+/// A parcel announces itself twice, and a label and a van follow.
+fn parcels(more: &str) -> String {
+    format!(
+        r#"#[allow(events_rebuild_rows, reason = "the events only notify")]
+        context post.parcels {{
+            entity Parcel {{ key id: Int; states initial final Here; }}
+            entity Label {{ key id: Int; states initial final Printed; }}
+            entity Van {{ key id: Int; states initial final Called; }}
+            event Weighed {{ id: Int }}
+            event Packed {{ id: Int }}
+            event Sealed {{ id: Int }}
+            error No {{ id: Int }}
+            command Weigh(id: Int) on Parcel[id] {{ new when absent => create, emit Weighed; again otherwise => keep, emit Weighed; }}
+            command Pack(id: Int) on Parcel[id] {{ packed when absent || present => keep, emit Packed; }}
+            command Seal(id: Int) on Parcel[id] {{ sealed when absent || present => keep, emit Sealed; }}
+            command Print(id: Int) on Label[id] from Weighed {{ printed when absent => create; known otherwise => keep; }}
+            command Call(id: Int) on Van[id] from Packed {{
+                early when Parcel[input.id] is none => reject No;
+                called when absent => create;
+                known otherwise => keep;
+            }}
+            {more}
+            bound b {{ Parcel: 1; Label: 1; Van: 1; Print.delay: 30s; Call.delay: 10s; }}
+        }}"#
+    )
+}
+
+#[test]
+fn a_message_is_overdue_after_its_delay() {
+    let text = parcels("");
+    let (weigh, pack) = ((0, "Weigh 1 new Weighed"), (1, "Pack 1 packed Packed"));
+    assert_traced(&text, &[weigh, (30, "Print 1 printed"), (900, "Print 1 known")], Holds, "");
+    assert_traced(&text, &[weigh, (31, "Print 1 printed")], Violated, "`Print` is overdue for Label 1");
+    assert_traced(&text, &[weigh, (31, "Weigh 2 new Weighed")], Violated, "a message is overdue");
+    // The second message of a row is owed only once the first is accepted.
+    assert_traced(&text, &[weigh, pack, (25, "Print 1 printed"), (35, "Call 1 called")], Holds, "");
+    assert_traced(&text, &[weigh, pack, (25, "Print 1 printed"), (36, "Call 1 called")], Violated, "waited for 11s");
+}
+
+#[test]
+fn a_message_is_not_overdue_if_something_outside_the_log_excuses_it() {
+    let (weigh, late) = ((1, "Weigh 1 new Weighed"), (900, "Print 1 printed"));
+    let rejected = [(0, "Pack 1 packed Packed"), weigh, (899, "Call 1 called"), late];
+    assert_traced(&parcels(""), &rejected, Holds, "may have been rejected");
+    assert_traced(&parcels(""), &[weigh, (2, "Weigh 1 again Weighed"), late], Holds, "equal to another");
+
+    let customs = parcels(
+        "outside customs {
+            entity Form { key id: Int; states initial final Filed; }
+            command File(id: Int) on Form[id] from Sealed { filed when absent => create; known otherwise => keep; }
+        }",
+    );
+    let customs = customs.replace("Van: 1;", "Van: 1; Form: 1;");
+    let seal = (0, "Seal 1 sealed Sealed");
+    assert_traced(&customs, &[seal, weigh, late], Holds, "a delivery which the log does not show");
+    // Its delivery shows that nothing waits before it any more.
+    let then = [seal, weigh, late, (901, "Pack 1 packed Packed"), (912, "Call 1 called")];
+    assert_traced(&customs, &then, Violated, "`Call` is overdue");
+}
+
+#[test]
+fn a_rejection_excuses_another_command_only_if_they_share_the_transaction() {
+    let text = parcels(
+        "command Load(id: Int) on Van[id] from Weighed { early when absent => reject No; loaded otherwise => keep; }",
+    );
+    let weigh = (0, "Weigh 1 new Weighed");
+    let together = [weigh, (899, "Call 1 called"), (900, "Print 1 printed"), (900, "Load 1 loaded")];
+    assert_traced(&text, &together, Holds, "may have been rejected");
+    assert_traced(&text, &[weigh, (900, "Print 1 printed")], Violated, "`Print` is overdue");
+}
