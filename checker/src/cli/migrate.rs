@@ -54,6 +54,9 @@ pub(super) struct MigrateArgs {
     /// Do not judge this rule; repeatable
     #[arg(long, value_name = "RULE")]
     skip_rule: Vec<String>,
+    /// Do not require that both versions can decode the messages of this event; repeatable
+    #[arg(long, value_name = "EVENT")]
+    skip_event: Vec<String>,
     /// Search within this bound of the new declaration, and accept that for rules without a proof
     #[arg(long, value_name = "NAME")]
     bound: Option<String>,
@@ -110,6 +113,7 @@ pub(super) fn migrate(args: MigrateArgs, targets: Targets<'_>) -> Result<Exit, C
         recomputed: args.recompute,
         unproved: args.unproved,
         skipped_rules: args.skip_rule,
+        skipped_events: args.skip_event,
         check: Options { bound: args.bound, limits, watch: signals.watch(), unbounded, ..Options::default() },
     };
     let give_up = |stop: Stop| {

@@ -1,9 +1,10 @@
 //! The bound of a phased system.
 
 use super::influence::Cone;
-use super::phases::OLD;
+use super::phases::{OLD, Purpose};
 use super::renumber::Renumber;
 use super::samples::{Samples, literal};
+use super::senders::has_sender;
 use super::union::{Union, range};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{Bound, EntityId, Field, FirstRow, Literal, Name, RuleBody, SpanId, Start, System, Type};
@@ -37,6 +38,7 @@ impl BoundChoice {
 pub(super) struct BoundBuilder<'a> {
     pub(super) union: &'a Union<'a>,
     pub(super) choice: BoundChoice,
+    pub(super) purpose: Purpose,
     /// Only inputs in the cone get several samples.
     pub(super) cone: &'a Cone<'a>,
     /// Numbers that the samples begin with.
@@ -64,9 +66,12 @@ impl<'a> BoundBuilder<'a> {
         let commands = 0..self.union.system.commands.len();
         let mut inputs: Vec<_> = commands.map(|command| self.inputs(command, &keys, &samples)).collect();
         keys.push(vec![Literal::Int(1)]);
-        // The commands of the migration itself have no input but a key.
-        let own = phased.commands[inputs.len()..].iter();
-        inputs.extend(own.map(|command| vec![keys[command.entity.0].iter().cloned().map(Some).collect()]));
+        // In a search, the commands of the migration itself have no input but a key.
+        for command in &phased.commands[inputs.len()..] {
+            let mut domains = vec![Vec::new(); command.inputs.len()];
+            domains[0] = keys[command.entity.0].iter().cloned().map(Some).collect();
+            inputs.push(domains);
+        }
         let mut late = vec![0; keys.len()];
         for rule in &phased.rules {
             if let RuleBody::Step(step) = &rule.body
@@ -103,14 +108,38 @@ impl<'a> BoundBuilder<'a> {
         };
         let entity = EntityId(self.union.system.entities.len());
         let phase = FirstRow { entity, key: Literal::Int(1), states: vec![OLD], fields: Vec::new() };
-        let with_phase = |rows: &[FirstRow]| Start {
-            at: SpanId::default(),
-            rows: rows.iter().map(first_row).chain([phase.clone()]).collect(),
-        };
-        match self.old_bound().map_or(&[][..], |bound| &bound.start) {
-            [] => vec![with_phase(&[])],
-            starts => starts.iter().map(|start| with_phase(&start.rows)).collect(),
+        let mut old: Vec<Vec<_>> = Vec::new();
+        for start in self.old_bound().iter().flat_map(|bound| &bound.start) {
+            old.push(start.rows.iter().map(first_row).collect());
         }
+        if old.is_empty() {
+            old.push(Vec::new());
+        }
+
+        let mut starts = Vec::new();
+        for added in self.added_rows() {
+            let rows = old.iter().map(|old| old.iter().chain(&added).chain([&phase]).cloned().collect());
+            starts.extend(rows.map(|rows| Start { at: SpanId::default(), rows }));
+        }
+        starts
+    }
+
+    /// The choices of rows for the new entities that no command fills. Old code does not read them, so they can exist
+    /// from the start.
+    fn added_rows(&self) -> Vec<Vec<FirstRow>> {
+        let is_kept = |entity: &EntityId| self.union.conversions.iter().any(|it| it.new == *entity);
+        let added: Vec<_> = self.union.entered_by_hand().filter(|entity| !is_kept(entity)).collect();
+        let [bound, _] = self.union.assuming_bounds(self.choice);
+        let starts = bound.iter().flat_map(|bound| &bound.start).filter(|_| self.purpose != Purpose::Induction);
+
+        let of_added = |start: &Start| start.rows.iter().filter(|row| added.contains(&row.entity)).cloned().collect();
+        let mut choices: Vec<Vec<_>> = starts.map(of_added).collect();
+        choices.retain(|rows| !rows.is_empty());
+        // The tables are empty right after the step. A rule about runs may wait until somebody has filled them.
+        if choices.is_empty() || self.purpose == Purpose::Safety {
+            choices.insert(0, Vec::new());
+        }
+        choices
     }
 
     /// The keys of both bounds, so that each version can address the rows of the other.
@@ -136,6 +165,10 @@ impl<'a> BoundBuilder<'a> {
     fn inputs(&self, index: usize, keys: &[Vec<Literal>], samples: &Samples) -> Vec<Domain> {
         let command = &self.union.system.commands[index];
         let (version, declared) = self.union.declared(index);
+        if has_sender(declared) {
+            return vec![Vec::new(); command.inputs.len()];
+        }
+
         let own = |ty: &Type, value: &Literal| {
             if self.union.is_old(index) { Renumber::new(self.union).literal_of(ty, value) } else { value.clone() }
         };
@@ -219,6 +252,21 @@ impl<'a> BoundBuilder<'a> {
         let declared = self.union.declared(command).1;
         let entity = if let Type::Ref(entity) = declared.inputs[position].ty { entity } else { declared.entity };
         bound.is_some_and(|it| !it.inputs[index][position].iter().flatten().eq(&it.keys[entity.0]))
+    }
+}
+
+/// A bound without values. An induction with time needs some bound, and takes only the first worlds and the skews from it.
+pub(super) fn empty_bound(system: &System) -> Bound {
+    Bound {
+        name: Name { text: "empty".to_owned(), at: SpanId::default() },
+        docs: String::new(),
+        keys: vec![Vec::new(); system.entities.len()],
+        inputs: system.commands.iter().map(|command| vec![Vec::new(); command.inputs.len()]).collect(),
+        late: vec![0; system.entities.len()],
+        messages: Vec::new(),
+        delay: vec![None; system.commands.len()],
+        skew: vec![0; system.actors.len()],
+        start: Vec::new(),
     }
 }
 

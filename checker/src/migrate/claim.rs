@@ -3,7 +3,10 @@
 use super::SETTLED;
 use super::bounds::BoundChoice;
 use super::engine::Engine;
+use super::influence::Cone;
 use super::phases::{MIGRATION, Phases, Purpose};
+use super::senders::limits_delays;
+use super::union::Union;
 use selvedge_engine::checklist::{EntryId, Finding};
 use selvedge_engine::report::{Report, RuleReport};
 use selvedge_engine::verdict::Verdict;
@@ -36,6 +39,10 @@ pub(super) struct RuleClaim<'a> {
     pub(super) is_search_complete: bool,
     /// The reason why induction did not prove the claim.
     pub(super) doubt: Option<String>,
+    /// True for a rule about outside items, which no phased system has.
+    pub(super) is_outside: bool,
+    /// A command with `from` or `reads` on which the claim depends.
+    pub(super) sender: Option<String>,
     /// The reason why the last search does not count.
     pub(super) obstacle: Option<String>,
 }
@@ -60,7 +67,21 @@ impl RuleClaim<'_> {
     /// Returns true for an open claim of safety that is not restricted to some bounds.
     pub(super) fn wants_proof(&self) -> bool {
         let is_restricted = matches!(self.subject, ClaimSubject::Rule(rule) if !rule.within.is_empty());
-        self.finding.is_none() && self.purpose() == Purpose::Safety && !is_restricted
+        self.finding.is_none() && self.purpose() == Purpose::Safety && !is_restricted && !self.is_outside
+    }
+
+    /// Returns true if a search can refute the claim. It sends no command that has a sender.
+    pub(super) fn can_be_searched(&self, union: &Union<'_>) -> bool {
+        let has_real_paths = self.sender.is_none() || self.purpose() == Purpose::Safety && !limits_delays(union);
+        self.finding.is_none() && !self.is_outside && has_real_paths
+    }
+
+    /// Adds what the claim reads to a cone.
+    pub(super) fn add_to(&self, cone: &mut Cone<'_>) {
+        match self.subject {
+            ClaimSubject::Rule(rule) => cone.add_rule(rule),
+            ClaimSubject::Resettable | ClaimSubject::LegalRows | ClaimSubject::Settled => cone.add_everything(),
+        }
     }
 
     /// The result in a report that violates the claim. A rule about one command has copies for the old command.
@@ -103,6 +124,7 @@ pub(super) fn read(
             };
             claim.finding = Some(refuted(&format!("{words} within {within}"), engine, rule));
         }
+        _ if claim.sender.is_some() => {}
         (_, Some(reason)) => return Err(format!("the search within {within} is incomplete: {reason}")),
         (Some((Verdict::Holds, _)), None) => {
             // A declared bound counts for more than any small one.

@@ -1,16 +1,18 @@
 //! Runs the searches and the induction of the engine on phased systems, within one time limit.
 
 use super::backfill::ROW_COMMAND;
-use super::bounds::{BoundBuilder, BoundChoice};
+use super::bounds::{BoundBuilder, BoundChoice, empty_bound};
 use super::influence::Cone;
 use super::phases::{MIGRATION, Phases};
+use super::premises::needs_test;
+use super::senders::{has_sender, with_any_inputs};
 use super::union::Union;
 use selvedge_engine::check::{Options, check_interpreted};
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::limits::{Limits, Stop};
 use selvedge_engine::report::{ChangedRow, Report, RuleReport, StepReport, first_rows_text, skew_text};
-use selvedge_engine::unbounded::{Induction, prove_by_induction};
-use selvedge_spec::ir::{Rule, RuleKind, System};
+use selvedge_engine::unbounded::{Induction, Inference, ProofTask, Proofs, all_invariants, prove_with_invariants};
+use selvedge_spec::ir::{Expr, Rule, RuleKind, System};
 use std::sync::Arc;
 use std::time::Instant;
 
@@ -59,7 +61,8 @@ impl Engine<'_> {
         search: SearchExtent<'_>,
     ) -> Result<Declaration, String> {
         let mut system = phases.system(rules)?;
-        let builder = BoundBuilder { union: self.union, choice: search.bound, cone, numbers: search.numbers };
+        let SearchExtent { bound: choice, numbers, .. } = search;
+        let builder = BoundBuilder { union: self.union, choice, purpose: phases.purpose, cone, numbers };
         system.bounds = vec![builder.build(&system)];
         Ok(self.declaration(system))
     }
@@ -81,31 +84,68 @@ impl Engine<'_> {
         }
     }
 
-    /// Returns a result for each rule, or the reason why Z3 did not answer.
-    pub(super) fn induction(&self, phases: &Phases<'_>, rules: Vec<Rule>) -> Result<Vec<Induction>, String> {
-        let count = rules.len();
+    /// Returns a result for each goal, or the reason why Z3 did not answer.
+    pub(super) fn induction(
+        &self,
+        phases: &Phases<'_>,
+        goals: &[Rule],
+        lemmas: Vec<Rule>,
+        inference: Inference,
+    ) -> Result<Proofs, String> {
         // The bound only gives the first worlds.
         let search = SearchExtent { bound: BoundChoice::Small(1), worlds: None, numbers: &[] };
-        match self.phased(phases, rules, &Cone::new(self.union), search) {
-            Ok(declaration) => {
-                let mut results = prove_by_induction(&declaration, &self.options(None))?;
-                // Further rules are copies for old commands, and a rule is proved only with all its copies.
-                let rules = &declaration.system.rules;
-                for (copy, result) in rules[count..].iter().zip(results.split_off(count)) {
-                    let original = rules.iter().position(|rule| rule.name.text == copy.name.text);
-                    if let (Some(original), Induction::Failed { .. }) = (original, &result) {
-                        results[original] = result;
-                    }
-                }
-                Ok(results)
+        let declaration = match self.phased(phases, [goals.to_vec(), lemmas].concat(), &Cone::new(self.union), search) {
+            Ok(declaration) => declaration,
+            Err(reason) => {
+                let failed = Induction::Failed { reason, numbers: Vec::new() };
+                return Ok(Proofs { rules: vec![failed; goals.len()], invariants: Vec::new() });
             }
-            Err(reason) => Ok(vec![Induction::Failed { reason, numbers: Vec::new() }; count]),
+        };
+
+        let goal_of = |rule: &Rule| goals.iter().position(|goal| goal.name.text == rule.name.text);
+        let task =
+            ProofTask { inference, is_goal: &|it| goal_of(it).is_some(), is_costly: &|it| needs_test(self.union, it) };
+        let mut proofs = prove_with_invariants(&declaration, &self.options(None), task)?;
+
+        // A goal can have copies for old commands, and is proved only with all of them.
+        let others = declaration.system.rules[goals.len()..].iter().zip(proofs.rules.split_off(goals.len()));
+        for (rule, result) in others {
+            if let (Some(goal), Induction::Failed { .. }) = (goal_of(rule), &result) {
+                proofs.rules[goal] = result;
+            }
         }
+        Ok(proofs)
+    }
+
+    /// One version by itself, for an induction.
+    fn alone(&self, version: &System) -> Declaration {
+        let mut system = with_any_inputs(version);
+        system.rules.retain(|rule| matches!(rule.kind, RuleKind::Always | RuleKind::Never) && rule.within.is_empty());
+        if system.bounds.is_empty() {
+            system.bounds.push(empty_bound(&system));
+        }
+        self.declaration(system)
+    }
+
+    /// The invariants with which `selvedge check` proves the rules of one version.
+    pub(super) fn inferred_invariants(&self, version: &System) -> Vec<Expr> {
+        let task = ProofTask { inference: Inference::Wide, is_goal: &|_| true, is_costly: &|_| false };
+        let proofs = prove_with_invariants(&self.alone(version), &self.options(None), task);
+        proofs.map(|proofs| proofs.invariants).unwrap_or_default()
+    }
+
+    /// All wanted invariants of the old version that can be inferred, or the reason why Z3 did not answer.
+    pub(super) fn old_invariants(&self, is_wanted: &dyn Fn(&Expr) -> bool) -> Result<Vec<Expr>, String> {
+        all_invariants(&self.alone(self.union.old), &self.options(None), is_wanted)
     }
 
     /// Checks the safety rules of the new version as `selvedge check --unbounded` does, for a new database.
     pub(super) fn check_new_version(&self) -> Option<Report> {
         let mut system = self.union.new.clone();
+        if system.commands.iter().any(has_sender) {
+            return None;
+        }
+
         system.rules.retain(|rule| matches!(rule.kind, RuleKind::Always | RuleKind::Never) && rule.within.is_empty());
         system.entities.iter_mut().for_each(|entity| entity.is_resettable = false);
         let mut options = Options { bound: self.options.bound.clone(), ..self.options(None) };

@@ -2,14 +2,15 @@
 //!
 //! If both versions have the rule, the step changes no column of the cone, and the old and the new commands do the same
 //! to these columns, then the runs across the migration show in the cone exactly what the old version's runs show.
+//! That is so from any stored rows, so it needs no test of them.
 
 use super::legal::all_rows;
 use super::renumber::Renumber;
 use super::union::{Union, range};
 use crate::diff::covers_bound;
 use selvedge_spec::ir::{
-    Change, Command, Effect, EntityId, Expr, Fairness, Field, FieldId, Path, Root, Rule, RuleBody, Slot, Step, System,
-    Target, Type, TypeKind, ValueExpr,
+    Change, Command, Effect, Emission, EntityId, Expr, Fairness, Field, FieldId, Outcome, Path, Root, Rule, RuleBody,
+    Slot, Step, System, Target, Type, TypeKind, ValueExpr,
 };
 use selvedge_spec::print::Printer;
 use selvedge_sql_schema::DefaultValue;
@@ -26,6 +27,8 @@ pub(super) struct Cone<'a> {
     watched: BTreeSet<EntityId>,
     /// The inputs of the command that is being described, in the order in which it reads them.
     order: Vec<usize>,
+    /// True if a command with `from` changes the cone. Messages hold each other back, so all of them count then.
+    has_messages: bool,
 }
 
 /// The rows and the command that an expression can read.
@@ -48,7 +51,20 @@ impl ReadScope {
 
 impl<'a> Cone<'a> {
     pub(super) fn new(union: &'a Union<'a>) -> Self {
-        Self { union, columns: BTreeSet::new(), inputs: BTreeSet::new(), watched: BTreeSet::new(), order: Vec::new() }
+        let (columns, inputs, watched, order) = Default::default();
+        Self { union, columns, inputs, watched, order, has_messages: false }
+    }
+
+    /// The columns that a condition about worlds reads itself.
+    pub(super) fn of_condition(union: &'a Union<'a>, condition: &Expr) -> Self {
+        let mut cone = Self::new(union);
+        cone.read(condition, &ReadScope::new(EntityId(0), 0));
+        cone
+    }
+
+    /// Returns true if this cone has each column of another.
+    pub(super) fn covers(&self, other: &Cone<'_>) -> bool {
+        other.columns.is_subset(&self.columns)
     }
 
     /// Adds what a rule of the new version reads.
@@ -114,12 +130,12 @@ impl<'a> Cone<'a> {
     /// Adds all that the commands read to change the cone. Returns true if the migration leaves the cone as it is.
     pub(super) fn close(&mut self) -> bool {
         loop {
-            let size = self.columns.len();
+            let size = (self.columns.len(), self.has_messages);
             let mut versions = [BTreeSet::new(), BTreeSet::new()];
             for (index, command) in self.union.system.commands.iter().enumerate() {
                 versions[usize::from(self.union.is_old(index))].extend(self.slice(index, command));
             }
-            if size == self.columns.len() {
+            if size == (self.columns.len(), self.has_messages) {
                 return versions[0] == versions[1] && self.columns.iter().all(|column| self.is_kept(*column));
             }
         }
@@ -135,8 +151,9 @@ impl<'a> Cone<'a> {
     /// Describes what a command does to the cone, if anything, and adds what it reads for that. The names in the union
     /// are distinct, so equal texts have equal meanings.
     fn slice(&mut self, index: usize, command: &Command) -> Option<String> {
-        let mut outcomes = command.outcomes.iter();
-        let last = outcomes.rposition(|it| it.changes(command.entity).any(|change| self.is_relevant(change)))?;
+        let last = self.last_relevant_outcome(index, command)?;
+        self.has_messages |= command.from.is_some();
+
         let own = ReadScope::new(command.entity, index);
         self.add_states(command.entity);
         self.order.clear();
@@ -146,19 +163,75 @@ impl<'a> Cone<'a> {
         for outcome in &command.outcomes[..=last] {
             parts.push(outcome.name.text.clone());
             parts.extend(outcome.guard.iter().map(|guard| self.text(guard, &own)));
-            let targets = [None].into_iter().chain(outcome.also.iter().map(|also| Some(&also.target)));
-            for (change, target) in outcome.changes(command.entity).zip(targets) {
-                if self.is_relevant(change) {
-                    parts.push(self.change(change, target, &own));
+            // A rejected message comes again.
+            parts.extend((command.from.is_some() && outcome.is_rejection()).then(|| "rejects".to_owned()));
+
+            let own_row = (None, outcome.own_emissions().collect::<Vec<_>>());
+            let others = outcome.also.iter().map(|also| (Some(&also.target), also.emits.iter().collect()));
+            for (change, (target, mut emissions)) in
+                outcome.changes(command.entity).zip([own_row].into_iter().chain(others))
+            {
+                emissions.retain(|emission| self.is_message(index, emission));
+                if self.is_relevant(change) || !emissions.is_empty() {
+                    parts.push(self.change(change, target, &emissions, &own));
                 }
             }
         }
+
+        // A sender that has read a value which the bound lacks sends nothing, so each such input counts.
+        command.reads.iter().for_each(|(input, _)| self.read_input(index, *input));
+        self.columns.extend(command.reads.iter().map(|(_, field)| (command.entity, Slot::Field(*field))));
         let (version, declared) = self.union.declared(index);
         let inputs = declared.inputs.iter().enumerate().filter(|(input, _)| self.inputs.contains(&(index, *input)));
         let inputs: BTreeSet<_> = inputs
-            .map(|(input, it)| format!("{}: {}", self.input_name(index, input), values(version, it, 0)))
+            .map(|(input, it)| {
+                let name = self.input_name(index, input);
+                format!("{name}: {} {}", values(version, it, 0), self.origin(index, input))
+            })
             .collect();
         Some(format!("{parts:?} {inputs:?} {}", self.union.timing(index)))
+    }
+
+    fn last_relevant_outcome(&self, index: usize, command: &Command) -> Option<usize> {
+        let is_relevant = |outcome: &Outcome| {
+            self.has_messages && command.from.is_some()
+                || outcome.emissions().any(|emission| self.is_message(index, emission))
+                || outcome.changes(command.entity).any(|change| self.is_relevant(change))
+        };
+        command.outcomes.iter().rposition(is_relevant)
+    }
+
+    /// Returns true if the cone depends on an event that a command emits.
+    fn is_message(&self, command: usize, emission: &Emission) -> bool {
+        let version = self.union.declared(command).0;
+        self.has_messages && version.commands.iter().any(|receiver| receiver.comes_from(emission.event))
+    }
+
+    /// Describes where an input comes from, unless a client chooses it.
+    fn origin(&self, index: usize, input: usize) -> String {
+        let (version, command) = self.union.declared(index);
+        let Some(from) = &command.from else {
+            let read = self.union.system.commands[index].reads.iter().find(|(it, _)| *it == input);
+            return format!("{:?}", read.map(|(_, field)| field));
+        };
+
+        // The commands of one event run in the order of the declaration.
+        let mut receivers =
+            version.commands.iter().filter(|it| it.from.iter().any(|it| it.name.text == from.name.text));
+        let rank = receivers.position(|it| it.name.text == command.name.text);
+        let field = from.event.map(|event| &version.events[event.0].fields[from.fields[input]].wire);
+        format!("from {} {field:?} {rank:?}", from.name)
+    }
+
+    /// Describes an event with the fields that some command takes from it.
+    fn emission(&mut self, emission: &Emission, scope: &ReadScope) -> String {
+        let version = self.union.declared(scope.command).0;
+        let event = &version.events[emission.event.0];
+        let receivers = version.commands.iter().filter(|it| it.comes_from(emission.event));
+        let taken: BTreeSet<_> = receivers.flat_map(|it| &it.from).flat_map(|from| &from.fields).collect();
+
+        let fields = taken.into_iter().map(|it| (&event.fields[*it].wire, self.value(&emission.payload[*it], scope)));
+        format!("emit {} {:?}", event.name, fields.collect::<BTreeSet<_>>())
     }
 
     fn is_relevant(&self, change: Change<'_>) -> bool {
@@ -169,7 +242,13 @@ impl<'a> Cone<'a> {
             || fields.any(|field| has(Slot::Field(*field)))
     }
 
-    fn change(&mut self, change: Change<'_>, target: Option<&Target>, own: &ReadScope) -> String {
+    fn change(
+        &mut self,
+        change: Change<'_>,
+        target: Option<&Target>,
+        emissions: &[&Emission],
+        own: &ReadScope,
+    ) -> String {
         self.add_states(change.entity);
         let (scope, rows) = match target {
             None => (own.clone(), String::new()),
@@ -180,7 +259,7 @@ impl<'a> Cone<'a> {
         };
         let effect = match change.effect {
             Effect::Move(id) => format!("{:?}", self.union.system.entity(change.entity).move_(*id).to),
-            Effect::Update => "Keep".to_owned(),
+            Effect::Update | Effect::Reject { .. } => "Keep".to_owned(),
             other => format!("{other:?}"),
         };
         let cleared = change.clears.iter().map(|field| (*field, &ValueExpr::Absent));
@@ -190,7 +269,8 @@ impl<'a> Cone<'a> {
                 written.insert((field, self.value(value, &scope)));
             }
         }
-        format!("{rows} {effect} {written:?}")
+        let emitted: Vec<_> = emissions.iter().map(|emission| self.emission(emission, &scope)).collect();
+        format!("{rows} {effect} {written:?} {emitted:?}")
     }
 
     fn value(&mut self, value: &ValueExpr, scope: &ReadScope) -> String {

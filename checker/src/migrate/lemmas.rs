@@ -5,23 +5,23 @@ use super::legal::{all_rows, field_path, invariant};
 use super::phases::{OLD, Phases, WRITTEN, always};
 use super::renumber::Renumber;
 use super::union::Union;
-use selvedge_spec::ir::{Comparison, Expr, Root, Rule};
+use selvedge_spec::ir::{Comparison, Expr, Root, Rule, System};
 use selvedge_sql_schema::{DefaultValue, is_constraint};
 
 impl Phases<'_> {
-    /// Guesses that can help an induction, which proves each before it relies on it: the rules of both versions, and that
-    /// a computed default stays equal to its expression.
-    pub(super) fn lemmas(&self, is_listed: &dyn Fn(&Rule) -> bool) -> Vec<Rule> {
+    /// Guesses that can help an induction, which proves each before it relies on it: the rules of both versions, the
+    /// invariants that were `inferred` for the old and the new one, and that a computed default stays equal to its expression.
+    pub(super) fn lemmas(&self, is_listed: &dyn Fn(&Rule) -> bool, inferred: &[Vec<Expr>; 2]) -> Vec<Rule> {
         let Union { old, new, .. } = self.union;
         let renumber = Renumber::new(self.union);
-        let is_useful = |system, rule: &Rule| rule.within.is_empty() && !is_constraint(system, rule);
-        let mut started: Vec<Expr> =
-            new.rules.iter().filter(|it| is_useful(new, it) && !is_listed(it)).filter_map(invariant).collect();
+        let of_old = known(old, &inferred[0], &|_| false);
+        let of_new = known(new, &inferred[1], is_listed);
+
         let mut lemmas = Vec::new();
-        for claim in old.rules.iter().filter(|it| is_useful(old, it)).filter_map(invariant) {
-            let claim = renumber.expr(&claim);
+        let mut started = of_new.clone();
+        for claim in of_old.iter().map(|claim| renumber.expr(claim)) {
             lemmas.push((self.is_in([OLD]), claim.clone()));
-            if !new.rules.iter().filter_map(invariant).any(|it| it == claim) {
+            if !new.rules.iter().filter_map(invariant).any(|it| it == claim) && !started.contains(&claim) {
                 started.push(claim);
             }
         }
@@ -36,6 +36,7 @@ impl Phases<'_> {
         if self.union.has_backfill() {
             let mut written: Vec<_> = lemmas.iter().map(|(_, claim)| claim.clone()).collect();
             written.extend(new.rules.iter().filter(|it| it.within.is_empty()).filter_map(invariant));
+            written.extend(of_new);
             written.sort();
             written.dedup();
             lemmas.extend(written.into_iter().map(|claim| (self.is_in([WRITTEN]), claim)));
@@ -50,4 +51,13 @@ impl Phases<'_> {
             .map(|(index, (when, claim))| always(&format!("lemma {index}"), when, claim))
             .collect()
     }
+}
+
+/// The rules of a version that need a proof, apart from the listed ones, and its inferred invariants.
+fn known(system: &System, inferred: &[Expr], is_listed: &dyn Fn(&Rule) -> bool) -> Vec<Expr> {
+    let declared: Vec<_> = system.rules.iter().filter_map(invariant).collect();
+    let is_useful = |rule: &&Rule| rule.within.is_empty() && !is_constraint(system, rule) && !is_listed(rule);
+
+    let rules = system.rules.iter().filter(is_useful).filter_map(invariant);
+    rules.chain(inferred.iter().filter(|it| !declared.contains(it)).cloned()).collect()
 }

@@ -10,12 +10,15 @@
 //! | `backfill` | the conversion of rows while the old code runs |
 //! | `namesakes` | the old steps that a rule about one command judges |
 //! | `time` | timers, and the assumptions about them |
+//! | `senders`, `by_hand` | commands with `from` or `reads`, and rows that no command creates |
 //! | `samples`, `bounds` | the bound of a search |
 //! | `influence` | rules that the migration cannot affect |
 //! | `engine`, `lemmas`, `claim`, `rules` | the searches and the induction, and the finding for each rule |
+//! | `premises`, `old_rows` | what the findings assume of the stored rows, which the first step tests |
 
 mod backfill;
 mod bounds;
+mod by_hand;
 mod claim;
 mod conversion;
 mod engine;
@@ -23,14 +26,18 @@ mod influence;
 mod legal;
 mod lemmas;
 mod namesakes;
+mod old_rows;
 mod phases;
+mod premises;
 mod renumber;
 mod rules;
 mod samples;
+mod senders;
 mod time;
 mod union;
 
 use crate::diff::exchanged_meaning;
+use premises::Premises;
 use selvedge_engine::check::Options;
 use selvedge_engine::checklist::{Checklist, Finding};
 use selvedge_engine::declaration::{CommandError, Declaration};
@@ -44,6 +51,14 @@ const ROWS: &str = "old rows are legal in the new version";
 const OVERLAP: &str = "old and new code can run at once";
 const MEANING: &str = "stored values keep their meaning";
 const SETTLED: &str = "the triggers keep what new code writes";
+const TENANTS: &str = "tenants stay apart";
+const MESSAGES: &str = "waiting messages can be decoded";
+const WRITES: &str = "no value that is still written is lost";
+const PREMISES: &str = "the step tests what the proofs assume";
+/// The claims that are printed only if they are not established. One that is refuted ends the work.
+const STAGES: [&str; 7] = [DATA, ROWS, OVERLAP, TENANTS, MESSAGES, WRITES, PREMISES];
+/// The most tests of the first step that are printed.
+const MOST_TESTS: usize = 8;
 const EVERYWHERE: &str = "for every value and any number of rows";
 
 /// The options of `selvedge migrate`.
@@ -63,6 +78,8 @@ pub struct MigrateOptions {
     pub unproved: bool,
     /// The names of rules to leave out.
     pub skipped_rules: Vec<String>,
+    /// The names of events whose messages need not be decodable.
+    pub skipped_events: Vec<String>,
     /// The limits and the solver. With a bound, a complete search within it is enough for every rule.
     pub check: Options,
 }
@@ -78,6 +95,8 @@ pub struct JudgedMigration {
     pub is_bounded: bool,
     /// A line for each timer that is new, changed or removed.
     pub timers: Vec<String>,
+    /// The reason why the first step tests only declared rules, although a search assumes more.
+    without_inference: Option<String>,
 }
 
 /// Writes the steps from one declaration to the next, and judges them.
@@ -89,7 +108,6 @@ pub fn judge_migration(
     new: &Declaration,
     options: &MigrateOptions,
 ) -> Result<JudgedMigration, CommandError> {
-    let whole = new;
     let (old, new) = (&old.service(), &new.service());
     let request = MigrationRequest {
         options: &options.migration,
@@ -97,13 +115,15 @@ pub fn judge_migration(
         hold_back: options.hold_back,
         backfill: options.backfill,
         recomputed: &options.recomputed,
+        skipped_events: &options.skipped_events,
+        premises: &[],
     };
-    let steps = plan_migration(&old.system, &new.system, request, options.dialect)?;
+    let mut steps = plan_migration(&old.system, &new.system, request, options.dialect)?;
     let mut checklist = Checklist::default();
     let data = checklist.add(DATA);
     let rows = checklist.add(ROWS);
     let overlap = (!options.migration.offline).then(|| checklist.add(OVERLAP));
-    let mut claims = rules::RuleClaims::list(whole, options, &mut checklist)?;
+    let mut claims = rules::RuleClaims::list(new, options, &mut checklist)?;
 
     if steps.conversions.iter().any(|conversion| conversion.is_backfilled) {
         claims.add_settled(checklist.add(SETTLED));
@@ -132,9 +152,37 @@ pub fn judge_migration(
     if let Some(overlap) = overlap.filter(|_| checklist.verdict() != Verdict::Violated) {
         checklist.record(overlap, refuted_by(ProblemKind::Overlap));
     }
+
+    let has_events = !old.system.events.is_empty() || !new.system.events.is_empty();
+    for (subject, kind, applies) in [
+        (TENANTS, ProblemKind::Tenant, new.system.tenant().is_some()),
+        (MESSAGES, ProblemKind::Message, has_events),
+        (WRITES, ProblemKind::LostWrite, options.backfill),
+    ] {
+        if applies {
+            let entry = checklist.add(subject);
+            checklist.record(entry, refuted_by(kind));
+        }
+    }
+    for event in &options.skipped_events {
+        let entry = checklist.add(format!("messages of `{event}`"));
+        checklist.record(entry, Finding::LeftOut { cause: "`--skip-event` names them".to_owned() });
+    }
+
     let is_bounded = checklist.verdict() != Verdict::Violated && claims.examine(old, &steps, &mut checklist);
+    let Premises { tested, obstacles, without_inference } = claims.premises;
+    if !obstacles.is_empty() {
+        let cause = obstacles.join("\n");
+        let entry = checklist.add(PREMISES);
+        checklist.record(entry, unproved(cause.clone(), Finding::NotExamined { cause }));
+    }
+    if !tested.is_empty() {
+        let request = MigrationRequest { premises: &tested, ..request };
+        steps = plan_migration(&old.system, &new.system, request, options.dialect)?;
+    }
+
     let timers = time::changed_timers(&old.system, &new.system, options.migration.offline);
-    Ok(JudgedMigration { steps, checklist, is_bounded, timers })
+    Ok(JudgedMigration { steps, checklist, is_bounded, timers, without_inference })
 }
 
 /// Describes a column whose values would name the rows of another entity, or have another external type, after the step.
@@ -173,6 +221,11 @@ impl JudgedMigration {
             Verdict::Violated if is_refuted(OVERLAP) => {
                 "refused: old and new code cannot run at once; pass `--offline`"
             }
+            Verdict::Violated if is_refuted(TENANTS) => "refused: a row can get the data of another tenant",
+            Verdict::Violated if is_refuted(MESSAGES) => {
+                "refused: a worker cannot decode the other version's messages; see `--offline` and `--skip-event`"
+            }
+            Verdict::Violated if is_refuted(WRITES) => "refused: a write of the old code can be lost",
             Verdict::Violated if is_refuted(SETTLED) => {
                 "refused: the triggers would change what new code writes; pass `--offline`"
             }
@@ -194,12 +247,11 @@ impl JudgedMigration {
     /// Returns the problems of the rows, and the finding for each rule. Each line is indented.
     #[must_use]
     pub fn details(&self) -> String {
-        let stages = [DATA, ROWS, OVERLAP];
-        let has_ended = stages.iter().any(|stage| matches!(self.finding(stage), Some(Finding::Refuted { .. })));
+        let has_ended = STAGES.iter().any(|stage| matches!(self.finding(stage), Some(Finding::Refuted { .. })));
         let mut text = String::new();
         for entry in self.checklist.entries() {
             let (subject, detail) = (&entry.subject, entry.finding.detail());
-            let lines = match (&entry.finding, stages.contains(&subject.as_str())) {
+            let lines = match (&entry.finding, STAGES.contains(&subject.as_str())) {
                 (Finding::Established { .. }, true) => continue,
                 (Finding::NotExamined { .. }, _) if has_ended => continue,
                 (_, true) => detail.replace("\n    ", "\n  "),
@@ -211,11 +263,27 @@ impl JudgedMigration {
             };
             text.extend(lines.lines().map(|line| format!("  {line}\n")));
         }
+        if self.checklist.verdict() == Verdict::Holds {
+            text += &self.tests();
+        }
         text.extend(self.timers.iter().filter(|_| !has_ended).map(|timer| format!("  {timer}\n")));
         text.extend(self.steps.advice.iter().filter(|_| has_ended).map(|advice| format!("  help: {advice}\n")));
         text.extend(
             self.steps.held_back.iter().filter(|_| !has_ended).map(|it| format!("  refused until after.sql: {it}\n")),
         );
         text
+    }
+
+    /// Describes the tests of the first step.
+    fn tests(&self) -> String {
+        let tested = &self.steps.tested;
+        let mut lines: Vec<_> = tested.iter().take(MOST_TESTS).map(|it| format!("before.sql tests {it}")).collect();
+        if tested.len() > MOST_TESTS {
+            lines.push(format!("before.sql has {} more tests", tested.len() - MOST_TESTS));
+        }
+        if let Some(reason) = &self.without_inference {
+            lines.push(format!("before.sql tests no inferred invariant, although the search assumes them: {reason}"));
+        }
+        lines.iter().map(|line| format!("  {line}\n")).collect()
     }
 }

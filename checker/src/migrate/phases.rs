@@ -13,6 +13,7 @@
 
 use super::backfill;
 use super::bounds::BoundChoice;
+use super::by_hand;
 use super::conversion::{Conversion, constant};
 use super::legal::{all_rows, invariant, legal_row, legal_world};
 use super::namesakes::{Namesake, namesake};
@@ -71,7 +72,7 @@ pub(super) enum Purpose {
 /// The builder of a phased system.
 pub(super) struct Phases<'a> {
     pub(super) union: &'a Union<'a>,
-    purpose: Purpose,
+    pub(super) purpose: Purpose,
     old_legal: Expr,
     new_legal: Expr,
     /// The condition that no timer is too late, if only such runs count.
@@ -136,6 +137,7 @@ impl<'a> Phases<'a> {
         let tokens = source::tokens(TEMPLATE).expect("the template consists of tokens");
         let mut template = declare_model(tokens).system.expect("the template is a declaration");
         let mut system = self.union.system.clone();
+        system.commands.iter_mut().for_each(without_messages);
         let mut phase = template.entities.remove(0);
         MIGRATION.clone_into(&mut phase.name.text);
         if self.union.has_backfill() {
@@ -168,6 +170,9 @@ impl<'a> Phases<'a> {
             let is_refused = Expr::Not(self.assuming(self.is_in([OLD]), &[&self.old_legal]).into());
             command.outcomes.insert(0, guarded(closed, is_refused.clone()));
             command.outcomes.splice(..0, watches_steps.then(|| self.ending(closed, is_refused)));
+        }
+        if self.purpose == Purpose::Induction {
+            row_commands.extend(by_hand::commands(self.union, &mut system, &advance, &self.is_in([BOTH, NEW])));
         }
         system.commands.push(advance);
         system.commands.append(&mut row_commands);
@@ -358,6 +363,22 @@ pub(super) fn always(name: &str, when: Expr, claim: Expr) -> Rule {
     let name = Name { text: name.to_owned(), at: SpanId::default() };
     let body = RuleBody::World(Expr::Implies(when.into(), claim.into()));
     Rule { name, docs: String::new(), kind: RuleKind::Always, within: Vec::new(), body }
+}
+
+/// Removes events and errors, which no rule reads, and lets anybody send the command.
+fn without_messages(command: &mut Command) {
+    command.from = None;
+    command.reads.clear();
+    // An actor matters only for its clock.
+    command.actor = command.actor.filter(|_| command.reads_clock());
+    for outcome in &mut command.outcomes {
+        if outcome.is_rejection() {
+            outcome.effect = Effect::Keep;
+        }
+        outcome.emits = None;
+        outcome.more_emits.clear();
+        outcome.also.iter_mut().for_each(|also| also.emits.clear());
+    }
 }
 
 fn guarded(outcome: &Outcome, guard: Expr) -> Outcome {

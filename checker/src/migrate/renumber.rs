@@ -3,8 +3,8 @@
 use super::union::{EntityPlace, Union};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{
-    ActorId, Assignment, Command, CommandId, Effect, Elements, EntityId, Expr, Field, FieldId, ListQuery, Literal,
-    Lookup, MoveId, Path, Root, Rows, RuleBody, Slot, Step, Target, Type, TypeId, TypeKind, ValueExpr,
+    ActorId, Assignment, Command, CommandId, Effect, Elements, Emission, EntityId, Expr, Field, FieldId, ListQuery,
+    Literal, Lookup, MoveId, Path, Root, Rows, RuleBody, Slot, Step, Target, Type, TypeId, TypeKind, ValueExpr,
 };
 use selvedge_spec::storage::record_fields;
 
@@ -221,18 +221,24 @@ impl<'a> Renumber<'a> {
         clears.iter_mut().for_each(|field| *field = place.fields[field.0]);
     }
 
-    /// Rewrites a command, except for its events and errors.
+    fn emission(&self, emission: &mut Emission) {
+        emission.payload.iter_mut().for_each(|value| *value = self.value(value));
+    }
+
+    /// Rewrites a command, except for its errors and the ids of its events.
     pub(super) fn command(&self, command: &'a Command) -> Command {
         let scope = Self { entity: command.entity, inputs: &command.inputs, ..self.clone() };
         let mut own = Command { entity: self.place(command.entity).id, ..command.clone() };
         own.actor = command.actor.map(|actor| ActorId(self.union.new.actors.len() + actor.0));
         own.inputs.iter_mut().for_each(|input| input.ty = self.ty(&input.ty));
+        own.reads.iter_mut().for_each(|(_, field)| *field = self.place(command.entity).fields[field.0]);
         if let Some(due) = &mut own.due {
             (due.instant, due.condition) = (scope.expr(&due.instant), scope.expr(&due.condition));
         }
         for outcome in &mut own.outcomes {
             outcome.guard = outcome.guard.as_ref().map(|guard| scope.expr(guard));
             scope.change(command.entity, &mut outcome.effect, &mut outcome.sets, &mut outcome.clears);
+            outcome.emits.iter_mut().chain(&mut outcome.more_emits).for_each(|it| scope.emission(it));
             for also in &mut outcome.also {
                 let entity = also.entity();
                 let (inner, target) = match &also.target {
@@ -244,6 +250,7 @@ impl<'a> Renumber<'a> {
                     }
                 };
                 inner.change(entity, &mut also.effect, &mut also.sets, &mut also.clears);
+                also.emits.iter_mut().for_each(|it| inner.emission(it));
                 also.target = target;
             }
         }

@@ -15,12 +15,14 @@ use super::engine::{Engine, SearchExtent};
 use super::influence::{Cone, is_unaffected, keeps_resettable};
 use super::namesakes::namesake;
 use super::phases::{Phases, Purpose};
+use super::premises::Premises;
+use super::senders::{outside_conversions, sender_in};
 use super::union::Union;
 use super::{MigrateOptions, everywhere};
 use selvedge_engine::checklist::{Checklist, EntryId, Finding};
 use selvedge_engine::declaration::{CommandError, Declaration};
-use selvedge_engine::unbounded::Induction;
-use selvedge_spec::ir::RuleKind;
+use selvedge_engine::unbounded::{Induction, Inference, Proofs};
+use selvedge_spec::ir::{RuleKind, System};
 use selvedge_sql_schema::{Dialect, Migration, is_constraint};
 use std::time::Instant;
 
@@ -35,12 +37,15 @@ const MOST_ROWS: usize = 4;
 
 /// The entries of a checklist that need both versions as one system.
 pub(super) struct RuleClaims<'a> {
+    /// The service of the new version.
     new: &'a Declaration,
     options: &'a MigrateOptions,
     default_bound: Option<usize>,
     all: Vec<RuleClaim<'a>>,
     /// The problems that [`ClaimSubject::LegalRows`] takes over.
     undecided_rows: String,
+    /// What the findings assume of the stored rows.
+    pub(super) premises: Premises,
 }
 
 impl<'a> RuleClaims<'a> {
@@ -53,8 +58,9 @@ impl<'a> RuleClaims<'a> {
         let (system, chosen) = (&new.system, options.check.bound.as_deref());
         let default_bound =
             (chosen.is_some() || !system.bounds.is_empty()).then(|| new.bound(chosen)).transpose()?.map(|it| it.0);
-        let mut own = Self { new, options, default_bound, all: Vec::new(), undecided_rows: String::new() };
-        for rule in &system.rules {
+        let (all, undecided_rows, premises) = Default::default();
+        let mut own = Self { new, options, default_bound, all, undecided_rows, premises };
+        for rule in &system.as_declared().rules {
             own.add(checklist.add(format!("rule `{}`", rule.name)), ClaimSubject::Rule(rule));
         }
         if system.entities.iter().any(|entity| entity.is_resettable) {
@@ -87,9 +93,12 @@ impl<'a> RuleClaims<'a> {
             searched: None,
             is_search_complete: false,
             doubt: None,
+            is_outside: false,
+            sender: None,
             obstacle: None,
         };
         if let ClaimSubject::Rule(rule) = subject {
+            claim.is_outside = self.new.system.outside_rules().any(|it| it.name.text == rule.name.text);
             if matches!(rule.kind, RuleKind::Reach | RuleKind::Hazard) {
                 let scope = "as in a new database, because a migration takes no run away".to_owned();
                 claim.finding = Some(Finding::Established { scope });
@@ -112,13 +121,14 @@ impl<'a> RuleClaims<'a> {
                 let engine =
                     Engine { union: &union, new: self.new, options: &self.options.check, started: Instant::now() };
                 self.decide(&engine);
+                self.add_premises_of_searches(&engine);
             }
             Err(reason) => self.all.iter_mut().for_each(|claim| claim.obstacle = Some(reason.clone())),
         }
         let mut is_bounded = false;
         for claim in &self.all {
-            let within = claim.searched.filter(|bound| claim.finding.is_none() && self.suffices(claim, *bound));
-            let within = within.map(|bound| format!("holds within {}", bound.describe(&self.new.system)));
+            let within =
+                self.sufficient_search(claim).map(|bound| format!("holds within {}", bound.describe(&self.new.system)));
             is_bounded |= within.is_some();
             let finding = claim.finding.clone().or(within.map(|scope| Finding::Established { scope }));
             let is_accepted = |it: &Finding| {
@@ -134,7 +144,8 @@ impl<'a> RuleClaims<'a> {
     }
 
     fn decide(&mut self, engine: &Engine<'_>) {
-        for claim in self.all.iter_mut().filter(|claim| claim.finding.is_none()) {
+        for claim in self.all.iter_mut().filter(|claim| claim.finding.is_none() && !claim.is_outside) {
+            claim.sender = sender_in(engine.union, &cone_of(engine.union, &[claim]));
             claim.finding = match claim.subject {
                 ClaimSubject::Rule(rule) if backfill::reads_converted_columns(engine.union, rule) => {
                     let cause = "it judges steps, and reads what the backfill converts; pass `--offline`".to_owned();
@@ -152,15 +163,7 @@ impl<'a> RuleClaims<'a> {
         self.search(engine, SearchExtent { bound: first, worlds: Some(FIRST_WORLDS), numbers: &[] }, &|it| {
             it.bound == default_bound
         });
-        for claim in self.all.iter_mut().filter(|claim| claim.finding.is_none()) {
-            let is_unaffected = match claim.subject {
-                ClaimSubject::Rule(rule) => is_unaffected(engine.union, rule),
-                ClaimSubject::Resettable => keeps_resettable(engine.union),
-                ClaimSubject::LegalRows | ClaimSubject::Settled => false,
-            };
-            let scope = "as in the old version, because the migration changes nothing that it depends on".to_owned();
-            claim.finding = is_unaffected.then_some(Finding::Established { scope });
-        }
+        self.keep_unaffected(engine.union);
         let numbers = self.prove(engine);
         // The declared values are often the only ones with which a run makes progress, so other values judge only safety.
         let is_sampled = |it: &RuleClaim<'_>| it.wants_proof() || it.bound.is_none();
@@ -176,6 +179,33 @@ impl<'a> RuleClaims<'a> {
             let bound = BoundChoice::Declared(index);
             let is_due = |it: &RuleClaim<'_>| it.bound == Some(index) && it.searched != Some(bound);
             self.search(engine, SearchExtent { bound, worlds: None, numbers: &[] }, &is_due);
+        }
+    }
+
+    /// Establishes the claims that the migration cannot affect.
+    fn keep_unaffected(&mut self, services: &Union<'_>) {
+        // A message can leave the service, and its answer come back.
+        let whole = [services.old, services.new].map(System::as_declared);
+        let conversions = [services.conversions, &outside_conversions(whole)].concat();
+        let Ok(union) = Union::new(whole, &conversions, self.options) else { return };
+
+        for claim in self.all.iter_mut().filter(|claim| claim.finding.is_none()) {
+            let is_unaffected = match claim.subject {
+                ClaimSubject::Rule(rule) => is_unaffected(&union, rule),
+                ClaimSubject::Resettable => keeps_resettable(&union),
+                ClaimSubject::LegalRows | ClaimSubject::Settled => false,
+            };
+            let scope = "as in the old version, because the migration changes nothing that it depends on".to_owned();
+            claim.finding = is_unaffected.then_some(Finding::Established { scope });
+        }
+    }
+
+    fn add_premises_of_searches(&mut self, engine: &Engine<'_>) {
+        let is_refuted = |claim: &RuleClaim<'_>| matches!(claim.finding, Some(Finding::Refuted { .. }));
+        let searched: Vec<_> = self.all.iter().filter(|claim| self.sufficient_search(claim).is_some()).collect();
+        if !searched.is_empty() && !self.all.iter().any(is_refuted) {
+            let cone = cone_of(engine.union, &searched);
+            self.premises.add_search(engine, &cone);
         }
     }
 
@@ -199,17 +229,29 @@ impl<'a> RuleClaims<'a> {
             return Vec::new();
         }
         let phases = Phases::new(engine.union, Purpose::Induction);
-        let mut rules: Vec<_> = open.iter().filter_map(|claim| claim.phased(&phases)).collect();
-        rules.extend(phases.lemmas(&|rule| open.iter().any(|claim| claim.name() == rule.name.text)));
-        let results = engine.induction(&phases, rules);
-        let has_first_rows = engine.union.old.bounds.first().is_some_and(|bound| !bound.start.is_empty());
+        let goals: Vec<_> = open.iter().filter_map(|claim| claim.phased(&phases)).collect();
+        let attempt = |inferred: [Vec<_>; 2], inference| {
+            let lemmas = phases.lemmas(&|rule| open.iter().any(|claim| claim.name() == rule.name.text), &inferred);
+            engine.induction(&phases, &goals, lemmas, inference)
+        };
+
+        // Each attempt costs more than the one before. A limit that ends it leaves the earlier proofs.
+        let mut proofs = attempt(Default::default(), Inference::None);
+        let has_failed = |proofs: &Result<Proofs, _>| proofs.as_ref().is_ok_and(|it| count_proved(it) < goals.len());
+        let mut inferred = None;
+        for inference in [Inference::None, Inference::Plain] {
+            if has_failed(&proofs) {
+                let versions = [engine.union.old, engine.union.new];
+                let inferred = inferred.get_or_insert_with(|| versions.map(|it| engine.inferred_invariants(it)));
+                let next = attempt(inferred.clone(), inference).into_iter();
+                proofs = proofs.map(|known| [known].into_iter().chain(next).max_by_key(count_proved).expect("one"));
+            }
+        }
+        proofs.iter().for_each(|proofs| self.premises.add_proof(engine.union, &proofs.invariants));
+
         let mut hints = Vec::new();
         for (index, claim) in open.iter_mut().enumerate() {
-            match results.as_ref().map(|results| &results[index]) {
-                Ok(Induction::Proved) if has_first_rows => {
-                    let scope = format!("{}, from the first rows of the old version", everywhere().detail());
-                    claim.finding = Some(Finding::Established { scope });
-                }
+            match proofs.as_ref().map(|proofs| &proofs.rules[index]) {
                 Ok(Induction::Proved) => claim.finding = Some(everywhere()),
                 Ok(Induction::Failed { numbers, reason }) => {
                     let usual = "induction does not prove it; a rule about the old rows may help";
@@ -230,20 +272,15 @@ impl<'a> RuleClaims<'a> {
     /// Searches for paths that refute some open claims.
     fn search(&mut self, engine: &Engine<'_>, search: SearchExtent<'_>, is_due: &dyn Fn(&RuleClaim<'_>) -> bool) {
         for purpose in [Purpose::Safety, Purpose::Runs] {
-            let due = self.all.iter_mut().filter(|it| it.finding.is_none() && it.purpose() == purpose && is_due(it));
+            let due = self
+                .all
+                .iter_mut()
+                .filter(|it| it.can_be_searched(engine.union) && it.purpose() == purpose && is_due(it));
             let due: Vec<_> = due.collect();
             if due.is_empty() {
                 continue;
             }
-            let mut cone = Cone::new(engine.union);
-            for claim in &due {
-                match claim.subject {
-                    ClaimSubject::Rule(rule) => cone.add_rule(rule),
-                    ClaimSubject::Resettable | ClaimSubject::LegalRows | ClaimSubject::Settled => cone.add_everything(),
-                }
-            }
-            cone.add_conversions();
-            cone.close();
+            let cone = cone_of(engine.union, &due.iter().map(|claim| &**claim).collect::<Vec<_>>());
             let run = |phases: Phases<'_>| match engine.stop() {
                 Some(stop) => Err(stop.reason().to_owned()),
                 None => engine.search(&phases, due.iter().filter_map(|it| it.phased(&phases)).collect(), &cone, search),
@@ -265,13 +302,15 @@ impl<'a> RuleClaims<'a> {
         }
     }
 
-    /// Returns true if a complete search within a bound establishes a claim.
-    fn suffices(&self, claim: &RuleClaim<'_>, bound: BoundChoice) -> bool {
-        match (claim.subject, bound) {
+    /// The bound whose complete search establishes a claim that has no other finding.
+    fn sufficient_search(&self, claim: &RuleClaim<'_>) -> Option<BoundChoice> {
+        let bound = claim.searched.filter(|_| claim.finding.is_none())?;
+        let suffices = match (claim.subject, bound) {
             (ClaimSubject::LegalRows, _) => false,
             (_, BoundChoice::Small(_)) => claim.bound.is_none() && claim.purpose() == Purpose::Runs,
             _ => !claim.wants_proof() || self.options.check.bound.is_some(),
-        }
+        };
+        suffices.then_some(bound)
     }
 
     fn without_verdict(&self, claim: &RuleClaim<'_>) -> Finding {
@@ -280,6 +319,13 @@ impl<'a> RuleClaims<'a> {
         let is_done = claim.bound.is_none() && searched.is_some();
         let mut reasons: Vec<_> = searched.into_iter().chain(claim.doubt.clone()).collect();
         reasons.extend(claim.obstacle.clone().filter(|reason| !is_done && !reasons.contains(reason)));
+        reasons.extend(claim.sender.as_ref().map(|name| {
+            format!("it depends on `{name}`, whose messages and reads no search follows across a migration")
+        }));
+        if claim.is_outside {
+            reasons
+                .push("it is about outside items, and the migration changes something that it depends on".to_owned());
+        }
         // With a backfill, `SQLite` gets the new constraints only in the second step.
         let has_constraints = !self.options.backfill || self.options.dialect == Dialect::Postgres;
         let cause = match claim.subject {
@@ -293,4 +339,17 @@ impl<'a> RuleClaims<'a> {
         };
         if self.options.unproved { Finding::LeftOut { cause } } else { Finding::NotExamined { cause } }
     }
+}
+
+/// All on which some claims depend, the step included.
+fn cone_of<'a>(union: &'a Union<'a>, claims: &[&RuleClaim<'_>]) -> Cone<'a> {
+    let mut cone = Cone::new(union);
+    claims.iter().for_each(|claim| claim.add_to(&mut cone));
+    cone.add_conversions();
+    cone.close();
+    cone
+}
+
+fn count_proved(proofs: &Proofs) -> usize {
+    proofs.rules.iter().filter(|result| **result == Induction::Proved).count()
 }

@@ -12,7 +12,7 @@ use selvedge_spec::print::Printer;
 
 impl<'a> Union<'a> {
     /// The bounds of the new and the old version whose assumptions about time apply.
-    fn assuming_bounds(&self, choice: BoundChoice) -> [Option<&'a Bound>; 2] {
+    pub(super) fn assuming_bounds(&self, choice: BoundChoice) -> [Option<&'a Bound>; 2] {
         let named = |system: &'a System, name: Option<&str>| {
             system.bounds.iter().find(|bound| Some(bound.name.as_str()) == name).or(system.bounds.first())
         };
@@ -39,15 +39,16 @@ impl<'a> Union<'a> {
         self.timers.iter().filter_map(|(index, due)| Some((*index, due, delay(*index)?))).collect()
     }
 
-    /// Describes what the bounds of its version assume about a command that reads the clock.
+    /// Describes what the bounds of its version assume about a command that reads the clock or delivers messages.
     pub(super) fn timing(&self, index: usize) -> String {
         let (version, command) = self.declared(index);
         let own = index.checked_sub(self.new.commands.len()).unwrap_or(index);
-        let bounds = version.bounds.iter().filter(|_| command.reads_clock());
+        let is_timed = command.reads_clock() || command.from.is_some();
+        let bounds = version.bounds.iter().filter(|_| is_timed);
         let skew = |bound: &Bound| command.actor.map_or(0, |actor| bound.skew[actor.0]);
         let mut assumed: Vec<_> = bounds.map(|bound| (bound.delay[own], skew(bound))).collect();
         // Without a bound nothing is assumed.
-        assumed.extend((assumed.is_empty() && command.reads_clock()).then_some((None, 0)));
+        assumed.extend((assumed.is_empty() && is_timed).then_some((None, 0)));
         assumed.sort_unstable();
         assumed.dedup();
         format!("{} {assumed:?}", command.due.is_some())

@@ -6,7 +6,7 @@
 use super::MigrateOptions;
 use super::renumber::Renumber;
 use selvedge_spec::ir::{
-    Command, Due, Effect, Entity, EntityId, Field, FieldId, IntRange, Name, StateId, System, Type, TypeId, TypeKind,
+    Command, Due, Entity, EntityId, Field, FieldId, IntRange, Name, StateId, System, Type, TypeId, TypeKind,
 };
 use selvedge_sql_schema::{DefaultValue, RowConversion};
 
@@ -17,7 +17,7 @@ pub(super) struct Union<'a> {
     pub(super) options: &'a MigrateOptions,
     pub(super) offline: bool,
     /// The union. The old commands follow the new ones. So do the actors. It has no events, errors, views, bounds,
-    /// rules or timers.
+    /// rules or timers: a command refers to the events and errors of its own version.
     pub(super) system: System,
     /// The timers of both versions, each with the index of its command.
     pub(super) timers: Vec<(usize, Due)>,
@@ -48,17 +48,8 @@ impl<'a> Union<'a> {
         conversions: &'a [RowConversion],
         options: &'a MigrateOptions,
     ) -> Result<Self, String> {
-        if let Some(command) = old.as_declared().command_with_sender().or(new.as_declared().command_with_sender()) {
-            let name = &command.name;
-            return Err(format!(
-                "`{name}` is outside or has `from` or `reads`, which the search over two versions cannot follow"
-            ));
-        }
-        if old.as_declared().boundary.or(new.as_declared().boundary).is_some() {
-            return Err("the search over two versions cannot follow `outside` items".to_owned());
-        }
         let offline = options.migration.offline;
-        let mut system = new.clone();
+        let mut system = System { declared: None, boundary: None, ..new.clone() };
         (system.events, system.errors, system.views, system.bounds, system.rules, system.exemptions) =
             Default::default();
         let copies = (0..old.types.len()).map(|index| TypePlace { id: TypeId(new.types.len() + index), members: None });
@@ -77,7 +68,6 @@ impl<'a> Union<'a> {
         }
         union.copy_old_items();
         for (index, command) in union.system.commands.iter_mut().enumerate() {
-            without_messages(command);
             union.timers.extend(command.due.take().map(|due| (index, due)));
         }
         Ok(union)
@@ -285,20 +275,6 @@ pub(super) fn as_old(name: &Name) -> Name {
 
 fn as_old_field(field: &Field) -> Field {
     Field { name: as_old(&field.name), wire: format!("old {}", field.wire), ..field.clone() }
-}
-
-/// Removes events and errors, which no rule reads.
-fn without_messages(command: &mut Command) {
-    // An actor matters only for its clock.
-    command.actor = command.actor.filter(|_| command.reads_clock());
-    for outcome in &mut command.outcomes {
-        if outcome.is_rejection() {
-            outcome.effect = Effect::Keep;
-        }
-        outcome.emits = None;
-        outcome.more_emits.clear();
-        outcome.also.iter_mut().for_each(|also| also.emits.clear());
-    }
 }
 
 /// The range of an integer type.

@@ -37,6 +37,7 @@ fn options(words: &[impl AsRef<str>]) -> MigrateOptions {
         recomputed: given("recompute"),
         unproved: has("unproved"),
         skipped_rules: given("skip"),
+        skipped_events: given("leave out event"),
         check,
     }
 }

@@ -1,9 +1,9 @@
 //! The step that adopts existing tables: it checks their columns and rows, and adds what Selvedge needs. It writes no row
 //! of these tables.
 
-use crate::audit::{Checks, Script, union};
+use crate::audit::{Checks, Script, refusal, union};
 use crate::ddl;
-use crate::dialect::{Dialect, name, sqlite_failure, text, texts};
+use crate::dialect::{Dialect, name, text, texts};
 use crate::table::{Table, tables};
 use selvedge_spec::export::Unexportable;
 use selvedge_spec::ir::{SqlType, System};
@@ -53,7 +53,7 @@ pub fn adoption(system: &System, created: &[String], dialect: Dialect) -> Result
         text(system.name.as_str())
     );
     sql.extend(adopted.iter().map(|table| mismatches(table, dialect)));
-    sql += &refuse("the tables do not fit the declaration", dialect);
+    sql += &refusal("nothing was adopted, because the tables do not fit the declaration", dialect);
     sql.extend(new.iter().map(|table| ddl::create_table(table, dialect)));
     // The indexes come first, because the rules that relate rows need them.
     sql.extend(adopted.iter().flat_map(|it| it.set_columns().into_iter().map(|column| ddl::create_index(it, &column))));
@@ -62,7 +62,10 @@ pub fn adoption(system: &System, created: &[String], dialect: Dialect) -> Result
          {}\n) AS illegal LIMIT {MOST_ROWS};\n",
         union(&queries)
     );
-    sql += &refuse("stored rows are illegal; the query of `selvedge export audit` lists all", dialect);
+    sql += &refusal(
+        "nothing was adopted, because stored rows are illegal; the query of `selvedge export audit` lists all",
+        dialect,
+    );
     sql += dialect.choose("DROP TABLE selvedge_problems;\n", "");
     sql.extend(adopted.iter().map(|table| ddl::create_trigger(table, &table.moves(), dialect)));
     sql += &ddl::accept_version(system);
@@ -82,21 +85,6 @@ fn add_checks(table: &Table<'_>, dialect: Dialect) -> String {
     }
     let checks = ddl::checks(table, dialect).into_iter().map(|(_, check)| format!("\n    ADD {check} NOT VALID"));
     format!("ALTER TABLE {}{};\n", name(&table.name), checks.collect::<Vec<_>>().join(","))
-}
-
-/// Fails with all problems so far, if there are any.
-fn refuse(reason: &str, dialect: Dialect) -> String {
-    let join = dialect.choose("string_agg", "group_concat");
-    let start = dialect.choose("chr(10) || '  '", "char(10) || '  '");
-    let message = format!("'nothing was adopted, because {reason}:' || {start} || {join}(problem, {start})");
-    let query = format!("SELECT {message} AS message FROM selvedge_problems");
-    dialect.choose(
-        format!(
-            "DO $$ DECLARE refusal text := ({query}); BEGIN\n    \
-             IF refusal IS NOT NULL THEN RAISE '%', refusal USING ERRCODE = 'check_violation'; END IF;\nEND $$;\n"
-        ),
-        format!("SELECT {} FROM ({query}) WHERE message IS NOT NULL;\n", sqlite_failure("message")),
-    )
 }
 
 /// Records each way in which a table differs from its mapping, or would refuse the rows that commands write.

@@ -23,6 +23,8 @@ pub use adoption::adoption;
 pub use audit::{Script, audit};
 pub use ddl::schema;
 pub use dialect::Dialect;
+#[doc(hidden)]
+pub use migration::Premise;
 pub use migration::{
     DefaultValue, FieldDefault, Migration, MigrationOptions, MigrationRequest, Problem, ProblemKind, RowConversion,
     StateSplit, is_constraint, migration, plan_migration,

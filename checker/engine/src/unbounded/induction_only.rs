@@ -1,10 +1,11 @@
 //! Induction without the searches, for callers that search in their own way.
 
 use super::{UnboundedCheck, with_check};
-use crate::declaration::Declaration;
+use crate::declaration::{CommandError, Declaration};
 use crate::options::Options;
 use crate::rules::RuleId;
 use crate::subject::{Interpreted, Opaque};
+use selvedge_spec::ir::{Expr, Name, Rule, RuleBody, RuleKind, SpanId};
 use std::sync::Arc;
 
 /// The result of an induction for one rule.
@@ -27,17 +28,95 @@ pub enum Induction {
 /// # Errors
 /// If the solver is missing or fails, or a limit ends the work. Nothing is proved then.
 pub fn prove_by_induction(declaration: &Declaration, options: &Options) -> Result<Vec<Induction>, String> {
-    let interpreter =
-        |system: &Arc<_>, commands: &[_]| Ok(Opaque::new(Interpreted::new(Arc::clone(system), commands.into())));
-    with_check(declaration, options, &interpreter, results).unwrap_or_else(|refusal| {
+    let task = ProofTask { inference: Inference::Plain, is_goal: &|_| true, is_costly: &|_| false };
+    prove_with_invariants(declaration, options, task).map(|proofs| proofs.rules)
+}
+
+/// The guesses that an induction may try.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Inference {
+    /// None.
+    None,
+    /// The plain ones. A rule that they leave open is often false.
+    Plain,
+    /// All that `selvedge check` tries.
+    Wide,
+}
+
+/// The wishes of a caller that needs to know on what the proofs rest.
+#[derive(Clone, Copy)]
+#[expect(missing_debug_implementations, reason = "it consists of functions")]
+pub struct ProofTask<'a> {
+    /// The guesses.
+    pub inference: Inference,
+    /// True for the rules whose proofs matter. The others are lemmas.
+    pub is_goal: &'a dyn Fn(&Rule) -> bool,
+    /// True for the invariants that the proofs should do without where they can.
+    pub is_costly: &'a dyn Fn(&Expr) -> bool,
+}
+
+/// The results of an induction.
+#[derive(Clone, Debug)]
+pub struct Proofs {
+    /// The result for each declared rule.
+    pub rules: Vec<Induction>,
+    /// Conditions that every step keeps true together. The proved goals hold from each world on that satisfies them and
+    /// has its types and facts.
+    pub invariants: Vec<Expr>,
+}
+
+/// Does the same as [`prove_by_induction`], and also returns the invariants of the proofs.
+///
+/// # Errors
+/// As [`prove_by_induction`].
+pub fn prove_with_invariants(
+    declaration: &Declaration,
+    options: &Options,
+    task: ProofTask<'_>,
+) -> Result<Proofs, String> {
+    with_interpreter(declaration, options, |check| proofs(check, task)).unwrap_or_else(|refusal| {
         let failed = Induction::Failed { reason: refusal.message, numbers: Vec::new() };
-        Ok(vec![failed; declaration.system.rules.len()])
+        Ok(Proofs { rules: vec![failed; declaration.system.rules.len()], invariants: Vec::new() })
     })
 }
 
-fn results(mut check: UnboundedCheck<'_>) -> Result<Vec<Induction>, String> {
-    check.has_report = false;
-    let hints = check.prove_alone()?;
+/// Returns the wanted rules and plain guesses that induction proves, whether or not a rule needs them.
+///
+/// # Errors
+/// As [`prove_by_induction`], and if the induction refuses the declaration.
+pub fn all_invariants(
+    declaration: &Declaration,
+    options: &Options,
+    is_wanted: &dyn Fn(&Expr) -> bool,
+) -> Result<Vec<Expr>, String> {
+    // The inference works only for a rule that is open, and this one is so until the end.
+    let name = Name { text: "any world".to_owned(), at: SpanId::default() };
+    let body = RuleBody::World(Expr::All(Vec::new()));
+    let mut system = (*declaration.system).clone();
+    system.rules.retain(|rule| matches!(rule.body, RuleBody::World(_)));
+    system.rules.push(Rule { name, docs: String::new(), kind: RuleKind::Always, within: Vec::new(), body });
+    let mut own = declaration.clone();
+    own.system = Arc::new(system);
+
+    let work = |mut check: UnboundedCheck<'_>| check.prove_guesses(is_wanted).map(|()| check.invariants);
+    with_interpreter(&own, options, work).map_err(|refusal| refusal.message)?
+}
+
+fn with_interpreter<T>(
+    declaration: &Declaration,
+    options: &Options,
+    work: impl FnOnce(UnboundedCheck<'_>) -> T,
+) -> Result<T, CommandError> {
+    let interpreter =
+        |system: &Arc<_>, commands: &[_]| Ok(Opaque::new(Interpreted::new(Arc::clone(system), commands.into())));
+    with_check(declaration, options, &interpreter, |mut check| {
+        check.has_report = false;
+        work(check)
+    })
+}
+
+fn proofs(mut check: UnboundedCheck<'_>, task: ProofTask<'_>) -> Result<Proofs, String> {
+    let hints = check.prove_alone(task.inference)?;
     let result = |rule: usize| {
         let evidence = &check.evidence[RuleId::declared(rule).0];
         if evidence.is_proof() {
@@ -47,5 +126,14 @@ fn results(mut check: UnboundedCheck<'_>) -> Result<Vec<Induction>, String> {
         let numbers = numbers.filter_map(|number| i64::try_from(*number).ok()).collect();
         Induction::Failed { reason: evidence.describe(), numbers }
     };
-    Ok((0..check.places.system.rules.len()).map(result).collect())
+    let rules: Vec<_> = (0..check.places.system.rules.len()).map(result).collect();
+
+    let mut results = check.places.system.rules.iter().zip(&rules);
+    if results.any(|(rule, result)| (task.is_goal)(rule) && *result == Induction::Proved) {
+        // If a limit ends this, the proofs stand with all their invariants.
+        let _ = check.reduce_invariants(task.is_goal, task.is_costly);
+    } else {
+        check.invariants.clear();
+    }
+    Ok(Proofs { rules, invariants: check.invariants })
 }

@@ -65,6 +65,9 @@ use std::time::Instant;
 
 #[cfg(feature = "solver")]
 pub use induction_only::{Induction, prove_by_induction};
+#[cfg(feature = "solver")]
+#[doc(hidden)]
+pub use induction_only::{Inference, ProofTask, Proofs, all_invariants, prove_with_invariants};
 
 const NEEDS_BOUND: &str = "\n  help: declare a bound for the paths; `--unbounded` then proves rules beyond it";
 
@@ -91,6 +94,9 @@ struct UnboundedCheck<'a> {
     /// False if the caller takes only the results of the induction.
     #[cfg(feature = "solver")]
     has_report: bool,
+    /// The conditions about worlds that the inductions have assumed and proved.
+    #[cfg(feature = "solver")]
+    invariants: Vec<selvedge_spec::ir::Expr>,
     /// True if the declaration has sets or operations on lists. Random runs then take the place of most searches.
     uses_elements: bool,
     /// True if the declaration computes with time. Zones within the bound then take the place of all searches.
@@ -164,6 +170,8 @@ fn with_check<T>(
         report: UnboundedReport::default(),
         #[cfg(feature = "solver")]
         has_report: true,
+        #[cfg(feature = "solver")]
+        invariants: Vec::new(),
         uses_elements: lists::uses_elements(system),
         uses_time: system.uses_time(),
         bounded: None,

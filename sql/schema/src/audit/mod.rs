@@ -6,7 +6,7 @@
 mod rules;
 mod types;
 
-use crate::dialect::{Dialect, name, text};
+use crate::dialect::{Dialect, name, sqlite_failure, text};
 use crate::query::{Row, Translator};
 use crate::searched::canonical_record;
 use crate::table::{Table, tables};
@@ -149,7 +149,7 @@ fn select_rows(row: &Row<'_>, problem: &str) -> String {
     format!("{}\n    FROM {}", select(&text(row.table.entity.name.as_str()), &row.key(), problem), row.source())
 }
 
-fn select(entity: &str, key: &str, problem: &str) -> String {
+pub(crate) fn select(entity: &str, key: &str, problem: &str) -> String {
     format!("SELECT CAST({entity} AS text) AS entity, CAST({key} AS text) AS key, {problem} AS problem")
 }
 
@@ -163,4 +163,19 @@ pub(crate) fn union(queries: &[String]) -> String {
             union(&parts.collect::<Vec<_>>())
         }
     }
+}
+
+/// The statement that fails with a headline and the rows of the table `selvedge_problems`, if that has any.
+pub(crate) fn refusal(headline: &str, dialect: Dialect) -> String {
+    let join = dialect.choose("string_agg", "group_concat");
+    let start = dialect.choose("chr(10) || '  '", "char(10) || '  '");
+    let message = format!("'{headline}:' || {start} || {join}(problem, {start})");
+    let query = format!("SELECT {message} AS message FROM selvedge_problems");
+    dialect.choose(
+        format!(
+            "DO $$ DECLARE refusal text := ({query}); BEGIN\n    \
+             IF refusal IS NOT NULL THEN RAISE '%', refusal USING ERRCODE = 'check_violation'; END IF;\nEND $$;\n"
+        ),
+        format!("SELECT {} FROM ({query}) WHERE message IS NOT NULL;\n", sqlite_failure("message")),
+    )
 }

@@ -7,7 +7,7 @@ use selvedge_spec::ir::Expr;
 
 impl Translator<'_> {
     /// The queries that list `problem` if a condition has the value `truth`: with the rows that show it, if there are any.
-    pub(super) fn witnesses(&self, condition: &Expr, truth: bool, problem: &str) -> Translated<Vec<String>> {
+    pub(crate) fn witnesses(&self, condition: &Expr, truth: bool, problem: &str) -> Translated<Vec<String>> {
         let scope = Scope::new(self);
         Ok(vec![match (condition, truth) {
             (Expr::Not(inner), _) => return self.witnesses(inner, !truth, problem),

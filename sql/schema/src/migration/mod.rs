@@ -4,24 +4,31 @@ mod backfill;
 mod converted;
 mod data;
 mod mapping;
+mod messages;
 mod option_values;
+mod premises;
 mod proof;
 mod rows;
 mod steps;
 mod storage;
+mod tenants;
 mod values;
 
+pub use premises::Premise;
 pub use rows::{DefaultValue, FieldDefault, RowConversion, StateSplit};
 
 use crate::ddl::version;
 use crate::dialect::Dialect;
-use crate::table::{tables, unenforced};
+use crate::table::{Table, tables, unenforced};
 use mapping::Mapping;
+use messages::Messages;
+use premises::DataTests;
 use selvedge_spec::export::Unexportable;
 use selvedge_spec::ir::{Rule, System};
 use selvedge_spec::print::Printer;
 use serde_json::Value;
 use std::fmt;
+use tenants::Isolation;
 
 /// The intentions that two declarations do not show. They have the syntax of `selvedge migrate`.
 #[derive(Clone, Debug, Default)]
@@ -52,13 +59,26 @@ pub struct MigrationRequest<'a> {
     pub backfill: bool,
     /// `Entity.field`: new fields that the triggers keep equal to their defaults, instead of filling them once.
     pub recomputed: &'a [String],
+    /// The events whose messages need not be decodable.
+    pub skipped_events: &'a [String],
+    /// Conditions on the old rows that the first step tests. Old commands must keep them true.
+    #[doc(hidden)]
+    pub premises: &'a [Premise],
 }
 
 impl<'a> MigrationRequest<'a> {
     /// A request with nothing but the options.
     #[must_use]
     pub fn new(options: &'a MigrationOptions) -> Self {
-        Self { options, old_text: None, hold_back: false, backfill: false, recomputed: &[] }
+        Self {
+            options,
+            old_text: None,
+            hold_back: false,
+            backfill: false,
+            recomputed: &[],
+            skipped_events: &[],
+            premises: &[],
+        }
     }
 }
 
@@ -81,6 +101,8 @@ pub struct Migration {
     pub conversions: Vec<RowConversion>,
     /// The problems. Without any, every row that the old schema allows is proved legal after the migration.
     pub problems: Vec<Problem>,
+    /// A description of each thing that makes `before` fail if the stored data breaks it.
+    pub tested: Vec<String>,
     /// Ways to make a refused migration online.
     pub advice: Vec<String>,
     /// The names of new or changed rules that no constraint enforces. The proof about single rows does not cover
@@ -112,6 +134,12 @@ pub enum ProblemKind {
     Overlap,
     /// `SQLite` may compute a new constraint inexactly for a legal row. The first script fails if that refuses a row.
     Overflow,
+    /// A row can get the data of another tenant.
+    Tenant,
+    /// One version cannot decode a message that the other emits.
+    Message,
+    /// Old code can write a value that the last step drops.
+    LostWrite,
 }
 
 impl fmt::Display for Problem {
@@ -151,7 +179,7 @@ pub fn plan_migration(
     request: MigrationRequest<'_>,
     dialect: Dialect,
 ) -> Result<Migration, Unexportable> {
-    let MigrationRequest { options, old_text, hold_back, backfill, recomputed } = request;
+    let MigrationRequest { options, old_text, hold_back, backfill, recomputed, skipped_events, premises } = request;
     let refuse = |words| Err(Unexportable { place: format!("context {}", new.name), words });
     if old.name.text != new.name.text {
         return refuse(format!("the old context is `{}`: keep this name, which identifies the schema", old.name));
@@ -162,6 +190,12 @@ pub fn plan_migration(
             version(old)
         ));
     }
+    let is_event = |name: &&String| old.events.iter().chain(&new.events).any(|event| event.name.text == **name);
+    if let Some(unknown) = skipped_events.iter().find(|name| !is_event(name)) {
+        let words = "neither version of the service has such an event".to_owned();
+        return Err(Unexportable { place: format!("--skip-event {unknown}"), words });
+    }
+
     let (old_tables, new_tables) = (tables(old)?, tables(new)?);
     let mut mapping = Mapping::new(&old_tables, &new_tables, options, old_text, dialect)?;
     // New code does not write a removed field at all, so the old constraints could refuse each of its rows.
@@ -175,16 +209,67 @@ pub fn plan_migration(
         mapping.recompute(text).map_err(|words| Unexportable { place: format!("--recompute {text}"), words })?;
     }
     storage::check(&mapping, dialect)?;
+
+    let messages = Messages { old, new, skipped: skipped_events };
+    let isolation = Isolation::new(&mapping, options.offline, dialect);
+    let undelivered = messages.must_be_delivered();
+    let mut tests = DataTests {
+        before_lock: queries(premises, old, &old_tables, dialect)?,
+        under_lock: Vec::new(),
+        after_conversion: queries(&isolation.premises, new, &new_tables, dialect)?,
+    };
+    // Offline, old code may emit such a message until the step has its lock.
+    let of_messages = if options.offline { &mut tests.under_lock } else { &mut tests.before_lock };
+    of_messages.extend(undelivered.iter().map(|event| messages.waiting(event)));
+    let mut tested: Vec<_> = premises.iter().chain(&isolation.premises).map(|it| it.words.clone()).collect();
+    tested.extend(undelivered.iter().map(|event| format!("that no message `{event}` waits")));
+
     let steps::Scripts { before, backfill, indexes, after, undo } =
-        steps::scripts([old, new], &mapping, options.offline, dialect)?;
+        steps::scripts([old, new], &mapping, &tests, options.offline, dialect)?;
     let meaning = |system, rule: &Rule| (rule.kind, Printer::new(system).rule(&rule.body));
     let uncovered = unenforced(new, &new_tables)
         .into_iter()
         .filter(|rule| old.rules.iter().all(|it| meaning(old, it) != meaning(new, rule)));
     let uncovered_rules = uncovered.map(|rule| rule.name.to_string()).collect();
-    let (problems, proved) = proof::problems(&mapping, options, dialect);
+
+    let (mut problems, proved) = proof::problems(&mapping, options, dialect);
+    problems.extend(isolation.problems);
+    if !options.offline {
+        problems.extend(messages.overlap_problems());
+        problems.extend(mapping.kept.iter().flat_map(|table| backfill::lost_writes(&mapping, table)));
+    }
+
     let conversions = mapping.kept.iter().map(|table| table.conversion(proved.contains(&table.new.id))).collect();
     let held_back = mapping.kept.iter().filter(|table| table.holds_back).flat_map(proof::unreadable_rows).collect();
     let advice = mapping.kept.iter().flat_map(|table| proof::advice(table, &problems)).collect();
-    Ok(Migration { before, backfill, indexes, after, undo, held_back, conversions, problems, advice, uncovered_rules })
+    Ok(Migration {
+        before,
+        backfill,
+        indexes,
+        after,
+        undo,
+        held_back,
+        conversions,
+        problems,
+        tested,
+        advice,
+        uncovered_rules,
+    })
+}
+
+/// The queries for the rows that break some premises.
+fn queries(
+    premises: &[Premise],
+    system: &System,
+    tables: &[Table<'_>],
+    dialect: Dialect,
+) -> Result<Vec<String>, Unexportable> {
+    let mut all = Vec::new();
+    for premise in premises {
+        all.extend(premise.queries(system, tables, dialect).map_err(|reason| Unexportable {
+            place: premise.words.clone(),
+            words: format!("a step cannot test it, because {reason}"),
+        })?);
+    }
+    Ok(all)
 }

@@ -6,6 +6,7 @@
 use super::backfill::{self, Trigger};
 use super::data::{convert_rows, save_results};
 use super::mapping::{Mapping, TableMapping};
+use super::premises::{DataTests, test};
 use crate::ddl::{self, version};
 use crate::dialect::{Dialect, dollar_quoted, name, text, texts};
 use crate::table::Table;
@@ -30,6 +31,7 @@ pub(super) struct Scripts {
 pub(super) fn scripts(
     [old, new]: [&System; 2],
     mapping: &Mapping<'_>,
+    tests: &DataTests,
     offline: bool,
     dialect: Dialect,
 ) -> Result<Scripts, Unexportable> {
@@ -44,7 +46,8 @@ pub(super) fn scripts(
         words: format!("a step cannot compute them, because {reason}"),
     };
     let in_options = |reason: &str| cannot_compute("the options".to_owned(), reason);
-    let mut before = header(new, &[from], None, "before the new code starts", dialect) + &lock;
+    let mut before = header(new, &[from], None, "before the new code starts", dialect);
+    before.extend([&test(&tests.before_lock, dialect), &lock, &test(&tests.under_lock, dialect)].map(String::as_str));
     let old_views = ViewSchema::new(old, dialect)?;
     let new_views = ViewSchema::new(new, dialect)?;
     if offline {
@@ -74,7 +77,7 @@ pub(super) fn scripts(
     contraction += &(drop_tables(&mapping.removed, dialect) + &refuse_version(old));
     let end = dialect.choose("", "RELEASE selvedge_step;\n");
     if offline {
-        contraction += &new_views.create();
+        contraction += &(test(&tests.after_conversion, dialect) + &new_views.create());
         return Ok(Scripts {
             before: before + &contraction + end,
             backfill: None,
@@ -110,16 +113,20 @@ fn header(target: &System, versions: &[&str], ignored: Option<&str>, when: &str,
     let others = ignored.map(|version| format!(" AND version != {}", text(version))).unwrap_or_default();
     let constraint = name(&format!("this step needs the schema of version {}", versions.join(" and ")));
     let system = text(target.name.as_str());
+    // At a stricter level, the step would not see the commands for whose end it has waited.
     // `LOCK` fails outside a transaction, and this mode keeps out no command. Deferred triggers of the user's own
     // constraints would forbid `ALTER TABLE` after an update. A statement fails if a policy would hide rows from it.
     let settings = format!(
-        "SET LOCAL lock_timeout = '{LOCK_TIMEOUT}';
+        "SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
+SET LOCAL lock_timeout = '{LOCK_TIMEOUT}';
 SET LOCAL row_security = off;
 SET CONSTRAINTS ALL IMMEDIATE;
 LOCK TABLE selvedge_schema IN ROW EXCLUSIVE MODE;
 SELECT FROM selvedge_schema WHERE system = {system} FOR UPDATE;
 "
     );
+    // `SQLite` waits for its write lock only in a transaction that has not read yet.
+    let write_lock = "SAVEPOINT selvedge_step;\nDELETE FROM selvedge_schema WHERE 0 = 1;\n";
     format!(
         "-- Migrates {} to version {:?}, written by `selvedge migrate`. Run it in one transaction, {when}.
 {}CREATE TEMPORARY TABLE selvedge_guard (fits boolean CONSTRAINT {constraint} CHECK (fits));
@@ -130,7 +137,7 @@ DROP TABLE selvedge_guard;
 ",
         target.name,
         version(target),
-        dialect.choose(settings.as_str(), "SAVEPOINT selvedge_step;\n"),
+        dialect.choose(settings.as_str(), write_lock),
         versions.len(),
         texts(versions),
     )

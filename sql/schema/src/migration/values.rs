@@ -46,37 +46,65 @@ pub(super) fn simple(system: &System, ty: &Type) -> Value {
 
 /// A value of the old type that the new type refuses, if there is one.
 pub(super) fn misfit(systems: [&System; 2], old: &Type, new: &Type) -> Option<Value> {
-    let [from, to] = systems;
-    match (from.underlying_type(old), from.underlying_kind(old), to.underlying_type(new), to.underlying_kind(new)) {
-        (.., Type::Json, _)
-        | (.., Some(TypeKind::External(_)))
-        | (_, Some(TypeKind::Enum(_)), Type::String, _)
-        | (Type::String | Type::Timestamp, _, Type::String, _)
-        | (Type::Timestamp, _, Type::Timestamp, _)
-        | (Type::Bool, _, Type::Bool, _) => None,
-        (Type::Int, _, Type::Int, _) => {
-            let (old, new) = (range(from, old), range(to, new));
-            [old.low, old.high].into_iter().find(|limit| !new.contains(*limit)).map(Value::from)
-        }
-        (Type::List(old), _, Type::Set(_), _) => Some(json!([simple(from, old), simple(from, old)])),
-        (Type::List(old) | Type::Set(old), _, Type::List(new) | Type::Set(new), _) => {
-            misfit(systems, old, new).map(|item| json!([item]))
-        }
-        (_, Some(TypeKind::Enum(_)), _, Some(TypeKind::Enum(_))) => {
-            variants(from, old).into_iter().find(|name| !variants(to, new).contains(name)).map(Value::from)
-        }
-        (_, Some(TypeKind::Record(old_fields)), _, Some(TypeKind::Record(new_fields))) => {
-            let mut record = simple(from, old);
-            if new_fields.iter().all(|field| field.optional || record.get(&field.wire).is_some()) {
-                let (name, value) =
-                    old_fields.iter().find_map(|old| match new_fields.iter().find(|new| new.wire == old.wire) {
-                        Some(new) => Some((&old.wire, misfit(systems, &old.ty, &new.ty)?)),
-                        None => Some((&old.wire, simple(from, &old.ty))),
-                    })?;
-                record[name] = value;
+    Misfits { systems, entered: Vec::new() }.of_type(old, new)
+}
+
+/// An object with the old fields that the new fields refuse, if there is one.
+pub(super) fn misfit_fields(systems: [&System; 2], old: &[Field], new: &[Field]) -> Option<Value> {
+    Misfits { systems, entered: Vec::new() }.of_fields(old, new)
+}
+
+struct Misfits<'a> {
+    systems: [&'a System; 2],
+    /// The records that have been compared. A record can contain itself through a list.
+    entered: Vec<[&'a Type; 2]>,
+}
+
+impl<'a> Misfits<'a> {
+    fn of_type(&mut self, old: &'a Type, new: &'a Type) -> Option<Value> {
+        let [from, to] = self.systems;
+        match (from.underlying_type(old), from.underlying_kind(old), to.underlying_type(new), to.underlying_kind(new)) {
+            (.., Type::Json, _)
+            | (.., Some(TypeKind::External(_)))
+            | (_, Some(TypeKind::Enum(_)), Type::String, _)
+            | (Type::String | Type::Timestamp, _, Type::String, _)
+            | (Type::Timestamp, _, Type::Timestamp, _)
+            | (Type::Bool, _, Type::Bool, _) => None,
+            (Type::Int, _, Type::Int, _) => {
+                let (old, new) = (range(from, old), range(to, new));
+                [old.low, old.high].into_iter().find(|limit| !new.contains(*limit)).map(Value::from)
             }
-            Some(record)
+            (Type::List(old), _, Type::Set(_), _) => Some(json!([simple(from, old), simple(from, old)])),
+            (Type::List(old) | Type::Set(old), _, Type::List(new) | Type::Set(new), _) => {
+                self.of_type(old, new).map(|item| json!([item]))
+            }
+            (_, Some(TypeKind::Enum(_)), _, Some(TypeKind::Enum(_))) => {
+                variants(from, old).into_iter().find(|name| !variants(to, new).contains(name)).map(Value::from)
+            }
+            (_, Some(TypeKind::Record(old_fields)), _, Some(TypeKind::Record(new_fields))) => {
+                if self.entered.contains(&[old, new]) {
+                    return None;
+                }
+                self.entered.push([old, new]);
+                self.of_fields(old_fields, new_fields)
+            }
+            _ => Some(simple(from, old)),
         }
-        _ => Some(simple(from, old)),
+    }
+
+    fn of_fields(&mut self, old: &'a [Field], new: &'a [Field]) -> Option<Value> {
+        let from = self.systems[0];
+        let required = old.iter().filter(|field| !field.optional);
+        let mut record: Value = required.map(|field| (field.wire.clone(), simple(from, &field.ty))).collect();
+        if new.iter().any(|field| !field.optional && record.get(&field.wire).is_none()) {
+            return Some(record);
+        }
+
+        let (name, value) = old.iter().find_map(|old| match new.iter().find(|new| new.wire == old.wire) {
+            Some(new) => Some((&old.wire, self.of_type(&old.ty, &new.ty)?)),
+            None => Some((&old.wire, simple(from, &old.ty))),
+        })?;
+        record[name] = value;
+        Some(record)
     }
 }

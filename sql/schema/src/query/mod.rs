@@ -9,6 +9,7 @@ mod stored;
 mod time;
 
 pub(crate) use stored::{Row, Stored, Translated, Translator};
+pub(crate) use time::CLOCK;
 
 use crate::column::are_alike;
 use crate::dialect::Dialect;

@@ -15,12 +15,18 @@ pub(crate) struct Translator<'a> {
     pub(crate) system: &'a System,
     pub(crate) tables: &'a [Table<'a>],
     pub(crate) dialect: Dialect,
+    /// True if conditions may compute with time, and read `now` from [`CLOCK`](super::CLOCK).
+    pub(super) has_clock: bool,
     aliases: Cell<usize>,
 }
 
 impl<'a> Translator<'a> {
     pub(crate) fn new(system: &'a System, tables: &'a [Table<'a>], dialect: Dialect) -> Self {
-        Self { system, tables, dialect, aliases: Cell::new(0) }
+        Self { system, tables, dialect, has_clock: false, aliases: Cell::new(0) }
+    }
+
+    pub(crate) fn with_clock(self) -> Self {
+        Self { has_clock: true, ..self }
     }
 
     fn alias(&self, letter: char) -> String {

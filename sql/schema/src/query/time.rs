@@ -6,6 +6,9 @@ use selvedge_instant::millis::{FIRST, LAST};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{EntityId, Expr, Time};
 
+/// The name of a subquery whose column `now` has the milliseconds of the clock.
+pub(crate) const CLOCK: &str = "selvedge_clock";
+
 const DAY: i64 = 86_400_000;
 /// The Julian day at which the year 0 begins.
 const FIRST_JULIAN_DAY: &str = "1721059.5";
@@ -34,7 +37,8 @@ impl<'a> Scope<'a> {
     pub(super) fn instant(&self, time: &Time) -> Translated {
         let dialect = self.translator.dialect;
         match time {
-            _ if !self.is_index() => Err("it computes with time"),
+            _ if !self.is_index() && !self.translator.has_clock => Err("it computes with time"),
+            Time::Now if self.translator.has_clock => Ok(format!("(SELECT now FROM {CLOCK})")),
             Time::Millis(stored) => Ok(match &**stored {
                 Expr::Literal(literal) => Value::from(literal).millis().unwrap_or_default().to_string(),
                 path => millis(dialect, &self.operand(path)?),

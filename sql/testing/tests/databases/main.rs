@@ -13,6 +13,7 @@ mod explored;
 mod failures;
 mod footprints;
 mod outbox;
+mod premises;
 mod queries;
 mod rollout;
 mod steps;

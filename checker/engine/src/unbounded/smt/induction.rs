@@ -51,6 +51,15 @@ impl<'a> InductiveClaim<'a> {
         Self::auxiliary(name, ClaimBody::World(condition, true))
     }
 
+    /// The condition that the claim states of every world, unless it is about types, facts or steps.
+    pub(super) fn condition(&self) -> Option<Expr> {
+        match &self.body {
+            ClaimBody::World(condition, true) => Some(condition.clone()),
+            ClaimBody::World(condition, false) => Some(Expr::Not(condition.clone().into())),
+            ClaimBody::Types(_) | ClaimBody::Facts(_) | ClaimBody::Step(_) => None,
+        }
+    }
+
     /// States that the claim holds before the step; `None` for a claim about steps.
     pub(super) fn assumption(&self, script: &mut SmtScript<'_>) -> Option<String> {
         match &self.body {
@@ -201,6 +210,11 @@ impl<'a> UnboundedCheck<'a> {
             let grounds = vec![format!("Z3 proved it by induction over the steps of the declaration{time}")];
             self.evidence[RuleId::declared(rule).0] =
                 RuleEvidence { grounds, is_inductive: true, ..RuleEvidence::default() };
+        }
+        for condition in claims.iter().filter_map(InductiveClaim::condition) {
+            if !self.invariants.contains(&condition) {
+                self.invariants.push(condition);
+            }
         }
         if self.options.unbounded.certificate {
             self.report.certificate += &proofs.concat();

@@ -5,7 +5,7 @@ use super::induction::FailedClaim;
 use super::inference::Breadth;
 use super::solver::SmtSolver;
 use crate::rules::RuleId;
-use crate::unbounded::UnboundedCheck;
+use crate::unbounded::{Inference, UnboundedCheck};
 
 impl<'a> UnboundedCheck<'a> {
     /// Uses the solver if the searches left something to it.
@@ -30,11 +30,20 @@ impl<'a> UnboundedCheck<'a> {
 
     /// Runs only the induction, with inferred invariants. Returns each rule that fails, with the integers of the step
     /// that breaks it.
-    pub(in crate::unbounded) fn prove_alone(&mut self) -> Result<Vec<(usize, Vec<i128>)>, String> {
+    pub(in crate::unbounded) fn prove_alone(
+        &mut self,
+        inference: Inference,
+    ) -> Result<Vec<(usize, Vec<i128>)>, String> {
         let (mut solver, failures) = self.start_with_induction()?;
-        self.run_randomly();
-        // The plain guesses are enough here: a rule that they leave open is often false, and the caller searches next.
-        self.infer_invariants(Breadth::Plain, &mut solver, &mut failures.clone(), &mut Vec::new())?;
+        if inference != Inference::None {
+            self.run_randomly();
+            let mut proved = Vec::new();
+            let has_room = self.infer_invariants(Breadth::Plain, &mut solver, &mut failures.clone(), &mut proved)?;
+            if has_room && inference == Inference::Wide {
+                self.run_longer();
+                self.infer_invariants(Breadth::Wide, &mut solver, &mut failures.clone(), &mut proved)?;
+            }
+        }
         let numbers = self.explain(&mut solver, &failures);
         self.stop().map_or(Ok(numbers), |stop| Err(stop.reason().to_owned()))
     }

@@ -12,38 +12,46 @@ const OTHER: Root = Root::Bound(1);
 
 /// The reads of one entity.
 #[derive(Default)]
-pub(super) struct Dependency {
+pub(crate) struct Dependency {
     /// The keys and fields.
-    pub(super) slots: BTreeSet<Slot>,
+    pub(crate) slots: BTreeSet<Slot>,
     /// The sets of states for which rows are tested.
-    pub(super) state_tests: BTreeSet<BTreeSet<StateId>>,
+    pub(crate) state_tests: BTreeSet<BTreeSet<StateId>>,
     /// For each read, a *link*: equalities that hold between the converted row and each row that matters to it. A read
     /// without any has `None`.
-    pub(super) links: BTreeSet<Option<Expr>>,
+    pub(crate) links: BTreeSet<Option<Expr>>,
 }
 
 /// The reads of some expressions, by the entities of the old declaration.
 #[derive(Default)]
-pub(super) struct Dependencies(pub(super) BTreeMap<EntityId, Dependency>);
+pub(crate) struct Dependencies(pub(crate) BTreeMap<EntityId, Dependency>);
 
 impl Dependencies {
     /// The reads of the splits of a table, and of some of its defaults.
-    pub(super) fn of(table: &TableMapping<'_>, counts: impl Fn(&FieldDefault) -> bool) -> Self {
+    pub(in crate::migration) fn of(table: &TableMapping<'_>, counts: impl Fn(&FieldDefault) -> bool) -> Self {
         let mut all = Self::default();
-        let mut add = |expr| all.add(expr, &[table.old.id]);
-        table.splits.iter().for_each(|split| add(&split.condition));
-        for default in table.defaults.iter().filter(|it| counts(it)) {
-            default.condition.iter().for_each(&mut add);
-            if let DefaultValue::Computed(value, _) = &default.value {
-                add(value);
-            }
-        }
+        table.splits.iter().for_each(|split| all.add(&split.condition, &[table.old.id]));
+        table.defaults.iter().filter(|it| counts(it)).for_each(|default| all.add_default(table, default));
+        all
+    }
+
+    /// The reads of one default.
+    pub(super) fn of_default(table: &TableMapping<'_>, default: &FieldDefault) -> Self {
+        let mut all = Self::default();
+        all.add_default(table, default);
         all
     }
 
     /// The reads whose changes can make a converted row need the conversion again. A required field keeps its value.
     pub(super) fn followed(table: &TableMapping<'_>) -> Self {
         Self::of(table, |it| table.filled(it).optional || table.recomputed.contains(&it.field))
+    }
+
+    fn add_default(&mut self, table: &TableMapping<'_>, default: &FieldDefault) {
+        default.condition.iter().for_each(|condition| self.add(condition, &[table.old.id]));
+        if let DefaultValue::Computed(value, _) = &default.value {
+            self.add(value, &[table.old.id]);
+        }
     }
 
     fn add(&mut self, expr: &Expr, bound: &[EntityId]) {

@@ -5,14 +5,17 @@
 //! are converted after each old command. This module makes that true of the database, or names an obstacle.
 
 mod dependencies;
+mod lost_writes;
 mod statements;
 
+pub(super) use dependencies::Dependencies;
+pub(super) use lost_writes::lost_writes;
 pub(super) use statements::{Trigger, batches, convert_all, triggers};
 
 use super::mapping::{Mapping, TableMapping};
 use crate::ddl::version;
 use crate::table::Table;
-use dependencies::{Dependencies, Dependency};
+use dependencies::Dependency;
 use selvedge_spec::ir::{Effect, EntityId, Outcome, Slot, StateId, System, Target};
 use selvedge_spec::storage::column_name;
 use std::collections::BTreeSet;

@@ -8,11 +8,13 @@
 //! | `screening` | keep those that are inductive in small worlds |
 //! | `merging` | join them into fewer and stronger invariants |
 //! | `selection` | choose the few that the open rules need |
+//! | `assumed` | find those that a migration has to test |
 //! | `units` | make them valid text where they read a duration |
 //!
 //! None of this has to be right. Its result is a list of further claims for [`UnboundedCheck::prove_all`], which proves
 //! them like declared rules, or drops them.
 
+mod assumed;
 mod candidates;
 mod equations;
 mod merging;

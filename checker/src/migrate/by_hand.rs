@@ -1,0 +1,61 @@
+//! The rows that no command creates, such as plans or rooms. Somebody enters them by hand, also after the step.
+//!
+//! An induction gets commands that enter any row, so it does not take such a table to stay as it is. A search gives a
+//! new table the first rows of the bound.
+
+use super::union::Union;
+use selvedge_spec::ir::{
+    Assignment, Command, Effect, EntityId, Expr, FieldId, Move, MoveId, Outcome, Path, Root, SpanId, StateId, Step,
+    System, ValueExpr,
+};
+use std::collections::BTreeSet;
+
+impl Union<'_> {
+    /// The entities of the new version whose rows no command of either version creates.
+    pub(super) fn entered_by_hand(&self) -> impl Iterator<Item = EntityId> {
+        (0..self.new.entities.len()).map(EntityId).filter(|entity| !self.system.creates_rows(*entity))
+    }
+}
+
+/// The commands that enter such rows whenever a condition holds. `template` has one input, and its last outcome changes
+/// nothing.
+pub(super) fn commands(union: &Union<'_>, system: &mut System, template: &Command, when: &Expr) -> Vec<Command> {
+    let otherwise = template.outcomes.last().expect("the template has outcomes");
+    let mut commands = Vec::new();
+    for id in union.entered_by_hand() {
+        let entity = union.new.entity(id);
+        let inputs: Vec<_> = std::iter::once(&entity.key).chain(&entity.fields).cloned().collect();
+        let mut add = |name: String, row: Expr, effect: Effect, sets: Vec<Assignment>| {
+            let guard = Some(Expr::All(vec![when.clone(), row]));
+            let done = Outcome { guard, effect, sets, wire: "done".to_owned(), ..otherwise.clone() };
+            let outcomes = vec![done, otherwise.clone()];
+            let mut command = Command { entity: id, inputs: inputs.clone(), outcomes, ..template.clone() };
+            command.name.text = name;
+            commands.push(command);
+        };
+
+        let copy = |index: usize| {
+            let input = Path { root: Root::Input, steps: vec![Step::Input(index + 1)] };
+            Assignment { field: FieldId(index), value: ValueExpr::Path(input), at: SpanId::default() }
+        };
+        let sets = (0..entity.fields.len()).map(copy).collect();
+        add(format!("enter {}", entity.name), Expr::Exists(Root::Row, false), Effect::Create, sets);
+
+        // A row is created in the initial state, so one that is entered in another takes a second step.
+        for state in first_states(union.new, id).into_iter().filter(|state| *state != entity.initial) {
+            let known = system.entities[union.system.entities.len()].moves[0].clone();
+            let moves = &mut system.entities[id.0].moves;
+            moves.push(Move { from: [entity.initial].into(), to: state, ..known });
+
+            let name = format!("enter {} in {}", entity.name, entity.state(state).name);
+            add(name, Expr::In(Root::Row, [entity.initial].into()), Effect::Move(MoveId(moves.len() - 1)), Vec::new());
+        }
+    }
+    commands
+}
+
+/// The states of the first rows of an entity, in all bounds.
+fn first_states(system: &System, entity: EntityId) -> BTreeSet<StateId> {
+    let rows = system.bounds.iter().flat_map(|bound| &bound.start).flat_map(|start| &start.rows);
+    rows.filter(|row| row.entity == entity).flat_map(|row| row.states.iter().copied()).collect()
+}

@@ -1,0 +1,290 @@
+//! Rewrites a condition of a phased system as one of the old version, for the time before the first step.
+//!
+//! Then the phase is `Old`, the new entities have no rows, and the new fields are absent. What reads them is constant.
+
+use super::phases::OLD;
+use super::union::Union;
+use selvedge_spec::ir::{
+    Comparison, Elements, EntityId, Expr, FieldId, ListQuery, Literal, Lookup, Path, Root, Rows, Slot, StateId, Step,
+    Type, TypeId,
+};
+use selvedge_spec::storage::record_fields;
+use std::collections::BTreeSet;
+
+pub(super) const TRUE: Expr = Expr::All(Vec::new());
+const FALSE: Expr = Expr::Any(Vec::new());
+
+/// The scope of an expression. A method returns `None` if the old version cannot express something.
+#[derive(Clone)]
+pub(super) struct OldRows<'a> {
+    union: &'a Union<'a>,
+    /// The old entity of each bound row. `None` is the row of the phase, which the result does not bind.
+    bound: Vec<Option<EntityId>>,
+    elements: Vec<&'a Type>,
+}
+
+enum OldRow {
+    Stored(Root, EntityId),
+    /// The row of the phase, if this condition holds, and else none.
+    Phase(Expr),
+    /// A row of a new entity.
+    Missing,
+}
+
+enum OldPlace<'a> {
+    Stored(Path, &'a Type),
+    Absent,
+}
+
+impl<'a> OldRows<'a> {
+    pub(super) fn new(union: &'a Union<'a>) -> Self {
+        Self { union, bound: Vec::new(), elements: Vec::new() }
+    }
+
+    pub(super) fn expr(&self, expr: &Expr) -> Option<Expr> {
+        Some(match expr {
+            Expr::Literal(literal) => Expr::Literal(self.literal(literal)?),
+            Expr::Path(Path { root: Root::Key(_, key), .. }) => self.expr(key)?,
+            Expr::Path(path) if self.is_key_of_phase(path) => number(1),
+            Expr::Path(path) => Expr::Path(self.stored(path)?.0),
+            Expr::Compare(comparison, left, right) => self.compare(*comparison, left, right)?,
+            Expr::Is(path, is_some) => match self.place(path)? {
+                OldPlace::Stored(path, _) => Expr::Is(path, *is_some),
+                OldPlace::Absent => constant(!is_some),
+            },
+            Expr::In(root, states) => self.is_in(root, states)?,
+            Expr::Exists(root, exists) => match self.row(root)? {
+                OldRow::Stored(root, _) => Expr::Exists(root, *exists),
+                OldRow::Phase(condition) if *exists => condition,
+                OldRow::Phase(condition) => not(condition),
+                OldRow::Missing => constant(!exists),
+            },
+            Expr::Not(inner) => not(self.expr(inner)?),
+            Expr::All(parts) => self.chain(parts, true)?,
+            Expr::Any(parts) => self.chain(parts, false)?,
+            Expr::Implies(premise, conclusion) => self.implication(premise, conclusion)?,
+            Expr::Quantified { all, entity, body } => self.quantified(*all, *entity, body)?,
+            Expr::Count(rows) | Expr::Sum(_, rows) | Expr::Unique(_, rows) => self.aggregate(expr, rows)?,
+            Expr::Arithmetic(operation, left, right) => {
+                Expr::Arithmetic(*operation, self.expr(left)?.into(), self.expr(right)?.into())
+            }
+            Expr::Convert(ty, inner) => Expr::Convert(ty.and_then(|id| self.old_type(id)), self.expr(inner)?.into()),
+            Expr::Elements(elements) => self.elements(elements)?.into(),
+            Expr::Time(time) => {
+                let mut operands = time.operands().map(|it| self.expr(it)).collect::<Option<Vec<_>>>()?;
+                Expr::Time(time.map_operands(|_| operands.remove(0)))
+            }
+            Expr::Gone => return None,
+        })
+    }
+
+    fn is_phase(&self, entity: EntityId) -> bool {
+        entity.0 == self.union.system.entities.len()
+    }
+
+    fn old_entity(&self, entity: EntityId) -> Option<EntityId> {
+        self.union.entities.iter().position(|place| place.id == entity).map(EntityId)
+    }
+
+    fn old_type(&self, id: TypeId) -> Option<TypeId> {
+        self.union.types.iter().position(|place| place.id == id).map(TypeId)
+    }
+
+    /// The index of a variant or a field in an old type, if it has that member.
+    fn old_member(&self, old: TypeId, index: usize) -> Option<usize> {
+        match &self.union.types[old.0].members {
+            Some(members) => members.iter().position(|member| *member == index),
+            None => Some(index),
+        }
+    }
+
+    fn bind(&self, entity: Option<EntityId>) -> Self {
+        let mut inner = self.clone();
+        inner.bound.push(entity);
+        inner
+    }
+
+    fn literal(&self, literal: &Literal) -> Option<Literal> {
+        match literal {
+            Literal::Variant(id, index) => {
+                let mut merged = (0..self.union.types.len()).map(TypeId).filter(|it| self.union.types[it.0].id == *id);
+                merged.find_map(|old| Some(Literal::Variant(old, self.old_member(old, *index)?)))
+            }
+            Literal::Newtype(id, base) => {
+                let base = self.literal(base)?;
+                Some(self.old_type(*id).map_or(base.clone(), |old| Literal::Newtype(old, base.into())))
+            }
+            Literal::Record(..) | Literal::List(_) => None,
+            base => Some(base.clone()),
+        }
+    }
+
+    fn compare(&self, comparison: Comparison, left: &Expr, right: &Expr) -> Option<Expr> {
+        // No stored value is a variant that only the new version has.
+        let is_new_variant = |operand: &Expr| matches!(operand, Expr::Literal(variant @ Literal::Variant(..)) if self.literal(variant).is_none());
+        if is_new_variant(left) != is_new_variant(right) && matches!(comparison, Comparison::Eq | Comparison::Ne) {
+            return Some(constant(comparison == Comparison::Ne));
+        }
+
+        Some(match (self.expr(left)?, self.expr(right)?) {
+            (Expr::Literal(Literal::Int(left)), Expr::Literal(Literal::Int(right))) => {
+                constant(comparison.holds(left.cmp(&right)))
+            }
+            (left, right) => Expr::Compare(comparison, left.into(), right.into()),
+        })
+    }
+
+    /// A part that cannot be expressed does not matter if another decides the chain, as `x is some` does before a use
+    /// of a new field.
+    fn chain(&self, parts: &[Expr], is_conjunction: bool) -> Option<Expr> {
+        let each: Vec<_> = parts.iter().map(|part| self.expr(part)).collect();
+        if each.contains(&Some(constant(!is_conjunction))) {
+            return Some(constant(!is_conjunction));
+        }
+
+        let mut rest = each.into_iter().collect::<Option<Vec<_>>>()?;
+        rest.retain(|part| *part != constant(is_conjunction));
+        // A chain of one part marks a comparison of whole records, so none may arise here.
+        if rest.len() == 1 && parts.len() > 1 {
+            return rest.pop();
+        }
+        Some(if is_conjunction { Expr::All(rest) } else { Expr::Any(rest) })
+    }
+
+    fn implication(&self, premise: &Expr, conclusion: &Expr) -> Option<Expr> {
+        let premise = self.expr(premise);
+        let conclusion = self.expr(conclusion);
+        if premise == Some(FALSE) || conclusion == Some(TRUE) {
+            return Some(TRUE);
+        }
+        if premise == Some(TRUE) {
+            return conclusion;
+        }
+        Some(Expr::Implies(premise?.into(), conclusion?.into()))
+    }
+
+    fn quantified(&self, all: bool, entity: EntityId, body: &Expr) -> Option<Expr> {
+        if self.is_phase(entity) {
+            return self.bind(None).expr(body);
+        }
+        let Some(entity) = self.old_entity(entity) else { return Some(constant(all)) };
+
+        let body = self.bind(Some(entity)).expr(body)?;
+        Some(if body == constant(all) { body } else { Expr::Quantified { all, entity, body: body.into() } })
+    }
+
+    fn aggregate(&self, expr: &Expr, rows: &Rows) -> Option<Expr> {
+        let of_no_rows = if matches!(expr, Expr::Unique(..)) { TRUE } else { number(0) };
+        if self.is_phase(rows.entity) {
+            return match (expr, self.bind(None).expr(&rows.condition)?) {
+                (Expr::Count(_), condition) if condition == TRUE => Some(number(1)),
+                (_, condition) => (condition == FALSE || of_no_rows == TRUE).then_some(of_no_rows),
+            };
+        }
+        let Some(entity) = self.old_entity(rows.entity) else { return Some(of_no_rows) };
+
+        let inner = self.bind(Some(entity));
+        let rows = Rows { entity, condition: inner.expr(&rows.condition)?.into() };
+        Some(match expr {
+            _ if *rows.condition == FALSE => of_no_rows,
+            Expr::Sum(path, _) => Expr::Sum(inner.stored(path)?.0, rows),
+            Expr::Unique(path, _) => Expr::Unique(inner.stored(path)?.0, rows),
+            _ => Expr::Count(rows),
+        })
+    }
+
+    fn elements(&self, elements: &Elements) -> Option<Elements> {
+        let (list, ty) = self.stored(&elements.list)?;
+        let (Type::List(item) | Type::Set(item)) = self.union.old.underlying_type(ty) else { return None };
+        let mut inner = self.clone();
+        inner.elements.push(item);
+
+        let query = match elements.summand() {
+            Some(path) => ListQuery::Sum(inner.stored(path)?.0),
+            None => elements.query.clone(),
+        };
+        Some(Elements { query, list, condition: inner.expr(&elements.condition)? })
+    }
+
+    fn is_in(&self, root: &Root, states: &BTreeSet<StateId>) -> Option<Expr> {
+        Some(match self.row(root)? {
+            OldRow::Stored(root, entity) => {
+                let places = &self.union.entities[entity.0].states;
+                let old: BTreeSet<_> =
+                    (0..places.len()).filter(|it| states.contains(&places[*it])).map(StateId).collect();
+                if old.is_empty() { FALSE } else { Expr::In(root, old) }
+            }
+            OldRow::Phase(exists) if states.contains(&OLD) => exists,
+            OldRow::Phase(_) | OldRow::Missing => FALSE,
+        })
+    }
+
+    fn row(&self, root: &Root) -> Option<OldRow> {
+        let lookup = match root {
+            Root::Bound(depth) => {
+                let own = Root::Bound(self.bound[..*depth].iter().flatten().count());
+                return Some(self.bound[*depth].map_or(OldRow::Phase(TRUE), |entity| OldRow::Stored(own, entity)));
+            }
+            Root::Other(lookup) => lookup,
+            _ => return None,
+        };
+        if self.is_phase(lookup.entity) {
+            return self.compare(Comparison::Eq, &Expr::Path(lookup.key.clone()), &number(1)).map(OldRow::Phase);
+        }
+        let Some(entity) = self.old_entity(lookup.entity) else { return Some(OldRow::Missing) };
+
+        let key = match self.expr(&Expr::Path(lookup.key.clone()))? {
+            Expr::Path(path) => path,
+            computed => Path { root: Root::Key(entity, computed.into()), steps: vec![Step::Slot(Slot::Key)] },
+        };
+        Some(OldRow::Stored(Root::Other(Lookup { entity, key }.into()), entity))
+    }
+
+    fn is_key_of_phase(&self, path: &Path) -> bool {
+        path.steps == [Step::Slot(Slot::Key)] && matches!(self.row(&path.root), Some(OldRow::Phase(_)))
+    }
+
+    fn stored(&self, path: &Path) -> Option<(Path, &'a Type)> {
+        if let OldPlace::Stored(path, ty) = self.place(path)? { Some((path, ty)) } else { None }
+    }
+
+    fn place(&self, path: &Path) -> Option<OldPlace<'a>> {
+        let old = self.union.old;
+        let (root, first, mut ty) = match (&path.root, path.steps[0]) {
+            (Root::Element(depth), step) => (path.root.clone(), step, self.elements[*depth]),
+            (root, step) => match (self.row(root)?, step) {
+                (OldRow::Stored(root, entity), Step::Slot(Slot::Key)) => (root, step, old.identity(entity)),
+                (OldRow::Stored(root, entity), Step::Slot(Slot::Field(field))) => {
+                    let fields = &self.union.entities[entity.0].fields;
+                    let Some(field) = fields.iter().position(|it| *it == field).map(FieldId) else {
+                        return Some(OldPlace::Absent);
+                    };
+                    (root, Step::Slot(Slot::Field(field)), &old.entity(entity).field(field).ty)
+                }
+                (OldRow::Missing, _) => return Some(OldPlace::Absent),
+                _ => return None,
+            },
+        };
+
+        let mut steps = vec![first];
+        for step in &path.steps[1..] {
+            let (Step::Field(index), Type::Named(record)) = (step, old.underlying_type(ty)) else { return None };
+            let Some(index) = self.old_member(*record, *index) else { return Some(OldPlace::Absent) };
+            ty = &record_fields(old, ty).get(index)?.ty;
+            steps.push(Step::Field(index));
+        }
+        Some(OldPlace::Stored(Path { root, steps }, ty))
+    }
+}
+
+fn constant(truth: bool) -> Expr {
+    if truth { TRUE } else { FALSE }
+}
+
+fn number(value: i64) -> Expr {
+    Expr::Literal(Literal::Int(value))
+}
+
+fn not(condition: Expr) -> Expr {
+    if condition == TRUE || condition == FALSE { constant(condition == FALSE) } else { Expr::Not(condition.into()) }
+}

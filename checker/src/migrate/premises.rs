@@ -1,0 +1,100 @@
+//! What the verdicts assume of the stored rows, as conditions that the first step tests.
+//!
+//! Proofs and searches start in a new database of the old version. A real one may have been migrated, adopted or
+//! repaired, so its rows need not be reachable from there.
+//!
+//! - An induction needs only that its invariants hold in the world in which it starts. So a database that passes their
+//!   test is as good as a new one. Old commands keep the invariants true, so the test needs no lock.
+//! - A search assumes all that is true of the reachable worlds. The step tests as much of that as can be named: the old
+//!   rules and the inferred invariants about the columns on which the rule depends.
+
+use super::engine::Engine;
+use super::influence::Cone;
+use super::legal::invariant;
+use super::old_rows::{OldRows, TRUE};
+use super::renumber::Renumber;
+use super::union::Union;
+use selvedge_spec::ir::{EntityId, Expr, Rule, Slot};
+use selvedge_spec::print::Printer;
+use selvedge_sql_schema::{Premise, is_constraint};
+
+/// The conditions that the first step tests.
+#[derive(Default)]
+pub(super) struct Premises {
+    pub(super) tested: Vec<Premise>,
+    /// The reasons why the step cannot test an invariant of a proof.
+    pub(super) obstacles: Vec<String>,
+    /// The reason why no invariants were inferred for a search.
+    pub(super) without_inference: Option<String>,
+}
+
+/// Returns true if an invariant of a phased system says something about the rows before the first step.
+pub(super) fn needs_test(union: &Union<'_>, invariant: &Expr) -> bool {
+    OldRows::new(union).expr(invariant) != Some(TRUE)
+}
+
+impl Premises {
+    /// Adds the invariants of an induction over a phased system.
+    pub(super) fn add_proof(&mut self, union: &Union<'_>, invariants: &[Expr]) {
+        for invariant in invariants {
+            let Some(condition) = OldRows::new(union).expr(invariant) else {
+                self.obstacles.push("a proof needs an invariant that the old version cannot express".to_owned());
+                continue;
+            };
+            let added = self.add(union, condition);
+            self.obstacles.extend(added.err());
+        }
+    }
+
+    /// Adds what is known of the reachable worlds of the old version, within the cone of the searched rules.
+    pub(super) fn add_search(&mut self, engine: &Engine<'_>, cone: &Cone<'_>) {
+        let union = engine.union;
+        // The rows that no command creates can be any.
+        let is_wanted = |condition: &Expr| {
+            let read = Cone::of_condition(union, &Renumber::new(union).expr(condition));
+            let mut own = union.entities.iter().enumerate().filter(|(_, place)| read.has(place.id, Slot::State));
+            cone.covers(&read) && own.all(|(index, _)| union.old.creates_rows(EntityId(index)))
+        };
+        let is_skipped = |rule: &Rule| union.options.skipped_rules.contains(&rule.name.text);
+        let (left_out, rules): (Vec<_>, Vec<_>) = union
+            .old
+            .rules
+            .iter()
+            .partition(|rule| is_skipped(rule) || is_constraint(union.old, rule) || !rule.within.is_empty());
+        let left_out: Vec<_> = left_out.into_iter().filter_map(invariant).collect();
+
+        // A rule that reads the clock can be false while a timer is late. It counts only if induction proves it.
+        let mut conditions: Vec<_> =
+            rules.into_iter().filter_map(invariant).filter(|it| is_wanted(it) && !it.reads_clock()).collect();
+        match engine.old_invariants(&is_wanted) {
+            Ok(inferred) => conditions.extend(inferred.into_iter().filter(|it| !left_out.contains(it))),
+            Err(reason) => self.without_inference = Some(reason),
+        }
+
+        // The verdict of a search says that it is about reachable rows, so it stands without a test too.
+        conditions.into_iter().for_each(|condition| _ = self.add(union, condition));
+    }
+
+    fn add(&mut self, union: &Union<'_>, condition: Expr) -> Result<(), String> {
+        let is_rule = |rule: &&Rule| {
+            invariant(rule).is_some_and(|own| {
+                own == condition
+                    || OldRows::new(union).expr(&Renumber::new(union).expr(&own)).as_ref() == Some(&condition)
+            })
+        };
+        let words = match union.old.rules.iter().find(is_rule) {
+            Some(rule) => format!("the rule `{}`", rule.name),
+            None => format!("the invariant `{}`", Printer::new(union.old).expr(&condition)),
+        };
+        if condition == TRUE || self.tested.iter().any(|known| known.condition == condition) {
+            return Ok(());
+        }
+
+        let premise = Premise { words, condition };
+        if let Some(reason) = premise.obstacle(union.old, union.options.dialect) {
+            return Err(format!("a proof needs {}, which no step can test, because {reason}", premise.words));
+        }
+        self.tested.push(premise);
+        Ok(())
+    }
+}

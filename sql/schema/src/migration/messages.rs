@@ -1,0 +1,87 @@
+//! The messages in the outbox. They keep the format of the version that emitted them, and a worker of either version
+//! may take them. A worker sets aside what it cannot decode, and that holds back the later messages of the row.
+
+use super::tenants::can_mix_tenants;
+use super::values::misfit_fields;
+use super::{Problem, ProblemKind};
+use crate::audit::select;
+use crate::dialect::text;
+use selvedge_spec::ir::{Emission, Field, Outcome, Payload, System, ValueExpr};
+
+/// The events of a migration that the user has not left out.
+pub(super) struct Messages<'a> {
+    pub(super) old: &'a System,
+    pub(super) new: &'a System,
+    pub(super) skipped: &'a [String],
+}
+
+impl<'a> Messages<'a> {
+    /// Finds the messages that one version emits and the other cannot take, if both run at once.
+    pub(super) fn overlap_problems(&self) -> Vec<Problem> {
+        let mut problems = Vec::new();
+        for (writer, reader, [own, other]) in
+            [(self.old, self.new, ["old", "new"]), (self.new, self.old, ["new", "old"])]
+        {
+            for event in self.events(writer) {
+                let Some(fields) = emitted_fields(writer, event) else { continue };
+                let Some(reason) = obstacle([writer, reader], event, &fields) else { continue };
+
+                let message = format!("{own} code emits `{}`, and {other} code {reason}", event.name);
+                problems.push(Problem { kind: ProblemKind::Message, message, row: None });
+            }
+        }
+        problems
+    }
+
+    /// The old events of which no message may be waiting. Earlier versions have emitted messages too, so this takes all
+    /// that the old version can decode.
+    pub(super) fn must_be_delivered(&self) -> Vec<String> {
+        let refused = self.events(self.old).filter(|it| obstacle([self.old, self.new], it, &it.fields).is_some());
+        refused.map(|event| event.name.to_string()).collect()
+    }
+
+    /// The query for the waiting messages of an event.
+    pub(super) fn waiting(&self, event: &str) -> String {
+        let start = format!("{{\"{event}\":");
+        let problem = text(&format!("is a `{event}`, which new code cannot take: deliver or discard it first"));
+        format!(
+            "{}\n    FROM selvedge_outbox WHERE system = {} AND substr(event, 1, {}) = {}",
+            select("'the message'", "seq", &problem),
+            text(self.old.name.as_str()),
+            start.chars().count(),
+            text(&start),
+        )
+    }
+
+    fn events(&self, system: &'a System) -> impl Iterator<Item = &'a Payload> {
+        system.events.iter().filter(|event| !self.skipped.contains(&event.name.text))
+    }
+}
+
+/// The fields to which some outcome gives a value. `None` if no outcome emits the event.
+fn emitted_fields(system: &System, event: &Payload) -> Option<Vec<Field>> {
+    let outcomes = system.commands.iter().flat_map(|command| &command.outcomes);
+    let is_event = |emission: &&Emission| system.events[emission.event.0].name.text == event.name.text;
+    let emissions: Vec<_> = outcomes.flat_map(Outcome::emissions).filter(is_event).collect();
+    if emissions.is_empty() {
+        return None;
+    }
+
+    let is_filled = |index: usize| emissions.iter().any(|it| it.payload[index] != ValueExpr::Absent);
+    let filled = event.fields.iter().enumerate().filter(|(index, _)| is_filled(*index));
+    Some(filled.map(|(_, field)| field.clone()).collect())
+}
+
+/// Says why a reader cannot take each message with these fields, if it cannot.
+fn obstacle([writer, reader]: [&System; 2], event: &Payload, fields: &[Field]) -> Option<String> {
+    let Some(known) = reader.events.iter().find(|it| it.name.text == event.name.text) else {
+        return Some("does not know this event".to_owned());
+    };
+    if let Some(example) = misfit_fields([writer, reader], fields, &known.fields) {
+        return Some(format!("cannot decode {example}"));
+    }
+
+    let has_receiver = reader.commands.iter().flat_map(|it| &it.from).any(|from| from.name.text == event.name.text);
+    let can_cross = has_receiver && can_mix_tenants([writer, reader], fields, &known.fields);
+    can_cross.then(|| "takes it to hold one tenant, although it can hold several".to_owned())
+}
