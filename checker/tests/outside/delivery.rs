@@ -28,15 +28,22 @@ const COPY: &str = "context copies {
     eventually arrives: (Source[1] is some) leads to Copy[1] is some;
 }";
 
+fn with_copy_outside(text: &str) -> String {
+    let copy = "entity Copy { key id: Int; first: Int; last: Int; states initial final There; }";
+    let text = edited(&edited(text, copy, ""), "command Note", &format!("outside far {{ {copy} command Note"));
+    edited(&text, "bound small", "} bound small")
+}
+
 fn verdicts(text: &str) -> [Verdict; 3] {
     let report = report(text);
     ["in_order", "forward", "arrives"].map(|name| rule(&report, name).verdict)
 }
 
 #[test]
-fn first_deliveries_of_one_row_are_in_order_and_repeats_are_not() {
-    assert_eq!(verdicts(COPY), [Holds, Violated, Holds]);
-    let text = shown(&report(COPY));
+fn first_deliveries_of_one_row_are_in_order_and_only_outside_commands_get_repeats() {
+    assert_eq!(verdicts(COPY), [Holds, Holds, Holds]);
+    assert_eq!(verdicts(&with_copy_outside(COPY)), [Holds, Violated, Holds]);
+    let text = shown(&report(&with_copy_outside(COPY)));
     assert!(text.contains("Note(id: 1, n: 1) from Counted, again") && !text.contains("Note message"), "{text}");
 }
 
@@ -56,7 +63,7 @@ fn a_rejected_message_holds_back_the_later_ones_of_its_row() {
 fn no_rule_can_rely_on_a_repeat() {
     let text = edited(COPY, "Copy[1] is some;", "(Copy[1] is some && Copy[1].last == 0);");
     let text = edited(&edited(&text, "set { last = input.n }", "set { last = 0 }"), "id = 1, n = 2", "id = 1, n = 1");
-    assert_eq!(verdicts(&text)[2], Violated);
+    assert_eq!(verdicts(&with_copy_outside(&text))[2], Violated);
 }
 
 #[test]
@@ -159,8 +166,9 @@ fn each_copy_of_a_message_has_its_place_in_the_order() {
     assert_eq!(verdict([1, 2, 2], "", refuses, arrives), Holds);
     assert_eq!(verdict([1, 1, 2], after_first, refuses, arrives), Violated);
     assert_eq!(verdict([1, 1, 2], after_first, refuses, "reach r:"), Violated);
-    assert_eq!(verdict([1, 1, 2], "", refuses, "reach r:"), Incomplete);
-    assert_ne!(verdict([1, 1, 2], "", refuses, arrives), Holds);
+    assert_eq!(verdict([1, 1, 2], "", refuses, "reach r:"), Violated);
+    assert_eq!(verdict([1, 1, 2], "", refuses, arrives), Violated);
+    assert_eq!(verdict([1, 1, 1], "", counts, arrives), Holds);
 }
 
 #[test]

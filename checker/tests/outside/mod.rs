@@ -1,7 +1,9 @@
 //! Declarations with `outside` items, messages and `reads`.
 
+mod comparison;
 mod delivery;
 mod designs;
+mod outbox;
 mod queues;
 mod random;
 mod tools;

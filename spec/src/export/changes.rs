@@ -50,7 +50,7 @@ impl MachineBuilder<'_> {
         for also in also {
             stepped.push(self.related_change(also, params, &scope)?);
         }
-        let is_idle = command.outcomes.last().is_some_and(|last| command.inbox.is_some() && last.wire == *wire);
+        let is_idle = command.outcome_ids().any(|id| command.lacks_message(id) && command.outcome(id).wire == *wire);
         let claims = match rules.filter(|_| !is_idle) {
             Some(bound) => rules::step_claims(self.system, bound, (index, outcome), &scope, &stepped)?,
             None => Vec::new(),

@@ -34,6 +34,8 @@ pub use expr::{Comparison, Expr, Literal, Lookup, Path, Root, Rows, Step};
 pub use lifecycle::{Entity, Fact, Facts, IntSet, Known, Move, Presence, Slot, State, StateGroup};
 pub use list::{Elements, ListEdit, ListQuery};
 pub use messages::Inbox;
+#[cfg(feature = "tools")]
+pub(crate) use messages::{OPEN, WAITING};
 pub use outside::{Boundary, Trigger};
 pub use query::{Query, Selector, SortKey};
 pub use rule::{

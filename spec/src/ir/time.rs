@@ -131,7 +131,7 @@ impl Command {
     /// Returns true if an answer with this outcome is the step of a timer that is due, or the delivery of a message.
     #[must_use]
     pub fn fires(&self, outcome: OutcomeId) -> bool {
-        (self.due.is_some() && outcome != Due::NOT_DUE) || (self.inbox.is_some() && !self.lacks_message(outcome))
+        ((self.due.is_some() && outcome != Due::NOT_DUE) || self.inbox.is_some()) && !self.lacks_message(outcome)
     }
 
     /// Returns true if the command computes with instants or reads the clock.

@@ -8,7 +8,7 @@
 use crate::liveness::components::Components;
 use crate::liveness::graph::{GraphStep, ProductGraph};
 use crate::liveness::obligations::Recurrence;
-use selvedge_spec::interpret::{Input, Value, is_repeat};
+use selvedge_spec::interpret::{Input, Value, has_transactions, is_in_transaction, is_repeat};
 use selvedge_spec::ir::{Command, CommandId, EntityId, Fairness, System};
 use std::collections::BTreeMap;
 
@@ -20,6 +20,8 @@ pub(super) struct FairnessConstraints<'a> {
     rows: usize,
     /// Further strong constraints. A request enables one, and a response executes it.
     recurrences: &'a [Vec<Recurrence>],
+    /// The system, if it has worlds within a transaction.
+    with_transactions: Option<&'a System>,
 }
 
 /// Numbers the rows that the commands of the bound address. Returns the row of each command.
@@ -48,7 +50,13 @@ impl<'a> FairnessConstraints<'a> {
             addressed_rows,
             rows: addressed_rows.iter().filter(|row| **row != NO_ROW).max().map_or(0, |last| last + 1),
             recurrences: &[],
+            with_transactions: None,
         }
+    }
+
+    /// Notes that an open transaction of this system only lets other commands wait: it does not disable them.
+    pub(super) fn across_transactions(self, system: &'a System) -> Self {
+        Self { with_transactions: has_transactions(system).then_some(system), ..self }
     }
 
     pub(super) fn with(&self, recurrences: &'a [Vec<Recurrence>]) -> Self {
@@ -115,10 +123,13 @@ impl FairnessStatus {
 
     /// Adds a world to the cycle.
     pub(super) fn visit(&mut self, constraints: &FairnessConstraints<'_>, graph: &ProductGraph<'_>, world: u32) {
+        let is_open = |system| graph.rows(system, world).is_some_and(|rows| is_in_transaction(system, &rows));
+        let is_in_transaction = constraints.with_transactions.is_some_and(is_open);
+
         for (index, is_enabled) in constraints.enabled(graph, world).into_iter().enumerate() {
             if is_enabled {
                 self.0[index] = self.0[index].max(Status::Violated);
-            } else if !constraints.is_strong(index) {
+            } else if !constraints.is_strong(index) && !is_in_transaction {
                 self.0[index] = Status::Satisfied;
             }
         }

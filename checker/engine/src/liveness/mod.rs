@@ -64,7 +64,7 @@ pub(crate) fn check(task: &Task, parts: &[&dyn WorldGraph]) -> Result<LivenessRe
             continue;
         }
         task.watch.begin(Stage::Runs, None);
-        let constraints = FairnessConstraints::new(&body.fair, &addressed_rows);
+        let constraints = FairnessConstraints::new(&body.fair, &addressed_rows).across_transactions(&task.system);
         let check = RuleCheck { system: &task.system, rule: body, constraints, budget: &budget, parts };
         let ruling = if parts.len() > 1 && is_about_single_rows(body) {
             check.check_parts().map(Some)

@@ -6,7 +6,7 @@ use crate::memory::peak_bytes;
 use crate::options::EngineChoice;
 use crate::report::coverage::coverage_within;
 use crate::report::incomplete::incomplete_reason;
-use crate::report::messages::{overflow_reason, without_lost_messages};
+use crate::report::messages::{blocked_messages, overflow_reason, uncounted_reason, without_lost_messages};
 use crate::report::permanent_rows::PermanentRows;
 use crate::report::{CellReport, Coverage, FirstRowReport, FoundHazard, Report, RuleReport, StepReport, describe_path};
 use crate::rules::{Builtin, Kind, RuleInfo, rules_of};
@@ -66,7 +66,11 @@ impl CheckRun<'_> {
             Some(zones) if stop == Stop::Undecided => zones.reasons().join("; "),
             _ => incomplete_reason(system, stop, &explored.contents),
         });
-        let incomplete = incomplete.into_iter().chain(overflow).reduce(|one, other| format!("{one}; {other}"));
+        let mut uncounted: Vec<_> = explored.rulings.iter().filter_map(|it| verdicts.uncounted(it)).collect();
+        uncounted.sort();
+        uncounted.dedup();
+        let incomplete =
+            incomplete.into_iter().chain(overflow).chain(uncounted).reduce(|one, other| format!("{one}; {other}"));
         let report = Report {
             declaration: self.declaration.clone(),
             system: system.name.text.clone(),
@@ -188,6 +192,7 @@ impl RuleVerdicts<'_> {
             Some(_) => zones.open_coverage.as_ref(),
             None => zones.open.get(&RuleId(index)),
         });
+        let open = open.cloned().or_else(|| self.uncounted(ruling));
         let verdict = match missing {
             _ if open.is_some() => Verdict::Incomplete,
             Some([]) => Verdict::Holds,
@@ -204,12 +209,17 @@ impl RuleVerdicts<'_> {
             worlds_exercised: if missing.is_some() { self.explored.worlds } else { ruling.exercised },
             detail: match missing {
                 Some(missing @ [_, ..]) => format!("never reached: {}", missing.join(", ")),
-                _ => open.cloned().unwrap_or_else(|| self.detail(index, ruling)),
+                _ => open.unwrap_or_else(|| self.detail(index, ruling)),
             },
             path: decided.filter(|_| shows_path).map(|path| self.describe(path)),
             start: decided.filter(|_| shows_path).map_or_else(Vec::new, |path| self.start(ruling, path)),
             loop_from: ruling.again.filter(|_| shows_path && ruling.meaningless.is_none()),
         }
+    }
+
+    /// The reason why the path of a ruling does not count, if it guesses the number of some equal messages.
+    fn uncounted(&self, ruling: &Ruling) -> Option<String> {
+        uncounted_reason(&self.run.declaration.system, self.run.commands, ruling)
     }
 
     fn zones(&self) -> Option<&ZoneSummary> {
@@ -230,7 +240,13 @@ impl RuleVerdicts<'_> {
             let faults = self.explored.event_faults.iter().map(String::as_str);
             others.extend(faults.filter(|fault| *fault != ruling.detail));
         }
-        if others.is_empty() {
+        if ruling.detail.is_empty() && others.is_empty() {
+            blocked_messages(
+                &self.run.declaration.system,
+                self.run.commands,
+                ruling.decided.as_deref().unwrap_or_default(),
+            )
+        } else if others.is_empty() {
             ruling.detail.clone()
         } else {
             format!("{}; also: {}", ruling.detail, others.join("; "))

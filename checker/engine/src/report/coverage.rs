@@ -4,7 +4,7 @@ use crate::report::Coverage;
 use crate::report::permanent_rows::PermanentRows;
 use crate::rules::Builtin;
 use crate::state_graph::Cell;
-use selvedge_spec::ir::{Command, CommandId, Effect, Entity, MoveId, OutcomeId, StateId, System};
+use selvedge_spec::ir::{Command, CommandId, Effect, Entity, Inbox, MoveId, OutcomeId, StateId, System};
 use std::collections::BTreeSet;
 
 /// The declared items that were reached, and those that were not.
@@ -26,6 +26,7 @@ pub(super) fn coverage_within(
     moves: &BTreeSet<(usize, MoveId)>,
     states: &BTreeSet<(usize, StateId)>,
 ) -> Coverage {
+    let is_routed = |id| system.command(id).inbox.as_ref().is_some_and(Inbox::is_routed);
     let system = system.as_declared();
     let answered: BTreeSet<_> = cells.iter().map(|(command, _, outcome)| (*command, *outcome)).collect();
     let mut coverage = Coverage::default();
@@ -39,6 +40,7 @@ pub(super) fn coverage_within(
             (has_sender
                 && !command.answers.states.iter().any(|answers| answers.contains(&outcome))
                 && !command.outcome(outcome).changes_rows())
+                || (is_routed(id) && is_precaution(command, outcome))
                 || system.is_exempt(Builtin::EveryOutcomeReached.name(), id, outcome)
                 || !can_answer(entity, command, outcome)
         };
@@ -84,6 +86,12 @@ pub(super) fn coverage_within(
         }
     }
     coverage
+}
+
+/// Returns true for an outcome that a command may have only for repeats and for messages out of order: one that changes
+/// nothing, or the last, which has to answer whatever is left. The outbox sends the service neither.
+fn is_precaution(command: &Command, outcome: OutcomeId) -> bool {
+    !command.outcome(outcome).changes_rows() || outcome.0 + 1 == command.outcomes.len()
 }
 
 /// Returns false for a state that no row can reach. A valid declaration has `#[allow(unreachable_state)]` on it, which

@@ -1,10 +1,13 @@
-//! Messages in reports: the assumptions about them, and searches in which one did not fit into the bound.
+//! Messages in reports: the assumptions about them, those that wait, and those that did not fit into the bound.
 
+use crate::report::path::command_text;
+use crate::rules::Ruling;
 use crate::search::Explored;
-use crate::state_graph::PathStep;
-use selvedge_spec::interpret::World;
-use selvedge_spec::ir::{Bound, Inbox, StateId, System};
+use crate::state_graph::{Delivery, PathStep};
+use selvedge_spec::interpret::{self, Input, World, has_uncounted_copies, is_repeat};
+use selvedge_spec::ir::{Bound, Command, CommandId, Inbox, StateId, System};
 use selvedge_spec::print::duration;
+use std::collections::BTreeSet;
 
 /// Returns true if a row in this state records that a message did not fit into the bound.
 pub(crate) fn is_overflow(system: &System, entity: usize, state: StateId) -> bool {
@@ -19,13 +22,16 @@ pub(super) fn overflow_reason(system: &System, bound: &Bound, explored: &Explore
         let (Some(inbox), name) = (&command.inbox, &command.name) else { continue };
         if explored.states.contains(&(inbox.keys.0, Inbox::FULL)) {
             reasons.push(format!(
-                "`{name}` gets more different messages than the {most} of `{name}.messages` in the bound"
+                "`{name}` gets more different messages than the {most} of `{name}.messages` in the bound: raise that, \
+                 or let the sender wait for an answer if it can send for ever"
             ));
         }
-        if explored.states.contains(&(inbox.keys.0, Inbox::UNCOUNTED)) {
+        if explored.states.contains(&(inbox.keys.0, Inbox::ROLLED_BACK)) {
+            let others = listed(siblings(system, command));
             reasons.push(format!(
-                "a row sends `{name}` a message again before it is accepted, and then another one; the checker does not \
-                 count equal messages, so give the event a field that tells them apart, such as the number of the attempt"
+                "`{name}` can reject a message that {others} has accepted, for a reason that may depend on that step, and \
+                 the checker cannot roll it back: put a rejection that reads nothing of what {others} changes first, or \
+                 give `{name}` an event of its own"
             ));
         }
         if explored.states.contains(&(inbox.keys.0, Inbox::STRAY)) {
@@ -52,15 +58,130 @@ pub(super) fn without_lost_messages(system: &System, explored: &Explored) -> Exp
     explored
 }
 
+/// Says why no real run need follow the path of a ruling, if it delivers copies of a message that a slot has stopped
+/// counting. The search allows any number of them, which is enough for a proof but not for an example.
+pub(super) fn uncounted_reason(system: &System, commands: &[(CommandId, Input)], ruling: &Ruling) -> Option<String> {
+    let inboxes = || system.commands.iter().filter_map(|command| Some((command, command.inbox.as_ref()?)));
+    inboxes().next()?;
+
+    // A cycle is followed twice, because its second round can deliver what the first has emitted.
+    let path = ruling.decided.as_ref()?;
+    let cycle = ruling.again.and_then(|again| path.get(again..)).unwrap_or_default();
+    let mut miscounted = BTreeSet::new();
+    let mut now = system.clock_start;
+    for (index, step) in path.iter().chain(cycle).enumerate() {
+        now = if index < path.len() { step.act.time_after(now) } else { now };
+        if !matches!(step.act.way, Delivery::AtOnce | Delivery::Late(_) | Delivery::Skewed(_)) {
+            continue;
+        }
+        let (id, input) = &commands[step.act.command as usize];
+        let command = system.command(*id);
+        let Ok(result) = interpret::step_at(system, &step.before, *id, input, step.act.reading(now)) else { continue };
+
+        if let Some(inbox) = &command.inbox
+            && result.error.is_none()
+            && has_uncounted_copies(inbox, &step.before, Some(input))
+            && (is_repeat(command, input) || miscounted.contains(&inbox.slots))
+        {
+            let name = &command.name;
+            return Some(format!(
+                "a path was found on which more equal messages wait for `{name}` than the checker counts, so it may not \
+                 be real: raise `{name}.messages` in the bound"
+            ));
+        }
+
+        let emits =
+            |receiver: &Command| command.outcome(result.outcome).emissions().any(|it| receiver.comes_from(it.event));
+        let full =
+            inboxes().filter(|(receiver, inbox)| emits(receiver) && has_uncounted_copies(inbox, &step.before, None));
+        miscounted.extend(full.map(|(_, inbox)| inbox.slots));
+    }
+    None
+}
+
+/// Describes the messages of the outbox that are rejected at the end of a path, and everything that waits for them.
+pub(super) fn blocked_messages(system: &System, commands: &[(CommandId, Input)], path: &[PathStep]) -> String {
+    let Some(world) = path.last().and_then(|step| step.after.as_deref()) else { return String::new() };
+    let now = path.iter().fold(system.clock_start, |now, step| step.act.time_after(now));
+
+    let blocked = commands.iter().filter_map(|(id, input)| {
+        let command = system.command(*id);
+        let inbox = command.inbox.as_ref().filter(|inbox| inbox.is_ordered() && !is_repeat(command, input))?;
+        let (error, _) = interpret::step_at(system, world, *id, input, now).ok()?.error?;
+
+        let call = command_text(system, *id, &interpret::declared_input(command, world, input));
+        let event = &command.from.as_ref()?.name;
+        let mut parts = vec![format!(
+            "the message `{event}` waits, because {call} rejects it with `{}`",
+            system.errors[error.0].name
+        )];
+
+        let others = listed(siblings(system, command));
+        if !others.is_empty() {
+            parts.push(format!("which rolls back {others}"));
+        }
+        let behind = interpret::held_back_by(system, world, inbox, input);
+        if !behind.is_empty() {
+            let events: Vec<_> = behind.iter().map(|event| format!("`{event}`")).collect();
+            parts.push(format!("and it holds back {} of the same row", events.join(", ")));
+        }
+        Some(parts.join(", "))
+    });
+    blocked.collect::<Vec<_>>().join("; ")
+}
+
+/// Describes a delivery that nobody owes, to follow the name of its event.
+pub(super) fn repeat_text(command: &Command, before: &World, input: &Input) -> &'static str {
+    if interpret::misses_answer(command, before, input) {
+        ", but its answer is lost"
+    } else if is_repeat(command, input) && !command.inbox.as_ref().is_some_and(Inbox::is_routed) {
+        ", again"
+    } else {
+        ""
+    }
+}
+
+/// Iterates over the other commands that the outbox executes in one transaction with this one.
+fn siblings<'s>(system: &'s System, command: &'s Command) -> impl Iterator<Item = &'s Command> {
+    let routed_from = |command: &Command| command.inbox.as_ref().filter(|it| it.is_routed()).map(|inbox| inbox.slots);
+    let own = routed_from(command);
+    system
+        .commands
+        .iter()
+        .filter(move |it| own.is_some() && routed_from(it) == own && it.name.text != command.name.text)
+}
+
+fn listed<'s>(commands: impl Iterator<Item = &'s Command>) -> String {
+    commands.map(|command| format!("`{}`", command.name)).collect::<Vec<_>>().join(" and ")
+}
+
 /// Lists what a check assumes about the messages of each command.
 pub(super) fn assumptions(system: &System, bound: &Bound) -> Vec<String> {
-    let commands = system.commands.iter().zip(bound.messages.iter().zip(&bound.delay));
-    let assumptions = commands.filter_map(|(command, (most, delay))| {
+    let mut assumptions = Vec::new();
+    for (command, (most, delay)) in system.commands.iter().zip(bound.messages.iter().zip(&bound.delay)) {
+        let Some((from, inbox)) = command.from.as_ref().zip(command.inbox.as_ref()) else { continue };
+        let others: Vec<_> = siblings(system, command).map(|it| it.name.as_str()).collect();
+
+        let times = if inbox.is_routed() { "once" } else { "at least once" };
+        let order = if inbox.is_ordered() { ", in the order of its row" } else { "" };
+        let joint = if others.is_empty() { String::new() } else { format!(", together with {}", others.join(" and ")) };
         let delay = delay.map_or("with any delay".to_owned(), |delay| format!("at most {} late", duration(delay)));
-        let event = &command.from.as_ref()?.name;
-        Some(format!("{event} reaches {} at least once, {delay} (room for {most} messages)", command.name))
-    });
+        assumptions.push(format!(
+            "{} reaches {} {times}{order}{joint}, {delay} (room for {most} messages)",
+            from.name, command.name
+        ));
+    }
+
+    let ordered = || system.commands.iter().filter_map(|it| it.inbox.as_ref()).filter(|inbox| inbox.is_ordered());
+    if ordered().any(|inbox| !inbox.is_routed()) {
+        assumptions.push("the outbox's function accepts a message only when its outside commands have".to_owned());
+    }
+    if ordered().next().is_some() {
+        assumptions.push("only a rejection keeps a message in the outbox for ever: none stays set aside".to_owned());
+    }
+
     let readers = system.commands.iter().filter(|command| !command.reads.is_empty());
-    let readers = readers.map(|command| format!("{} is sent only with values that the bound lists", command.name));
-    assumptions.chain(readers).collect()
+    assumptions
+        .extend(readers.map(|command| format!("{} is sent only with values that the bound lists", command.name)));
+    assumptions
 }

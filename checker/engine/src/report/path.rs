@@ -260,7 +260,7 @@ fn execution(
 ) -> StepReport {
     let system = &declaration.system;
     let declared = interpret::declared_input(system.command(id), before, input);
-    let again = if interpret::is_repeat(system.command(id), input) { ", again" } else { "" };
+    let again = super::messages::repeat_text(system.command(id), before, input);
     let from = system.command(id).from.as_ref().map_or(String::new(), |from| format!(" from {}{again}", from.name));
     let command = command_text(system, id, &declared) + &from;
     let on_wire = wire::encode_command(system.as_declared(), id, &declared);
@@ -343,7 +343,7 @@ fn state_name(entity: &Entity, row: Option<&Row>) -> String {
 }
 
 /// `Command(a: 1, b: "x")`, without absent inputs.
-fn command_text(system: &System, id: CommandId, input: &Input) -> String {
+pub(super) fn command_text(system: &System, id: CommandId, input: &Input) -> String {
     let command = system.command(id);
     call_text(system, &command.name.text, &command.inputs, &input.0)
 }

@@ -54,6 +54,8 @@ impl Evaluator<'_> {
     fn effect_of_outcome(&mut self, step: &ObservedStep<'_>) {
         let is_unchanged = step.before == step.after && !step.has_event();
         match &step.outcome.effect {
+            // Only the rejection of a message has an `also`, for hidden rows. The rules about effects cover the others.
+            Effect::Reject { .. } if !step.outcome.also.is_empty() => {}
             Effect::Reject { .. } => {
                 self.check(Builtin::RejectionsChangeNothing, step.witness, is_unchanged, || {
                     step.describe_change("rejects")

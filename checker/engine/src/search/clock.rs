@@ -8,8 +8,8 @@ use crate::search::lockstep::{Lockstep, Successor};
 use crate::state_graph::{Action, Clock, Delivery, StateGraph, SystemState, Witness, WorldId};
 use crate::subject::OpaqueWorld;
 use selvedge_spec::interpret::wire::Reply;
-use selvedge_spec::interpret::{Input, World, due_at, is_owed};
-use selvedge_spec::ir::{CommandId, Due, System};
+use selvedge_spec::interpret::{Input, World, due_at, is_owed, restarts_delay};
+use selvedge_spec::ir::{CommandId, System};
 use std::sync::Arc;
 
 /// The last instant of a run, in the year 9000. Declarations can add centuries to it without leaving the range.
@@ -126,7 +126,8 @@ impl Lockstep {
             if due > now {
                 return Some((index, due));
             }
-            let continues = !has_fired || index != action.command as usize;
+            let fired = &self.commands[action.command as usize];
+            let continues = !(has_fired && restarts_delay(&self.system, &after.rows, fired, &self.commands[index]));
             let since = self.due_since(world, before, index).filter(|since| continues && *since <= now);
             Some((index, since.unwrap_or(now)))
         });
@@ -136,7 +137,7 @@ impl Lockstep {
     /// Evaluates the built-in rule that a timer's step ends or postpones its `due`.
     pub(super) fn check_timer(&self, graph: &mut StateGraph, witness: Witness, reply: &Reply, to: WorldId) {
         let command = self.system.command(reply.command);
-        let Some(action) = witness.act.filter(|_| command.due.is_some() && reply.outcome != Due::NOT_DUE) else {
+        let Some(action) = witness.act.filter(|_| command.due.is_some() && command.fires(reply.outcome)) else {
             return;
         };
         // After a wrong outcome the rows prove nothing about the declaration.

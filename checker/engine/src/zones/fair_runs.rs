@@ -11,8 +11,8 @@ use super::shape::SlotId;
 use super::zone::{NOW, ZERO};
 use crate::liveness::{Recurrence, WorldGraph, fair_row};
 use crate::state_graph::{Action, Edge, PathStep, WorldId, world_id};
-use selvedge_spec::interpret::{Value, World};
-use selvedge_spec::ir::{Due, EntityId, RunBody, StateId};
+use selvedge_spec::interpret::{Value, World, is_in_transaction};
+use selvedge_spec::ir::{EntityId, RunBody, StateId};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -61,7 +61,9 @@ impl RunGraph {
         for duty in duties(model, rule) {
             let in_node = |node: &RunNode| {
                 let is_enabled = duty.is_enabled(model, node);
-                (is_enabled, !is_enabled && !duty.is_strong)
+                // An open transaction only lets other commands wait. It does not excuse them.
+                let is_excused = !is_enabled && !is_in_transaction(&model.input.task.system, &node.sample.0);
+                (is_enabled, is_excused && !duty.is_strong)
             };
             demands.push(self.demand(in_node, |_, step| step.is_some_and(|step| duty.is_done_by(model, step))));
         }
@@ -104,8 +106,8 @@ impl Duty<'_> {
     fn is_done_by(&self, model: &TimedModel<'_>, step: &Branch) -> bool {
         let BranchOf::Command(index) = step.of else { return false };
         let Some(outcome) = step.result.outcome.filter(|_| self.commands.contains(&index)) else { return false };
-        let Some(assumption) = self.assumption else { return outcome != Due::NOT_DUE };
         let id = model.input.task.commands[index].0;
+        let Some(assumption) = self.assumption else { return model.input.task.system.command(id).fires(outcome) };
         step.result.arrival.as_ref().is_some_and(|arrival| arrival.changes_row)
             && assumption.commands().any(|(own, named)| own == id && named.is_none_or(|named| named == outcome))
     }

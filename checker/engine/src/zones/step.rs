@@ -8,7 +8,7 @@ use super::shape::{Placeholder, Shape, ShapeId, Shapes, SlotId, TimeSlot, replac
 use super::symbolic::{Surroundings, Symbolic};
 use super::zone::{FIRST_SLOT, NOW, Offset, ZERO};
 use crate::rules::{Builtin, RuleId, TimerRule};
-use selvedge_spec::interpret::{Row, Scope, Value, World, is_owed};
+use selvedge_spec::interpret::{Row, Scope, Value, World, is_owed, restarts_delay};
 use selvedge_spec::ir::{Change, Command, Effect, EntityId, Outcome, OutcomeId, RuleBody, Target};
 
 /// A step in progress.
@@ -246,6 +246,7 @@ impl SymbolicStep<'_, '_, '_> {
         let timers = &self.input.timers;
         let is_touched = |entity: EntityId, key: &Value| touched.iter().any(|row| (row.0, &row.1) == (entity, key));
         let system = &*self.input.task.system;
+        let commands = &self.input.task.commands;
         let is_affected = |timer: &DelayedTimer<'_>| {
             is_touched(timer.entity, timer.key) || system.command(timer.command).inbox.is_some()
         };
@@ -265,7 +266,8 @@ impl SymbolicStep<'_, '_, '_> {
             |(slot, value): &(SlotId, Linear)| from.variable(*slot).map(Linear::variable).as_ref() == Some(value);
         let changes_row = rows != from.rows || !written.iter().all(is_kept);
         for (index, timer) in timers.iter().enumerate().filter(|(_, timer)| is_affected(timer)) {
-            if let Some(since) = self.due_since(index, after, has_fired && timer.index == self.index)? {
+            let restarts = has_fired && restarts_delay(system, after, &commands[self.index], &commands[timer.index]);
+            if let Some(since) = self.due_since(index, after, restarts)? {
                 written.push((self.shapes.number_slot(TimeSlot::DueSince(index)), since));
             }
         }

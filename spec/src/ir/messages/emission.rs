@@ -1,177 +1,246 @@
-//! Lets the outcomes that emit an event record it in an inbox.
+//! Lets the outcomes that emit an event put it into a slot.
+//!
+//! A step changes each slot at most once, and reads the slots as they were before it. So a step that settles one message
+//! and emits others moves the queue up and extends it in the same changes.
 
-use super::hidden::{
-    AGAIN, DONE, FREE, GO_ASTRAY, LOSE_COUNT, OVERFLOW, SEND, SEND_AGAIN, WAITING, change_each, column, compare, is_in,
-    key,
+use super::delivery::Delivery;
+use super::expressions::{
+    CHANGED, all, any, change_each, column, compare, compute, constant, count, equals, input, is_in, key, none, not,
+    number, read,
 };
-use super::{Inbox, input};
+use super::hidden::{DONE, FREE, GO_ASTRAY, OVERFLOW, SEND, SEND_AGAIN};
+use super::mailbox::{Mailbox, Outbox, Receiver};
 use crate::ir::{
-    Assignment, Command, CommandId, Comparison, Effect, Emission, EntityId, Expr, FieldId, Literal, Outcome, Path,
-    RelatedChange, Root, SpanId, StateId, Step, System, Target, Time, ValueExpr,
+    Arithmetic, Command, Comparison, Effect, Emission, EntityId, EventId, Expr, Literal, Outcome, RelatedChange, Root,
+    SpanId, System, Target, ValueExpr,
 };
 
-/// The entity and the key of the row under which the outbox stores the event of `receiver`, if the outcome emits it: the
-/// row of the `also` that contains the emission, or else the addressed one.
-pub(super) fn origin(emitter: &Command, outcome: &Outcome, receiver: &Command) -> Option<(EntityId, ValueExpr)> {
-    let is_received = |emission: &Emission| receiver.comes_from(emission.event);
-    let Some(also) = outcome.also.iter().find(|also| also.emits.iter().any(is_received)) else {
-        let key = ValueExpr::Path(input(emitter.key_input));
-        return outcome.emissions().any(is_received).then_some((emitter.entity, key));
-    };
-    // The analysis refuses such an event within `also each`.
-    let Target::One(lookup) = &also.target else { return None };
-    let key = match &lookup.key.root {
-        Root::Key(_, key) => match &**key {
-            Expr::Literal(literal) => ValueExpr::Literal(literal.clone()),
-            _ => ValueExpr::Number(key.clone()),
-        },
-        _ => ValueExpr::Path(lookup.key.clone()),
-    };
-    Some((lookup.entity, key))
+/// The events that an outcome emits for one row, in their order.
+struct RowEvents<'a> {
+    entity: EntityId,
+    key: ValueExpr,
+    events: Vec<&'a Emission>,
 }
 
-/// Extends each outcome that emits the event of `receiver`. The analysis guarantees that it does so once.
-pub(super) fn record(system: &mut System, receiver: CommandId) {
-    let receiver = system.command(receiver).clone();
-    let (Some(from), Some(inbox)) = (&receiver.from, &receiver.inbox) else { return };
-    for command in &mut system.commands {
-        let rows: Vec<_> = command.outcomes.iter().map(|outcome| origin(command, outcome, &receiver)).collect();
-        for (outcome, row) in command.outcomes.iter_mut().zip(rows) {
-            let Some(emission) = outcome.emissions().find(|it| receiver.comes_from(it.event)) else { continue };
-            let key_of = |entity: &EntityId| match &row {
-                Some((emitting, key)) if emitting == entity => key.clone(),
-                _ => ValueExpr::Absent,
-            };
-            let origins: Vec<_> = inbox.origins.iter().map(key_of).collect();
-            let values = from.fields.iter().map(|field| &emission.payload[*field]).chain(&origins);
-            let origin = origins.iter().position(|key| *key != ValueExpr::Absent);
-            let message = SentMessage {
-                values: values.map(|value| value.inside(0)).collect(),
-                origin: origin.map(|index| inbox.inputs + index),
-                is_from_receiver: command.name.text == receiver.name.text,
-            };
-            outcome.also.extend(changes(inbox, &message, receiver.key_input, outcome.name.at));
+/// Lists the rows under which the outbox stores the events of an outcome: the addressed one, and those of each `also`.
+/// The analysis refuses an event that has a command within `also each`.
+fn events_by_row<'a>(command: &Command, outcome: &'a Outcome) -> Vec<RowEvents<'a>> {
+    let key = ValueExpr::Path(input(command.key_input));
+    let mut rows = vec![RowEvents { entity: command.entity, key, events: outcome.own_emissions().collect() }];
+
+    for also in &outcome.also {
+        let Target::One(lookup) = &also.target else { continue };
+        let key = match &lookup.key.root {
+            Root::Key(_, key) => match &**key {
+                Expr::Literal(literal) => ValueExpr::Literal(literal.clone()),
+                _ => ValueExpr::Number(key.clone()),
+            },
+            _ => ValueExpr::Path(lookup.key.clone()),
+        };
+        rows.push(RowEvents { entity: lookup.entity, key, events: also.emits.iter().collect() });
+    }
+    rows
+}
+
+/// Lists the entities whose rows emit an event.
+pub(super) fn origins(system: &System, event: EventId) -> Vec<EntityId> {
+    let rows =
+        system.commands.iter().flat_map(|command| command.outcomes.iter().flat_map(|it| events_by_row(command, it)));
+    let mut origins: Vec<_> =
+        rows.filter(|row| row.events.iter().any(|it| it.event == event)).map(|it| it.entity).collect();
+    origins.sort();
+    origins.dedup();
+    origins
+}
+
+/// Extends each outcome that emits or settles a message.
+pub(super) fn record(system: &mut System, outbox: &Outbox) {
+    for (index, command) in system.commands.iter_mut().enumerate() {
+        let delivery = outbox.mailboxes.iter().filter(|mailbox| mailbox.queue.is_some()).find_map(|mailbox| {
+            let receiver = mailbox.receivers.iter().find(|receiver| receiver.command.0 == index)?;
+            Some(Delivery { outbox, mailbox, receiver })
+        });
+
+        for id in command.outcome_ids() {
+            let outcome = command.outcome(id);
+            if !outcome.is_rejection() && !command.lacks_message(id) {
+                let changes = changes(outbox, delivery, &events_by_row(command, outcome), outcome.name.at);
+                command.outcomes[id.0].also.extend(changes);
+            }
         }
     }
 }
 
-/// An emitted message.
-struct SentMessage {
-    /// The values of a slot's fields, in the scope of the changed row.
-    values: Vec<ValueExpr>,
-    /// The index of the value that is the key of the emitting row; `None` if the message has no place in an order.
-    origin: Option<usize>,
-    /// True if the emitting step may itself accept a message of this inbox.
-    is_from_receiver: bool,
-}
+fn changes(outbox: &Outbox, delivery: Option<Delivery<'_>>, rows: &[RowEvents<'_>], at: SpanId) -> Vec<RelatedChange> {
+    let mut changes = Vec::new();
+    let mut firsts: Vec<SentMessage<'_>> = Vec::new();
 
-impl SentMessage {
-    /// The value with this index, within `depth` quantifiers.
-    fn value(&self, index: usize, depth: usize) -> ValueExpr {
-        (1..=depth).fold(self.values[index].clone(), |value, depth| value.inside(depth))
-    }
-
-    /// The condition that the slot at this depth has a message of the same row.
-    fn is_of_row(&self, depth: usize) -> Expr {
-        Expr::Any(
-            self.origin.iter().map(|at| equals(column(&Root::Bound(depth), *at), &self.value(*at, depth))).collect(),
-        )
-    }
-
-    /// The condition that the message can share the slot at this depth. That is the last one of its row, so sharing
-    /// changes no order.
-    fn shares(&self, inbox: &Inbox, depth: usize) -> Expr {
-        let slot = Root::Bound(depth);
-        let equal = (0..self.values.len()).map(|index| equals(column(&slot, index), &self.value(index, depth)));
-        let mut parts: Vec<_> = equal.collect();
-        if self.origin.is_some() {
-            let is_later = compare(Comparison::Lt, key(&slot), key(&Root::Bound(depth + 1)));
-            parts.push(none(inbox.slots, vec![is_later, self.is_of_row(depth + 1)]));
-            // A step changes a slot only once.
-            parts.extend(self.is_from_receiver.then(|| is_in(&slot, &[DONE])));
+    for row in rows {
+        let mailboxes = |event| outbox.mailboxes.iter().filter(move |mailbox| mailbox.event == event);
+        let sent = row.events.iter().flat_map(|emission| mailboxes(emission.event).map(move |it| (*emission, it)));
+        for (earlier, (emission, mailbox)) in sent.enumerate() {
+            let message = SentMessage { outbox, mailbox, delivery, row, emission, earlier, at };
+            changes.extend(message.changes(firsts.last().filter(|_| earlier > 0)));
+            if earlier == 0 {
+                firsts.push(message);
+            }
         }
-        Expr::All(parts)
     }
-}
 
-fn none(entity: EntityId, parts: Vec<Expr>) -> Expr {
-    not(Expr::Quantified { all: false, entity, body: Box::new(Expr::All(parts)) })
-}
+    let Some(delivery) = delivery else { return changes };
+    for mailbox in &outbox.mailboxes {
+        let Some(queue) = &mailbox.queue else { continue };
+        if queue.origins.iter().all(|(entity, _)| delivery.mailbox.origin_field(*entity).is_none()) {
+            continue;
+        }
 
-fn not(condition: Expr) -> Expr {
-    Expr::Not(Box::new(condition))
-}
-
-/// The changes that record a message.
-///
-/// A slot does not count the copies that wait in it, and each of them would hold back a later message of its row. So
-/// the slot notes that there are several, and a different message after them does not fit.
-fn changes(inbox: &Inbox, message: &SentMessage, key_input: usize, at: SpanId) -> Vec<RelatedChange> {
-    let (this, other) = (Root::Bound(0), Root::Bound(1));
-    let several = message.values.len();
-    let is_new = none(inbox.slots, vec![message.shares(inbox, 1)]);
-    let is_first_free =
-        none(inbox.slots, vec![is_in(&other, &[FREE]), compare(Comparison::Lt, key(&other), key(&this))]);
-    let is_stray = none(inbox.keys, vec![equals(key(&other), &message.value(key_input, 1))]);
-    let is_full = none(inbox.slots, vec![is_in(&other, &[FREE])]);
-    let if_in = |states: &[StateId], parts: &[&Expr]| {
-        Expr::All(std::iter::once(is_in(&this, states)).chain(parts.iter().copied().cloned()).collect())
-    };
-    let set = |(index, value): (usize, &ValueExpr)| Assignment { field: FieldId(index), value: value.clone(), at };
-    let has_key = not(is_stray.clone());
-    let shares = message.shares(inbox, 0);
-    let mut is_sent = vec![is_first_free, is_new.clone()];
-    let mut changes = vec![
-        change_each(inbox.slots, if_in(&[DONE], &[&shares]), SEND_AGAIN, at),
-        change_each(inbox.keys, if_in(&[FREE], &[&is_full, &is_new, &has_key]), OVERFLOW, at),
-        change_each(inbox.keys, if_in(&[FREE], &[&is_stray]), GO_ASTRAY, at),
-    ];
-    if message.origin.is_some() {
-        let is_counted = none(inbox.slots, vec![Expr::Is(column(&other, several), true), message.is_of_row(1)]);
-        let is_lost = if_in(&[FREE], &[&not(is_counted.clone()), &not(is_full), &is_new, &has_key]);
-        let copy = change_each(inbox.slots, if_in(&[WAITING, AGAIN], &[&shares]), SEND, at);
-        let sets = vec![set((several, &ValueExpr::Literal(Literal::Bool(true))))];
-        changes.push(RelatedChange { effect: Effect::Update, sets, ..copy });
-        changes.push(change_each(inbox.keys, is_lost, LOSE_COUNT, at));
-        is_sent.push(is_counted);
+        let place = read(&CHANGED, queue.place);
+        let shared = firsts.iter().filter(|message| message.mailbox.slots == mailbox.slots);
+        let moves_up = all([
+            delivery.settles(),
+            mailbox.is_of_same_row(&CHANGED, delivery.mailbox, &delivery.slot()),
+            compare(Comparison::Gt, place.clone(), number(0)),
+            not(any(shared.map(|message| message.joins(0)))),
+        ]);
+        let nearer = outbox.stored(compute(Arithmetic::Sub, place, number(1)));
+        changes.push(change_each(mailbox.slots, moves_up, Effect::Update, at).setting([(queue.place, nearer)]));
     }
-    let send = change_each(inbox.slots, if_in(&[FREE], &[&Expr::All(is_sent)]), SEND, at);
-    changes.insert(0, RelatedChange { sets: message.values.iter().enumerate().map(set).collect(), ..send });
     changes
 }
 
-/// A condition under which a stored value equals an emitted one. It is false for a list, which then takes a new slot.
-fn equals(stored: Path, value: &ValueExpr) -> Expr {
-    let is_present = Expr::Is(stored.clone(), true);
-    let is_equal = |left, right| Expr::Compare(Comparison::Eq, Box::new(left), Box::new(right));
-    match value {
-        ValueExpr::Absent => Expr::Is(stored, false),
-        ValueExpr::List(..) | ValueExpr::Literal(Literal::List(_)) => Expr::Any(Vec::new()),
-        ValueExpr::Literal(literal) => {
-            Expr::All(vec![is_present, is_equal(Expr::Path(stored), Expr::Literal(literal.clone()))])
+/// An emitted message. Its conditions are about the slot that the quantifier of some depth binds.
+struct SentMessage<'a> {
+    outbox: &'a Outbox,
+    mailbox: &'a Mailbox,
+    /// The delivery from a queue that the emitting step is, if it is one.
+    delivery: Option<Delivery<'a>>,
+    row: &'a RowEvents<'a>,
+    emission: &'a Emission,
+    /// The number of messages that the step has emitted for the same row before this one.
+    earlier: usize,
+    at: SpanId,
+}
+
+/// Returns a value as it is written within the quantifiers up to this depth.
+fn within(value: &ValueExpr, depth: usize) -> ValueExpr {
+    (0..=depth).fold(value.clone(), |value, depth| value.inside(depth))
+}
+
+impl SentMessage<'_> {
+    /// Lists the inputs of a receiver, each with its field.
+    fn inputs(&self, receiver: &Receiver, depth: usize) -> Vec<(usize, ValueExpr)> {
+        let values = receiver.payload.iter().map(|field| within(&self.emission.payload[*field], depth));
+        receiver.fields.clone().zip(values).collect()
+    }
+
+    fn has_inputs<'r>(&self, receivers: impl Iterator<Item = &'r Receiver>, depth: usize) -> Expr {
+        let inputs = receivers.flat_map(|receiver| self.inputs(receiver, depth));
+        all(inputs.map(|(field, value)| equals(column(&Root::Bound(depth), field), &value)))
+    }
+
+    /// The condition that a slot of a mailbox is in the queue of the emitting row; `None` if none can be.
+    fn is_of_row(&self, mailbox: &Mailbox, depth: usize) -> Option<Expr> {
+        let origin = column(&Root::Bound(depth), mailbox.origin_field(self.row.entity)?);
+        Some(equals(origin, &within(&self.row.key, depth)))
+    }
+
+    /// The number of slots in the queue of the emitting row.
+    fn queue_length(&self, depth: usize) -> Expr {
+        let counts = self.outbox.mailboxes.iter().filter_map(|it| Some(count(it.slots, self.is_of_row(it, depth)?)));
+        counts.reduce(|sum, count| compute(Arithmetic::Add, sum, count)).unwrap_or(number(0))
+    }
+
+    /// Subtracts 1 from a place if the step settles the first message of the emitting row.
+    fn moved_up(&self, place: Expr, depth: usize) -> Expr {
+        let settled = self.delivery.and_then(|delivery| {
+            let is_of_row = self.is_of_row(delivery.mailbox, depth)?;
+            let is_settled = all([delivery.is_chosen(&Root::Bound(depth)), delivery.settles(), is_of_row]);
+            Some(count(delivery.mailbox.slots, is_settled))
+        });
+        settled.into_iter().fold(place, |place, settled| compute(Arithmetic::Sub, place, settled))
+    }
+
+    /// The condition that the message becomes one more copy in a slot. In a queue that is the last one, so no order
+    /// changes. Without a queue, an equal message can be repeated anyway.
+    fn joins(&self, depth: usize) -> Expr {
+        let slot = Root::Bound(depth);
+        let is_equal = self.has_inputs(self.mailbox.receivers.iter(), depth);
+        let Some(queue) = &self.mailbox.queue else { return all([not(is_in(&slot, &[FREE, DONE])), is_equal]) };
+        let Some(is_of_row) = self.is_of_row(self.mailbox, depth).filter(|_| self.earlier == 0) else {
+            return constant(false);
+        };
+
+        let end = compute(Arithmetic::Add, read(&slot, queue.place), number(1));
+        let is_last = compare(Comparison::Eq, end, self.queue_length(depth + 1));
+        let own = self.delivery.filter(|delivery| delivery.mailbox.slots == self.mailbox.slots);
+        all([is_of_row, not(any(own.map(|delivery| delivery.is_chosen(&slot)))), is_last, is_equal])
+    }
+
+    /// The condition that a slot keeps an equal message only for its repeats.
+    fn revives(&self, depth: usize) -> Expr {
+        if self.mailbox.called().next().is_none() {
+            return constant(false);
         }
-        ValueExpr::Number(number) => {
-            let same = match &**number {
-                Expr::Time(Time::Instant(millis)) => {
-                    is_equal(Expr::Time(Time::Millis(Box::new(Expr::Path(stored)))), (**millis).clone())
-                }
-                number => is_equal(Expr::Path(stored), number.clone()),
+        all([is_in(&Root::Bound(depth), &[DONE]), self.has_inputs(self.mailbox.called(), depth)])
+    }
+
+    /// The values of a slot that this message begins. `first` is the step's first message for the same row.
+    fn values(&self, first: Option<&Self>) -> Vec<(usize, ValueExpr)> {
+        let mut values: Vec<_> = self.mailbox.receivers.iter().flat_map(|receiver| self.inputs(receiver, 0)).collect();
+        let Some((queue, origin)) = self.mailbox.queue.as_ref().zip(self.mailbox.origin_field(self.row.entity)) else {
+            return values;
+        };
+
+        let mut place = self.moved_up(self.queue_length(1), 1);
+        if let Some(first) = first {
+            let new_slots = compute(Arithmetic::Sub, number(self.earlier), count(first.mailbox.slots, first.joins(1)));
+            place = compute(Arithmetic::Add, place, new_slots);
+        }
+
+        values.push((origin, within(&self.row.key, 0)));
+        values.push((queue.place, self.outbox.stored(place)));
+        values.push((queue.copies, ValueExpr::Literal(Literal::Int(1))));
+        values
+    }
+
+    /// The changes that record the message: it joins a slot, or revives one, or fills a free one, or does not fit.
+    fn changes(&self, first: Option<&Self>) -> Vec<RelatedChange> {
+        let Self { outbox, mailbox, at, .. } = *self;
+        let slots = mailbox.slots;
+        let other = Root::Bound(1);
+        let is_before = compare(Comparison::Lt, Expr::Path(key(&other)), Expr::Path(key(&CHANGED)));
+        let is_first_with = |condition: Expr| none(slots, all([is_before.clone(), condition]));
+        let joins_none = none(slots, self.joins(1));
+        let is_new = all([joins_none.clone(), none(slots, self.revives(1))]);
+
+        let fills = all([is_in(&CHANGED, &[FREE]), is_first_with(is_in(&other, &[FREE])), is_new.clone()]);
+        let mut changes = vec![change_each(slots, fills, Effect::Move(SEND), at).setting(self.values(first))];
+
+        if mailbox.called().next().is_some() {
+            let revives = all([self.revives(0), is_first_with(self.revives(1)), joins_none]);
+            changes.push(change_each(slots, revives, Effect::Move(SEND_AGAIN), at).setting(self.values(first)));
+        }
+
+        if let Some(queue) = mailbox.queue.as_ref().filter(|_| self.earlier == 0) {
+            let counted = compute(Arithmetic::Min, read(&CHANGED, queue.copies), count(slots, constant(true)));
+            let copies = outbox.stored(compute(Arithmetic::Add, counted, number(1)));
+            let place = outbox.stored(self.moved_up(read(&CHANGED, queue.place), 1));
+            let join = change_each(slots, self.joins(0), Effect::Update, at);
+            changes.push(join.setting([(queue.place, place), (queue.copies, copies)]));
+        }
+
+        for (index, receiver) in mailbox.receivers.iter().enumerate() {
+            let addressed = &self.inputs(receiver, 1)[receiver.key_input].1;
+            let is_stray = none(receiver.keys, equals(key(&other), addressed));
+            let record = |condition: Expr, taken| {
+                change_each(receiver.keys, all([is_in(&CHANGED, &[FREE]), condition]), Effect::Move(taken), at)
             };
-            Expr::All(vec![is_present, same])
+            if index == 0 {
+                let is_full = none(slots, is_in(&other, &[FREE]));
+                changes.push(record(all([is_full, is_new.clone(), not(is_stray.clone())]), OVERFLOW));
+            }
+            changes.push(record(is_stray, GO_ASTRAY));
         }
-        ValueExpr::Path(path) => {
-            let both_absent = Expr::All(vec![Expr::Is(stored.clone(), false), Expr::Is(path.clone(), false)]);
-            let same = vec![is_present, Expr::Is(path.clone(), true), compare(Comparison::Eq, stored, path.clone())];
-            Expr::Any(vec![both_absent, Expr::All(same)])
-        }
-        ValueExpr::Record(_, fields) => {
-            let fields = fields.iter().enumerate().map(|(index, field)| {
-                equals(
-                    Path { root: stored.root.clone(), steps: [&stored.steps[..], &[Step::Field(index)]].concat() },
-                    field,
-                )
-            });
-            Expr::All(std::iter::once(is_present).chain(fields).collect())
-        }
+        changes
     }
 }

@@ -1,36 +1,55 @@
 //! Lowers messages to rows, which every search and every export understands.
 //!
-//! Each command with `from` gets two hidden entities. The rows of the first are *slots*, which the outcomes that emit
-//! the event fill in the order of emission. A message shares the slot of an equal one, which can be repeated anyway, unless
-//! another message of its row lies between them. The rows of the second are the keys of the bound, and record that a message did not
-//! fit into the bound.
+//! A message lies in a *slot*, a row of a hidden entity. An outcome that emits the event fills a free slot. A command
+//! with `from` gets two more inputs, which choose a slot and say whether this is a repeat, and reads the others from
+//! that slot. If no such delivery is possible, its last outcome answers. Declared ids stay as they are.
 //!
-//! The command gets two more inputs, which choose a slot and say whether this is a repeat, and reads the others from
-//! that slot. Declared ids stay as they are.
+//! | module | job |
+//! |---|---|
+//! | `hidden`, `mailbox` | the hidden entities, and the fields of a slot |
+//! | `emission` | fills the slots |
+//! | `delivery` | decides which message may be delivered, and records that it was accepted |
+//! | `transaction` | executes the service's commands from one event together |
 
+mod delivery;
 mod emission;
+mod expressions;
 mod hidden;
+mod mailbox;
+mod transaction;
 
-use super::{
-    Command, CommandId, Comparison, Effect, EntityId, Expr, Fairness, Field, FieldId, Literal, Lookup, Outcome,
-    OutcomeId, Path, Root, RuleBody, Slot, StateId, Step, System, Type,
-};
-use hidden::{ACCEPT, AGAIN, DONE, WAITING, change_each, column, compare, field, is_in, named};
+#[cfg(feature = "tools")]
+pub(crate) use hidden::{OPEN, WAITING};
+pub(crate) use mailbox::QueueFields;
+
+use super::{Command, Effect, EntityId, Expr, Fairness, Outcome, OutcomeId, RuleBody, StateId, System};
+use mailbox::{Mailbox, Outbox};
 use std::sync::Arc;
+
+/// The name of the outcome that stands for no step. No declared name has a space.
+const NO_MESSAGE: &str = "no message";
 
 /// The messages of a command with `from`.
 #[derive(Clone, Debug)]
+#[cfg_attr(not(feature = "tools"), expect(dead_code, reason = "only the interpreter reads some fields"))]
 pub struct Inbox {
-    /// The entity of the slots. Its first fields are the inputs of the command.
+    /// The entity of the slots. Its first fields are the inputs of the command. All commands from one event of the
+    /// service share their slots, which then have the inputs of one command after another.
     pub slots: EntityId,
-    /// The entity of the keys.
+    /// The entity of the keys: it has a row for each key of the bound, which records that a message did not fit.
     pub keys: EntityId,
     /// The number of declared inputs. The input with this index chooses the slot, and the next one is true for a repeat.
     pub inputs: usize,
     /// A condition on inputs and rows: the delivery is no repeat, and no earlier message holds it back.
     pub is_owed: Expr,
-    /// The entities whose rows emit the event in order. After the inputs, a slot has the key of the emitting row.
-    origins: Vec<EntityId>,
+    /// The field of a slot that has the first input.
+    pub(crate) first_field: usize,
+    /// The fields that order the messages, if the service emits them.
+    pub(crate) queue: Option<QueueFields>,
+    /// True if the outbox itself executes the command.
+    pub(crate) is_routed: bool,
+    /// The entity that says whether a transaction is open, if any event has several such commands.
+    pub(crate) transaction: Option<EntityId>,
 }
 
 impl Inbox {
@@ -38,18 +57,49 @@ impl Inbox {
     pub const FULL: StateId = StateId(1);
     /// The state of the keys after a message to a row that the bound lacks.
     pub const STRAY: StateId = StateId(2);
-    /// The state of the keys after a message that has to wait for an unknown number of copies of another.
-    pub const UNCOUNTED: StateId = StateId(3);
+    /// The state of the keys after a rejection that undoes other commands, and that was not certain before them.
+    pub const ROLLED_BACK: StateId = StateId(3);
+    /// The name of the third of [`Inbox::LOST`] in earlier releases.
+    #[doc(hidden)]
+    pub const UNCOUNTED: StateId = Self::ROLLED_BACK;
     /// The states of the keys after a message did not fit.
-    pub const LOST: [StateId; 3] = [Self::FULL, Self::STRAY, Self::UNCOUNTED];
+    pub const LOST: [StateId; 3] = [Self::FULL, Self::STRAY, Self::ROLLED_BACK];
+
+    /// Returns true if the messages pass through the outbox of the service.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_ordered(&self) -> bool {
+        self.queue.is_some()
+    }
+
+    /// Returns true if the outbox itself executes the command, so that each message takes effect once.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_routed(&self) -> bool {
+        self.is_routed
+    }
 }
 
 impl Command {
     /// Returns true for the last outcome of a command with an [`Inbox`]: the inputs choose no message. No real command
-    /// corresponds to such a step.
+    /// corresponds to such a step. If an event has several commands of the service, every command has this outcome,
+    /// and it answers while their transaction is open.
     #[must_use]
     pub fn lacks_message(&self, outcome: OutcomeId) -> bool {
-        self.inbox.is_some() && outcome.0 + 1 == self.outcomes.len()
+        outcome.0 + 1 == self.outcomes.len() && self.outcome(outcome).name.text == NO_MESSAGE
+    }
+
+    /// Lets the outcomes answer only under a condition, and adds one that stands for no step.
+    fn restrict_to(&mut self, condition: &Expr) {
+        for outcome in &mut self.outcomes {
+            outcome.guard = Some(expressions::all(std::iter::once(condition.clone()).chain(outcome.guard.take())));
+        }
+
+        let last = OutcomeId(self.outcomes.len());
+        let idle = self.with_only_guard(condition.clone()).outcomes.remove(0);
+        let name = hidden::named(NO_MESSAGE, self.name.at);
+        self.outcomes.push(Outcome { name, wire: NO_MESSAGE.to_owned(), guard: None, effect: Effect::Keep, ..idle });
+        self.answers.states.iter_mut().chain([&mut self.answers.absent]).for_each(|answers| answers.push(last));
     }
 }
 
@@ -66,102 +116,37 @@ impl System {
         if self.declared.is_some() || self.commands.iter().all(|command| command.from.is_none()) {
             return self;
         }
+
         let mut system = Self { declared: Some(Arc::new(self.clone())), ..self };
-        let ids = (0..system.commands.len()).map(CommandId);
-        let receivers: Vec<_> = ids.filter(|id| system.command(*id).from.is_some()).collect();
-        for id in &receivers {
-            let inbox = hidden::add_inbox(&mut system, *id);
-            receive(&mut system, *id, inbox);
+        let outbox = Outbox::add_to(&mut system);
+        for mailbox in &outbox.mailboxes {
+            mailbox.receivers.iter().for_each(|receiver| delivery::receive(&mut system, &outbox, mailbox, receiver));
         }
-        receivers.iter().for_each(|id| emission::record(&mut system, *id));
+        emission::record(&mut system, &outbox);
+        transaction::isolate(&mut system, &outbox);
+
         // Without a clock, a limit on the delay excludes no order of steps.
         if !system.uses_time() {
             system.bounds.iter_mut().for_each(|bound| bound.delay.fill(None));
         }
+
         for rule in &mut system.rules {
-            let RuleBody::Run(body) = &mut rule.body else { continue };
-            body.fair.extend(receivers.iter().map(|command| Fairness {
-                strong: false,
-                command: *command,
-                outcome: None,
-                alternatives: Vec::new(),
-                any_row: false,
-            }));
+            if let RuleBody::Run(body) = &mut rule.body {
+                body.fair.extend(outbox.mailboxes.iter().flat_map(fair_deliveries));
+            }
         }
         system
     }
 }
 
-fn input(index: usize) -> Path {
-    Path { root: Root::Input, steps: vec![Step::Input(index)] }
-}
+/// Lists the assumptions that each message is delivered in the end. The commands of one transaction count as one.
+fn fair_deliveries(mailbox: &Mailbox) -> Vec<Fairness> {
+    let fair = |command, alternatives| Fairness { strong: false, command, outcome: None, alternatives, any_row: false };
+    let mut assumptions: Vec<_> = mailbox.called().map(|receiver| fair(receiver.command, Vec::new())).collect();
 
-/// Lets a command deliver the messages of an inbox.
-fn receive(system: &mut System, id: CommandId, mut inbox: Inbox) {
-    let command = &mut system.commands[id.0];
-    let (at, key) = (command.name.at, command.key_input);
-    let slot = Root::Other(Box::new(Lookup { entity: inbox.slots, key: input(inbox.inputs) }));
-    let mut read_slot = |path: &mut Path| match (&path.root, path.steps[0]) {
-        (Root::Input, Step::Input(index)) if index != key => {
-            path.root = slot.clone();
-            path.steps[0] = Step::Slot(Slot::Field(FieldId(index)));
-        }
-        _ => {}
-    };
-    let is_repeat = Expr::Path(input(inbox.inputs + 1));
-    let is_first = Expr::Not(Box::new(is_repeat.clone()));
-    let is_addressed = compare(Comparison::Eq, column(&slot, key), input(key));
-    let exists = Expr::Exists(slot.clone(), true);
-    let is_next = Expr::All(vec![is_in(&slot, &[WAITING]), Expr::Not(Box::new(is_held_back(&inbox, &slot)))]);
-    let is_pending = Expr::Any(vec![is_in(&slot, &[AGAIN]), is_next]);
-    inbox.is_owed = Expr::All(vec![exists.clone(), is_first.clone(), is_pending, is_addressed.clone()]);
-    let may_repeat = Expr::All(vec![exists, is_repeat, is_in(&slot, &[DONE, AGAIN]), is_addressed]);
-    let is_deliverable = Expr::Any(vec![inbox.is_owed.clone(), may_repeat]);
-    let is_chosen = compare(Comparison::Eq, hidden::key(&Root::Bound(0)), input(inbox.inputs));
-    let accepted = Expr::All(vec![is_first, is_chosen, is_in(&Root::Bound(0), &[WAITING, AGAIN])]);
-    for outcome in &mut command.outcomes {
-        outcome.edit_paths(&mut read_slot);
-        outcome.guard = Some(Expr::All(std::iter::once(is_deliverable.clone()).chain(outcome.guard.take()).collect()));
-        if !outcome.is_rejection() {
-            outcome.also.push(change_each(inbox.slots, accepted.clone(), ACCEPT, at));
-        }
+    let mut routed = mailbox.routed().map(|receiver| (receiver.command, None));
+    if let Some((first, _)) = routed.next() {
+        assumptions.push(fair(first, routed.collect()));
     }
-    let last = OutcomeId(command.outcomes.len());
-    let idle = command.with_only_guard(Expr::All(Vec::new())).outcomes.remove(0);
-    let wire = "no message".to_owned();
-    command.outcomes.push(Outcome { name: named(&wire, at), wire, guard: None, effect: Effect::Keep, ..idle });
-    command.answers.states.iter_mut().chain([&mut command.answers.absent]).for_each(|answers| answers.push(last));
-    command.inputs.iter_mut().enumerate().for_each(|(index, input)| input.optional = index != key);
-    let required = |name, ty| Field { optional: false, ..field(name, ty, at) };
-    command.inputs.extend([required("the message", Type::Int), required("as repeat", Type::Bool)]);
-    for bound in &mut system.bounds {
-        let domains = &mut bound.inputs[id.0];
-        domains.iter_mut().enumerate().filter(|(index, _)| *index != key).for_each(|(_, values)| *values = vec![None]);
-        domains.push(bound.keys[inbox.slots.0].iter().cloned().map(Some).collect());
-        domains.push([false, true].map(|it| Some(Literal::Bool(it))).into());
-    }
-    command.inbox = Some(inbox);
-    for rule in &mut system.rules {
-        if let RuleBody::Step(body) = &mut rule.body
-            && body.command == Some(id)
-        {
-            body.condition.edit_paths(&mut read_slot);
-        }
-    }
-}
-
-/// The condition that an earlier message of the same row has not been accepted yet.
-fn is_held_back(inbox: &Inbox, slot: &Root) -> Expr {
-    let other = Root::Bound(0);
-    let origins = (inbox.inputs..).take(inbox.origins.len()).map(|index| {
-        let (own, others) = (column(slot, index), column(&other, index));
-        Expr::All(vec![
-            Expr::Is(own.clone(), true),
-            Expr::Is(others.clone(), true),
-            compare(Comparison::Eq, own, others),
-        ])
-    });
-    let is_earlier = compare(Comparison::Lt, hidden::key(&other), hidden::key(slot));
-    let body = Expr::All(vec![is_in(&other, &[WAITING, AGAIN]), is_earlier, Expr::Any(origins.collect())]);
-    Expr::Quantified { all: false, entity: inbox.slots, body: Box::new(body) }
+    assumptions
 }

@@ -1,0 +1,227 @@
+//! The slots of an event, and the commands that receive its messages.
+//!
+//! The outbox has one queue for each row of the service, for all its events. So the slot of such a message has the key
+//! of that row, and its *place*: the number of slots before it in that queue. Equal messages that follow each other
+//! share a slot, which counts these *copies*. The count ends at one more than the number of slots, and then stands for
+//! that many or more.
+//!
+//! The events of outside systems have no queue, and each of their commands has slots of its own.
+
+use super::expressions::{all, any, column, compare, compute, count, has, input, is_in, number, read, same};
+use super::hidden::{self, AGAIN, OPEN, WAITING, field};
+use super::{emission, expressions};
+use crate::ir::{
+    Arithmetic, CommandId, Comparison, EntityId, EventId, Expr, Field, Lookup, Outcome, Path, Root, RuleBody, System,
+    Type, ValueExpr,
+};
+use std::ops::Range;
+
+/// All messages of a system.
+pub(super) struct Outbox {
+    pub(super) mailboxes: Vec<Mailbox>,
+    /// The entity that says whether a transaction is open, if any event has several routed commands.
+    pub(super) transaction: Option<EntityId>,
+    /// A number that no place and no count of copies exceeds, in any bound.
+    most: usize,
+}
+
+/// The messages that lie in the slots of one entity.
+pub(super) struct Mailbox {
+    pub(super) event: EventId,
+    pub(super) slots: EntityId,
+    /// The commands, in declared order.
+    pub(super) receivers: Vec<Receiver>,
+    pub(super) queue: Option<QueueFields>,
+    /// The field with the position of the routed command that has accepted last, while the transaction is open.
+    pub(super) last_accepted: Option<usize>,
+}
+
+/// The fields of a slot that are present while its message waits in the outbox.
+#[derive(Clone, Debug)]
+pub(crate) struct QueueFields {
+    /// The entities whose rows emit the event, each with the field for the key of that row.
+    pub(crate) origins: Vec<(EntityId, usize)>,
+    pub(crate) place: usize,
+    pub(crate) copies: usize,
+}
+
+/// A command with `from`. It is *routed* if the outbox executes it, and otherwise *called*: by the function that sends
+/// messages to outside systems, or by such a system.
+pub(super) struct Receiver {
+    pub(super) command: CommandId,
+    pub(super) keys: EntityId,
+    /// The fields of a slot that have its inputs.
+    pub(super) fields: Range<usize>,
+    pub(super) key_input: usize,
+    /// For each input, the field of the event.
+    pub(super) payload: Vec<usize>,
+    pub(super) is_routed: bool,
+    pub(super) can_reject: bool,
+    /// True if a rule over its steps may read its inputs from the slot, which it does after the step.
+    pub(super) is_watched: bool,
+    /// The field that is present once it has accepted the current copy, if the mailbox has other receivers.
+    pub(super) accepted: Option<usize>,
+}
+
+impl Outbox {
+    /// Adds the hidden entities to a system.
+    pub(super) fn add_to(system: &mut System) -> Self {
+        let mut groups: Vec<(EventId, Vec<CommandId>)> = Vec::new();
+        for (index, command) in system.commands.iter().enumerate() {
+            let Some(event) = command.from.as_ref().and_then(|from| from.event) else { continue };
+            match groups.iter_mut().find(|(known, _)| *known == event && is_of_service(system, event)) {
+                Some((_, commands)) => commands.push(CommandId(index)),
+                None => groups.push((event, vec![CommandId(index)])),
+            }
+        }
+
+        let mailboxes: Vec<_> =
+            groups.iter().map(|(event, commands)| Mailbox::add_to(system, *event, commands)).collect();
+        let has_transactions = mailboxes.iter().any(|mailbox| mailbox.last_accepted.is_some());
+        let transaction = has_transactions.then(|| hidden::add_transaction(system));
+
+        let queued = || mailboxes.iter().filter(|mailbox| mailbox.queue.is_some());
+        let slots = system.bounds.iter().map(|bound| queued().map(|it| bound.keys[it.slots.0].len()).sum::<usize>());
+        let most = slots.max().unwrap_or(0) + 1;
+        Self { mailboxes, transaction, most }
+    }
+
+    /// The condition that a transaction is open.
+    pub(super) fn is_in_transaction(&self) -> Expr {
+        let Some(entity) = self.transaction else { return expressions::constant(false) };
+        let key = expressions::key(&Root::Key(entity, Box::new(number(1))));
+        is_in(&Root::Other(Box::new(Lookup { entity, key })), &[OPEN])
+    }
+
+    /// A place or a count to store. The limits change no value: they tell exports which numbers occur.
+    pub(super) fn stored(&self, value: Expr) -> ValueExpr {
+        let limited = compute(Arithmetic::Min, compute(Arithmetic::Max, value, number(0)), number(self.most));
+        ValueExpr::Number(Box::new(limited))
+    }
+}
+
+fn is_of_service(system: &System, event: EventId) -> bool {
+    system.boundary.is_none_or(|boundary| event.0 < boundary.events)
+}
+
+impl Mailbox {
+    fn add_to(system: &mut System, event: EventId, commands: &[CommandId]) -> Self {
+        let is_queued = is_of_service(system, event);
+        let is_routed = |system: &System, id: CommandId| is_queued && !system.is_outside(system.command(id).entity);
+        let routed: Vec<_> = commands.iter().copied().filter(|id| is_routed(system, *id)).collect();
+        share_assumptions(system, commands, &routed);
+
+        let first = system.command(commands[0]).clone();
+        let mut fields: Vec<Field> = Vec::new();
+        let mut add_field = |name: String, ty: &Type| {
+            fields.push(field(&name, ty.clone(), first.name.at));
+            fields.len() - 1
+        };
+
+        let mut inputs = Vec::new();
+        for command in commands.iter().map(|id| system.command(*id)) {
+            let suffix = if inputs.is_empty() { String::new() } else { format!(" of {}", command.name) };
+            let own: Vec<_> =
+                command.inputs.iter().map(|it| add_field(format!("{}{suffix}", it.name), &it.ty)).collect();
+            inputs.push(own[0]..own[0] + own.len());
+        }
+
+        let queue = is_queued.then(|| {
+            let origins = emission::origins(system, event).into_iter();
+            let origins =
+                origins.map(|id| (id, add_field(format!("from {}", system.entity(id).name), system.identity(id))));
+            QueueFields {
+                origins: origins.collect(),
+                place: add_field("its place".to_owned(), &Type::Int),
+                copies: add_field("its copies".to_owned(), &Type::Int),
+            }
+        });
+        let last_accepted = (routed.len() > 1).then(|| add_field("last accepted".to_owned(), &Type::Int));
+        let flag = |id: &CommandId| {
+            (commands.len() > 1).then(|| add_field(format!("accepted by {}", system.command(*id).name), &Type::Bool))
+        };
+        let flags: Vec<_> = commands.iter().map(flag).collect();
+
+        let slots = hidden::add_slots(system, &first, commands[0].0, fields);
+        let receivers = commands.iter().zip(inputs).zip(flags).map(|((&id, fields), accepted)| {
+            let command = system.command(id).clone();
+            let watches = |body: &RuleBody| matches!(body, RuleBody::Step(step) if step.command == Some(id));
+            Receiver {
+                command: id,
+                keys: hidden::add_keys(system, &command, id.0),
+                fields,
+                key_input: command.key_input,
+                is_routed: routed.contains(&id),
+                can_reject: command.outcomes.iter().any(Outcome::is_rejection),
+                is_watched: system.rules.iter().any(|rule| watches(&rule.body)),
+                payload: command.from.map_or_else(Vec::new, |from| from.fields),
+                accepted,
+            }
+        });
+        Self { event, slots, receivers: receivers.collect(), queue, last_accepted }
+    }
+
+    pub(super) fn routed(&self) -> impl Iterator<Item = &Receiver> {
+        self.receivers.iter().filter(|receiver| receiver.is_routed)
+    }
+
+    pub(super) fn called(&self) -> impl Iterator<Item = &Receiver> {
+        self.receivers.iter().filter(|receiver| !receiver.is_routed)
+    }
+
+    /// The slot that a receiver's input chooses.
+    pub(super) fn chosen(&self, receiver: &Receiver) -> Root {
+        Root::Other(Box::new(Lookup { entity: self.slots, key: receiver.slot_input() }))
+    }
+
+    /// The field for the key of an emitting row, if rows of this entity emit the event.
+    pub(super) fn origin_field(&self, entity: EntityId) -> Option<usize> {
+        self.queue.as_ref()?.origins.iter().find(|(origin, _)| *origin == entity).map(|(_, field)| *field)
+    }
+
+    /// The condition that a slot has a message which waits, and which no other holds back.
+    pub(super) fn is_next(&self, slot: &Root) -> Expr {
+        let is_first = self.queue.iter().map(|queue| compare(Comparison::Eq, read(slot, queue.place), number(0)));
+        all(std::iter::once(is_in(slot, &[WAITING, AGAIN])).chain(is_first))
+    }
+
+    /// The condition that the slot of a waiting message no longer knows its number of copies.
+    pub(super) fn is_uncounted(&self, slot: &Root) -> Expr {
+        let room = || count(self.slots, expressions::constant(true));
+        any(self.queue.iter().map(|queue| compare(Comparison::Gt, read(slot, queue.copies), room())))
+    }
+
+    /// The condition that a slot, and one of another mailbox, are in the queue of the same row.
+    pub(super) fn is_of_same_row(&self, slot: &Root, other: &Self, others: &Root) -> Expr {
+        any(self.queue.iter().flat_map(|queue| &queue.origins).filter_map(|&(entity, own)| {
+            let theirs = other.origin_field(entity)?;
+            Some(all([has(slot, own), has(others, theirs), same(column(slot, own), column(others, theirs))]))
+        }))
+    }
+}
+
+/// Gives the commands that share slots the greatest room of any, and those of one transaction the least delay.
+fn share_assumptions(system: &mut System, commands: &[CommandId], routed: &[CommandId]) {
+    for bound in &mut system.bounds {
+        let room = commands.iter().map(|id| bound.messages[id.0]).max().unwrap_or(0);
+        commands.iter().for_each(|id| bound.messages[id.0] = room);
+
+        let delay = routed.iter().filter_map(|id| bound.delay[id.0]).min();
+        routed.iter().for_each(|id| bound.delay[id.0] = delay);
+    }
+}
+
+impl Receiver {
+    pub(super) fn slot_input(&self) -> Path {
+        input(self.fields.len())
+    }
+
+    pub(super) fn is_repeat(&self) -> Expr {
+        Expr::Path(input(self.fields.len() + 1))
+    }
+
+    /// The condition that it has accepted the current copy in a slot, which waits for other receivers.
+    pub(super) fn has_accepted(&self, slot: &Root) -> Expr {
+        any(self.accepted.map(|flag| has(slot, flag)))
+    }
+}
