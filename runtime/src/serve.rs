@@ -1,8 +1,8 @@
 //! The requests of a caller, completed by the values that the server supplies.
 //!
 //! A server that knows commands, views and entities only by their names uses [`command`], [`page`] and [`row`]. Each
-//! fills in the supplied values and refuses a request that contains one. So what it returns reaches only the rows of the
-//! caller's tenant. None of them checks the actor.
+//! fills in the supplied values and refuses a request that contains others. So what it returns reaches only the rows of
+//! the caller's tenant. None of them checks the actor. [`reply`] gives the part of a reply that is meant for the caller.
 
 pub use crate::operation::{Action, Operation, UrlParameter};
 pub use crate::query::RequestError;
@@ -31,6 +31,10 @@ pub trait Served: Persistent {
     /// The supplied parts of the parameters of each query.
     #[doc(hidden)]
     const ASKED: &'static [&'static [SuppliedPart]] = &[];
+
+    /// The names of the events that are `internal`.
+    #[doc(hidden)]
+    const INTERNAL_EVENTS: &'static [&'static str] = &[];
 
     /// The access to the rows of each table.
     #[doc(hidden)]
@@ -86,7 +90,8 @@ impl RowRequest {
 /// Makes a command of its name and the JSON object of its inputs.
 ///
 /// # Errors
-/// If no client sends such a command, or the input contains a supplied value or does not have its declared form.
+/// If no client sends such a command, or the input contains a supplied value of another caller or does not have its
+/// declared form.
 pub fn command<S: Served>(caller: &S::Caller, name: &str, mut input: Value) -> Result<S::Command, RequestError> {
     let (name, parts) = S::SENT.iter().find(|(it, _)| *it == name).ok_or_else(|| unknown(name))?;
     fill(&mut input, parts, &wire::to_value(caller)?)?;
@@ -96,8 +101,8 @@ pub fn command<S: Served>(caller: &S::Caller, name: &str, mut input: Value) -> R
 /// Makes the request for a page from the name of a view and the JSON object of its parameters.
 ///
 /// # Errors
-/// If no view with pages has the name, the parameters contain a supplied value, or they, the limit or the cursor do
-/// not fit the view.
+/// If no view with pages has the name, the parameters contain a supplied value of another caller, or they, the limit
+/// or the cursor do not fit the view.
 pub fn page<S: Served>(
     caller: &S::Caller,
     view: &str,
@@ -114,7 +119,7 @@ pub fn page<S: Served>(
 /// itself is given as `null`.
 ///
 /// # Errors
-/// If no entity has the name, or the key contains a tenant or does not have its declared form.
+/// If no entity has the name, or the key contains another tenant or does not have its declared form.
 pub fn row<S: Served>(caller: &S::Caller, entity: &str, key: Value) -> Result<RowRequest, RequestError> {
     let table = S::LAYOUT.tables.iter().position(|it| it.entity == entity).ok_or_else(|| unknown(entity))?;
     let (access, name, caller) = (&S::ROWS[table], S::LAYOUT.tables[table].columns[0].wire, wire::to_value(caller)?);
@@ -123,6 +128,27 @@ pub fn row<S: Served>(caller: &S::Caller, entity: &str, key: Value) -> Result<Ro
     let key = (access.normalize)(&row[name]).map_err(|error| error.under(name))?;
     let owners = access.owners.iter().map(|(path, value)| (*path, caller[value].clone())).collect();
     Ok(RowRequest { table, key, owners })
+}
+
+/// The JSON of a reply without its `internal` events.
+///
+/// # Errors
+/// As [`wire::to_value`].
+pub fn reply<S: Served>(reply: &S::Reply) -> Result<Value, WireError> {
+    let is_internal = |event: &Value| S::INTERNAL_EVENTS.iter().any(|name| event.get(name).is_some());
+    let mut reply = wire::to_value(reply)?;
+
+    if let Value::Object(members) = &mut reply {
+        members.retain(|name, value| match (name.as_str(), value) {
+            ("event", event) => !is_internal(event),
+            ("more_events", Value::Array(events)) => {
+                events.retain(|entry| !is_internal(&entry["event"]));
+                !events.is_empty()
+            }
+            _ => true,
+        });
+    }
+    Ok(reply)
 }
 
 fn unknown(name: &str) -> RequestError {
@@ -136,12 +162,15 @@ fn fill(request: &mut Value, parts: &[SuppliedPart], caller: &Value) -> Result<(
     })
 }
 
-/// Inserts a value at the end of a path, and fails if something is there. Where the path ends early, the request has no
-/// record that could contain the value: it lacks an optional one, or the decoder refuses it.
+/// Inserts a value at the end of a path, and fails if another one is there. The same one is there if a client sends back
+/// a key that it has received. Where the path ends early, the request has no record that could contain the value: it
+/// lacks an optional one, or the decoder refuses it.
 fn put(place: &mut Value, path: &[&str], value: &Value) -> Option<()> {
     match (place, path) {
         (Value::Array(items), _) => items.iter_mut().try_for_each(|item| put(item, path, value)),
-        (Value::Object(fields), [last]) => fields.insert((*last).to_string(), value.clone()).is_none().then_some(()),
+        (Value::Object(fields), [last]) => {
+            fields.insert((*last).to_string(), value.clone()).is_none_or(|sent| sent == *value).then_some(())
+        }
         (Value::Object(fields), [next, rest @ ..]) => fields.get_mut(*next).map_or(Some(()), |it| put(it, rest, value)),
         _ => Some(()),
     }

@@ -150,6 +150,7 @@ pub(crate) struct RangeDecl {
 pub(crate) struct PayloadDecl {
     pub(crate) attributes: Attributes,
     pub(crate) name: Name,
+    pub(crate) is_internal: bool,
     pub(crate) fields: Vec<FieldDecl>,
 }
 

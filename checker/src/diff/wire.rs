@@ -58,12 +58,17 @@ pub(super) fn messages(Versions { old, new }: Versions<'_>, command: &Paired<'_,
 }
 
 pub(super) fn payload(Versions { old, new }: Versions<'_>, noun: &str, item: &Paired<'_, Payload>, notes: &mut Notes) {
-    let Payload { name, fields, docs: _ } = item.item();
+    let Payload { name, fields, is_internal, docs: _ } = item.item();
     let subject = format!("the {noun} `{name}`");
     match item {
         Paired::Removed(_) => notes.fits(format!("{subject} is removed"), None),
         Paired::Added(_) => notes.breaks(format!("{subject} is new, and its readers do not know it"), None),
         Paired::Both(_, after) => {
+            if after.is_internal && !is_internal {
+                notes.breaks(format!("{subject} is now internal, so responses lack it"), None);
+            } else if *is_internal && !after.is_internal {
+                notes.breaks(format!("{subject} is no longer internal, and clients do not know it"), None);
+            }
             read(notes, &subject, (new, &after.fields), (old, fields));
             wider(notes, &format!("{subject} has fewer"), (new, &after.fields), (old, fields));
         }

@@ -34,7 +34,7 @@ def main() -> None:
 
     started = pay.sync(client=ann, body=models.InputsPay(id=key))
     assert isinstance(started, models.OutcomePayStarted), started
-    booking = started.event.charge_requested.id.to_dict()
+    booking = {"tenant": TENANT, "name": key.name}
     webhook({"ChargeSucceeded": {"charge": {"tenant": TENANT, "name": "c"}, "booking": booking}})
     paid = my_bookings_row.sync(client=ann, key_name=key.name)
     assert isinstance(paid, models.ViewMyBookingsPaid) and paid.charge.name == "c", paid
@@ -42,7 +42,7 @@ def main() -> None:
     inputs = models.InputsRequestRefund(id=models.RequestRefundId("r"), booking=key, amount=paid.amount)
     refund = request_refund.sync(client=staff, body=inputs)
     assert isinstance(refund, models.OutcomeRequestRefundRequested), refund
-    webhook({"RefundAnswered": {"id": refund.event.refund_requested.id.to_dict(), "ok": True}})
+    webhook({"RefundAnswered": {"id": {"tenant": TENANT, "name": "r"}, "ok": True}})
     assert isinstance(book.sync(client=ann, body=late), models.OutcomeBookHeld)
 
     first = bookings.sync(client=staff, show_name=show.name, limit=1)

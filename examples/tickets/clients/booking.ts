@@ -40,14 +40,14 @@ check(forbidden.response.status === 403, forbidden);
 
 const started = await customer.POST("/commands/Pay", { body: { id } });
 check(started.data?.outcome === "started", started);
-await webhook({ ChargeSucceeded: { charge: { tenant, name: "c" }, booking: started.data.event.ChargeRequested.id } });
+await webhook({ ChargeSucceeded: { charge: { tenant, name: "c" }, booking: { tenant, ...id } } });
 const paid = await customer.GET("/rows/MyBookings", { params: { query: { "key.name": id.name } } });
 // A paid booking has a charge, so this needs no `?`.
 check(paid.data?.state === "Paid" && paid.data.charge.name === "c", paid);
 
 const refund = await staff.POST("/commands/RequestRefund", { body: { id: { name: "r" }, booking: id, amount: paid.data.amount } });
 check(refund.data?.outcome === "requested", refund);
-await webhook({ RefundAnswered: { id: refund.data.event.RefundRequested.id, ok: true } });
+await webhook({ RefundAnswered: { id: { tenant, name: "r" }, ok: true } });
 const again = await customer.POST("/commands/Book", { body: { id: { name: "late" }, show, seats: 1 } });
 check(again.data?.outcome === "held", again);
 

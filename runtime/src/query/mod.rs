@@ -85,7 +85,7 @@ impl<R: Serialize> Serialize for Page<R> {
 pub enum RequestError {
     /// No command that clients send, no view with pages, or no entity has this name.
     Unknown(String),
-    /// The request contains the input at this path, which the server supplies.
+    /// The request has another value at this path than the one that the server supplies.
     Supplied(String),
     /// An input, a parameter or a key does not have its declared form.
     Wire(WireError),

@@ -31,6 +31,10 @@ pub trait Persistent: Store {
     fn timer_views() -> &'static [TimerView] {
         Self::TIMERS
     }
+
+    /// The commands that come `from` an event of the service and have a `delay`, each with the greatest in milliseconds.
+    #[doc(hidden)]
+    const MESSAGE_DELAYS: &'static [(&'static str, u64)] = &[];
 }
 
 /// A row of an entity in any state, such as `AnyBooking`. `lifecycle!` implements it.

@@ -139,6 +139,7 @@ pub(super) fn payloads(decls: &[PayloadDecl], scope: &GlobalScope<'_>, style: Wi
             name: decl.name.clone(),
             docs: decl.attributes.docs.clone(),
             fields: fields(&decl.fields, scope, style),
+            is_internal: decl.is_internal,
         })
         .collect()
 }

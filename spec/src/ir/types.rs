@@ -106,4 +106,6 @@ pub struct Payload {
     pub docs: String,
     /// The fields.
     pub fields: Vec<Field>,
+    /// True for an event that a service leaves out of its responses.
+    pub is_internal: bool,
 }

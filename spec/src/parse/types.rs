@@ -176,16 +176,17 @@ pub(super) fn external(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parse
     Ok(TypeDecl { attributes, name, kind: TypeDeclKind::External(home) })
 }
 
-/// `event Name { field: Type, ... }`
+/// `event Name { field: Type, ... }` or `event Name internal { field: Type, ... }`
 pub(super) fn event(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<PayloadDecl> {
     let name = cursor.name("an event")?;
+    let is_internal = cursor.take_word("internal").is_some();
     let fields = fields(cursor, Delimiter::Brace)?;
-    Ok(PayloadDecl { attributes, name, fields })
+    Ok(PayloadDecl { attributes, name, is_internal, fields })
 }
 
 /// `error Name { field: Type, ... }`
 pub(super) fn error(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<PayloadDecl> {
     let name = cursor.name("an error")?;
     let fields = fields(cursor, Delimiter::Brace)?;
-    Ok(PayloadDecl { attributes, name, fields })
+    Ok(PayloadDecl { attributes, name, is_internal: false, fields })
 }

@@ -13,6 +13,7 @@ pub(super) fn expand_layout(store: &Ident, scope: &Scope<'_>) -> TokenStream {
     let tables = (0..system.entities.len()).map(|index| expand_table(EntityId(index), system));
     let commands = system.commands.iter().map(|command| expand_footprint(command, system));
     let timers = expand_timers(scope);
+    let delays = expand_message_delays(system);
     quote! {
         #[automatically_derived]
         impl #krate::storage::Persistent for #store {
@@ -21,8 +22,26 @@ pub(super) fn expand_layout(store: &Ident, scope: &Scope<'_>) -> TokenStream {
                 &s::StorageLayout { version: #version, tables: &[#(#tables),*], commands: &[#(#commands),*] }
             };
             #timers
+            #delays
         }
     }
+}
+
+/// `const MESSAGE_DELAYS`, if a bound limits the delay of a message that the outbox sends.
+fn expand_message_delays(service: &System) -> Option<TokenStream> {
+    let whole = service.as_declared();
+    let delays = whole.commands.iter().enumerate().filter_map(|(index, command)| {
+        command.from.as_ref()?.event.filter(|event| event.0 < service.events.len())?;
+        let millis = whole.bounds.iter().filter_map(|bound| bound.delay[index]).max()?.unsigned_abs();
+        let name = command.name.as_str();
+        Some(quote!((#name, #millis)))
+    });
+    let delays: Vec<_> = delays.collect();
+
+    // Without time, no verdict rests on a delay.
+    (!delays.is_empty() && whole.uses_time()).then(|| {
+        quote!(const MESSAGE_DELAYS: &'static [(&'static ::core::primitive::str, ::core::primitive::u64)] = &[#(#delays),*];)
+    })
 }
 
 /// `const TIMERS`, if a command has `due`.

@@ -36,6 +36,7 @@ pub(super) fn expand_served(store: &Ident, scope: &Scope<'_>) -> TokenStream {
     let owners = system.entities.iter().map(|entity| expand_parts(&owners(system, entity)));
     let (rows, tables) = (system.entities.iter().map(|entity| scope.any_type(entity)), 0..system.entities.len());
     let operations = expand_operations(scope);
+    let internal = expand_internal_events(system);
     quote! {
         #caller_struct
 
@@ -46,6 +47,7 @@ pub(super) fn expand_served(store: &Ident, scope: &Scope<'_>) -> TokenStream {
             #operations
             const SENT: &'static [(&'static ::core::primitive::str, &'static [#krate::serve::SuppliedPart])] = &[#(#sent),*];
             #asked
+            #internal
             const ROWS: &'static [#krate::serve::RowAccess] = &[#(
                 #krate::serve::RowAccess { normalize: #private::normalize::<#keys>, tenants: #tenants, owners: #owners }
             ),*];
@@ -61,6 +63,13 @@ pub(super) fn expand_served(store: &Ident, scope: &Scope<'_>) -> TokenStream {
             }
         )*
     }
+}
+
+/// `const INTERNAL_EVENTS`, if there are any.
+fn expand_internal_events(system: &System) -> Option<TokenStream> {
+    let names: Vec<_> = system.events.iter().filter(|it| it.is_internal).map(|it| it.name.as_str()).collect();
+    (!names.is_empty())
+        .then(|| quote!(const INTERNAL_EVENTS: &'static [&'static ::core::primitive::str] = &[#(#names),*];))
 }
 
 /// The key, the parts of the key and the fields that have the name of a supplied value other than the tenant.

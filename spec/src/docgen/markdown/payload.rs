@@ -29,7 +29,7 @@ fn section(
     for (index, payload) in payloads.iter().enumerate() {
         let outcomes = outcomes_where(system, |_, outcome| has_payload(outcome, index));
         table.row([
-            code(payload.name.as_str()),
+            code(payload.name.as_str()) + if payload.is_internal { " (internal)" } else { "" },
             carried(system, payload),
             if outcomes.is_empty() { "nothing".to_owned() } else { outcomes },
             payload.docs.clone(),

@@ -77,7 +77,9 @@ impl DeclarationWriter<'_> {
     }
 
     fn payload(&self, payload: &Payload) -> JsonObject {
-        JsonObject::named(&payload.name, &payload.docs).with("fields", self.fields(&payload.fields))
+        JsonObject::named(&payload.name, &payload.docs)
+            .with("fields", self.fields(&payload.fields))
+            .with_some("internal", payload.is_internal.then_some(true))
     }
 
     fn entity(&self, id: EntityId) -> JsonObject {

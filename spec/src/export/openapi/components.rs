@@ -3,7 +3,7 @@
 use super::problems;
 use crate::export::schema::{Schema, SchemaUse, closed, documented};
 use crate::interface::{Action, Operation};
-use crate::ir::{Command, Effect, Expr, Name, Outcome, Root, Slot, StateId, System, Type, TypeId, View};
+use crate::ir::{Command, Effect, Emission, Expr, Name, Outcome, Root, Slot, StateId, System, Type, TypeId, View};
 use serde_json::{Map, Value, json};
 use std::collections::BTreeSet;
 
@@ -23,6 +23,7 @@ pub(super) fn schemas(system: &System, operations: &[Operation<'_>]) -> Map<Stri
     schemas.values_mut().filter(|schema| **schema == false).for_each(|schema| *schema = json!({ "not": {} }));
     name_alternatives("command", system.commands.iter().map(|it| &it.name), &mut schemas);
     name_alternatives("event", system.events.iter().map(|it| &it.name), &mut schemas);
+    remove_internal_events(system, &mut schemas);
     name_alternatives("error", system.errors.iter().map(|it| &it.name), &mut schemas);
     for entity in &system.entities {
         name_alternatives(&format!("row.{}", entity.name), entity.states.iter().map(|it| &it.name), &mut schemas);
@@ -68,11 +69,36 @@ fn name_alternatives<'s>(union: &str, names: impl Iterator<Item = &'s Name>, sch
         references.push(reference(&name));
         schemas.insert(name, alternative);
     }
-    // It fails in the same way on a schema that refers to just one other. Naming that twice means the same.
+    schemas[union]["anyOf"] = any_of(references);
+}
+
+/// Removes the schemas of the events that no response contains, and their places in the union of all events.
+fn remove_internal_events(system: &System, schemas: &mut Map<String, Value>) {
+    if !system.events.iter().any(|event| event.is_internal) {
+        return;
+    }
+
+    let mut references = Vec::new();
+    for (index, event) in system.events.iter().enumerate() {
+        let name = format!("event.{}", name_or_index(event.name.as_str(), index));
+        if event.is_internal {
+            schemas.retain(|other, _| *other != name);
+        } else {
+            references.push(reference(&name));
+        }
+    }
+
+    schemas["event"] =
+        if references.is_empty() { json!({ "not": {} }) } else { json!({ "anyOf": any_of(references) }) };
+}
+
+/// The alternatives of an `anyOf`. `openapi-python-client` fails on a schema that refers to just one other, and naming
+/// that twice means the same.
+fn any_of(mut references: Vec<Value>) -> Value {
     if let [only] = &references[..] {
         references.push(only.clone());
     }
-    schemas[union]["anyOf"] = references.into();
+    references.into()
 }
 
 /// The name of the schema of an outcome's replies.
@@ -90,9 +116,10 @@ fn reply(schema: &Schema<'_>, command: &Command, outcome: &Outcome) -> Value {
     properties.insert("command".to_owned(), json!({ "const": command.name.text }));
     properties.insert("outcome".to_owned(), json!({ "const": outcome.wire }));
     let mut required = vec!["command".to_owned(), "outcome".to_owned()];
+    let is_shown = |emission: &Emission| !schema.system.events[emission.event.0].is_internal;
     let payload = match (&outcome.effect, &outcome.emits) {
         (Effect::Reject { error, .. }, _) => Some(("error", &schema.system.errors, error.0)),
-        (_, Some(emission)) => Some(("event", &schema.system.events, emission.event.0)),
+        (_, Some(emission)) if is_shown(emission) => Some(("event", &schema.system.events, emission.event.0)),
         _ => None,
     };
     if let Some((key, payloads, index)) = payload {
@@ -100,7 +127,7 @@ fn reply(schema: &Schema<'_>, command: &Command, outcome: &Outcome) -> Value {
         properties.insert(key.to_owned(), reference(&format!("{key}.{name}")));
         required.push(key.to_owned());
     }
-    if outcome.has_more_events() {
+    if outcome.emissions().skip(usize::from(outcome.emits.is_some())).any(is_shown) {
         properties.insert("more_events".to_owned(), schema.more_events());
     }
     documented(closed(properties, &required), &outcome.docs)

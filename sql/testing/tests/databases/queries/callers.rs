@@ -93,10 +93,13 @@ async fn a_key_in_use_delays_no_other_caller() {
 }
 
 #[test]
-fn a_request_with_a_supplied_value_is_refused() {
+fn a_request_may_repeat_the_supplied_values_of_its_caller_and_no_others() {
     let ann = caller("a", "ann");
+    let purge = |id| serve::command::<DeskStore>(&ann, "Purge", json!({"id": id})).unwrap();
+    assert_eq!(purge(json!({"number": 1, "tenant": "a"})), purge(json!({"number": 1})));
+
     let supplied = |path: &str| Some(RequestError::Supplied(path.to_owned()));
-    for value in [json!("a"), json!("b"), json!(null)] {
+    for value in [json!("A"), json!("b"), json!(["a"]), json!(null)] {
         for (record, name, path) in
             [("/id", "tenant", "id.tenant"), ("/queue", "tenant", "queue.tenant"), ("", "user", "user")]
         {
