@@ -2,10 +2,10 @@
 # Long versions of tests that run briefly after every change. Prints rows for the table in docs/testing.md: subject, number of runs,
 # result, name, seed, date, commit. A run that finds a fault fails and prints it.
 #
-#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|diff|clients|values|outbox|tables|rollout|kills|charges|operator|operator-histories|agent|host|unbounded|trades|migrations|keys|classes|zones|timed-proofs|messages|pages|service]...     (all of them, if none is named)
+#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|diff|clients|values|outbox|tables|rollout|kills|charges|operator|operator-histories|agent|host|unbounded|trades|migrations|keys|classes|zones|timed-proofs|messages|pages|faults|service]...     (all of them, if none is named)
 set -euo pipefail
 cd "$(dirname "$0")/.."
-known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs diff clients values outbox tables rollout kills charges operator operator-histories agent host unbounded trades migrations keys classes zones timed-proofs messages pages service)
+known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs diff clients values outbox tables rollout kills charges operator operator-histories agent host unbounded trades migrations keys classes zones timed-proofs messages pages faults service)
 asked=("${@:-${known[@]}}")
 for name in "${asked[@]}"; do
     [[ " ${known[*]} " == *" $name "* ]] || { echo "error: no long run is called \`$name\`; known are ${known[*]}" >&2; exit 2; }
@@ -192,6 +192,12 @@ for name in "${asked[@]}"; do
         cargo run --quiet --release -- trace sql/testing/src/orders.life target/charges.jsonl >&2
         row "kills of one of three workers that call an unreliable provider: its ledger, \`selvedge trace\`" "1,000" \
             "each order charged once or refunded ($(sed -n 's/^charges: //p' <<<"$found"))" 1
+        ;;
+    faults)
+        found=$(SELVEDGE_FAULT_ROUNDS=${SELVEDGE_FAULT_ROUNDS:-10} SELVEDGE_FAULT_CLIENTS=100 tests selvedge-example-tickets tickets_service faults::the_promises) || { echo "$found"; exit 1; }
+        read -r count slowest errors < <(grep -o 'faults: .*' <<<"$found" | awk '{ n += $2; if ($6 > s) s = $6; e += $8 } END { print n, s, e }')
+        ((slowest <= 30000 && errors == 0)) || { echo "error: a recovery took $slowest ms, and $errors requests failed beside locked rows" >&2; exit 1; }
+        row "faults of the service on PostgreSQL and SQLite, with 100 clients on locked rows: its promises" "$count" "0 promises broken; slowest recovery $slowest ms" "${SELVEDGE_SEED:-0}"
         ;;
     service)
         place=$(mktemp -d)

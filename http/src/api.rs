@@ -2,7 +2,7 @@
 
 use crate::parameters::Parameters;
 use crate::session::Session;
-use crate::{AnyDatabase, Identity, Problem, request};
+use crate::{AnyDatabase, Identity, Problem, metrics, request};
 use axum::Router;
 use axum::extract::{FromRequestParts, RawPathParams, Request};
 use axum::http::header::{CACHE_CONTROL, CONTENT_TYPE};
@@ -13,16 +13,16 @@ use axum::routing::{MethodFilter, MethodRouter, any, on};
 use futures_util::future::BoxFuture;
 use percent_encoding::{CONTROLS, utf8_percent_encode};
 use selvedge::Json;
-use selvedge::serve::{Action, Operation, Served};
+use selvedge::serve::{self, Action, Operation, Served};
 use selvedge::wire::{self, Decode};
 use serde_json::Value;
 use std::fmt;
 use std::sync::Arc;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 use tracing::{Instrument, Span, field, info_span};
 
-/// Finds the sender of a request.
-type Identify = dyn Fn(Parts) -> BoxFuture<'static, Result<Box<dyn Session>, Problem>> + Send + Sync;
+/// Finds the sender of a request, and gives its calls to the database this timeout.
+type Identify = dyn Fn(Parts, Duration) -> BoxFuture<'static, Result<Box<dyn Session>, Problem>> + Send + Sync;
 
 /// The routes of `selvedge export openapi`.
 #[derive(Clone)]
@@ -42,6 +42,14 @@ enum Target {
     AnyCommand,
     /// The last parameter of the path is the key of a row.
     KeyInPath(&'static Operation),
+}
+
+/// What the metrics know of a request, as far as it has come.
+#[derive(Default)]
+struct Labels {
+    /// The path of its operation in the description.
+    route: &'static str,
+    outcome: String,
 }
 
 impl fmt::Debug for Api {
@@ -64,8 +72,9 @@ impl Api {
         Identified: Future<Output = Result<Identity<S>, Problem>> + Send + 'static,
     {
         let database = database.into();
-        let identify: Arc<Identify> = Arc::new(move |head| {
-            let (database, identified) = (database.clone(), identify(head));
+        let identify: Arc<Identify> = Arc::new(move |head, timeout| {
+            let database = database.clone().with_timeout(timeout);
+            let identified = identify(head);
             Box::pin(async move { Ok(Box::new((database, identified.await?)) as Box<dyn Session>) })
         });
         Self { identify, operations: S::OPERATIONS, body_limit: 1 << 20, timeout: Duration::from_secs(5) }
@@ -77,7 +86,8 @@ impl Api {
         Self { body_limit: bytes, ..self }
     }
 
-    /// Answers 503 if the database takes longer, the wait for a connection included. The default is 5 seconds.
+    /// Answers 503 if the database takes longer, the wait for a connection included. The default is 5 seconds. For
+    /// these routes it replaces the [timeout of the database](selvedge_sql::Database::with_timeout).
     #[must_use]
     pub fn with_timeout(self, timeout: Duration) -> Self {
         Self { timeout, ..self }
@@ -134,10 +144,13 @@ impl Api {
     }
 
     async fn respond(&self, target: Target, request: Request) -> Response {
+        let started = Instant::now();
+        let mut labels = Labels::default();
         let (span, answer);
         match target {
             Target::Described(operation) | Target::KeyInPath(operation) if operation.action != Action::Command => {
                 span = info_span!("view", view = operation.name, actor = field::Empty, status = field::Empty);
+                labels.route = operation.path;
                 let has_key_in_path = matches!(target, Target::KeyInPath(_));
                 answer = self.read(operation, has_key_in_path, request, &span).instrument(span.clone()).await;
             }
@@ -145,7 +158,7 @@ impl Api {
                 let empty = || field::Empty;
                 span = info_span!("command", command = empty(), actor = empty(), outcome = empty(), status = empty());
                 let operation = if let Target::Described(operation) = target { Some(operation) } else { None };
-                answer = self.execute(operation, request, &span).instrument(span.clone()).await;
+                answer = self.execute(operation, request, &span, &mut labels).instrument(span.clone()).await;
             }
         }
         let mut response = answer.unwrap_or_else(IntoResponse::into_response);
@@ -153,18 +166,25 @@ impl Api {
         response.headers_mut().insert(CACHE_CONTROL, HeaderValue::from_static("no-store"));
         span.record("status", response.status().as_u16());
         span.in_scope(|| tracing::debug!("answered"));
+        metrics::count_request(labels.route, labels.outcome, response.status(), started.elapsed());
         response
     }
 
     /// Executes the command of an operation, or else the one that the body names.
-    async fn execute(&self, operation: Option<&Operation>, request: Request, span: &Span) -> Result<Response, Problem> {
+    async fn execute(
+        &self,
+        operation: Option<&Operation>,
+        request: Request,
+        span: &Span,
+        labels: &mut Labels,
+    ) -> Result<Response, Problem> {
+        labels.route = operation.map_or("", |operation| operation.path);
         span.record("command", operation.map(|operation| operation.name));
         let (head, body) = request.into_parts();
         let key = request::require_json(&head.headers).and_then(|()| request::idempotency_key(&head.headers));
-        let session = (self.identify)(head).await?;
-        span.record("actor", session.actor());
+        let session = (self.identify)(head, self.timeout).await?;
         if let Some(operation) = operation {
-            permit(&*session, operation)?;
+            permit(&*session, operation, span)?;
         }
         let key = key?;
         let Json(body) = wire::from_str(&request::text(body, self.body_limit).await?)?;
@@ -173,12 +193,15 @@ impl Api {
         } else {
             let (operation, inputs) = self.named_command(body)?;
             span.record("command", operation.name);
-            permit(&*session, operation)?;
+            labels.route = operation.path;
+            permit(&*session, operation, span)?;
             (operation, inputs)
         };
-        let reply = self.in_time(session.command(operation.name, inputs, key.as_deref())).await?;
-        span.record("outcome", reply["outcome"].as_str());
-        Ok(json(if reply.get("error").is_some() { StatusCode::CONFLICT } else { StatusCode::OK }, &reply))
+
+        let reply = session.command(operation, inputs, key.as_deref()).await?;
+        labels.outcome.push_str(reply["outcome"].as_str().unwrap_or_default());
+        span.record("outcome", labels.outcome.as_str());
+        Ok(with_status(&reply))
     }
 
     fn named_command(&self, body: Value) -> Result<(&'static Operation, Value), Problem> {
@@ -206,9 +229,8 @@ impl Api {
         } else {
             request::query_pairs(head.uri.query().unwrap_or_default())
         };
-        let session = (self.identify)(head).await?;
-        span.record("actor", session.actor());
-        permit(&*session, operation)?;
+        let session = (self.identify)(head, self.timeout).await?;
+        permit(&*session, operation, span)?;
         let mut parameters = Parameters::read(operation, pairs?)?;
         let answer = match operation.action {
             Action::Page => session.page(operation.name, parameters),
@@ -219,19 +241,27 @@ impl Api {
             Action::Row => session.row(operation, parameters.values["key"].take()),
             Action::Rows | Action::Command => session.rows(operation.name),
         };
-        Ok(json(StatusCode::OK, &self.in_time(answer).await?))
-    }
-
-    /// A call that is dropped stores its command wholly or not at all.
-    async fn in_time(&self, call: BoxFuture<'_, Result<Value, Problem>>) -> Result<Value, Problem> {
-        tokio::time::timeout(self.timeout, call).await.unwrap_or_else(|elapsed| Err(Problem::unavailable(&elapsed)))
+        Ok(json(StatusCode::OK, &answer.await?))
     }
 }
 
+/// The response with a reply, for a route of your own. As those of [`Api`], it has the status 200, or 409 for a rejection,
+/// and lacks the `internal` events.
+#[must_use]
+pub fn respond<S: Served>(reply: &S::Reply) -> Response {
+    serve::reply::<S>(reply).map_or_else(|error| Problem::internal(&error).into_response(), |reply| with_status(&reply))
+}
+
+fn with_status(reply: &Value) -> Response {
+    json(if reply.get("error").is_some() { StatusCode::CONFLICT } else { StatusCode::OK }, reply)
+}
+
 /// Refuses an operation of another actor.
-fn permit(session: &dyn Session, operation: &Operation) -> Result<(), Problem> {
+fn permit(session: &dyn Session, operation: &Operation, span: &Span) -> Result<(), Problem> {
+    let own = session.actor(operation);
+    span.record("actor", own);
     match operation.actor {
-        Some(actor) if session.actor() != Some(actor) => {
+        Some(actor) if own != Some(actor) => {
             Err(Problem::forbidden(format!("only `{actor}` may use `{}`", operation.name)))
         }
         _ => Ok(()),

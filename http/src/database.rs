@@ -1,14 +1,19 @@
 //! A database whose kind is chosen when the program starts.
 
+use crate::pools;
 use crate::start_error::{StartError, variable};
-use selvedge::storage::Persistent;
+use selvedge::Timestamp;
+use selvedge::query::{Page, PageRequest, Query};
+use selvedge::serve::RowRequest;
+use selvedge::storage::{Persistent, StoredRow};
 use selvedge::wire::Decode;
-use selvedge_sql::{Database, Error};
-use sqlx::Connection;
+use selvedge_sql::{Database, Error, Message, SetAsideMessage, Status};
+use serde_core::Serialize;
+use serde_json::Value;
 use std::time::Duration;
 
-/// The longest wait for a connection. `sqlx` tries a server that is down for all this time, by default 30 seconds.
-const ACQUIRE_TIMEOUT: Duration = Duration::from_secs(2);
+/// The time for a call of a worker or of the user's code. No client waits for these, so it is longer than that of a request.
+const TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The outputs of `selvedge export sql`. That of a database which you do not use can be empty.
 #[derive(Clone, Copy, Debug)]
@@ -19,7 +24,8 @@ pub struct Schemas<'a> {
     pub sqlite: &'a str,
 }
 
-/// A [`Database`] of either kind. Clones share the pool. Match on it for the methods that it lacks.
+/// A [`Database`] of either kind. Clones share the pool. Match on it for transactions, pools and workers, whose
+/// types depend on the kind.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub enum AnyDatabase<S> {
@@ -68,7 +74,8 @@ impl<S: Persistent<Reply: Decode>> AnyDatabase<S> {
     }
 
     /// Opens the database at a URL that starts with `postgres:`, `postgresql:` or `sqlite:`, and creates a missing
-    /// schema or file. A call then waits at most two seconds for a connection.
+    /// schema or file. A call then waits at most two seconds for a connection, and has a
+    /// [timeout](Self::with_timeout) of ten seconds.
     ///
     /// # Errors
     /// If the URL is wrong, the database does not answer, or its schema does not fit the declaration.
@@ -76,20 +83,24 @@ impl<S: Persistent<Reply: Decode>> AnyDatabase<S> {
         let opened = match url.split(':').next() {
             #[cfg(feature = "postgres")]
             Some("postgres" | "postgresql") => {
-                let pool = postgres_pool(url).await.map_err(unreachable)?;
+                let pool = pools::postgres(url).await.map_err(unreachable)?;
                 Database::open_or_create(pool, schemas.postgres).await.map(Self::Postgres)
             }
             #[cfg(feature = "sqlite")]
             Some("sqlite") => {
-                let pool = sqlite_pool(url).await.map_err(unreachable)?;
-                Database::open_or_create(pool, schemas.sqlite).await.map(Self::Sqlite)
+                let (writer, readers) = pools::sqlite(url).await.map_err(unreachable)?;
+                let opened = Database::open_or_create(writer, schemas.sqlite).await;
+                opened.map(|database| match readers {
+                    Some(readers) => database.with_readers(readers).into(),
+                    None => database.into(),
+                })
             }
             _ => {
                 let remedy = "its URL must start with `postgres:` or `sqlite:`, and `selvedge-http` needs that feature";
                 return Err(StartError::new("connect to the database", remedy));
             }
         };
-        opened.map_err(|error| StartError::new("open the database", error))
+        opened.map(Self::with_some_timeout).map_err(|error| StartError::new("open the database", error))
     }
 
     /// Executes a command, as [`Database::run`] does. Nobody checks its actor.
@@ -101,35 +112,176 @@ impl<S: Persistent<Reply: Decode>> AnyDatabase<S> {
         with_database!(self, database => database.run(command).await)
     }
 
-    /// Succeeds if a connection of the pool answers.
-    pub(crate) async fn ping(&self) -> sqlx::Result<()> {
-        with_database!(self, database => database.pool().acquire().await?.ping().await)
+    /// Calls [`Database::run_once`].
+    ///
+    /// # Errors
+    /// As that method.
+    pub async fn run_once(&self, key: &str, command: impl Into<S::Command>) -> Result<S::Reply, Error> {
+        with_database!(self, database => database.run_once(key, command).await)
+    }
+
+    /// Calls [`Database::run_once_as`].
+    ///
+    /// # Errors
+    /// As that method.
+    pub async fn run_once_as(
+        &self,
+        who: &(impl Serialize + Sync),
+        key: &str,
+        command: impl Into<S::Command>,
+    ) -> Result<S::Reply, Error> {
+        with_database!(self, database => database.run_once_as(who, key, command).await)
+    }
+
+    /// Calls [`Database::find`].
+    ///
+    /// # Errors
+    /// As that method.
+    pub async fn find<R: StoredRow<Store = S>>(&self, key: &R::Key) -> Result<Option<R>, Error> {
+        with_database!(self, database => database.find::<R>(key).await)
+    }
+
+    /// Calls [`Database::get`].
+    ///
+    /// # Errors
+    /// As that method.
+    pub async fn get<Row: Decode>(&self, entity: &str, key: impl Into<Value>) -> Result<Option<Row>, Error> {
+        with_database!(self, database => database.get(entity, key).await)
+    }
+
+    /// Calls [`Database::page`].
+    ///
+    /// # Errors
+    /// As that method.
+    pub async fn page<Q: Query<Store = S>>(
+        &self,
+        query: &Q,
+        limit: usize,
+        cursor: Option<&str>,
+    ) -> Result<Page<Q::Row>, Error> {
+        with_database!(self, database => database.page(query, limit, cursor).await)
+    }
+
+    /// Calls [`Database::read_page`].
+    ///
+    /// # Errors
+    /// As that method.
+    pub async fn read_page(&self, request: &PageRequest) -> Result<Page<Value>, Error> {
+        with_database!(self, database => database.read_page(request).await)
+    }
+
+    /// Calls [`Database::read_row`].
+    ///
+    /// # Errors
+    /// As that method.
+    pub async fn read_row(&self, request: &RowRequest) -> Result<Option<Value>, Error> {
+        with_database!(self, database => database.read_row(request).await)
+    }
+
+    /// Calls [`Database::snapshot`].
+    ///
+    /// # Errors
+    /// As that method.
+    pub async fn snapshot(&self) -> Result<S, Error> {
+        with_database!(self, database => database.snapshot().await)
+    }
+
+    /// Calls [`Database::deliver`].
+    ///
+    /// # Errors
+    /// As that method.
+    pub async fn deliver<Sent, E>(&self, limit: u32, send: impl FnMut(Message) -> Sent) -> Result<usize, Error>
+    where
+        Sent: Future<Output = Result<(), E>>,
+        E: Into<Box<dyn std::error::Error + Send + Sync>>,
+    {
+        with_database!(self, database => database.deliver(limit, send).await)
+    }
+
+    /// Calls [`Outbox::list_set_aside`](selvedge_sql::Outbox::list_set_aside).
+    ///
+    /// # Errors
+    /// As that method.
+    pub async fn list_set_aside(&self, after: i64, limit: u32) -> Result<Vec<SetAsideMessage>, Error> {
+        with_database!(self, database => database.outbox().list_set_aside(after, limit).await)
+    }
+
+    /// Calls [`Outbox::send_again`](selvedge_sql::Outbox::send_again).
+    ///
+    /// # Errors
+    /// As that method.
+    pub async fn send_again(&self, seq: i64) -> Result<bool, Error> {
+        with_database!(self, database => database.outbox().send_again(seq).await)
+    }
+
+    /// Calls [`Outbox::discard`](selvedge_sql::Outbox::discard).
+    ///
+    /// # Errors
+    /// As that method.
+    pub async fn discard(&self, seq: i64) -> Result<bool, Error> {
+        with_database!(self, database => database.outbox().discard(seq).await)
+    }
+
+    /// Calls [`Database::expire_keys`].
+    ///
+    /// # Errors
+    /// As that method.
+    pub async fn expire_keys(&self, age: Duration) -> Result<usize, Error> {
+        with_database!(self, database => database.expire_keys(age).await)
+    }
+
+    /// Calls [`Database::check_ready`].
+    ///
+    /// # Errors
+    /// As that method.
+    pub async fn check_ready(&self) -> Result<(), Error> {
+        with_database!(self, database => database.check_ready().await)
+    }
+
+    /// Calls [`Database::status`].
+    ///
+    /// # Errors
+    /// As that method.
+    pub async fn status(&self) -> Result<Status, Error> {
+        with_database!(self, database => database.status().await)
+    }
+
+    /// Calls [`Database::with_history`].
+    #[must_use]
+    pub fn with_history(self) -> Self {
+        with_database!(self, database => database.with_history().into())
+    }
+
+    /// Calls [`Database::with_clock`].
+    #[must_use]
+    pub fn with_clock(self, read: impl Fn() -> Timestamp + Send + Sync + 'static) -> Self {
+        with_database!(self, database => database.with_clock(read).into())
+    }
+
+    /// Calls [`Database::with_timeout`].
+    #[must_use]
+    pub fn with_timeout(self, timeout: Duration) -> Self {
+        with_database!(self, database => database.with_timeout(timeout).into())
+    }
+
+    /// Sets the usual timeout, unless the database has one.
+    pub(crate) fn with_some_timeout(self) -> Self {
+        let timeout = with_database!(&self, database => database.timeout());
+        self.with_timeout(timeout.unwrap_or(TIMEOUT))
     }
 
     /// Waits for the connections that are in use, and closes all.
     pub(crate) async fn close(&self) {
-        with_database!(self, database => database.pool().close().await);
+        with_database!(self, database => database.close().await);
     }
-}
-
-#[cfg(feature = "postgres")]
-async fn postgres_pool(url: &str) -> sqlx::Result<sqlx::PgPool> {
-    sqlx::postgres::PgPoolOptions::new().max_connections(16).acquire_timeout(ACQUIRE_TIMEOUT).connect(url).await
-}
-
-#[cfg(feature = "sqlite")]
-async fn sqlite_pool(url: &str) -> sqlx::Result<sqlx::SqlitePool> {
-    use sqlx::sqlite::{SqliteConnectOptions, SqliteJournalMode, SqlitePoolOptions};
-    let file = url.parse::<SqliteConnectOptions>()?.create_if_missing(true).journal_mode(SqliteJournalMode::Wal);
-    // SQLite has one writer, and the queue of the pool is fairer than SQLite's own waiting. A database in memory ends
-    // with its connection, so that one stays.
-    let pool = SqlitePoolOptions::new().max_connections(1).idle_timeout(None).max_lifetime(None);
-    pool.acquire_timeout(ACQUIRE_TIMEOUT).connect_with(file).await
 }
 
 fn unreachable(error: sqlx::Error) -> StartError {
     match error {
-        sqlx::Error::PoolTimedOut => StartError::new("connect to the database", "no server answers at its URL"),
+        sqlx::Error::PoolTimedOut => StartError::new(
+            "connect to the database",
+            "no server at its URL has accepted a connection within two seconds: it is down, slow, or at its limit of connections",
+        ),
         error => StartError::new("connect to the database", error),
     }
 }

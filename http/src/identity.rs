@@ -8,7 +8,8 @@ use selvedge::{ActorOf, Authorize};
 pub struct Identity<S: Served> {
     /// `None` stands for all anonymous senders together.
     pub(crate) name: Option<String>,
-    pub(crate) actor: Option<String>,
+    /// In the order in which they were given.
+    pub(crate) actors: Vec<String>,
     pub(crate) supplied: S::Caller,
 }
 
@@ -16,19 +17,22 @@ impl<S: Served> Identity<S> {
     /// A sender with a name that no other has, such as the id of a user. `supplied` is the generated `Caller`, or `()`
     /// if the declaration supplies nothing.
     ///
-    /// Two senders share idempotency keys only if they have the same name, supplied values and actor.
+    /// Two senders share idempotency keys only if they have the same name and supplied values, and act as the same actor.
     #[must_use]
     pub fn new(name: impl Into<String>, supplied: S::Caller) -> Self {
-        Self { name: Some(name.into()), actor: None, supplied }
+        Self { name: Some(name.into()), actors: Vec::new(), supplied }
     }
 
     /// Lets the sender use the commands and views `by` this actor too. Without it, it can use only those without `by`.
+    ///
+    /// Call it for each role of the sender, in a fixed order: it sends a command without `by` as the last one.
     #[must_use]
-    pub fn acting_as(self, actor: ActorOf<S::Command>) -> Self
+    pub fn acting_as(mut self, actor: ActorOf<S::Command>) -> Self
     where
         S::Command: Authorize,
     {
-        Self { actor: Some(actor.to_string()), ..self }
+        self.actors.push(actor.to_string());
+        self
     }
 }
 
@@ -37,6 +41,6 @@ impl<S: Served<Caller = ()>> Identity<S> {
     /// [`run_once`](selvedge_sql::Database::run_once), whatever their actors, so one can get the reply to another.
     #[must_use]
     pub fn anonymous() -> Self {
-        Self { name: None, actor: None, supplied: () }
+        Self { name: None, actors: Vec::new(), supplied: () }
     }
 }

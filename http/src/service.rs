@@ -2,10 +2,10 @@
 
 use crate::database::with_database;
 use crate::start_error::{StartError, variable};
-use crate::{AnyDatabase, Problem, connections, run_outbox, run_timers};
+use crate::threads::Threads;
+use crate::workers::{self, SendError};
+use crate::{AnyDatabase, connections, health, metrics, run_outbox, run_timers, subcommands};
 use axum::Router;
-use axum::http::StatusCode;
-use axum::routing::{MethodRouter, get};
 use futures_util::FutureExt;
 use futures_util::future::BoxFuture;
 use selvedge::storage::Persistent;
@@ -13,25 +13,28 @@ use selvedge::wire::Decode;
 use selvedge_sql::Message;
 use std::fmt;
 use std::io::{self, Write};
+use std::net::SocketAddr;
+use std::sync::Arc;
 use std::time::Duration;
 use tokio::net::TcpListener;
+use tokio::task::JoinSet;
 use tracing::{info, warn};
 
-/// The time in which the database must answer the health route.
-const HEALTH_TIMEOUT: Duration = Duration::from_secs(2);
 /// The time for open requests and rounds after the signal to stop. Kubernetes kills a process after 30 seconds.
 const GRACE: Duration = Duration::from_secs(25);
 
 /// A future that completes when the service is to stop.
 type Stop = futures_util::future::Shared<BoxFuture<'static, ()>>;
-/// A worker that has not started yet.
-type Worker = Box<dyn FnOnce(Stop) -> BoxFuture<'static, ()> + Send>;
+/// A worker for the outbox that has not started yet. It gets the longest pause between attempts, if one is set.
+type Worker = Box<dyn FnOnce(Option<Duration>, Stop) -> BoxFuture<'static, ()> + Send>;
 
 /// A program that serves your routes and `GET /health`, and runs the workers.
 pub struct Service<S> {
     database: AnyDatabase<S>,
     routes: Router,
     outbox: Option<Worker>,
+    longest_pause: Option<Duration>,
+    key_age: Option<Duration>,
 }
 
 impl<S> fmt::Debug for Service<S> {
@@ -42,14 +45,18 @@ impl<S> fmt::Debug for Service<S> {
 
 impl<S: Persistent<Reply: Decode> + 'static> Service<S> {
     /// Creates a service that sends due commands. Events stay in the outbox, unless you call
-    /// [`on_event`](Self::on_event).
+    /// [`on_event`](Self::on_event). The workers get a [timeout](AnyDatabase::with_timeout) of ten seconds, unless the
+    /// database has one.
     #[must_use]
     pub fn new(database: impl Into<AnyDatabase<S>>, routes: Router) -> Self {
-        Self { database: database.into(), routes, outbox: None }
+        let database = database.into().with_some_timeout();
+        Self { database, routes, outbox: None, longest_pause: None, key_age: None }
     }
 
     /// Adds a worker for the outbox. It passes each message to `send` with its event as the generated enum `Event`, and
     /// executes the commands that come `from` the event. See [`selvedge_sql::Outbox::send_due`].
+    ///
+    /// Each call of `send` has a thread to itself, so it may block.
     #[must_use]
     pub fn on_event<Event, Sent, E>(self, send: impl Fn(Message, Event) -> Sent + Send + Sync + 'static) -> Self
     where
@@ -58,25 +65,84 @@ impl<S: Persistent<Reply: Decode> + 'static> Service<S> {
         E: Into<Box<dyn std::error::Error + Send + Sync>> + Send + 'static,
     {
         let database = self.database.clone();
-        let worker = move |stop| with_database!(database, it => run_outbox(it.outbox(), send, stop).boxed());
+        let worker = move |longest_pause: Option<Duration>, stop| {
+            let threads = Threads::new();
+            let send = Arc::new(send);
+            let send_apart = move |message, event| {
+                let send = send.clone();
+                threads.run(async move { send(message, event).await.map_err(Into::<SendError>::into) }.boxed())
+            };
+
+            with_database!(database, database => {
+                let mut outbox = database.outbox();
+                if let Some(pause) = longest_pause {
+                    outbox = outbox.with_longest_pause(pause);
+                }
+                run_outbox(outbox, send_apart, stop).boxed()
+            })
+        };
         Self { outbox: Some(Box::new(worker)), ..self }
     }
 
-    /// Serves on the address in the environment variable `ADDRESS`, by default `127.0.0.1:3000`, until `SIGINT` or
-    /// `SIGTERM`. It prints the address to stdout.
+    /// Sets the pause at which those between the attempts of a message stop growing. The default is an hour.
+    #[must_use]
+    pub fn with_longest_pause(self, pause: Duration) -> Self {
+        Self { longest_pause: Some(pause), ..self }
+    }
+
+    /// Deletes the idempotency keys that are older than `age`, at the start and then at least every hour. Without this
+    /// they stay.
+    #[must_use]
+    pub fn expire_keys_after(self, age: Duration) -> Self {
+        Self { key_age: Some(age), ..self }
+    }
+
+    /// [Runs](Self::run) the service if the program has no arguments. Otherwise it executes a subcommand for operators:
+    /// `status`, `messages`, `send-again SEQ`, `discard SEQ`, `history ENTITY KEY` or `help`.
     ///
     /// # Errors
-    /// If the address is wrong or in use.
+    /// As [`run`](Self::run), and if the subcommand is unknown or fails.
+    ///
+    /// # Panics
+    /// As [`run_until`](Self::run_until).
+    pub async fn run_with_subcommands(self) -> Result<(), StartError> {
+        let arguments: Result<Vec<_>, _> = std::env::args_os().skip(1).map(std::ffi::OsString::into_string).collect();
+        let arguments = arguments.map_err(|_| StartError::new("read the arguments", "one is not UTF-8"))?;
+        if arguments.is_empty() {
+            return self.run().await;
+        }
+
+        let database = self.database;
+        let result = subcommands::run(&database, &arguments).await;
+        database.close().await;
+        result
+    }
+
+    /// Serves on the address in the environment variable `ADDRESS`, by default `127.0.0.1:3000`, until `SIGINT` or
+    /// `SIGTERM`. If `METRICS_ADDRESS` is set, it serves `GET /metrics` there. It prints the addresses to stdout.
+    ///
+    /// # Errors
+    /// If an address is wrong or in use.
     ///
     /// # Panics
     /// As [`run_until`](Self::run_until).
     pub async fn run(self) -> Result<(), StartError> {
         let signal = stop_signal().map_err(|error| StartError::new("wait for signals", error))?;
-        let address = variable("ADDRESS", "127.0.0.1:3000")?;
-        let failed = |error| StartError::new(format!("listen on `{address}` (`ADDRESS` chooses another)"), error);
-        let listener = TcpListener::bind(&address).await.map_err(failed)?;
+        let (listener, address) = listen("ADDRESS", &variable("ADDRESS", "127.0.0.1:3000")?).await?;
+        let mut lines = format!("listening on http://{address}\n");
+
+        // Dropping the set ends its task.
+        let mut scraped = JoinSet::new();
+        let metrics_address = variable("METRICS_ADDRESS", "")?;
+        if !metrics_address.is_empty() {
+            let (listener, address) = listen("METRICS_ADDRESS", &metrics_address).await?;
+            lines += &format!("metrics on http://{address}/metrics\n");
+            let routes = Router::new().route("/metrics", metrics(self.database.clone()));
+            scraped.spawn(connections::serve(listener, routes, std::future::pending()));
+        }
+
         // A closed stdout is no reason not to serve.
-        let _ = writeln!(io::stdout(), "listening on http://{}", listener.local_addr().map_err(failed)?);
+        let _ = io::stdout().write_all(lines.as_bytes());
         self.run_until(listener, signal).await;
         Ok(())
     }
@@ -87,13 +153,25 @@ impl<S: Persistent<Reply: Decode> + 'static> Service<S> {
     /// # Panics
     /// If your routes have `GET /health` too.
     pub async fn run_until(self, listener: TcpListener, stop: impl Future<Output = ()> + Send + 'static) {
-        let Self { database, routes, outbox } = self;
+        let Self { database, routes, outbox, longest_pause, key_age } = self;
         let stop = stop.boxed().shared();
-        let timers = with_database!(&database, it => run_timers(it.timers(), stop.clone()).boxed());
-        let outbox = futures_util::future::OptionFuture::from(outbox.map(|worker| worker(stop.clone())));
         let routes = routes.route("/health", health(database.clone()));
+
+        // Each part has a task of its own, so that one which computes for long does not hold up the others.
+        let mut tasks = JoinSet::new();
+        tasks.spawn(connections::serve(listener, routes, stop.clone()));
+        tasks.spawn(with_database!(&database, it => run_timers(it.timers(), stop.clone()).boxed()));
+        if let Some(worker) = outbox {
+            tasks.spawn(worker(longest_pause, stop.clone()));
+        }
+        if let Some(age) = key_age {
+            let expiry = workers::expire_keys(database.clone(), age).boxed();
+            tasks.spawn(futures_util::future::select(expiry, stop.clone()).map(drop));
+        }
+
         let work = async {
-            tokio::join!(connections::serve(listener, routes, stop.clone()), timers, outbox);
+            // This passes on the panic of a task: a process that has lost a worker must not look alive.
+            tasks.join_all().await;
             database.close().await;
         };
         let deadline = async {
@@ -108,14 +186,12 @@ impl<S: Persistent<Reply: Decode> + 'static> Service<S> {
     }
 }
 
-/// A route for `GET` that answers 204 if the database answers within two seconds, and otherwise 503.
-pub fn health<S: Persistent<Reply: Decode> + 'static>(database: impl Into<AnyDatabase<S>>) -> MethodRouter {
-    let database = database.into();
-    get(async move || match tokio::time::timeout(HEALTH_TIMEOUT, database.ping()).await {
-        Ok(Ok(())) => Ok(StatusCode::NO_CONTENT),
-        Ok(Err(error)) => Err(Problem::unavailable(&error)),
-        Err(elapsed) => Err(Problem::unavailable(&elapsed)),
-    })
+/// Listens on the address that an environment variable has chosen.
+async fn listen(name: &str, address: &str) -> Result<(TcpListener, SocketAddr), StartError> {
+    let failed = |error| StartError::new(format!("listen on `{address}` (`{name}` chooses another)"), error);
+    let listener = TcpListener::bind(address).await.map_err(failed)?;
+    let address = listener.local_addr().map_err(failed)?;
+    Ok((listener, address))
 }
 
 /// Starts to listen for `SIGINT` and `SIGTERM`, and returns a future that completes at the first of them.

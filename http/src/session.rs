@@ -1,6 +1,5 @@
 //! The part of the router that depends on the store. The rest is compiled once for all stores.
 
-use crate::database::with_database;
 use crate::parameters::Parameters;
 use crate::{AnyDatabase, Identity, Problem};
 use axum::http::StatusCode;
@@ -15,36 +14,38 @@ type Answer<'a> = BoxFuture<'a, Result<Value, Problem>>;
 
 /// A database together with the sender of a request. The router has checked the actor before it calls an operation.
 pub(crate) trait Session: Send + Sync {
-    fn actor(&self) -> Option<&str>;
-    fn command<'a>(&'a self, name: &'a str, inputs: Value, key: Option<&'a str>) -> Answer<'a>;
+    /// The actor as which the sender uses an operation: that of the operation if it has this role, and else its last.
+    fn actor(&self, operation: &Operation) -> Option<&str>;
+    fn command<'a>(&'a self, operation: &'a Operation, inputs: Value, key: Option<&'a str>) -> Answer<'a>;
     fn rows<'a>(&'a self, view: &'a str) -> Answer<'a>;
     fn page<'a>(&'a self, view: &'a str, parameters: Parameters) -> Answer<'a>;
     fn row<'a>(&'a self, operation: &'a Operation, key: Value) -> Answer<'a>;
 }
 
 impl<S: Served<Reply: Decode>> Session for (AnyDatabase<S>, Identity<S>) {
-    fn actor(&self) -> Option<&str> {
-        self.1.actor.as_deref()
+    fn actor(&self, operation: &Operation) -> Option<&str> {
+        let actors = &self.1.actors;
+        actors.iter().find(|actor| operation.actor == Some(actor.as_str())).or(actors.last()).map(String::as_str)
     }
 
-    fn command<'a>(&'a self, name: &'a str, inputs: Value, key: Option<&'a str>) -> Answer<'a> {
+    fn command<'a>(&'a self, operation: &'a Operation, inputs: Value, key: Option<&'a str>) -> Answer<'a> {
         let (database, identity) = self;
         Box::pin(async move {
-            let command = serve::command::<S>(&identity.supplied, name, inputs).map_err(Problem::of_body)?;
-            let reply = with_database!(database, database => match (key, &identity.name) {
+            let command = serve::command::<S>(&identity.supplied, operation.name, inputs).map_err(Problem::of_body)?;
+            let reply = match (key, &identity.name) {
                 (None, _) => database.run(command).await,
                 (Some(key), None) => database.run_once(key, command).await,
                 (Some(key), Some(name)) => {
-                    database.run_once_as(&(name, &identity.actor, &identity.supplied), key, command).await
+                    database.run_once_as(&(name, self.actor(operation), &identity.supplied), key, command).await
                 }
-            })?;
-            wire::to_value(&reply).map_err(|error| Problem::internal(&error))
+            }?;
+            serve::reply::<S>(&reply).map_err(|error| Problem::internal(&error))
         })
     }
 
     fn rows<'a>(&'a self, view: &'a str) -> Answer<'a> {
         Box::pin(async move {
-            let store = with_database!(&self.0, database => database.snapshot().await)?;
+            let store = self.0.snapshot().await?;
             Ok(rows_of(&store, view).into())
         })
     }
@@ -55,7 +56,7 @@ impl<S: Served<Reply: Decode>> Session for (AnyDatabase<S>, Identity<S>) {
             let Parameters { values, limit, cursor } = parameters;
             let request = serve::page::<S>(&identity.supplied, view, values, limit, cursor.as_deref());
             let request = request.map_err(Problem::of_url)?;
-            let page = with_database!(database, database => database.read_page(&request).await)?;
+            let page = database.read_page(&request).await?;
             wire::to_value(&page).map_err(|error| Problem::internal(&error))
         })
     }
@@ -67,7 +68,7 @@ impl<S: Served<Reply: Decode>> Session for (AnyDatabase<S>, Identity<S>) {
         Box::pin(async move {
             let key = serve::row::<S>(&identity.supplied, entity, key).map_err(Problem::of_url)?.key().clone();
             let mut store = S::default();
-            if let Some(Json(row)) = with_database!(database, database => database.get(entity, key).await)? {
+            if let Some(Json(row)) = database.get(entity, key).await? {
                 store.load(entity, &row).map_err(|error| Problem::internal(&format!("a row of {entity}: {error}")))?;
             }
             let mut rows = if S::QUERIES.iter().any(|query| query.name == view) {

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-/// The reason why a service cannot start. `Debug` prints the same sentence as `Display`, so `main` can return it.
+/// The reason why a service cannot start, or a subcommand has failed. `Debug` prints the same sentence as `Display`, so `main` can return it.
 pub struct StartError {
     action: String,
     cause: Box<dyn std::error::Error + Send + Sync>,

@@ -1,5 +1,6 @@
 //! The loops that send due commands and the messages of the outbox.
 
+use crate::AnyDatabase;
 use futures_util::FutureExt;
 use selvedge::storage::Persistent;
 use selvedge::wire::Decode;
@@ -11,8 +12,13 @@ use tracing::{error, warn};
 
 /// The pause after a round that has failed as a whole.
 const PAUSE_AFTER_ERROR: Duration = Duration::from_secs(1);
+/// The time between two searches for old idempotency keys, unless they expire sooner.
+const LONGEST_EXPIRY_PAUSE: Duration = Duration::from_hours(1);
 
-type SendError = Box<dyn std::error::Error + Send + Sync>;
+/// The cause of a message whose function has panicked.
+pub(crate) const PANICKED: &str = "the function has panicked";
+
+pub(crate) type SendError = Box<dyn std::error::Error + Send + Sync>;
 
 /// Sends due commands until `stop` completes, and logs the failures. A round that has begun is finished.
 pub async fn run_timers<S: Persistent<Reply: Decode>, B: Backend>(
@@ -35,6 +41,8 @@ pub async fn run_timers<S: Persistent<Reply: Decode>, B: Backend>(
 
 /// Passes the messages of the outbox to `send` until `stop` completes, and logs the failures. A round that has begun is
 /// finished, so no message waits for the end of a lease. A panic of `send` counts as a failure of its message.
+///
+/// It first logs a warning for each `delay` of the declaration that its pauses can exceed.
 pub async fn run_outbox<S, B, Event, Sent, E>(
     mut outbox: Outbox<S, B>,
     send: impl Fn(Message, Event) -> Sent,
@@ -46,11 +54,15 @@ pub async fn run_outbox<S, B, Event, Sent, E>(
     Sent: Future<Output = Result<(), E>>,
     E: Into<Box<dyn std::error::Error + Send + Sync>>,
 {
-    // Otherwise one message could end the program at each start, and never be set aside.
+    for problem in outbox.exceeded_delays() {
+        warn!("{problem}");
+    }
+
+    // Otherwise one message would end the program several times before it is set aside.
     let send = &send;
     let send = |message, event| {
         let sent = AssertUnwindSafe(async move { send(message, event).await.map_err(Into::into) });
-        sent.catch_unwind().map(|result| result.unwrap_or_else(|_| Err(SendError::from("the function has panicked"))))
+        sent.catch_unwind().map(|result| result.unwrap_or_else(|_| Err(SendError::from(PANICKED))))
     };
     let mut stop = pin!(stop);
     loop {
@@ -68,6 +80,16 @@ pub async fn run_outbox<S, B, Event, Sent, E>(
         if is_stopped("outbox", pause, stop.as_mut()).await {
             return;
         }
+    }
+}
+
+/// Deletes the idempotency keys that are older than `age`, again and again. It may be dropped at any time.
+pub(crate) async fn expire_keys<S: Persistent<Reply: Decode>>(database: AnyDatabase<S>, age: Duration) {
+    loop {
+        if let Err(error) = database.expire_keys(age).await {
+            error!(error = ?error.to_string(), "old idempotency keys were not deleted");
+        }
+        tokio::time::sleep(age.clamp(PAUSE_AFTER_ERROR, LONGEST_EXPIRY_PAUSE)).await;
     }
 }
 

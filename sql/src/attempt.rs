@@ -10,7 +10,7 @@ use crate::statement::MOST_PARTS;
 use crate::timers;
 use crate::transaction::{Guard, Owner};
 use crate::write::Writes;
-use crate::{Error, cell, error, read_back, schema};
+use crate::{Error, cell, error, pool, read_back, schema};
 use selvedge::storage::{Execution, Footprint, Isolation, Persistent, RowChange, Selection, Table};
 use selvedge::wire::{self, Decode};
 use serde_json::Value;
@@ -37,8 +37,12 @@ pub(crate) enum History {
 pub(crate) struct Request<'a, S: Persistent> {
     pub(crate) command: S::Command,
     pub(crate) clock: &'a Clock,
-    /// For a command that comes from [`Timers`](crate::Timers): its longest wait for a lock.
-    pub(crate) timer_wait: Option<Duration>,
+    /// True if the command comes from [`Timers`](crate::Timers).
+    pub(crate) is_timer: bool,
+    /// The longest wait of the server for a statement or for the program.
+    pub(crate) timeout: Option<Duration>,
+    /// Its longest wait for a lock.
+    pub(crate) lock_wait: Option<Duration>,
     /// The owner of the idempotency key: the name of the system, followed by the caller if there is one.
     pub(crate) keys: &'a str,
     /// The idempotency key.
@@ -88,12 +92,10 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
             locks.start();
             locks.want_reads(&selections);
             // The attempt holds no locks yet, so it may wait for all of these, and their results need no test.
-            let mut first_locks = locks::statement(&locks.take_missing());
-            if let (Some(wait), Dialect::Postgres) = (self.timer_wait, B::DIALECT) {
-                first_locks.insert_str(0, &format!("SET LOCAL lock_timeout = {}; ", wait.as_millis()));
-            }
+            let first_locks = locks::statement(&locks.take_missing());
+            let first = pool::settings(B::DIALECT, self.timeout, self.lock_wait) + &first_locks;
             // Every exit but the commit drops the guard. That rolls back, and frees the locks of the attempt.
-            let mut guard = Guard::<B>::begin(connection, self.owner, &first_locks).await?;
+            let mut guard = Guard::<B>::begin(connection, self.owner, &first).await?;
             match self.attempt::<B>(guard.connection(), &mut locks, execution, selections).await {
                 Ok(executed) => return guard.commit().await.map(|()| executed),
                 Err(Stop::Failed(error)) => return Err(error),
@@ -162,7 +164,7 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
         }
         now.inspect(|now| execution.advance_clock(*now));
         let (reply, changes) = execution.finish();
-        if self.timer_wait.is_some() && timers::is_not_due::<S>(&reply) {
+        if self.is_timer && timers::is_not_due::<S>(&reply) {
             return Ok(Executed { reply, changes });
         }
         let writes = self.writes(Writes::at(B::DIALECT, now), &addressed, &reply, &changes)?;

@@ -10,6 +10,11 @@ pub trait Backend: Driver {}
 /// A row of a result, with `None` for `NULL`.
 pub(crate) type Cells = Vec<Option<String>>;
 
+/// The value of a cell from a column of integers; 0 for `NULL`.
+pub(crate) fn integer(cells: &Cells, index: usize) -> i64 {
+    cells[index].as_deref().and_then(|text| text.parse().ok()).unwrap_or_default()
+}
+
 /// Items that [`Backend`] needs and other crates cannot name.
 pub(crate) mod driver {
     use super::Cells;

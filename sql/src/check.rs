@@ -82,7 +82,9 @@ impl<T: Schema> InSqlite<T> {
         let request = Request::<T::Store> {
             command,
             clock,
-            timer_wait: None,
+            is_timer: false,
+            timeout: None,
+            lock_wait: None,
             keys: Self::SYSTEM,
             key: None,
             history: History::Off,

@@ -4,6 +4,7 @@ use crate::attempt::{History, MOST_KEY_BYTES, Request};
 use crate::backend::Backend;
 use crate::clock::Clock;
 use crate::outbox::FailedRows;
+use crate::pool::LimitedPool;
 use crate::transaction::{Guard, Owner};
 use crate::{Error, cell, read, read_back, schema, search_path};
 use selvedge::Timestamp;
@@ -13,6 +14,7 @@ use serde_core::Serialize;
 use sqlx::{Pool, Transaction};
 use std::marker::PhantomData;
 use std::sync::{Arc, Mutex};
+use std::time::Duration;
 
 /// The number of times that a call repeats its own transaction after a conflict.
 pub(crate) const RETRIES: usize = 8;
@@ -35,7 +37,7 @@ pub struct Database<S, B: Backend> {
     pub(crate) clock: Arc<Clock>,
     /// The rows that the next call of `deliver` tries last.
     pub(crate) failed_rows: Arc<Mutex<FailedRows>>,
-    pool: Pool<B>,
+    pub(crate) pool: LimitedPool<B>,
     history: History,
     /// True if triggers of the user could change what a command writes.
     reads_back: bool,
@@ -63,7 +65,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
         Ok(Self {
             clock: Arc::new(Clock::new(None)),
             failed_rows: Arc::default(),
-            pool,
+            pool: LimitedPool::new(pool),
             history: History::Off,
             reads_back,
             store: PhantomData,
@@ -94,10 +96,43 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
         Self { clock: Arc::new(Clock::new(Some(Box::new(read)))), ..self }
     }
 
+    /// Limits each command, each read and each step of a worker to this time, in the program and on the `PostgreSQL`
+    /// server. Commands that wait for a lock then leave most connections to others, and timers work in short turns.
+    ///
+    /// It does not limit your own transactions and statements, or [`deliver`](Self::deliver).
+    #[must_use]
+    pub fn with_timeout(mut self, timeout: Duration) -> Self {
+        self.pool.timeout = Some(timeout);
+        self
+    }
+
+    /// The time that [`with_timeout`](Self::with_timeout) has set.
+    #[must_use]
+    pub fn timeout(&self) -> Option<Duration> {
+        self.pool.timeout
+    }
+
+    /// Reads rows and pages through other connections to the same `SQLite` file, so that they wait for no writer.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_readers(mut self, readers: Pool<B>) -> Self {
+        self.pool.readers = Some(readers);
+        self
+    }
+
+    /// Waits for the connections that are in use, and closes all.
+    #[doc(hidden)]
+    pub async fn close(&self) {
+        if let Some(readers) = &self.pool.readers {
+            readers.close().await;
+        }
+        self.pool.writers.close().await;
+    }
+
     /// The pool, for your own statements.
     #[must_use]
     pub fn pool(&self) -> &Pool<B> {
-        &self.pool
+        &self.pool.writers
     }
 
     /// Starts a transaction in which every command can run.
@@ -105,7 +140,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
     /// # Errors
     /// If the database fails.
     pub async fn begin(&self) -> Result<Transaction<'static, B>, Error> {
-        Ok(self.pool.begin_with(B::DIALECT.begin()).await?)
+        Ok(self.pool().begin_with(B::DIALECT.begin()).await?)
     }
 
     /// Executes a command in a transaction of its own, and repeats that after a conflict.
@@ -170,13 +205,16 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
     /// # Errors
     /// If a row is illegal, or the database fails.
     pub async fn snapshot(&self) -> Result<S, Error> {
-        let mut connection = self.pool.acquire().await?;
-        let mut guard = Guard::<B>::for_reading(&mut connection).await?;
-        let mut store = read::all_rows::<S, B>(guard.connection()).await?;
-        if S::READS_CLOCK {
-            store.advance_clock(self.clock.read::<S, B>(guard.connection()).await?);
-        }
-        Ok(store)
+        let call = async {
+            let mut connection = self.pool.reader().await?;
+            let mut guard = Guard::<B>::for_reading_within(&mut connection, &self.pool).await?;
+            let mut store = read::all_rows::<S, B>(guard.connection()).await?;
+            if S::READS_CLOCK {
+                store.advance_clock(self.clock.read::<S, B>(guard.connection()).await?);
+            }
+            Ok(store)
+        };
+        self.pool.in_time(Error::Database, call).await
     }
 
     async fn verify(connection: &mut B::Connection) -> Result<(), Error> {
@@ -188,7 +226,10 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
         Request {
             command,
             clock: &self.clock,
-            timer_wait: None,
+            is_timer: false,
+            // The settings of the caller's transaction are its own.
+            timeout: self.pool.timeout.filter(|_| owner == Owner::Call),
+            lock_wait: None,
             keys: S::SYSTEM,
             key,
             history: self.history,
@@ -198,11 +239,24 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
     }
 
     async fn run_alone(&self, request: Request<'_, S>) -> Result<S::Reply, Error> {
+        self.pool.in_time(Error::CommitUnknown, self.run_with_retries(request)).await
+    }
+
+    async fn run_with_retries(&self, mut request: Request<'_, S>) -> Result<S::Reply, Error> {
+        let mut waits = self.pool.lock_waits();
         let mut retries = 0;
         loop {
-            match Self::run_on(&mut *self.pool.acquire().await?, &request).await {
-                Err(Error::Conflict(_)) if retries < RETRIES => retries += 1,
-                result => return result,
+            request.lock_wait = waits.limit();
+            let mut connection = self.pool.writer().await?;
+            let result = Self::run_on(&mut connection, &request).await;
+            self.pool.leave_standby(&mut connection, &result);
+            drop(connection);
+
+            let Err(error) = result else { return result };
+            if matches!(error, Error::Conflict(_)) && retries < RETRIES {
+                retries += 1;
+            } else if !(error.is_lock_timeout() && waits.await_turn().await) {
+                return Err(error);
             }
         }
     }
@@ -217,7 +271,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
     /// Returns the error to report. A changed schema explains a failed statement better than the statement's own error.
     pub(crate) async fn cause(connection: &mut B::Connection, error: Error) -> Error {
         if matches!(error, Error::Database(sqlx::Error::Database(_)) | Error::Refused(_))
-            && !error.is_lock_timeout()
+            && !error.is_timeout()
             && let Err(cause @ (Error::Version { .. } | Error::Table { .. })) = Self::verify(connection).await
         {
             return cause;

@@ -10,7 +10,7 @@ use std::fmt;
 pub enum Error {
     /// The database or the connection failed in a way that can pass.
     Database(sqlx::Error),
-    /// The connection failed during the commit: the command has either written everything or nothing.
+    /// The connection failed during the commit, or the call ran out of time: the command has either written everything or nothing.
     CommitUnknown(sqlx::Error),
     /// Another transaction interfered. Roll back and repeat the transaction.
     Conflict(sqlx::Error),
@@ -99,6 +99,16 @@ impl Error {
     /// Returns true if `PostgreSQL` has given up waiting for a lock.
     pub(crate) fn is_lock_timeout(&self) -> bool {
         matches!(self, Self::Database(error) if code(error).as_deref() == Some("55P03"))
+    }
+
+    /// Returns true if `PostgreSQL` has given up a statement or its wait for a lock.
+    pub(crate) fn is_timeout(&self) -> bool {
+        matches!(self, Self::Database(error) if matches!(code(error).as_deref(), Some("55P03" | "57014")))
+    }
+
+    /// Returns true if `PostgreSQL` refuses all writes on this connection, as a standby does.
+    pub(crate) fn is_read_only(&self) -> bool {
+        matches!(self, Self::Database(error) if code(error).as_deref() == Some("25006"))
     }
 
     /// Classifies the failure of a `COMMIT`. Only some answers of the database prove that it has rolled back.

@@ -7,6 +7,7 @@
 
 mod batch;
 mod claim;
+mod deaths;
 mod deliver;
 mod queue;
 mod route;
@@ -18,7 +19,7 @@ pub(crate) use deliver::FailedRows;
 pub use set_aside::SetAsideMessage;
 pub use worker::{Outbox, OutboxFailure, OutboxRound};
 
-use crate::backend::Cells;
+use crate::backend::{Cells, integer};
 use crate::locks::lock_number;
 use crate::{Error, cell};
 use selvedge::wire::{self, Decode};
@@ -28,7 +29,7 @@ use std::fmt::Display;
 /// An event in the outbox.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Message {
-    /// The number that identifies the message. It grows from each event of a row to the next.
+    /// The number of the message in its outbox. It grows from each event of a row to the next.
     pub seq: i64,
     /// The entity of the row that emitted the event: the addressed row, or one that an `also` changed.
     pub entity: String,
@@ -36,6 +37,18 @@ pub struct Message {
     pub key: Value,
     /// The event in the wire format of the version that emitted it.
     pub event: Value,
+}
+
+impl Message {
+    /// The text by which a receiver recognises a repeat: `seq`, and a hash of the row and the event.
+    ///
+    /// After a failover or a restored backup, a database can give the numbers of lost messages to new ones. These have
+    /// other identifiers, unless they have the same row and the same event too.
+    #[must_use]
+    pub fn id(&self) -> String {
+        let hash = lock_number(&[&self.entity, &cell::canonical(&self.key), &cell::canonical(&self.event)]);
+        format!("{}-{hash:016x}", self.seq)
+    }
 }
 
 /// A message before it is decoded.
@@ -75,14 +88,9 @@ impl StoredMessage {
     }
 }
 
-/// The error for a message that does not decode.
+/// The error for a message that no further attempt can send.
 fn illegal(seq: i64, problem: &dyn Display) -> Error {
     Error::Row { table: "selvedge_outbox", key: seq.to_string(), problem: problem.to_string() }
-}
-
-/// The value of a cell from a column of integers; 0 for `NULL`.
-fn integer(cells: &Cells, index: usize) -> i64 {
-    cells[index].as_deref().and_then(|text| text.parse().ok()).unwrap_or_default()
 }
 
 /// The items with commas in between.

@@ -34,12 +34,18 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
     /// # Errors
     /// If the database could not store a parameter, a row is illegal, or the database fails.
     pub async fn read_page(&self, request: &PageRequest) -> Result<Page<Value>, Error> {
-        let mut connection = self.pool().acquire().await?;
-        let page = async { read::<S, B>(Guard::<B>::for_reading(&mut connection).await?.connection(), request).await };
-        match page.await {
-            Ok(page) => Ok(page),
-            Err(error) => Err(Self::cause(&mut connection, error).await),
-        }
+        let call = async {
+            let mut connection = self.pool.reader().await?;
+            let mut guard = Guard::<B>::for_reading_within(&mut connection, &self.pool).await?;
+            let page = read::<S, B>(guard.connection(), request).await;
+            drop(guard);
+
+            match page {
+                Ok(page) => Ok(page),
+                Err(error) => Err(Self::cause(&mut connection, error).await),
+            }
+        };
+        self.pool.in_time(Error::Database, call).await
     }
 }
 

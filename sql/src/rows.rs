@@ -77,9 +77,13 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
     ) -> Result<Option<T>, Error> {
         let mut query = Query::new(B::DIALECT, S::layout());
         query.rows(0, table, Filter::Key(key), &[], RowLock::None)?;
-        let mut connection = self.pool().acquire().await?;
-        let mut guard = Guard::<B>::for_reading(&mut connection).await?;
-        let found = fetch::<B>(guard.connection(), query.statement).await?.pop();
+
+        let call = async {
+            let mut connection = self.pool.reader().await?;
+            let mut guard = Guard::<B>::for_reading_within(&mut connection, &self.pool).await?;
+            Ok(fetch::<B>(guard.connection(), query.statement).await?.pop())
+        };
+        let found = self.pool.in_time(Error::Database, call).await?;
         found.map(|cells| cell::load_row(table, cells.into_iter().skip(1), load)).transpose()
     }
 }

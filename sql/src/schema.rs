@@ -86,7 +86,7 @@ pub(crate) fn check_version<'a, S: Persistent>(accepted: impl Iterator<Item = &'
     Err(Error::Version { system: S::SYSTEM, code: S::layout().version, schema: accepted.map(str::to_owned).collect() })
 }
 
-async fn versions<B: Backend>(connection: &mut B::Connection, system: &str) -> sqlx::Result<Vec<String>> {
+pub(crate) async fn versions<B: Backend>(connection: &mut B::Connection, system: &str) -> sqlx::Result<Vec<String>> {
     if columns::<B>(connection, "selvedge_schema").await?.is_empty() {
         return Ok(Vec::new());
     }

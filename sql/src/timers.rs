@@ -7,12 +7,16 @@
 //! A *sweep* visits the timers that were due at its start, in the order of the index, one page in each round. It moves
 //! on whatever becomes of a timer. One that fails or stays due at its instant is *postponed*: sweeps pass over it, and
 //! after a pause it is tried again between two sweeps. So it keeps no other waiting.
+//!
+//! A round gives each command a *turn*, which holds one connection. In a database with a timeout, a turn also ends after
+//! a slice of time, so that slow timers delay neither those of other commands nor the calls that wait for the connection.
 
 mod postponed;
 
 use crate::attempt::{Executed, Request};
 use crate::backend::{Backend, Cells, fetch};
 use crate::filter::key_column;
+use crate::pool::{Borrowed, LONG_WAIT};
 use crate::read::select_cell;
 use crate::statement::Statement;
 use crate::transaction::{Guard, Owner};
@@ -21,15 +25,15 @@ use postponed::Postponed;
 use selvedge::storage::{Persistent, TimerView};
 use selvedge::wire::{self, Decode};
 use serde_json::{Value, json};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 /// The number of timers that one query returns.
 const PAGE: usize = 64;
 /// The number of failures that ends the attempts of postponed timers between two sweeps.
 const MOST_REPEATED_FAILURES: usize = 8;
-/// The usual limit on the wait for a lock. It lets a timer take its turn among the commands of a busy row.
-const LONG_WAIT: Duration = Duration::from_secs(1);
-/// The limit after a long wait was in vain: the transaction that holds one row often holds many.
+/// The time after which a turn starts no further timer.
+const SLICE: Duration = Duration::from_millis(100);
+/// The limit on the wait for a lock after a long wait was in vain: the transaction that holds one row often holds many.
 const SHORT_WAIT: Duration = Duration::from_millis(10);
 /// The time for which the short limit applies.
 const SHORT_WAITS_LAST: Duration = Duration::from_secs(10);
@@ -70,7 +74,7 @@ pub struct TimerFailure {
 
 #[derive(Clone, Debug, Default)]
 struct Sweep {
-    /// The instant of the start, and the last row of the last page. `None` before the first page.
+    /// The instant of the start, and the last row that the sweep has passed. `None` before the first page.
     position: Option<(i64, Cells)>,
     /// True if the sweep has left a part of a page to another worker.
     has_skipped: bool,
@@ -95,7 +99,10 @@ enum Sent {
 /// The part of a round that sends one command.
 struct Turn<'a, S, B: Backend> {
     database: &'a Database<S, B>,
-    connection: &'a mut B::Connection,
+    connection: Borrowed<B>,
+    started: Instant,
+    /// True if the connection has failed or has not answered, so that further timers would only wait for it too.
+    is_lost: bool,
     view: &'a TimerView,
     sweep: &'a mut Sweep,
     /// The start of the sweep.
@@ -118,8 +125,8 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
 
 impl<S: Persistent<Reply: Decode>, B: Backend> Timers<S, B> {
     /// Executes up to 64 due timers of each command, the earliest first, each in a transaction of its own, and up to 64
-    /// that have failed or stayed due before. Call it in a loop, and wait for [`TimerRound::pause`] in between. The call
-    /// may be dropped.
+    /// that have failed or stayed due before; with a [timeout](Database::with_timeout), those that start within 100 ms.
+    /// Call it in a loop, and wait for [`TimerRound::pause`] in between. The call may be dropped.
     ///
     /// # Errors
     /// If the timers cannot be listed, and [`Error::Version`] once a migration has removed this version. A command that
@@ -128,14 +135,29 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Timers<S, B> {
         let Self { database, sweeps, short_waits_until } = self;
         let mut round = TimerRound { pause: pause::IDLE, ..TimerRound::default() };
         for (view, sweep) in S::timer_views().iter().zip(sweeps) {
-            let connection = &mut *database.pool().acquire().await?;
-            let (now, page) = match next_page(database, connection, view, sweep).await {
-                Ok(found) => found,
-                Err(error) => return Err(Database::<S, B>::cause(connection, error).await),
+            let list = async {
+                let mut connection = database.pool.writer().await?;
+                match next_page(database, &mut connection, view, sweep).await {
+                    Ok((now, page)) => Ok((connection, now, page)),
+                    Err(error) => Err(Database::<S, B>::cause(&mut connection, error).await),
+                }
             };
-            let mut turn = Turn { database, connection, view, sweep, now, short_waits_until, round: &mut round };
+            let (connection, now, page) = database.pool.in_time(Error::Database, list).await?;
+
+            let started = Instant::now();
+            let mut turn = Turn {
+                database,
+                connection,
+                started,
+                is_lost: false,
+                view,
+                sweep,
+                now,
+                short_waits_until,
+                round: &mut round,
+            };
             turn.send_page(page).await;
-            if turn.sweep.position.is_none() {
+            if turn.sweep.position.is_none() && !turn.is_lost {
                 turn.send_postponed().await;
             }
         }
@@ -145,7 +167,8 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Timers<S, B> {
 
 impl<S: Persistent<Reply: Decode>, B: Backend> Turn<'_, S, B> {
     async fn send_page(&mut self, mut page: Vec<Cells>) {
-        for timer in &page {
+        let mut has_more = page.len() == PAGE;
+        for (index, timer) in page.iter().enumerate() {
             if self.sweep.postponed.contains(timer) {
                 continue;
             }
@@ -154,9 +177,15 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Turn<'_, S, B> {
                 self.sweep.has_skipped = true;
                 break;
             }
+            if self.is_over() && index + 1 < page.len() {
+                page.truncate(index + 1);
+                has_more = true;
+                break;
+            }
         }
+
         let sweep = &mut *self.sweep;
-        sweep.position = if page.len() == PAGE { page.pop().map(|last| (self.now, last)) } else { None };
+        sweep.position = if has_more { page.pop().map(|last| (self.now, last)) } else { None };
         if sweep.position.is_some() || sweep.has_skipped {
             self.round.pause = Duration::ZERO;
         }
@@ -175,16 +204,28 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Turn<'_, S, B> {
             if self.round.failures.len() == most_failures {
                 return;
             }
+            if self.is_over() {
+                break;
+            }
         }
         if has_ended_one {
             self.round.pause = Duration::ZERO;
         }
     }
 
+    fn is_over(&self) -> bool {
+        self.is_lost || (self.database.pool.timeout.is_some() && self.started.elapsed() >= SLICE)
+    }
+
     /// Sends a timer that has failed so often, and records the result.
     async fn send(&mut self, timer: &Cells, failures: u32) -> Sent {
         let wait = if self.now < *self.short_waits_until { SHORT_WAIT } else { LONG_WAIT };
-        let sent = self.execute(timer, wait).await.unwrap_or_else(|error| {
+        let result = self.database.pool.in_time(Error::CommitUnknown, self.execute(timer, wait)).await;
+        self.database.pool.leave_standby(&mut self.connection, &result);
+        self.is_lost = matches!(result, Err(Error::CommitUnknown(_)));
+
+        let can_pass = result.as_ref().is_err_and(Error::is_transient);
+        let sent = result.unwrap_or_else(|error| {
             if wait == LONG_WAIT && error.is_lock_timeout() {
                 *self.short_waits_until = self.now + pause::millis(SHORT_WAITS_LAST);
             }
@@ -196,8 +237,8 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Turn<'_, S, B> {
         match sent {
             Sent::NotDue | Sent::Done => {}
             Sent::Behind => self.round.pause = Duration::ZERO,
-            Sent::Unchanged => self.sweep.postponed.insert(timer.clone(), 0, self.now),
-            Sent::Failed => self.sweep.postponed.insert(timer.clone(), failures.saturating_add(1), self.now),
+            Sent::Unchanged => self.sweep.postponed.insert(timer.clone(), 0, true, self.now),
+            Sent::Failed => self.sweep.postponed.insert(timer.clone(), failures.saturating_add(1), can_pass, self.now),
         }
         sent
     }
@@ -209,10 +250,11 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Turn<'_, S, B> {
             let key = row[key_column(table).wire].take();
             Ok((wire::from_value(&json!({ view.command: { view.input: key } }))?, key))
         })?;
-        let request = Request { timer_wait: Some(wait), ..self.database.request(Owner::Call, None, command) };
-        let Executed { reply, changes } = match request.execute::<B>(self.connection).await {
+        let request =
+            Request { is_timer: true, lock_wait: Some(wait), ..self.database.request(Owner::Call, None, command) };
+        let Executed { reply, changes } = match request.execute::<B>(&mut self.connection).await {
             Ok(executed) => executed,
-            Err(error) => return Err(Database::<S, B>::cause(self.connection, error).await),
+            Err(error) => return Err(Database::<S, B>::cause(&mut self.connection, error).await),
         };
         if is_not_due::<S>(&reply) {
             return Ok(Sent::NotDue);
@@ -248,7 +290,7 @@ async fn next_page<S: Persistent<Reply: Decode>, B: Backend>(
     view: &TimerView,
     sweep: &Sweep,
 ) -> Result<(i64, Vec<Cells>), Error> {
-    let mut guard = Guard::<B>::for_reading(connection).await?;
+    let mut guard = Guard::<B>::for_reading_within(connection, &database.pool).await?;
     let start = match &sweep.position {
         Some((start, _)) => *start,
         None => database.clock.read::<S, B>(guard.connection()).await?.millis(),

@@ -16,6 +16,7 @@ use crate::Error;
 use crate::backend::Backend;
 use crate::backend::driver::Dialect;
 use crate::block::block_on;
+use crate::pool::LimitedPool;
 use sqlx::{AssertSqlSafe, Connection, SqlSafeStr};
 use sqlx_core::transaction::{TransactionManager, begin_ansi_transaction_sql, commit_ansi_transaction_sql};
 
@@ -64,6 +65,19 @@ impl<'c, B: Backend> Guard<'c, B> {
             return Self::transaction(connection, "").await;
         }
         Ok(Self { connection, open: Open::Nothing })
+    }
+
+    /// Like [`for_reading`](Self::for_reading), with the limits of a pool. Even a read waits for a locked table.
+    pub(crate) async fn for_reading_within(
+        connection: &'c mut B::Connection,
+        pool: &LimitedPool<B>,
+    ) -> Result<Self, Error> {
+        let settings = pool.patient_settings();
+        if settings.is_empty() {
+            Self::for_reading(connection).await
+        } else {
+            Self::transaction(connection, &settings).await
+        }
     }
 
     async fn transaction(connection: &'c mut B::Connection, first: &str) -> Result<Self, Error> {

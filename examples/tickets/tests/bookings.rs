@@ -122,6 +122,7 @@ fn a_program_that_cannot_start_says_why_and_prints_no_password() {
         ("DATABASE_URL", &no_server, "cannot connect to the database"),
         ("DATABASE_URL", "sqlite:no/such/folder.db", "cannot connect to the database"),
         ("ADDRESS", "no port", "cannot listen on `no port`"),
+        ("METRICS_ADDRESS", "no port", "`METRICS_ADDRESS` chooses another"),
     ] {
         let output = command(folder.path()).env(variable, value).output().unwrap();
         let message = String::from_utf8(output.stderr).unwrap();
@@ -130,6 +131,6 @@ fn a_program_that_cannot_start_says_why_and_prints_no_password() {
 }
 
 #[test]
-fn the_program_has_at_most_50_lines() {
-    assert!([include_str!("../src/lib.rs"), include_str!("../src/main.rs")].concat().lines().count() <= 50);
+fn the_program_has_at_most_60_lines() {
+    assert!([include_str!("../src/lib.rs"), include_str!("../src/main.rs")].concat().lines().count() <= 60);
 }

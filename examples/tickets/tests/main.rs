@@ -3,6 +3,10 @@
 mod bad_input;
 mod bookings;
 mod description;
+mod faults;
+mod internal_events;
 mod lifecycle;
+mod operator;
 mod program;
+mod relay;
 mod tenants;

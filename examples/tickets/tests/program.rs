@@ -3,14 +3,14 @@
 use selvedge_sql_testing::Server;
 use selvedge_tests::Running;
 use serde_json::{Value, json};
-use sqlx::{AssertSqlSafe, Connection, PgConnection, SqliteConnection};
+use sqlx::{AssertSqlSafe, Connection, PgConnection, Row, SqliteConnection};
 use std::fs::{self, File};
-use std::io::{BufRead, BufReader};
+use std::io::{BufRead, BufReader, Read};
 use std::path::Path;
-use std::process::{Command, ExitStatus, Stdio};
-use std::sync::Mutex;
-use std::sync::mpsc::{Receiver, channel};
-use std::time::Duration;
+use std::process::{ChildStdout, Command, ExitStatus, Output, Stdio};
+use std::sync::mpsc::{Receiver, Sender, channel};
+use std::sync::{Arc, Mutex};
+use std::time::{Duration, Instant};
 use tempfile::TempDir;
 
 /// Only a test that fails waits so long.
@@ -20,10 +20,105 @@ pub(crate) const PATIENCE: Duration = Duration::from_mins(2);
 pub(crate) struct Program {
     process: Running,
     pub(crate) address: String,
+    metrics_url: String,
+    /// The URL that the program gets, if any.
+    given_url: Option<String>,
+    /// The URL for statements beside the program.
     url: String,
+    reader: Reader,
     /// The printed events, and those of them that no test has asked for yet.
     events: Mutex<(Receiver<String>, Vec<Value>)>,
+    stalls: Mutex<Receiver<Stall>>,
     folder: TempDir,
+}
+
+/// Stands for a function for events that blocks. It goes on when this is dropped.
+pub(crate) type Stall = Sender<()>;
+
+/// Passes on what the program prints.
+#[derive(Clone)]
+struct Reader {
+    events: Sender<String>,
+    stalls: Sender<Stall>,
+    /// The text at which it next stops reading.
+    trigger: Arc<Mutex<Option<String>>>,
+}
+
+impl Reader {
+    fn read(&self, mut stdout: BufReader<ChildStdout>) -> Option<()> {
+        loop {
+            let mut line = Vec::new();
+            stdout.by_ref().take(100).read_until(b'\n', &mut line).ok()?;
+            let is_in_line = |text: &mut String| String::from_utf8_lossy(&line).contains(text.as_str());
+            let trigger = self.trigger.lock().unwrap().take_if(is_in_line);
+            if trigger.is_some() {
+                let (stall, ended) = channel();
+                self.stalls.send(stall).ok()?;
+                let _ = ended.recv();
+            }
+
+            if !line.ends_with(b"\n") {
+                stdout.read_until(b'\n', &mut line).ok()?;
+            }
+            // A killed program leaves half a line.
+            line.pop().filter(|last| *last == b'\n')?;
+            self.events.send(String::from_utf8(line).ok()?).ok()?;
+        }
+    }
+}
+
+/// Waits until a condition is true.
+#[track_caller]
+pub(crate) fn eventually(what: &str, mut is_true: impl FnMut() -> bool) {
+    let started = Instant::now();
+    while !is_true() {
+        assert!(started.elapsed() < PATIENCE, "it never came true that {what}");
+        std::thread::sleep(Duration::from_millis(50));
+    }
+}
+
+/// A connection beside the program. Dropping it ends its transaction.
+pub(crate) struct Session {
+    connection: AnyConnection,
+    runtime: tokio::runtime::Runtime,
+}
+
+enum AnyConnection {
+    Postgres(PgConnection),
+    Sqlite(SqliteConnection),
+}
+
+impl Session {
+    pub(crate) fn open(url: &str) -> Self {
+        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
+        let is_postgres = url.starts_with("postgres");
+        let connection = if is_postgres {
+            AnyConnection::Postgres(runtime.block_on(PgConnection::connect(url)).unwrap())
+        } else {
+            AnyConnection::Sqlite(runtime.block_on(SqliteConnection::connect(url)).unwrap())
+        };
+
+        let mut session = Self { connection, runtime };
+        if !is_postgres {
+            session.run(&format!("PRAGMA busy_timeout = {}", PATIENCE.as_millis()));
+        }
+        session
+    }
+
+    /// Runs statements, and returns the first column of their rows. It must be an integer.
+    pub(crate) fn run(&mut self, statements: &str) -> Vec<i64> {
+        let statements = sqlx::raw_sql(AssertSqlSafe(statements));
+        self.runtime.block_on(async {
+            match &mut self.connection {
+                AnyConnection::Postgres(it) => {
+                    statements.fetch_all(it).await.unwrap().iter().map(|row| row.get(0)).collect()
+                }
+                AnyConnection::Sqlite(it) => {
+                    statements.fetch_all(it).await.unwrap().iter().map(|row| row.get(0)).collect()
+                }
+            }
+        })
+    }
 }
 
 /// Runs a test on `SQLite`, and on `PostgreSQL`.
@@ -40,26 +135,83 @@ pub(crate) fn command(folder: &Path) -> Command {
     command
 }
 
+/// Starts a process. Returns it with its address and the URL of its metrics.
+fn spawn(folder: &Path, url: Option<&str>, reader: Reader) -> (Running, String, String) {
+    let mut command = command(folder);
+    command.env("METRICS_ADDRESS", "127.0.0.1:0").envs(url.map(|url| ("DATABASE_URL", url)));
+    let log = File::options().create(true).append(true).open(folder.join("log")).unwrap();
+    let mut process = Running::start(command.stdout(Stdio::piped()).stderr(log));
+
+    let mut stdout = BufReader::new(process.stdout.take().unwrap());
+    let [address, metrics_url] = ["listening on http://", "metrics on "].map(|words| {
+        let line = stdout.by_ref().lines().next();
+        line.unwrap_or_else(|| panic!("{:?}", fs::read_to_string(folder.join("log")))).unwrap().replace(words, "")
+    });
+    std::thread::spawn(move || reader.read(stdout));
+    (process, address, metrics_url)
+}
+
 impl Program {
     /// Starts the program on the database at a URL, or on its default one.
-    pub(crate) fn start(url: Option<String>) -> Self {
+    pub(crate) fn start(given_url: Option<String>) -> Self {
         let folder = tempfile::tempdir().unwrap();
-        let mut command = command(folder.path());
-        command.envs(url.iter().map(|url| ("DATABASE_URL", url)));
-        let log = File::create(folder.path().join("log")).unwrap();
-        let mut process = Running::start(command.stdout(Stdio::piped()).stderr(log));
-        let mut lines = BufReader::new(process.stdout.take().unwrap()).lines().map_while(Result::ok);
-        let first = lines.next().unwrap_or_else(|| panic!("{:?}", fs::read_to_string(folder.path().join("log"))));
-        let (sender, events) = channel();
-        std::thread::spawn(move || lines.try_for_each(|line| sender.send(line)));
-        let url = url.unwrap_or_else(|| format!("sqlite:{}", folder.path().join("tickets.db").display()));
-        Self {
-            process,
-            address: first.replace("listening on http://", ""),
-            url,
-            events: (events, Vec::new()).into(),
-            folder,
-        }
+        let (event_sender, events) = channel();
+        let (stall_sender, stalls) = channel();
+        let reader = Reader { events: event_sender, stalls: stall_sender, trigger: Arc::default() };
+        let (process, address, metrics_url) = spawn(folder.path(), given_url.as_deref(), reader.clone());
+
+        let url = given_url.clone().unwrap_or_else(|| format!("sqlite:{}", folder.path().join("tickets.db").display()));
+        let events = (events, Vec::new()).into();
+        Self { process, address, metrics_url, given_url, url, reader, events, stalls: stalls.into(), folder }
+    }
+
+    /// Sends the statements beside the program to another URL than its own.
+    pub(crate) fn with_sessions_at(mut self, url: String) -> Self {
+        self.url = url;
+        self
+    }
+
+    /// Kills the process, runs statements, and starts another.
+    pub(crate) fn restart(&mut self, meanwhile: &str) {
+        self.process.kill().and_then(|()| self.process.wait()).unwrap();
+        self.sql(meanwhile);
+        (self.process, self.address, self.metrics_url) =
+            spawn(self.folder.path(), self.given_url.as_deref(), self.reader.clone());
+    }
+
+    /// Runs a subcommand on the same database.
+    pub(crate) fn subcommand(&self, arguments: &[&str]) -> Output {
+        let url = self.given_url.iter().map(|url| ("DATABASE_URL", url));
+        command(self.folder.path()).envs(url).args(arguments).output().unwrap()
+    }
+
+    /// The lines of JSON that a subcommand prints.
+    #[track_caller]
+    pub(crate) fn listed(&self, arguments: &[&str]) -> Vec<Value> {
+        let output = self.subcommand(arguments);
+        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+        output.stdout.lines().map(|line| line.unwrap().parse().unwrap()).collect()
+    }
+
+    pub(crate) fn metrics(&self) -> String {
+        let agent = ureq::Agent::config_builder().proxy(None).build().new_agent();
+        agent.get(&self.metrics_url).call().unwrap().body_mut().read_to_string().unwrap()
+    }
+
+    /// The value of a series, whose name lacks `selvedge_` here.
+    pub(crate) fn metric(&self, series: &str) -> Option<f64> {
+        value_of(&self.metrics(), series)
+    }
+
+    /// Returns a longer name for a booking. The reader stops at its next event, which does not fit in the pipe.
+    pub(crate) fn stall_at(&self, name: &str) -> String {
+        *self.reader.trigger.lock().unwrap() = Some(name.to_owned());
+        format!("{name}{}", "-".repeat(90_000))
+    }
+
+    /// Waits until the program blocks on that event.
+    pub(crate) fn stall(&self) -> Stall {
+        self.stalls.lock().unwrap().recv_timeout(PATIENCE).expect("the event is sent")
     }
 
     pub(crate) fn is_on_postgres(&self) -> bool {
@@ -101,15 +253,13 @@ impl Program {
         }
     }
 
-    /// Runs a statement beside the program.
-    #[tokio::main(flavor = "current_thread")]
-    pub(crate) async fn sql(&self, statement: &str) {
-        let statement = sqlx::raw_sql(AssertSqlSafe(statement));
-        if self.is_on_postgres() {
-            statement.execute(&mut PgConnection::connect(&self.url).await.unwrap()).await.unwrap();
-        } else {
-            statement.execute(&mut SqliteConnection::connect(&self.url).await.unwrap()).await.unwrap();
-        }
+    pub(crate) fn session(&self) -> Session {
+        Session::open(&self.url)
+    }
+
+    /// Runs statements beside the program, as [`Session::run`] does.
+    pub(crate) fn sql(&self, statements: &str) -> Vec<i64> {
+        self.session().run(statements)
     }
 
     /// Sends `SIGTERM`.
@@ -119,8 +269,14 @@ impl Program {
     }
 
     pub(crate) fn wait(&mut self) -> ExitStatus {
+        eventually("the program has ended", || self.process.try_wait().unwrap().is_some());
         self.process.wait().unwrap()
     }
+}
+
+/// The value of a series in the text of the metrics.
+pub(crate) fn value_of(metrics: &str, series: &str) -> Option<f64> {
+    metrics.lines().find_map(|line| line.strip_prefix(&format!("selvedge_{series} "))?.parse().ok())
 }
 
 /// A sender of requests.

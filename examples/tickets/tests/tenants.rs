@@ -1,7 +1,7 @@
 //! A caller of one tenant neither reads nor changes a row of another.
 
 use crate::description::description;
-use crate::program::{Client, id, key, on_both, one_seat};
+use crate::program::{Client, Program, id, key, on_both, one_seat};
 use serde_json::{Value, json};
 
 /// Inputs for each command of the description, which name the rows of the tenant `a`.
@@ -99,4 +99,25 @@ fn no_route_cursor_or_key_leads_to_another_tenant() {
         ben.get("/rows/MyBookings?key.name=held").assert_problem(404, "no row");
         ben.get(&format!("/views/MyBookings?cursor={}", cursors[2])).assert_problem(400, "cursor");
     });
+}
+
+#[test]
+fn a_caller_has_each_of_its_roles_and_can_send_a_key_back() {
+    let program = Program::start(None);
+    program.open_show("a", 9);
+
+    for (name, roles) in [("first", "customer,staff"), ("second", "staff, customer")] {
+        let both = program.client("a", "ann", roles).with("idempotency-key", name);
+        let show = both.rows("/views/Shows?")[0]["id"].clone();
+        let book = json!({ "id": key(name), "show": show, "seats": 1 });
+        assert_eq!(both.outcome("Book", &book), "held");
+        for view in ["Bookings", "MyBookings"] {
+            assert_eq!(both.get(&format!("/rows/{view}?key.name={name}")).body["id"], key(name));
+        }
+
+        // A repeat finds its key after the caller has lost another role.
+        let customer = program.client("a", "ann", "customer");
+        assert_eq!(customer.with("idempotency-key", name).outcome("Book", &one_seat(name)), "held");
+        customer.get("/views/Bookings").assert_problem(403, "only `staff`");
+    }
 }

@@ -58,7 +58,8 @@ impl Batch {
         let started = Instant::now();
         let mut has_time = true;
         // A stack, so that a row which has started goes on first.
-        let mut ready: Vec<usize> = (0..self.rows.len()).rev().collect();
+        let mut ready: Vec<usize> =
+            (0..self.rows.len()).rev().filter(|place| self.rows[*place].error.is_none()).collect();
         let mut running = FuturesUnordered::new();
         loop {
             while has_time

@@ -1,11 +1,12 @@
 //! The two transactions around a batch: one takes a lease on its messages, and the other stores what became of them.
 
 use super::batch::{Batch, RowBatch};
+use super::deaths::Backlog;
 use super::queue::{Queue, Waiting};
 use super::worker::Policy;
-use super::{StoredMessage, integer, list};
+use super::{StoredMessage, illegal, list};
 use crate::Error;
-use crate::backend::Backend;
+use crate::backend::{Backend, integer};
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{BuildHasher, RandomState};
 
@@ -18,16 +19,26 @@ const MOST_CAUSE_CHARS: usize = 2000;
 const COUNT_FAILURE: &str = "UPDATE selvedge_backlogs SET seq = CAST($2 AS bigint), attempts = CAST($3 AS bigint), \
     due = CAST($4 AS bigint), cause = $5 WHERE id = CAST($1 AS bigint)";
 
+/// The part of a batch that comes from backlogs.
+#[derive(Default)]
+struct FromBacklogs {
+    rows: Vec<RowBatch>,
+    is_any_due: bool,
+    /// True if the rows have just one message, which is a suspect and so must stay alone.
+    is_suspect: bool,
+}
+
 impl<B: Backend> Queue<'_, B> {
     /// Takes a lease on up to `size` fresh messages, and as many from backlogs that are due. Returns `None` if there was
     /// nothing to do. The batch is empty if the claim has only moved messages to backlogs, or removed empty ones.
     pub(super) async fn claim(&mut self, size: usize, until: i64) -> Result<Option<Batch>, Error> {
         let leased = self.leased().await?;
-        let (backlogs, is_any_due) = self.due_backlogs(size, until).await?;
-        let (fresh, is_any_fresh) = self.fresh(size, &leased).await?;
+        let FromBacklogs { rows: backlogs, is_any_due, is_suspect } = self.due_backlogs(size, until).await?;
+        let (fresh, is_any_fresh) = if is_suspect { (Vec::new(), false) } else { self.fresh(size, &leased).await? };
         let id = RandomState::new().hash_one(until).cast_signed();
         if !(backlogs.is_empty() && fresh.is_empty()) {
-            let pairs = list(fresh.iter().flat_map(|it| &it.messages).map(|it| format!("[{},{}]", it.seq, it.row)));
+            let rows = backlogs.iter().chain(&fresh);
+            let pairs = list(rows.flat_map(|row| row.messages.iter().map(|it| format!("[{},{}]", it.seq, row.row))));
             let insert = format!(
                 "INSERT INTO selvedge_leases (id, system, until, messages) VALUES ({id}, '{}', {until}, '[{pairs}]')",
                 self.system
@@ -42,11 +53,12 @@ impl<B: Backend> Queue<'_, B> {
         Ok((is_any_due || is_any_fresh).then_some(Batch { lease: id, until, rows }))
     }
 
-    /// Removes the leases that have ended. Returns the fresh messages of the others, each with the end of its lease.
+    /// Removes the leases that have ended. Returns the messages of the others, each with the end of its lease.
     async fn leased(&mut self) -> Result<Vec<Waiting>, Error> {
         let Self { system, now, .. } = *self;
         let script = format!(
-            "DELETE FROM selvedge_leases WHERE system = '{system}' AND until <= {now};
+            "DELETE FROM selvedge_leases WHERE system = '{system}' AND until <= {now}
+             RETURNING CAST(until AS text), messages;
              SELECT CAST(until AS text), messages FROM selvedge_leases WHERE system = '{system}'"
         );
         let mut leased = Vec::new();
@@ -55,47 +67,62 @@ impl<B: Backend> Queue<'_, B> {
             // Without its list, a lease causes repeats at worst.
             let pairs: Vec<(i64, i64)> =
                 serde_json::from_str(cells[1].as_deref().unwrap_or_default()).unwrap_or_default();
-            leased.extend(pairs.into_iter().map(|(seq, row)| Waiting { seq, row, due }));
+            let messages: Vec<_> = pairs.into_iter().map(|(seq, row)| Waiting { seq, row, due }).collect();
+
+            if due <= now {
+                self.count_death(&messages).await?;
+            } else {
+                leased.extend(messages);
+            }
         }
         Ok(leased)
     }
 
-    /// Takes the first messages of the backlogs that are due, and removes those that are empty. The flag is true if
-    /// any was due.
-    async fn due_backlogs(&mut self, size: usize, until: i64) -> Result<(Vec<RowBatch>, bool), Error> {
+    /// Takes the first messages of the backlogs that are due, or one suspect among them. Removes those that are empty.
+    async fn due_backlogs(&mut self, size: usize, until: i64) -> Result<FromBacklogs, Error> {
         let Self { system, now, .. } = *self;
         let select = format!(
-            "SELECT CAST(id AS text), CAST(seq AS text), CAST(attempts AS text) FROM selvedge_backlogs b
-             WHERE system = '{system}' AND due <= {now} ORDER BY b.due, b.seq LIMIT {}",
+            "SELECT {} FROM selvedge_backlogs b WHERE system = '{system}' AND due <= {now} ORDER BY b.due, b.seq LIMIT {}",
+            Backlog::COLUMNS,
             size.min(MOST_BACKLOGS)
         );
-        let entries = self.run(select).await?;
+        let entries: Vec<_> = self.run(select).await?.iter().map(Backlog::new).collect();
         if entries.is_empty() {
-            return Ok((Vec::new(), false));
+            return Ok(FromBacklogs::default());
         }
+
         let share = size / entries.len();
-        let selects: Vec<_> = entries.iter().map(|it| select_messages(system, integer(it, 0), "", share)).collect();
+        let selects: Vec<_> = entries.iter().map(|it| select_messages(system, it.row, "", share)).collect();
         let found = self.run(selects.join("; ")).await?;
         let mut found = found.into_iter().map(|it| (integer(&it, 4), StoredMessage::new(system, it))).peekable();
-        let mut rows = Vec::new();
+
+        let mut taken = FromBacklogs { is_any_due: true, ..FromBacklogs::default() };
         let mut empty = Vec::new();
         for entry in &entries {
-            let id = integer(entry, 0);
-            let own = std::iter::from_fn(|| found.next_if(|(backlog, _)| *backlog == id));
+            let own = std::iter::from_fn(|| found.next_if(|(backlog, _)| *backlog == entry.row));
             let messages: Vec<_> = own.map(|(_, message)| message).collect();
-            let Some(first) = messages.first() else {
-                empty.push(id);
+            let Some(first) = messages.first().map(|message| message.seq) else {
+                empty.push(entry.row);
                 continue;
             };
-            let attempts = if first.seq == integer(entry, 1) { integer(entry, 2) } else { 0 };
-            rows.push(RowBatch::new(id, messages, attempts.try_into().unwrap_or_default()));
+
+            let mut row = RowBatch::new(entry.row, messages, entry.attempts_of(first));
+            if entry.suspects(first) {
+                row.messages.truncate(1);
+                // A deadly message fails without being sent, and so is set aside and reported like any other.
+                row.error = entry.deadly_cause(first).map(|cause| illegal(first, &cause));
+                taken.rows = vec![row];
+                taken.is_suspect = true;
+                break;
+            }
+            taken.rows.push(row);
         }
+
         if !empty.is_empty() {
             self.run(format!("DELETE FROM selvedge_backlogs WHERE id IN ({})", list(&empty))).await?;
         }
-        let taken: Vec<_> = rows.iter().map(|it| it.row).collect();
-        self.set_due(&taken, until).await?;
-        Ok((rows, true))
+        self.set_due(&taken.rows.iter().map(|it| it.row).collect::<Vec<_>>(), until).await?;
+        Ok(taken)
     }
 
     /// Takes the oldest fresh messages, and holds back those whose row has a backlog or is in a lease. The flag is true if

@@ -8,7 +8,8 @@
 //! is `due` at the end of a pause or of a lease, and never if its message `seq` is set aside.
 //!
 //! Every transaction keeps this true: the messages in the backlog of a row are earlier than its fresh ones, and
-//! have an entry. So a batch starts with the earliest message of each row. Leases only avoid repeats.
+//! have an entry. So a batch starts with the earliest message of each row. Leases only avoid repeats, and show
+//! which messages a worker had when it [died](super::deaths).
 
 use super::list;
 use crate::backend::driver::Dialect;
@@ -51,7 +52,10 @@ impl<'c, B: Backend> Queue<'c, B> {
         let number = lock_number(&["outbox workers", S::SYSTEM]);
         let first = match B::DIALECT {
             Dialect::Postgres => {
-                format!("{SETTINGS}; SELECT pg_advisory_xact_lock({number} # 'selvedge_outbox'::regclass::oid::bigint)")
+                let limits = database.pool.patient_settings();
+                format!(
+                    "{SETTINGS}; {limits}SELECT pg_advisory_xact_lock({number} # 'selvedge_outbox'::regclass::oid::bigint)"
+                )
             }
             Dialect::Sqlite => String::new(),
         };

@@ -14,13 +14,12 @@ use crate::backend::Backend;
 use crate::backend::driver::Dialect;
 use crate::database::RETRIES;
 use crate::locks::{self, Locks};
+use crate::pool::{self, BRIEF_WAIT};
 use crate::{Database, Error};
 use selvedge::storage::Persistent;
 use selvedge::wire::{self, Decode};
-use sqlx::Transaction;
-
-/// Ends a wait long before the server would look for a deadlock, which by default is after a second.
-const WAIT_BRIEFLY: &str = "SET LOCAL lock_timeout = 50";
+use sqlx::{Connection, Transaction};
+use std::time::Duration;
 
 impl Message {
     /// The commands of the service that come from the event.
@@ -32,30 +31,53 @@ impl Message {
 impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
     /// Executes the commands of a message and deletes it, or does neither. Succeeds if the message is gone afterwards.
     pub(super) async fn route(&self, seq: i64, commands: &[S::Command]) -> Result<(), Error> {
-        let mut first_statement = None;
+        let call = async {
+            let mut waits = self.pool.lock_waits();
+            loop {
+                let Err(error) = self.route_within(seq, commands, waits.limit()).await else { return Ok(()) };
+                if !(error.is_lock_timeout() && waits.await_turn().await) {
+                    return Err(error);
+                }
+            }
+        };
+        self.pool.in_time(Error::CommitUnknown, call).await
+    }
+
+    /// The same, with a limit on the wait for a lock.
+    async fn route_within(&self, seq: i64, commands: &[S::Command], lock_wait: Option<Duration>) -> Result<(), Error> {
+        let settings = |lock_wait| pool::settings(B::DIALECT, self.pool.timeout, lock_wait);
+        let mut first_statements = settings(lock_wait);
+
         if commands.len() > 1 && B::DIALECT == Dialect::Postgres {
-            match self.route_once(seq, commands, Some(WAIT_BRIEFLY)).await {
+            // This wait ends long before the server would look for a deadlock, which by default is after a second.
+            match self.route_once(seq, commands, &settings(Some(BRIEF_WAIT))).await {
                 Err(error) if error.is_lock_timeout() || matches!(error, Error::Conflict(_)) => {}
                 result => return result,
             }
+
             let mut locks = Locks::new(B::DIALECT, S::SYSTEM, S::layout(), None);
             locks.want_system();
-            first_statement = Some(locks::statement(&locks.take_missing()));
+            // While all commands wait for this one, it must not wait long for a row that a hand-written statement locks.
+            let then = settings(lock_wait.map(|_| BRIEF_WAIT));
+            first_statements += &format!("{}; {then}", locks::statement(&locks.take_missing()));
         }
+
         let mut retries = 0;
         loop {
-            match self.route_once(seq, commands, first_statement.as_deref()).await {
+            match self.route_once(seq, commands, &first_statements).await {
                 Err(Error::Conflict(_)) if retries < RETRIES => retries += 1,
                 result => return result,
             }
         }
     }
 
-    async fn route_once(&self, seq: i64, commands: &[S::Command], first_statement: Option<&str>) -> Result<(), Error> {
-        let mut transaction = self.begin().await?;
-        if let Some(statement) = first_statement {
-            B::fetch(&mut transaction, statement.to_owned(), Vec::new()).await?;
+    async fn route_once(&self, seq: i64, commands: &[S::Command], first_statements: &str) -> Result<(), Error> {
+        let mut connection = self.pool.writer().await?;
+        let mut transaction = connection.begin_with(B::DIALECT.begin()).await?;
+        if !first_statements.is_empty() {
+            B::fetch(&mut transaction, first_statements.to_owned(), Vec::new()).await?;
         }
+
         let rejection = self.run_all(&mut transaction, commands).await?;
         let delete = format!("DELETE FROM selvedge_outbox WHERE seq = {seq} RETURNING system");
         let is_gone = B::fetch(&mut transaction, delete, Vec::new()).await?.is_empty();

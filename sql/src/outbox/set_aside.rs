@@ -1,9 +1,9 @@
 //! The messages that workers have given up: an operator lists them, and sends them again or discards them.
 
 use super::queue::Queue;
-use super::{Outbox, StoredMessage, integer, upgrade};
+use super::{Outbox, StoredMessage, upgrade};
 use crate::Error;
-use crate::backend::Backend;
+use crate::backend::{Backend, integer};
 use selvedge::storage::Persistent;
 use selvedge::wire::Decode;
 
@@ -35,8 +35,8 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Outbox<S, B> {
     /// # Errors
     /// If the database fails, and [`Error::OutboxUpgrade`].
     pub async fn list_set_aside(&self, after: i64, limit: u32) -> Result<Vec<SetAsideMessage>, Error> {
-        upgrade::run(self.database.pool(), S::SYSTEM).await?;
-        let mut connection = self.database.pool().acquire().await?;
+        upgrade::run(&self.database.pool, S::SYSTEM).await?;
+        let mut connection = self.database.pool.writer().await?;
         let mut queue = Queue::lock(&self.database, &mut connection).await?;
         let select = format!(
             "SELECT {}, CAST(b.attempts AS text), b.cause FROM selvedge_backlogs b CROSS JOIN selvedge_outbox o
@@ -74,8 +74,8 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Outbox<S, B> {
 
     /// Makes the backlog due whose message is set aside, and runs a statement if there is one.
     async fn resume(&self, seq: i64, statement: Option<String>) -> Result<bool, Error> {
-        upgrade::run(self.database.pool(), S::SYSTEM).await?;
-        let mut connection = self.database.pool().acquire().await?;
+        upgrade::run(&self.database.pool, S::SYSTEM).await?;
+        let mut connection = self.database.pool.writer().await?;
         let mut queue = Queue::lock(&self.database, &mut connection).await?;
         let update = format!(
             "UPDATE selvedge_backlogs SET due = {}, attempts = 0

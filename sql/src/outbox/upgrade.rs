@@ -6,9 +6,9 @@ use super::delivery_lock;
 use crate::Error;
 use crate::backend::Backend;
 use crate::backend::driver::Dialect;
+use crate::pool::LimitedPool;
 use crate::schema::{begin_change, columns};
 use crate::transaction::Guard;
-use sqlx::Pool;
 
 const COLUMN: &str = "ALTER TABLE selvedge_outbox ADD COLUMN backlog bigint NOT NULL DEFAULT 0;
 CREATE UNIQUE INDEX selvedge_outbox_system_backlog_seq_key ON selvedge_outbox (system, backlog, seq);
@@ -25,15 +25,18 @@ CREATE TABLE IF NOT EXISTS selvedge_leases (
 ";
 
 /// Upgrades the outbox in one transaction, unless that has been done.
-pub(super) async fn run<B: Backend>(pool: &Pool<B>, system: &str) -> Result<(), Error> {
-    {
-        let mut connection = pool.acquire().await?;
+pub(super) async fn run<B: Backend>(pool: &LimitedPool<B>, system: &str) -> Result<(), Error> {
+    let look = async {
+        let mut connection = pool.writer().await?;
         let mut guard = Guard::<B>::for_reading(&mut connection).await?;
-        if missing::<B>(guard.connection()).await?.is_empty() {
-            return Ok(());
-        }
+        Ok(missing::<B>(guard.connection()).await?)
+    };
+    if pool.in_time(Error::Database, look).await?.is_empty() {
+        return Ok(());
     }
-    let mut transaction = begin_change(pool).await?;
+
+    // The index takes its time, so the timeout does not apply.
+    let mut transaction = begin_change(&pool.writers).await?;
     // Another process may have been faster.
     let script = missing::<B>(&mut transaction).await?;
     if !script.is_empty() {

@@ -12,8 +12,6 @@ use selvedge::storage::Persistent;
 use selvedge::wire::Decode;
 use std::time::Duration;
 
-/// The pause between two attempts stops growing here.
-const LONGEST_RETRY_PAUSE: Duration = Duration::from_hours(1);
 /// The part of a lease that is for its two transactions.
 const LEASE_MARGIN: Duration = Duration::from_secs(5);
 
@@ -61,7 +59,7 @@ pub struct OutboxFailure {
     /// True if it now waits for [`Outbox::send_again`] or [`Outbox::discard`].
     pub is_set_aside: bool,
     /// [`Error::Delivery`] with the error of your function or the rejection of a command, [`Error::Row`] if the message
-    /// does not decode, or the failure of a command.
+    /// does not decode or has killed its workers, or the failure of a command.
     pub error: Error,
 }
 
@@ -72,12 +70,13 @@ pub(super) struct Policy {
     pub(super) timeout: Duration,
     attempts: u32,
     first_pause: Duration,
+    longest_pause: Duration,
 }
 
 impl Policy {
     /// The milliseconds until the next attempt; `None` if the message is to be set aside.
     pub(super) fn pause(&self, attempts: u32, error: &Error) -> Option<i64> {
-        let pause = pause::growing(self.first_pause, LONGEST_RETRY_PAUSE, attempts);
+        let pause = pause::growing(self.first_pause, self.longest_pause, attempts);
         // After a migration, a worker of the new version can execute the commands.
         let can_pass = error.is_transient() || matches!(error, Error::Version { .. });
         (attempts < self.attempts && can_pass).then(|| millis(pause))
@@ -93,6 +92,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
             timeout: Duration::from_secs(30),
             attempts: 20,
             first_pause: Duration::from_secs(1),
+            longest_pause: Duration::from_hours(1),
         };
         Outbox { database: self.clone(), policy, is_upgraded: false, size: 0, last_checked: 0, batch: None }
     }
@@ -106,12 +106,40 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Outbox<S, B> {
         self
     }
 
-    /// Sets the pause after the first failure of a message. Each further one doubles it, up to an hour. The default is a
-    /// second.
+    /// Sets the pause after the first failure of a message. Each further one doubles it, up to the longest. The default
+    /// is a second.
     #[must_use]
     pub fn with_first_pause(mut self, pause: Duration) -> Self {
         self.policy.first_pause = pause;
         self
+    }
+
+    /// Sets the pause at which those between the attempts of a message stop growing. The default is an hour.
+    #[must_use]
+    pub fn with_longest_pause(mut self, pause: Duration) -> Self {
+        self.policy.longest_pause = pause;
+        self
+    }
+
+    /// Describes each `delay` of the declaration that the pauses of this worker can exceed.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn exceeded_delays(&self) -> Vec<String> {
+        let Policy { attempts, first_pause, longest_pause, .. } = self.policy;
+        // No pause follows the last attempt.
+        if attempts <= 1 {
+            return Vec::new();
+        }
+
+        let longest = pause::growing(first_pause, longest_pause, attempts - 1);
+        let delays = S::MESSAGE_DELAYS.iter().map(|(command, millis)| (command, Duration::from_millis(*millis)));
+        let describe = |(command, delay)| {
+            format!(
+                "the check assumes that a message for `{command}` comes again within {delay:?}, but the pause between two \
+                 attempts grows to {longest:?}: shorten it with `with_longest_pause`, or raise `{command}.delay`"
+            )
+        };
+        delays.filter(|(_, delay)| *delay < longest).map(describe).collect()
     }
 
     /// Drops a send after this time, and counts that as a failure. The default is 30 seconds. Other workers take over
@@ -174,11 +202,18 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Outbox<S, B> {
 
     async fn claim(&mut self) -> Result<(), Error> {
         if !self.is_upgraded {
-            upgrade::run(self.database.pool(), S::SYSTEM).await?;
+            upgrade::run(&self.database.pool, S::SYSTEM).await?;
             self.is_upgraded = true;
         }
-        let mut connection = self.database.pool().acquire().await?;
-        let mut queue = Queue::lock(&self.database, &mut connection).await?;
+
+        let mut connection = self.database.pool.writer().await?;
+        let result = self.database.pool.clone().in_time(Error::Database, self.claim_on(&mut connection)).await;
+        self.database.pool.leave_standby(&mut connection, &result);
+        result
+    }
+
+    async fn claim_on(&mut self, connection: &mut B::Connection) -> Result<(), Error> {
+        let mut queue = Queue::lock(&self.database, connection).await?;
         // `deliver` takes no lease, so every message would go out twice.
         if B::DIALECT == Dialect::Postgres && queue.run(exclude_deliver(S::SYSTEM)).await?.is_empty() {
             return queue.commit().await;
@@ -194,10 +229,16 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Outbox<S, B> {
     async fn settle(&mut self) -> Result<OutboxRound, Error> {
         let mut is_counted = false;
         if let Some(batch) = self.batch.as_ref().filter(|batch| !batch.rows.is_empty()) {
-            let mut connection = self.database.pool().acquire().await?;
-            let mut queue = Queue::lock(&self.database, &mut connection).await?;
-            is_counted = queue.settle(batch, &self.policy).await?;
-            queue.commit().await?;
+            let mut connection = self.database.pool.writer().await?;
+            let call = async {
+                let mut queue = Queue::lock(&self.database, &mut connection).await?;
+                let is_counted = queue.settle(batch, &self.policy).await?;
+                queue.commit().await.map(|()| is_counted)
+            };
+            let result = self.database.pool.in_time(Error::Database, call).await;
+            self.database.pool.leave_standby(&mut connection, &result);
+
+            is_counted = result?;
             self.size = batch.next_size(self.size);
         }
         let mut round = OutboxRound::default();

@@ -7,6 +7,8 @@ use std::time::Duration;
 
 /// The pause between two attempts stops growing here.
 const LONGEST_PAUSE: Duration = Duration::from_mins(1);
+/// The same after a failure that passes by itself, such as a locked row. The timer fires soon after that has ended.
+const LONGEST_TRANSIENT_PAUSE: Duration = Duration::from_secs(15);
 
 /// The timers of one command that wait for another attempt. Each is a row of the view: the instant and then the key. So
 /// a row that gets another instant has a new timer, which does not wait.
@@ -23,8 +25,9 @@ impl Postponed {
     }
 
     /// Adds a timer that does not wait yet. Without failures it waits as long as an idle worker.
-    pub(super) fn insert(&mut self, timer: Cells, failures: u32, now: i64) {
-        let until = now + pause::millis(pause::growing(pause::IDLE, LONGEST_PAUSE, failures));
+    pub(super) fn insert(&mut self, timer: Cells, failures: u32, can_pass: bool, now: i64) {
+        let longest = if can_pass { LONGEST_TRANSIENT_PAUSE } else { LONGEST_PAUSE };
+        let until = now + pause::millis(pause::growing(pause::IDLE, longest, failures));
         self.timers.insert(timer.clone());
         self.attempts.insert((until, timer), failures);
     }

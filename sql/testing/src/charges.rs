@@ -110,6 +110,13 @@ async fn until_settled(database: &OrderDatabase, provider: &Provider) {
         if !is_open && before.is_some() && before == quiet() {
             return;
         }
+        // Three kills can hit the same message by chance, which sets it aside. An operator sends it again.
+        let outbox = database.outbox();
+        for message in outbox.list_set_aside(0, 100).await.expect("a list") {
+            if message.cause.contains("have died") {
+                outbox.send_again(message.seq).await.expect("an answer");
+            }
+        }
         assert!(started.elapsed() < Duration::from_mins(10), "a message is stuck");
         sleep(PAUSE).await;
     }

@@ -14,11 +14,13 @@ use sqlx::{AssertSqlSafe, Pool};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicI64, Ordering};
+use std::time::Duration;
 
 on_both!(
     timers_fire_at_their_instants,
     the_views_agree_with_generated_code,
     no_timer_blocks_another,
+    slow_timers_take_turns_with_those_of_other_commands,
     failing_timers_wait_longer_and_longer,
     a_timer_catches_up_without_a_pause_and_none_spins,
     a_retry_gets_the_reply_of_the_first_instant,
@@ -154,6 +156,27 @@ async fn no_timer_blocks_another<B: Backend>(pool: Pool<B>) {
     sql(&pool, "ALTER TABLE plan DROP COLUMN own; DELETE FROM job").await;
     set_clock("2028-01-01T00:00:02Z");
     assert_eq!(until_idle(&mut timers).await.fired, 70);
+}
+
+async fn slow_timers_take_turns_with_those_of_other_commands<B: Backend>(pool: Pool<B>) {
+    let (database, _) = with_clock(&pool).await;
+    for id in 0..3 {
+        let _ = database.run(subscribe(id, START, 0)).await.unwrap();
+    }
+    outcome(&database, json!({"Schedule": {"name": "a", "at": "2027-01-01T00:00:00Z", "pause": 10_000}})).await;
+
+    // Each timer reads the clock, and so outlasts a turn.
+    let slowly = || {
+        std::thread::sleep(Duration::from_millis(101));
+        at(START)
+    };
+    let mut timers = database.with_clock(slowly).with_timeout(Duration::from_hours(1)).timers();
+    let mut rounds = Vec::new();
+    for _ in 0..3 {
+        let round = timers.run_due().await.unwrap();
+        rounds.push((round.fired, round.pause.is_zero()));
+    }
+    assert_eq!(rounds, [(2, true), (1, true), (1, false)]);
 }
 
 /// Makes `Renew` fail for all other plans, until the column `own` is dropped.

@@ -4,12 +4,17 @@ use super::{Answer, Receiver, Stopped, answer, assert_nothing_is_left, drain, em
 use crate::support::{fails, on_both, outbox, sql};
 use selvedge_sql::{Backend, Message};
 use sqlx::Pool;
+use std::cell::Cell;
+use std::collections::BTreeSet;
+use std::future::poll_fn;
+use std::task::Poll;
 use std::time::Duration;
 
 on_both!(
     pauses_grow_until_the_message_is_set_aside,
     messages_that_do_not_decode_are_set_aside,
     a_send_that_hangs_has_failed,
+    only_the_messages_that_kill_their_workers_are_set_aside,
     deliver_passes_any_number_of_failing_rows,
     a_key_is_one_row_in_any_order_of_its_fields
 );
@@ -76,6 +81,79 @@ async fn a_send_that_hangs_has_failed<B: Backend>(pool: Pool<B>) {
     let round = round(&mut worker, &mut receive).await.unwrap();
     assert_eq!((round.sent, round.failures.len()), (1, 1));
     assert!(round.failures[0].error.to_string().contains("no answer within 1ms"));
+}
+
+/// Runs a new worker until it is idle, or dies of a message. Returns true if it has died.
+async fn dies<B: Backend>(stopped: &Stopped<B>, deadly: &[i64], accepted: &mut BTreeSet<i64>) -> bool {
+    let is_dead = Cell::new(false);
+    let mut receive = |message: Message| -> Answer {
+        is_dead.set(is_dead.get() || deadly.contains(&message.seq));
+        if is_dead.get() {
+            return Box::pin(std::future::pending());
+        }
+        accepted.insert(message.seq);
+        answer(true)
+    };
+
+    let mut worker = stopped.database.outbox();
+    let mut life = Box::pin(async { while round(&mut worker, &mut receive).await.unwrap().pause.is_zero() {} });
+    poll_fn(
+        |context| if life.as_mut().poll(context).is_ready() || is_dead.get() { Poll::Ready(()) } else { Poll::Pending },
+    )
+    .await;
+    is_dead.get()
+}
+
+/// The deadly messages are the first of a row, a later one, and one that has failed before.
+async fn only_the_messages_that_kill_their_workers_are_set_aside<B: Backend>(pool: Pool<B>) {
+    let stopped = Stopped::open(&pool).await;
+    let mut operator = stopped.database.outbox();
+    emit(&pool, &[1]).await;
+    assert_eq!(drain(&mut operator, &[1]).await.1, [(1, 1)]);
+    emit(&pool, &[2, 3, 3, 4, 2, 3, 3, 5, 5, 1]).await;
+    stopped.advance(1000);
+
+    let deadly = [1, 2, 7];
+    let mut accepted = BTreeSet::new();
+    let mut deaths = 0;
+    while dies(&stopped, &deadly, &mut accepted).await {
+        deaths += 1;
+        assert!(deaths <= 1 + 2 * deadly.len(), "they share the first death, and each causes two more");
+        stopped.advance(60_000);
+    }
+    assert_eq!(accepted, BTreeSet::from([3, 4, 5, 9, 10]));
+
+    let listed = operator.list_set_aside(0, 9).await.unwrap();
+    assert_eq!(listed.iter().map(|it| (it.seq, it.attempts)).collect::<Vec<_>>(), [(1, 2), (2, 1), (7, 1)]);
+    assert!(listed.iter().all(|it| it.cause.contains("three workers have died")), "{listed:?}");
+    let status = stopped.database.status().await.unwrap();
+    assert_eq!((status.messages, status.seqs, status.failing, status.set_aside), (6, Some(1..=11), 0, 3));
+
+    for seq in deadly {
+        assert!(operator.send_again(seq).await.unwrap());
+    }
+    assert_eq!(drain(&mut operator, &[]).await.0.len(), 6);
+    assert_nothing_is_left(&pool).await;
+}
+
+#[test]
+fn a_number_that_is_reused_after_a_failover_gives_another_identifier() {
+    let message = |seq, entity: &str, key: &str, event: &str| {
+        Message { seq, entity: entity.into(), key: key.parse().unwrap(), event: event.parse().unwrap() }.id()
+    };
+    let first = message(7, "Item", r#"{"a":1,"b":2}"#, r#"{"Sold":{}}"#);
+    // Receivers store it, so it never changes.
+    assert_eq!(first, "7-3b571345dc861a98");
+    assert_eq!(first, message(7, "Item", r#"{"b":2,"a":1}"#, r#"{"Sold":{}}"#));
+
+    for other in [
+        message(8, "Item", r#"{"a":1,"b":2}"#, r#"{"Sold":{}}"#),
+        message(7, "Shop", r#"{"a":1,"b":2}"#, r#"{"Sold":{}}"#),
+        message(7, "Item", r#"{"a":1,"b":3}"#, r#"{"Sold":{}}"#),
+        message(7, "Item", r#"{"a":1,"b":2}"#, r#"{"Lost":{}}"#),
+    ] {
+        assert_ne!(first, other);
+    }
 }
 
 async fn deliver_passes_any_number_of_failing_rows<B: Backend>(pool: Pool<B>) {

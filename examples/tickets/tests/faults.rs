@@ -1,0 +1,412 @@
+//! The four promises of `docs/services.md`, under faults in a random order.
+//!
+//! A busy machine can make any request time out. So the test asserts what must happen in the end, some of it while the
+//! fault still lasts. It only prints the errors of bystanders and the time to recover, for the long run.
+
+use crate::program::{Answer, PATIENCE, Program, Session, eventually, id, one_seat, value_of};
+use crate::relay::Relay;
+use selvedge_sql_testing::Server;
+use selvedge_tests::asked_or;
+use serde_json::Value;
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
+use std::time::{Duration, Instant};
+
+const PAST: &str = "'2020-01-01T00:00:00.000000000Z'";
+/// The tenant whose rows a fault hits.
+const VICTIM: &str = "victim";
+const BYSTANDER: &str = "bystander";
+/// The role of the program on `PostgreSQL`.
+const ROLE: &str = "app";
+const WAITERS: &str = "SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock'";
+/// Stands for the time that the lease of a dead worker lasts.
+const END_LEASES: &str = "UPDATE selvedge_backlogs SET due = 0 WHERE due IN (SELECT until FROM selvedge_leases);
+    UPDATE selvedge_leases SET until = 0";
+
+/// A fault with its assertions. It has ended when the function returns.
+type Fault = (&'static str, fn(&mut World));
+
+const ON_BOTH: [Fault; 4] = [
+    ("blocking function", World::blocking_function),
+    ("deadly message", World::deadly_message),
+    ("flood of timers", World::flood_of_timers),
+    ("other version", World::other_version),
+];
+const ON_POSTGRES: [Fault; 5] = [
+    ("locked rows", World::locked_rows),
+    ("locked table", World::locked_table),
+    ("silent connections", World::silent_connections),
+    ("standby", World::standby),
+    ("lost privilege", World::lost_privilege),
+];
+
+#[test]
+fn the_promises_hold_on_postgres() {
+    let Some(server) = Server::start() else { return };
+    Session::open(&server.url()).run(&format!("CREATE ROLE {ROLE} LOGIN; GRANT CREATE ON SCHEMA public TO {ROLE}"));
+    let relay = Relay::start(&server);
+    let program = Program::start(Some(relay.url(ROLE))).with_sessions_at(server.url());
+    World::new(program, Some(relay)).suffer([ON_BOTH.as_slice(), &ON_POSTGRES].concat());
+}
+
+#[test]
+fn the_promises_hold_on_sqlite() {
+    let locked_file: Fault = ("locked file", World::locked_file);
+    World::new(Program::start(None), None).suffer([ON_BOTH.as_slice(), &[locked_file]].concat());
+}
+
+#[test]
+fn a_function_that_blocks_for_ever_does_not_keep_the_program_from_ending() {
+    let mut world = World::new(Program::start(None), None);
+    world.book(VICTIM, &world.program.stall_at("last"));
+    let _stall = world.program.stall();
+
+    world.program.terminate();
+    assert!(world.program.wait().success(), "{}", world.program.log());
+}
+
+struct World {
+    program: Program,
+    relay: Option<Relay>,
+    random: fastrand::Rng,
+    /// The number of clients that retry a locked row.
+    clients: u64,
+    names: AtomicUsize,
+    /// The number of bookings that the service has confirmed.
+    bookings: AtomicUsize,
+    /// The number of answers with 503 to [`answered`](Self::answered).
+    refusals: AtomicUsize,
+    /// Those of them that the bystander got while rows of the victim were locked.
+    refusals_beside_locks: usize,
+}
+
+/// The oracle.
+impl World {
+    fn new(program: Program, relay: Option<Relay>) -> Self {
+        program.open_show(VICTIM, 100_000);
+        program.open_show(BYSTANDER, 100_000);
+        Self {
+            program,
+            relay,
+            random: fastrand::Rng::with_seed(asked_or("SELVEDGE_SEED", 0)),
+            clients: asked_or("SELVEDGE_FAULT_CLIENTS", 24),
+            names: 0.into(),
+            bookings: 0.into(),
+            refusals: 0.into(),
+            refusals_beside_locks: 0,
+        }
+    }
+
+    fn suffer(mut self, mut faults: Vec<Fault>) {
+        let rounds: usize = asked_or("SELVEDGE_FAULT_ROUNDS", 1);
+        let mut slowest = Duration::ZERO;
+        for _ in 0..rounds {
+            self.random.shuffle(&mut faults);
+            for (name, fault) in &faults {
+                println!("{name}");
+                fault(&mut self);
+
+                let ended = Instant::now();
+                self.assert_serves(VICTIM);
+                slowest = slowest.max(ended.elapsed());
+            }
+        }
+
+        let stored = self.program.sql("SELECT count(*) FROM booking")[0];
+        assert_eq!(usize::try_from(stored), Ok(self.bookings.into_inner()));
+        eventually("the outbox is empty", || self.program.sql("SELECT count(*) FROM selvedge_outbox") == [0]);
+        println!(
+            "faults: {} suffered, slowest recovery {} ms, {} errors beside locked rows",
+            rounds * faults.len(),
+            slowest.as_millis(),
+            self.refusals_beside_locks
+        );
+    }
+
+    /// Takes a booking through commands, a page, the outbox and a timer.
+    fn assert_serves(&self, tenant: &str) {
+        let name = self.new_name();
+        self.book(tenant, &name);
+        self.await_event("SeatsHeld", &name);
+
+        let customer = self.program.client(tenant, &name, "customer").with("idempotency-key", "pay");
+        let paid = self.answered(|| customer.post("/commands/Pay", &id(&name)));
+        assert_eq!(paid, serde_json::json!({ "command": "Pay", "outcome": "started" }), "its event is internal");
+        self.await_event("ChargeRequested", &name);
+
+        self.make_due(&name);
+        self.await_event("BookingExpired", &name);
+        assert_eq!(self.state(tenant, &name), "Expired");
+        self.await_health(204);
+    }
+
+    fn assert_is_alive_and_not_ready(&self) {
+        self.await_health(503);
+        assert_eq!(self.program.stranger().get("/health?live").status, 204);
+        assert_eq!(self.program.metric("ready"), Some(0.0));
+    }
+
+    fn await_health(&self, status: u16) {
+        eventually(&format!("health is {status}"), || self.program.stranger().get("/health").status == status);
+    }
+
+    fn await_event(&self, event: &str, name: &str) {
+        while self.program.event(event)["id"]["name"] != name {}
+    }
+
+    /// Repeats a request while it gets 503, and returns the body of its 200.
+    fn answered(&self, request: impl Fn() -> Answer) -> Value {
+        let started = Instant::now();
+        loop {
+            let answer = request();
+            if answer.status == 200 {
+                return answer.body;
+            }
+            assert!(answer.status == 503 && started.elapsed() < PATIENCE, "{answer:?}\n{}", self.program.log());
+            self.refusals.fetch_add(1, Ordering::Relaxed);
+            std::thread::sleep(Duration::from_millis(100));
+        }
+    }
+
+    fn new_name(&self) -> String {
+        format!("booking-{}.", self.names.fetch_add(1, Ordering::Relaxed))
+    }
+
+    /// Sends `Book` once, for a customer with the name of the booking.
+    fn try_to_book(&self, tenant: &str, name: &str) -> Answer {
+        let user = &name[..name.len().min(40)];
+        let customer = self.program.client(tenant, user, "customer").with("idempotency-key", "book");
+        customer.post("/commands/Book", &one_seat(name))
+    }
+
+    fn book(&self, tenant: &str, name: &str) {
+        let reply = self.answered(|| self.try_to_book(tenant, name));
+        assert_eq!(reply["event"]["SeatsHeld"]["id"]["tenant"], tenant);
+        self.bookings.fetch_add(1, Ordering::Relaxed);
+    }
+
+    fn make_due(&self, name: &str) {
+        self.program.sql(&format!("UPDATE booking SET expires_at = {PAST} WHERE customer = '{name}'"));
+    }
+
+    fn state(&self, tenant: &str, name: &str) -> Value {
+        let mut page = self.answered(|| self.program.client(tenant, name, "customer").get("/views/MyBookings"));
+        assert_eq!(page["rows"].as_array().map(Vec::len), Some(1));
+        page["rows"][0]["state"].take()
+    }
+
+    /// Repeats a request in several threads, until `meanwhile` has returned.
+    fn under_load(clients: u64, request: impl Fn() + Sync, meanwhile: impl FnOnce()) {
+        /// Also stops the threads if an assertion fails.
+        struct Stop<'a>(&'a AtomicBool);
+
+        impl Drop for Stop<'_> {
+            fn drop(&mut self) {
+                self.0.store(true, Ordering::Relaxed);
+            }
+        }
+
+        let is_over = AtomicBool::new(false);
+        std::thread::scope(|scope| {
+            let _stop = Stop(&is_over);
+            for _ in 0..clients {
+                scope.spawn(|| {
+                    request();
+                    while !is_over.load(Ordering::Relaxed) {
+                        request();
+                    }
+                });
+            }
+            meanwhile();
+        });
+    }
+}
+
+/// The faults.
+impl World {
+    /// A forgotten transaction has locked one booking or many, whose timers then fall due.
+    fn locked_rows(&mut self) {
+        let count = if self.random.bool() { 1 } else { 20 };
+        let names: Vec<_> = (0..count).map(|_| self.new_name()).collect();
+        names.iter().for_each(|name| self.book(VICTIM, name));
+        let rows = format!("customer IN ('{}')", names.join("', '"));
+        let mut holder = self.program.session();
+        holder.run(&format!(
+            "UPDATE booking SET expires_at = date_trunc('second', now()) + interval '2 s' WHERE {rows}; COMMIT;
+             BEGIN; UPDATE booking SET seats = seats WHERE {rows}"
+        ));
+
+        let turns = AtomicUsize::new(0);
+        let retry = || {
+            let name = &names[turns.fetch_add(1, Ordering::Relaxed) % count];
+            self.program
+                .client(VICTIM, name, "customer")
+                .post("/commands/Pay", &id(name))
+                .assert_problem(503, "repeat");
+        };
+        let refusals = self.refusals.load(Ordering::Relaxed);
+        let mut observer = self.program.session();
+        Self::under_load(self.clients, retry, || {
+            eventually("the clients wait", || observer.run(WAITERS)[0] > 0);
+            let mut samples = 0;
+            eventually("the waiting clients leave some of the 16 connections free", || {
+                samples = if observer.run(WAITERS)[0] <= 12 { samples + 1 } else { 0 };
+                samples == 10
+            });
+            // This lasts until the clients have been refused, and have come again.
+            while turns.load(Ordering::Relaxed) as u64 <= self.clients {
+                self.assert_serves(BYSTANDER);
+            }
+            self.assert_serves(BYSTANDER);
+        });
+        self.refusals_beside_locks += self.refusals.load(Ordering::Relaxed) - refusals;
+
+        eventually("no call that was given up still waits", || observer.run(WAITERS) == [0]);
+        drop(holder);
+        let held = format!("SELECT count(*) FROM booking WHERE {rows} AND state = 'Held'");
+        eventually("the timers of the rows have fired", || observer.run(&held) == [0]);
+    }
+
+    /// Even reads wait for this lock, which a change of the schema takes.
+    fn locked_table(&mut self) {
+        let mut holder = self.program.session();
+        holder.run("BEGIN; LOCK TABLE show");
+
+        let path = if self.random.bool() { "/views/Shows" } else { "/rows/Shows?key.name=gala" };
+        let read = || self.program.client(VICTIM, "ann", "customer").get(path).assert_problem(503, "repeat");
+        Self::under_load(4, read, || self.assert_is_alive_and_not_ready());
+        eventually("no call that was given up still waits", || self.program.sql(WAITERS) == [0]);
+    }
+
+    /// Another program has the write lock of `SQLite`.
+    fn locked_file(&mut self) {
+        let name = self.new_name();
+        self.book(BYSTANDER, &name);
+        let mut holder = self.program.session();
+        holder.run("BEGIN IMMEDIATE");
+
+        let refused = self.new_name();
+        let write = || self.try_to_book(VICTIM, &refused).assert_problem(503, "repeat");
+        Self::under_load(4, write, || {
+            self.assert_is_alive_and_not_ready();
+            assert_eq!(self.state(BYSTANDER, &name), "Held");
+        });
+    }
+
+    /// The connections fall silent under load, while one command holds its locks.
+    fn silent_connections(&mut self) {
+        let relay = self.relay.as_ref().unwrap();
+        let name = self.new_name();
+        let clients = self.random.u64(4..12);
+        let book = || {
+            self.book(BYSTANDER, &self.new_name());
+            std::thread::sleep(Duration::from_millis(200));
+        };
+        Self::under_load(clients, book, || {
+            relay.silence_at(&name);
+            self.try_to_book(VICTIM, &name).assert_problem(503, "repeat");
+        });
+
+        // The silence does not end: both sides have to give up by themselves.
+        self.book(VICTIM, &name);
+        self.assert_serves(BYSTANDER);
+        eventually("the pool has lost no connection", || {
+            let metrics = self.program.metrics();
+            value_of(&metrics, "connections_open") == value_of(&metrics, "connections_idle")
+        });
+        relay.close_silent();
+    }
+
+    /// The connections that are made meanwhile stay read-only, as those to a standby do after a failover.
+    fn standby(&mut self) {
+        self.program.sql(&format!(
+            "ALTER ROLE {ROLE} SET default_transaction_read_only = on; COMMIT;
+             SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity WHERE usename = '{ROLE}'"
+        ));
+        let log = self.program.log().len();
+        eventually("a worker has met the standby", || self.program.log()[log..].contains("read-only"));
+
+        self.assert_is_alive_and_not_ready();
+        self.try_to_book(VICTIM, &self.new_name()).assert_problem(503, "repeat");
+        self.answered(|| self.program.client(BYSTANDER, "ann", "customer").get("/views/Shows"));
+        self.program.sql(&format!("ALTER ROLE {ROLE} RESET default_transaction_read_only"));
+    }
+
+    fn lost_privilege(&mut self) {
+        let view = |pattern| format!("(SELECT min(viewname::text) FROM pg_views WHERE viewname LIKE '{pattern}')");
+        let choices = [
+            ("SELECT", view("selvedge_due_%")),
+            ("SELECT", view("selvedge_view_%")),
+            ("UPDATE", "'booking'".to_owned()),
+        ];
+        let (privilege, relation) = self.random.choice(choices).unwrap();
+        let execute = |verb, word| {
+            self.program
+                .sql(&format!("DO $$ BEGIN EXECUTE '{verb} {privilege} ON ' || {relation} || ' {word} {ROLE}'; END $$"))
+        };
+
+        execute("REVOKE", "FROM");
+        self.assert_is_alive_and_not_ready();
+        execute("GRANT", "TO");
+    }
+
+    fn other_version(&mut self) {
+        self.program.sql("UPDATE selvedge_schema SET version = 'x' || version");
+        self.assert_is_alive_and_not_ready();
+        self.try_to_book(VICTIM, &self.new_name()).assert_problem(503, "repeat");
+        self.program.sql("UPDATE selvedge_schema SET version = substr(version, 2)");
+    }
+
+    fn blocking_function(&mut self) {
+        self.book(VICTIM, &self.program.stall_at(&self.new_name()));
+        let stall = self.program.stall();
+
+        let name = self.new_name();
+        self.book(BYSTANDER, &name);
+        self.make_due(&name);
+        eventually("the timer has fired", || self.state(BYSTANDER, &name) == "Expired");
+        self.await_health(204);
+        eventually("the metrics show the wait", || self.program.metric("oldest_message_age_seconds") > Some(0.1));
+
+        drop(stall);
+        self.await_event("BookingExpired", &name);
+    }
+
+    /// The process is killed whenever it sends one message, which shares its first batch with others.
+    fn deadly_message(&mut self) {
+        self.book(VICTIM, &self.program.stall_at(&self.new_name()));
+        let gate = self.program.stall();
+        let prefix = self.new_name();
+        let deadly = self.program.stall_at(&prefix);
+        let place = self.random.usize(..4);
+        let names: Vec<_> = (0..4).map(|index| if index == place { deadly.clone() } else { self.new_name() }).collect();
+        names.iter().for_each(|name| self.book(VICTIM, name));
+        drop(gate);
+
+        for _ in 0..3 {
+            let _stall = self.program.stall();
+            self.program.stall_at(&prefix);
+            self.program.restart(END_LEASES);
+        }
+        eventually("only the deadly message is left", || {
+            let metrics = self.program.metrics();
+            [value_of(&metrics, "messages"), value_of(&metrics, "messages_set_aside")] == [Some(1.0); 2]
+        });
+        self.assert_serves(BYSTANDER);
+
+        let [listed] = &self.program.listed(&["messages"])[..] else { panic!("one message is set aside") };
+        assert!(listed["key"]["name"] == deadly && listed["cause"].to_string().contains("have died"));
+        self.program.listed(&["discard", &listed["seq"].to_string()]);
+    }
+
+    /// More timers fall due at once than a round takes.
+    fn flood_of_timers(&mut self) {
+        let names: Vec<_> = (0..self.random.usize(65..80)).map(|_| self.new_name()).collect();
+        names.iter().for_each(|name| self.book(VICTIM, name));
+        let rows = format!("customer IN ('{}')", names.join("', '"));
+        self.program.sql(&format!("UPDATE booking SET expires_at = {PAST} WHERE {rows}"));
+
+        self.assert_serves(BYSTANDER);
+        let held = format!("SELECT count(*) FROM booking WHERE {rows} AND state = 'Held'");
+        eventually("all timers have fired", || self.program.sql(&held) == [0]);
+    }
+}

@@ -1,0 +1,116 @@
+//! What an operator sees and does: metrics, subcommands, and the expiry of idempotency keys.
+
+use crate::program::{Program, eventually, id, key, on_both, one_seat, value_of};
+use selvedge_sql_testing::Server;
+use serde_json::json;
+
+#[test]
+fn metrics_count_requests_by_declared_names_and_show_a_late_timer() {
+    let program = Program::start(None);
+    program.open_show("secret", 1);
+    let ann = program.client("secret", "secret", "customer");
+    for name in ["secret", "b", "c"] {
+        ann.outcome("Book", &one_seat(name));
+    }
+    for path in ["/views/secret", "/views/Shows?secret=1", "/metrics"] {
+        assert_ne!(ann.get(path).status, 200);
+    }
+
+    program.sql(
+        "CREATE TRIGGER stuck BEFORE UPDATE OF state ON booking BEGIN SELECT raise(ABORT, 'stuck'); END;
+         UPDATE booking SET expires_at = '2020-01-01T00:00:00.000000000Z'",
+    );
+    let overdue = r#"timer_overdue_seconds{command="Expire"}"#;
+    eventually("the timer is years late", || program.metric(overdue) > Some(1e8));
+
+    let metrics = program.metrics();
+    let count = |labels| value_of(&metrics, &format!("request_duration_seconds_count{{{labels}}}"));
+    assert_eq!(count(r#"route="/commands/Book",outcome="held",status="200""#), Some(1.0), "{metrics}");
+    assert_eq!(count(r#"route="/commands/Book",outcome="sold_out",status="409""#), Some(2.0));
+    assert_eq!(count(r#"route="/views/Shows",outcome="",status="400""#), Some(1.0));
+    assert!(!metrics.contains("secret"), "{metrics}");
+
+    program.sql("DROP TRIGGER stuck");
+    eventually("no timer is late", || program.metric(overdue) == Some(0.0));
+}
+
+#[track_caller]
+fn assert_refused(program: &Program, arguments: &[&str], words: &str) {
+    let output = program.subcommand(arguments);
+    let message = String::from_utf8_lossy(&output.stderr);
+    assert!(!output.status.success() && message.contains(words), "{message}");
+}
+
+#[test]
+fn subcommands_list_and_resume_messages_and_print_the_history_of_a_row() {
+    on_both(|program| {
+        program.sql(
+            "INSERT INTO selvedge_outbox (system, entity, key, event)
+             VALUES ('acme.tickets', 'Show', '1', 'no\nJSON'), ('acme.tickets', 'Show', '2', '{}')",
+        );
+        eventually("both are set aside", || program.metric("messages_set_aside") == Some(2.0));
+        assert_eq!(program.listed(&["status"])[0]["set_aside"], 2);
+        let events: Vec<_> = program.listed(&["messages"]).iter().map(|it| json!([it["seq"], it["event"]])).collect();
+        assert_eq!(events, [json!([1, "no\nJSON"]), json!([2, {}])]);
+
+        let corrected = json!({ "BookingPaid": { "id": key("x") } });
+        program.sql(&format!("UPDATE selvedge_outbox SET event = '{corrected}' WHERE seq = 1"));
+        program.listed(&["send-again", "1"]);
+        program.listed(&["discard", "2"]);
+        assert_eq!(program.event("BookingPaid")["id"], key("x"));
+        assert!(program.listed(&["messages"]).is_empty());
+
+        let booking = key("b").to_string();
+        for (arguments, words) in [
+            (["discard", "2"].as_slice(), "no message with this number"),
+            (&["send-again", "x"], "SEQ is a number"),
+            (&["discard"], "send-again SEQ"),
+            (&["history", "Ticket", "1"], "no entity `Ticket`"),
+            (&["history", "Booking", "b"], "KEY is JSON"),
+            (&["history", "Booking", &booking], "`with_history`"),
+        ] {
+            assert_refused(program, arguments, words);
+        }
+
+        // The template records no history, but its idempotency keys have the same commands and replies.
+        program.open_show("a", 9);
+        let ann = |key| program.client("a", "ann", "customer").with("idempotency-key", key);
+        ann("1").outcome("Book", &one_seat("b"));
+        ann("2").outcome("Book", &one_seat("other"));
+        ann("3").outcome("Pay", &id("b"));
+        let record = "INSERT INTO selvedge_history (system, command, reply)";
+        program.sql(&format!("{record} SELECT 'acme.tickets', command, reply FROM selvedge_requests ORDER BY key"));
+        let history = program.listed(&["history", "Booking", &booking]);
+        assert_eq!(history.iter().map(|entry| &entry["reply"]["outcome"]).collect::<Vec<_>>(), ["held", "started"]);
+        assert!(program.listed(&["history", "Show", &booking]).is_empty());
+
+        program.sql(&format!("{record} VALUES ('acme.tickets', '{{\"Gone\":{{}}}}', '{{}}')"));
+        assert_refused(program, &["history", "Booking", &booking], "may be incomplete");
+    });
+}
+
+#[test]
+fn only_the_old_idempotency_keys_of_this_system_expire() {
+    let server = Server::start();
+    for url in std::iter::once(None).chain(server.as_ref().map(|server| Some(server.url()))) {
+        let mut program = Program::start(url);
+        program.open_show("a", 9);
+        let book = |program: &Program| {
+            program.client("a", "ann", "customer").with("idempotency-key", "k").outcome("Book", &one_seat("b"))
+        };
+        assert_eq!(book(&program), "held");
+
+        // These fill several pages. The second instant has the format of the first release.
+        let owners = ["acme.tickets", "acme.tickets [\"ann\"]", "acme.tickets2", "acme"];
+        let instants = ["2020-01-01T00:00:00.000000000Z", "2020-01-01 00:00:00", "2999-01-01T00:00:00.000000000Z"];
+        let rows: Vec<_> =
+            (0..2400).map(|n| format!("('{}', '{n}', '', '', '{}')", owners[n % 4], instants[n % 3])).collect();
+        program.restart(&format!("INSERT INTO selvedge_requests VALUES {}", rows.join(", ")));
+
+        let count = |condition| program.sql(&format!("SELECT count(*) FROM selvedge_requests WHERE {condition}"))[0];
+        let own = "system NOT IN ('acme.tickets2', 'acme')";
+        eventually("the old keys are gone", || count(format!("{own} AND created_at < '2021-01-01'")) == 0);
+        assert_eq!([count(own.to_owned()), count(format!("NOT {own}"))], [400 + 1, 1200]);
+        assert_eq!(book(&program), "held");
+    }
+}

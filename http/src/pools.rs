@@ -1,0 +1,66 @@
+//! Makes the pools of [`AnyDatabase::connect`](crate::AnyDatabase::connect).
+
+use std::time::Duration;
+
+/// The longest wait for a connection. `sqlx` tries a server that is down for all this time, by default 30 seconds.
+const ACQUIRE_TIMEOUT: Duration = Duration::from_secs(2);
+
+#[cfg(feature = "postgres")]
+pub(crate) async fn postgres(url: &str) -> sqlx::Result<sqlx::PgPool> {
+    use sqlx::Connection;
+
+    /// A connection that has answered so recently needs no test.
+    const JUST_USED: Duration = Duration::from_millis(100);
+    /// The time for that test. The test of `sqlx` has no limit, and would leave none to replace a silent connection.
+    const PING_TIMEOUT: Duration = Duration::from_secs(1);
+
+    let options = sqlx::postgres::PgPoolOptions::new().max_connections(16).acquire_timeout(ACQUIRE_TIMEOUT);
+    let options = options.test_before_acquire(false).before_acquire(|connection, about| {
+        Box::pin(async move {
+            if about.idle_for < JUST_USED {
+                return Ok(true);
+            }
+            Ok(matches!(tokio::time::timeout(PING_TIMEOUT, connection.ping()).await, Ok(Ok(()))))
+        })
+    });
+    options.connect(url).await
+}
+
+/// Returns the pool for writing, and for a file one for reading.
+#[cfg(feature = "sqlite")]
+pub(crate) async fn sqlite(url: &str) -> sqlx::Result<(sqlx::SqlitePool, Option<sqlx::SqlitePool>)> {
+    use sqlx::sqlite::{SqliteConnectOptions, SqliteJournalMode, SqlitePoolOptions};
+
+    let file = url.parse::<SqliteConnectOptions>()?.create_if_missing(true).journal_mode(SqliteJournalMode::Wal);
+    let options = SqlitePoolOptions::new().acquire_timeout(ACQUIRE_TIMEOUT);
+    // SQLite has one writer, and the queue of the pool is fairer than SQLite's own waiting. A database in memory ends
+    // with its connection, so that one stays.
+    let writer = options.clone().max_connections(1).idle_timeout(None).max_lifetime(None);
+    let writer = writer.connect_with(file.clone()).await?;
+
+    // Only with a write-ahead log do readers and the writer not wait for each other. A database in memory has none.
+    let select = "SELECT journal_mode, sqlite_version() FROM pragma_journal_mode";
+    let (mode, version): (String, String) = sqlx::query_as(select).fetch_one(&writer).await?;
+    if mode != "wal" {
+        return Ok((writer, None));
+    }
+
+    if has_wal_reset_bug(&version) {
+        tracing::warn!(
+            version,
+            "this SQLite can corrupt a file that several processes write to: `cargo update libsqlite3-sys` gets 3.51.3 or later"
+        );
+    }
+    Ok((writer, Some(options.max_connections(4).connect_lazy_with(file))))
+}
+
+/// See <https://sqlite.org/wal.html#the_wal_reset_bug>. Two older branches have got the correction too.
+#[cfg(feature = "sqlite")]
+fn has_wal_reset_bug(version: &str) -> bool {
+    let numbers: Vec<u32> = version.split('.').map_while(|part| part.parse().ok()).collect();
+    match numbers[..] {
+        [3, 44, patch] => patch < 6,
+        [3, 50, patch] => patch < 7,
+        _ => numbers[..] < [3, 51, 3][..],
+    }
+}

@@ -1,0 +1,127 @@
+//! The subcommands with which an operator inspects a service. They print one line of JSON for each item, so a text from
+//! a caller cannot forge a line.
+
+use crate::database::with_database;
+use crate::{AnyDatabase, StartError};
+use selvedge::storage::Persistent;
+use selvedge::wire::Decode;
+use serde_json::{Map, Value, json};
+use std::io::{self, Write};
+
+const USAGE: &str = "Without arguments, the program serves. Its subcommands use the same database:
+  status              counts the messages, shows how late the timers are, and fails unless the database is ready
+  messages            lists the messages that are set aside
+  send-again SEQ      makes such a message due, with all its attempts
+  discard SEQ         deletes such a message, so that its row goes on
+  history ENTITY KEY  lists the recorded commands of a row; KEY is JSON";
+
+/// The number of messages that one query returns.
+const PAGE: u32 = 100;
+
+type Failure = Box<dyn std::error::Error + Send + Sync>;
+
+/// Executes the subcommand that the arguments name.
+pub(crate) async fn run<S: Persistent<Reply: Decode>>(
+    database: &AnyDatabase<S>,
+    arguments: &[String],
+) -> Result<(), StartError> {
+    let arguments: Vec<_> = arguments.iter().map(String::as_str).collect();
+    let result = match arguments[..] {
+        ["status"] => status(database).await,
+        ["messages"] => messages(database).await,
+        ["send-again", seq] => resume(seq, |seq| database.send_again(seq)).await,
+        ["discard", seq] => resume(seq, |seq| database.discard(seq)).await,
+        ["history", entity, key] => history(database, entity, key).await,
+        ["help" | "--help" | "-h"] => print(&USAGE),
+        _ => Err(format!("no subcommand has this form\n\n{USAGE}").into()),
+    };
+    result.map_err(|failure| StartError::new(format!("run {:?}", arguments.join(" ")), failure))
+}
+
+fn print(line: &dyn std::fmt::Display) -> Result<(), Failure> {
+    match writeln!(io::stdout(), "{line}") {
+        // A reader such as `head` has seen enough.
+        Err(error) if error.kind() == io::ErrorKind::BrokenPipe => Ok(()),
+        result => Ok(result?),
+    }
+}
+
+async fn status<S: Persistent<Reply: Decode>>(database: &AnyDatabase<S>) -> Result<(), Failure> {
+    // This error explains a schema of another version better than that of a query.
+    let readiness = database.check_ready().await;
+    let status = match database.status().await {
+        Ok(status) => status,
+        Err(error) => return Err(readiness.err().unwrap_or(error).into()),
+    };
+
+    let overdue: Map<_, _> =
+        status.overdue.iter().map(|(command, time)| ((*command).to_owned(), time.as_secs_f64().into())).collect();
+    print(&json!({
+        "messages": status.messages,
+        "failing": status.failing,
+        "set_aside": status.set_aside,
+        "overdue_seconds": overdue,
+    }))?;
+    Ok(readiness?)
+}
+
+async fn messages<S: Persistent<Reply: Decode>>(database: &AnyDatabase<S>) -> Result<(), Failure> {
+    // A message can be set aside because it is no JSON.
+    let as_json = |text: String| text.parse().unwrap_or(Value::String(text));
+    let mut after = 0;
+    loop {
+        let page = database.list_set_aside(after, PAGE).await?;
+        if page.is_empty() {
+            return Ok(());
+        }
+
+        for message in page {
+            after = message.seq;
+            print(&json!({
+                "seq": message.seq,
+                "entity": message.entity,
+                "key": as_json(message.key),
+                "event": as_json(message.event),
+                "attempts": message.attempts,
+                "cause": message.cause,
+            }))?;
+        }
+    }
+}
+
+/// Applies an action to the message with a number.
+async fn resume<Found: Future<Output = Result<bool, selvedge_sql::Error>>>(
+    seq: &str,
+    action: impl FnOnce(i64) -> Found,
+) -> Result<(), Failure> {
+    let seq = seq.parse().map_err(|_| "SEQ is a number: `messages` lists them")?;
+    if action(seq).await? {
+        Ok(())
+    } else {
+        Err("no message with this number is set aside: `messages` lists them".into())
+    }
+}
+
+async fn history<S: Persistent<Reply: Decode>>(
+    database: &AnyDatabase<S>,
+    entity: &str,
+    key: &str,
+) -> Result<(), Failure> {
+    let key: Value = key.parse().map_err(|error| format!("KEY is JSON, so a text needs its quotes: {error}"))?;
+    let mut printed = Ok(());
+    let mut found = |entry: Value| {
+        if printed.is_ok() {
+            printed = print(&entry);
+        }
+    };
+    let search = with_database!(database, database => database.search_history(entity, &key, &mut found).await)?;
+    printed?;
+
+    if search.recorded == 0 {
+        return Err("the history is empty: a database records it after `with_history`".into());
+    }
+    if search.undecoded > 0 {
+        return Err(format!("the list may be incomplete: {} commands are of another version", search.undecoded).into());
+    }
+    Ok(())
+}

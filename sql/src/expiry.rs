@@ -1,0 +1,69 @@
+//! Deletes old idempotency keys.
+//!
+//! Their column `created_at` has no index. So a pass walks the primary key, one page in each transaction: no statement
+//! takes longer in a larger table, and commands on `SQLite` get their turns in between.
+
+use crate::backend::driver::Dialect;
+use crate::backend::{Backend, Cells};
+use crate::transaction::{Guard, Owner};
+use crate::{Database, Error, pause};
+use selvedge::storage::Persistent;
+use selvedge::wire::Decode;
+use std::time::Duration;
+
+/// The number of keys that one transaction looks at.
+const PAGE: usize = 1000;
+/// The first instant of the year 1. `PostgreSQL` refuses much earlier ones.
+const EARLIEST_MILLIS: i64 = -62_135_596_800_000;
+
+impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
+    /// Deletes the idempotency keys of this system that are older than `age`, those of all callers. Returns their number.
+    /// A command that is repeated with such a key is executed again.
+    ///
+    /// # Errors
+    /// If the database fails. The keys so far stay deleted.
+    pub async fn expire_keys(&self, age: Duration) -> Result<usize, Error> {
+        let mut deleted = 0;
+        let mut position = Some(vec![Some(String::new()); 2]);
+
+        while let Some(after) = position {
+            let (count, last) = self.pool.in_time(Error::Database, self.expire_page(age, after)).await?;
+            deleted += count;
+            position = last;
+        }
+        Ok(deleted)
+    }
+
+    /// Expires the page that follows a primary key. Returns the number of deleted keys, and the end of a full page.
+    async fn expire_page(&self, age: Duration, after: Cells) -> Result<(usize, Option<Cells>), Error> {
+        let mut connection = self.pool.writer().await?;
+        let mut guard = Guard::<B>::begin(&mut connection, Owner::Call, &self.pool.patient_settings()).await?;
+
+        let select = format!(
+            "SELECT system, key FROM selvedge_requests WHERE (system, key) > ($1, $2)
+             ORDER BY system, key LIMIT 1 OFFSET {}",
+            PAGE - 1
+        );
+        let last = B::fetch(guard.connection(), select, after.clone()).await?.pop();
+
+        let now = self.clock.read::<S, B>(guard.connection()).await?.millis();
+        let seconds = now.saturating_sub(pause::millis(age)).max(EARLIEST_MILLIS).div_euclid(1000);
+        let is_old = match B::DIALECT {
+            Dialect::Postgres => "created_at < to_timestamp(CAST($4 AS bigint))",
+            // This reads the formats of all releases.
+            Dialect::Sqlite => "unixepoch(created_at) < CAST($4 AS bigint)",
+        };
+        // The keys of a caller have a space and the caller after the name of the system.
+        let delete = format!(
+            "DELETE FROM selvedge_requests WHERE (system, key) > ($1, $2)
+             AND substr(system || ' ', 1, length($3)) = $3 AND {is_old} {} RETURNING ''",
+            if last.is_some() { "AND (system, key) <= ($5, $6)" } else { "" }
+        );
+        let own = vec![Some(format!("{} ", S::SYSTEM)), Some(seconds.to_string())];
+        let parameters = [after, own, last.clone().unwrap_or_default()].concat();
+        let deleted = B::fetch(guard.connection(), delete, parameters).await?.len();
+
+        guard.commit().await?;
+        Ok((deleted, last))
+    }
+}
