@@ -1,9 +1,11 @@
-//! Edits of the text of a random declaration. The result may be invalid; callers skip those.
+//! Edits of a random declaration. Each returns `None` if its result is invalid.
 
 use fastrand::Rng;
+use selvedge_tests::generator::outline::{Command, Outcome, Sender};
+use selvedge_tests::generator::{Construct, Drawn, Outline};
 
 /// Parts of a text that a mutant exchanges for each other.
-const EXCHANGES: [&[&str]; 20] = [
+const EXCHANGES: [&[&str]; 19] = [
     &[" == ", " != ", " < ", " <= ", " > ", " >= "],
     &[" && ", " || "],
     &[" + ", " - ", " * "],
@@ -13,136 +15,136 @@ const EXCHANGES: [&[&str]; 20] = [
     &["min(", "max("],
     &["is some", "is none"],
     &["all ", "some ", "first "],
-    &["keep;", "reject Refused;", "delete;"],
-    &["input.n", "input.id", "input.other", "self.level", "self.id"],
-    &["input.on", "!input.on", "true"],
+    &["keep", "reject Refused", "delete"],
+    &["input.n", "self.level", "input.spare"],
+    &["input.id", "input.other", "self.id"],
+    &["input.lit", "!input.lit", "true"],
     &["input.hue", "Red"],
-    &["input.owner", "self.owner"],
-    &["move m0", "move m1", "move m2"],
+    &["now", "self.at"],
     &["append(", "remove(", "insert("],
     &["self.items", "input.items", "[]"],
-    &[", emit Changed", ""],
     &["{ delete }", "{ clear { next } }"],
-    &["x.level", "x.id", "self.level"],
+    &["x.level", "y.level", "self.level"],
 ];
 
-/// Splits a declaration so that each command and each view is a part of its own.
-fn parts(text: &str) -> Vec<String> {
-    let mut parts = vec![String::new()];
-    for line in text.split_inclusive('\n') {
-        let start = line.trim_start();
-        if start.starts_with("command ") || start.starts_with("view ") {
-            parts.push(String::new());
-        }
-        let last = parts.last_mut().expect("there is a part");
-        last.push_str(line);
-        if line == "    }\n" && is_command(last) || start.starts_with("view ") {
-            parts.push(String::new());
-        }
+/// Changes one place in a command of the service or in a view. Returns the name of the command too.
+pub(super) fn mutant(drawn: &Drawn, random: &mut Rng) -> Option<(Option<String>, Drawn)> {
+    let mut outline = drawn.outline.clone();
+
+    let name = if !outline.views.is_empty() && random.u8(..4) == 0 {
+        mutate(outline.views.iter_mut().collect(), random)?;
+        None
+    } else {
+        let index = command_of_the_service(&outline, random);
+        mutate_command(&mut outline.commands[index], random)?;
+        Some(outline.commands[index].name.clone())
+    };
+    Some((name, Drawn::of(drawn.seed, outline).ok()?))
+}
+
+fn command_of_the_service(outline: &Outline, random: &mut Rng) -> usize {
+    let is_own = |index: &usize| !outline.entity(&outline.commands[*index].entity).is_outside;
+    random.choice((0..outline.commands.len()).filter(is_own).collect::<Vec<_>>()).expect("there is `Go`")
+}
+
+fn mutate_command(command: &mut Command, random: &mut Rng) -> Option<()> {
+    let outcome = random.choice(&mut command.outcomes)?;
+    if outcome.effects.len() > 1 && random.u8(..8) == 0 {
+        return outcome.effects.pop().map(drop);
     }
-    parts
+
+    let mut texts = Vec::new();
+    for Outcome { guard, effects, .. } in &mut command.outcomes {
+        texts.extend(guard.iter_mut().chain(effects));
+    }
+    if let Sender::Timer(due) = &mut command.sender {
+        texts.push(due);
+    }
+    mutate(texts, random)
 }
 
-fn is_command(part: &str) -> bool {
-    part.trim_start().starts_with("command ")
-}
-
-/// Changes one place in a command or a view. Returns the name of that item and the text.
-pub(super) fn mutant(text: &str, random: &mut Rng) -> Option<(String, String)> {
-    let mut parts = parts(text);
-    let items = parts.iter_mut().filter(|part| is_command(part) || part.trim_start().starts_with("view "));
-    let part = random.choice(items.collect::<Vec<_>>())?;
-    *part = mutate(part, random)?;
-    let name = part.split([' ', '(']).filter(|word| !word.is_empty()).nth(1)?.to_owned();
-    Some((name, parts.concat()))
-}
-
-fn mutate(part: &str, random: &mut Rng) -> Option<String> {
+/// Exchanges one part of one of these texts.
+fn mutate(mut texts: Vec<&mut String>, random: &mut Rng) -> Option<()> {
     let mut places = Vec::new();
-    for class in EXCHANGES {
-        for from in class.iter().filter(|from| !from.is_empty()) {
-            places.extend(part.match_indices(from).map(|(at, _)| (at, *from, class)));
+    for (index, text) in texts.iter().enumerate() {
+        for class in EXCHANGES {
+            for from in class {
+                places.extend(text.match_indices(from).map(|(at, _)| (index, at, *from, class)));
+            }
         }
     }
-    let (at, from, class) = random.choice(places)?;
+
+    let (index, at, from, class) = random.choice(places)?;
     let to = random.choice(class.iter().filter(|to| **to != from).collect::<Vec<_>>())?;
-    Some([&part[..at], to, &part[at + from.len()..]].concat())
+    texts[index].replace_range(at..at + from.len(), to);
+    Some(())
 }
 
-/// Renames types, moves, groups, bound rows and a field, and keeps all names on the wire.
-pub(super) fn renamed(text: &str) -> String {
-    let names = [
+/// Renames types, a move, a group, bound rows and a field, and keeps all names on the wire.
+pub(super) fn renamed(drawn: &Drawn) -> String {
+    let mut outline = drawn.outline.clone();
+    let mut names = vec![
         ("Hue", "Tint"),
         ("Level", "Grade"),
-        ("Spot", "Place"),
+        ("Spot", "Site"),
         ("Lit", "Shining"),
-        ("m0", "first_move"),
         ("off", "darken"),
         ("x", "row"),
-        // A view names its columns after the fields.
-        ("level", if text.contains(" view ") { "level" } else { "height" }),
     ];
+
+    // Views, events and `reads` take their names from the fields.
+    if ![Construct::Views, Construct::Events, Construct::Reads].iter().any(|it| drawn.has(*it)) {
+        names.push(("level", "height"));
+        let fields = outline.entities.iter_mut().flat_map(|entity| &mut entity.fields);
+        fields.filter(|field| field.name == "level").for_each(|field| field.ty += " as \"level\"");
+    }
+
     let is_word = |letter: char| letter.is_alphanumeric() || letter == '_';
     let rename = |piece: &str| {
         let word = piece.trim_end_matches(|letter| !is_word(letter));
         let new = names.iter().find(|(old, _)| *old == word).map_or(word, |(_, new)| new);
         format!("{new}{}", &piece[word.len()..])
     };
-    let text: String = text.split_inclusive(|letter| !is_word(letter)).map(rename).collect();
-    text.replace("height: Int;", "height: Int as \"level\";").replace("height: Grade;", "height: Grade as \"level\";")
+    let text: String = outline.to_string().split_inclusive(|letter| !is_word(letter)).map(rename).collect();
+    text.replace("as \"height\"", "as \"level\"")
 }
 
 /// Reorders commands, inputs, fields, states, variants, the operands of guards, and outcomes that exclude each other.
-pub(super) fn reordered(text: &str, random: &mut Rng) -> String {
-    let mut parts = parts(text);
-    let places: Vec<usize> = (0..parts.len()).filter(|index| is_command(&parts[*index])).collect();
-    let mut commands: Vec<String> = places.iter().map(|index| reordered_command(&parts[*index], random)).collect();
-    random.shuffle(&mut commands);
-    places.iter().zip(commands).for_each(|(index, command)| parts[*index] = command);
-    let line = |line: &str| format!("{}\n", shuffled_between(line, "states ", ";", random));
-    let mut text: String = parts.concat().lines().map(line).collect();
-    for (first, second) in [("Red", "Green"), ("floor: Int", "lit: Bool?"), ("id: Int", "size: Int")] {
-        text = text.replace(&format!("{{ {first}, {second} }}"), &format!("{{ {second}, {first} }}"));
-    }
-    for (one, other) in [
-        ("level: Level; ", "next: ref Lamp?;"),
-        ("items: List<Level>; ", "tags: Set<ref Lamp>;"),
-        ("level: Int;\n        ", "spare: Int?;"),
-    ] {
-        text = text.replace(&format!("{one}{other}"), &format!("{other} {one}"));
-    }
-    text
+pub(super) fn reordered(drawn: &Drawn, random: &mut Rng) -> Option<Drawn> {
+    drawn.edited(|outline| {
+        // The commands that come from one event run in their declared order.
+        if !drawn.has(Construct::SeveralReceivers) {
+            random.shuffle(&mut outline.commands);
+        }
+        outline.commands.iter_mut().for_each(|command| reorder_command(command, random));
+        outline.entities.iter_mut().for_each(|entity| random.shuffle(&mut entity.fields));
+        outline.events.iter_mut().for_each(|event| random.shuffle(&mut event.fields));
+
+        // A query can sort by states and variants.
+        if !drawn.has(Construct::Queries) {
+            outline.entities.iter_mut().for_each(|entity| random.shuffle(&mut entity.states));
+            outline.definitions.iter_mut().for_each(|item| *item = item.replace("Red, Green", "Green, Red"));
+        }
+    })
 }
 
-/// Shuffles the list that a line has between two marks.
-fn shuffled_between(line: &str, start: &str, end: &str, random: &mut Rng) -> String {
-    let Some((before, (list, after))) = line.split_once(start).and_then(|(a, b)| Some((a, b.split_once(end)?))) else {
-        return line.to_owned();
-    };
-    let mut items: Vec<&str> = list.split(", ").collect();
-    random.shuffle(&mut items);
-    [before, start, &items.join(", "), end, after].concat()
-}
+fn reorder_command(command: &mut Command, random: &mut Rng) {
+    random.shuffle(&mut command.inputs);
 
-fn reordered_command(command: &str, random: &mut Rng) -> String {
-    let mut lines: Vec<String> = command.lines().map(str::to_owned).collect();
-    lines[0] = shuffled_between(&lines[0], "(", ")", random);
-    for index in 2..lines.len() {
+    for index in 1..command.outcomes.len() {
         // A test of the state that is joined by `&&` excludes the absent row, and another single state.
-        let tests = |line: &str, test: &str| line.contains(&format!(" when {test}"));
-        let exclude = |one, other| tests(&lines[index - 1], one) && tests(&lines[index], other);
-        if (exclude("absent =>", "in ") || exclude("in S0 &&", "in S1 &&")) && random.bool() {
-            lines.swap(index - 1, index);
+        let guard = |index: usize| command.outcomes[index].guard.as_deref().unwrap_or_default();
+        let (one, other) = (guard(index - 1), guard(index));
+        let exclude =
+            one == "absent" && other.starts_with("in ") || one.starts_with("in S0 &&") && other.starts_with("in S1 &&");
+        if exclude && random.bool() {
+            command.outcomes.swap(index - 1, index);
         }
     }
-    for line in &mut lines[1..] {
-        if let Some((name, (guard, effects))) =
-            line.split_once(" when ").and_then(|(a, b)| Some((a, b.split_once(" =>")?)))
-        {
-            *line = format!("{name} when {} =>{effects}", reordered_condition(guard, random));
-        }
+
+    for guard in command.outcomes.iter_mut().filter_map(|outcome| outcome.guard.as_mut()) {
+        *guard = reordered_condition(guard, random);
     }
-    lines.join("\n") + "\n"
 }
 
 /// Splits a condition at an operator outside all brackets.
@@ -190,11 +192,16 @@ fn reordered_condition(condition: &str, random: &mut Rng) -> String {
     }
 }
 
-/// Adds a mutant of a command under a new name, before the original.
-pub(super) fn with_added_command(text: &str, random: &mut Rng) -> Option<String> {
-    let mut parts = parts(text);
-    let index = random.choice((0..parts.len()).filter(|index| is_command(&parts[*index])).collect::<Vec<_>>())?;
-    let added = mutate(&parts[index], random)?.replacen("command ", "command Also", 1);
-    parts.insert(index, added);
-    Some(parts.concat())
+/// Adds a mutant of a command that clients send under a new name, before the original.
+pub(super) fn with_added_command(drawn: &Drawn, random: &mut Rng) -> Option<Drawn> {
+    let index = command_of_the_service(&drawn.outline, random);
+    let mut added = drawn.outline.commands[index].clone();
+    // One that runs unasked changes what old clients see.
+    if matches!(added.sender, Sender::Timer(_) | Sender::Message(_)) {
+        return None;
+    }
+
+    mutate_command(&mut added, random)?;
+    added.name.insert_str(0, "Also");
+    drawn.edited(|outline| outline.commands.insert(index, added))
 }

@@ -2,13 +2,12 @@
 
 use super::brute_force::{Difference, difference, replay};
 use super::{compare, edits, parse};
-use crate::random::KINDS;
-use crate::random::draw::Draw;
 use fastrand::Rng;
 use selvedge_checker::diff::{Concern, text};
 use selvedge_engine::verdict::Exit;
 use selvedge_spec::ir::System;
 use selvedge_tests::asked_or;
+use selvedge_tests::generator::{Drawn, Generator};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -18,23 +17,22 @@ const SEARCHED_WORLDS: usize = 1_000;
 /// Brute force tries up to about four times as many worlds.
 const TRIED_WORLDS: usize = 25;
 
-/// Valid declarations of all kinds, each with its seed and its text.
-fn declarations() -> impl Iterator<Item = (usize, String, Arc<System>)> {
-    (asked_or("SELVEDGE_FIRST_PAIR", 0)..).filter_map(|seed| {
-        let text = KINDS[seed % KINDS.len()](&mut Draw::of(seed as u64));
-        let system = parse(&text).ok()?;
-        Some((seed, text, system))
+/// Declarations with all constructs, each as `selvedge diff` reads it.
+fn declarations() -> impl Iterator<Item = (Drawn, Arc<System>)> {
+    Generator::all().declarations_from(asked_or("SELVEDGE_FIRST_PAIR", 0)).map(|drawn| {
+        let system = parse(&drawn.text).expect("it is valid");
+        (drawn, system)
     })
 }
 
 #[test]
 fn verdicts_on_mutants_agree_with_brute_force() {
     let has_z3 = selvedge_tests::is_installed("z3", "z3");
-    let pairs = declarations().flat_map(|(seed, source, old)| {
-        let mut random = Rng::with_seed(seed as u64);
+    let pairs = declarations().flat_map(|(drawn, old)| {
+        let mut random = Rng::with_seed(drawn.seed);
         let attempts = (0..5).filter_map(move |_| {
-            let (name, mutant) = edits::mutant(&source, &mut random)?;
-            Some((format!("seed {seed}:\n{source}\n{mutant}"), name, Arc::clone(&old), parse(&mutant).ok()?))
+            let (name, mutant) = edits::mutant(&drawn, &mut random)?;
+            Some((format!("{drawn}\n{}", mutant.text), name, Arc::clone(&old), parse(&mutant.text).ok()?))
         });
         attempts.take(2)
     });
@@ -42,6 +40,7 @@ fn verdicts_on_mutants_agree_with_brute_force() {
     for (index, (sources, name, old, new)) in pairs.take(asked_or("SELVEDGE_PAIRS", 42)).enumerate() {
         let compared = compare(&old, &new, has_z3 && index % 4 != 0, SEARCHED_WORLDS);
         let context = format!("{sources}\n{}", text(&compared, "old", "new"));
+        let (old, new) = (old.service(), new.service());
         for change in &compared.changes {
             match &change.witness {
                 Some(witness) => {
@@ -53,7 +52,7 @@ fn verdicts_on_mutants_agree_with_brute_force() {
                 }
             }
         }
-        let found = || difference(&old, &new, &name, TRIED_WORLDS);
+        let found = || difference(&old, &new, name.as_deref(), TRIED_WORLDS);
         let (answer, allowed) = match compared.exit() {
             Exit::Holds if compared.changes.is_empty() => ("no change", Some(Difference::None)),
             Exit::Holds => ("compatible", Some(Difference::Accepts)),
@@ -72,18 +71,18 @@ fn verdicts_on_mutants_agree_with_brute_force() {
 /// This needs no Z3.
 #[test]
 fn harmless_edits_are_decided() {
-    type Edit = fn(&str, &mut Rng) -> Option<String>;
+    type Edit = fn(&Drawn, &mut Rng) -> Option<String>;
     let edits: [(&str, Edit); 3] = [
-        ("renamed", |text, _| Some(edits::renamed(text))),
-        ("reordered", |text, random| Some(edits::reordered(text, random))),
-        ("added", edits::with_added_command),
+        ("renamed", |drawn, _| Some(edits::renamed(drawn))),
+        ("reordered", |drawn, random| Some(edits::reordered(drawn, random)?.text)),
+        ("added", |drawn, random| Some(edits::with_added_command(drawn, random)?.text)),
     ];
     let count = asked_or("SELVEDGE_PAIRS", 42) / edits.len();
     for (kind, edit) in edits {
-        let pairs = declarations().filter_map(|(seed, source, old)| {
-            let edited = edit(&source, &mut Rng::with_seed(seed as u64)).filter(|edited| *edited != source)?;
+        let pairs = declarations().filter_map(|(drawn, old)| {
+            let edited = edit(&drawn, &mut Rng::with_seed(drawn.seed)).filter(|edited| *edited != drawn.text)?;
             let new = parse(&edited).ok().filter(|new| new.has_more_events() == old.has_more_events())?;
-            Some((format!("seed {seed}:\n{source}\n{edited}"), old, new))
+            Some((format!("{drawn}\n{edited}"), old, new))
         });
         let mut undecided = 0;
         for (sources, old, new) in pairs.take(count) {

@@ -1,9 +1,8 @@
 //! Random declarations with messages. `SELVEDGE_DECLARATIONS` and `SELVEDGE_COMPILED` set their numbers.
 
 use super::comparison::agrees_with_queues;
-use crate::random::programs::Programs;
+use crate::random::programs::{Programs, checking};
 use crate::random::{count, found};
-use crate::time::random::COMPARE;
 use crate::unbounded::support::checked;
 use selvedge_engine::check::{EngineChoice, Options};
 use selvedge_engine::declaration::Declaration;
@@ -63,28 +62,7 @@ fn engines_agree_with_each_other_and_with_explicit_queues() {
 #[test]
 #[ignore = "slow: compiles other crates"]
 fn generated_services_agree_with_the_interpreter() {
-    let (count, paths) = Programs { name: "messages", dependencies: "", source }.run(declarations(), 8);
+    let programs = Programs { name: "messages", dependencies: "", source: |batch| checking(batch, MOST_WORLDS) };
+    let (count, paths) = programs.run(declarations().map(|(drawn, _)| drawn), 8);
     assert!(paths >= count / 2);
-}
-
-/// Returns a program that checks the generated code of some declarations, and prints the number of their paths.
-fn source(batch: &[(Drawn, Report)]) -> String {
-    let mut modules = Vec::new();
-    let mut calls = Vec::new();
-    for (index, (Drawn { text, system, .. }, _)) in batch.iter().enumerate() {
-        let service = system.service();
-        let store = match (&service.entities[..], service.views.first()) {
-            ([_], Some(view)) => view.name.text.clone(),
-            ([only], None) => format!("{}Store", only.name),
-            _ => "DrawnStore".to_owned(),
-        };
-        modules.push(format!("pub mod drawn{index} {{ selvedge::lifecycle!({text}); }}"));
-        calls.push(format!("compare::<drawn{index}::{store}>({text:?})"));
-    }
-
-    format!(
-        "{}{COMPARE}fn main() {{ print!(\"{{}}\", [{}].iter().sum::<usize>()); }}",
-        modules.join("\n"),
-        calls.join(", ")
-    )
 }

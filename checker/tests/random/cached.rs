@@ -1,11 +1,12 @@
 //! The cache of the search for related rows hides no seeded fault that the search without a cache finds.
 
-use super::{Draw, MOST_WORLDS, checked, count, sound};
+use super::{MOST_WORLDS, checked, count, parsed, untimed};
 use selvedge_checker::check::{EngineChoice, Options};
 use selvedge_checker::declaration::Declaration;
 use selvedge_checker::explore::Limits;
 use selvedge_checker::mutants::{Mutant, mutants_of};
 use selvedge_checker::verdict::Verdict;
+use selvedge_tests::generator::Construct;
 
 /// Returns true if a check finds that a mutant differs from its declaration.
 fn is_found(declaration: &Declaration, mutant: &Mutant, engine: EngineChoice) -> bool {
@@ -61,8 +62,13 @@ fn the_cache_hides_no_fault_in_a_condition_over_several_rows() {
 
 #[test]
 fn the_cache_hides_no_fault_of_random_declarations() {
-    let declarations = (0..).flat_map(|number| [Draw::linked, Draw::listed].map(|kind| sound(number, kind))).flatten();
-    let declarations = declarations.map(|(_, declaration)| declaration).filter(|it| it.system.relates_rows());
+    let generator = untimed()
+        .with(Construct::RelatedRows)
+        .without(Construct::Messages, "`mutants` refuses them")
+        .without(Construct::Reads, "`mutants` refuses it");
+    let sets: [&[Construct]; 3] = [&[Construct::References], &[Construct::Lists], &[Construct::Also]];
+
+    let declarations = generator.declarations_with_each(&sets).map(|drawn| parsed(&drawn));
     let small =
         declarations.filter(|declaration| (20..150).contains(&checked(declaration, EngineChoice::Exact, 1).worlds));
     let found: usize = small.take((count() / 250).max(3)).map(|declaration| assert_none_is_hidden(&declaration)).sum();

@@ -1,8 +1,7 @@
 //! Compiles random declarations: every expansion compiles, and its code agrees with the interpreter.
 
-use super::{KINDS, sound};
-use crate::random::draw::Draw;
-use crate::random::programs::Programs;
+use crate::random::programs::{Programs, store_of};
+use selvedge_tests::generator::{Construct, Drawn, Generator};
 use std::fmt::Write;
 
 /// They ask for no feature that the engine lacks, so that all compiled tests share one build of it.
@@ -15,20 +14,22 @@ const DEPENDENCIES: &str = concat!(
 #[test]
 #[ignore = "slow: compiles other crates"]
 fn compiled_declarations_answer_as_declared() {
-    let drawn = (0..).flat_map(|number| {
-        KINDS.into_iter().chain([Draw::keyed as _, Draw::queried as _]).map(move |kind| (number, kind))
-    });
-    let declarations = drawn.filter_map(|(number, kind)| sound(number, kind).map(|(text, _)| (number, text)));
+    let generator = Generator::all()
+        .without(Construct::Time, "the driver of footprints has no clock; see `time::random`")
+        .without(Construct::Outside, "no code is generated for it; see `outside::random`");
+
+    let declarations = generator.declarations();
     let (count, agreeing) = Programs { name: "random", dependencies: DEPENDENCIES, source }.run(declarations, 100);
     assert_eq!(agreeing, count);
 }
 
-fn source(declarations: &[(u64, String)]) -> String {
+fn source(declarations: &[Drawn]) -> String {
     let mut program =
         "#![allow(dead_code, unused_imports)]\n\nuse selvedge_engine::random_testing as drive;\n".to_owned();
     let mut calls = String::new();
-    for (index, (number, text)) in declarations.iter().enumerate() {
-        let store = if text.contains("entity Room") { "DrawnStore" } else { "LampStore" };
+    for (index, drawn) in declarations.iter().enumerate() {
+        let Drawn { seed: number, text, .. } = drawn;
+        let store = store_of(drawn);
         write!(program, "\nmod drawn{index} {{\n    selvedge::lifecycle! {{\n{text}\n    }}\n}}\n").expect("a text");
         writeln!(calls, "    compare::<drawn{index}::{store}>({number}, {text:?}),").expect("a text");
     }

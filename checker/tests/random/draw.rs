@@ -46,12 +46,6 @@ impl Draw {
         self.declaration(true, true, false)
     }
 
-    /// One entity or two, related or not, whose first worlds have rows. Perhaps no command creates any.
-    pub(crate) fn started(&mut self) -> String {
-        let (second, related) = (self.chance(1, 2), self.chance(1, 2));
-        self.declaration(second, second && related, true)
-    }
-
     fn chance(&mut self, of: u8, among: u8) -> bool {
         self.0.u8(..among) < of
     }

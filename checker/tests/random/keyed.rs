@@ -1,12 +1,7 @@
 //! Draws declarations whose keys are records: they are compared, referred to, taken apart and put together.
 
-use super::{checked, compare, count, found, sound};
 use crate::random::draw::Draw;
 use crate::random::linked::Grammar;
-use selvedge_checker::check::EngineChoice;
-use selvedge_checker::declaration::Declaration;
-use selvedge_spec::print::Printer;
-use std::collections::BTreeSet;
 
 const TYPES: &str = "record Place { floor: Level, lit: Bool } record Key { tenant: String, place: Place }";
 
@@ -137,64 +132,4 @@ impl Draw {
         let text = self.expand(GRAMMAR, DECLARATION).replace("TYPES", TYPES);
         KEYS.iter().enumerate().fold(text, |text, (index, key)| text.replace(&format!("KEY{index}"), key))
     }
-}
-
-#[test]
-fn engines_agree_on_declarations_whose_keys_are_records() {
-    compare(count() / 4, Draw::keyed);
-}
-
-#[test]
-fn records_without_an_exact_comparison_are_refused() {
-    let wide: String = (0..64).map(|index| format!("f{index}: Int, ")).collect();
-    let (text, _) = (0..1000)
-        .filter_map(|number| sound(number, Draw::keyed))
-        .find(|(text, _)| text.contains("x.room == "))
-        .unwrap();
-    for (from, to, words) in [
-        (
-            "lit: Bool }",
-            "lit: Bool, note: String? }",
-            "`Place` cannot be compared, because its field `note` is optional",
-        ),
-        ("lit: Bool }", "lit: Bool, tags: List<Int> }", "because its field `tags` is a `List<Int>`"),
-        ("lit: Bool }", "lit: Bool, note: Json }", "because its field `note` is a `Json`"),
-        ("lit: Bool }", "lit: Bool, inner: Place }", "contains itself"),
-        ("lit: Bool }", &format!("{wide}lit: Bool }}"), "has more than 64 fields"),
-        ("x.room == ", "x.room < ", "`Key` has no order"),
-    ] {
-        let Err(error) = Declaration::parse("random.life", &text.replace(from, to), false) else {
-            panic!("{to} is accepted")
-        };
-        assert!(error.message.contains(words), "{to}: {}", error.message);
-    }
-}
-
-/// The twin of a declaration has a number for each key, so it shares no code for records.
-#[test]
-fn records_compare_as_the_numbers_that_stand_for_them() {
-    let drawn = (0..).filter_map(|number| Some((number, sound(number, Draw::keyed)?)));
-    let whole = drawn.filter(|(_, (text, _))| !text.contains(".tenant") && !text.contains(".place"));
-    let twins = whole.filter_map(|(number, (text, declaration))| {
-        let twin = text.replace(TYPES, "newtype Key(Int);");
-        // The numbers have the order of the records, so both searches take their steps in one order.
-        let twin = KEYS.iter().zip(["2", "1", "3"]).fold(twin, |text, (key, number)| text.replace(key, number));
-        // The analysis may find an outcome shadowed in only one of the two.
-        Some((number, text, declaration, Declaration::parse("random.life", &twin, false).ok()?))
-    });
-    let mut verdicts = BTreeSet::new();
-    for (number, text, declaration, twin) in twins.take(count() / 4) {
-        let [records, numbers] = [&declaration, &twin].map(|it| checked(it, EngineChoice::Walk, 1));
-        verdicts.extend(records.rules.iter().filter(|rule| rule.name == "a").map(|rule| rule.verdict));
-        let judged = |report| found(report)[1..].to_vec();
-        assert_eq!((records.worlds, records.steps), (numbers.worlds, numbers.steps), "declaration {number}:\n{text}");
-        assert_eq!(judged(&records), judged(&numbers), "declaration {number}:\n{text}");
-        let described = |Declaration { system, .. }: &Declaration| {
-            let reads = system.commands.iter().flat_map(|command| selvedge_spec::storage::reads(system, command));
-            let rules = system.rules.iter().map(|rule| Printer::new(system).rule(&rule.body));
-            reads.map(|read| format!("{read:?}")).chain(rules).collect::<Vec<_>>()
-        };
-        assert_eq!(described(&declaration), described(&twin), "declaration {number}:\n{text}");
-    }
-    assert!(verdicts.len() >= 2, "declarations of all kinds are drawn: {verdicts:?}");
 }

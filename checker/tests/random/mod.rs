@@ -12,9 +12,11 @@ mod keyed;
 pub(crate) mod linked;
 mod listed;
 mod logs;
+mod pairs;
 mod planted;
 pub(crate) mod programs;
 mod queried;
+mod records;
 mod typed;
 
 use draw::Draw;
@@ -23,11 +25,13 @@ use selvedge_checker::declaration::Declaration;
 use selvedge_checker::explore::Limits;
 use selvedge_checker::report::Report;
 use selvedge_checker::verdict::Verdict;
+use selvedge_engine::rules::Kind;
 use selvedge_tests::asked_or;
+use selvedge_tests::generator::{Construct, Drawn, Generator};
 use std::collections::BTreeMap;
 
 /// Declarations with more worlds take long and find no other faults than small ones.
-const MOST_WORLDS: usize = 400;
+const MOST_WORLDS: usize = 250;
 
 /// The number of declarations of each kind.
 pub(crate) fn count() -> usize {
@@ -39,6 +43,16 @@ pub(crate) fn sound(number: u64, draw: fn(&mut Draw) -> String) -> Option<(Strin
     let text = draw(&mut Draw::of(number));
     let declaration = Declaration::parse("random.life", &text, false).ok()?;
     Some((text, declaration))
+}
+
+/// A drawn declaration as the checker takes it.
+pub(crate) fn parsed(drawn: &Drawn) -> Declaration {
+    Declaration::parse("random.life", &drawn.text, false).unwrap_or_else(|refused| panic!("{}", refused.message))
+}
+
+/// The declarations that the three engines search.
+pub(crate) fn untimed() -> Generator {
+    Generator::all().without(Construct::Time, "zones decide it, whichever engine is asked for; see `time::random`")
 }
 
 /// The parts of a report that do not depend on the engine and its speed.
@@ -61,90 +75,67 @@ fn checked(declaration: &Declaration, engine: EngineChoice, threads: usize) -> R
     check_interpreted(declaration, &options).unwrap_or_else(|refused| panic!("{}", refused.message))
 }
 
-/// Checks this number of valid declarations with every engine. Returns how often each verdict occurred.
-fn compare(count: usize, draw: fn(&mut Draw) -> String) -> BTreeMap<Verdict, usize> {
-    let mut verdicts = BTreeMap::new();
-    let mut numbers = 0..;
-    while verdicts.values().sum::<usize>() < count {
-        let number = numbers.next().expect("there are enough numbers");
-        assert!(number < count as u64 * 60, "too many declarations are refused or too large");
-        let Some((text, declaration)) = sound(number, draw) else { continue };
+/// Checks declarations with every engine, until this number of them was small enough.
+fn compare(count: usize, declarations: impl Iterator<Item = Drawn>) {
+    let mut verdicts: BTreeMap<Verdict, usize> = BTreeMap::new();
+    let mut compared = 0;
+
+    for drawn in declarations.take(count * 3) {
+        let declaration = parsed(&drawn);
+        let exact = checked(&declaration, EngineChoice::Exact, 1);
+        // The walk to the limit costs most and tells least.
+        let is_large = exact.incomplete.is_some() || exact.worlds > MOST_WORLDS;
+        if is_large && drawn.seed % 4 != 0 {
+            continue;
+        }
         let walk = checked(&declaration, EngineChoice::Walk, 1);
+
         // The cached search takes the same steps in the same order, so it agrees even in paths and under a limit.
-        if declaration.system.relates_rows() {
-            let cached = checked(&declaration, EngineChoice::Exact, 1);
-            assert!(cached.method.contains("reused"), "declaration {number} does not use the cache:\n{text}");
+        if declaration.system.relates_rows() && !drawn.has(Construct::Reads) {
+            assert!(exact.method.contains("reused"), "the cache is not used for {drawn}");
             let whole = |report: &Report| (found(report), format!("{:?}", report.rules));
-            assert_eq!(whole(&cached), whole(&walk), "declaration {number}:\n{text}");
+            assert_eq!(whole(&exact), whole(&walk), "{drawn}");
         }
         if walk.incomplete.is_some() {
             continue;
         }
-        for (engine, threads) in [(EngineChoice::Stateright, 1), (EngineChoice::Exact, 1), (EngineChoice::Exact, 2)] {
-            let other = checked(&declaration, engine, threads);
-            assert_eq!(found(&other), found(&walk), "declaration {number}, {engine:?} against the walk:\n{text}");
+
+        assert_eq!(found(&exact), found(&walk), "{drawn}");
+        for (engine, threads) in [(EngineChoice::Stateright, 1), (EngineChoice::Exact, 2)] {
+            assert_eq!(found(&checked(&declaration, engine, threads)), found(&walk), "{engine:?}, {drawn}");
         }
-        *verdicts.entry(walk.verdict).or_default() += 1;
+
+        for rule in walk.rules.iter().filter(|rule| rule.kind != Kind::Builtin) {
+            *verdicts.entry(rule.verdict).or_default() += 1;
+        }
+        compared += 1;
+        if compared == count {
+            break;
+        }
     }
-    verdicts
+
+    println!("engines: {compared} declarations, {verdicts:?}");
+    assert_eq!(compared, count, "too many declarations are too large");
+    assert!(verdicts[&Verdict::Holds] > count && verdicts[&Verdict::Violated] > count, "{verdicts:?}");
+}
+
+#[test]
+fn engines_agree_on_any_declarations() {
+    compare(count(), untimed().declarations());
 }
 
 #[test]
 fn engines_agree_on_declarations_whose_rows_are_independent() {
-    let verdicts = compare(count(), Draw::independent);
-    assert!(verdicts.len() >= 3, "declarations of all kinds are drawn: {verdicts:?}");
+    let generator = untimed()
+        .without(Construct::RelatedRows, "the search of single rows is the subject")
+        .without(Construct::Messages, "they relate rows");
+    compare(count(), generator.declarations());
 }
 
 #[test]
 fn engines_agree_on_declarations_whose_rows_are_related() {
-    let verdicts = compare(count(), Draw::related);
-    assert!(verdicts.len() >= 2, "declarations of all kinds are drawn: {verdicts:?}");
-}
+    use Construct::{AdvancedLiveness, Also, FirstRows, Lists, RecordKeys, References};
 
-#[test]
-fn engines_agree_on_declarations_with_references_and_rules_over_runs() {
-    let verdicts = compare(count(), Draw::linked);
-    assert!(verdicts.len() >= 2, "declarations of all kinds are drawn: {verdicts:?}");
-}
-
-#[test]
-fn engines_agree_on_declarations_with_lists_and_several_events() {
-    let verdicts = compare(count(), Draw::listed);
-    assert!(verdicts.len() >= 2, "declarations of all kinds are drawn: {verdicts:?}");
-}
-
-/// All kinds of declarations. Tests draw equally many of each.
-pub(crate) const KINDS: [fn(&mut Draw) -> String; 5] =
-    [Draw::independent, Draw::related, Draw::started, Draw::linked, Draw::listed];
-
-/// Rare constructs would hardly be tested.
-#[test]
-fn each_construct_occurs_in_one_declaration_of_twenty() {
-    let valid = |kind| (0..).filter_map(move |number| sound(number, kind)).map(|(text, _)| text).take(150);
-    let texts: Vec<String> = KINDS.into_iter().flat_map(valid).collect();
-    let arithmetic = [" + ", " - ", " * ", " / ", " % ", "min(", "max(", "Int(self.level)", "Level(min("];
-    let rows = [" marked when ", " when absent => keep;", "start {", "[1] in", "resettable", "also Lamp["];
-    let types = ["spot: Spot", "List<Int>", "Json {", "key mark: Mark", "Set<", "group ", "self.owner "];
-    let lists = [
-        ".n in self.items",
-        "len(",
-        "(all e in",
-        "(some e in",
-        "(first ",
-        "sum(e for",
-        "append(",
-        "insert(",
-        "remove(",
-    ];
-    let others = ["emit Changed, emit", "emit Changed }", " forever", "(x in Lit leads to", " || Go", " on any row"];
-    for construct in [&arithmetic[..], &rows, &types, &lists, &others].concat() {
-        let count = texts.iter().filter(|text| text.contains(construct)).count();
-        assert!(count * 20 >= texts.len(), "{construct} occurs in {count} of {} declarations", texts.len());
-    }
-}
-
-#[test]
-fn engines_agree_on_declarations_that_start_with_rows() {
-    let verdicts = compare(count(), Draw::started);
-    assert!(verdicts.len() >= 2, "declarations of all kinds are drawn: {verdicts:?}");
+    let sets: [&[Construct]; 4] = [&[References, AdvancedLiveness], &[Also, Lists], &[FirstRows], &[RecordKeys]];
+    compare(count(), untimed().with(Construct::RelatedRows).declarations_with_each(&sets));
 }

@@ -2,6 +2,7 @@
 //!
 //! `SELVEDGE_COMPILED=10000` sets the number of declarations, and `4000..10000` continues an interrupted run.
 
+use selvedge_tests::generator::Drawn;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fs, thread};
@@ -73,6 +74,43 @@ impl<T> Programs<'_, T> {
         programs
     }
 }
+
+/// The name of the store that `lifecycle!` generates for a declaration.
+pub(crate) fn store_of(drawn: &Drawn) -> &'static str {
+    let entities = drawn.outline.entities.iter().filter(|entity| !entity.is_outside).count();
+    match (entities, drawn.outline.views.len()) {
+        (1, 0) => "LampStore",
+        (1, _) => "Lamps",
+        _ => "DrawnStore",
+    }
+}
+
+/// Returns a program that checks the generated code of some declarations and the interpreter, each up to this number of
+/// worlds, and prints the number of their paths. It uses the engine as a user's test does, without its features.
+pub(crate) fn checking(batch: &[Drawn], worlds: usize) -> String {
+    let mut modules = String::new();
+    let mut calls = String::new();
+    for (index, drawn) in batch.iter().enumerate() {
+        let text = &drawn.text;
+        modules += &format!("pub mod drawn{index} {{ selvedge::lifecycle!({text}); }}\n");
+        calls += &format!("compare::<drawn{index}::{}>({text:?}, {worlds}),\n", store_of(drawn));
+    }
+
+    format!("{modules}{COMPARE}fn main() {{ print!(\"{{}}\", [{calls}].iter().sum::<usize>()); }}\n")
+}
+
+const COMPARE: &str = r#"
+fn compare<S: selvedge::Store + 'static>(text: &'static str, worlds: usize) -> usize {
+    use selvedge_engine::{GeneratedSystem, check};
+    let system = GeneratedSystem::new::<S>("drawn", "drawn.life", text, "");
+    let (declaration, mut options) = (system.declaration(false).unwrap(), check::Options::default());
+    options.limits.worlds = Some(worlds);
+    let generated = system.check(&declaration, &options).unwrap();
+    let interpreted = check::check_interpreted(&declaration, &options).unwrap();
+    assert_eq!(format!("{:?}", generated.rules), format!("{:?}", interpreted.rules), "{text}");
+    generated.rules.iter().filter(|rule| rule.path.is_some()).count()
+}
+"#;
 
 fn run(program: &Path) -> usize {
     let output = Command::new(program).output().expect("it was built");

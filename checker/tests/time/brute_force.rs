@@ -1,33 +1,57 @@
 //! Decides the rules of a small timed declaration with ticks of one millisecond, on the interpreter alone.
 //!
-//! Worlds are moved so that `now` is always the start of the clock, and long gaps between their instants are shortened.
-//! That is exact for the declarations of `random`: they compare nothing over more than 5 ms, and set no instant more
+//! Long gaps between the past instants of a world are shortened, and the world is moved in time as far as no condition
+//! notices. That is exact for generated declarations: they compare nothing over more than 4 ms, and set no instant more
 //! than 2 ms into the past.
 
 use selvedge_engine::rules::premise;
 use selvedge_engine::state_graph::Cell;
 use selvedge_engine::verdict::Verdict;
-use selvedge_spec::interpret::{self, Input, Row, Scope, Value, World};
-use selvedge_spec::ir::{CLOCK_START as NOW, CommandId, Due, EntityId, RuleBody, RuleKind, RunBody, System};
+use selvedge_spec::interpret::{self, Input, Row, Scope, StepResult, Value, World};
+use selvedge_spec::ir::{CommandId, Due, Expr, Inbox, Literal, RuleBody, RuleKind, RunBody, StepBody, System};
 use std::collections::{BTreeMap, BTreeSet};
 
-const LONGEST_GAP: i64 = 8;
-const ROWS: EntityId = EntityId(0);
+const LONGEST_GAP: i64 = 6;
 
-/// The rows, and for each command the number of ticks for which it has been due, if it has a `delay`.
-type Ticked = (World, Vec<i64>);
+/// A declaration with more worlds is given up.
+const MOST_WORLDS: usize = 1_500;
 
-/// A command that fires or changes a row, or else a tick, and the index of the world after it.
-type Move = (Option<usize>, usize);
+/// A command with its input.
+type Sent = (CommandId, Input);
+
+/// A command with the row or the message for which it is fair.
+type Duty = (CommandId, Option<Value>);
+
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+struct Ticked {
+    now: i64,
+    rows: World,
+    /// The ticks for which a timer has been due, or a message has been owed, if its command has a `delay`.
+    waited: BTreeMap<Sent, i64>,
+}
+
+/// What leads from one world to another.
+#[derive(Clone, PartialEq)]
+enum Move {
+    Tick,
+    /// A command that fires or changes a row.
+    Progress(Duty),
+    /// A repeated message, or a tick that brings no date nearer.
+    Other,
+}
 
 pub(super) struct BruteForce<'a> {
     system: &'a System,
-    commands: Vec<(CommandId, Input)>,
+    /// The commands of the bound, without the timers.
+    commands: Vec<Sent>,
+    /// The instants that the declaration names.
+    dates: BTreeSet<i64>,
+    premises: Vec<Option<Expr>>,
     worlds: Vec<Ticked>,
     numbers: BTreeMap<Ticked, usize>,
-    moves: Vec<Vec<Move>>,
-    /// For each world, the commands that fire or change a row whatever their clocks show.
-    enabled: Vec<BTreeSet<usize>>,
+    moves: Vec<Vec<(Move, usize)>>,
+    /// For each world, the duties that a command does whatever its clock shows.
+    enabled: Vec<BTreeSet<Duty>>,
     /// For each rule, whether it was exercised and whether it was decided.
     found: Vec<(bool, bool)>,
     pub(super) cells: BTreeSet<Cell>,
@@ -35,12 +59,20 @@ pub(super) struct BruteForce<'a> {
 }
 
 impl<'a> BruteForce<'a> {
-    pub(super) fn explore(system: &'a System) -> Self {
-        let commands: Vec<_> = interpret::commands(system, &system.bounds[0]).collect();
-        let first = (World::empty(system), vec![0; commands.len()]);
+    /// Explores all worlds. `None` if they are too many.
+    pub(super) fn explore(system: &'a System) -> Option<Self> {
+        let bound = &system.bounds[0];
+        let premises = system.rules.iter().map(|rule| match &rule.body {
+            RuleBody::World(body) | RuleBody::Step(StepBody { condition: body, .. }) => {
+                Some(premise(body, rule.kind == RuleKind::Always))
+            }
+            _ => None,
+        });
         let mut search = Self {
             system,
-            commands,
+            commands: interpret::commands(system, bound).filter(|(id, _)| system.command(*id).due.is_none()).collect(),
+            dates: dates(system),
+            premises: premises.collect(),
             worlds: Vec::new(),
             numbers: BTreeMap::new(),
             moves: Vec::new(),
@@ -49,153 +81,276 @@ impl<'a> BruteForce<'a> {
             cells: BTreeSet::new(),
             has_stuck_timer: false,
         };
-        search.number(&first.0, first.1, NOW);
+
+        let now = search.long_before().unwrap_or(system.clock_start);
+        for rows in interpret::first_worlds(system, bound) {
+            search.number(&Ticked { now, rows, waited: BTreeMap::new() });
+        }
         while search.moves.len() < search.worlds.len() {
+            if search.worlds.len() > MOST_WORLDS {
+                return None;
+            }
             search.expand(&search.worlds[search.moves.len()].clone());
         }
-        search
+        Some(search)
     }
 
-    fn number(&mut self, rows: &World, overdue: Vec<i64>, now: i64) -> usize {
-        let millis = |value: &Option<Value>| value.as_ref().and_then(Value::millis).expect("an instant");
-        let past: BTreeSet<i64> =
-            rows.rows(ROWS).flat_map(|row| &row.fields).map(millis).filter(|it| *it < now).collect();
+    /// The clock that stands for all those long before the first date.
+    fn long_before(&self) -> Option<i64> {
+        self.dates.first().map(|date| date - LONGEST_GAP)
+    }
+
+    fn number(&mut self, world: &Ticked) -> usize {
+        let stored = world.rows.all_rows().flat_map(|(_, row)| &row.fields).filter_map(|value| millis(value.as_ref()));
+        let past: BTreeSet<i64> = stored.chain(self.dates.clone()).filter(|instant| *instant < world.now).collect();
+
         let mut moved = BTreeMap::new();
-        past.iter().rev().fold((now, NOW), |(later, later_moved), instant| {
-            (*instant, *moved.entry(*instant).or_insert(later_moved - (later - instant).min(LONGEST_GAP)))
-        });
-        let mut world = World::empty(self.system);
-        for row in rows.rows(ROWS) {
-            let fields = row.fields.iter().map(millis).map(|it| moved.get(&it).copied().unwrap_or(it - now + NOW));
-            world.put(ROWS, Row { fields: fields.map(|it| Some(Value::instant(it.into()))).collect(), ..row.clone() });
+        let mut later = (world.now, world.now);
+        for instant in past.into_iter().rev() {
+            later = (instant, later.1 - (later.0 - instant).min(LONGEST_GAP));
+            moved.insert(instant, later.1);
         }
-        *self.numbers.entry((world, overdue)).or_insert_with_key(|world| {
+        let shortened = |instant: i64| moved.get(&instant).copied().unwrap_or(instant);
+
+        // Dates stay where they are. Without any, the clock does.
+        let shift = self.dates.first().map_or(self.system.clock_start - world.now, |date| date - shortened(*date));
+        let world = with_instants(self.system, world, |instant| shortened(instant) + shift);
+        *self.numbers.entry(world).or_insert_with_key(|world| {
             self.worlds.push(world.clone());
             self.worlds.len() - 1
         })
     }
 
-    fn due(&self, rows: &World, command: usize) -> Option<i64> {
-        let (id, input) = &self.commands[command];
-        interpret::due_at(self.system, *id, rows.row(ROWS, input.0[0].as_ref()?)?).expect("a timer")
+    /// The commands of the bound, and the timers of every row, whatever its key.
+    fn commands_in(&self, rows: &World) -> Vec<Sent> {
+        let mut all = self.commands.clone();
+        for (entity, row) in rows.all_rows() {
+            let timers = self.system.commands_on(entity).filter(|(_, command)| command.due.is_some());
+            all.extend(timers.map(|(id, _)| (id, Input(vec![Some(row.key.clone())]))));
+        }
+        all
     }
 
-    fn skew(&self, command: usize) -> i64 {
-        self.system.command(self.commands[command].0).actor.map_or(0, |actor| self.system.bounds[0].skew[actor.0])
+    fn due(&self, rows: &World, (id, input): &Sent) -> Option<i64> {
+        let command = self.system.command(*id);
+        command.due.as_ref()?;
+        let row = rows.row(command.entity, input.0[0].as_ref()?)?;
+        interpret::due_at(self.system, *id, row).expect("a timer")
     }
 
-    fn observe(&mut self, rule: usize, scope: &Scope<'_>, body: &selvedge_spec::ir::Expr) {
-        let kind = self.system.rules[rule].kind;
+    /// Returns true for a timer that is due, and for a message that is owed.
+    fn waits(&self, rows: &World, now: i64, sent: &Sent) -> bool {
+        self.due(rows, sent).is_some_and(|due| due <= now) || interpret::is_owed(self.system, rows, sent.0, &sent.1)
+    }
+
+    /// The commands of one transaction count as the first of them.
+    fn duty(&self, (id, input): &Sent) -> Duty {
+        let command = self.system.command(*id);
+        let Some(inbox) = &command.inbox else { return (*id, input.0[command.key_input].clone()) };
+
+        let is_together = |other: &Inbox| inbox.is_routed() && other.is_routed() && other.slots == inbox.slots;
+        let first = self.system.commands.iter().position(|other| other.inbox.as_ref().is_some_and(is_together));
+        (first.map_or(*id, CommandId), input.0[inbox.inputs].clone())
+    }
+
+    fn observe(&mut self, rule: usize, scope: &Scope<'_>, body: &Expr) {
         let holds = |condition| scope.holds(condition).expect("a value");
-        self.found[rule].0 = self.found[rule].0 || holds(&premise(body, kind != RuleKind::Never));
-        self.found[rule].1 |= scope.holds(body).expect("a value") != (kind == RuleKind::Always);
+        let (is_exercised, is_decided) = &mut self.found[rule];
+
+        *is_exercised = *is_exercised || self.premises[rule].as_ref().is_some_and(holds);
+        *is_decided = *is_decided || holds(body) != (self.system.rules[rule].kind == RuleKind::Always);
     }
 
-    fn expand(&mut self, (rows, overdue): &Ticked) {
+    fn expand(&mut self, world: &Ticked) {
         let system = self.system;
+        let bound = &system.bounds[0];
         for (index, rule) in system.rules.iter().enumerate() {
             if let RuleBody::World(body) = &rule.body {
-                self.observe(index, &Scope::world(system, rows).at(NOW), body);
+                self.observe(index, &Scope::world(system, &world.rows).at(world.now), body);
             }
         }
+
         let mut moves = Vec::new();
         let mut enabled = BTreeSet::new();
-        let mut later = Some(overdue.clone());
-        for command in 0..self.commands.len() {
-            let skew = self.skew(command);
-            let steps: Vec<_> = (-skew..=skew).map(|ahead| self.step(rows, overdue, command, NOW + ahead)).collect();
-            enabled.extend(steps.iter().all(Option::is_some).then_some(command));
-            moves.extend(steps.into_iter().flatten().map(|to| (Some(command), to)));
-            if let Some(delay) = system.bounds[0].delay[self.commands[command].0.0]
-                && self.due(rows, command).is_some_and(|due| due <= NOW)
+        let mut later = Ticked { now: world.now + 1, ..world.clone() };
+        let mut may_tick = true;
+        for sent in self.commands_in(&world.rows) {
+            let skew = system.command(sent.0).actor.map_or(0, |actor| bound.skew[actor.0]);
+            let steps: Vec<_> = (-skew..=skew).map(|ahead| self.step(world, &sent, world.now + ahead)).collect();
+            if steps.iter().all(|step| matches!(step, Some((Move::Progress(_), _)))) {
+                enabled.insert(self.duty(&sent));
+            }
+            moves.extend(steps.into_iter().flatten());
+
+            if let Some(delay) = bound.delay[sent.0.0]
+                && self.waits(&world.rows, world.now, &sent)
             {
-                later = later.filter(|_| overdue[command] < delay + skew);
-                later.iter_mut().for_each(|later| later[command] += 1);
+                let limit = if system.command(sent.0).due.is_some() { delay + skew } else { delay };
+                let waited = later.waited.entry(sent).or_default();
+                may_tick &= *waited < limit;
+                *waited += 1;
             }
         }
-        moves.extend(later.map(|later| (None, self.number(rows, later, NOW + 1))));
+
+        if may_tick {
+            moves.push((Move::Tick, self.number(&later)));
+        }
+        if may_tick && Some(world.now) == self.long_before() {
+            moves.push((Move::Other, self.number(&with_instants(system, &later, |instant| instant - 1))));
+        }
         self.moves.push(moves);
         self.enabled.push(enabled);
     }
 
-    /// Executes a command. Returns the world after it, if it fires or changes a row.
-    fn step(&mut self, rows: &World, overdue: &[i64], command: usize, clock: i64) -> Option<usize> {
+    /// Executes a command. Returns the move and the world after it, if it fires or changes a row.
+    fn step(&mut self, world: &Ticked, sent: &Sent, clock: i64) -> Option<(Move, usize)> {
         let system = self.system;
-        let (id, input) = self.commands[command].clone();
-        let step = interpret::step_at(system, rows, id, &input, clock).expect("an answer");
-        let mut after = rows.clone();
-        interpret::apply(&mut after, &step);
-        let [old, new] = [rows, &after].map(|rows| rows.row(ROWS, &step.key));
-        self.cells.insert((id, old.map(|row| row.state), step.outcome));
-        for (index, rule) in system.rules.iter().enumerate().filter(|_| old.and(new).is_some()) {
-            if let RuleBody::Step(body) = &rule.body
-                && body.command == Some(id)
-            {
-                self.observe(index, &Scope::step(system, &after, ROWS, old, new).at(NOW), &body.condition);
-            }
+        let command = system.command(sent.0);
+        let step = interpret::step_at(system, &world.rows, sent.0, &sent.1, clock).expect("an answer");
+        if command.lacks_message(step.outcome) {
+            return None;
         }
-        let fires = system.command(id).due.is_some() && step.outcome != Due::NOT_DUE;
-        self.has_stuck_timer |=
-            fires && self.due(&after, command).is_some_and(|due| Some(due) <= self.due(rows, command));
-        let stays_due = |other| !(fires && other == command) && self.due(&after, other).is_some_and(|due| due <= NOW);
-        let overdue = (0..overdue.len()).map(|other| if stays_due(other) { overdue[other] } else { 0 }).collect();
-        (fires || after != *rows).then(|| self.number(&after, overdue, NOW))
+
+        let mut rows = world.rows.clone();
+        interpret::apply(&mut rows, &step);
+        self.cells.insert((sent.0, world.rows.row(step.entity, &step.key).map(|row| row.state), step.outcome));
+        self.observe_step(world, &rows, &sent.1, &step);
+
+        let timer_fires = command.due.is_some() && step.outcome != Due::NOT_DUE;
+        let is_not_later = self.due(&rows, sent).is_some_and(|due| Some(due) <= self.due(&world.rows, sent));
+        self.has_stuck_timer |= timer_fires && is_not_later;
+
+        let changes = rows != world.rows;
+        if !changes && !command.fires(step.outcome) {
+            return None;
+        }
+        let restarts = |other| command.fires(step.outcome) && interpret::restarts_delay(system, &rows, sent, other);
+        let goes_on = world.waited.iter().filter(|(other, _)| !restarts(other) && self.waits(&rows, world.now, other));
+        let waited = goes_on.map(|(other, ticks)| (other.clone(), *ticks)).collect();
+
+        let is_progress = (changes || timer_fires) && !interpret::is_repeat(command, &sent.1);
+        let kind = if is_progress { Move::Progress(self.duty(sent)) } else { Move::Other };
+        Some((kind, self.number(&Ticked { now: world.now, rows, waited })))
     }
 
-    /// Returns the verdict of a declared rule.
-    pub(super) fn verdict(&self, rule: usize) -> Verdict {
+    fn observe_step(&mut self, world: &Ticked, after: &World, input: &Input, step: &StepResult) {
+        let system = self.system;
+        for (index, rule) in system.rules.iter().enumerate() {
+            let RuleBody::Step(body) = &rule.body else { continue };
+            if body.command.is_some_and(|id| id != step.command) || body.outcome.is_some_and(|id| id != step.outcome) {
+                continue;
+            }
+
+            let others = step.others.iter().filter(|_| body.command.is_none()).map(|other| (other.entity, &other.key));
+            for (entity, key) in others.chain([(step.entity, &step.key)]).filter(|(entity, _)| *entity == body.entity) {
+                let (Some(old), Some(new)) = (world.rows.row(entity, key), after.row(entity, key)) else { continue };
+                let scope = Scope::step(system, after, entity, Some(old), Some(new));
+                self.observe(
+                    index,
+                    &scope.with_command(system.command(step.command), input).at(world.now),
+                    &body.condition,
+                );
+            }
+        }
+    }
+
+    /// Returns the verdict of a declared rule. `None` for `reach every ...`.
+    pub(super) fn verdict(&self, rule: usize) -> Option<Verdict> {
         let declared = &self.system.rules[rule];
         let (is_exercised, is_decided) = match &declared.body {
+            RuleBody::World(_) | RuleBody::Step(_) => self.found[rule],
             RuleBody::Run(body) => {
-                let rows = self.system.bounds[0].keys[0].iter().map(|key| self.runs(body, &key.into()));
-                rows.fold((false, false), |all, row| (all.0 || row.0, all.1 || row.1))
+                let entity = body.entity.expect("the rule is about each row");
+                let keys: BTreeSet<&Value> =
+                    self.worlds.iter().flat_map(|it| it.rows.rows(entity)).map(|row| &row.key).collect();
+                let results: Vec<_> = keys.into_iter().map(|key| self.runs(body, key)).collect();
+                (results.iter().any(|result| result.0), results.iter().any(|result| result.1))
             }
-            _ => self.found[rule],
+            RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState => return None,
         };
-        match (declared.kind == RuleKind::Reach, is_decided, is_exercised) {
+
+        let is_search = matches!(declared.kind, RuleKind::Reach | RuleKind::Hazard);
+        Some(match (is_search, is_decided, is_exercised) {
             (true, true, _) | (false, false, true) => Verdict::Holds,
             (true, false, _) | (false, true, _) => Verdict::Violated,
             (false, false, false) => Verdict::Vacuous,
-        }
+        })
     }
 
     /// Returns whether an obligation of a row starts, and whether it stays pending on a fair run with endless ticks.
     fn runs(&self, rule: &RunBody, key: &Value) -> (bool, bool) {
-        let is = |world: usize, condition, value| {
-            let rows = &self.worlds[world].0;
-            let scope =
-                rows.row(ROWS, key).map(|row| Scope::world(self.system, rows).at(NOW).with_bound_row(ROWS, row));
-            scope.is_some_and(|scope| scope.holds(condition) == Ok(value))
+        let entity = rule.entity.expect("the rule is about each row");
+        let is = |world: &Ticked, condition, value| {
+            let scope = |row| Scope::world(self.system, &world.rows).at(world.now).with_bound_row(entity, row);
+            world.rows.row(entity, key).is_some_and(|row| scope(row).holds(condition) == Ok(value))
         };
-        let mut staying: Vec<bool> = (0..self.worlds.len()).map(|world| is(world, &rule.goal, false)).collect();
         let premise = rule.premise.as_ref().expect("a premise");
-        let starts: Vec<usize> =
-            (0..staying.len()).filter(|world| staying[*world] && is(*world, premise, true)).collect();
+        let mut staying: Vec<bool> = self.worlds.iter().map(|world| is(world, &rule.goal, false)).collect();
+        let is_start = |world: &usize| staying[*world] && is(&self.worlds[*world], premise, true);
+        let starts: Vec<usize> = (0..staying.len()).filter(is_start).collect();
+
         let is_fair = |id| self.system.command(id).due.is_some() || rule.fair.iter().any(|fair| fair.command == id);
-        let fair = (0..self.commands.len()).filter(|command| is_fair(self.commands[*command].0));
-        let duties: Vec<Option<usize>> = fair.map(Some).chain([None]).collect();
-        let mut before = vec![Vec::new(); staying.len()];
-        self.moves.iter().enumerate().for_each(|(from, moves)| moves.iter().for_each(|it| before[it.1].push(from)));
+        let fair: BTreeSet<&Duty> = self.enabled.iter().flatten().filter(|(id, _)| is_fair(*id)).collect();
+        let duties: Vec<Move> = fair.into_iter().cloned().map(Move::Progress).chain([Move::Tick]).collect();
+
+        let mut before = vec![Vec::new(); self.worlds.len()];
+        for (from, moves) in self.moves.iter().enumerate() {
+            moves.iter().for_each(|(_, to)| before[*to].push(from));
+        }
+
         // The greatest set of worlds from which each duty can be done within the set.
         loop {
             let old = staying.clone();
             for duty in &duties {
-                let is_done = |world: &usize| {
-                    let is_waived = duty.is_some_and(|command| !self.enabled[*world].contains(&command));
-                    self.moves[*world].iter().any(|(by, to)| staying[*to] && (is_waived || by == duty))
-                };
-                let mut open: Vec<usize> = (0..staying.len()).filter(is_done).collect();
-                let mut reaching = vec![false; staying.len()];
-                while let Some(world) = open.pop() {
-                    if staying[world] && !std::mem::replace(&mut reaching[world], true) {
-                        open.extend(&before[world]);
-                    }
-                }
-                staying = reaching;
+                staying = self.able_to(duty, &staying, &before);
             }
             if staying == old {
                 return (!starts.is_empty(), starts.iter().any(|world| staying[*world]));
             }
         }
     }
+
+    /// Returns the worlds of a set from which a run within it does a duty, or comes where it is not enabled.
+    fn able_to(&self, duty: &Move, set: &[bool], before: &[Vec<usize>]) -> Vec<bool> {
+        let is_done = |world: &usize| {
+            // An open transaction only lets other commands wait.
+            let is_waived = matches!(duty, Move::Progress(duty) if !self.enabled[*world].contains(duty))
+                && !interpret::is_in_transaction(self.system, &self.worlds[*world].rows);
+            self.moves[*world].iter().any(|(by, to)| set[*to] && (is_waived || by == duty))
+        };
+
+        let mut open: Vec<usize> = (0..set.len()).filter(is_done).collect();
+        let mut able = vec![false; set.len()];
+        while let Some(world) = open.pop() {
+            if set[world] && !std::mem::replace(&mut able[world], true) {
+                open.extend(&before[world]);
+            }
+        }
+        able
+    }
+}
+
+fn millis(value: Option<&Value>) -> Option<i64> {
+    value.filter(|value| matches!(value, Value::Timestamp(_)))?.millis()
+}
+
+/// Returns a world in which the clock and all stored instants are replaced.
+fn with_instants(system: &System, world: &Ticked, replace: impl Fn(i64) -> i64) -> Ticked {
+    let replaced = |value: &Option<Value>| match millis(value.as_ref()) {
+        Some(instant) => Some(Value::instant(replace(instant).into())),
+        None => value.clone(),
+    };
+
+    let mut rows = World::empty(system);
+    for (entity, row) in world.rows.all_rows() {
+        rows.put(entity, Row { fields: row.fields.iter().map(replaced).collect(), ..row.clone() });
+    }
+    Ticked { now: replace(world.now), rows, waited: world.waited.clone() }
+}
+
+/// The constant instants in a declaration. Views do not matter to rules.
+fn dates(system: &System) -> BTreeSet<i64> {
+    let text = format!("{:?} {:?}", system.commands, system.rules);
+    let constants = text.split("Timestamp(\"").skip(1).filter_map(|rest| rest.split('"').next());
+    constants.filter_map(|text| Value::from(&Literal::Timestamp(text.to_owned())).millis()).collect()
 }

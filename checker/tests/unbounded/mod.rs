@@ -2,8 +2,6 @@
 
 mod command;
 mod compiled;
-mod draw;
-mod draw_accounts;
 mod inference;
 mod pairs;
 mod random;

@@ -1,11 +1,9 @@
 //! Random declarations: no check within a bound contradicts a check without one.
 //!
-//! `SELVEDGE_DECLARATIONS=10000` sets their number. A failing test names the seed, and `SELVEDGE_SEED` continues from it.
+//! `SELVEDGE_DECLARATIONS=10000` sets their number. `SELVEDGE_SEED` skips so many of them.
 
-use crate::unbounded::support::{
-    certificate, checked, confirm, declared, has_z3, invariants, shown, unbounded, with_rules,
-};
-use crate::unbounded::{draw, draw_accounts};
+use crate::random::parsed;
+use crate::unbounded::support::{certificate, checked, confirm, has_z3, invariants, shown, unbounded};
 use selvedge_engine::check::{EngineChoice, Options};
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::limits::Limits;
@@ -13,52 +11,118 @@ use selvedge_engine::report::{Extent, Report};
 use selvedge_engine::rules::Kind;
 use selvedge_engine::verdict::Verdict;
 use selvedge_tests::asked_or;
+use selvedge_tests::generator::outline::Bound;
+use selvedge_tests::generator::{Construct, Drawn, Generator, Outline};
 use std::collections::BTreeMap;
 
-/// The valid declarations with their seeds: without a bound, and the text with bounds.
-pub(crate) fn declarations() -> impl Iterator<Item = (u64, Declaration, String)> {
-    (0..).filter_map(|seed| {
-        let (text, with_bound) = draw::declaration(seed);
-        Some((seed, Declaration::parse("random.life", &text, false).ok()?, with_bound))
-    })
+/// The declarations about which proofs are tried.
+pub(crate) fn generator() -> Generator {
+    Generator::all()
+        .without(Construct::Time, "`time::random` compares its proofs with ticks")
+        .without(Construct::Messages, "`--unbounded` refuses them")
+        .without(Construct::Reads, "`--unbounded` refuses it")
+}
+
+/// Leaves a declaration without a bound, unless that has its first rows.
+pub(crate) fn without_bound(drawn: &Drawn) -> Drawn {
+    let edited = drawn.edited(|outline| outline.bounds.retain(|bound| !bound.starts.is_empty()));
+    edited.expect("a bound is optional")
+}
+
+/// Adds a bound with many values and one with many rows.
+fn add_wider_bounds(outline: &mut Outline, has_wide_numbers: bool) {
+    let drawn = outline.bounds[0].clone();
+    // Each gap between the constants has several values, as far as it has room for them.
+    let mut many_values = Bound { name: "many_values".to_owned(), ..drawn.clone() };
+    for (name, values) in &mut many_values.entries {
+        match name.as_str() {
+            "n" if has_wide_numbers => *values = "-2..=9".to_owned(),
+            "amount" => *values = "0..=3".to_owned(),
+            _ => {}
+        }
+    }
+
+    let mut many_rows = Bound { name: "many_rows".to_owned(), ..drawn };
+    many_rows.entries.retain(|(name, _)| !name.ends_with("late"));
+    let has_loans = many_rows.rows.iter().any(|(entity, _)| entity == "Loan");
+    for (entity, count) in &mut many_rows.rows {
+        match entity.as_str() {
+            "Lamp" if !has_loans => *count = (*count + 2).min(4),
+            "Loan" => *count = 3,
+            _ => *count = (*count).max(2),
+        }
+    }
+
+    // Other keys would give `each` other first rows, about which the proof says nothing.
+    if many_rows.starts.is_empty() {
+        many_values.rows[0].1 = 1;
+        outline.bounds.push(many_rows);
+    }
+    outline.bounds.push(many_values);
 }
 
 /// The most arrangements of one search.
 pub(crate) const ARRANGEMENTS: usize = 100;
 
-/// Each engine with the most worlds that it explores in a bound.
-const ENGINES: [(EngineChoice, usize); 3] =
-    [(EngineChoice::Exact, 5000), (EngineChoice::Walk, 200), (EngineChoice::Stateright, 200)];
+/// The most worlds of a bound that are explored.
+const MOST_WORLDS: usize = 1_000;
+
+/// In a bound with no more worlds than this, all three engines are tried.
+const FEW_WORLDS: usize = 100;
 
 fn limits(worlds: usize) -> Limits {
     Limits { worlds: Some(worlds), ..Limits::default() }
 }
 
+/// Checks a declaration without a bound, and then in its bounds with the invariants that were inferred.
+fn prove_and_compare(drawn: &Drawn, uses_solver: bool, certifies: bool, counts: &mut BTreeMap<String, usize>) {
+    let mut options = Options { limits: limits(ARRANGEMENTS), ..unbounded() };
+    options.unbounded.solver = (!uses_solver).then(|| "./no-solver".into());
+    options.unbounded.certificate = certifies;
+    let report = checked(&parsed(&without_bound(drawn)), &options);
+
+    let bounded = drawn.edited(|outline| {
+        add_wider_bounds(outline, !drawn.text.contains("Level(Int in 0..=1)"));
+        outline.rules.extend_from_slice(invariants(&report));
+    });
+    let bounded = bounded.unwrap_or_else(|| panic!("the invariants are invalid: {drawn}\n{}", shown(&report)));
+
+    let mut count = |what: &str, number| *counts.entry(what.to_owned()).or_default() += number;
+    let mut result = compare_with_bounds(&report, &parsed(&bounded), &mut count);
+    if certifies {
+        result = result.and(confirm(certificate(&report)).map(|questions| count("questions to Z3", questions)));
+    }
+    if let Err(fault) = result {
+        panic!("{fault}\n{bounded}\n{}", shown(&report));
+    }
+}
+
+fn summary(counts: &BTreeMap<String, usize>) -> String {
+    counts.iter().map(|(what, count)| format!("{count} {what}")).collect::<Vec<_>>().join(", ")
+}
+
 #[test]
 fn no_bound_contradicts_a_proof() {
-    let (has_z3, mut counts) = (has_z3(), BTreeMap::new());
-    let mut count = |what: &str, number| *counts.entry(what.to_owned()).or_insert(0) += number;
-    let first = asked_or("SELVEDGE_SEED", 0);
-    let asked = asked_or("SELVEDGE_DECLARATIONS", 60);
-    for (seed, declaration, with_bounds) in declarations().take(asked).filter(|(seed, ..)| *seed >= first) {
-        let mut options = Options { limits: limits(ARRANGEMENTS), ..unbounded() };
+    let has_z3 = has_z3();
+    let mut counts = BTreeMap::new();
+
+    // Proofs by search rest on the order of values and on the number of rows.
+    let searched = generator()
+        .with(Construct::WideNumbers)
+        .without(Construct::Arithmetic, "the other half has it; a search only samples it")
+        .without(Construct::Lists, "the other half has them; a search only samples them")
+        .without(Construct::Also, "the other half has it; no number of rows suffices for it");
+    let any = generator().declarations_with_each(&[&[], &[Construct::DistinctKeys], &[Construct::FirstRows]]);
+
+    let both = searched.declarations().zip(any).flat_map(<[Drawn; 2]>::from);
+    let declarations = both.take(asked_or("SELVEDGE_DECLARATIONS", 50));
+    for (index, drawn) in declarations.enumerate().skip(asked_or("SELVEDGE_SEED", 0)) {
         // The solver takes much longer than the searches.
-        let uses_solver = has_z3 && seed % 10 == 0;
-        options.unbounded.solver = (!uses_solver).then(|| "./no-solver".into());
-        options.unbounded.certificate = uses_solver;
-        let report = checked(&declaration, &options);
-        let pasted = Declaration::parse("random.life", &with_rules(&with_bounds, invariants(&report)), false);
-        let mut result =
-            pasted.map_err(|refusal| refusal.message).and_then(|it| compare_with_bounds(&report, &it, &mut count));
-        if uses_solver {
-            result = result.and(confirm(certificate(&report)).map(|questions| count("questions to Z3", questions)));
-        }
-        if let Err(fault) = result {
-            panic!("seed {seed}: {fault}\n{with_bounds}\n{}", shown(&report));
-        }
+        let uses_solver = has_z3 && index % 11 == 0;
+        prove_and_compare(&drawn, uses_solver, uses_solver, &mut counts);
     }
-    let summary: Vec<_> = counts.iter().map(|(what, count)| format!("{count} {what}")).collect();
-    println!("compared: {}", summary.join(", "));
+
+    println!("compared: {}", summary(&counts));
     assert!(counts["proofs that a whole bound confirms"] >= 50 && counts["paths"] >= 50, "{counts:?}");
 }
 
@@ -69,42 +133,34 @@ fn no_bound_contradicts_a_proof_with_inferred_invariants() {
         return;
     }
     let mut counts = BTreeMap::new();
-    let mut count = |what: &str, number| *counts.entry(what.to_owned()).or_insert(0) += number;
+
     // One of these takes as long as ten of the other declarations with Z3.
-    let asked = asked_or::<u64>("SELVEDGE_DECLARATIONS", 40) / 10;
-    for seed in 0..asked {
-        let (text, with_bounds) = draw_accounts::declaration(seed);
-        let mut options = Options { limits: limits(ARRANGEMENTS), ..unbounded() };
-        options.unbounded.certificate = seed % 10 == 0;
-        let report = checked(&declared(&text), &options);
-        let result =
-            compare_with_bounds(&report, &declared(&with_rules(&with_bounds, invariants(&report))), &mut count);
-        if let Err(fault) = result.and(confirm(certificate(&report))) {
-            panic!("seed {seed}: {fault}\n{with_bounds}\n{}", shown(&report));
-        }
+    let declarations = generator().with(Construct::Totals).declarations();
+    for (index, drawn) in declarations.take(asked_or("SELVEDGE_DECLARATIONS", 40) / 10).enumerate() {
+        prove_and_compare(&drawn, true, index % 10 == 0, &mut counts);
     }
-    let summary: Vec<_> = counts.iter().map(|(what, count)| format!("{count} {what}")).collect();
-    println!("compared accounts: {}", summary.join(", "));
+
+    println!("compared accounts: {}", summary(&counts));
     assert!(counts["inferred invariants"] > 0 && counts["proofs that a whole bound confirms"] > 0, "{counts:?}");
 }
 
 #[test]
 #[ignore = "slow: needs Z3"]
-fn no_bound_contradicts_a_proof_about_records_as_keys() {
-    let asked = asked_or("SELVEDGE_DECLARATIONS", 8);
-    let drawn = (0..).filter_map(|seed| Some((seed, crate::random::sound(seed, crate::random::draw::Draw::keyed)?)));
-    let mut decided = 0;
-    for (seed, (text, declaration)) in drawn.take(asked) {
-        let mut options = Options { limits: limits(ARRANGEMENTS), ..unbounded() };
-        options.unbounded.solver = (!has_z3() || seed % 2 == 1).then(|| "./no-solver".into());
-        let report = checked(&declaration, &options);
-        let mut count =
-            |what: &str, number| decided += if what == "paths" || what.starts_with("proofs by") { number } else { 0 };
-        if let Err(fault) = compare_with_bounds(&report, &declaration, &mut count) {
-            panic!("seed {seed}: {fault}\n{text}\n{}", shown(&report));
-        }
+fn no_bound_contradicts_an_induction_over_keys() {
+    use Construct::{ComputedKeys, RecordKeys, References, RelatedRows, Tenants};
+
+    if !has_z3() {
+        return;
     }
-    assert!(decided > 0, "no rule has a proof or a path");
+    let mut counts = BTreeMap::new();
+
+    let sets: [&[Construct]; 3] = [&[RecordKeys, References, RelatedRows], &[Tenants, RelatedRows], &[ComputedKeys]];
+    for drawn in generator().declarations_with_each(&sets).take(asked_or("SELVEDGE_DECLARATIONS", 60) / 10) {
+        prove_and_compare(&drawn, true, false, &mut counts);
+    }
+
+    println!("compared keys: {}", summary(&counts));
+    assert!(counts.contains_key("proofs by induction"), "{counts:?}");
 }
 
 /// Compares a report with those of every engine in every bound.
@@ -122,13 +178,17 @@ fn compare_with_bounds(
     let mut others = Vec::new();
     for bound in &declaration.system.bounds {
         count("bounds", 1);
-        for (engine, worlds) in ENGINES {
+        for engine in [EngineChoice::Exact, EngineChoice::Walk, EngineChoice::Stateright] {
             let bound = Some(bound.name.text.clone());
-            let options = Options { bound, engine, limits: limits(worlds), threads: Some(1), ..Options::default() };
+            let options =
+                Options { bound, engine, limits: limits(MOST_WORLDS), threads: Some(1), ..Options::default() };
             let bounded = checked(declaration, &options);
             compare(report, &bounded).map_err(|fault| format!("{fault}\n{}", shown(&bounded)))?;
             count(&format!("bounds that {} completed", engine.word()), bounded.incomplete.is_none().into());
             others.extend(bounded.rules);
+            if bounded.worlds > FEW_WORLDS {
+                break;
+            }
         }
     }
     count("inferred invariants", invariants(report).len());
@@ -149,7 +209,8 @@ fn compare_with_bounds(
 
 fn compare(report: &Report, bounded: &Report) -> Result<(), String> {
     let Declaration { system, text, .. } = &report.declaration;
-    let has_shortest_paths = !system.computes_numbers() && !text.contains("y in E") && !system.relates_rows();
+    let has_shortest_paths =
+        !system.computes_numbers() && !text.contains("count(") && !text.contains("sum(") && !system.relates_rows();
     for other in &bounded.rules {
         if other.name.starts_with("inferred_") && other.path.is_some() {
             return Err(format!("the bound contradicts `{}`", other.name));

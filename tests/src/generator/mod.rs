@@ -29,7 +29,7 @@ use draft::Draft;
 use fastrand::Rng;
 use selvedge_spec::diagnostics::Diagnostic;
 use selvedge_spec::ir::System;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::fmt;
 
 /// A generator that fails for so many seeds in a row cannot write what its test asks for.
@@ -39,7 +39,8 @@ const MOST_FAILURES: usize = 1_000;
 #[derive(Clone, Debug, Default)]
 pub struct Generator {
     required: BTreeSet<Construct>,
-    left_out: BTreeMap<Construct, &'static str>,
+    /// Constructs that must not occur together, with the reason. Most sets have one.
+    left_out: Vec<(BTreeSet<Construct>, &'static str)>,
     time_unit: TimeUnit,
 }
 
@@ -60,7 +61,14 @@ impl Generator {
     /// No declaration has this construct, nor one that [needs](Construct::needs) it.
     #[must_use]
     pub fn without(mut self, construct: Construct, reason: &'static str) -> Self {
-        self.left_out.insert(construct, reason);
+        self.left_out.push(([construct].into(), reason));
+        self
+    }
+
+    /// No declaration has both of these constructs.
+    #[must_use]
+    pub fn without_both(mut self, one: Construct, other: Construct, reason: &'static str) -> Self {
+        self.left_out.push(([one, other].into(), reason));
         self
     }
 
@@ -90,14 +98,25 @@ impl Generator {
         })
     }
 
+    /// Valid declarations that have each of these sets of constructs in turn.
+    pub fn declarations_with_each(&self, sets: &[&[Construct]]) -> impl Iterator<Item = Drawn> + use<> {
+        let with = |set: &&[Construct]| set.iter().copied().fold(self.clone(), Self::with).declarations();
+        let mut sources: Vec<_> = sets.iter().map(with).collect();
+
+        (0..sources.len()).cycle().map_while(move |index| sources[index].next())
+    }
+
     /// The declaration of a seed. `None` if it is invalid, or not of the kind that is asked for.
     #[must_use]
     pub fn draw(&self, seed: u64) -> Option<Drawn> {
         let drawn = Drawn::of(seed, self.outline(seed)).ok()?;
 
         let has_required = self.required.is_subset(&drawn.constructs);
-        let has_left_out = self.left_out.keys().any(|construct| drawn.has(*construct));
-        (has_required && !has_left_out).then_some(drawn)
+        (has_required && self.allows(&drawn.constructs)).then_some(drawn)
+    }
+
+    fn allows(&self, constructs: &BTreeSet<Construct>) -> bool {
+        !self.left_out.iter().any(|(together, _)| together.is_subset(constructs))
     }
 
     /// What a seed gives, before it is checked.
@@ -111,19 +130,23 @@ impl Generator {
         draft.finish()
     }
 
-    /// Chooses the constructs of one declaration. All at once would have too many worlds, so it takes any two, and a
-    /// few more.
+    /// Chooses the constructs of one declaration. All at once would have too many worlds, so it takes any two and a
+    /// few more, or the required ones and fewer more.
     fn choose(&self, random: &mut Rng) -> BTreeSet<Construct> {
-        let is_allowed =
-            |construct: &Construct| construct.with_needs().iter().all(|it| !self.left_out.contains_key(it));
-        let allowed: Vec<Construct> = Construct::ALL.iter().copied().filter(is_allowed).collect();
+        let allowed: Vec<Construct> =
+            Construct::ALL.iter().copied().filter(|it| self.allows(&it.with_needs())).collect();
 
-        let pair = random.choose_multiple(allowed.iter().copied(), 2);
-        let mut chosen: BTreeSet<_> = self.required.iter().chain(&pair).flat_map(|it| it.with_needs()).collect();
+        let is_free = self.required.is_empty();
+        let first = random.choose_multiple(allowed.iter().copied(), if is_free { 2 } else { 1 });
+        let mut chosen: BTreeSet<_> = self.required.iter().chain(&first).flat_map(|it| it.with_needs()).collect();
 
         for construct in allowed {
             let needs = construct.needs();
-            let one_in = if needs.is_empty() { 10 } else { 4 };
+            let one_in = match (needs.is_empty(), is_free) {
+                (true, true) => 10,
+                (true, false) => 20,
+                (false, _) => 4,
+            };
             if needs.iter().all(|need| chosen.contains(need)) && random.u8(..one_in) == 0 {
                 chosen.insert(construct);
             }

@@ -46,9 +46,10 @@ pub(super) fn add(draft: &mut Draft) {
 }
 
 fn create_under_computed_key(draft: &mut Draft) {
-    // The remainder keeps the key within the range of `Int`.
+    // The remainder keeps the key within its range.
     let key =
         draft.one_of(&["<number:input.id> % 4 + 1", "4 - <number:input.id> % 4", "<number:input.id> % 4 * 2", "2"]);
+    let key = format!("<as_room>({key})");
 
     let (command, outcome) = draft.one_of(&[("Make", "made"), ("Go", "lit"), ("Go", "lit"), ("Go", "quenched")]);
     let creation = format!("also Room[{key}] {{ create, set {{ <new_room> }} }}«Room[{key}] is none»");
@@ -59,7 +60,7 @@ fn create_under_computed_key(draft: &mut Draft) {
     }
     draft.grammar.add("claim", &["all r in Room: r.id <op> 2", "count(r in Room) <op> 2"]);
     if keys::are_numbers(draft) {
-        draft.grammar.add("claim", &["all x in Lamp: x in S1 implies Room[x.id + 1] is <presence>"]);
+        draft.grammar.add("claim", &["all x in Lamp: x in S1 implies Room[<as_room>(x.id + 1)] is <presence>"]);
     }
 }
 

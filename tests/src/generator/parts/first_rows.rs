@@ -12,6 +12,9 @@ pub(super) fn add(draft: &mut Draft) {
         let mut rows = vec![first_row(draft, "Lamp")];
         if draft.has_entity("Room") && draft.one_in(2) {
             rows.push(first_row(draft, "Room"));
+            if draft.one_in(3) {
+                draft.command_mut("Build").outcomes.retain(|outcome| outcome.name != "built");
+            }
         }
         draft.bound.starts.push(rows);
     }

@@ -10,7 +10,7 @@ pub(super) fn add(draft: &mut Draft) {
     draft.input("other", "ref Lamp", "");
 
     if draft.has(Construct::RecordKeys) {
-        if !draft.has(Construct::Tenants) && draft.has(Construct::RelatedRows) && draft.one_in(3) {
+        if !draft.has(Construct::Tenants) && draft.one_in(4) {
             add_links(draft);
         } else {
             use_records(draft);
@@ -90,10 +90,16 @@ fn add_links(draft: &mut Draft) {
     let rows = if is_optional { 3 } else { draft.one_of(&[2, 4]) };
     draft.set_rows("Link", rows);
 
-    let linked = "linked when absent && Lamp[input.id.one] in <states> && count(w in Link) < 2 => create";
+    let linked = if draft.has(Construct::RelatedRows) {
+        "linked when absent && Lamp[input.id.one] in <states> && count(w in Link) < 2 => create"
+    } else {
+        "linked when absent => create"
+    };
+    draft.grammar.add("claim", &["count(w in Link) == 2 && <links>", "count(w in Link) == 1 && <links>"]);
+    draft.grammar.add("world", &["<links>"]);
     draft.command("Join", "Link", Sender::Client, &[linked, "kept when absent || present => keep"]);
     draft.grammar.add(
-        "world",
+        "links",
         &[
             "(some w in Link: w.id.one <is> w.id.two)",
             "(all w in Link: all v in Link: w.id.one <is> v.id.one)",
@@ -120,9 +126,8 @@ fn tell_keys_apart(draft: &mut Draft) {
                 "(Lamp[input.id <plus_one>] is <presence>)",
             ],
         );
-        draft.input("other", "ref Lamp", "{<constant_key>}");
         if draft.one_in(2) {
-            draft.input("other", "ref Lamp", "");
+            draft.input("other", "ref Lamp", "{<constant_key>}");
         }
     }
 }

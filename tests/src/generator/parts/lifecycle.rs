@@ -8,7 +8,8 @@ pub(super) fn add(draft: &mut Draft) {
     add_symbols(draft);
     draft.define("Refused", "error Refused {}");
 
-    let guard = if draft.one_in(3) { " && <guard>" } else { "" };
+    // A guard that the empty world fails would leave nothing to search.
+    let guard = if draft.one_in(3) { " && (<test> || input.n <is> <bit>)" } else { "" };
     let made = format!("made when absent{guard} => create; changes");
     draft.command("Make", "Lamp", Sender::Client, &[&made, "kept when absent || present => <idle>"]);
 

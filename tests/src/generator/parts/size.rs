@@ -19,7 +19,7 @@ pub(super) fn choose(draft: &mut Draft) {
         contents *= 4;
     }
     if draft.has(Construct::Time) {
-        contents *= 2;
+        contents *= 4;
     }
     let room = WORLDS / 4_usize.pow((draft.outline.entities.len() - 1).try_into().expect("there are few"));
 
