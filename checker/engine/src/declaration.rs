@@ -153,6 +153,29 @@ impl Declaration {
         Err(CommandError::usage(format!("{}:{line}: `{name}` {what}, which {tool} cannot follow", self.path)))
     }
 
+    /// The same text with a system that is derived from its own.
+    pub(crate) fn with_system(&self, system: System) -> Self {
+        Self { system: Arc::new(system), ..self.clone() }
+    }
+
+    /// The same declaration with the bound in a text, if it has no other and the text is valid.
+    pub(crate) fn with_bound(&self, bound: &str) -> Option<Self> {
+        let mut rest = self.text_from(self.system.name.at);
+        while !rest.starts_with('{') {
+            rest = rest.get(token_length(rest).max(1)..)?;
+        }
+        let inside = self.text.len() - rest.len() + 1;
+        let text = format!("{} {bound} {}", &self.text[..inside], &self.text[inside..]);
+        let extended = Self::parse(&self.path, &text, false).ok()?;
+
+        // Reports quote the text that the user has, so only the bound is taken from the other.
+        let mut system = self.system.as_declared().clone();
+        system.bounds.clone_from(&extended.system.as_declared().bounds);
+        system.bounds.iter_mut().for_each(|bound| bound.name.at = system.name.at);
+        system.clock_start = extended.system.clock_start;
+        Some(self.with_system(system.with_messages()))
+    }
+
     /// The service alone, without outside items.
     #[must_use]
     pub fn service(&self) -> Self {
@@ -167,12 +190,16 @@ impl Declaration {
         (line, text.trim())
     }
 
-    /// Returns the text from a span to the end of its statement, on one line and without comments.
-    pub(crate) fn statement(&self, at: At) -> String {
+    fn text_from(&self, at: At) -> &str {
         let (line, column) = self.positions.get(at.0 as usize).copied().unwrap_or((1, 0));
         let start: usize = self.text.split_inclusive('\n').take(line.saturating_sub(1)).map(str::len).sum();
         let rest = &self.text[start..];
-        let mut rest = &rest[rest.char_indices().nth(column).map_or(rest.len(), |(index, _)| index)..];
+        &rest[rest.char_indices().nth(column).map_or(rest.len(), |(index, _)| index)..]
+    }
+
+    /// Returns the text from a span to the end of its statement, on one line and without comments.
+    pub(crate) fn statement(&self, at: At) -> String {
+        let mut rest = self.text_from(at);
         let mut statement = String::new();
         let mut depth = 0_usize;
         while !rest.is_empty() {

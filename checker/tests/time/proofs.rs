@@ -65,7 +65,7 @@ fn a_rule_with_time_is_proved_with_an_inferred_invariant_and_a_certificate() {
     if has_z3() {
         let report = checked(&parsed(BADGES), &unbounded());
         assert!(report.verdict == Verdict::Holds && is_proved(&report, "early"), "{}", shown(&report));
-        assert!(shown(&report).contains("1 of 1 declared safety rules and 0 of"), "{}", shown(&report));
+        assert!(shown(&report).contains("1 of 1 declared safety rules are proved"), "{}", shown(&report));
         assert!(certificate(&report).contains("waiting breaks early"));
         confirm(certificate(&report)).expect("Z3 confirms it");
         assert!(!invariants(&report).is_empty());
@@ -90,5 +90,6 @@ fn zones_find_the_paths_of_a_check_beyond_the_bound() {
     let report = checked(&parsed(&edited(&example("skew"), "LOCKED = 10s", "LOCKED = 2s")), &unbounded());
     assert!(report.verdict == Verdict::Violated && rule(&report, "twice").path.is_some(), "{}", shown(&report));
     let in_flight = edited(BADGES, "Badge: 1;", "Badge: 1; Badge.late: 1;");
+    let in_flight = edited(&in_flight, "b in Void && now + 1s < b.issued + 8h", "b in Valid && now > b.ends + 2min");
     assert_ne!(checked(&parsed(&in_flight), &unbounded()).verdict, Verdict::Holds);
 }

@@ -5,5 +5,6 @@ mod compiled;
 mod inference;
 mod pairs;
 mod random;
+mod services;
 pub(crate) mod support;
 mod systems;

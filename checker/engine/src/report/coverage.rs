@@ -4,7 +4,7 @@ use crate::report::Coverage;
 use crate::report::permanent_rows::PermanentRows;
 use crate::rules::Builtin;
 use crate::state_graph::Cell;
-use selvedge_spec::ir::{Command, CommandId, Effect, Entity, Inbox, MoveId, OutcomeId, StateId, System};
+use selvedge_spec::ir::{Command, CommandId, Effect, Entity, EventId, MoveId, OutcomeId, StateId, System};
 use std::collections::BTreeSet;
 
 /// The declared items that were reached, and those that were not.
@@ -26,7 +26,6 @@ pub(super) fn coverage_within(
     moves: &BTreeSet<(usize, MoveId)>,
     states: &BTreeSet<(usize, StateId)>,
 ) -> Coverage {
-    let is_routed = |id| system.command(id).inbox.as_ref().is_some_and(Inbox::is_routed);
     let system = system.as_declared();
     let answered: BTreeSet<_> = cells.iter().map(|(command, _, outcome)| (*command, *outcome)).collect();
     let mut coverage = Coverage::default();
@@ -36,14 +35,7 @@ pub(super) fn coverage_within(
         // Such a command need not ever meet its row in each state, or find it absent.
         let has_sender = command.from.is_some() || !command.reads.is_empty();
         let relates = has_sender || guards.any(|guard| guard.relates_rows() || guard.reads_elements());
-        let is_unreachable = |outcome| {
-            (has_sender
-                && !command.answers.states.iter().any(|answers| answers.contains(&outcome))
-                && !command.outcome(outcome).changes_rows())
-                || (is_routed(id) && is_precaution(command, outcome))
-                || system.is_exempt(Builtin::EveryOutcomeReached.name(), id, outcome)
-                || !can_answer(entity, command, outcome)
-        };
+        let is_unreachable = |outcome| is_exempt_from_coverage(system, id, outcome);
         for outcome in command.outcome_ids() {
             if !answered.contains(&(id, outcome)) && permanent.rule_out(index, command, command.outcome(outcome)) {
                 continue;
@@ -92,6 +84,21 @@ pub(super) fn coverage_within(
 /// nothing, or the last, which has to answer whatever is left. The outbox sends the service neither.
 fn is_precaution(command: &Command, outcome: OutcomeId) -> bool {
     !command.outcome(outcome).changes_rows() || outcome.0 + 1 == command.outcomes.len()
+}
+
+/// Returns true if no path has to reach an outcome.
+pub(crate) fn is_exempt_from_coverage(system: &System, id: CommandId, outcome: OutcomeId) -> bool {
+    let command = system.command(id);
+    let has_sender = command.from.is_some() || !command.reads.is_empty();
+    let needs_absent_row = !command.answers.states.iter().any(|answers| answers.contains(&outcome));
+    let is_own_event = |event: EventId| system.boundary.is_none_or(|own| event.0 < own.events);
+    let is_routed =
+        !system.is_outside(command.entity) && command.from.iter().filter_map(|from| from.event).any(is_own_event);
+
+    (has_sender && needs_absent_row && !command.outcome(outcome).changes_rows())
+        || (is_routed && is_precaution(command, outcome))
+        || system.is_exempt(Builtin::EveryOutcomeReached.name(), id, outcome)
+        || !can_answer(system.entity(command.entity), command, outcome)
 }
 
 /// Returns false for a state that no row can reach. A valid declaration has `#[allow(unreachable_state)]` on it, which

@@ -27,6 +27,7 @@ mod time;
 pub(crate) use build::CheckRun;
 pub use cells::{CellReport, CellStatus};
 pub use coverage::coverage;
+pub(crate) use coverage::is_exempt_from_coverage;
 pub use first_row::{FirstRowReport, first_rows_text};
 pub use format::Format;
 pub use github::github;

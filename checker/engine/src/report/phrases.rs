@@ -121,9 +121,12 @@ impl Report {
         }
     }
 
-    /// `227 worlds`, or `154 arrangements` in a check without a bound.
+    /// `227 worlds`, or `154 arrangements` in a check that searches those.
     pub(super) fn worlds_text(&self) -> String {
-        self.qualified(plural(self.worlds, if self.unbounded.is_some() { "arrangement" } else { "world" }))
+        let system = &self.declaration.system;
+        let has_arrangements =
+            self.unbounded.is_some() && !system.uses_time() && system.command_with_sender().is_none();
+        self.qualified(plural(self.worlds, if has_arrangements { "arrangement" } else { "world" }))
     }
 
     /// `bound small` or `unbounded`. `style` formats the bound's name.

@@ -32,10 +32,10 @@ pub(super) fn fixed_entity(system: &System, rule: Option<&Rule>) -> Option<Entit
 
 /// The entities that expressions read by key or through a quantifier.
 #[derive(Default)]
-struct EntityReads(BTreeSet<EntityId>);
+pub(super) struct EntityReads(pub(super) BTreeSet<EntityId>);
 
 impl EntityReads {
-    fn outcome(&mut self, outcome: &Outcome) {
+    pub(super) fn outcome(&mut self, outcome: &Outcome) {
         outcome.guard.iter().for_each(|guard| self.expr(guard));
         outcome.sources().for_each(|value| self.value(value));
         for also in &outcome.also {
@@ -54,7 +54,7 @@ impl EntityReads {
         }
     }
 
-    fn expr(&mut self, expr: &Expr) {
+    pub(super) fn expr(&mut self, expr: &Expr) {
         expr.visit(&mut |part| match part {
             Expr::Quantified { entity, .. } => _ = self.0.insert(*entity),
             Expr::Count(rows) => _ = self.0.insert(rows.entity),

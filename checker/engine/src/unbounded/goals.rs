@@ -2,6 +2,7 @@
 
 use super::UnboundedCheck;
 use super::plan::searched_condition;
+use crate::report::is_exempt_from_coverage;
 use crate::rules::{Builtin, Kind, RuleId};
 use crate::state_graph::Cell;
 use selvedge_spec::ir::{CommandId, Effect, EntityId, MoveId, OutcomeId};
@@ -32,19 +33,26 @@ impl UnboundedCheck<'_> {
         self.accepts_path(rule) && !self.evidence[rule.0].is_proof()
     }
 
-    /// Lists what the coverage lacks. A bound has the user's own values for that, so nothing is lacking then.
+    /// Returns true if examples are left to the bound, which has the user's own values. With time or messages, a search
+    /// within it can take far longer than the runs and the solver.
+    fn leaves_examples_to_bound(&self) -> bool {
+        self.bound.is_some() && self.has_searches
+    }
+
+    /// Lists what the coverage lacks.
     pub(super) fn coverage_goals(&self) -> Vec<PathGoal> {
-        let system = self.places.system;
+        let system = self.system();
         let mut goals = Vec::new();
-        if self.bound.is_some() || !self.needs_path(Builtin::EveryOutcomeReached.into()) {
+        if self.leaves_examples_to_bound() || !self.needs_path(Builtin::EveryOutcomeReached.into()) {
             return goals;
         }
         for (index, command) in system.commands.iter().enumerate() {
             let id = CommandId(index);
             let entity = system.entity(command.entity);
-            let is_due = |outcome| !system.is_exempt(Builtin::EveryOutcomeReached.name(), id, outcome);
+            let is_due = |outcome| !is_exempt_from_coverage(system, id, outcome);
             let mut guards = command.outcomes.iter().filter_map(|outcome| outcome.guard.as_ref());
-            if guards.any(|guard| guard.relates_rows() || guard.reads_elements()) {
+            let has_sender = command.from.is_some() || !command.reads.is_empty();
+            if has_sender || guards.any(|guard| guard.relates_rows() || guard.reads_elements()) {
                 let missed = command.outcome_ids().filter(|it| is_due(*it) && !self.is_reached((id, *it)));
                 goals.extend(missed.map(|outcome| PathGoal::Outcome(id, outcome)));
             } else {
@@ -70,18 +78,17 @@ impl UnboundedCheck<'_> {
     /// examples for `reach` and `hazard`, and for the premises of rules that induction proved.
     pub(super) fn rule_goals(&self) -> Vec<PathGoal> {
         let mut goals = Vec::new();
-        // With time, only zones find paths.
-        for (index, rule) in self.places.system.rules.iter().enumerate().filter(|_| !self.uses_time) {
+        for (index, rule) in self.system().rules.iter().enumerate() {
             let id = RuleId::declared(index);
             let is_example = Kind::from(rule.kind).is_search();
             if searched_condition(rule).is_none() {
                 continue;
             }
-            if self.needs_path(id) && (!is_example || self.bound.is_none()) {
+            if self.needs_path(id) && (!is_example || !self.leaves_examples_to_bound()) {
                 goals.push(PathGoal::Decision(index));
             } else if self.evidence[id.0].is_inductive
                 && self.found.rulings[id.0].exercised == 0
-                && self.bound.is_none()
+                && !self.leaves_examples_to_bound()
             {
                 goals.push(PathGoal::Premise(index));
             }

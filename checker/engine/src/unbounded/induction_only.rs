@@ -5,7 +5,7 @@ use crate::declaration::{CommandError, Declaration};
 use crate::options::Options;
 use crate::rules::RuleId;
 use crate::subject::{Interpreted, Opaque};
-use selvedge_spec::ir::{Expr, Name, Rule, RuleBody, RuleKind, SpanId};
+use selvedge_spec::ir::{Expr, Name, Rule, RuleBody, RuleKind, SpanId, System};
 use std::sync::Arc;
 
 /// The result of an induction for one rule.
@@ -23,7 +23,7 @@ pub enum Induction {
 }
 
 /// Tries to prove each declared rule by induction, from the first worlds of the bound that the options name. It infers
-/// the invariants that the rules need.
+/// the invariants that the rules need. A command with `from` or `reads` can come with any inputs.
 ///
 /// # Errors
 /// If the solver is missing or fails, or a limit ends the work. Nothing is proved then.
@@ -109,7 +109,16 @@ fn with_interpreter<T>(
 ) -> Result<T, CommandError> {
     let interpreter =
         |system: &Arc<_>, commands: &[_]| Ok(Opaque::new(Interpreted::new(Arc::clone(system), commands.into())));
-    with_check(declaration, options, &interpreter, |mut check| {
+
+    let is_lowered = declaration.system.commands.iter().any(|command| command.inbox.is_some());
+    let written = if is_lowered { declaration.system.as_declared() } else { &declaration.system };
+    let mut system = System { declared: None, ..written.clone() };
+    for command in &mut system.commands {
+        command.from = None;
+        command.reads.clear();
+    }
+
+    with_check(&declaration.with_system(system), options, &interpreter, |mut check| {
         check.has_report = false;
         work(check)
     })

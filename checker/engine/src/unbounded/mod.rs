@@ -2,6 +2,7 @@
 //!
 //! A declaration that only compares and copies values cannot tell two worlds apart whose values are in the same order
 //! (data independence). Such worlds have one *arrangement*, or order type, and there are finitely many arrangements.
+//! Arrangements know no clock and no messages. With these, only induction proves, and only runs and the solver find paths.
 //!
 //! | modules | job |
 //! |---|---|
@@ -9,11 +10,14 @@
 //! | `places`, `place_id`, `usage`, `classes` | find the distinctions between values that the declaration makes |
 //! | `cutoff`, `plan` | find the number of rows that each rule needs |
 //! | `arrangement`, `search`, `evidence` | explore one representative of each arrangement |
-//! | `concrete`, `replay` | turn a path into a real one, and execute it |
+//! | `concrete`, `replay`, `executed_path` | turn a path into a real one, and execute it |
+//! | `groups` | find the entities that have nothing to do with each other |
 //! | `goals`, `runs`, `run_inputs` | find further paths and worlds by random runs |
-//! | `time` | what replaces the searches and these runs in a declaration with time |
+//! | `simulation` | execute such a run with a clock and an outbox |
+//! | `message_log` | what a proof knows of messages |
 //! | `smt` | induction for the remaining rules, inference of invariants, paths, and certificates (feature `solver`) |
 //! | `induction_only` | the induction without the searches, for `selvedge migrate` |
+//! | `derived_bound` | a bound for the liveness rules of a declaration that has none |
 //! | `fixed_rows`, `verdicts` | the scope of each verdict, and the report |
 //!
 //! `docs/soundness.md` lists the assumptions of these proofs.
@@ -22,12 +26,16 @@ mod arrangement;
 mod classes;
 mod concrete;
 mod cutoff;
+mod derived_bound;
 mod evidence;
+mod executed_path;
 mod fixed_rows;
 mod goals;
+mod groups;
 #[cfg(feature = "solver")]
 mod induction_only;
 mod lists;
+mod message_log;
 mod place_id;
 mod places;
 mod plan;
@@ -35,9 +43,9 @@ mod replay;
 mod run_inputs;
 mod runs;
 mod search;
+mod simulation;
 #[cfg(feature = "solver")]
 mod smt;
-mod time;
 mod usage;
 mod verdicts;
 
@@ -55,6 +63,7 @@ use crate::search::{Explored, Method};
 use crate::subject::Opaque;
 use crate::support::numbers::plural;
 use evidence::RuleEvidence;
+use message_log::MessageLogs;
 use places::{MAX_PLACES, ValuePlaces};
 use runs::RandomRuns;
 use selvedge_spec::interpret::{self, Input, World};
@@ -69,7 +78,8 @@ pub use induction_only::{Induction, prove_by_induction};
 #[doc(hidden)]
 pub use induction_only::{Inference, ProofTask, Proofs, all_invariants, prove_with_invariants};
 
-const NEEDS_BOUND: &str = "\n  help: declare a bound for the paths; `--unbounded` then proves rules beyond it";
+/// The reason why no search decides a rule of a declaration with time or messages.
+const TIME_OR_MESSAGES: &str = "no search without a bound covers time, messages or `reads`";
 
 /// A function that creates the system under check for some commands. All its subjects must support
 /// [`Subject::restore`](crate::subject::Subject::restore).
@@ -77,11 +87,16 @@ pub type MakeSubject<'a> = &'a dyn Fn(&Arc<System>, &[(CommandId, Input)]) -> Re
 
 /// A check in progress.
 struct UnboundedCheck<'a> {
+    /// The declaration for a check within a bound, in which messages are rows.
+    lowered: &'a Declaration,
+    /// The declaration as written.
     declaration: &'a Declaration,
     options: &'a Options,
     make: MakeSubject<'a>,
     bound: Option<&'a Bound>,
+    /// The places of the system about which proofs reason: the declared one with the logs of its messages.
     places: &'a ValuePlaces<'a>,
+    logs: &'a MessageLogs,
     first: &'a [World],
     started: Instant,
     /// The sizes, the coverage and the paths of all searches.
@@ -92,21 +107,26 @@ struct UnboundedCheck<'a> {
     evidence: Vec<RuleEvidence>,
     report: UnboundedReport,
     /// False if the caller takes only the results of the induction.
-    #[cfg(feature = "solver")]
     has_report: bool,
     /// The conditions about worlds that the inductions have assumed and proved.
     #[cfg(feature = "solver")]
     invariants: Vec<selvedge_spec::ir::Expr>,
     /// True if the declaration has sets or operations on lists. Random runs then take the place of most searches.
     uses_elements: bool,
-    /// True if the declaration computes with time. Zones within the bound then take the place of all searches.
     uses_time: bool,
-    /// The check within the bound, once it has been made.
-    bounded: Option<Report>,
+    /// False with time, messages or `reads`, which arrangements do not cover.
+    has_searches: bool,
+    /// The reason why random runs test the built-in rules, if no search does.
+    reason_for_runs: Option<&'static str>,
     runs: RandomRuns,
 }
 
-impl UnboundedCheck<'_> {
+impl<'a> UnboundedCheck<'a> {
+    /// Returns the system as it is declared.
+    fn system(&self) -> &'a System {
+        &self.declaration.system
+    }
+
     /// Returns the reason to start nothing more, if there is one.
     fn stop(&self) -> Option<Stop> {
         self.options.limits.over(self.started, &self.options.watch)
@@ -127,18 +147,17 @@ pub fn check_unbounded(
 
 /// Prepares a check, and hands it to `work`.
 fn with_check<T>(
-    declaration: &Declaration,
+    lowered: &Declaration,
     options: &Options,
     make: MakeSubject<'_>,
     work: impl FnOnce(UnboundedCheck<'_>) -> T,
 ) -> Result<T, CommandError> {
-    declaration.refuse_senders("a check without a bound")?;
+    let has_messages = lowered.system.commands.iter().any(|command| command.from.is_some());
+    let declaration =
+        &if has_messages { lowered.with_system(lowered.system.as_declared().clone()) } else { lowered.clone() };
     let system = &declaration.system;
-    if system.bounds.is_empty() {
-        declaration.refuse_time("a check without a bound").map_err(|refusal| {
-            CommandError::usage(refusal.message.trim_start_matches("error: ").to_owned() + NEEDS_BOUND)
-        })?;
-    }
+    let (logged, logs) = &MessageLogs::add_to(system);
+
     let bound = match options.bound.as_deref() {
         name if !system.bounds.is_empty() => Some(declaration.bound(name)?.1),
         None => None,
@@ -150,31 +169,39 @@ fn with_check<T>(
             )));
         }
     };
-    let Some(places) = &ValuePlaces::new(system) else {
+    let Some(places) = &ValuePlaces::new(logged) else {
         let message = format!("`{}` has more than {MAX_PLACES} fields and inputs", declaration.path);
         return Err(CommandError::usage(format!("{message}, counting those of records: check it within a bound")));
     };
-    let first = &bound.map_or_else(|| vec![World::empty(system)], |bound| interpret::first_worlds(system, bound));
+    let first = bound.map_or_else(|| vec![World::empty(system)], |bound| interpret::first_worlds(system, bound));
+    let first: &Vec<_> = &first.iter().map(|world| World::merge(logged, [world])).collect();
+
     let rules = rules_of(system).len();
+    let uses_elements = lists::uses_elements(system);
+    let has_searches = !system.uses_time() && system.command_with_sender().is_none();
+    let reason_for_runs =
+        if has_searches { uses_elements.then_some(lists::ANY_LENGTH) } else { Some(TIME_OR_MESSAGES) };
     Ok(work(UnboundedCheck {
+        lowered,
         declaration,
         options,
         make,
         bound,
         places,
+        logs,
         first,
         started: Instant::now(),
         found: nothing_explored(rules),
         commands: Vec::new(),
         evidence: vec![RuleEvidence::default(); rules],
         report: UnboundedReport::default(),
-        #[cfg(feature = "solver")]
         has_report: true,
         #[cfg(feature = "solver")]
         invariants: Vec::new(),
-        uses_elements: lists::uses_elements(system),
+        uses_elements,
         uses_time: system.uses_time(),
-        bounded: None,
+        has_searches,
+        reason_for_runs,
         runs: RandomRuns::default(),
     }))
 }
@@ -195,10 +222,10 @@ fn search_and_prove(mut check: UnboundedCheck<'_>) -> Result<Report, CommandErro
         }
     }
     options.watch.begin(Stage::Worlds, None);
-    if check.uses_time {
-        check.search_zones()?;
+    if !check.has_searches {
+        check.evidence.iter_mut().for_each(|evidence| evidence.obstacles = vec![TIME_OR_MESSAGES.to_owned()]);
     }
-    let plans = if check.uses_time { Vec::new() } else { check.plan() };
+    let plans = if check.has_searches { check.plan() } else { Vec::new() };
     for plan in &plans {
         let result = check.carry_out(plan);
         for (_, rule) in plan.rule_ids() {
@@ -208,17 +235,21 @@ fn search_and_prove(mut check: UnboundedCheck<'_>) -> Result<Report, CommandErro
             }
         }
     }
-    if check.uses_elements && !check.uses_time {
+
+    // With time or messages the induction comes first, so that a limit which ends the runs leaves its proofs.
+    if check.has_searches && check.uses_elements {
         check.run_randomly();
-        let stop = check.stop().map(|stop| stop.reason().to_owned());
-        for rule in Builtin::ALL {
-            check.evidence[rule.index()].grounds.push(format!("tried {}", plural(check.runs.count, "random run")));
-            check.evidence[rule.index()].stop.clone_from(&stop);
-        }
     }
     #[cfg(feature = "solver")]
     check.use_solver();
     check.run_randomly();
+    if check.reason_for_runs.is_some() {
+        for rule in Builtin::ALL {
+            check.evidence[rule.index()].grounds.push(format!("tried {}", plural(check.runs.count, "random run")));
+            check.evidence[rule.index()].stop = check.runs.stop.map(|stop| stop.reason().to_owned());
+        }
+    }
+
     #[cfg(not(feature = "solver"))]
     if check.has_open_rule() {
         check

@@ -1,20 +1,20 @@
 //! Executes commands that no bound lists, in lock-step.
 
 use super::UnboundedCheck;
+use super::executed_path::{ConcretePath, ExecutedPath};
 use super::plan::searched_condition;
 use super::runs::Run;
+use super::simulation::{CLOCK_END, RunStep};
 use crate::limits::Limits;
-use crate::rules::{Builtin, RuleId, Ruling};
+use crate::rules::{Builtin, RuleId, Ruling, TimerRule};
 use crate::search::{Lockstep, Slicing};
-use crate::state_graph::{Action, Delivery, StateGraph, SystemState, Witness, world_id};
+use crate::state_graph::{Action, Delivery, SystemState, world_id};
 use crate::subject::{Interpreted, Opaque};
 use crate::task::Task;
 use selvedge_spec::interpret::{Input, World};
-use selvedge_spec::ir::{CLOCK_START, CommandId, System};
+use selvedge_spec::ir::{CommandId, System};
+use std::collections::BTreeMap;
 use std::sync::Arc;
-
-/// The most steps of a path that is shortened. The time for that is quadratic.
-const MAX_SHORTENED: usize = 200;
 
 /// The most worlds that are kept of one run.
 const MAX_KEPT: usize = 64;
@@ -55,7 +55,7 @@ impl UnboundedCheck<'_> {
             // The progress counts arrangements, not the worlds around each.
             watch: Arc::default(),
         });
-        let world = SystemState::idle(store);
+        let world = SystemState::first(store, system);
         lockstep.start_at(&world);
         Ok((lockstep, world))
     }
@@ -69,35 +69,6 @@ impl UnboundedCheck<'_> {
         commands: &[(CommandId, Input)],
         issued: Option<usize>,
     ) -> bool {
-        let Some(graph) = self.execute_path(first, commands, issued) else { return false };
-        let record = graph.record(rule);
-        if record.decided.or(record.meaningless).is_none() {
-            return false;
-        }
-        let path = |witness: Witness| {
-            let mut steps = graph.path_steps(witness);
-            steps.iter_mut().for_each(|step| step.act.command += world_id(self.commands.len()));
-            steps
-        };
-        self.found.rulings[rule.0] = Ruling {
-            exercised: self.found.rulings[rule.0].exercised.max(1),
-            decided: record.decided.map(path),
-            meaningless: record.meaningless.map(path),
-            first: graph.rows(0),
-            again: None,
-            detail: record.detail.clone(),
-        };
-        self.commands.extend_from_slice(commands);
-        true
-    }
-
-    fn execute_path(
-        &mut self,
-        first: &World,
-        commands: &[(CommandId, Input)],
-        issued: Option<usize>,
-    ) -> Option<StateGraph> {
-        let (lockstep, mut world) = self.start(&self.declaration.system, true, commands, first).ok()?;
         let mut actions = Vec::new();
         for index in 0..commands.len() {
             let last = commands.len() - 1;
@@ -107,62 +78,132 @@ impl UnboundedCheck<'_> {
             let way = if issued.is_some() && index == last { Delivery::Late(0) } else { Delivery::AtOnce };
             actions.push(Action { command: world_id(index), way });
         }
-        for action in actions {
-            let Some(after) = lockstep.step(&world, action) else { break };
-            world = after;
+
+        let path = ConcretePath { commands: commands.to_vec(), actions, ..ConcretePath::default() };
+        self.execute(first, path).is_some_and(|executed| self.record(rule, &executed))
+    }
+
+    /// Records a path as that of a rule, and returns true, if it decides the rule.
+    fn record(&mut self, rule: RuleId, executed: &ExecutedPath) -> bool {
+        let system = self.system();
+        let record = executed.graph.record(rule);
+        let steps = |witness| {
+            let mut steps = executed.steps_to(system, rule, witness)?;
+            steps.iter_mut().for_each(|step| step.act.command += world_id(self.commands.len()));
+            Some(steps)
+        };
+        let decided = record.decided.and_then(steps);
+        let meaningless = record.meaningless.and_then(steps);
+        if decided.is_none() && meaningless.is_none() {
+            return false;
         }
-        Some(lockstep.finish().0)
+
+        self.found.rulings[rule.0] = Ruling {
+            exercised: self.found.rulings[rule.0].exercised.max(1),
+            decided,
+            meaningless,
+            first: executed.graph.rows(0),
+            again: None,
+            detail: record.detail.clone(),
+        };
+        self.commands.extend_from_slice(&executed.path.commands);
+        true
+    }
+
+    fn execute(&mut self, first: &World, path: ConcretePath) -> Option<ExecutedPath> {
+        let system = &self.declaration.system;
+        // The system under check has no logs of messages.
+        let first = World::merge(system, [first]);
+        let (lockstep, world) = self.start(system, true, &path.commands, &first).ok()?;
+
+        let mut world = Arc::new(world);
+        let mut worlds = vec![0];
+        for (index, action) in path.actions.iter().enumerate() {
+            let Some(after) = lockstep.step_from(worlds[index], &world, *action) else { break };
+            worlds.push(after.number);
+            world = after.world;
+        }
+        Some(ExecutedPath { path, graph: lockstep.finish().0, worlds })
+    }
+
+    /// Executes those steps of a run that are possible.
+    fn execute_run(&mut self, run: &Run) -> Option<ExecutedPath> {
+        let mut simulation = self.simulation(run.first);
+        let mut path = ConcretePath::default();
+        path.settled.insert(0, (Arc::new(simulation.world.clone()), simulation.now));
+
+        for step in &run.steps {
+            let Some(taken) = simulation.take(step) else { continue };
+            if let RunStep::Wait(time) = step {
+                path.actions.push(Action::wait(*time));
+            }
+            for command in taken.commands {
+                path.actions.push(Action { command: world_id(path.commands.len()), way: Delivery::AtOnce });
+                path.commands.push(command);
+            }
+            path.cells.extend(taken.cells);
+            path.settled.insert(path.actions.len(), (Arc::new(simulation.world.clone()), simulation.now));
+        }
+        self.execute(&self.first[run.first], path)
     }
 
     /// Executes a run on the system under check, and records everything that it shows. `origin` is the grounds for a
     /// rule that it decides.
     pub(super) fn follow(&mut self, mut run: Run, origin: &'static str) {
-        run.commands.truncate(self.max_depth());
-        let first = &self.first[run.first];
-        let Some(graph) = self.execute_path(first, &run.commands, None) else { return };
+        run.steps.truncate(self.max_depth());
+        let Some(executed) = self.execute_run(&run) else { return };
+        let graph = &executed.graph;
+
         self.found.steps += u128::from(graph.steps);
-        if self.uses_elements {
+        if self.reason_for_runs.is_some() {
             self.found.worlds += graph.worlds() as u64;
             self.found.depth = self.found.depth.max(graph.depth());
         }
         self.found.cells.extend(&graph.cells);
+        if executed.worlds.len() > executed.path.actions.len() {
+            self.found.cells.extend(&executed.path.cells);
+        }
         self.found.moves.extend(&graph.moves);
         self.found.states.extend(&graph.states);
         self.found.event_faults.extend(graph.event_faults.iter().cloned());
-        let kept = graph.ids().rev().step_by(graph.worlds().div_ceil(MAX_KEPT).max(1));
-        self.runs.worlds.extend(kept.filter_map(|world| Some((graph.rows(world)?, CLOCK_START))));
-        let declared = self.places.system.rules.iter().enumerate();
+        self.keep_worlds(&executed);
+
+        let system = self.system();
+        let declared = system.rules.iter().enumerate();
         let declared = declared.filter(|(_, rule)| searched_condition(rule).is_some()).map(|it| RuleId::declared(it.0));
-        for rule in Builtin::ALL.iter().map(|rule| RuleId::from(*rule)).chain(declared) {
-            let record = graph.record(rule);
-            self.found.rulings[rule.0].exercised += record.exercised.min(1);
-            if record.decided.or(record.meaningless).is_some() && self.accepts_path(rule) {
-                self.replay_shortened(rule, first, run.commands.clone());
+        let of_timers = system.has_timers().then(|| TimerRule::TimersAdvance.id(system));
+        for rule in Builtin::ALL.iter().map(|rule| RuleId::from(*rule)).chain(declared).chain(of_timers) {
+            self.found.rulings[rule.0].exercised += graph.record(rule).exercised.min(1);
+            if self.accepts_path(rule) && executed.decides(system, rule) {
+                self.replay_shortened(rule, run.clone());
                 self.evidence[rule.0].path_origin = Some(origin);
             }
         }
     }
 
-    /// Records a path that decides a rule, without the commands that it does not need.
-    fn replay_shortened(&mut self, rule: RuleId, first: &World, mut commands: Vec<(CommandId, Input)>) {
-        let mut length = usize::MAX;
-        while commands.len() < length && commands.len() <= MAX_SHORTENED {
-            length = commands.len();
-            for size in [length / 4, length / 8, 2, 1].into_iter().filter(|size| *size > 0) {
-                let mut end = commands.len();
-                while end >= size && self.stop().is_none() {
-                    let shorter = [&commands[..end - size], &commands[end..]].concat();
-                    let graph = self.execute_path(first, &shorter, None);
-                    if graph.is_some_and(|it| it.record(rule).decided.or(it.record(rule).meaningless).is_some()) {
-                        commands = shorter;
-                        end -= size;
-                    } else {
-                        end -= if size > 2 { size } else { 1 };
-                    }
-                }
-            }
+    /// Keeps some worlds of a run, in which to test the guesses of invariants.
+    fn keep_worlds(&mut self, executed: &ExecutedPath) {
+        let settled = executed.path.settled.iter();
+        let distinct: BTreeMap<_, _> =
+            settled.filter_map(|(at, world)| Some((executed.worlds.get(*at)?, world))).collect();
+        let distance = distinct.len().div_ceil(MAX_KEPT).max(1);
+
+        for (index, (world, now)) in distinct.into_values().rev().step_by(distance).enumerate() {
+            // The induction lets a world last for any time.
+            let instant = if self.uses_time && index % 4 == 3 { CLOCK_END } else { *now };
+            self.runs.worlds.push((Arc::clone(world), instant));
         }
-        self.replay(rule, first, &commands, None);
+    }
+
+    /// Records a run that decides a rule, without the steps that it does not need.
+    fn replay_shortened(&mut self, rule: RuleId, run: Run) {
+        let system = self.system();
+        let run = run.shortened(|shorter| {
+            self.stop().is_none() && self.execute_run(shorter).is_some_and(|executed| executed.decides(system, rule))
+        });
+        if let Some(executed) = self.execute_run(&run) {
+            self.record(rule, &executed);
+        }
     }
 
     /// Returns the length of the path that decides a rule; the largest number if there is none yet.

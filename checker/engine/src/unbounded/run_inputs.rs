@@ -1,11 +1,15 @@
 //! Random commands for a run. Their values are small, or near a constant or a stored value, because that is where guards
 //! change their answers. Each run has a style of its own: some have many rows, some never use a command.
 
+use super::groups::related_groups;
 use super::places::{ValueSort, example, number, sort_of};
 use super::plan::searched_condition;
+use super::simulation::{RunStep, Simulation};
 use fastrand::Rng;
-use selvedge_spec::interpret::{Input, Value, World};
-use selvedge_spec::ir::{CommandId, Effect, EntityId, Expr, Field, Outcome, System, Target, Type, TypeKind, ValueExpr};
+use selvedge_spec::interpret::{Input, Row, Value, World};
+use selvedge_spec::ir::{
+    Command, CommandId, Effect, EntityId, Expr, Field, Outcome, System, Target, Type, TypeKind, ValueExpr,
+};
 use std::collections::BTreeSet;
 
 /// The choices of a style for the number of keys of an entity.
@@ -20,6 +24,15 @@ const SCALES: [i128; 6] = [1, 3, 3, 7, 12, 100];
 /// The choices for the relative frequency of a command.
 const WEIGHTS: [usize; 8] = [0, 1, 1, 2, 2, 2, 4, 8];
 
+/// The most elements of a list.
+const MAX_LENGTH: i128 = 256;
+
+/// The choices for the number of steps, of 16, before which time passes.
+const WAITS: [u8; 4] = [0, 1, 2, 5];
+
+/// The choices for the number of commands, of 16, that deliver a message if one waits.
+const DELIVERIES: [u8; 4] = [1, 3, 6, 12];
+
 pub(super) struct RandomInputs<'a> {
     system: &'a System,
     constants: Vec<Value>,
@@ -32,12 +45,35 @@ pub(super) struct RandomInputs<'a> {
     words: usize,
     /// True if numbers can be large.
     is_wide: bool,
+    /// The groups of related entities, if a run has to keep to one of them to get far.
+    groups: Vec<BTreeSet<EntityId>>,
+    /// The share of steps before which time passes, in sixteenths; `None` without time.
+    waits: Option<u8>,
+    /// The share of commands that are deliveries, in sixteenths; `None` without messages.
+    deliveries: Option<u8>,
+    /// The time of the command that is being drawn.
+    now: i64,
 }
 
 impl<'a> RandomInputs<'a> {
     pub(super) fn new(system: &'a System, constants: Vec<Value>, seed: u64) -> Self {
         let random = Rng::with_seed(seed);
-        Self { system, constants, random, keys: Vec::new(), commands: Vec::new(), words: 1, is_wide: false }
+        let waits = system.uses_time().then_some(0);
+        let deliveries = system.commands.iter().any(|command| command.from.is_some()).then_some(0);
+        let groups = if waits.or(deliveries).is_some() { related_groups(system) } else { Vec::new() };
+        Self {
+            system,
+            constants,
+            random,
+            keys: Vec::new(),
+            commands: Vec::new(),
+            words: 1,
+            is_wide: false,
+            groups,
+            waits,
+            deliveries,
+            now: system.clock_start,
+        }
     }
 
     fn one_of<T: Copy>(&mut self, choices: &[T]) -> T {
@@ -55,8 +91,18 @@ impl<'a> RandomInputs<'a> {
         }
         self.words = self.one_of(&[1, 2, 3, 6]);
         self.is_wide = self.random.u8(..3) == 0;
+        self.waits = self.waits.map(|_| self.one_of(&WAITS));
+        self.deliveries = self.deliveries.map(|_| self.one_of(&DELIVERIES));
+
+        // A rule can still be about several groups, so some runs have all.
+        let keeps_to_group = self.groups.len() > 1 && self.random.u8(..8) > 0;
+        let group = if keeps_to_group { self.random.choice(&self.groups).cloned() } else { None };
+
         self.commands.clear();
         for (index, command) in system.commands.iter().enumerate() {
+            if command.from.is_some() || group.as_ref().is_some_and(|group| !group.contains(&command.entity)) {
+                continue;
+            }
             let scales: Vec<_> = command.inputs.iter().map(|_| self.one_of(&SCALES)).collect();
             let mut changes = command.outcomes.iter().flat_map(|outcome| outcome.changes(command.entity));
             let creates = changes.any(|change| matches!(change.effect, Effect::Create));
@@ -66,8 +112,52 @@ impl<'a> RandomInputs<'a> {
         }
     }
 
-    /// Returns a command with an input that its types admit; `None` if the style has no command.
-    pub(super) fn command(&mut self, world: &World) -> Option<(CommandId, Input)> {
+    /// Returns the number of commands among which a run chooses.
+    pub(super) fn command_count(&self) -> usize {
+        self.system.commands.len() / self.groups.len().max(1)
+    }
+
+    /// Sometimes returns a wait: until a timer is due, or for a duration that the declaration mentions.
+    pub(super) fn wait(&mut self, simulation: &Simulation<'_>) -> Option<RunStep> {
+        if self.waits? <= self.random.u8(..16) {
+            return None;
+        }
+
+        let timers = simulation.timers().map(|(_, due)| due - simulation.now);
+        let mut waits: Vec<_> = timers.filter(|wait| *wait > 0).collect();
+        waits.extend([1, self.duration()]);
+        if let Some(instant) = self.constant_like(&Value::instant(0)).or_else(|| self.stored_instant(&simulation.world))
+        {
+            waits.extend(instant.millis().map(|millis| millis - simulation.now));
+        }
+        let offset = self.one_of(&[0, 0, 0, 0, 1, -1]);
+        Some(RunStep::Wait(self.one_of(&waits).saturating_add(offset)))
+    }
+
+    /// Returns one of the positive constants, among which are the durations.
+    fn duration(&mut self) -> i64 {
+        let positive: Vec<_> = self.constants.iter().filter(|it| matches!(it, Value::Int(1..))).collect();
+        self.random.choice(positive).and_then(Value::millis).unwrap_or(1)
+    }
+
+    fn stored_instant(&mut self, world: &World) -> Option<Value> {
+        let values = world.all_rows().flat_map(|(_, row)| row.fields.iter().flatten());
+        self.random.choice(values.filter(|value| matches!(value, Value::Timestamp(_))).collect::<Vec<_>>()).cloned()
+    }
+
+    /// Returns a delivery, or a command with an input that its types admit; `None` if the style has no command.
+    pub(super) fn command(&mut self, simulation: &Simulation<'_>) -> Option<RunStep> {
+        if self.deliveries.is_some_and(|share| self.random.u8(..16) < share) {
+            let allows_repeat = self.random.u8(..4) == 0;
+            let mut deliveries = simulation.deliveries();
+            deliveries.retain(|(_, _, is_owed)| *is_owed || allows_repeat);
+            if let Some((id, input, _)) = self.random.choice(deliveries) {
+                return Some(RunStep::Command(id, input));
+            }
+        }
+
+        let world = &simulation.world;
+        self.now = simulation.now;
         let (id, scales) = self.random.choice(&self.commands)?.clone();
         let command = self.system.command(id);
         let mut values = Vec::new();
@@ -79,7 +169,61 @@ impl<'a> RandomInputs<'a> {
                 self.field(input, scales[index], world)
             });
         }
-        Some((id, Input(values)))
+
+        if let Some(row) = values[command.key_input].as_ref().and_then(|key| world.row(command.entity, key)) {
+            command.reads.iter().for_each(|(index, field)| values[*index].clone_from(&row.fields[field.0]));
+            self.address_as_owner(command, row, &mut values);
+        }
+        self.keep_to_one_tenant(command, &mut values, world);
+        Some(RunStep::Command(id, Input(values)))
+    }
+
+    /// Returns a command of a run again, with another value for one input.
+    pub(super) fn varied(&mut self, steps: &[RunStep], simulation: &Simulation<'_>) -> Option<RunStep> {
+        let RunStep::Command(id, Input(mut values)) = self.random.choice(steps)?.clone() else { return None };
+        let command = self.system.command(id);
+        let index = self.random.usize(..values.len());
+        let scale = self.one_of(&SCALES);
+
+        self.is_wide = self.random.bool();
+        values[index] = self.field(&command.inputs[index], scale, &simulation.world);
+        self.keep_to_one_tenant(command, &mut values, &simulation.world);
+        Some(RunStep::Command(id, Input(values)))
+    }
+
+    /// Mostly lets a caller be someone whom the addressed row names. A stranger gets past few guards.
+    fn address_as_owner(&mut self, command: &Command, row: &Row, values: &mut [Option<Value>]) {
+        let system = self.system;
+        for (input, value) in command.inputs.iter().zip(values) {
+            let is_caller = system.supplier(input).is_some() && *system.underlying_type(&input.ty) == Type::String;
+            if is_caller && self.random.u8(..4) > 0 {
+                let mut texts = Vec::new();
+                row.fields.iter().flatten().for_each(|field| collect_texts(field, &mut texts));
+                *value = self.random.choice(texts).cloned().or(value.take());
+            }
+        }
+    }
+
+    /// Gives all inputs the same tenant, as the server does: that of the addressed row, or else mostly the first.
+    fn keep_to_one_tenant(&mut self, command: &Command, values: &mut [Option<Value>], world: &World) {
+        let system = self.system;
+        let Some(supplied) = system.tenant() else { return };
+
+        let addressed = values[command.key_input].as_ref().filter(|key| world.row(command.entity, key).is_some());
+        let known = addressed.map(|key| (command.entity, key));
+        let known = known.or_else(|| world.all_rows().next().map(|(entity, row)| (entity, &row.key)));
+        let mut tenant = example(system, &supplied.field.ty, 0, false);
+        if addressed.is_none() && self.random.u8(..16) == 0 {
+            tenant = example(system, &supplied.field.ty, 1, false);
+        } else if let Some((entity, key)) = known {
+            edit_tenants(system, system.identity(entity), &mut key.clone(), &mut |own| tenant = own.clone());
+        }
+
+        for (input, value) in command.inputs.iter().zip(values) {
+            if let Some(value) = value {
+                edit_tenants(system, &input.ty, value, &mut |own| *own = tenant.clone());
+            }
+        }
     }
 
     fn key(&mut self, entity: EntityId, world: &World) -> Value {
@@ -107,7 +251,8 @@ impl<'a> RandomInputs<'a> {
                 Value::Record(fields.iter().map(|field| self.field(field, scale, world)).collect())
             }
             (list @ (Type::List(item) | Type::Set(item)), _) => {
-                let mut items: Vec<_> = (0..self.random.u8(..3)).map(|_| self.value(item, scale, world)).collect();
+                let length = self.length();
+                let mut items: Vec<_> = (0..length).map(|_| self.value(item, scale, world)).collect();
                 if matches!(list, Type::Set(_)) {
                     items.sort();
                     items.dedup();
@@ -115,6 +260,10 @@ impl<'a> RandomInputs<'a> {
                 Value::List(items.into())
             }
             _ if matches!(sort, ValueSort::Bool | ValueSort::Enum) => sort.value(self.random.i128(low..=high)),
+            (Type::Timestamp, _) if self.waits.is_some() && self.random.u8(..4) > 0 => {
+                let direction = self.one_of(&[-1, 0, 1, 1, 1, 2]);
+                Value::instant(i128::from(self.now) + direction * i128::from(self.duration()))
+            }
             (Type::Int, _) => sort.value(self.number((low, high), scale, world).clamp(low, high)),
             _ => {
                 let word = example(system, ty, self.random.usize(..self.words * 2), false);
@@ -122,6 +271,16 @@ impl<'a> RandomInputs<'a> {
                 constant.unwrap_or(word)
             }
         }
+    }
+
+    /// Returns the length of a list. Where no search follows the runs, it is sometimes just beyond a small constant.
+    fn length(&mut self) -> i128 {
+        let short = self.random.u8(..3).into();
+        if self.waits.or(self.deliveries).is_none() || self.random.u8(..16) > 0 {
+            return short;
+        }
+        let constant = self.constant_like(&Value::Int(0)).as_ref().and_then(number);
+        constant.filter(|it| (0..MAX_LENGTH).contains(it)).map_or(short, |constant| constant + 1)
     }
 
     fn constant_like(&mut self, value: &Value) -> Option<Value> {
@@ -151,6 +310,40 @@ impl<'a> RandomInputs<'a> {
     }
 }
 
+fn collect_texts<'v>(value: &'v Value, texts: &mut Vec<&'v Value>) {
+    match value {
+        Value::Text(_) => texts.push(value),
+        Value::Record(fields) => fields.iter().flatten().for_each(|field| collect_texts(field, texts)),
+        _ => {}
+    }
+}
+
+/// Lets a function change each tenant in a value of a type.
+fn edit_tenants(system: &System, ty: &Type, value: &mut Value, edit: &mut dyn FnMut(&mut Value)) {
+    match (&*value, system.underlying_type(ty), system.underlying_kind(ty)) {
+        _ if system.is_tenant(ty) => edit(value),
+        (Value::Record(values), _, Some(TypeKind::Record(fields))) => {
+            let mut values = values.to_vec();
+            for (field, value) in fields.iter().zip(&mut values) {
+                if let Some(value) = value {
+                    edit_tenants(system, &field.ty, value, edit);
+                }
+            }
+            *value = Value::Record(values.into());
+        }
+        (Value::List(items), list @ (Type::List(item) | Type::Set(item)), _) => {
+            let mut items = items.to_vec();
+            items.iter_mut().for_each(|value| edit_tenants(system, item, value, edit));
+            if matches!(list, Type::Set(_)) {
+                items.sort();
+                items.dedup();
+            }
+            *value = Value::List(items.into());
+        }
+        _ => {}
+    }
+}
+
 /// Lists the constants of the guards, effects, rules and bounds.
 pub(super) fn constants_of(system: &System) -> Vec<Value> {
     let mut conditions: Vec<&Expr> = system.rules.iter().filter_map(searched_condition).collect();
@@ -164,7 +357,7 @@ pub(super) fn constants_of(system: &System) -> Vec<Value> {
             }
         }
     }
-    for source in outcomes().flat_map(Outcome::sources) {
+    for source in outcomes().filter(|outcome| !outcome.is_rejection()).flat_map(Outcome::sources) {
         match source {
             ValueExpr::Literal(literal) => _ = constants.insert(Value::from(literal)),
             ValueExpr::Number(number) => conditions.push(number),

@@ -2,15 +2,21 @@
 //! and their worlds refute most wrong guesses of invariants. The seeds are fixed, so a check has the same runs each time.
 
 use super::UnboundedCheck;
+use super::goals::PathGoal;
 use super::run_inputs::{RandomInputs, constants_of};
+use super::simulation::{RunStep, Simulation};
+use crate::limits::Stop;
 use crate::state_graph::Cell;
-use selvedge_spec::interpret::{self, Input, StepResult, World};
-use selvedge_spec::ir::{CommandId, Effect, ValueExpr};
+use selvedge_spec::interpret::World;
+use selvedge_spec::ir::{Effect, ValueExpr};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// The number of runs at first.
 const RUNS: usize = 100;
+
+/// The most runs that are added while they reach new cells.
+const MAX_RUNS: usize = 2_000;
 
 /// The steps of a run, and the further ones for each command of the declaration.
 const STEPS: (usize, usize) = (24, 2);
@@ -24,36 +30,76 @@ const TRIES: usize = 10;
 /// The most times that a run repeats one command to reach the limit of a counter.
 const MAX_REPEATS: usize = 20_000;
 
+/// The most steps of a run that is shortened. The time for that is quadratic.
+const MAX_SHORTENED: usize = 200;
+
+/// The number of detours that are tried before a command of which an outcome has not answered, and the most steps of each.
+const DETOURS: (usize, usize) = (100, 6);
+
 /// The grounds of a path from a run.
 const FOUND_BY_RUN: &str = "a random run found the path, so a shorter one may exist";
 
-/// Commands from a first world.
+/// Steps from a first world.
 #[derive(Clone)]
 pub(super) struct Run {
     /// The index of the first world.
     pub(super) first: usize,
-    pub(super) commands: Vec<(CommandId, Input)>,
+    pub(super) steps: Vec<RunStep>,
+}
+
+impl Run {
+    /// Drops steps as long as the rest `is_enough`.
+    pub(super) fn shortened(mut self, mut is_enough: impl FnMut(&Self) -> bool) -> Self {
+        let mut length = usize::MAX;
+        while self.steps.len() < length && self.steps.len() <= MAX_SHORTENED {
+            length = self.steps.len();
+            for size in [length / 4, length / 8, 2, 1].into_iter().filter(|size| *size > 0) {
+                let mut end = self.steps.len();
+                while end >= size {
+                    let shorter = Self { steps: [&self.steps[..end - size], &self.steps[end..]].concat(), ..self };
+                    if is_enough(&shorter) {
+                        self = shorter;
+                        end -= size;
+                    } else {
+                        end -= if size > 2 { size } else { 1 };
+                    }
+                }
+            }
+        }
+
+        let mut joined = self.clone();
+        joined.join_waits();
+        if joined.steps.len() < self.steps.len() && is_enough(&joined) { joined } else { self }
+    }
+
+    /// Replaces each sequence of waits by one.
+    fn join_waits(&mut self) {
+        self.steps.dedup_by(|later, earlier| {
+            let (RunStep::Wait(later), RunStep::Wait(earlier)) = (later, earlier) else { return false };
+            *earlier = earlier.saturating_add(*later);
+            true
+        });
+    }
 }
 
 /// The results of the runs so far.
 #[derive(Default)]
 pub(super) struct RandomRuns {
     pub(super) count: usize,
+    /// The limit that ended the first runs early.
+    pub(super) stop: Option<Stop>,
     /// Some of the worlds that they reached, each with an instant at which it existed.
     pub(super) worlds: Vec<(Arc<World>, i64)>,
     cells: BTreeSet<Cell>,
     /// The runs up to each step that reached a cell first. Half of the later runs continue one of them.
-    beginnings: Vec<Run>,
+    pub(super) beginnings: Vec<Run>,
 }
 
 impl<'a> UnboundedCheck<'a> {
     /// Executes the first runs, unless that has happened or nothing needs them.
     pub(super) fn run_randomly(&mut self) {
-        if self.uses_time {
-            return self.run_with_clock();
-        }
         let is_needed = |check: &Self| {
-            check.uses_elements
+            check.reason_for_runs.is_some()
                 || check.has_open_rule()
                 || !check.rule_goals().is_empty()
                 || !check.coverage_goals().is_empty()
@@ -63,6 +109,17 @@ impl<'a> UnboundedCheck<'a> {
         }
         let mut inputs = self.random_inputs();
         self.run_while(RUNS, &mut inputs, &is_needed);
+        self.runs.stop = self.stop();
+
+        // Without searches, only runs reach the outcomes, and a large declaration needs many.
+        while !self.has_searches && self.runs.count < MAX_RUNS {
+            let known = self.runs.cells.len();
+            self.take_detours(&mut inputs);
+            self.run_while(self.runs.count + RUNS, &mut inputs, &|check| !check.coverage_goals().is_empty());
+            if self.runs.cells.len() == known {
+                break;
+            }
+        }
         for run in self.runs.beginnings.clone() {
             if !self.coverage_goals().is_empty() && self.stop().is_none() {
                 self.repeat_last_command(run, &mut inputs);
@@ -70,24 +127,67 @@ impl<'a> UnboundedCheck<'a> {
         }
     }
 
+    /// Executes the first runs, even if no rule needs them.
+    pub(super) fn run_at_least_once(&mut self) {
+        self.run_while(RUNS, &mut self.random_inputs(), &|_| true);
+    }
+
+    /// Seeks the outcomes that have not answered. A run that got one answer from their command has passed most of its
+    /// guards, so this takes a few other steps before that command, and sends it again.
+    fn take_detours(&mut self, inputs: &mut RandomInputs<'_>) {
+        for mut run in self.runs.beginnings.clone().into_iter().rev() {
+            let Some(last @ RunStep::Command(id, _)) = run.steps.pop() else { continue };
+            let lacks_outcome = |goal: &PathGoal| matches!(goal, PathGoal::Outcome(command, _) if *command == id);
+            if self.stop().is_some() || !self.coverage_goals().iter().any(lacks_outcome) {
+                continue;
+            }
+
+            let start = self.end_of(&run);
+            let needed = self.needed_for(run.clone(), &last).steps;
+            for _ in 0..DETOURS.0 {
+                inputs.change_style();
+                let mut simulation = start.clone();
+                let mut detour = Vec::new();
+                for _ in 0..inputs.random.usize(1..=DETOURS.1) {
+                    let is_varied = inputs.random.bool();
+                    let step =
+                        if is_varied { inputs.varied(&needed, &simulation) } else { inputs.command(&simulation) };
+                    detour.extend(step.filter(|step| simulation.take(step).is_some()));
+                }
+
+                let cells = simulation.take(&last).map(|taken| taken.cells).unwrap_or_default();
+                if cells.iter().filter(|cell| self.runs.cells.insert(**cell)).count() > 0 {
+                    let steps = [&run.steps[..], &detour, std::slice::from_ref(&last)].concat();
+                    self.runs.beginnings.push(Run { steps: steps.clone(), ..run });
+                    self.follow(Run { steps, ..run }, FOUND_BY_RUN);
+                }
+            }
+        }
+    }
+
+    /// Drops the steps of a run without which a further step gets the same answer.
+    fn needed_for(&self, run: Run, next: &RunStep) -> Run {
+        let answers = |run: &Run| self.end_of(run).take(next).map(|taken| taken.cells);
+        let expected = answers(&run);
+        run.shortened(|shorter| answers(shorter) == expected)
+    }
+
     /// Adds runs while a rule is open. The solver needs far longer to give up on a false rule than a run to break it.
     #[cfg(feature = "solver")]
     pub(super) fn run_longer(&mut self) {
-        if !self.uses_time {
-            self.run_while(4 * RUNS, &mut self.random_inputs(), &Self::has_open_rule);
-        }
+        self.run_while(4 * RUNS, &mut self.random_inputs(), &Self::has_open_rule);
     }
 
     fn run_while(&mut self, most: usize, inputs: &mut RandomInputs<'_>, is_needed: &dyn Fn(&Self) -> bool) {
         while self.runs.count < most && self.stop().is_none() && is_needed(self) {
             let beginning = inputs.random.choice(&self.runs.beginnings).filter(|_| self.runs.count % 2 == 1).cloned();
             let first = inputs.random.usize(..self.first.len());
-            self.continue_run(beginning.unwrap_or(Run { first, commands: Vec::new() }), inputs);
+            self.continue_run(beginning.unwrap_or(Run { first, steps: Vec::new() }), inputs);
         }
     }
 
     pub(super) fn random_inputs(&self) -> RandomInputs<'a> {
-        RandomInputs::new(self.places.system, constants_of(self.places.system), self.runs.count as u64)
+        RandomInputs::new(self.system(), constants_of(self.system()), self.runs.count as u64)
     }
 
     /// Returns the most steps that the limits allow a path.
@@ -96,89 +196,96 @@ impl<'a> UnboundedCheck<'a> {
     }
 
     /// Adds random steps to a run, and executes it on the system under check.
-    pub(super) fn continue_run(&mut self, mut run: Run, inputs: &mut RandomInputs<'_>) {
-        let system = self.places.system;
-        let mut world = self.last_world(&run);
+    pub(super) fn continue_run(&mut self, run: Run, inputs: &mut RandomInputs<'_>) {
+        let run = self.extended(run, inputs);
+        self.runs.count += 1;
+        self.follow(run, FOUND_BY_RUN);
+    }
+
+    /// Adds random steps to a run.
+    pub(super) fn extended(&mut self, mut run: Run, inputs: &mut RandomInputs<'_>) -> Run {
+        let mut simulation = self.end_of(&run);
         inputs.change_style();
-        for _ in 0..STEPS.0 + STEPS.1 * system.commands.len().min(MAX_COMMANDS) {
+
+        for _ in 0..STEPS.0 + STEPS.1 * inputs.command_count().min(MAX_COMMANDS) {
+            run.steps.extend(inputs.wait(&simulation).filter(|wait| simulation.take(wait).is_some()));
             for _ in 0..TRIES {
-                let Some((command, input)) = inputs.command(&world) else { break };
-                let step = interpret::step(system, &world, command, &input).ok();
-                let is_new = step.as_ref().is_some_and(|step| self.runs.cells.insert(cell(&world, step)));
-                let before = world.clone();
-                step.iter().for_each(|step| interpret::apply(&mut world, step));
+                let Some(step) = inputs.command(&simulation) else { break };
+                let Some(taken) = simulation.take(&step) else { continue };
+                let is_new = taken.cells.iter().filter(|cell| self.runs.cells.insert(**cell)).count() > 0;
+
                 // Rules also speak about steps that change nothing, and a built-in rule reports a step without a result.
-                if world != before || is_new || step.is_none() || inputs.random.u8(..32) == 0 {
-                    run.commands.push((command, input));
+                if taken.has_effect || is_new || taken.cells.is_empty() || inputs.random.u8(..32) == 0 {
+                    run.steps.push(step);
                     self.runs.beginnings.extend(is_new.then(|| run.clone()));
                     break;
                 }
             }
         }
-        self.runs.count += 1;
-        self.follow(run, FOUND_BY_RUN);
+        run
     }
 
     /// Repeats a command that computes a field, until another outcome answers.
     fn repeat_last_command(&mut self, mut run: Run, inputs: &mut RandomInputs<'_>) {
-        let system = self.places.system;
-        let Some((id, input)) = run.commands.pop() else { return };
-        let command = system.command(id);
-        let mut world = self.last_world(&run);
+        let Some(step) = run.steps.pop() else { return };
+        let mut simulation = self.end_of(&run);
         let mut repeated = None;
+
         for _ in 0..MAX_REPEATS {
-            let Ok(step) = interpret::step(system, &world, id, &input) else { return };
-            run.commands.push((id, input.clone()));
-            if *repeated.get_or_insert(step.outcome) != step.outcome {
-                run.commands.pop();
-                return self.follow_if_new(run, &world, (id, input), inputs);
+            let before = simulation.clone();
+            let Some(taken) = simulation.take(&step) else { return };
+            let [(id, _, outcome)] = taken.cells[..] else { return };
+            if *repeated.get_or_insert(outcome) != outcome {
+                return self.follow_if_new(run, &before, step, inputs);
             }
-            let mut changes = command.outcome(step.outcome).changes(command.entity);
-            let counts = changes.any(|change| {
+            run.steps.push(step.clone());
+
+            let command = self.system().command(id);
+            let counts = command.outcome(outcome).changes(command.entity).any(|change| {
                 !matches!(change.effect, Effect::Create)
                     && change.sets.iter().any(|set| matches!(set.value, ValueExpr::Number(_)))
             });
-            let before = world.clone();
-            interpret::apply(&mut world, &step);
-            // A list or a table that grows with each step would make the time quadratic.
-            if !counts || world == before || self.uses_elements || world.all_rows().count() > before.all_rows().count()
-            {
+            // A list, a table or an outbox that grows with each step would make the time quadratic.
+            let grows = self.uses_elements || simulation.size() > before.size();
+            if !counts || !taken.has_effect || grows {
                 return;
             }
         }
     }
 
     /// Executes a long run only if one more command, the given one or a random one, reaches a new cell after it.
-    fn follow_if_new(&mut self, mut run: Run, world: &World, next: (CommandId, Input), inputs: &mut RandomInputs<'_>) {
-        if run.commands.len() >= self.max_depth() {
+    fn follow_if_new(&mut self, mut run: Run, end: &Simulation<'_>, next: RunStep, inputs: &mut RandomInputs<'_>) {
+        if run.steps.len() >= self.max_depth() {
             return;
         }
-        let mut commands = vec![next];
+
+        let mut steps = vec![next];
         for _ in 0..TRIES {
             inputs.change_style();
-            commands.extend((0..TRIES).filter_map(|_| inputs.command(world)));
+            steps.extend((0..TRIES).filter_map(|_| inputs.command(end)));
         }
-        for (command, input) in commands {
-            let step = interpret::step(self.places.system, world, command, &input);
-            if step.is_ok_and(|step| !self.found.cells.contains(&cell(world, &step))) && self.stop().is_none() {
-                run.commands.push((command, input));
+
+        for step in steps {
+            let cells = end.clone().take(&step).map(|taken| taken.cells).unwrap_or_default();
+            if cells.iter().any(|cell| !self.found.cells.contains(cell)) && self.stop().is_none() {
+                run.steps.push(step);
                 self.follow(run.clone(), FOUND_BY_RUN);
-                run.commands.pop();
+                run.steps.pop();
             }
         }
     }
 
-    fn last_world(&self, run: &Run) -> World {
-        let mut world = self.first[run.first].clone();
-        for (command, input) in &run.commands {
-            if let Ok(step) = interpret::step(self.places.system, &world, *command, input) {
-                interpret::apply(&mut world, &step);
-            }
-        }
-        world
+    /// Starts a simulation in the first world with this index.
+    pub(super) fn simulation(&self, first: usize) -> Simulation<'a> {
+        let delays = self.bound.map_or(&[][..], |bound| &bound.delay);
+        Simulation::new(self.system(), self.logs, delays, self.first[first].clone())
     }
-}
 
-fn cell(before: &World, step: &StepResult) -> Cell {
-    (step.command, before.row(step.entity, &step.key).map(|row| row.state), step.outcome)
+    pub(super) fn end_of(&self, run: &Run) -> Simulation<'a> {
+        let mut simulation = self.simulation(run.first);
+        for step in &run.steps {
+            simulation.take(step);
+        }
+        simulation
+    }
 }

@@ -1,13 +1,15 @@
 //! Gives each rule its verdict and its scope.
 
 use super::UnboundedCheck;
+use super::derived_bound::has_all_fair_inputs;
 use super::fixed_rows::fixed_entity;
 use super::plan::searched_condition;
 use crate::bounded::check_within_bound;
 use crate::checklist::Finding;
 use crate::declaration::CommandError;
+use crate::options::Options;
 use crate::report::{CheckRun, Extent, FoundHazard, Report, RuleReport, VerdictScope};
-use crate::rules::{Builtin, Kind, RuleId, RuleRef, rules_of};
+use crate::rules::{Builtin, Kind, RuleId, RuleRef, TimerRule, rules_of};
 use crate::verdict::Verdict;
 use selvedge_spec::ir::{Bound, Name, RuleBody, RuleKind};
 
@@ -17,8 +19,14 @@ const METHOD: &str = "explored one world for each arrangement (order type) of th
 const METHOD_WITH_LISTS: &str = "executed random runs, because lists and sets can have any length; the grounds name \
                                  each proof";
 
-const METHOD_WITH_TIME: &str = "explored zones within a bound, for every instant up to the year 4000; the grounds name \
-                                each proof beyond it";
+const METHOD_WITH_RUNS: &str = "executed random runs, with real instants and the outbox's order of delivery; the grounds \
+                                name each proof";
+
+/// The most worlds of a search within the bound that only adds to the runs as a test of the built-in rules.
+const TESTED_WORLDS: usize = 5_000;
+
+/// The most worlds of a search within a derived bound: with time, and without.
+const DERIVED_WORLDS: (usize, usize) = (10_000, 200_000);
 
 /// The kind of evidence that decides a rule.
 #[derive(Clone, Copy, PartialEq)]
@@ -35,7 +43,7 @@ impl UnboundedCheck<'_> {
     /// Returns true if a declared rule claims safety beyond all bounds, and no path breaks it.
     pub(super) fn is_unbroken(&self, index: usize) -> bool {
         let rule = RuleId::declared(index);
-        self.form(rule) == RuleForm::Safety && self.path_length(rule) == usize::MAX && !self.is_broken_in_zones(index)
+        self.form(rule) == RuleForm::Safety && self.path_length(rule) == usize::MAX
     }
 
     /// Returns true if such a rule has no proof yet.
@@ -44,18 +52,16 @@ impl UnboundedCheck<'_> {
     }
 
     pub(super) fn has_open_rule(&self) -> bool {
-        (0..self.places.system.rules.len()).any(|rule| self.is_open(rule))
+        (0..self.system().rules.len()).chain(self.timer_rule()).any(|rule| self.is_open(rule))
+    }
+
+    /// Returns the index that `timers_advance` has after the declared rules, if the induction is to prove it.
+    pub(super) fn timer_rule(&self) -> Option<usize> {
+        let system = self.system();
+        (self.has_report && system.has_timers()).then_some(system.rules.len() + TimerRule::TimersAdvance as usize)
     }
 
     fn form(&self, rule: RuleId) -> RuleForm {
-        let is_builtin = !matches!(rule.rule(), RuleRef::Declared(index) if index < self.places.system.rules.len());
-        match self.form_without_time(rule) {
-            RuleForm::Safety if is_builtin && self.uses_time => RuleForm::Bounded("with time, only zones decide it"),
-            form => form,
-        }
-    }
-
-    fn form_without_time(&self, rule: RuleId) -> RuleForm {
         let liveness = RuleForm::Bounded("liveness needs a bound, because a run can use up the values of a type");
         let declared = match rule.rule() {
             RuleRef::Builtin(Builtin::RowsComeBack) => return liveness,
@@ -65,8 +71,10 @@ impl UnboundedCheck<'_> {
                 | Builtin::EveryStateReached
                 | Builtin::EveryCellReached,
             ) => return RuleForm::Reachability,
-            RuleRef::Declared(index) if let Some(declared) = self.places.system.rules.get(index) => declared,
-            // The rules about timers follow the declared ones.
+            RuleRef::Declared(index) if let Some(declared) = self.system().rules.get(index) => declared,
+            _ if TimerRule::of(self.system(), rule) == Some(TimerRule::TimePasses) => {
+                return RuleForm::Bounded("only a bound limits the delays");
+            }
             RuleRef::Builtin(_) | RuleRef::Declared(_) => return RuleForm::Safety,
         };
         let is_found = searched_condition(declared).is_some() && self.path_length(rule) < usize::MAX;
@@ -79,7 +87,7 @@ impl UnboundedCheck<'_> {
     }
 
     pub(super) fn into_report(mut self, subject: &'static str) -> Result<Report, CommandError> {
-        let system = self.places.system;
+        let system = self.system();
         let is_resettable = system.entities.iter().any(|entity| entity.is_resettable);
         self.found.rulings[Builtin::RowsComeBack.index()].exercised = is_resettable.into();
         for (index, rule) in system.rules.iter().enumerate() {
@@ -89,23 +97,25 @@ impl UnboundedCheck<'_> {
         }
         let mut report = self.searched_report(subject);
         let searched = std::mem::take(&mut report.rules);
-        let mut bounded = self.bounded.take();
-        for (index, info) in rules_of(system).iter().enumerate() {
+
+        let infos = rules_of(system);
+        let mut verdicts = Vec::new();
+        for (index, info) in infos.iter().enumerate() {
+            let mut rule = searched.iter().find(|rule| rule.name == info.name).cloned();
+            let scope = self.scope(RuleId(index), rule.as_mut());
+            let needs_bound = self.needs_bound(RuleId(index), rule.as_ref(), &scope);
+            verdicts.push((rule, scope, needs_bound));
+        }
+        let undecided: Vec<_> = (0..infos.len()).filter(|index| verdicts[*index].2).map(RuleId).collect();
+        let bounded = self.check_bound(&undecided)?;
+
+        for (index, (info, (mut rule, mut scope, needs_bound))) in infos.iter().zip(verdicts).enumerate() {
             let id = RuleId(index);
-            let find = |rules: &[RuleReport]| rules.iter().find(|rule| rule.name == info.name).cloned();
-            let mut rule = find(&searched);
-            let mut scope = self.scope(id, rule.as_mut());
-            let is_decided =
-                scope.extent != Extent::Tried && rule.as_ref().is_none_or(|rule| rule.verdict != Verdict::Incomplete);
-            if let Some(bound) = self.bound.filter(|_| !is_decided) {
-                let bounded = match &mut bounded {
-                    Some(bounded) => bounded,
-                    none => none.insert(self.check_bound()?),
-                };
-                let within = find(&bounded.rules);
+            if let Some(bounded) = bounded.as_ref().filter(|_| needs_bound) {
+                let within = bounded.rules.iter().find(|rule| rule.name == info.name).cloned();
                 // A search that ended early has not shown that a built-in rule has no instance.
                 if within.is_some() || bounded.incomplete.is_none() || info.kind != Kind::Builtin {
-                    use_bound(self.form(id), bound, within, &mut rule, &mut scope);
+                    use_bound(self.form(id), &bounded.bound, within, &mut rule, &mut scope);
                 }
             }
             let Some(rule) = rule else {
@@ -119,6 +129,7 @@ impl UnboundedCheck<'_> {
             self.report.scopes.push((rule.name.clone(), scope));
             report.rules.push(rule);
         }
+        let bounded = bounded.filter(|_| self.bound.is_some());
         if let Some(bounded) = bounded.filter(|bounded| bounded.coverage.cells.reached > report.coverage.cells.reached)
         {
             (report.coverage, report.cells) = (bounded.coverage, bounded.cells);
@@ -130,23 +141,83 @@ impl UnboundedCheck<'_> {
         Ok(report.judged())
     }
 
-    /// Checks within the bound, in the time that is left.
-    pub(super) fn check_bound(&self) -> Result<Report, CommandError> {
+    /// Returns true if a check within a bound can say more about a rule.
+    fn needs_bound(&self, id: RuleId, rule: Option<&RuleReport>, scope: &VerdictScope) -> bool {
+        if TimerRule::of(self.system(), id) == Some(TimerRule::TimePasses) {
+            return self.bound.is_some_and(|bound| bound.delay.contains(&Some(0)));
+        }
+        if self.bound.is_none() {
+            let declared = if let RuleRef::Declared(index) = id.rule() { self.system().rules.get(index) } else { None };
+            return declared.is_some_and(|rule| matches!(rule.body, RuleBody::Run(_)));
+        }
+        scope.extent == Extent::Tried || rule.is_some_and(|rule| rule.verdict == Verdict::Incomplete)
+    }
+
+    /// Checks within the bound for the sake of some rules, in the time that is left.
+    fn check_bound(&mut self, undecided: &[RuleId]) -> Result<Option<Report>, CommandError> {
+        if undecided.is_empty() {
+            return Ok(None);
+        }
+
         let mut options = self.options.clone();
         options.limits.time = options.limits.time.map(|time| time.saturating_sub(self.started.elapsed()));
-        check_within_bound(self.declaration, &options, Box::new(self.make))
+        if self.bound.is_none() {
+            return Ok(self.check_derived_bound(options));
+        }
+        if !self.has_searches && undecided.iter().all(|rule| self.is_tested(*rule) || self.has_no_instance(*rule)) {
+            options.limits.worlds = options.limits.worlds.or(Some(TESTED_WORLDS));
+        }
+        check_within_bound(self.lowered, &options, Box::new(self.make)).map(Some)
+    }
+
+    /// Checks the liveness rules within a bound that the user has not chosen, and withdraws what may be due to that choice.
+    fn check_derived_bound(&mut self, mut options: Options) -> Option<Report> {
+        let derived = self.derive_bound()?;
+        self.report.notes.push(format!("The derived bound, ready to paste: {}", derived.text));
+
+        let system = self.system();
+        let most = if self.uses_time { DERIVED_WORLDS.0 } else { DERIVED_WORLDS.1 };
+        options.limits.worlds = options.limits.worlds.or(Some(most));
+        let mut report = check_within_bound(&derived.declaration, &options, Box::new(self.make)).ok()?;
+
+        for rule in &mut report.rules {
+            let declared = system.rules.iter().find(|declared| declared.name.text == rule.name);
+            let Some(RuleBody::Run(body)) = declared.map(|declared| &declared.body) else { continue };
+            rule.detail = match rule.verdict {
+                Verdict::Violated if !has_all_fair_inputs(system, body) => {
+                    "it fails in the derived bound, which may lack an input that a fair command needs".to_owned()
+                }
+                Verdict::Vacuous => "the derived bound does not reach its premise".to_owned(),
+                Verdict::Incomplete if rule.detail.is_empty() => report.incomplete.clone().unwrap_or_default(),
+                Verdict::Holds | Verdict::Violated | Verdict::Incomplete => continue,
+            };
+            rule.verdict = Verdict::Incomplete;
+            rule.path = None;
+            rule.loop_from = None;
+        }
+        Some(report)
+    }
+
+    /// Returns true for a built-in rule that holds if the rows and values tried do not break it.
+    fn is_tested(&self, id: RuleId) -> bool {
+        let is_builtin = matches!(id.rule(), RuleRef::Builtin(_));
+        is_builtin && self.form(id) == RuleForm::Safety && self.evidence[id.0].stop.is_none()
+    }
+
+    fn has_no_instance(&self, id: RuleId) -> bool {
+        id == Builtin::RowsComeBack.into() && self.found.rulings[id.0].exercised == 0
     }
 
     /// Restricts the scope of a proof to the first rows from which it starts.
     fn with_first_rows(&self, id: RuleId, mut scope: VerdictScope) -> VerdictScope {
-        let system = self.places.system;
+        let system = self.system();
         let Some(bound) = self.bound.filter(|_| scope.extent == Extent::Unbounded) else { return scope };
         let rule = match id.rule() {
             RuleRef::Builtin(_) => None,
-            RuleRef::Declared(index) => Some(&system.rules[index]),
+            RuleRef::Declared(index) => system.rules.get(index),
         };
-        if let Some(entity) = fixed_entity(system, rule) {
-            let entity = &system.entity(entity).name;
+        if let Some(entity) = fixed_entity(self.places.system, rule) {
+            let entity = &self.places.system.entity(entity).name;
             scope.extent = Extent::Bound;
             scope.bound = Some(bound.name.text.clone());
             scope.reason = format!(
@@ -182,7 +253,7 @@ impl UnboundedCheck<'_> {
                 && report.scope(&info.name).is_some_and(|scope| scope.extent == Extent::Unbounded);
             match info.kind {
                 Kind::Always | Kind::Never => declared.push(is_proved),
-                Kind::Builtin if rule.is_some() && self.form_without_time(RuleId(index)) == RuleForm::Safety => {
+                Kind::Builtin if rule.is_some() && self.form(RuleId(index)) == RuleForm::Safety => {
                     builtin.push(is_proved);
                 }
                 _ => {}
@@ -190,16 +261,18 @@ impl UnboundedCheck<'_> {
         }
         let share = |rules: &[bool]| format!("{} of {}", rules.iter().filter(|it| **it).count(), rules.len());
         let all = [&declared[..], &builtin].concat();
-        let rules = if all.contains(&false) || all.is_empty() {
+        let rules = if !self.has_searches && declared.is_empty() {
+            return "The declaration has no safety rule.".to_owned();
+        } else if !declared.is_empty() && (!self.has_searches || !builtin.contains(&true)) {
+            format!("{} declared safety rules are proved", share(&declared))
+        } else if all.contains(&false) || all.is_empty() {
             format!("{} declared safety rules and {} built-in ones are proved", share(&declared), share(&builtin))
         } else {
             "Every safety rule holds".to_owned()
         };
         let start = match self.bound {
             Some(bound) if !bound.start.is_empty() => format!(", from the first rows of the bound `{}`", bound.name),
-            _ if self.places.system.bounds.iter().any(|bound| !bound.start.is_empty()) => {
-                ", from an empty store".to_owned()
-            }
+            _ if self.system().bounds.iter().any(|bound| !bound.start.is_empty()) => ", from an empty store".to_owned(),
             _ => String::new(),
         };
         format!("{rules} for every value and any number of rows{start}.")
@@ -207,7 +280,7 @@ impl UnboundedCheck<'_> {
 
     /// Reports on each rule as if the searches had covered everything.
     fn searched_report(&self, subject: &'static str) -> Report {
-        let system = self.places.system;
+        let system = self.system();
         let bound = &Bound {
             name: Name { text: String::new(), at: system.name.at },
             docs: String::new(),
@@ -222,13 +295,14 @@ impl UnboundedCheck<'_> {
         let declaration = self.declaration;
         let engine = self.options.engine;
         let took = self.started.elapsed();
-        let method = match (self.uses_time, self.uses_elements) {
-            (true, _) => METHOD_WITH_TIME,
+        let method = match (self.has_searches, self.uses_elements) {
+            (false, _) => METHOD_WITH_RUNS,
             (_, true) => METHOD_WITH_LISTS,
             _ => METHOD,
         };
         let run = CheckRun { declaration, bound, commands: &self.commands, engine, subject, symmetry: false, took };
         Report {
+            declaration: self.lowered.clone(),
             bound: "none".to_owned(),
             method: method.to_owned(),
             factors: Vec::new(),
@@ -251,8 +325,7 @@ impl UnboundedCheck<'_> {
         } else if rule.path.is_some() || form == RuleForm::Reachability && rule.verdict == Verdict::Holds {
             (extent, reason) = (Extent::Example, evidence.path_origin.unwrap_or_default().to_owned());
         } else if extent == Extent::Tried {
-            let is_tested = rule.kind == Kind::Builtin && form == RuleForm::Safety && evidence.stop.is_none();
-            rule.verdict = if is_tested { Verdict::Holds } else { Verdict::Incomplete };
+            rule.verdict = if self.is_tested(id) { Verdict::Holds } else { Verdict::Incomplete };
         } else if evidence.is_inductive && rule.verdict == Verdict::Vacuous {
             rule.verdict = Verdict::Incomplete;
             "no step breaks the rule, but no search reached its premise, so it may be vacuous"
@@ -265,7 +338,7 @@ impl UnboundedCheck<'_> {
 /// Replaces an open verdict by the one within the bound, where that says more.
 fn use_bound(
     form: RuleForm,
-    bound: &Bound,
+    bound: &str,
     bounded: Option<RuleReport>,
     rule: &mut Option<RuleReport>,
     scope: &mut VerdictScope,
@@ -283,7 +356,7 @@ fn use_bound(
     };
     match scope.extent {
         Extent::Example => scope.reason.clear(),
-        Extent::Bound => scope.bound = Some(bound.name.text.clone()),
+        Extent::Bound => scope.bound = Some(bound.to_owned()),
         Extent::Unbounded | Extent::Tried => {}
     }
     *rule = bounded;

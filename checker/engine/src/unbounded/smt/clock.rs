@@ -6,11 +6,11 @@
 //! A stored `Timestamp` is a number of nanoseconds, and a computed instant one of milliseconds, as in the interpreter.
 
 use super::formula::{Moment, TermScope};
-use super::script::SmtScript;
-use super::{between, integer};
-use crate::unbounded::time::CLOCK_END;
+use super::script::{RowFunction, SmtScript};
+use super::{and, between, integer};
+use crate::unbounded::simulation::CLOCK_END;
 use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::{Command, Time};
+use selvedge_spec::ir::{Command, Due, Expr, OutcomeId, Time};
 
 /// The true time of the step.
 pub(super) const NOW: &str = "now";
@@ -39,6 +39,36 @@ impl SmtScript<'_> {
         let clock = self.constant();
         self.assert(&format!("(<= {NOW} {clock} {CLOCK_END})"));
         TermScope { clock, ..TermScope::world(Moment::Before) }
+    }
+
+    /// Returns the term for the true time after this number of steps of a path.
+    pub(super) fn time_of_step(steps: usize) -> String {
+        if steps == 0 { NOW.to_owned() } else { format!("|{NOW} {steps}|") }
+    }
+
+    /// Lets any time pass after the current step of a path. Returns the term for the later time.
+    pub(super) fn wait_after_step(&mut self) -> String {
+        let earlier = Self::time_of_step(self.time);
+        let later = Self::time_of_step(self.time + 1);
+        if self.clock.is_some() {
+            self.text += &format!("(declare-const {later} Int)\n");
+            self.assert(&format!("(<= {earlier} {later} {CLOCK_END})"));
+        }
+        later
+    }
+
+    /// States that a timer is due no later after its step than before; `None` if the step is not that of a timer.
+    pub(super) fn stays_due(&mut self, outcome: OutcomeId, before: &TermScope) -> Option<String> {
+        let command = self.places.system.command(before.roots.command);
+        let due = command.due.as_ref().filter(|_| outcome != Due::NOT_DUE)?;
+        let instant = Expr::Time(Time::Instant(due.instant.clone().into()));
+
+        let after = &TermScope { moment: Moment::After, ..before.clone() };
+        Some(and(&[
+            self.read(command.entity, RowFunction::Exists, &before.key, Moment::After),
+            self.condition(&due.condition, true, after),
+            format!("(<= {} {})", self.operand(&instant, after), self.operand(&instant, before)),
+        ]))
     }
 
     pub(super) fn instant(&mut self, time: &Time, scope: &TermScope) -> String {

@@ -13,7 +13,7 @@ use crate::unbounded::UnboundedCheck;
 use crate::unbounded::place_id::{PlaceId, PlaceRange};
 use crate::unbounded::places::{FlatValues, PRESENT, ValueSort, example, sort_of};
 use selvedge_spec::interpret::{Input, Value, World};
-use selvedge_spec::ir::{CLOCK_START, CommandId, EntityId, StateId, Type};
+use selvedge_spec::ir::{CLOCK_START, CommandId, EntityId, StateId, System, Type};
 use std::sync::Arc;
 
 /// The most rows of each entity in a world that is shown.
@@ -103,6 +103,16 @@ impl<'m, 's, 'p> SolverModel<'m, 's, 'p> {
         Self { solver, script, others: Vec::new(), numbers: Vec::new() }
     }
 
+    pub(super) fn system(&self) -> &'p System {
+        self.script.places.system
+    }
+
+    /// Evaluates a time in milliseconds; `None` if the script encodes no time.
+    pub(super) fn instant(&mut self, term: &str) -> Option<i64> {
+        self.script.clock.as_ref()?;
+        self.solver.evaluate(term)?.try_into().ok()
+    }
+
     pub(super) fn index(&mut self, term: &str) -> Option<usize> {
         self.solver.evaluate(term)?.try_into().ok()
     }
@@ -140,7 +150,13 @@ impl<'m, 's, 'p> SolverModel<'m, 's, 'p> {
             PlaceTerms { has, value, list: script.is_list(place).then(|| script.input_list(place)) }
         });
         self.script.time = last;
-        Some(Input(places.nest(inputs.start, &values?)))
+
+        // Further inputs choose rows in the logs of messages.
+        let mut input = places.nest(inputs.start, &values?);
+        if places.entities.len() > places.system.as_declared().entities.len() {
+            input.truncate(places.system.as_declared().command(command).inputs.len());
+        }
+        Some(Input(input))
     }
 
     /// Evaluates the presence and the value of consecutive places.

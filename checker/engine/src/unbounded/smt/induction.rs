@@ -9,15 +9,18 @@ use super::formula::{Moment, TermScope};
 use super::question;
 use super::script::SmtScript;
 use super::solver::SmtSolver;
-use crate::rules::RuleId;
 use crate::rules::facts::{contradiction, outside_type};
+use crate::rules::{RuleId, TimerRule};
 use crate::unbounded::UnboundedCheck;
 use crate::unbounded::evidence::RuleEvidence;
+use crate::unbounded::fixed_rows::EntityReads;
+use crate::unbounded::groups::related_groups;
 use selvedge_spec::interpret::{Scope, World};
 use selvedge_spec::ir::{
     CommandId, EntityId, Expr, FieldId, Lookup, OutcomeId, Path, Root, Rule, RuleBody, RuleKind, Slot, Step, System,
     Type,
 };
+use std::collections::BTreeSet;
 
 /// A statement that the induction tries to prove.
 #[derive(Clone)]
@@ -39,6 +42,8 @@ enum ClaimBody<'a> {
     /// The facts of the static analysis hold for an entity.
     Facts(EntityId),
     Step(&'a Rule),
+    /// The step of a timer ends its `due`, or moves it to a later instant.
+    TimersAdvance,
 }
 
 impl<'a> InductiveClaim<'a> {
@@ -56,7 +61,7 @@ impl<'a> InductiveClaim<'a> {
         match &self.body {
             ClaimBody::World(condition, true) => Some(condition.clone()),
             ClaimBody::World(condition, false) => Some(Expr::Not(condition.clone().into())),
-            ClaimBody::Types(_) | ClaimBody::Facts(_) | ClaimBody::Step(_) => None,
+            ClaimBody::Types(_) | ClaimBody::Facts(_) | ClaimBody::Step(_) | ClaimBody::TimersAdvance => None,
         }
     }
 
@@ -68,8 +73,19 @@ impl<'a> InductiveClaim<'a> {
             }
             ClaimBody::Types(entity) => Some(script.types(*entity)),
             ClaimBody::Facts(entity) => Some(script.facts(*entity, true, Moment::Before)),
-            ClaimBody::Step(_) => None,
+            ClaimBody::Step(_) | ClaimBody::TimersAdvance => None,
         }
+    }
+
+    /// Returns the entities whose rows the claim reads; `None` if these depend on the step.
+    fn entities(&self) -> Option<BTreeSet<EntityId>> {
+        let mut reads = EntityReads::default();
+        match &self.body {
+            ClaimBody::World(condition, _) => reads.expr(condition),
+            ClaimBody::Types(entity) | ClaimBody::Facts(entity) => _ = reads.0.insert(*entity),
+            ClaimBody::Step(_) | ClaimBody::TimersAdvance => return None,
+        }
+        Some(reads.0)
     }
 
     pub(super) fn holds_in(&self, system: &System, world: &World) -> bool {
@@ -83,7 +99,7 @@ impl<'a> InductiveClaim<'a> {
             ClaimBody::Types(entity) => {
                 world.rows(*entity).all(|row| outside_type(system, system.entity(*entity), row).is_none())
             }
-            ClaimBody::Step(_) => true,
+            ClaimBody::Step(_) | ClaimBody::TimersAdvance => true,
         }
     }
 
@@ -100,6 +116,7 @@ impl<'a> InductiveClaim<'a> {
             ClaimBody::Types(entity) => script.breaks_types(*entity),
             ClaimBody::Facts(entity) => script.facts(*entity, false, Moment::After),
             ClaimBody::Step(rule) => return script.breaks(rule, outcome, scope),
+            ClaimBody::TimersAdvance => return script.stays_due(outcome, scope),
         };
         // A claim about worlds holds before the step, and so after it if it reads nothing that the step writes.
         (script.reads_changes || script.unsupported.is_some()).then_some(broken)
@@ -162,6 +179,25 @@ pub(super) struct FailedClaim<'a> {
 /// The reason why a claim fails, with the step if the encoding covers it.
 type Obstacle = (String, Option<(CommandId, OutcomeId)>);
 
+/// Selects the claims that can help to prove that a step in a group keeps a claim: those about that group, and about the
+/// groups that the claim reads. Leaving out the others only admits more worlds.
+fn claims_near<'a>(
+    all: &[InductiveClaim<'a>],
+    group: &BTreeSet<EntityId>,
+    claim: &InductiveClaim<'a>,
+    groups: &[BTreeSet<EntityId>],
+) -> Vec<InductiveClaim<'a>> {
+    let read = match &claim.body {
+        ClaimBody::Step(_) => return all.to_vec(),
+        _ => claim.entities().unwrap_or_default(),
+    };
+    let related = groups.iter().filter(|other| *other == group || !other.is_disjoint(&read));
+    let near: BTreeSet<_> = related.flatten().chain(&read).copied().collect();
+
+    let is_near = |other: &&InductiveClaim<'a>| other.entities().is_some_and(|its| !its.is_disjoint(&near));
+    all.iter().filter(is_near).cloned().collect()
+}
+
 /// Lists all outcomes of all commands.
 pub(super) fn steps_of(system: &System) -> impl Iterator<Item = (CommandId, OutcomeId)> {
     let commands = system.commands.iter().enumerate();
@@ -179,7 +215,10 @@ impl<'a> UnboundedCheck<'a> {
     ) -> Result<bool, String> {
         // The base case of the induction.
         claims.retain(|claim| self.first.iter().all(|world| claim.holds_in(self.places.system, world)));
-        let (mut next, mut proofs) = (0, Vec::new());
+
+        let groups = related_groups(self.places.system);
+        let mut next = 0;
+        let mut proofs = Vec::new();
         loop {
             if !claims.iter().any(|claim| claim.rule.is_some() && !claim.is_proved) {
                 return Ok(false);
@@ -188,7 +227,7 @@ impl<'a> UnboundedCheck<'a> {
                 break;
             }
             next %= claims.len();
-            match self.prove(solver, &claims[next], claims)? {
+            match self.prove(solver, &claims[next], claims, &groups)? {
                 Ok(proof) => {
                     proofs.push(proof);
                     next += 1;
@@ -197,7 +236,7 @@ impl<'a> UnboundedCheck<'a> {
                     let assumed = claims.clone();
                     let claim = claims.remove(next);
                     // The proofs so far assumed this claim, unless it is about steps.
-                    if !matches!(claim.body, ClaimBody::Step(_)) {
+                    if !matches!(claim.body, ClaimBody::Step(_) | ClaimBody::TimersAdvance) {
                         proofs.clear();
                     }
                     failures.extend(claim.rule.map(|rule| FailedClaim { rule, claim, reason, step, assumed }));
@@ -205,9 +244,8 @@ impl<'a> UnboundedCheck<'a> {
             }
         }
         for rule in claims.iter().filter(|claim| !claim.is_proved).filter_map(|claim| claim.rule) {
-            let time =
-                if self.uses_time { ", for any delay of its timers and the greatest skews of its bounds" } else { "" };
-            let grounds = vec![format!("Z3 proved it by induction over the steps of the declaration{time}")];
+            let grounds =
+                vec![format!("Z3 proved it by induction over the steps of the declaration{}", self.generality())];
             self.evidence[RuleId::declared(rule).0] =
                 RuleEvidence { grounds, is_inductive: true, ..RuleEvidence::default() };
         }
@@ -220,6 +258,24 @@ impl<'a> UnboundedCheck<'a> {
             self.report.certificate += &proofs.concat();
         }
         Ok(true)
+    }
+
+    /// Says which timing and which deliveries a proof covers.
+    fn generality(&self) -> String {
+        let system = self.system();
+        let has_skew = system.bounds.iter().flat_map(|bound| &bound.skew).any(|skew| *skew > 0);
+        let parts = [
+            (self.uses_time, "every instant up to the year 4000"),
+            (system.has_timers(), "any delay of its timers"),
+            (self.uses_time && has_skew, "the greatest skews of its bounds"),
+            (system.commands.iter().any(|it| it.from.is_some()), "messages in any order, with any delay and repeats"),
+        ];
+        let parts: Vec<_> = parts.iter().filter(|(applies, _)| *applies).map(|(_, text)| *text).collect();
+        match &parts[..] {
+            [] => String::new(),
+            [only] => format!(", for {only}"),
+            [others @ .., last] => format!(", for {} and {last}", others.join(", ")),
+        }
     }
 
     /// Lists the claims of the declaration: the types, that each reference leads to a row, the rules, and the facts.
@@ -256,6 +312,10 @@ impl<'a> UnboundedCheck<'a> {
                 body,
             });
         }
+        if let Some(index) = self.timer_rule().filter(|index| self.is_open(*index)) {
+            let name = TimerRule::TimersAdvance.name().to_owned();
+            claims.push(InductiveClaim { name, rule: Some(index), is_proved: false, body: ClaimBody::TimersAdvance });
+        }
         for (index, entity) in system.entities.iter().enumerate() {
             let name = format!("the facts of {}", entity.name);
             claims.push(InductiveClaim::auxiliary(name, ClaimBody::Facts(EntityId(index))));
@@ -269,6 +329,7 @@ impl<'a> UnboundedCheck<'a> {
         solver: &mut SmtSolver<'_>,
         claim: &InductiveClaim<'a>,
         all: &[InductiveClaim<'a>],
+        groups: &[BTreeSet<EntityId>],
     ) -> Result<Result<String, Obstacle>, String> {
         if claim.is_proved {
             return Ok(Ok(format!(
@@ -280,7 +341,14 @@ impl<'a> UnboundedCheck<'a> {
         let world = SmtScript::untyped(self.places, None);
         let mut proof = String::new();
         let waiting = claim.broken_by_waiting(&world).map(|script| (None, script));
-        let commands = steps_of(system).filter_map(|step| Some((Some(step), claim.broken_by(world.clone(), step)?)));
+
+        // A command changes only the rows of its own group, so it keeps a claim that reads none of them.
+        let read = claim.entities();
+        let group_of = |command: CommandId| groups.iter().find(|group| group.contains(&system.command(command).entity));
+        let may_break = |command| read.as_ref().zip(group_of(command)).is_none_or(|(read, own)| !read.is_disjoint(own));
+        let commands = steps_of(system).filter(|step| may_break(step.0));
+        let commands = commands.filter_map(|step| Some((Some(step), claim.broken_by(world.clone(), step)?)));
+
         for (step, mut script) in commands.chain(waiting) {
             let name = step.map_or("waiting".to_owned(), |(command, outcome)| {
                 let command = system.command(command);
@@ -290,7 +358,10 @@ impl<'a> UnboundedCheck<'a> {
                 return Ok(Err((format!("induction does not cover {construct}"), None)));
             }
             let approximated = script.approximated.map(|construct| format!(": induction does not cover {construct}"));
-            script.assume(all);
+            match step.and_then(|step| group_of(step.0)).filter(|_| groups.len() > 1) {
+                Some(group) => script.assume(&claims_near(all, group, claim, groups)),
+                None => script.assume(all),
+            }
             // Only `unsat` is a proof; `unknown` is none.
             if !solver.is_unsatisfiable(&script.text)? {
                 let kept = match step {

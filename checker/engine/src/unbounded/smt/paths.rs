@@ -14,6 +14,7 @@ use crate::unbounded::goals::PathGoal;
 use crate::unbounded::places::{ValuePlaces, ValueSort};
 use crate::unbounded::plan::searched_condition;
 use crate::unbounded::runs::Run;
+use crate::unbounded::simulation::RunStep;
 use selvedge_spec::interpret::World;
 use selvedge_spec::ir::{CommandId, Effect, EntityId, Expr, OutcomeId, Root, Rule, RuleBody, RuleKind, Target};
 
@@ -42,6 +43,8 @@ struct AnyStep {
     /// The integer that is the index of the outcome.
     choice: String,
     outcomes: Vec<((CommandId, OutcomeId), TermScope)>,
+    /// The time of the next step, until which the world after this one lasts.
+    until: String,
 }
 
 impl UnboundedCheck<'_> {
@@ -112,12 +115,19 @@ pub(super) fn rows_for(places: &ValuePlaces<'_>, most: usize) -> usize {
 impl SolverModel<'_, '_, '_> {
     fn run(&mut self, start: &str, steps: &[AnyStep]) -> Option<Run> {
         let first = self.index(start)?;
-        let mut commands = Vec::new();
-        for (time, step) in steps.iter().enumerate() {
-            let ((command, _), _) = step.outcomes.get(self.index(&step.choice)?)?;
-            commands.push((*command, self.input(*command, time)?));
+        let mut run = Run { first, steps: Vec::new() };
+        let mut now = self.system().clock_start;
+        for time in 0..=steps.len() {
+            if let Some(later) = self.instant(&SmtScript::time_of_step(time)).filter(|later| *later > now) {
+                run.steps.push(RunStep::Wait(later - now));
+                now = later;
+            }
+            if let Some(step) = steps.get(time) {
+                let ((command, _), _) = step.outcomes.get(self.index(&step.choice)?)?;
+                run.steps.push(RunStep::Command(*command, self.input(*command, time)?));
+            }
         }
-        Some(Run { first, commands })
+        Some(run)
     }
 }
 
@@ -226,9 +236,11 @@ impl<'a> SmtScript<'a> {
 
     /// Defines the world after a step of any outcome.
     fn any_step(&mut self) -> AnyStep {
-        let mut step = AnyStep { choice: self.constant(), outcomes: Vec::new() };
+        let mut step = AnyStep { choice: self.constant(), outcomes: Vec::new(), until: self.wait_after_step() };
         for (index, command) in self.places.system.commands.iter().enumerate() {
-            let scope = self.declare_inputs(CommandId(index));
+            // Runs have no skew.
+            let scope = TermScope { clock: Self::time_of_step(self.time), ..self.declare_inputs(CommandId(index)) };
+            self.assert_one_tenant(CommandId(index));
             for outcome in command.outcome_ids() {
                 self.taken = format!("(= {} {})", step.choice, step.outcomes.len());
                 self.add_changes(outcome, &scope);
@@ -240,6 +252,16 @@ impl<'a> SmtScript<'a> {
         self.assert(&format!("(< (- 1) {} {})", step.choice, step.outcomes.len()));
         self.define_world_after();
         step
+    }
+
+    /// Asserts that the inputs of a command have one tenant, as those from the server do.
+    fn assert_one_tenant(&mut self, command: CommandId) {
+        let places = self.places;
+        let tenants = places.commands[command.0].iter().filter(|place| places.system.is_tenant(&places.all[*place].ty));
+        let tenants: Vec<_> = tenants.filter(|place| !places.is_record(*place)).map(|it| self.input(it).1).collect();
+        if tenants.len() > 1 {
+            self.assert(&format!("(= {})", tenants.join(" ")));
+        }
     }
 
     /// A shortest path has no step that changes nothing, except as its last.
@@ -298,7 +320,8 @@ impl<'a> SmtScript<'a> {
             PathGoal::Outcome(..) | PathGoal::Cell(_) | PathGoal::Move(..) => None,
         };
         if let Some(Rule { body: RuleBody::World(condition), kind, .. }) = &rule {
-            return self.condition(condition, *kind != RuleKind::Always, &TermScope::world(Moment::After));
+            let later = TermScope { clock: step.until.clone(), ..TermScope::world(Moment::After) };
+            return self.condition(condition, *kind != RuleKind::Always, &later);
         }
         let mut cases = Vec::new();
         for (index, (answer, scope)) in step.outcomes.iter().enumerate() {

@@ -218,7 +218,8 @@ impl SmtScript<'_> {
         }
         Some(self.quantify(body.entity, Quantifier::Some, Moment::After, &|script, key| {
             let roots = PathRoots::new(Some(body.entity), body.command);
-            let scope = TermScope { roots, key: key.to_owned(), ..TermScope::world(Moment::After) };
+            let clock = Self::time_of_step(script.time);
+            let scope = TermScope { roots, key: key.to_owned(), clock, ..TermScope::world(Moment::After) };
             and(&[
                 format!("(let (({KEY} {key})) {})", or(&selects)),
                 script.read(body.entity, RowFunction::Exists, key, Moment::Before),

@@ -38,6 +38,9 @@ impl<'a> UnboundedCheck<'a> {
         if inference != Inference::None {
             self.run_randomly();
             let mut proved = Vec::new();
+            if !self.has_searches {
+                self.infer_invariants(Breadth::Narrow, &mut solver, &mut failures.clone(), &mut proved)?;
+            }
             let has_room = self.infer_invariants(Breadth::Plain, &mut solver, &mut failures.clone(), &mut proved)?;
             if has_room && inference == Inference::Wide {
                 self.run_longer();
@@ -57,10 +60,15 @@ impl<'a> UnboundedCheck<'a> {
 
     fn close_the_rest(&mut self, solver: &mut SmtSolver<'_>, failures: &mut [FailedClaim<'a>]) -> Result<(), String> {
         self.run_randomly();
+        let mut proved = Vec::new();
+        // A service has so many guesses that the few which matter would not fit into the budget with them.
+        if !self.has_searches {
+            self.infer_invariants(Breadth::Narrow, solver, failures, &mut proved)?;
+        }
+
         self.run_longer();
         // The worlds of these paths refute the guesses that hold only because no run got there.
         self.find_paths(Self::coverage_goals)?;
-        let mut proved = Vec::new();
         let has_room = self.infer_invariants(Breadth::Plain, solver, failures, &mut proved)?;
         self.find_paths(Self::rule_goals)?;
         let goals = self.rule_goals();

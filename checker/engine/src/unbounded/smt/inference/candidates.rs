@@ -1,6 +1,7 @@
 //! Tests guesses in the worlds of the random runs. That costs far less than a question to the solver.
 
 use super::equations;
+use super::focus::Focus;
 use super::restated::restate;
 use super::templates::{Guesses, Vocabulary};
 use super::terms::{BoundRow, conjunction, not};
@@ -19,9 +20,11 @@ const MAX_OBSERVATIONS: usize = 200;
 /// The fewest rows that satisfy a premise. With fewer, nearly every guess would hold under it.
 const MIN_SUPPORT: usize = 4;
 
-/// The range of guesses. The wide ones are many, so they are tried only if the plain ones are not enough.
+/// The range of guesses. Each has more than the one before, and is tried only if that is not enough.
 #[derive(Clone, Copy, PartialEq)]
 pub(in crate::unbounded::smt) enum Breadth {
+    /// The plain guesses that read only values in the [`Focus`].
+    Narrow,
     Plain,
     Wide,
 }
@@ -71,6 +74,8 @@ impl UnboundedCheck<'_> {
         let has_lists = has_list_operations(system);
         let restated = restate(system).into_iter().enumerate();
         let all: Vec<_> = restated.map(|(index, it)| Vocabulary::new(system, EntityId(index), it, has_lists)).collect();
+        let focus = (breadth == Breadth::Narrow).then(|| self.focus());
+
         let mut list = Vec::new();
         let mut is_cut = false;
         for vocabulary in all.iter().take_while(|_| self.stop().is_none()) {
@@ -79,7 +84,12 @@ impl UnboundedCheck<'_> {
             equations::guess_for_rows(vocabulary, &all, &states, &mut guesses);
             vocabulary.guess(&all, breadth, &mut guesses);
             is_cut |= guesses.is_full();
-            list.extend(test_on_rows(vocabulary.row, &guesses.list, &vocabulary.premises(breadth), &states, breadth));
+
+            let mut premises = vocabulary.premises(breadth);
+            for conditions in [&mut guesses.list, &mut premises] {
+                conditions.retain(|it| focus.as_ref().is_none_or(|focus| focus.covers(it, &[vocabulary.row.entity])));
+            }
+            list.extend(test_on_rows(vocabulary.row, &guesses.list, &premises, &states, breadth));
         }
         let worlds =
             [spread(self.runs.worlds.iter().map(|(world, now)| Scope::world(system, world).at(*now)).collect())];
@@ -90,6 +100,7 @@ impl UnboundedCheck<'_> {
             equations::guess_for_worlds(&all, &worlds, &mut guesses);
         }
         is_cut |= guesses.is_full();
+        guesses.list.retain(|guess| focus.as_ref().is_none_or(|focus: &Focus<'_>| focus.covers(guess, &[])));
         let holds = |guess: &Expr| self.stop().is_none() && worlds[0].iter().all(|it| it.holds(guess).unwrap_or(false));
         list.extend(guesses.list.into_iter().filter(holds).map(|condition| Candidate { rows: None, condition }));
         // The budget takes those with a premise first.
@@ -164,7 +175,7 @@ fn test_on_rows(
         // Every guess holds in a state that no run has reached. Those that hold in no other are the least likely.
         let is_observed =
             |it: &Candidate| it.rows.iter().flat_map(|rows| &rows.states).any(|it| !states[it.0].is_empty());
-        if breadth == Breadth::Plain && !candidates[first..].iter().any(is_observed) {
+        if breadth != Breadth::Wide && !candidates[first..].iter().any(is_observed) {
             candidates.truncate(first);
         }
     }

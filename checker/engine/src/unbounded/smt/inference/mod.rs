@@ -4,6 +4,7 @@
 //! |---|---|
 //! | `terms` | the values and links of a row, and the conditions under which they can be read |
 //! | `restated`, `templates`, `equations` | guess conditions: from the declaration's own, from templates, and from worlds |
+//! | `focus` | the values that matter most to the open rules |
 //! | `candidates` | keep the guesses that hold in the worlds of the random runs |
 //! | `screening` | keep those that are inductive in small worlds |
 //! | `merging` | join them into fewer and stronger invariants |
@@ -17,6 +18,7 @@
 mod assumed;
 mod candidates;
 mod equations;
+mod focus;
 mod merging;
 mod restated;
 mod screening;
@@ -70,7 +72,7 @@ impl<'a> UnboundedCheck<'a> {
         proved.extend(self.confirm(solver, claims, &chosen)?);
         self.options.watch.begin(Stage::Worlds, None);
         let is_cut = candidates.is_cut || session.is_exhausted();
-        if is_cut && has_hope(self, failures) {
+        if is_cut && breadth != Breadth::Narrow && has_hope(self, failures) {
             self.report.notes.push(format!(
                 "Inference reached its budget: {} guesses for each entity, {} candidates, or {} units of Z3's work.",
                 grouped(MAX_GUESSES as u64),
@@ -105,7 +107,11 @@ impl<'a> UnboundedCheck<'a> {
         let mut proved = Vec::new();
         for mut claim in claims {
             let Some((name, condition)) = named.iter().find(|(name, _)| *name == claim.name) else { continue };
-            let rule = format!("always {name}: {};", Printer::new(system).expr(&folded(system, condition)));
+            let mut rule = format!("always {name}: {};", Printer::new(system).expr(&folded(system, condition)));
+            // A declaration cannot speak of the messages that have been emitted.
+            if matches!(condition, Expr::Quantified { entity, .. } if system.is_hidden(*entity)) {
+                rule.insert_str(0, "// ");
+            }
             if self.options.unbounded.certificate {
                 self.report.certificate += &format!("; {rule}\n");
             }

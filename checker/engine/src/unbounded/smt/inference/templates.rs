@@ -65,7 +65,13 @@ impl<'s> Vocabulary<'s> {
         let mut links = Vec::new();
         for (key, field) in fields_of(system, entity, &ROW) {
             for (index, target) in system.entities.iter().enumerate() {
-                let is_namesake = field.name.text == target.key.name.text || matches!(field.ty, Type::Named(_));
+                if system.is_hidden(EntityId(index)) {
+                    continue;
+                }
+                // The fields of a message often have other names than the keys of its sender and its receiver.
+                let is_namesake = field.name.text == target.key.name.text
+                    || matches!(field.ty, Type::Named(_))
+                    || system.is_hidden(entity);
                 let is_own_key = index == entity.0 && key == column(ROW, Slot::Key);
                 if field.ty == Type::Ref(EntityId(index)) || field.ty == target.key.ty && is_namesake && !is_own_key {
                     links.push(Lookup { entity: EntityId(index), key: key.clone() });
@@ -80,6 +86,11 @@ impl<'s> Vocabulary<'s> {
             }
         }
         Self { row: BoundRow { system, entity, depth: 0 }, terms, links, restated, has_lists }
+    }
+
+    /// Returns true if the rows are emitted messages.
+    pub(super) fn is_log(&self) -> bool {
+        self.row.system.is_hidden(self.row.entity)
     }
 
     pub(super) fn numbers(&self) -> impl Iterator<Item = &RowValue> + Clone {
@@ -113,7 +124,8 @@ impl<'s> Vocabulary<'s> {
     /// Lists the aggregates over the rows that name a row of this entity.
     pub(super) fn referrers(&self, all: &[Self]) -> Vec<Aggregate> {
         let mut aggregates = Vec::new();
-        for other in all {
+        // A log may lack any message, so nothing follows from their number.
+        for other in all.iter().filter(|other| !other.is_log()) {
             for link in other.links.iter().filter(|link| link.entity == self.row.entity) {
                 // A row with the same key is one of the links of this row.
                 if link.key != column(ROW, Slot::Key) {
@@ -130,6 +142,10 @@ impl<'s> Vocabulary<'s> {
     pub(super) fn premises(&self, breadth: Breadth) -> Vec<Expr> {
         let mut premises = flags_of(self.row.system, self.row.entity, &ROW).concat();
         premises.retain(|premise| breadth == Breadth::Wide || !matches!(premise, Expr::Is(..)));
+        if self.is_log() {
+            // A message that is on its way to a new row knows more than a repeat.
+            premises.extend(self.links.iter().map(|link| Expr::Exists(lookup(link.entity, &link.key), false)));
+        }
         if breadth == Breadth::Wide {
             for link in &self.links {
                 let states = self.row.system.entity(link.entity).state_ids();
@@ -161,6 +177,11 @@ impl<'s> Vocabulary<'s> {
         }
         self.links.iter().for_each(|link| self.guess_link(link, guesses));
         self.numbers().for_each(|term| guess_constant(term, 0, guesses));
+        if all.iter().any(Self::is_log) {
+            // A message can fix the key of the row that it creates, as an idempotency key does.
+            let keys = self.terms.iter().filter(|term| term.sort == ValueSort::Int && term.is_identity);
+            keys.filter(|key| key.range.0 >= 0).for_each(|key| guess_constant(key, 0, guesses));
+        }
         // A stored instant lies in the past.
         for term in self.terms.iter().filter(|term| term.sort == ValueSort::Instant && system.reads_clock()) {
             guesses.add([compare(Comparison::Le, &millis(term.expr.clone()), &Expr::Time(Time::Now))]);
@@ -349,6 +370,9 @@ impl<'s> Vocabulary<'s> {
 
     /// Guesses that no two rows in some states have the same value.
     pub(super) fn guess_unique(&self, guesses: &mut Guesses) {
+        if self.is_log() {
+            return;
+        }
         for term in self.terms.iter().filter(|term| !matches!(term.sort, ValueSort::Bool | ValueSort::Enum)) {
             let Some(path) = term.path().filter(|path| **path != column(ROW, Slot::Key)) else { continue };
             let sets = self.state_sets();

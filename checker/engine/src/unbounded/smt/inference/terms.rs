@@ -92,7 +92,9 @@ pub(super) fn is_aggregate(expr: &Expr) -> bool {
 /// Lists the key and the fields of a row, and the fields of the records among them.
 pub(super) fn fields_of<'s>(system: &'s System, entity: EntityId, root: &Root) -> Vec<(Path, &'s Field)> {
     let declared = system.entity(entity);
-    let mut all = vec![(column(root.clone(), Slot::Key), &declared.key)];
+    // The key of a logged message has no meaning.
+    let key = (!system.is_hidden(entity)).then(|| (column(root.clone(), Slot::Key), &declared.key));
+    let mut all = Vec::from_iter(key);
     let fields = declared.fields.iter().enumerate();
     all.extend(fields.map(|(index, field)| (column(root.clone(), Slot::Field(FieldId(index))), field)));
     let mut next = 0;

@@ -1,0 +1,279 @@
+//! A small bound for a declaration that has none, in which its liveness rules can be checked.
+//!
+//! A bound with arbitrary values would rarely reach the premise of a rule. So this one has the keys and the values of
+//! a short run to each premise and on to its goal, and one value for every other input.
+
+use super::UnboundedCheck;
+use super::places::{example, sort_of};
+use super::runs::Run;
+use super::simulation::RunStep;
+use crate::declaration::Declaration;
+use fastrand::Rng;
+use selvedge_spec::interpret::{Input, Scope, Value, World};
+use selvedge_spec::ir::{CommandId, EntityId, Expr, Fairness, Field, RuleBody, RunBody, System, Type, TypeKind};
+use selvedge_spec::print::duration;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The number of runs that seek the goal after a premise.
+const RUNS_TO_GOAL: usize = 20;
+
+/// The number of runs that seek the keys which messages and `also` need, and the steps of each.
+const RUNS_FOR_KEYS: (usize, usize) = (100, 100);
+
+/// The most keys of an entity that these runs add up to. A declaration can number its rows without end.
+const MAX_KEYS: usize = 4;
+
+/// A bound as text, and the declaration with it.
+pub(super) struct DerivedBound {
+    pub(super) text: String,
+    pub(super) declaration: Declaration,
+}
+
+/// The keys of each entity, and the values of each input.
+struct Domains<'a> {
+    system: &'a System,
+    keys: Vec<BTreeSet<Value>>,
+    inputs: Vec<Vec<BTreeSet<Option<Value>>>>,
+}
+
+impl UnboundedCheck<'_> {
+    /// Derives a bound; `None` if its values cannot be written.
+    pub(super) fn derive_bound(&mut self) -> Option<DerivedBound> {
+        let system = self.system();
+        let mut domains = Domains::new(system);
+        let mut runs = vec![Run { first: 0, steps: Vec::new() }];
+        for rule in &system.rules {
+            if let RuleBody::Run(body) = &rule.body {
+                runs.extend(self.run_through(body));
+            }
+        }
+
+        runs.iter().for_each(|run| self.add_values(run, &mut domains));
+        domains.fill_gaps();
+        self.add_reached_keys(&runs, &mut domains);
+
+        let text = domains.text();
+        let declaration = self.declaration.with_bound(&text)?;
+        Some(DerivedBound { text, declaration })
+    }
+
+    /// Returns a short run that reaches the premise of a rule, and if possible its goal afterwards.
+    fn run_through(&mut self, rule: &RunBody) -> Option<Run> {
+        let for_some_row = |condition: Expr| match rule.entity {
+            Some(entity) => Expr::Quantified { all: false, entity, body: condition.into() },
+            None => condition,
+        };
+        let is_pending = rule.premise.iter().cloned().chain([Expr::Not(rule.goal.clone().into())]);
+        let stages = [for_some_row(Expr::All(is_pending.collect())), for_some_row(rule.goal.clone())];
+
+        self.run_at_least_once();
+        let reaching = self.runs.beginnings.iter().filter_map(|run| self.up_to(run, &stages[..1]));
+        let to_premise = self.shortened(reaching.min_by_key(|run| run.steps.len())?, &stages[..1]);
+
+        let mut inputs = self.random_inputs();
+        let longer: Vec<_> = (0..RUNS_TO_GOAL).map(|_| self.extended(to_premise.clone(), &mut inputs)).collect();
+        let to_goal = longer.iter().filter_map(|run| self.up_to(run, &stages)).min_by_key(|run| run.steps.len());
+        Some(to_goal.map_or(to_premise, |run| self.shortened(run, &stages)))
+    }
+
+    /// Returns the beginning of a run in which some conditions hold one after another.
+    fn up_to(&self, run: &Run, stages: &[Expr]) -> Option<Run> {
+        let mut simulation = self.simulation(run.first);
+        let mut open = stages;
+        for length in 0..=run.steps.len() {
+            let scope = Scope::world(self.system(), &simulation.world).at(simulation.now);
+            if scope.holds(&open[0]).unwrap_or(false) {
+                open = &open[1..];
+            }
+            if open.is_empty() {
+                return Some(Run { first: run.first, steps: run.steps[..length].to_vec() });
+            }
+            simulation.take(run.steps.get(length)?);
+        }
+        None
+    }
+
+    fn shortened(&self, run: Run, stages: &[Expr]) -> Run {
+        run.shortened(|shorter| self.stop().is_none() && self.up_to(shorter, stages).is_some())
+    }
+
+    fn add_values(&self, run: &Run, domains: &mut Domains<'_>) {
+        let mut simulation = self.simulation(run.first);
+        for step in &run.steps {
+            let commands = simulation.take(step).map(|taken| taken.commands).unwrap_or_default();
+            commands.iter().for_each(|(id, input)| domains.add_command(*id, input));
+            domains.add_rows(&simulation.world);
+        }
+    }
+
+    /// Adds the keys of the rows that the commands of the bound create or send messages to.
+    fn add_reached_keys(&self, runs: &[Run], domains: &mut Domains<'_>) {
+        let system = self.system();
+        let mut random = Rng::with_seed(0);
+        for run in runs.iter().cycle().take(RUNS_FOR_KEYS.0) {
+            let steps = run.steps[..random.usize(..=run.steps.len())].to_vec();
+            let mut simulation = self.end_of(&Run { first: run.first, steps });
+            for _ in 0..RUNS_FOR_KEYS.1 {
+                let mut steps: Vec<_> = domains.draw(&mut random).into_iter().collect();
+                for (id, input, _) in simulation.deliveries() {
+                    domains.add_key(system.command(id).entity, input.0[system.command(id).key_input].as_ref());
+                    steps.push(RunStep::Command(id, input));
+                }
+                steps.extend(simulation.timers().map(|(_, due)| RunStep::Wait(due - simulation.now)).take(1));
+
+                if let Some(step) = random.choice(&steps) {
+                    simulation.take(step);
+                    domains.add_rows(&simulation.world);
+                }
+            }
+        }
+    }
+}
+
+/// Returns true if a bound has every input of the commands that a rule assumes to be fair. If it lacks one, the rule may
+/// fail only because no client can send what would help.
+pub(super) fn has_all_fair_inputs(system: &System, rule: &RunBody) -> bool {
+    rule.fair.iter().flat_map(Fairness::commands).all(|(id, _)| {
+        let command = system.command(id);
+        let mut inputs = command.inputs.iter().enumerate();
+        inputs.all(|(index, input)| index == command.key_input || has_few_values(system, input))
+    })
+}
+
+/// Returns true for an input of which a bound has all values, unless an entry names it.
+fn has_few_values(system: &System, input: &Field) -> bool {
+    matches!(&input.ty, Type::Named(id) if matches!(system.type_def(*id).kind, TypeKind::Enum(_)))
+        || input.ty == Type::Bool
+}
+
+impl<'a> Domains<'a> {
+    fn new(system: &'a System) -> Self {
+        let inputs = system.commands.iter().map(|command| vec![BTreeSet::new(); command.inputs.len()]).collect();
+        Self { system, keys: vec![BTreeSet::new(); system.entities.len()], inputs }
+    }
+
+    fn add_key(&mut self, entity: EntityId, key: Option<&Value>) {
+        if self.keys[entity.0].len() < MAX_KEYS {
+            self.keys[entity.0].extend(key.cloned());
+        }
+    }
+
+    fn add_rows(&mut self, world: &World) {
+        for (entity, row) in world.all_rows().filter(|(entity, _)| entity.0 < self.system.entities.len()) {
+            self.add_key(entity, Some(&row.key));
+        }
+    }
+
+    fn add_command(&mut self, id: CommandId, input: &Input) {
+        let command = self.system.command(id);
+        self.add_key(command.entity, input.0[command.key_input].as_ref());
+        for (values, value) in self.inputs[id.0].iter_mut().zip(&input.0) {
+            values.insert(value.clone());
+        }
+    }
+
+    /// Gives each entity a key, and each input a value: one that the runs have used for the same name or type if possible.
+    fn fill_gaps(&mut self) {
+        let system = self.system;
+        let fields = system.commands.iter().flat_map(|command| &command.inputs);
+        let used = fields.zip(self.inputs.iter().flatten());
+        let used: Vec<(&Field, Value)> =
+            used.filter_map(|(field, values)| Some((field, values.iter().flatten().next()?.clone()))).collect();
+        let value_for = |field: &Field| {
+            let of_type = used.iter().filter(|(other, _)| system.are_interchangeable(&other.ty, &field.ty));
+            let best = of_type.min_by_key(|(other, _)| other.name.text != field.name.text);
+            best.map_or_else(|| example(system, &field.ty, 0, false), |(_, value)| value.clone())
+        };
+
+        for (entity, keys) in system.entities.iter().zip(&mut self.keys) {
+            if keys.is_empty() {
+                keys.insert(value_for(&entity.key));
+            }
+        }
+        for (command, inputs) in system.commands.iter().zip(&mut self.inputs) {
+            for (input, values) in command.inputs.iter().zip(inputs).filter(|(_, values)| values.is_empty()) {
+                let key = if let Type::Ref(entity) = input.ty { self.keys[entity.0].first().cloned() } else { None };
+                values.insert(key.or_else(|| Some(value_for(input))));
+            }
+        }
+    }
+
+    /// Draws a command of the bound that a client or a timer sends.
+    fn draw(&self, random: &mut Rng) -> Option<RunStep> {
+        let (index, command) =
+            random.choice(self.system.commands.iter().enumerate()).filter(|it| it.1.from.is_none())?;
+        let mut values = Vec::new();
+        for (position, input) in command.inputs.iter().enumerate() {
+            let (sort, (low, high)) = sort_of(self.system, &input.ty);
+            values.push(if position == command.key_input {
+                random.choice(&self.keys[command.entity.0]).cloned()
+            } else if has_few_values(self.system, input) {
+                Some(sort.value(random.i128(low..=high)))
+            } else {
+                random.choice(&self.inputs[index][position])?.clone()
+            });
+        }
+        Some(RunStep::Command(CommandId(index), Input(values)))
+    }
+
+    /// Writes the bound. Inputs with the same name share an entry if they have the same values.
+    fn text(&self) -> String {
+        let system = self.system;
+        let mut entries = Vec::new();
+        for (entity, keys) in system.entities.iter().zip(&self.keys) {
+            let keys: Vec<_> = keys.iter().map(|key| value_text(system, &entity.key.ty, key)).collect();
+            entries.push(format!("{}: {{{}}};", entity.name, keys.join(", ")));
+        }
+
+        let mut by_name: BTreeMap<&str, Vec<_>> = BTreeMap::new();
+        for (command, inputs) in system.commands.iter().zip(&self.inputs) {
+            for (index, (input, values)) in command.inputs.iter().zip(inputs).enumerate() {
+                if index != command.key_input {
+                    let needs_entry = command.from.is_none() && !has_few_values(system, input);
+                    let text = |value: &Option<Value>| match value {
+                        Some(value) => value_text(system, &input.ty, value),
+                        None => "none".to_owned(),
+                    };
+                    let values = values.iter().map(text).collect::<Vec<_>>().join(", ");
+                    by_name.entry(input.name.as_str()).or_default().push((command, needs_entry.then_some(values)));
+                }
+            }
+        }
+
+        for (name, uses) in by_name {
+            match &uses[0].1 {
+                Some(values) if uses.iter().all(|it| it.1 == uses[0].1) => {
+                    entries.push(format!("{name}: {{{values}}};"))
+                }
+                _ => {
+                    let own = uses.iter().filter_map(|(command, values)| Some((&command.name, values.as_ref()?)));
+                    entries.extend(own.map(|(command, values)| format!("{command}.{name}: {{{values}}};")));
+                }
+            }
+        }
+        format!("bound derived {{ {} }}", entries.join(" "))
+    }
+}
+
+/// Writes a value as a constant of a bound.
+fn value_text(system: &System, ty: &Type, value: &Value) -> String {
+    match (value, system.underlying_type(ty), system.underlying_kind(ty)) {
+        (Value::Int(millis), ..) if system.is_duration(ty) => duration(*millis),
+        (Value::Variant(index), _, Some(TypeKind::Enum(variants))) => variants[*index].0.text.clone(),
+        (Value::Record(values), Type::Named(id), Some(TypeKind::Record(fields))) => {
+            let present = fields.iter().zip(values.iter()).filter_map(|(field, value)| Some((field, value.as_ref()?)));
+            let parts =
+                present.map(|(field, value)| format!("{} = {}", field.name, value_text(system, &field.ty, value)));
+            format!("{} {{ {} }}", system.type_def(*id).name, parts.collect::<Vec<_>>().join(", "))
+        }
+        (Value::List(items), Type::List(item) | Type::Set(item), _) => {
+            format!("[{}]", items.iter().map(|value| value_text(system, item, value)).collect::<Vec<_>>().join(", "))
+        }
+        (Value::Bool(value), ..) => value.to_string(),
+        (Value::Int(value), ..) => value.to_string(),
+        (Value::Text(text), ..) => format!("{text:?}"),
+        (Value::Timestamp(instant), ..) => format!("\"{instant}\""),
+        (Value::Json(text), ..) => text.to_string(),
+        (Value::Variant(_) | Value::Record(_) | Value::List(_), ..) => unreachable!("a value has its type"),
+    }
+}

@@ -1,0 +1,76 @@
+//! A path that the system under check has executed, and the part of it that decides a rule.
+
+use crate::rules::{RuleId, RuleRef};
+use crate::state_graph::{Action, Cell, PathStep, StateGraph, Witness, WorldId};
+use selvedge_spec::interpret::{Input, Scope, World};
+use selvedge_spec::ir::{CommandId, RuleBody, RuleKind, System};
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+/// Steps with real values and instants.
+#[derive(Default)]
+pub(super) struct ConcretePath {
+    /// The commands, to which the actions refer by index.
+    pub(super) commands: Vec<(CommandId, Input)>,
+    pub(super) actions: Vec<Action>,
+    /// For each number of actions after which no transaction is open, the rows with the logs of messages, and the time.
+    /// It is empty for a path of a search, in which each command is a transaction.
+    pub(super) settled: BTreeMap<usize, (Arc<World>, i64)>,
+    /// The answers, also those that were rolled back.
+    pub(super) cells: Vec<Cell>,
+}
+
+pub(super) struct ExecutedPath {
+    pub(super) path: ConcretePath,
+    pub(super) graph: StateGraph,
+    /// The world before each action, and then the last one. It ends early at a step that fails.
+    pub(super) worlds: Vec<WorldId>,
+}
+
+impl ExecutedPath {
+    pub(super) fn decides(&self, system: &System, rule: RuleId) -> bool {
+        let record = self.graph.record(rule);
+        let mut witnesses = record.decided.into_iter().chain(record.meaningless);
+        witnesses.any(|witness| self.length_to(system, rule, witness).is_some())
+    }
+
+    /// Returns the steps up to the witness of a rule; `None` if no other transaction can see it.
+    pub(super) fn steps_to(&self, system: &System, rule: RuleId, witness: Witness) -> Option<Vec<PathStep>> {
+        let length = self.length_to(system, rule, witness)?;
+        // A step that changes no row can still send or accept a message.
+        let has_messages = system.commands.iter().any(|command| command.from.is_some());
+        let is_witness = |index: usize| witness.act.is_some() && index + 1 == length;
+        let is_idle = |index: usize| self.worlds.get(index + 1) == Some(&self.worlds[index]);
+
+        let indices = (0..length).filter(|index| has_messages || is_witness(*index) || !is_idle(*index));
+        let steps = indices.map_while(|index| {
+            let before = self.graph.rows(self.worlds[index])?;
+            let after = if is_witness(index) { None } else { self.graph.rows(self.worlds[index + 1]) };
+            Some(PathStep { before, act: self.path.actions[index], after })
+        });
+        Some(steps.collect())
+    }
+
+    fn length_to(&self, system: &System, rule: RuleId, witness: Witness) -> Option<usize> {
+        if let Some(action) = witness.act {
+            let mut steps = self.worlds.iter().zip(&self.path.actions);
+            return steps.position(|step| step == (&witness.world, &action)).map(|index| index + 1);
+        }
+
+        let first = self.worlds.iter().position(|world| *world == witness.world)?;
+        let declared = match rule.rule() {
+            RuleRef::Declared(index) if !self.path.settled.is_empty() => system.rules.get(index),
+            _ => None,
+        };
+        let Some((RuleBody::World(condition), kind)) = declared.map(|rule| (&rule.body, rule.kind)) else {
+            return Some(first);
+        };
+
+        // A rule about worlds does not see those between the commands of one transaction.
+        let mut settled = self.path.settled.range(first..self.worlds.len());
+        let decides = |(world, now): &(Arc<World>, i64)| {
+            Scope::world(system, world).at(*now).holds(condition).ok() != Some(kind == RuleKind::Always)
+        };
+        settled.find(|(_, world)| decides(world)).map(|(length, _)| *length)
+    }
+}

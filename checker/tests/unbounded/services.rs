@@ -1,0 +1,179 @@
+//! Declarations with tenants, time and messages, checked without a bound.
+
+use crate::unbounded::support::{checked, declared, has_z3, is_proved, rule, shown, with_rules};
+use selvedge_engine::check::Options;
+use selvedge_engine::report::{Extent, Report};
+use selvedge_engine::verdict::Verdict;
+
+const TICKETS: &str = include_str!("../../../examples/tickets/src/lifecycle.life");
+
+/// Faults of the tickets: the rule that breaks, and the edits.
+const FAULTS: [(&str, &[(&str, &str)]); 10] = [
+    ("no_over_refund", &[("input.booking && r in {Requested, Done}", "input.booking && r in {Done}")]),
+    ("never_oversold", &[("b in Occupying) + input.seats", "b in Occupying) + 1")]),
+    ("never_oversold", &[("b in Occupying) + self.seats", "b in Occupying) + 1")]),
+    ("never_oversold", &[("input.show && b in Occupying", "input.show && b in {Held, Paid}")]),
+    ("never_oversold", &[("self.show && b in Occupying", "self.show && b in Unpaid")]),
+    ("never_oversold", &[("known  otherwise   => keep;", "known otherwise => set { capacity };")]),
+    ("no_over_refund", &[("r in {Requested, Done}) + input.amount", "r in {Requested}) + input.amount")]),
+    ("charged_once", &[("set { booking, stray = true }", "set { booking, stray = false }")]),
+    ("kept_charge_is_paid", &[("expire: Unpaid", "expire: Occupying"), ("when in Unpaid {", "when in Occupying {")]),
+    ("paid_has_charge", &[("{ set { refunded = Booking", "{ clear { charge }, set { refunded = Booking")]),
+];
+
+fn edited(text: &str, edits: &[(&str, &str)]) -> String {
+    edits.iter().fold(text.to_owned(), |text, (old, new)| {
+        assert!(text.contains(old), "`{old}` is not in the declaration");
+        text.replacen(old, new, 1)
+    })
+}
+
+/// Removes the bounds of a formatted declaration.
+fn without_bounds(text: &str) -> String {
+    let Some((before, rest)) = text.split_once("\n    bound ") else { return text.to_owned() };
+    let (_, after) = rest.split_once("\n    }").expect("the bound ends");
+    without_bounds(&format!("{before}{after}"))
+}
+
+fn check(text: &str) -> Report {
+    checked(&declared(text), &Options::default())
+}
+
+/// Checks with random runs alone.
+fn run(text: &str) -> Report {
+    let mut options = Options::default();
+    options.unbounded.enabled = true;
+    options.unbounded.solver = Some("no solver".into());
+    checked(&declared(text), &options)
+}
+
+#[test]
+fn the_tickets_are_proved_and_their_report_fits_a_screen() {
+    if has_z3() {
+        let report = check(&without_bounds(TICKETS));
+        let text = shown(&report);
+        assert!(report.verdict == Verdict::Holds && text.contains("6 of 6 declared safety rules are proved"), "{text}");
+        assert!(is_proved(&report, "timers_advance") && text.lines().count() <= 30, "{text}");
+    }
+}
+
+fn assert_violated(faults: &[(&str, &[(&str, &str)])]) {
+    for (name, edits) in faults {
+        let report = check(&edited(&without_bounds(TICKETS), edits));
+        let found = rule(&report, name);
+        assert!(found.verdict == Verdict::Violated && found.path.is_some(), "{edits:?}: {}", shown(&report));
+    }
+}
+
+#[test]
+fn a_fault_that_needs_two_refunds_is_found() {
+    if has_z3() {
+        assert_violated(&FAULTS[..1]);
+    }
+}
+
+#[test]
+#[ignore = "slow: checks nine faulty services"]
+fn each_planted_fault_of_the_tickets_gets_a_path() {
+    if has_z3() {
+        assert_violated(&FAULTS[1..]);
+    }
+}
+
+/// Two events of one row, of which the first sends two commands.
+const ACCOUNTS: &str = r#"#[allow(events_rebuild_rows, reason = "they only notify")]
+context bank.accounts {
+    entity Account { key id: Int; states initial final Open; }
+    entity Debit { key id: Int; times: Int; states initial final Made; }
+    entity Credit { key id: Int; states initial final Made; }
+    entity Letter { key id: Int; states initial final Sent; }
+    event Opened { id: Int }
+    event Welcomed { id: Int }
+    command Open(id: Int) on Account[id] { made when absent => create, emit Opened, emit Welcomed; again otherwise => keep; }
+    command Take(id: Int) on Debit[id] from Opened { made when absent => create, set { times = 1 }; again otherwise => set { times = 2 }; }
+    command Give(id: Int) on Credit[id] from Opened { made when absent => create; again otherwise => keep; }
+    command Write(id: Int) on Letter[id] from Welcomed { made when absent => create; again otherwise => keep; }
+    always in_order: all l in Letter: Debit[l.id] is some;
+    always together: all d in Debit: Credit[d.id] is some;
+    always once: all d in Debit: d.times == 1;
+    never taken: some d in Debit: d.times == 1;
+}"#;
+
+#[test]
+fn a_path_keeps_to_the_order_and_the_transactions_of_the_outbox() {
+    let report = run(ACCOUNTS);
+    for name in ["in_order", "together", "once"] {
+        assert_eq!(rule(&report, name).verdict, Verdict::Incomplete, "{}", shown(&report));
+    }
+
+    let path = rule(&report, "taken").path.iter().flatten();
+    let commands: Vec<_> = path.map(|step| step.command.split('(').next().unwrap_or_default()).collect();
+    assert_eq!(commands, ["Open", "Take", "Give"], "a path ends after its transaction");
+
+    let swapped = run(&edited(ACCOUNTS, &[("emit Opened, emit Welcomed", "emit Welcomed, emit Opened")]));
+    assert_eq!(rule(&swapped, "in_order").verdict, Verdict::Violated, "{}", shown(&swapped));
+}
+
+const OFFERS: &str = "context shop.offers {
+    entity Offer { key id: Int; ends: Timestamp; states initial Open, final Closed; move close: Open -> Closed; }
+    command Make(id: Int) on Offer[id] { made when absent => create, set { ends = now + 90s }; known otherwise => keep; }
+    command Close(id: Int) on Offer[id] due self.ends when in Open { closed otherwise => move close; }
+    never late: some o in Offer: o in Open && now > o.ends + 5s;
+}";
+
+#[test]
+fn a_path_waits_as_long_as_the_delays_allow() {
+    let report = run(OFFERS);
+    let waits = rule(&report, "late").path.iter().flatten().filter_map(|step| step.passes_ms);
+    assert!(matches!(waits.collect::<Vec<_>>()[..], [wait] if wait > 95_000), "{}", shown(&report));
+
+    let punctual = run(&with_rules(OFFERS, &["bound one { Offer: 1; Close.delay: 5s; }".to_owned()]));
+    assert_eq!(rule(&punctual, "late").verdict, Verdict::Holds, "{}", shown(&punctual));
+    assert_eq!(punctual.verdict, Verdict::Incomplete, "it holds only within the bound");
+}
+
+#[test]
+fn the_solver_finds_a_path_with_an_instant_that_no_run_tries() {
+    if has_z3() {
+        let report = check(&edited(OFFERS, &[("now > o.ends + 5s", "(now - o.ends) * 3 == 9021ms")]));
+        assert!(report.verdict == Verdict::Violated && shown(&report).contains("Z3 found"), "{}", shown(&report));
+    }
+}
+
+#[test]
+fn a_timer_that_stays_due_is_found_and_never_passes_untried() {
+    let stuck =
+        edited(OFFERS, &[("{ closed otherwise", "{ waits when now < self.ends + 1s => keep; closed otherwise")]);
+    assert_eq!(rule(&run(&stuck), "timers_advance").verdict, Verdict::Violated);
+    assert_eq!(rule(&run(OFFERS), "timers_advance").verdict, Verdict::Incomplete);
+}
+
+const INVOICES: &str = r#"context shop.invoices {
+    newtype Tenant(String);
+    supplied tenant: Tenant isolates;
+    record InvoiceId { tenant: Tenant, name: String }
+    entity Invoice { key id: InvoiceId; total: Int; states initial Open, final Paid; move pay: Open -> Paid; }
+    command Bill(id: InvoiceId, total: Int) on Invoice[id] { made when absent && input.total > 40 => create, set { total }; no when absent || present => keep; }
+    command Pay(id: InvoiceId, amount: Int) on Invoice[id] { paid when in Open && input.amount == self.total => move pay; no when absent || present => keep; }
+    eventually paid under fair Pay: all i in Invoice: i in Open leads to i in Paid;
+}"#;
+
+#[test]
+fn a_liveness_rule_gets_a_bound_that_reaches_its_premise_and_can_be_pasted() {
+    let report = run(INVOICES);
+    let extent = report.scope("paid").map(|scope| scope.extent);
+    assert_eq!((rule(&report, "paid").verdict, extent), (Verdict::Holds, Some(Extent::Bound)), "{}", shown(&report));
+
+    let notes = &report.unbounded.as_ref().expect("the check had no bound").notes;
+    let bound = notes.iter().find_map(|note| note.split_once("ready to paste: ")).expect("a note has the bound").1;
+    assert_eq!(rule(&check(&with_rules(INVOICES, &[bound.to_owned()])), "paid").verdict, Verdict::Holds);
+}
+
+#[test]
+fn a_derived_bound_violates_no_rule_for_lack_of_an_input() {
+    let unfair = run(&edited(INVOICES, &[(" under fair Pay", "")]));
+    assert_eq!(rule(&unfair, "paid").verdict, Verdict::Violated, "{}", shown(&unfair));
+
+    let rare = run(&edited(INVOICES, &[("input.amount == self.total", "input.amount / 7919 == self.total + 13")]));
+    assert_eq!(rule(&rare, "paid").verdict, Verdict::Incomplete, "{}", shown(&rare));
+}
