@@ -176,6 +176,10 @@ impl LogReader<'_> {
     fn finish(&mut self, last: u64, notify: &mut dyn FnMut(&LogFinding)) {
         self.settle(last, notify);
         self.setup.judge.grant_last_budget();
+        // The last rows are those at the latest instant, whichever line was tried last.
+        if self.setup.options.reordered > 0 {
+            self.setup.judge.window.set(self.timeline.until_latest());
+        }
         self.coverage.ends_within_step = self.setup.options.reordered == 0 && self.search.is_within_step();
         self.search.finish();
         if let Some(search) = &mut self.for_rules {

@@ -63,6 +63,8 @@ pub(super) struct Timeline<'a> {
     system: &'a System,
     /// True if a command or a rule reads `now`.
     reads_clock: bool,
+    /// The greatest instant of a line.
+    latest: Option<i64>,
     /// The instant of the last line of each row that exists.
     seen: BTreeMap<(EntityId, Value), i64>,
     /// The commands whose delay is watched, with its limit.
@@ -84,6 +86,7 @@ impl<'a> Timeline<'a> {
         Self {
             system,
             reads_clock: system.commands.iter().any(Command::reads_clock) || system.rules.iter().any(Rule::uses_time),
+            latest: None,
             seen: BTreeMap::new(),
             watched: commands.filter_map(|id| Some((id, Tolerance::of(system, id)?))).collect(),
             timers: BTreeMap::new(),
@@ -96,6 +99,7 @@ impl<'a> Timeline<'a> {
     /// Gives a line its window. Returns false if it needs an instant and has none.
     pub(super) fn place(&mut self, line: &mut LogLine) -> bool {
         let Some(now) = millis(line).filter(|_| self.reads_clock) else { return !self.reads_clock };
+        self.latest = self.latest.max(Some(now));
         line.window = match &line.record {
             // It may have been executed at any later instant.
             LogRecord::Command(exchange) if exchange.is_uncertain => Window { first: now, ..Window::default() },
@@ -108,6 +112,11 @@ impl<'a> Timeline<'a> {
             _ => Window { first: now, last: now },
         };
         true
+    }
+
+    /// All instants up to that of the latest line.
+    pub(super) fn until_latest(&self) -> Window {
+        self.latest.map_or_else(Window::default, |last| Window { last, ..Window::default() })
     }
 
     /// Finds the timers that have not fired in time before a command. A log of commands shows every step.

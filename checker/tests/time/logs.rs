@@ -14,6 +14,11 @@ const START: i128 = 1_900_000_000;
 /// Checks a log. Each line has its second, and a record or the short form `Command ID outcome Event...`.
 #[track_caller]
 fn assert_traced(text: &str, lines: &[(i128, &str)], verdict: Verdict, words: &str) {
+    assert_traced_with(text, TraceOptions::default(), lines, verdict, words);
+}
+
+#[track_caller]
+fn assert_traced_with(text: &str, options: TraceOptions, lines: &[(i128, &str)], verdict: Verdict, words: &str) {
     let system = Declaration::parse("test.life", text, false).unwrap_or_else(|no| panic!("{}", no.message)).system;
     let instant = |second| wire::encode_value(&system, &Type::Timestamp, &Value::instant((START + second) * 1_000));
     let mut log = String::new();
@@ -36,7 +41,7 @@ fn assert_traced(text: &str, lines: &[(i128, &str)], verdict: Verdict, words: &s
         log.push_str(&format!("{record}\n"));
     }
 
-    let traced = logs::trace(&system, log.as_bytes(), TraceOptions::default()).expect("the log can be read");
+    let traced = logs::trace(&system, log.as_bytes(), options).expect("the log can be read");
     let report = logs::text(&traced, "test", "log");
     let has_words = if words.is_empty() { !report.contains("left out") } else { report.contains(words) };
     assert!(traced.verdict() == verdict && has_words, "{verdict:?}, `{words}`:\n{report}{log}{text}");
@@ -89,6 +94,17 @@ fn a_rule_that_searches_rows_by_the_clock_is_decided() {
         let text = passes("input.id < 0", rule);
         assert_traced(&text, &[(0, "Issue 1 issued"), (60, "Issue 2 issued")], Holds, "it reads `now`");
         assert_traced(&text, &[(0, "Issue 1 issued"), (59, "Issue 2 issued")], Violated, "line 2 breaks the rule");
+    }
+}
+
+#[test]
+fn the_last_rows_of_a_reordered_log_are_judged_at_its_latest_instant() {
+    let options = TraceOptions { reordered: 1, ..TraceOptions::default() };
+    for guard in ["input.id < 0", "some p in Pass: p.id > 9"] {
+        let text = passes(guard, "never two: count(p in Pass: now < p.until) > 1;");
+        for last in [[(60, "Issue 2 issued"), (59, "Issue 1 known")], [(59, "Issue 1 known"), (60, "Issue 2 issued")]] {
+            assert_traced_with(&text, options, &[(0, "Issue 1 issued"), last[0], last[1]], Holds, "it reads `now`");
+        }
     }
 }
 
