@@ -2,10 +2,10 @@
 # Long versions of tests that run briefly after every change. Prints rows for the table in docs/testing.md: subject, number of runs,
 # result, name, seed, date, commit. A run that finds a fault fails and prints it.
 #
-#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|diff|clients|values|outbox|tables|rollout|kills|charges|operator|operator-histories|agent|host|unbounded|trades|migrations|keys|classes|zones|timed-proofs|messages|pages|faults|service]...     (all of them, if none is named)
+#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|timed-logs|diff|clients|values|outbox|tables|rollout|kills|charges|operator|operator-histories|agent|host|unbounded|trades|migrations|keys|classes|zones|timed-proofs|messages|pages|faults|service]...     (all of them, if none is named)
 set -euo pipefail
 cd "$(dirname "$0")/.."
-known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs diff clients values outbox tables rollout kills charges operator operator-histories agent host unbounded trades migrations keys classes zones timed-proofs messages pages faults service)
+known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs timed-logs diff clients values outbox tables rollout kills charges operator operator-histories agent host unbounded trades migrations keys classes zones timed-proofs messages pages faults service)
 asked=("${@:-${known[@]}}")
 for name in "${asked[@]}"; do
     [[ " ${known[*]} " == *" $name "* ]] || { echo "error: no long run is called \`$name\`; known are ${known[*]}" >&2; exit 2; }
@@ -75,10 +75,15 @@ for name in "${asked[@]}"; do
         ;;
     logs)
         variable=SELVEDGE_LOGS
-        found=$(tried 100000 selvedge-checker checker random::logs::) || { echo "$found"; exit 1; }
+        found=$(tried 100000 selvedge-checker checker "random::logs:: --skip so_are_logs_with_time") || { echo "$found"; exit 1; }
         row "random logs: \`selvedge trace\`, brute force" "100,000" "0 differences ($(grep -o 'right: [^}]*[0-9]' <<<"$found"))" "from 0"
         row "random logs with rules, under every combination of options: \`selvedge trace\`, interpreter, brute force" "100,000" \
             "0 differences ($(sed -n 's/.*rules: Counts { \(.*\) }$/\1/p' <<<"$found"))" "from 0"
+        ;;
+    timed-logs)
+        variable=SELVEDGE_LOGS
+        found=$(tried 100000 selvedge-checker checker random::logs::so_are_logs_with_time) || { echo "$found"; exit 1; }
+        row "logs with time: \`selvedge trace\`, interpreter, brute force" "100,000" "0 differences ($(grep -o 'declarations: [^}]*[0-9]' <<<"$found"))" "from 0"
         ;;
     diff)
         variable=SELVEDGE_PAIRS

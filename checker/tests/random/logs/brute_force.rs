@@ -1,6 +1,7 @@
-//! Explains a log with the interpreter alone: it tries every input, every order and every first row.
+//! Explains a log with the interpreter alone: it tries every input, every instant, every order and every first row.
 
-use super::run::{Line, breaks, execute};
+use super::line::{Line, Record};
+use super::run::{breaks, execute};
 use selvedge_checker::logs::TraceOptions;
 use selvedge_engine::rules::facts::contradiction;
 use selvedge_spec::interpret::wire::Reply;
@@ -14,9 +15,15 @@ type RowId = (EntityId, Value);
 /// A world, and the rows that its last step has changed and no line has shown yet.
 type Point = (World, BTreeSet<RowId>);
 
+/// A line with its position in the log, and the first instant at which its step can have happened.
+type Placed<'l> = (usize, &'l Line, i64);
+
+/// No generated condition tells apart instants that are more milliseconds than this before a run.
+const LONG_AGO: i64 = 8;
+
 pub(super) struct BruteForce<'a> {
     system: &'a System,
-    successors: BTreeMap<(World, RowId), Rc<BTreeSet<World>>>,
+    successors: BTreeMap<(World, RowId, i64), Rc<BTreeSet<World>>>,
 }
 
 impl<'a> BruteForce<'a> {
@@ -24,17 +31,29 @@ impl<'a> BruteForce<'a> {
         Self { system, successors: BTreeMap::new() }
     }
 
-    /// Returns true if some run explains the log and keeps these rules. `None` if it depends on related rows that the
-    /// log does not show: there can be any number of them.
+    /// Returns true if some run explains the log and keeps these rules. `None` if there are too many runs to try: the
+    /// log hides related rows, an instant without limit, or values of a type that has too many.
     pub(super) fn explains_keeping(&mut self, lines: &[Line], options: TraceOptions, kept: &[&Rule]) -> Option<bool> {
         let system = self.system;
-        let lines: Vec<_> = lines.iter().enumerate().collect();
-        if !options.midway && !options.gaps && options.coalesced.is_none() {
-            return Some(self.explains_from(World::empty(system), &lines, options, kept));
-        }
-        if system.commands.iter().flat_map(|command| &command.outcomes).any(Outcome::relates_rows) {
+        let is_whole = !options.midway && !options.gaps && options.coalesced.is_none();
+        let hides_values = !is_whole || lines.iter().any(|line| matches!(line.record, Record::Row(..)));
+        let hides_instant = |line: &Line| match &line.record {
+            Record::Command(id, _, reply) => reply.is_none() && system.command(*id).reads_clock(),
+            Record::Row(..) => false,
+        };
+        let has_fixed_rows = (0..system.entities.len()).any(|entity| !system.creates_rows(EntityId(entity)));
+        if has_fixed_rows || lines.iter().any(hides_instant) || (hides_values && !has_few_values(system)) {
             return None;
         }
+
+        let lines = self.placed(lines);
+        if is_whole {
+            return Some(self.explains_from(World::empty(system), &lines, options, kept));
+        }
+        if system.uses_time() || system.commands.iter().flat_map(|it| &it.outcomes).any(Outcome::relates_rows) {
+            return None;
+        }
+
         let kept: Vec<_> = kept.iter().copied().filter(|rule| is_about_one_row(rule)).collect();
         let mut rows: BTreeMap<RowId, Vec<_>> = BTreeMap::new();
         lines.iter().for_each(|line| rows.entry(line.1.row(system)).or_default().push(*line));
@@ -44,13 +63,29 @@ impl<'a> BruteForce<'a> {
             if !options.midway && !options.gaps {
                 return self.explains_from(World::empty(system), lines, options, &kept);
             }
-            let worlds: BTreeSet<_> = lines.iter().flat_map(|(_, line)| first_worlds(system, line)).collect();
+            let worlds: BTreeSet<_> = lines.iter().flat_map(|(_, line, _)| first_worlds(system, line)).collect();
             worlds.into_iter().any(|world| self.explains_from(world, lines, options, &kept))
         }))
     }
 
-    /// Each line comes with its position in the log.
-    fn explains_from(&mut self, world: World, lines: &[(usize, &Line)], options: TraceOptions, kept: &[&Rule]) -> bool {
+    /// The step of a `row` line comes after the previous line of that row.
+    fn placed<'l>(&self, lines: &'l [Line]) -> Vec<Placed<'l>> {
+        let long_ago = self.system.clock_start - LONG_AGO;
+        let mut previous = BTreeMap::new();
+        let mut placed = Vec::new();
+        for (position, line) in lines.iter().enumerate() {
+            let before = match &line.record {
+                Record::Row(.., Some(_)) => previous.insert(line.row(self.system), line.at),
+                Record::Row(.., None) => previous.remove(&line.row(self.system)),
+                Record::Command(..) => Some(line.at),
+            };
+            let first = before.filter(|before| *before <= line.at).unwrap_or(long_ago);
+            placed.push((position, line, if self.system.uses_time() { first } else { line.at }));
+        }
+        placed
+    }
+
+    fn explains_from(&mut self, world: World, lines: &[Placed], options: TraceOptions, kept: &[&Rule]) -> bool {
         let window = usize::try_from(options.reordered).expect("it is small");
         let (mut open, mut seen) =
             (vec![((0..lines.len()).collect::<Vec<_>>(), (world, BTreeSet::new()))], BTreeSet::new());
@@ -58,7 +93,7 @@ impl<'a> BruteForce<'a> {
             let Some(oldest) = left.first() else { return true };
             for next in left.iter().filter(|next| lines[**next].0 <= lines[*oldest].0 + window) {
                 let rest: Vec<usize> = left.iter().copied().filter(|other| other != next).collect();
-                let after = self.after(&point, lines[*next].1, options.coalesced.unwrap_or(1), kept);
+                let after = self.after(&point, lines[*next], options.coalesced.unwrap_or(1), kept);
                 open.extend(
                     after.into_iter().map(|point| (rest.clone(), point)).filter(|own| seen.insert(own.clone())),
                 );
@@ -67,14 +102,15 @@ impl<'a> BruteForce<'a> {
         false
     }
 
-    fn after(&mut self, (world, unshown): &Point, line: &Line, most: u32, kept: &[&Rule]) -> Vec<Point> {
+    fn after(&mut self, (world, unshown): &Point, (_, line, first): Placed, most: u32, kept: &[&Rule]) -> Vec<Point> {
         let system = self.system;
         let id = line.row(system);
-        let keeps = |after: &World, command| !kept.iter().any(|rule| breaks(system, rule, (world, after), command));
-        let row = match line {
-            Line::Row(.., row) => row.as_ref(),
-            Line::Command(command, input, reply) => {
-                let (step, after) = execute(self.system, world, *command, input);
+        let keeps =
+            |after: &World, command| !kept.iter().any(|rule| breaks(system, rule, (world, after), command, line.at));
+        let row = match &line.record {
+            Record::Row(.., row) => row.as_ref(),
+            Record::Command(command, input, reply) => {
+                let (step, after) = execute(self.system, world, *command, input, line.at);
                 let fits = reply.as_ref().is_none_or(|reply| *reply == Reply::from_step(*command, &step));
                 let is_possible = fits && keeps(&after, Some((&step, input)));
                 let worlds = is_possible.then_some(after).into_iter().chain(reply.is_none().then(|| world.clone()));
@@ -91,7 +127,8 @@ impl<'a> BruteForce<'a> {
         let mut worlds = BTreeSet::from([world.clone()]);
         for _ in 0..most {
             if unshown.is_empty() && !worlds.iter().any(shows) {
-                worlds = worlds.iter().flat_map(|world| (*self.successors(world, &id)).clone()).collect();
+                let steps = worlds.iter().flat_map(|world| (first..=line.at).map(move |now| (world, now)));
+                worlds = steps.flat_map(|(world, now)| (*self.successors(world, &id, now)).clone()).collect();
             }
         }
         let point = |after: World| {
@@ -104,32 +141,35 @@ impl<'a> BruteForce<'a> {
     }
 
     /// The worlds after each command that can change the row.
-    fn successors(&mut self, world: &World, id: &RowId) -> Rc<BTreeSet<World>> {
+    fn successors(&mut self, world: &World, id: &RowId, now: i64) -> Rc<BTreeSet<World>> {
         let system = self.system;
+        let now = if system.uses_time() { now } else { system.clock_start };
         let compute = || {
             let mut worlds = BTreeSet::new();
             for (index, command) in system.commands.iter().enumerate() {
-                let keys = if command.entity == id.0 {
-                    vec![id.1.clone()]
-                } else {
-                    let has_also = command.outcomes.iter().any(|outcome| !outcome.also.is_empty());
-                    // The command may create its row, so keys that no row has count too.
-                    (0..=3).map(Value::Int).filter(|_| has_also).collect()
-                };
-                for key in keys {
-                    for mut input in combinations(system, &command.inputs[1..]) {
-                        input.insert(0, Some(key.clone()));
-                        worlds.insert(execute(system, world, CommandId(index), &Input(input)).1);
+                let has_also = command.outcomes.iter().any(|outcome| !outcome.also.is_empty());
+                let mut keys = if has_also { keys(system, command.entity) } else { Vec::new() };
+                if command.entity == id.0 && !keys.contains(&id.1) {
+                    keys.push(id.1.clone());
+                }
+
+                let mut others = command.inputs.clone();
+                others.remove(command.key_input);
+                for mut input in combinations(system, &others).expect("the types have few values") {
+                    input.insert(command.key_input, None);
+                    for key in &keys {
+                        input[command.key_input] = Some(key.clone());
+                        worlds.insert(execute(system, world, CommandId(index), &Input(input.clone()), now).1);
                     }
                 }
             }
             Rc::new(worlds)
         };
-        Rc::clone(self.successors.entry((world.clone(), id.clone())).or_insert_with(compute))
+        Rc::clone(self.successors.entry((world.clone(), id.clone(), now)).or_insert_with(compute))
     }
 }
 
-fn is_about_one_row(rule: &Rule) -> bool {
+pub(super) fn is_about_one_row(rule: &Rule) -> bool {
     match &rule.body {
         RuleBody::World(Expr::Quantified { all, body, .. }) => {
             *all == (rule.kind == RuleKind::Always) && !body.relates_rows()
@@ -143,10 +183,10 @@ fn is_about_one_row(rule: &Rule) -> bool {
 fn first_worlds(system: &System, line: &Line) -> impl Iterator<Item = World> {
     let (id, key) = line.row(system);
     let (entity, mut rows) = (system.entity(id), vec![None]);
-    if let Line::Row(.., row) = line {
+    if let Record::Row(.., row) = &line.record {
         rows[0].clone_from(row);
     } else {
-        for fields in combinations(system, &entity.fields) {
+        for fields in combinations(system, &entity.fields).expect("the types have few values") {
             rows.extend(entity.state_ids().map(|state| Some(Row { key: key.clone(), state, fields: fields.clone() })));
         }
     }
@@ -157,20 +197,58 @@ fn first_worlds(system: &System, line: &Line) -> impl Iterator<Item = World> {
     })
 }
 
-/// All values of these fields, with integers well beyond those that the declarations name.
-fn combinations(system: &System, fields: &[Field]) -> Vec<Vec<Option<Value>>> {
-    fields.iter().fold(vec![Vec::new()], |all, field| {
-        let values: Vec<Value> = match field.ty {
-            Type::Int if field.name.text == "other" => (0..=2).map(Value::Int).collect(),
-            Type::Int => (-4..=5).map(Value::Int).collect(),
-            Type::Ref(_) => (0..=2).map(Value::Int).collect(),
-            Type::Named(id) if let TypeKind::Newtype(_, Some(range)) = system.type_def(id).kind => {
-                (range.low..=range.high).map(Value::Int).collect()
-            }
-            Type::Bool => [false, true].map(Value::Bool).into(),
-            _ => [0, 1].map(Value::Variant).into(),
-        };
-        let values = values.into_iter().map(Some).chain(field.optional.then_some(None));
-        values.flat_map(|value| all.iter().map(move |own| [own, std::slice::from_ref(&value)].concat())).collect()
+/// Returns true if all inputs can be tried, and all rows unless the declaration has time.
+fn has_few_values(system: &System) -> bool {
+    let is_few = |field: &Field| values(system, field).is_some();
+    let mut inputs = system.commands.iter().flat_map(|command| &command.inputs);
+    let mut fields = system.entities.iter().flat_map(|entity| &entity.fields);
+    inputs.all(is_few) && fields.all(|field| field.ty == Type::Timestamp || is_few(field))
+}
+
+/// All values of these fields.
+fn combinations(system: &System, fields: &[Field]) -> Option<Vec<Vec<Option<Value>>>> {
+    fields.iter().try_fold(vec![Vec::new()], |all, field| {
+        let values = values(system, field)?.into_iter().map(Some).chain(field.optional.then_some(None));
+        let longer = values.flat_map(|value| all.iter().map(move |own| [own, std::slice::from_ref(&value)].concat()));
+        Some(longer.collect())
     })
+}
+
+/// The values of a field; `None` if there are too many. `id` and `other` are keys.
+fn values(system: &System, field: &Field) -> Option<Vec<Value>> {
+    Some(match (&field.ty, system.underlying_kind(&field.ty)) {
+        (Type::Ref(entity), _) => keys(system, *entity),
+        _ if ["id", "other"].contains(&field.name.as_str()) && field.ty == *system.identity(EntityId(0)) => {
+            keys(system, EntityId(0))
+        }
+        (Type::Named(id), _) if let TypeKind::Newtype(_, Some(range)) = system.type_def(*id).kind => {
+            if range.low.abs_diff(range.high) > 10 {
+                return None;
+            }
+            (range.low..=range.high).map(Value::Int).collect()
+        }
+        (Type::Bool, _) => [false, true].map(Value::Bool).into(),
+        (_, Some(TypeKind::Enum(variants))) => (0..variants.len()).map(Value::Variant).collect(),
+        _ => return None,
+    })
+}
+
+/// The keys of the bound, and the neighbours of their last number, which no row has.
+fn keys(system: &System, entity: EntityId) -> Vec<Value> {
+    fn moved(key: &Value, by: i64) -> Value {
+        match key {
+            Value::Int(number) => Value::Int(number + by),
+            Value::Record(fields) => {
+                let mut fields = fields.to_vec();
+                let last = fields.last_mut().and_then(Option::as_mut).expect("a key has a last part");
+                *last = moved(last, by);
+                Value::Record(fields.into())
+            }
+            other => other.clone(),
+        }
+    }
+
+    let listed = system.bounds[0].keys[entity.0].iter().map(Value::from);
+    let all: BTreeSet<Value> = listed.flat_map(|key| (-2..=2).map(move |by| moved(&key, by))).collect();
+    all.into_iter().collect()
 }

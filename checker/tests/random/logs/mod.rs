@@ -2,21 +2,24 @@
 //! the answer of a brute-force search. `SELVEDGE_LOGS` sets the number of logs.
 
 mod brute_force;
+mod line;
 mod rules;
 mod run;
 
-use super::draw::Draw;
-use super::sound;
-use brute_force::BruteForce;
-use run::{Kept, Line, Run};
+use brute_force::{BruteForce, is_about_one_row};
+use fastrand::Rng;
+use line::{Kept, Line, plant_fault};
+use run::Run;
 use selvedge_checker::declaration::Declaration;
 use selvedge_checker::logs::{TraceOptions, Traced, trace};
-use selvedge_spec::ir::System;
+use selvedge_engine::checklist::Finding;
+use selvedge_spec::ir::{CommandId, Rule, RuleBody, System};
 use selvedge_tests::asked_or;
-use std::collections::BTreeSet;
+use selvedge_tests::generator::{Construct, Drawn, Generator};
+use std::collections::BTreeMap;
 
 /// The number of runs of each declaration.
-const RUNS: usize = 3;
+const RUNS: usize = 2;
 
 /// The number of logs of each test.
 fn wanted() -> usize {
@@ -30,9 +33,13 @@ fn traced(system: &System, lines: &[Line], options: TraceOptions) -> (Traced, St
 
 #[derive(Debug, Default)]
 struct Counts {
+    declarations: usize,
     right: usize,
     right_undecided: usize,
     rules_found: usize,
+    /// The delays of timers and messages that a log has shown to be kept, and those that it has shown to be broken.
+    delays_kept: usize,
+    delays_broken: usize,
     planted: usize,
     unexplainable: usize,
     planted_undecided: usize,
@@ -40,62 +47,106 @@ struct Counts {
 
 #[test]
 fn right_logs_are_explained_and_wrong_ones_refused() {
-    let wanted = wanted();
+    compare(&mut Generator::all().declarations_from(asked_or("SELVEDGE_SEED", 0)));
+}
+
+/// Most declarations lack these constructs, so they get a test of their own.
+#[test]
+fn so_are_logs_with_time() {
+    let generators = [Construct::SearchesByTime, Construct::TimerDelays, Construct::MessageDelays];
+    let mut each = generators.map(|it| Generator::all().with(it).declarations_from(asked_or("SELVEDGE_SEED", 0)));
+    let counts = compare(&mut (0..each.len()).cycle().filter_map(|turn| each[turn].next()));
+    assert!(counts.delays_kept * 500 > counts.right && counts.delays_broken * 500 > counts.right);
+}
+
+fn compare(declarations: &mut dyn Iterator<Item = Drawn>) -> Counts {
     let mut counts = Counts::default();
-    for seed in 0..u64::MAX {
-        let Some((text, declaration)) = sound(seed, if seed % 4 == 0 { Draw::independent } else { Draw::related })
-        else {
-            continue;
-        };
-        let (system, random) = (&*declaration.system, &mut fastrand::Rng::with_seed(seed));
-        let mut brute_force = BruteForce::new(system);
+    while counts.right < wanted() {
+        let drawn = declarations.next().expect("they do not end");
+        let service = &*drawn.system.service();
+        let random = &mut Rng::with_seed(drawn.seed);
+        let mut brute_force = BruteForce::new(service);
+        counts.declarations += 1;
+
         for _ in 0..RUNS {
-            let run = Run::draw(system, random, 10);
+            let run = Run::draw(&drawn.system, random, 10);
             for (of_rows, kept) in Kept::ALL {
-                let (mut lines, options) = run.log(system, random, of_rows, kept);
+                let (mut lines, options) = run.log(service, random, of_rows, kept);
                 if lines.is_empty() {
                     continue;
                 }
-                let context =
-                    |(found, log): &(Traced, String)| format!("seed {seed}, {options:?}\n{found:?}\n{log}{text}");
-                let right = traced(system, &lines, options);
-                assert!(right.0.unexplained.is_none() && right.0.read == right.0.lines, "{}", context(&right));
-                let broken: BTreeSet<&String> = right.0.broken.iter().map(|broken| &broken.rule).collect();
-                assert!(
-                    broken.iter().all(|rule| run.broken.contains_key(*rule)),
-                    "{:?} {}",
-                    run.broken,
-                    context(&right)
-                );
-                if !of_rows && kept == Kept::Whole {
-                    let found = right.0.broken.iter().map(|broken| (broken.rule.clone(), broken.line));
-                    assert!(run.broken == found.collect(), "{:?} {}", run.broken, context(&right));
+
+                let (found, log) = traced(service, &lines, options);
+                let context = format!("{options:?}\n{:?}\n{found:?}\n{log}{drawn}", run.broken);
+                assert!(found.unexplained.is_none() && found.read == found.lines, "{context}");
+                assert!(found.broken.iter().all(|broken| run.breaks(&broken.rule)), "{context}");
+                if !of_rows && kept == Kept::Whole && !run.has_first_rows {
+                    assert_same_rules(service, &run, &found, &context);
+                    assert_same_delays(service, &run, &found, &context, &mut counts);
                 }
                 counts.right += 1;
-                counts.right_undecided += usize::from(!right.0.unreadable.is_empty());
-                counts.rules_found += broken.len();
+                counts.right_undecided += usize::from(!found.unreadable.is_empty());
+                counts.rules_found += found.broken.len();
 
-                run::plant_fault(system, random, &mut lines);
+                plant_fault(service, random, &mut lines);
                 let Some(is_explainable) = brute_force.explains_keeping(&lines, options, &[]) else { continue };
-                let planted = traced(system, &lines, options);
-                let is_refused = planted.0.unexplained.is_some();
-                let is_undecided = !is_refused && !planted.0.unreadable.is_empty();
-                assert!(is_undecided || is_refused != is_explainable, "planted: {}", context(&planted));
+                let (found, log) = traced(service, &lines, options);
+                let is_refused = found.unexplained.is_some();
+                let is_undecided = !is_refused && !found.unreadable.is_empty();
+                assert!(is_undecided || is_refused != is_explainable, "planted: {options:?}\n{found:?}\n{log}{drawn}");
                 counts.planted += 1;
                 counts.unexplainable += usize::from(!is_explainable);
                 counts.planted_undecided += usize::from(is_undecided);
             }
         }
-        if counts.right >= wanted {
-            break;
-        }
     }
+
     println!("{counts:?}");
-    assert!(counts.right_undecided * 1_000 <= wanted && counts.planted_undecided * 20 <= counts.unexplainable);
-    assert!(counts.unexplainable * 10 > wanted && counts.rules_found * 10 > wanted);
+    // Nearly all of those begin midway, and compute with an instant that they have not shown.
+    assert!(counts.right_undecided * 50 <= counts.right && counts.planted_undecided * 20 <= counts.unexplainable);
+    assert!(counts.unexplainable * 10 > counts.right && counts.rules_found * 10 > counts.right);
+    counts
 }
 
-/// These have what random declarations lack: records, strings, instants, events, and changes of a row by its key.
+/// A whole log of commands shows each rule broken at the line at which the interpreter finds it broken.
+fn assert_same_rules(system: &System, run: &Run, found: &Traced, context: &str) {
+    let lines: BTreeMap<_, _> = found.broken.iter().map(|broken| (&broken.rule, broken.line)).collect();
+    // A rule about each row is evaluated only for the rows of a line, while time passes for all.
+    let is_left_out =
+        |rule: &Rule| matches!(&rule.body, RuleBody::World(body) if body.reads_clock() && is_about_one_row(rule));
+
+    for rule in system.rules.iter().filter(|rule| !is_left_out(rule)) {
+        assert_eq!(lines.get(&rule.name.text), run.broken.get(&rule.name.text), "{}: {context}", rule.name);
+    }
+}
+
+/// It calls a delay broken only if the run has broken it, and kept only if the run has kept it within the skews.
+fn assert_same_delays(system: &System, run: &Run, found: &Traced, context: &str, counts: &mut Counts) {
+    let bound = &system.bounds[0];
+    let greatest_skew = bound.skew.iter().copied().max().unwrap_or(0);
+
+    for (index, command) in system.commands.iter().enumerate() {
+        let Some(delay) = bound.delay[index] else { continue };
+        let limit = delay + command.actor.map_or(0, |actor| bound.skew[actor.0]);
+        let lateness = run.lateness.get(&CommandId(index)).copied().unwrap_or(0);
+        let subject = format!("the delay of `{}`", command.name);
+        let entry = found.checklist.entries().iter().find(|entry| entry.subject == subject);
+
+        match entry.unwrap_or_else(|| panic!("{subject} is not listed: {context}")).finding {
+            Finding::Refuted { .. } => {
+                assert!(lateness > limit, "{subject} is kept: {context}");
+                counts.delays_broken += 1;
+            }
+            Finding::Established { .. } => {
+                assert!(lateness <= limit + 2 * greatest_skew, "{subject} is broken: {context}");
+                counts.delays_kept += 1;
+            }
+            _ => {}
+        }
+    }
+}
+
+/// These are larger than random declarations, and their runs are longer.
 #[test]
 fn logs_of_written_declarations_are_explained() {
     for (name, text) in [
@@ -110,7 +161,7 @@ fn logs_of_written_declarations_are_explained() {
     ] {
         let system = Declaration::parse(name, text, false).unwrap_or_else(|_| panic!("{name} is valid")).system;
         for seed in 0..6 {
-            let random = &mut fastrand::Rng::with_seed(seed);
+            let random = &mut Rng::with_seed(seed);
             let run = Run::draw(&system, random, 40);
             for (of_rows, kept) in Kept::ALL {
                 let (lines, options) = run.log(&system, random, of_rows, kept);
@@ -119,33 +170,6 @@ fn logs_of_written_declarations_are_explained() {
                     && found.unreadable.is_empty()
                     && found.broken.iter().all(|rule| rule.is_hazard);
                 assert!(holds, "{name}, seed {seed}, {options:?}\n{found:?}\n{log}");
-            }
-        }
-    }
-}
-
-#[test]
-fn logs_with_lists_and_several_events_are_explained() {
-    assert_explained(Draw::listed);
-}
-
-#[test]
-fn logs_with_records_as_keys_are_explained() {
-    assert_explained(Draw::keyed);
-}
-
-fn assert_explained(draw: fn(&mut Draw) -> String) {
-    for (seed, (text, declaration)) in
-        (0..).filter_map(|seed| Some((seed, sound(seed, draw)?))).take(super::count() / 5)
-    {
-        let (system, random) = (&*declaration.system, &mut fastrand::Rng::with_seed(seed));
-        let run = Run::draw(system, random, 10);
-        for (of_rows, kept) in Kept::ALL {
-            let (lines, options) = run.log(system, random, of_rows, kept);
-            if !lines.is_empty() {
-                let (found, log) = traced(system, &lines, options);
-                let is_true = found.broken.iter().all(|broken| run.broken.contains_key(&broken.rule));
-                assert!(found.unexplained.is_none() && is_true, "seed {seed}, {options:?}\n{found:?}\n{log}{text}");
             }
         }
     }

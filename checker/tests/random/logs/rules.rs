@@ -1,24 +1,26 @@
 //! Logs of declarations with many rules, under every combination of options, against the interpreter and brute force.
 
 use super::brute_force::BruteForce;
-use super::run::{Kept, Line, Run, plant_fault};
+use super::line::{Kept, Line, plant_fault};
+use super::run::Run;
 use super::{traced, wanted};
-use crate::random::draw::Draw;
-use crate::random::linked::Grammar;
-use crate::random::sound;
 use fastrand::Rng;
+use selvedge_checker::declaration::Declaration;
 use selvedge_checker::logs::{TraceOptions, Traced, trace};
 use selvedge_checker::verdict::Verdict;
 use selvedge_engine::checklist::Finding;
 use selvedge_spec::ir::{Rule, System};
+use selvedge_tests::asked_or;
+use selvedge_tests::generator::{Construct, Generator};
 use std::collections::BTreeMap;
 
-const DECLARATION: &str = "context random.booked {
+/// A declaration with a rule for each form of index, and for each way in which one index reads another.
+const BOOKED: &str = "context indexed.booked {
     newtype Level(Int in 0..=2);
     error Refused { id: Int }
     entity Show { key id: Int; level: Level; states initial S0, S1; move on: S0 -> S1; move off: S1 -> S0; }
     entity Seat {
-        key id: Int; level: Level; show: ref Show; spare: Level?;
+        key id: Int; level: Level; show: ref Show; spare: Level?; until: Timestamp;
         states initial S0, S1; move on: S0 -> S1; move off: S1 -> S0;
     }
     command Open(id: Int, n: Level) on Show[id] {
@@ -29,7 +31,8 @@ const DECLARATION: &str = "context random.booked {
         marked otherwise => set { level = input.n };
     }
     command Book(id: Int, n: Level, other: ref Show) on Seat[id] {
-        <book>
+        made when absent && count(x in Seat: x.show == input.other && x.level > 0) < 3
+            => create, set { level = input.n, show = input.other, until = now + 3ms };
         barred when absent => reject Refused;
         gone when input.n == self.level => delete;
         moved otherwise => set { show = input.other, spare = input.n };
@@ -39,83 +42,33 @@ const DECLARATION: &str = "context random.booked {
         lit when in S0 => move on, set { level = input.n };
         quenched otherwise => move off, clear { spare };
     }
-    bound drawn { Show: 2; Seat: ROWS; n: {0, 1, 2}; }
-    RULES
+    bound drawn { Show: 2; Seat: 5; n: {0, 1, 2}; }
+
+    never linked: some x in Seat: x in S1 && x.level == 2 && Show[x.show] in S1;
+    always distinct: unique(x.level for x in Seat: x in S1 && Show[x.show] is some);
+    always apart: unique(x.show for x in Seat: x.spare is some);
+    never counted: count(x in Seat: x in S1 || Show[x.show] in S1) > 3;
+    never summed: sum(x.level for x in Seat: Show[x.show] in S0) > 4;
+    never full: some s in Show: count(x in Seat: x.show == s.id && x in S0) > 2;
+    never heavy: some s in Show: sum(x.level for x in Seat: s.id == x.show && x in S1) > s.level + 1;
+    never lower: some s in Show: count(x in Seat: x.show == s.id && x.level < s.level) > 1;
+    never joined: some s in Show: s in S1 && !unique(x.level for x in Seat: x.show == s.id);
+    never unjoined: some s in Show: s in S1 && !unique(x.level for x in Seat: x in S1);
+    never empty: some s in Show: s in S1 && (all x in Seat: x.show != s.id || x.level == 2);
+    never twins: some x in Seat: some y in Seat: x.id != y.id && x.spare == y.spare && x in S1 && y in S1;
+    always pairs: all x in Seat: all y in Seat: x.id != y.id && x.show == y.show && y.level == x.level implies Show[y.show] in S0 || y in S0;
+    never ordered: some x in Seat: some y in Seat: x.id < y.id && x.level > y.level && Show[y.show] in S1;
+    never alone: some x in Seat: x.spare is some && x in S1 && !(some s in Show: s in S0);
+    never nested: some s in Show: some x in Seat: x.show == s.id && (some y in Seat: y.id != x.id && x.level == y.level && y.level > s.level && y in S1);
+    never named: Show[1] in S1 && Seat[2] in S1;
+    never fresh: some s in Show: count(x in Seat: x.show == s.id && now < x.until) > 1;
+    never ending: some x in Seat: x.until == now && x in S1 && Show[x.show] is some;
+    always each: all x in Seat: x in S0 || x.level < 2 || Show[x.show] is some;
+    never rises: step of Seat: before in S0 && after.level > before.level + 1;
+    never falls: step of Show: before.level > after.level && count(x in Seat: x in S1) > 1;
+    always room: step of Seat: count(x in Seat: x.show == after.show && x.level > 0) <= 2;
+    never lit: step of Seat by Go.lit: input.n == 2 && Show[after.show] in S1;
 }";
-
-const GRAMMAR: Grammar = &[
-    (
-        "book",
-        &[
-            "made when absent && input.n != 1 => <create>;",
-            "made when absent && input.id != 0 => <create>;",
-            "made when absent && count(x in Seat: x.show == input.other && <x>) < <few> => <create>;",
-            "made when absent && !(some x in Seat: x.level == input.n && x.id > input.id) => <create>;",
-            "made when absent && Show[input.other] is some => <create>, also Show[input.other] { set { level = input.n } };",
-            "made when absent && input.id != 0 => <create>, also each s in Show: s in S0 && s.level == input.n { move on };",
-        ],
-    ),
-    ("create", &["create, set { level = input.n, show = input.other }"]),
-    ("op", &["==", "!=", "<", "<=", ">", ">="]),
-    ("bit", &["0", "1"]),
-    ("few", &["1", "2", "3"]),
-    ("joint", &["&&", "||"]),
-    ("x", &["x in S<bit>", "x.level <op> 1", "x.spare is some", "(x in S1 && x.level == 2)"]),
-    (
-        "linked",
-        &[
-            "Show[x.show] in S<bit>",
-            "Show[x.show] is some",
-            "(Show[x.show] is some && Show[x.show].level <op> x.level)",
-        ],
-    ),
-    ("either", &["<x>", "<linked>", "(<x> <joint> <linked>)"]),
-    ("xy", &["x.level == y.level", "x.show == y.show", "x.spare == y.spare", "x.show == y.show && y.level == x.level"]),
-    ("rest", &["y in S1", "x.level < y.level", "Show[y.show] in S1", "x in S1 && y in S1"]),
-    (
-        "rare",
-        &[
-            "(some x in Seat: <either> && <either> && <x>)",
-            "!unique(x.level for x in Seat: <either>)",
-            "!unique(x.show for x in Seat: <x>)",
-            "count(x in Seat: <either>) > <few>",
-            "sum(x.level for x in Seat: <either>) > <few> + 1",
-            "(some s in Show: count(x in Seat: x.show == s.id && <either>) > <few>)",
-            "(some s in Show: sum(x.level for x in Seat: s.id == x.show && <x>) > s.level + 1)",
-            "(some s in Show: count(x in Seat: x.show == s.id && x.level < s.level) > <bit>)",
-            "(some s in Show: s in S1 && !unique(x.level for x in Seat: x.show == s.id))",
-            "(some s in Show: s in S1 && !unique(x.level for x in Seat: <x>))",
-            "(some s in Show: s in S1 && (all x in Seat: x.show != s.id || <x>))",
-            "(some x in Seat: some y in Seat: x.id != y.id && <xy> && <rest>)",
-            "!(all x in Seat: all y in Seat: x.id != y.id && <xy> implies !(<rest>))",
-            "(some x in Seat: some y in Seat: x.id < y.id && x.level > y.level && <rest>)",
-            "(some x in Seat: <x> && x in S1 && !(some s in Show: s in S<bit>))",
-            "(some s in Show: some x in Seat: x.show == s.id && (some y in Seat: y.id != x.id && <xy> && y.level > s.level))",
-            "(Show[1] in S1 && Seat[2] in S<bit>)",
-        ],
-    ),
-    (
-        "rule",
-        &[
-            "never NAME: <rare>;",
-            "never NAME: <rare> && <rare>;",
-            "always NAME: !<negatable>;",
-            "always NAME: all x in Seat: x in S0 || <either>;",
-            "never NAME: step of Seat: before in S0 && after.level > before.level;",
-            "never NAME: step of Show: before.level > after.level && <rare>;",
-            "always NAME: step of Seat: count(x in Seat: x.show == after.show && <either>) <= <few>;",
-            "never NAME: step of Seat by Go.lit: input.n == 2 && Show[after.show] in S<bit>;",
-        ],
-    ),
-    ("negatable", &["(<rare>)"]),
-];
-
-/// Draws a declaration with this many rules, whose runs have at most `rows` seats.
-fn draw(random: &mut Draw, rules: usize, rows: usize) -> String {
-    let rules: Vec<_> =
-        (0..rules).map(|own| random.expand(GRAMMAR, "<rule>").replace("NAME", &format!("r{own}"))).collect();
-    random.expand(GRAMMAR, DECLARATION).replace("RULES", &rules.join("\n    ")).replace("ROWS", &rows.to_string())
-}
 
 /// The rules whose entry in the checklist has this kind of finding.
 fn rules_with<'a>(system: &'a System, found: &Traced, is: fn(&Finding) -> bool) -> Vec<&'a Rule> {
@@ -130,19 +83,24 @@ fn rules_with<'a>(system: &'a System, found: &Traced, is: fn(&Finding) -> bool) 
 #[test]
 fn each_rule_is_broken_at_the_line_at_which_the_interpreter_finds_it_broken() {
     let mut lines_found = Vec::new();
-    let declarations = (0..).filter_map(|seed| Some((seed, sound(seed, |random| draw(random, 8, 5))?)));
-    for (seed, (text, declaration)) in declarations.take(wanted() / 40) {
-        let (system, random) = (&*declaration.system, &mut Rng::with_seed(seed));
+    let declaration = Declaration::parse("booked.life", BOOKED, false).unwrap_or_else(|no| panic!("{}", no.message));
+    let system = &*declaration.system;
+
+    for seed in (0..).take(wanted() / 40) {
+        let random = &mut Rng::with_seed(seed);
         let run = Run::draw(system, random, 40);
         let (lines, options) = run.log(system, random, false, Kept::Whole);
         let (found, log) = traced(system, &lines, options);
+
         let broken: BTreeMap<_, _> = found.broken.iter().map(|broken| (broken.rule.clone(), broken.line)).collect();
-        assert_eq!(broken, run.broken, "seed {seed}\n{log}{text}");
-        let established = rules_with(system, &found, |finding| matches!(finding, Finding::Established { .. }));
-        assert_eq!(established.len() + broken.len(), system.rules.len(), "seed {seed}\n{found:?}\n{log}{text}");
-        lines_found.extend(broken.into_values());
+        assert_eq!(broken, run.broken, "seed {seed}\n{log}");
+        assert!(rules_with(system, &found, |it| matches!(it, Finding::NotExamined { .. })).is_empty(), "{found:?}");
+        lines_found.extend(broken);
     }
-    assert!(lines_found.iter().filter(|line| **line > 15).count() * 40 > wanted() / 2, "{lines_found:?}");
+
+    let is_found_late = |rule: &Rule| lines_found.iter().any(|(name, line)| *name == rule.name.text && *line > 10);
+    let missed: Vec<_> = system.rules.iter().filter(|rule| !is_found_late(rule)).map(|it| it.name.as_str()).collect();
+    assert!(missed.is_empty(), "no run breaks these late: {missed:?}");
 }
 
 #[derive(Debug, Default)]
@@ -157,11 +115,11 @@ struct Counts {
 #[test]
 fn no_combination_of_options_passes_or_accuses_wrongly() {
     let mut counts = Counts::default();
-    let declarations = (0..).filter_map(|seed| Some((seed, sound(seed, |random| draw(random, 2, 3))?)));
-    for (seed, (text, declaration)) in declarations {
-        let (system, random) = (&*declaration.system, &mut Rng::with_seed(seed));
+    for drawn in Generator::all().declarations_from(asked_or("SELVEDGE_SEED", 0)) {
+        let system = &*drawn.system.service();
+        let random = &mut Rng::with_seed(drawn.seed);
         let mut brute_force = BruteForce::new(system);
-        let run = Run::draw(system, random, 12);
+        let run = Run::draw(&drawn.system, random, 12);
         for (of_rows, ways) in [false, true].into_iter().flat_map(|of_rows| (0..16).map(move |ways| (of_rows, ways))) {
             let (whole, mut options) = run.log(system, random, of_rows, Kept::Whole);
             let mut lines = whole.clone();
@@ -175,7 +133,7 @@ fn no_combination_of_options_passes_or_accuses_wrongly() {
             if lines.is_empty() {
                 continue;
             }
-            let context = format!("seed {seed}, {options:?}\n{text}");
+            let context = format!("{options:?}\n{drawn}");
             let mut case = Case { system, brute_force: &mut brute_force, options, context, counts: &mut counts };
             let found = case.compare(&lines);
             case.assert_no_accusation(&run, &found);
@@ -184,9 +142,13 @@ fn no_combination_of_options_passes_or_accuses_wrongly() {
             let needless = case.compare(&whole);
             case.assert_no_accusation(&run, &needless);
             // Without certain neighbours, the lines of a step that changes several rows are not joined to one step.
-            let hides_also =
-                of_rows && text.contains("also ") && text.contains("step of") && options != TraceOptions::default();
-            if options.reordered == 0 && !options.midway && !hides_also {
+            let hides_also = of_rows
+                && drawn.has(Construct::Also)
+                && drawn.text.contains("step of")
+                && options != TraceOptions::default();
+            // Those options leave out the delays.
+            let has_delays = system.bounds[0].delay.iter().any(Option::is_some);
+            if options.reordered == 0 && !options.midway && !hides_also && !has_delays {
                 let plain = traced(system, &whole, TraceOptions::default()).0.verdict();
                 assert!(
                     plain == Verdict::Holds || needless.0.verdict() != Verdict::Holds,
@@ -204,7 +166,7 @@ fn no_combination_of_options_passes_or_accuses_wrongly() {
     }
     println!("rules: {counts:?}");
     assert!([Verdict::Holds, Verdict::Violated].iter().all(|verdict| counts.verdicts[verdict] * 10 > counts.logs));
-    assert!(counts.compared_with_brute_force * 5 > counts.logs && counts.whole_and_undecided * 500 <= counts.logs);
+    assert!(counts.compared_with_brute_force * 10 > counts.logs && counts.whole_and_undecided * 500 <= counts.logs);
 }
 
 /// A declaration with one combination of options.
@@ -221,7 +183,11 @@ impl Case<'_, '_> {
     fn compare(&mut self, lines: &[Line]) -> (Traced, String) {
         let (found, log) = traced(self.system, lines, self.options);
         let context = || format!("{}\n{found:?}\n{log}", self.context);
-        let mut explains = |kept: &[_]| self.brute_force.explains_keeping(lines, self.options, kept);
+        let mut explains = |kept: &[&Rule]| {
+            // Brute force reads a rule at the instant of a line, although the step of a `row` line may be earlier.
+            let kept: Vec<_> = kept.iter().copied().filter(|rule| !rule.uses_time()).collect();
+            self.brute_force.explains_keeping(lines, self.options, &kept)
+        };
         let answer = if found.unexplained.is_some() {
             explains(&[]).inspect(|exists| assert!(!exists, "wrongly unexplained: {}", context()))
         } else if found.verdict() == Verdict::Holds {
@@ -231,7 +197,8 @@ impl Case<'_, '_> {
             let refuted = rules_with(self.system, &found, |finding| matches!(finding, Finding::Refuted { .. }));
             // With these options brute force takes each row alone, and reads fewer steps than there are.
             let is_exact = !self.options.midway && !self.options.gaps && self.options.coalesced.is_none();
-            let keeps = refuted.iter().filter(|_| is_exact).filter_map(|rule| explains(&[rule])).max();
+            let keeps =
+                refuted.iter().filter(|rule| is_exact && !rule.uses_time()).filter_map(|rule| explains(&[rule])).max();
             keeps.inspect(|exists| assert!(!exists, "wrongly broken: {}", context()))
         };
         self.counts.logs += 1;
@@ -242,7 +209,7 @@ impl Case<'_, '_> {
 
     /// The log of a run is explained, and breaks only rules that the run breaks.
     fn assert_no_accusation(&self, run: &Run, (found, log): &(Traced, String)) {
-        let is_true = found.broken.iter().all(|broken| run.broken.contains_key(&broken.rule));
+        let is_true = found.broken.iter().all(|broken| run.breaks(&broken.rule));
         assert!(found.unexplained.is_none() && is_true, "{}\n{:?}\n{found:?}\n{log}", self.context, run.broken);
     }
 }
@@ -254,7 +221,7 @@ fn with_unreadable_line(system: &System, random: &mut Rng, lines: &[Line], optio
     if random.bool() {
         text.truncate(random.usize(1..text.len()));
     } else {
-        text.insert_str(1, r#""at":"noon","#);
+        *text = text.replacen(r#""at":"2"#, r#""at":"noon"#, 1);
     }
     let log = texts.join("\n") + "\n";
     let found = trace(system, log.as_bytes(), options).expect("the log can be read");

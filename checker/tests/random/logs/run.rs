@@ -1,151 +1,71 @@
-//! Random runs, the ways in which their logs are kept, and faults in them.
+//! Random runs of a service with its clock, its outbox and the systems around it, and what is true of them.
 
+use super::line::{Kept, Line, Record};
 use fastrand::Rng;
 use selvedge_checker::logs::TraceOptions;
-use selvedge_spec::interpret::wire::{self, Reply};
-use selvedge_spec::interpret::{Input, Row, Scope, StepResult, Value, World, apply, commands, step};
-use selvedge_spec::ir::{CommandId, EntityId, ErrorId, OutcomeId, Rule, RuleBody, RuleKind, StateId, System};
-use serde_json::json;
-use std::collections::BTreeMap;
+use selvedge_spec::interpret::wire::Reply;
+use selvedge_spec::interpret::{self, Input, Scope, StepResult, Value, World, apply, due_at, step_at};
+use selvedge_spec::ir::{CommandId, EntityId, EventId, Rule, RuleBody, RuleKind, System};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-#[derive(Clone)]
-pub(super) enum Line {
-    /// Without a reply, the effect of the command is unknown.
-    Command(CommandId, Input, Option<Reply>),
-    Row(EntityId, Value, Option<Row>),
-}
+/// The commands that run in one transaction: that of a client, or all that come from one message.
+type Transaction = Vec<(CommandId, Input)>;
 
-impl Line {
-    pub(super) fn json(&self, system: &System) -> serde_json::Value {
-        let entity = &system.entity(self.row(system).0).name.text;
-        match self {
-            Self::Command(id, input, None) => {
-                json!({ "command": wire::encode_command(system, *id, input), "effect": "unknown" })
-            }
-            Self::Command(id, input, Some(reply)) => {
-                json!({ "command": wire::encode_command(system, *id, input), "reply": wire::encode_reply(system, reply) })
-            }
-            Self::Row(id, _, Some(row)) => json!({ "entity": entity, "row": wire::encode_row(system, *id, row) }),
-            Self::Row(id, key, None) => {
-                json!({ "entity": entity, "deleted": wire::encode_value(system, system.identity(*id), key) })
-            }
-        }
-    }
-
-    pub(super) fn row(&self, system: &System) -> (EntityId, Value) {
-        match self {
-            Self::Command(id, input, _) => {
-                (system.command(*id).entity, input.0[system.command(*id).key_input].clone().expect("a key"))
-            }
-            Self::Row(entity, key, _) => (*entity, key.clone()),
-        }
-    }
-}
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Kept {
-    Whole,
-    Cut,
-    Thinned,
-    Reordered,
-    Coalesced,
-    /// One reply is lost, and one command that was sent never arrives.
-    Uncertain,
-}
-
-impl Kept {
-    /// Each way, with true for a log of rows.
-    pub(super) const ALL: [(bool, Self); 10] = [
-        (false, Self::Whole),
-        (false, Self::Cut),
-        (false, Self::Thinned),
-        (false, Self::Reordered),
-        (false, Self::Uncertain),
-        (true, Self::Whole),
-        (true, Self::Cut),
-        (true, Self::Thinned),
-        (true, Self::Reordered),
-        (true, Self::Coalesced),
-    ];
-
-    /// Changes a log as this way of keeping it does, and sets the option that allows it.
-    pub(super) fn apply(self, system: &System, random: &mut Rng, lines: &mut Vec<Line>, options: &mut TraceOptions) {
-        let count = lines.len();
-        match self {
-            Self::Whole => {}
-            Self::Cut => {
-                options.midway = true;
-                lines.drain(..random.usize(..=count / 2));
-            }
-            Self::Thinned => {
-                options.gaps = true;
-                lines.retain(|_| random.u8(..3) > 0);
-            }
-            Self::Reordered => {
-                let size = random.usize(2..=3);
-                options.reordered = size as u64 - 1;
-                lines.chunks_mut(size).for_each(|chunk| random.shuffle(chunk));
-            }
-            Self::Coalesced => {
-                let (most, mut steps) = (random.u32(2..=3), BTreeMap::new());
-                options.coalesced = Some(most);
-                lines.retain(|line| {
-                    let steps = steps.entry(line.row(system)).or_insert(0);
-                    *steps = if random.bool() { 0 } else { (*steps + 1) % most };
-                    *steps == 0 || matches!(line, Line::Command(..))
-                });
-            }
-            Self::Uncertain => {
-                let at = random.usize(1..=count);
-                lines.insert(at, lines[random.usize(..count)].clone());
-                for at in [at, random.usize(..count)] {
-                    if let Line::Command(.., reply) = &mut lines[at] {
-                        *reply = None;
-                    }
-                }
-            }
-        }
-    }
-}
+type RowId = (EntityId, Value);
 
 #[derive(Default)]
 pub(super) struct Run {
     commands: Vec<Line>,
     rows: Vec<Line>,
+    pub(super) has_first_rows: bool,
     /// The rules that the run breaks according to the interpreter, each with the number of its first command.
     pub(super) broken: BTreeMap<String, u64>,
+    /// The rules that the rows break before some command, at its instant.
+    broken_while_waiting: BTreeSet<String>,
+    /// The longest time for which a timer or a message of each command was due at the instant of some line.
+    pub(super) lateness: BTreeMap<CommandId, i64>,
 }
 
 impl Run {
-    pub(super) fn draw(system: &System, random: &mut Rng, length: u64) -> Self {
-        let all: Vec<_> = commands(system, &system.bounds[0]).collect();
-        let (mut world, mut run) = (World::empty(system), Self::default());
-        for number in 1..=length {
-            // Most commands change nothing, so the best of a few is taken.
-            let tries = (0..length / 2).map(|_| {
-                let (command, input) = &all[random.usize(..all.len())];
-                let (taken, after) = execute(system, &world, *command, input);
-                (input, taken, after)
-            });
-            let (input, taken, after) =
-                tries.max_by_key(|(_, taken, after)| (*after != world, taken.others.len())).expect("a try");
-            run.commands.push(Line::Command(
-                taken.command,
-                input.clone(),
-                Some(Reply::from_step(taken.command, &taken)),
-            ));
-            let mut rows: Vec<_> = taken.others.iter().map(|other| (other.entity, &other.key)).collect();
-            rows.push((taken.entity, &taken.key));
-            random.shuffle(&mut rows);
-            let changed = rows.iter().filter(|(id, key)| world.row(*id, key) != after.row(*id, key));
-            run.rows.extend(changed.map(|&(id, key)| Line::Row(id, key.clone(), after.row(id, key).cloned())));
-            for rule in system.rules.iter().filter(|rule| breaks(system, rule, (&world, &after), Some((&taken, input))))
-            {
-                run.broken.entry(rule.name.text.clone()).or_insert(number);
+    /// Draws a run of at least this many commands, unless too few are the service's. `system` is as declared.
+    pub(super) fn draw(system: &System, random: &mut Rng, length: usize) -> Self {
+        let bound = &system.bounds[0];
+        let is_sent = |(id, _): &(CommandId, Input)| system.command(*id).from.is_none();
+        let sent: Vec<_> = interpret::commands(system, bound).filter(is_sent).collect();
+        let world = random.choice(interpret::first_worlds(system, bound)).unwrap_or_else(|| World::empty(system));
+
+        let mut service = Service {
+            system,
+            own: &system.service(),
+            run: Self { has_first_rows: world != World::empty(system), ..Self::default() },
+            world,
+            now: system.clock_start,
+            queues: BTreeMap::new(),
+            timers: BTreeMap::new(),
+        };
+        for _ in 0..length * 4 {
+            if service.run.commands.len() >= length {
+                break;
             }
-            world = after;
+            service.now += random.choice([0, 0, 1, 1, 2]).expect("a pause");
+
+            let waiting = random.choice(service.queues.keys()).cloned();
+            if let Some(origin) = waiting
+                && random.bool()
+            {
+                service.deliver(&origin, random);
+                continue;
+            }
+            // Most commands change nothing, so the best of a few is taken.
+            let tries = (0..length / 2).map(|_| &sent[random.usize(..sent.len())]);
+            let best = tries.max_by_key(|(id, input)| {
+                let (step, after) = execute(system, &service.world, *id, input, service.now);
+                (after != service.world, step.others.len())
+            });
+            let (id, input) = best.expect("a try");
+            service.take(*id, input, random);
         }
-        run
+        service.run
     }
 
     /// The log, and the options that it needs.
@@ -157,9 +77,130 @@ impl Run {
         kept: Kept,
     ) -> (Vec<Line>, TraceOptions) {
         let mut lines = if of_rows { self.rows.clone() } else { self.commands.clone() };
-        let mut options = TraceOptions::default();
+        let mut options = TraceOptions { midway: self.has_first_rows, ..TraceOptions::default() };
         kept.apply(system, random, &mut lines, &mut options);
         (lines, options)
+    }
+
+    /// Returns true if the run breaks a rule at the instant of some line.
+    pub(super) fn breaks(&self, rule: &str) -> bool {
+        self.broken.contains_key(rule) || self.broken_while_waiting.contains(rule)
+    }
+}
+
+/// A run in progress.
+struct Service<'a> {
+    system: &'a System,
+    /// The system without its outside items.
+    own: &'a System,
+    world: World,
+    now: i64,
+    /// The waiting messages of each row, and the instant since which the first is due.
+    queues: BTreeMap<RowId, (i64, VecDeque<Transaction>)>,
+    /// The deadline of each timer, and the instant since which it is due.
+    timers: BTreeMap<(CommandId, Value), (i64, i64)>,
+    run: Run,
+}
+
+impl Service<'_> {
+    /// Attempts the first message of a row. If a command rejects it, nothing happens and nothing is logged.
+    fn deliver(&mut self, origin: &RowId, random: &mut Rng) {
+        let transaction = self.queues[origin].1[0].clone();
+        let mut world = self.world.clone();
+        let is_accepted = transaction.iter().all(|(id, input)| {
+            let (step, after) = execute(self.system, &world, *id, input, self.now);
+            world = after;
+            step.error.is_none()
+        });
+        if is_accepted {
+            for (id, input) in &transaction {
+                self.take(*id, input, random);
+            }
+        }
+
+        let (since, queue) = self.queues.get_mut(origin).expect("it has a message");
+        *since = self.now;
+        if is_accepted {
+            queue.pop_front();
+        }
+        self.queues.retain(|_, (_, queue)| !queue.is_empty());
+    }
+
+    fn take(&mut self, id: CommandId, input: &Input, random: &mut Rng) {
+        let (step, after) = execute(self.system, &self.world, id, input, self.now);
+        if !self.system.is_outside(step.entity) {
+            self.note_lateness();
+            self.log(input, &step, &after, random);
+        }
+
+        let addressed = (step.entity, step.key.clone());
+        if let Some((event, values)) = &step.event {
+            self.emit(&addressed, *event, values);
+        }
+        for more in &step.more_events {
+            self.emit(more.row.as_ref().unwrap_or(&addressed), more.event.0, &more.event.1);
+        }
+
+        self.world = after;
+        self.timers.remove(&(id, step.key));
+        self.set_timers();
+    }
+
+    fn emit(&mut self, origin: &RowId, event: EventId, values: &[Option<Value>]) {
+        let mut transaction = Transaction::new();
+        for (index, command) in self.system.commands.iter().enumerate() {
+            if let Some(from) = command.from.as_ref().filter(|from| from.event == Some(event)) {
+                let input = from.fields.iter().map(|field| values[*field].clone());
+                transaction.push((CommandId(index), Input(input.collect())));
+            }
+        }
+
+        if !transaction.is_empty() {
+            self.queues.entry(origin.clone()).or_insert((self.now, VecDeque::new())).1.push_back(transaction);
+        }
+    }
+
+    fn set_timers(&mut self) {
+        let earlier = std::mem::take(&mut self.timers);
+        for (index, command) in self.own.commands.iter().enumerate().filter(|(_, command)| command.due.is_some()) {
+            for row in self.world.rows(command.entity) {
+                let Some(due) = due_at(self.system, CommandId(index), row).expect("it has a value") else { continue };
+                let timer = (CommandId(index), row.key.clone());
+                let unchanged = earlier.get(&timer).filter(|(earlier, _)| *earlier == due);
+                self.timers.insert(timer, unchanged.copied().unwrap_or((due, due.max(self.now))));
+            }
+        }
+    }
+
+    fn note_lateness(&mut self) {
+        let timers = self.timers.iter().map(|((id, _), (_, since))| (*id, *since));
+        let messages = self.queues.values().flat_map(|(since, queue)| queue[0].iter().map(|(id, _)| (*id, *since)));
+        for (id, since) in timers.chain(messages) {
+            let longest = self.run.lateness.entry(id).or_default();
+            *longest = (self.now - since).max(*longest);
+        }
+    }
+
+    fn log(&mut self, input: &Input, step: &StepResult, after: &World, random: &mut Rng) {
+        let (run, at) = (&mut self.run, self.now);
+        let reply = Reply::from_step(step.command, step);
+        run.commands.push(Line { at, record: Record::Command(step.command, input.clone(), Some(reply)) });
+
+        let mut rows: Vec<_> = step.others.iter().map(|other| (other.entity, &other.key)).collect();
+        rows.push((step.entity, &step.key));
+        random.shuffle(&mut rows);
+        for (id, key) in rows.into_iter().filter(|(id, key)| self.world.row(*id, key) != after.row(*id, key)) {
+            run.rows.push(Line { at, record: Record::Row(id, key.clone(), after.row(id, key).cloned()) });
+        }
+
+        for rule in &self.own.rules {
+            if breaks(self.system, rule, (&self.world, after), Some((step, input)), at) {
+                run.broken.entry(rule.name.text.clone()).or_insert(run.commands.len() as u64);
+            }
+            if breaks(self.system, rule, (&self.world, &self.world), None, at) {
+                run.broken_while_waiting.insert(rule.name.text.clone());
+            }
+        }
     }
 }
 
@@ -169,17 +210,18 @@ pub(super) fn breaks(
     rule: &Rule,
     (before, after): (&World, &World),
     command: Option<(&StepResult, &Input)>,
+    now: i64,
 ) -> bool {
     let bad = Ok(rule.kind != RuleKind::Always);
     let body = match &rule.body {
         _ if rule.kind == RuleKind::Reach => return false,
-        RuleBody::World(body) => return Scope::world(system, after).holds(body) == bad,
-        RuleBody::Step(body) => body,
+        RuleBody::World(body) => return Scope::world(system, after).at(now).holds(body) == bad,
+        RuleBody::Step(body) if !body.reads_basis() => body,
         _ => return false,
     };
     before.rows(body.entity).any(|old| {
         let Some(new) = after.row(body.entity, &old.key) else { return false };
-        let scope = Scope::step(system, after, body.entity, Some(old), Some(new));
+        let scope = Scope::step(system, after, body.entity, Some(old), Some(new)).at(now);
         let Some((taken, input)) = command else {
             return body.command.is_none() && old != new && scope.holds(&body.condition) == bad;
         };
@@ -194,34 +236,15 @@ pub(super) fn breaks(
     })
 }
 
-pub(super) fn execute(system: &System, world: &World, command: CommandId, input: &Input) -> (StepResult, World) {
-    let (taken, mut after) = (step(system, world, command, input).expect("the command has an answer"), world.clone());
+pub(super) fn execute(
+    system: &System,
+    world: &World,
+    command: CommandId,
+    input: &Input,
+    now: i64,
+) -> (StepResult, World) {
+    let taken = step_at(system, world, command, input, now).expect("the command has an answer");
+    let mut after = world.clone();
     apply(&mut after, &taken);
     (taken, after)
-}
-
-/// Drops a line, or changes its outcome, its state or one of its values.
-pub(super) fn plant_fault(system: &System, random: &mut Rng, lines: &mut Vec<Line>) {
-    let (at, kind) = (random.usize(..lines.len()), random.u8(..6));
-    let mut other = |own: usize, count: usize| (own + random.usize(1..count.max(2))) % count;
-    match (&mut lines[at], kind) {
-        (Line::Command(id, input, Some(reply)), 0..3) => {
-            let command = system.command(*id);
-            reply.outcome = OutcomeId(other(reply.outcome.0, command.outcomes.len()));
-            reply.error = command.outcome(reply.outcome).is_rejection().then(|| (ErrorId(0), input.0[..1].to_vec()));
-        }
-        (Line::Row(id, _, Some(row)), 0 | 1) => {
-            row.state = StateId(other(row.state.0, system.entity(*id).states.len()));
-        }
-        (Line::Row(.., row), 2) => *row = None,
-        (Line::Command(_, Input(values), _) | Line::Row(.., Some(Row { fields: values, .. })), 3 | 4) => {
-            match random.choice(values) {
-                Some(Some(Value::Int(number))) => *number = (*number + 1) % 3,
-                Some(Some(Value::Bool(value))) => *value = !*value,
-                Some(Some(Value::Variant(index))) => *index = 1 - *index,
-                _ => drop(lines.remove(at)),
-            }
-        }
-        _ => drop(lines.remove(at)),
-    }
 }
