@@ -32,6 +32,7 @@ pub mod check;
 pub mod cli;
 pub mod conformance;
 pub mod controller;
+mod deliveries;
 pub mod diff;
 mod inputs;
 pub mod logs;

@@ -33,9 +33,7 @@ fn seconds(text: &str) -> Result<f64, String> {
 /// Sends every test vector of a system to an implementation, and compares the answers.
 pub(super) fn conform(args: &ConformArgs, targets: Targets<'_>) -> Result<Exit, CommandError> {
     let target = targets.find_or_first(args.system.as_deref())?;
-    target.declaration.refuse_time("conformance vectors")?;
-    target.declaration.refuse_senders("conformance vectors")?;
-    let system = &target.declaration.system;
+    let system = &*target.declaration.system.service();
     let timeout = Duration::from_secs_f64(args.timeout);
     let found = conformance::conform(system, &conformance::vectors(system), &args.command, timeout)
         .map_err(|error| CommandError::usage(format!("cannot start `{}`: {error}", args.command[0])))?;

@@ -104,11 +104,7 @@ pub(super) fn export(args: &ExportArgs, targets: Targets<'_>) -> Result<Exit, Co
         ExportFormat::Promela => bounded(args, &target, export::promela)?,
         ExportFormat::Murphi => bounded(args, &target, export::murphi)?,
         ExportFormat::Tla => bounded(args, &target, export::tla)?,
-        ExportFormat::Vectors => {
-            target.declaration.refuse_time("conformance vectors")?;
-            target.declaration.refuse_senders("conformance vectors")?;
-            return vectors(args, system);
-        }
+        ExportFormat::Vectors => return vectors(args, system),
         ExportFormat::Json => document(&export::declaration(system)),
         ExportFormat::Schema => document(&export::schema(system)),
         ExportFormat::Sql => sql(args, system)?,

@@ -41,7 +41,6 @@ pub(super) struct MutantsArgs {
 /// Seeds every fault in a system and reports which rule finds it.
 pub(super) fn mutants(args: &MutantsArgs, targets: Targets<'_>) -> Result<Exit, CommandError> {
     let declaration = targets.find(&args.target)?.declaration;
-    declaration.refuse_senders("`selvedge mutants`")?;
     let names: Vec<String> = rules_of(&declaration.system).into_iter().map(|rule| rule.name).collect();
     for name in &args.without {
         if !names.contains(name) {

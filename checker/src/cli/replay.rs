@@ -20,9 +20,6 @@ pub(super) fn replay(args: &ReplayArgs, targets: Targets<'_>) -> Result<Exit, Co
         Some(name) => targets.find(name)?,
         None => targets.declared_at(&saved.declaration)?,
     };
-    if target.declaration.system.commands.iter().any(|command| command.from.is_some()) || args.promote.is_some() {
-        target.declaration.refuse_senders("`selvedge replay`")?;
-    }
     let replayed = match &saved.in_loop {
         None => replay_path(&target.declaration, &saved, |input| target.start_session(input)),
         Some((policy, bound)) => {

@@ -6,6 +6,7 @@
 //! ```
 
 mod evaluate;
+mod instants;
 mod process;
 mod related_rows;
 mod render;

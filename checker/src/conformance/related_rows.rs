@@ -1,46 +1,92 @@
 //! Test vectors with several rows, found by exploring the bounds.
 
+use super::instants::{TimedStep, shape, steps};
 use super::vectors::VectorSet;
-use selvedge_spec::interpret::{self, EvalError, Input, RowChange, Scope, StepResult, World};
+use crate::deliveries::deliveries;
+use selvedge_spec::interpret::{self, EvalError, Input, RowChange, Scope, World};
 use selvedge_spec::ir::{Bound, Command, CommandId, Comparison, Expr, Literal, Outcome, System, Target, Type};
 use std::cmp::Ordering;
 use std::collections::{BTreeSet, VecDeque};
+use std::sync::Arc;
 
 /// The greatest number of steps within the first bound; each other search executes at most a quarter of them.
 const MOST_STEPS: usize = 2_000_000;
 
+/// The greatest number of different deliveries in one search.
+const MOST_DELIVERIES: usize = 200;
+
 /// Adds a vector for every way in which the guards and changes of a command can be evaluated: within the first bound,
 /// within the other bounds, and within the first bound with more values for each input.
 pub(super) fn find_vectors(system: &System, kept: &mut VectorSet) {
-    let Some(first) = system.bounds.first() else { return };
-    within(system, first, MOST_STEPS, kept);
-    system.bounds[1..].iter().for_each(|bound| within(system, bound, MOST_STEPS / 4, kept));
-    within(system, &widened(system, first), MOST_STEPS / 4, kept);
+    let whole = system.as_declared();
+    let Some(first) = whole.bounds.first() else { return };
+    // Instants multiply the worlds, but hardly the ways in which a guard is evaluated.
+    let most = if kept.has_time { MOST_STEPS / 20 } else { MOST_STEPS };
+
+    within(system, first, most, kept);
+    whole.bounds[1..].iter().for_each(|bound| within(system, bound, most / 4, kept));
+    within(system, &widened(whole, first), most / 4, kept);
 }
 
 /// Explores the worlds of a bound, in turn from the oldest and from the newest. So near worlds are complete, and some
 /// distant ones are reached even if there are too many.
-fn within(system: &System, bound: &Bound, most: usize, kept: &mut VectorSet) {
-    let commands: Vec<(CommandId, Input)> = interpret::commands(system, bound).take(most).collect();
-    let mut open = VecDeque::from(interpret::first_worlds(system, bound));
-    let mut visited: BTreeSet<World> = open.iter().cloned().collect();
-    for turn in 0..most / commands.len().max(1) {
+///
+/// Outside commands take part only for their events. An event that was emitted anywhere is delivered in all later
+/// worlds: a vector is a single step, and needs no run that leads to it.
+fn within(service: &System, bound: &Bound, most: usize, kept: &mut VectorSet) {
+    let whole = service.as_declared();
+    let has_time = whole.reads_clock();
+    let is_sent = |(id, _): &(CommandId, Input)| whole.command(*id).from.is_none();
+    let mut commands: Vec<_> = interpret::commands(whole, bound).filter(is_sent).take(most).collect();
+    let mut delivered = BTreeSet::new();
+    let mut open = VecDeque::from(interpret::first_worlds(whole, bound));
+    let mut visited: BTreeSet<World> = open.iter().map(|world| shape(whole, world)).collect();
+
+    let mut left = most;
+    for turn in 0_usize.. {
         let next = if turn.is_multiple_of(2) { open.pop_front() } else { open.pop_back() };
-        let Some(world) = next else { break };
-        for (command, input) in &commands {
-            let Ok(step) = interpret::step(system, &world, *command, input) else { continue };
-            if step.change != RowChange::Unchanged || !step.others.is_empty() {
-                let mut after = world.clone();
-                interpret::apply(&mut after, &step);
-                if !visited.contains(&after) {
-                    visited.insert(after.clone());
-                    open.push_back(after);
+        let (Some(world), Some(rest)) = (next, left.checked_sub(commands.len())) else { break };
+        left = rest;
+        let own_rows = rows_of(service, &world);
+
+        // The list grows by the deliveries that these steps cause.
+        let mut index = 0;
+        while let Some((command, input)) = commands.get(index).cloned() {
+            index += 1;
+            for timed in steps(whole, has_time, &world, command, &input) {
+                let step = &timed.step;
+                if step.change != RowChange::Unchanged || !step.others.is_empty() {
+                    let mut after = world.clone();
+                    interpret::apply(&mut after, step);
+                    if visited.insert(shape(whole, &after)) {
+                        open.push_back(after);
+                    }
+                }
+
+                for (event, values) in step.event.iter().chain(step.more_events.iter().map(|more| &more.event)) {
+                    for delivery in deliveries(whole, *event, values) {
+                        if delivered.len() < MOST_DELIVERIES && delivered.insert(delivery.clone()) {
+                            commands.push(delivery);
+                        }
+                    }
+                }
+
+                if !whole.is_outside(step.entity) {
+                    let evaluation = evaluation(whole, &world, (command, &input), &timed);
+                    kept.keep((command, &input), &own_rows, timed, evaluation);
                 }
             }
-            let evaluation = evaluation(system, &world, (*command, input), &step);
-            kept.keep((*command, input), &world, step, evaluation);
         }
     }
+}
+
+/// The rows of the service alone.
+fn rows_of(service: &System, world: &World) -> World {
+    let mut own = World::empty(service);
+    for (entity, row) in world.shared_rows().filter(|(entity, _)| entity.0 < service.entities.len()) {
+        own.put_shared(entity, Arc::clone(row));
+    }
+    own
 }
 
 /// The bound in which every input takes the values of all inputs of its type. Its state space is too large to explore
@@ -68,9 +114,10 @@ fn widened(system: &System, bound: &Bound) -> Bound {
 
 /// The evaluation of a step: the result of each guard condition that was read, and the number of rows that each change
 /// affected.
-fn evaluation(system: &System, world: &World, (id, input): (CommandId, &Input), step: &StepResult) -> Vec<i64> {
+fn evaluation(system: &System, world: &World, (id, input): (CommandId, &Input), timed: &TimedStep) -> Vec<i64> {
+    let step = &timed.step;
     let command = system.command(id);
-    let scope = Scope::guard(system, world, command, input, world.row(step.entity, &step.key));
+    let scope = Scope::guard(system, world, command, input, world.row(step.entity, &step.key)).at(timed.now);
     let mut trace = GuardTrace { scope, world, recorded: Vec::new() };
     // The interpreter has already executed the step, so an evaluation error only ends the trace.
     let _ = trace.step(command, command.outcome(step.outcome));

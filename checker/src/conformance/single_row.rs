@@ -1,6 +1,7 @@
 //! Test vectors with a single row. The search starts without a row, and with each first row of the bounds, and tries
 //! inputs at and next to every value that guards compare.
 
+use super::instants::steps;
 use super::vectors::VectorSet;
 use crate::inputs::{Candidates, GuardReads};
 use selvedge_spec::interpret::{self, Input, Row, Value, World};
@@ -53,15 +54,16 @@ impl SingleRowSearch<'_> {
                     continue;
                 };
                 for input in inputs {
-                    let Ok(step) = interpret::step(system, &world, *id, &input) else { continue };
-                    let mut after = world.clone();
-                    interpret::apply(&mut after, &step);
-                    let own = after.row(entity, &step.key);
-                    if seen.len() < MOST_ROWS && seen.insert(row_class(&commands, &constants, own)) {
-                        open.push(own.cloned());
+                    for timed in steps(system, self.kept.has_time, &world, *id, &input) {
+                        let mut after = world.clone();
+                        interpret::apply(&mut after, &timed.step);
+                        let own = after.row(entity, &timed.step.key);
+                        if seen.len() < MOST_ROWS && seen.insert(row_class(&commands, &constants, own)) {
+                            open.push(own.cloned());
+                        }
+                        let class = input_class(&input, reads, &candidates);
+                        self.kept.keep((*id, &input), &world, timed, class);
                     }
-                    let class = input_class(&input, reads, &candidates);
-                    self.kept.keep((*id, &input), &world, step, class);
                 }
             }
         }

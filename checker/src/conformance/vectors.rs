@@ -4,8 +4,10 @@
 //! There are two vectors for each equivalence class of steps: one with the fewest fields and one with the most. The
 //! second detects an implementation that changes fields which the outcome must preserve.
 
+use super::instants::TimedStep;
 use super::related_rows;
 use super::single_row::SingleRowSearch;
+use selvedge_engine::report::instant_text;
 use selvedge_spec::interpret::wire::{self, Reply};
 use selvedge_spec::interpret::{self, Input, Row, StepResult, World};
 use selvedge_spec::ir::{CommandId, OutcomeId, StateId, System};
@@ -22,6 +24,8 @@ pub struct Vector {
     pub command: CommandId,
     /// Its input.
     pub input: Input,
+    /// The instant of the command in milliseconds since 1970, if the declaration reads the clock.
+    pub now: Option<i64>,
     /// All rows before the command.
     pub world: World,
     /// The expected step.
@@ -82,11 +86,15 @@ impl Vector {
     /// The request that is sent to an implementation.
     #[must_use]
     pub fn question(&self, system: &System) -> Json {
-        json!({
+        let mut question = json!({
             "id": self.number,
             "rows": rows(system, &self.world),
             "command": wire::encode_command(system, self.command, &self.input),
-        })
+        });
+        if let Some(now) = self.now {
+            question["now"] = instant_text(now).into();
+        }
+        question
     }
 
     /// The request with its cell and the expected answer, for an export.
@@ -121,10 +129,11 @@ pub fn lines(system: &System, vectors: &Vectors) -> String {
     vectors.all.iter().map(|vector| format!("{}\n", vector.exported(system))).collect()
 }
 
-/// The vectors for every command of a system. If rows are related, the bounds provide more of them.
+/// The vectors for every command of a service, without its outside items. If rows are related, the bounds provide more of them.
 #[must_use]
 pub fn vectors(system: &System) -> Vectors {
-    let mut kept = VectorSet::default();
+    let system = &*system.service();
+    let mut kept = VectorSet { has_time: system.reads_clock(), found: BTreeMap::new() };
     let oversized = SingleRowSearch::find_vectors(system, &mut kept);
     if system.relates_rows() {
         related_rows::find_vectors(system, &mut kept);
@@ -132,7 +141,8 @@ pub fn vectors(system: &System) -> Vectors {
     let missing = kept.missing(system, &oversized);
     let mut seen = BTreeSet::new();
     let all = kept.found.into_values().flatten().map(|(_, vector)| vector);
-    let once = all.filter(|vector| seen.insert((vector.command, vector.input.clone(), vector.world.clone())));
+    let once =
+        all.filter(|vector| seen.insert((vector.command, vector.input.clone(), vector.now, vector.world.clone())));
     Vectors { all: once.enumerate().map(|(index, vector)| Vector { number: index + 1, ..vector }).collect(), missing }
 }
 
@@ -140,8 +150,10 @@ pub fn vectors(system: &System) -> Vectors {
 pub(super) type Class = (CommandId, Option<StateId>, OutcomeId, Vec<i64>);
 
 /// The vectors found so far.
-#[derive(Debug, Default)]
+#[derive(Debug)]
 pub(super) struct VectorSet {
+    /// True if each vector needs an instant.
+    pub(super) has_time: bool,
     /// For each class the vector with the fewest fields, and the one with the most, each with its size.
     found: BTreeMap<Class, [(usize, Vector); 2]>,
 }
@@ -152,13 +164,15 @@ impl VectorSet {
         &mut self,
         (command, input): (CommandId, &Input),
         world: &World,
-        step: StepResult,
+        TimedStep { step, now, class }: TimedStep,
         evaluation: Vec<i64>,
     ) {
         let place = world.row(step.entity, &step.key).map(|row| row.state);
-        let class = (command, place, step.outcome, evaluation);
+        let class = (command, place, step.outcome, [evaluation, class].concat());
+        let now = self.has_time.then_some(now);
         let size = size(world);
-        let vector = |step| (size, Vector { number: 0, command, input: input.clone(), world: world.clone(), step });
+        let vector =
+            |step| (size, Vector { number: 0, command, input: input.clone(), now, world: world.clone(), step });
         match self.found.get_mut(&class) {
             None => {
                 let vector = vector(step);

@@ -8,6 +8,7 @@
 use super::knowledge::Knowledge;
 use super::line::{Exchange, LogLine, LogRecord};
 use super::timeline::{LineInstant, Tolerance, instant};
+use crate::deliveries::deliveries;
 use selvedge_engine::support::fast_map::Set;
 use selvedge_spec::interpret::wire::{self, Reply};
 use selvedge_spec::interpret::{Input, Value, step_at};
@@ -170,17 +171,10 @@ impl<'a> Messages<'a> {
     }
 
     fn emit(&mut self, origin: &Origin, event: EventId, values: &[Option<Value>], now: LineInstant) {
-        let mut deliveries = Vec::new();
-        let mut is_hidden = false;
-        for (index, command) in self.system.as_declared().commands.iter().enumerate() {
-            let Some(from) = command.from.as_ref().filter(|from| from.event == Some(event)) else { continue };
-            if index < self.system.commands.len() {
-                let input = from.fields.iter().map(|field| values[*field].clone());
-                deliveries.push((CommandId(index), Input(input.collect())));
-            } else {
-                is_hidden = true;
-            }
-        }
+        let is_own = |(id, _): &Delivery| id.0 < self.system.commands.len();
+        let (deliveries, outside): (Vec<_>, Vec<_>) =
+            deliveries(self.system.as_declared(), event, values).partition(is_own);
+        let mut is_hidden = !outside.is_empty();
         if deliveries.is_empty() && !is_hidden {
             return;
         }

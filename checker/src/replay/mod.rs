@@ -10,6 +10,7 @@ pub use render::render as told;
 pub use render::render;
 pub use saved::{SavedPath, SavedStep, saved, saved_from};
 
+use crate::deliveries::deliveries;
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::interactive::{DynSession, RuleStatus, SessionInput, StateView, StepPreview};
 use selvedge_engine::report::{FirstRowReport, Late, StepReport, describe_path_from};
@@ -17,7 +18,7 @@ use selvedge_engine::rules::rules_of;
 use selvedge_engine::state_graph::{Action, Delivery, PathStep};
 use selvedge_engine::support::numbers::plural;
 use selvedge_spec::interpret::{Input, Value, World, wire};
-use selvedge_spec::ir::{CommandId, EntityId, System};
+use selvedge_spec::ir::{CommandId, EntityId, Name, System};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -59,6 +60,9 @@ pub fn replay(
     saved: &SavedPath,
     start_session: impl FnOnce(&SessionInput) -> Result<Box<dyn DynSession>, String>,
 ) -> Replayed {
+    // The path chooses each delivery itself, so the messages need no rows, and no bound that limits them.
+    let mut declaration = declaration.clone();
+    declaration.system = Arc::new(declaration.system.as_declared().clone());
     let system = &declaration.system;
     let (commands, mut ends) = readable(system, saved);
     let count = commands.len();
@@ -87,19 +91,51 @@ pub fn replay(
     let mut now = first.now;
     let mut before = first.rows.as_ref().ok();
     let mut steps = Vec::new();
+    let mut sent = SentCommands::default();
     for (index, preview) in previews.iter().enumerate() {
         let Some(rows) = before else {
             ends = Some(format!("the rows before step {} cannot be read", index + 1));
             break;
         };
+        if let Some(missing) = sent.follow(system, commands[index].as_ref(), preview) {
+            ends = Some(format!("step {} delivers an event `{missing}` that no step before it has emitted", index + 1));
+            break;
+        }
         let path_step = PathStep { before: Arc::clone(rows), act: preview.act, after: preview.rows_after().cloned() };
-        let reports = describe_path_from(declaration, &input.commands, &[path_step], now);
+        let reports = describe_path_from(&declaration, &input.commands, &[path_step], now);
         now = preview.act.time_after(now);
         steps.extend(reports.into_iter().map(|current| step(system, current, preview, &saved.steps[index])));
         before = preview.rows_after();
     }
     ends = ends.or_else(|| broken_cycle(system, saved, &first, &previews));
     Replayed { steps, ends, rows: before.cloned(), subject: session.describe() }
+}
+
+/// The commands that the events of a path have sent so far.
+#[derive(Default)]
+struct SentCommands(BTreeSet<(CommandId, Input)>);
+
+impl SentCommands {
+    /// Notes the events of a step. Returns the event that it delivers, if that has not been emitted.
+    fn follow<'s>(
+        &mut self,
+        system: &'s System,
+        command: Option<&(CommandId, Input)>,
+        preview: &StepPreview,
+    ) -> Option<&'s Name> {
+        let command = command?;
+        if let Some(from) = &system.command(command.0).from
+            && !self.0.contains(command)
+        {
+            return Some(&from.name);
+        }
+
+        let Ok((Some(reply), _)) = &preview.answered else { return None };
+        for (event, values) in reply.event.iter().chain(reply.more_events.iter().map(|more| &more.event)) {
+            self.0.extend(deliveries(system, *event, values));
+        }
+        None
+    }
 }
 
 /// The reason why the last steps of an infinite run are no cycle; `None` if they are one.
@@ -214,7 +250,7 @@ fn readable(system: &System, saved: &SavedPath) -> (Vec<SavedCommand>, Option<St
     (commands, None)
 }
 
-fn step(system: &System, current: StepReport, preview: &StepPreview, saved: &SavedStep) -> ReplayedStep {
+fn step(system: &System, mut current: StepReport, preview: &StepPreview, saved: &SavedStep) -> ReplayedStep {
     let mut departures = Vec::new();
     match &preview.answered {
         Err(fault) => departures.push(fault.clone()),
@@ -232,6 +268,11 @@ fn step(system: &System, current: StepReport, preview: &StepPreview, saved: &Sav
         }
     }
     departures.extend(other_rows(&current, saved));
+
+    // Only the saved text of a delivery says that it is a repeat.
+    if saved.command.starts_with(&current.command) {
+        current.command.clone_from(&saved.command);
+    }
     ReplayedStep { told: current, departures, breaks: breaks(system, preview) }
 }
 

@@ -6,10 +6,13 @@ use selvedge_engine::report::{Late, instant_text};
 use selvedge_spec::interpret::wire;
 use std::fmt::Write as _;
 
-/// The source of a test that executes the path on this store and expects the current result.
+/// The source of a test that executes the path on this store and expects the current result. The store has nothing
+/// of an `outside` block, so those steps and rows are left out.
 #[must_use]
 pub fn promoted(declaration: &Declaration, saved: &SavedPath, replayed: &Replayed, store: &str, name: &str) -> String {
     let system = &declaration.system;
+    let service = system.service();
+    let is_own = |entity: &str| service.entities.iter().any(|own| own.name.text == entity);
     let type_name = store.rsplit("::").next().unwrap_or(store);
     let mut steps = String::new();
     let mut instants = String::new();
@@ -20,21 +23,26 @@ pub fn promoted(declaration: &Declaration, saved: &SavedPath, replayed: &Replaye
             now += time;
             continue;
         }
+        if !is_own(&step.told.entity) {
+            continue;
+        }
         let _ = writeln!(instants, "    {:?},", instant_text(now + step.told.skew_ms.unwrap_or(0)));
         let _ = writeln!(steps, "    ({}, {:?}),", raw(&step.told.wire.to_string()), step.told.outcome);
     }
     let mut rows = String::new();
-    for (entity, row) in replayed.rows.iter().flat_map(|rows| rows.all_rows()) {
+    for (entity, row) in
+        replayed.rows.iter().flat_map(|rows| rows.all_rows()).filter(|(entity, _)| !system.is_outside(*entity))
+    {
         let json = wire::encode_row(system, entity, row).to_string();
         let _ = writeln!(rows, "    ({:?}, {}),", system.entity(entity).name.text, raw(&json));
     }
     let mut first = String::new();
-    for row in &saved.start {
+    for row in saved.start.iter().filter(|row| is_own(&row.entity)) {
         let _ = writeln!(first, "    ({:?}, {}),", row.entity, raw(&row.row.to_string()));
     }
     let (start, load) = if first.is_empty() { (String::new(), "") } else { (start(&first), LOAD) };
     let (instants, each_step) =
-        if system.reads_clock() { (clock(&instants), EACH_TIMED_STEP) } else { (String::new(), EACH_STEP) };
+        if service.reads_clock() { (clock(&instants), EACH_TIMED_STEP) } else { (String::new(), EACH_STEP) };
     format!(
         r#"//! `{system_name}`: {leads_to}. Written by `selvedge replay --promote`.
 

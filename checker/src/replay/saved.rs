@@ -34,6 +34,9 @@ pub struct SavedPath {
 /// A step from a file.
 #[derive(Clone, Debug, Deserialize)]
 pub struct SavedStep {
+    /// The command as the report shows it.
+    #[serde(default)]
+    pub command: String,
     /// The command on the wire.
     pub wire: Json,
     /// The phase of an asynchronous command: issued or executed. `None` if this step does both.

@@ -11,7 +11,7 @@ use selvedge_engine::limits::{Limits, MAX_COMMANDS};
 use selvedge_engine::progress::Watch;
 use selvedge_engine::search::ReachableRows;
 use selvedge_spec::interpret::{self, Input, World};
-use selvedge_spec::ir::{Bound, Command, CommandId, Expr, Field, Literal, Root, Step, System, Type, TypeKind};
+use selvedge_spec::ir::{Bound, Command, CommandId, Expr, Field, Inbox, Literal, Root, Step, System, Type, TypeKind};
 use std::sync::Arc;
 
 /// The number of worlds that are kept for comparisons, however many commands the bound has.
@@ -32,20 +32,31 @@ pub(super) struct BoundedSystem {
 }
 
 impl BoundedSystem {
+    /// `bound` is a bound of the declaration, or derived from one as it is declared.
     pub(super) fn new(declared: &System, bound: Bound) -> Result<Self, CommandError> {
-        let mut system = declared.clone();
-        let count = interpret::command_count(&system, &bound);
-        if count > MAX_COMMANDS {
-            let message = format!("the bound `{}` has {count} commands, more than the limit of a million", bound.name);
-            return Err(CommandError::usage(format!("{message}: give its inputs fewer values")));
-        }
-        let commands = interpret::commands(&system, &bound).collect();
         let name = bound.name.text.clone();
+        let mut system = declared.as_declared().clone();
         let index = system.bounds.iter().position(|other| other.name.text == name).unwrap_or_else(|| {
             system.bounds.push(bound);
             system.bounds.len() - 1
         });
+
+        let system = system.with_messages();
+        let bound = &system.bounds[index];
+        let count = interpret::command_count(&system, bound);
+        if count > MAX_COMMANDS {
+            let message = format!("the bound `{name}` has {count} commands, more than the limit of a million");
+            return Err(CommandError::usage(format!("{message}: give its inputs fewer values")));
+        }
+
+        let commands = interpret::commands(&system, bound).collect();
         Ok(Self { system: Arc::new(system), name, commands, index, reachable: None })
+    }
+
+    /// Returns true if a message did not fit into the bound on the way to these rows, so that some runs are missing.
+    pub(super) fn has_lost_message(&self, rows: &World) -> bool {
+        let mut inboxes = self.system.commands.iter().filter_map(|command| command.inbox.as_ref());
+        inboxes.any(|inbox| rows.rows(inbox.keys).any(|row| Inbox::LOST.contains(&row.state)))
     }
 
     /// The rows of each first world.
@@ -82,6 +93,9 @@ pub(super) struct Bounds {
 impl Bounds {
     /// Derives the bounds from the given one.
     pub(super) fn derive(system: &System, bound: &Bound) -> Result<Self, CommandError> {
+        let system = system.as_declared();
+        let bound = system.bounds.iter().find(|declared| declared.name.text == bound.name.text).unwrap_or(bound);
+
         // A derived bound that is too large is left out; the given one must not be.
         let within = |bound: Option<Bound>| bound.and_then(|bound| BoundedSystem::new(system, bound).ok());
         Ok(Self {
@@ -110,8 +124,8 @@ impl Bounds {
 
     /// Finds the worlds of the unchanged system in each bound: as many as `most_steps` cover, or [`MIN_WORLDS`].
     pub(super) fn explore(&mut self, most_steps: usize, threads: usize, watch: &Arc<Watch>) {
-        // A path on which a message is lost is no counterexample, and only a whole check knows that.
-        if self.given.system.commands.iter().any(|command| command.inbox.is_some()) {
+        // Only a whole check knows that a path has lost a message, and which commands can be sent in a world.
+        if self.given.system.command_with_sender().is_some() {
             return;
         }
         for within in std::iter::once(&mut self.given).chain(&mut self.sharpened).chain(&mut self.widened) {
@@ -158,6 +172,7 @@ fn widened(system: &System, bound: &Bound) -> Option<Bound> {
             domains[command.key_input] = wide.keys[entity].iter().cloned().map(Some).collect();
         }
     }
+    wide.messages.iter_mut().for_each(|room| *room *= 2);
     (wide.keys != bound.keys).then_some(wide)
 }
 
@@ -179,13 +194,13 @@ fn another(key: &Literal) -> Option<Literal> {
 
 fn sharpened(system: &System, bound: &Bound) -> Option<Bound> {
     let mut sharp = derived(bound, "sharpened");
-    // These mutants affect a single row.
-    for keys in &mut sharp.keys {
-        keys.truncate(1);
+    // These mutants affect a single row. But a message needs its key in the bound.
+    if system.commands.iter().all(|command| command.from.is_none()) {
+        sharp.keys.iter_mut().for_each(|keys| keys.truncate(1));
     }
     for (command, inputs) in system.commands.iter().zip(&mut sharp.inputs) {
         for (index, (field, values)) in command.inputs.iter().zip(inputs).enumerate() {
-            if index != command.key_input {
+            if index != command.key_input && command.from.is_none() {
                 let more = more(system, command, (index, field), values);
                 values.extend(more);
             }

@@ -14,6 +14,7 @@ use selvedge_engine::search::{ReachableRows, StepAt};
 use selvedge_engine::state_graph::WorldId;
 use selvedge_engine::subject::Subject;
 use selvedge_engine::support::fast_map::Set;
+use selvedge_spec::interpret::can_be_sent;
 use std::collections::BTreeSet;
 
 /// The result of a comparison.
@@ -23,7 +24,7 @@ pub(super) enum ComparisonResult {
     Equal(usize),
     /// The first difference shows after this many steps.
     Differs(u32, DifferingPlaces),
-    /// Equal so far, but there are too many pairs to compare, or an interruption came.
+    /// Equal so far, but there are too many pairs to compare, or more messages than the bound holds, or an interruption came.
     TooMany,
 }
 
@@ -119,7 +120,10 @@ fn compare_pairs(within: &BoundedSystem, mutant: &MutatedSystem, most: usize, wa
             if watch.is_interrupted() {
                 return ComparisonResult::TooMany;
             }
-            for command in 0..commands {
+            for (command, (id, input)) in within.commands.iter().enumerate() {
+                if !can_be_sent(within.system.command(*id), &pair.0.rows, input) {
+                    continue;
+                }
                 let Some(after) = step(sound, mutant, pair, command) else { return differs(depth) };
                 if after != *pair && !seen.contains(&after) {
                     if !are_observed_equal(sound, mutant, &after) {
@@ -131,6 +135,10 @@ fn compare_pairs(within: &BoundedSystem, mutant: &MutatedSystem, most: usize, wa
             }
         }
         level = next;
+    }
+
+    if seen.iter().any(|(world, _)| within.has_lost_message(&world.rows)) {
+        return ComparisonResult::TooMany;
     }
     ComparisonResult::Equal(seen.len())
 }

@@ -118,9 +118,11 @@ pub const OPERATORS: &[(&str, &str)] = &[
     ("others-written", "the change of one row is made to every other"),
 ];
 
-/// Every mutant of a system, ordered by operator and then by the declaration.
+/// Every mutant of a system, ordered by operator and then by the declaration. Outside items have none: they are
+/// not the code that the rules guard.
 #[must_use]
 pub fn mutants_of(system: &System) -> Vec<Mutant> {
+    let system = &*system.service();
     let families = [
         moves::mutants(system),
         guards::mutants(system),

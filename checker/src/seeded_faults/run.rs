@@ -298,11 +298,13 @@ impl MutantRunner<'_> {
 
     /// Checks a mutant of a system with time. Pairs of worlds would need every instant, so only a rule shows a difference.
     fn check_with_zones(&self, bounds: &Bounds, mutant: &Mutant) -> Result<MutantResult, CommandError> {
+        // `Exact` explores independent rows one at a time, but these faults show only between two.
+        let engine = if mutant.crosses_rows() { EngineChoice::Walk } else { EngineChoice::Exact };
         let mut bound = String::new();
         for within in bounds.for_mutant(mutant.crosses_rows()) {
             bound.clone_from(&within.name);
             let declaration = within.declaration(self.declaration);
-            let options = options(within, EngineChoice::Exact, None, self.watch);
+            let options = options(within, engine, None, self.watch);
             let report = check_subject(&declaration, &options, |_, _| Ok(MutatedSystem::new(within, mutant)))?;
             if let Some(killed) = self.violated(&report, &bound) {
                 return Ok(killed);

@@ -52,7 +52,7 @@ type Emitted = (EventId, Vec<Option<Value>>);
 /// A world of a mutant: its rows, and the state that only the fault has.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct MutantWorld {
-    rows: World,
+    pub(super) rows: World,
     memory: FaultMemory,
 }
 
@@ -71,7 +71,10 @@ enum FaultMemory {
 /// A mutant that executes the commands of a bound.
 #[derive(Debug)]
 pub(crate) struct MutatedSystem {
+    /// The declaration with the mutant's change. It executes the commands of the service.
     system: Arc<System>,
+    /// The unchanged declaration with its messages. It delivers them, and executes the commands of other systems.
+    whole: Arc<System>,
     commands: Arc<[(CommandId, Input)]>,
     fault: Option<InterpreterFault>,
 }
@@ -79,7 +82,9 @@ pub(crate) struct MutatedSystem {
 impl MutatedSystem {
     /// The unchanged system.
     pub(super) fn sound(within: &BoundedSystem) -> Self {
-        Self { system: Arc::clone(&within.system), commands: Arc::clone(&within.commands), fault: None }
+        let whole = Arc::clone(&within.system);
+        let system = Arc::clone(whole.declared.as_ref().unwrap_or(&whole));
+        Self { system, whole, commands: Arc::clone(&within.commands), fault: None }
     }
 
     /// The system with the mutant's fault.
@@ -88,7 +93,7 @@ impl MutatedSystem {
         match &mutant.seed {
             FaultKind::Interpreter(fault) => Self { fault: Some(*fault), ..sound },
             FaultKind::Declaration(change) => {
-                let mut changed = System::clone(&within.system);
+                let mut changed = System::clone(&sound.system);
                 change(&mut changed);
                 Self { system: Arc::new(changed), ..sound }
             }
@@ -168,6 +173,28 @@ impl MutatedSystem {
         Ok((step, reply))
     }
 
+    /// Executes the part of a step that is not the service's: it stores and removes messages as declared. Returns the
+    /// reply if the service has no part in the step.
+    fn step_around(&self, rows: &mut World, id: CommandId, input: &Input, now: i64) -> Result<Option<Reply>, Fault> {
+        let command = self.whole.command(id);
+        let is_outside = self.whole.is_outside(command.entity);
+        if self.whole.declared.is_none() && !is_outside {
+            return Ok(None);
+        }
+
+        let step = interpret::step_at(&self.whole, rows, id, input, now);
+        let mut step = step.map_err(|error| Fault::NoAnswer(error.to_string()))?;
+        if is_outside || command.lacks_message(step.outcome) {
+            interpret::apply(rows, &step);
+            return Ok(Some(Reply::of(id, &step)));
+        }
+
+        step.change = RowChange::Unchanged;
+        step.others.retain(|other| self.whole.is_hidden(other.entity));
+        interpret::apply(rows, &step);
+        Ok(None)
+    }
+
     /// Applies the fault to the rows after a step.
     fn apply_fault(&self, held: &MutantWorld, command: CommandId, step: &StepResult, rows: &mut World) {
         let is_here = |at: (CommandId, OutcomeId)| at == (command, step.outcome);
@@ -207,7 +234,7 @@ impl MutatedSystem {
             Some(InterpreterFault::ViewKeepsDeleted(_) | InterpreterFault::DeletionRemembered(_)) => {
                 let mut deleted = match &held.memory {
                     FaultMemory::Deleted(deleted) => deleted.clone(),
-                    _ => World::empty(&self.system),
+                    _ => World::empty(&self.whole),
                 };
                 match (&step.change, held.rows.row(step.entity, &step.key)) {
                     (RowChange::Deleted, Some(row)) if self.may_show(step.entity, row) => {
@@ -236,7 +263,7 @@ impl MutatedSystem {
         let rows = match (self.fault, &world.memory) {
             (Some(InterpreterFault::ViewLate(late)), FaultMemory::Before(before)) if late == index => before,
             (Some(InterpreterFault::ViewKeepsDeleted(keeping)), FaultMemory::Deleted(deleted)) if keeping == index => {
-                both = World::together(&self.system, [deleted, &world.rows]);
+                both = World::together(&self.whole, [deleted, &world.rows]);
                 &both
             }
             _ => &world.rows,
@@ -252,7 +279,7 @@ impl Subject for MutatedSystem {
     type World = MutantWorld;
 
     fn first(&self) -> MutantWorld {
-        Self::world(World::empty(&self.system))
+        Self::world(World::empty(&self.whole))
     }
 
     fn restore(&self, rows: &World) -> Option<MutantWorld> {
@@ -265,8 +292,13 @@ impl Subject for MutatedSystem {
 
     fn step_at(&self, world: &MutantWorld, command: usize, now: i64) -> Result<(MutantWorld, Reply), Fault> {
         let (command, input) = &self.commands[command];
-        let (step, mut reply) = self.answered(&world.rows, *command, input, now)?;
         let mut rows = world.rows.clone();
+        if let Some(reply) = self.step_around(&mut rows, *command, input, now)? {
+            return Ok((MutantWorld { rows, memory: world.memory.clone() }, reply));
+        }
+
+        let input = interpret::declared_input(self.whole.command(*command), &world.rows, input);
+        let (step, mut reply) = self.answered(&world.rows, *command, &input, now)?;
         interpret::apply(&mut rows, &step);
         self.apply_fault(world, *command, &step, &mut rows);
         let memory = self.remember(world, &step, &mut reply);

@@ -230,3 +230,21 @@ fn the_transcript_is_this() {
     let runs = [text(&[]), text(&["--fault", "event-of-another-state"]), text(&["--unsupported", "DeleteLoomAgent"])];
     golden("conform.txt", &runs.concat());
 }
+
+#[test]
+fn a_service_with_time_and_messages_conforms_unless_it_is_off_by_a_millisecond() {
+    let lockers = |fault: &[&str]| conform_of("conform/lockers.life", "lockers.py", &[], fault);
+    let right = lockers(&[]);
+    assert_eq!(right.exit, 0, "{}", right.text());
+
+    for (fault, cell) in [
+        ("full-at-the-end", "Rent.rented"),
+        ("rents-longer", "Rent.rented"),
+        ("paid-at-the-end", "Settle.ignored"),
+        ("clears-early", "Clear.not_due"),
+        ("clears-late", "Clear.cleared"),
+    ] {
+        let Ran { exit, out, .. } = lockers(&[fault]);
+        assert!(exit == 1 && out.contains("does not conform") && out.contains(cell), "{fault}: {out}");
+    }
+}

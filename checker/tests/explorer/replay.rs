@@ -72,6 +72,46 @@ fn an_infinite_run_is_replayed() {
     }
 }
 
+#[test]
+fn a_path_with_messages_and_time_is_replayed_only_if_they_are_emitted() {
+    let scratch = Scratch::new("messages");
+    let text = r#"#[allow(events_rebuild_rows, reason = "the events only notify")]
+        context club.dues {
+            entity Member { key id: Int; joined: Timestamp; paid: Int; states initial final In; }
+            event Billed { id: Int, fee: Int }
+            command Join(id: Int) on Member[id] {
+                joined when absent => create, set { joined = now, paid = 0 }, emit Billed { fee = 5 };
+                known otherwise => keep;
+            }
+            command Book(id: Int, fee: Int) on Member[id] from Collected {
+                booked when present && self.paid < 2 && now > self.joined + 1d => set { paid = self.paid + 1 };
+                ignored when absent || present => keep;
+            }
+            outside bank {
+                entity Debit { key id: Int; states initial final Made; }
+                event Collected { id: Int, fee: Int }
+                command Collect(id: Int, fee: Int) on Debit[id] from Billed {
+                    made when absent => create, emit Collected;
+                    known otherwise => keep;
+                }
+            }
+            bound one { Member: 1; Debit: 1; }
+            never twice: some m in Member: m.paid == 2;
+        }"#;
+    let checked = run_in_root(&["check", &scratch.file("dues.life", text), "--format", "json"]);
+    assert_eq!(checked.exit, 1, "{}", checked.text());
+
+    let report = scratch.file("dues.json", checked.out);
+    let replay = ["replay", &report, "--rule", "twice"];
+    for words in ["from Collected, again", "violates twice", "The results of all steps are as saved"] {
+        ends(&replay, 0, words);
+    }
+
+    let dearer = scratch.file("dearer.life", text.replace("fee = 5", "fee = 6"));
+    let against = [&replay[..], &["--against", &dearer]].concat();
+    ends(&against, 1, "delivers an event `Billed` that no step before it has emitted");
+}
+
 /// The agent makes its decisions again on the path to each of its defects.
 #[test]
 fn a_path_of_the_agent_in_its_loop_is_replayed() {

@@ -4,6 +4,7 @@
 mod cli;
 mod door;
 mod loom_agent;
+mod messages;
 mod rows;
 
 use selvedge_checker::declaration::Declaration;

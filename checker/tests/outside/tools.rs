@@ -41,11 +41,3 @@ fn documents_show_the_declaration_as_written() {
         assert!(exit == Some(0) && !text.contains("Confirm message"), "{text}");
     }
 }
-
-#[test]
-fn tools_that_choose_inputs_freely_refuse() {
-    for command in ["mutants FILE", "export vectors FILE"] {
-        let (exit, text) = selvedge(command);
-        assert!(exit != Some(0) && text.contains("`Confirm` comes from the event `Charged`"), "{command}: {text}");
-    }
-}

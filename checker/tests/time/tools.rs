@@ -44,6 +44,9 @@ fn zones_kill_a_mutant_that_is_off_by_a_millisecond_and_call_none_equivalent() {
         let is_killed = all.cases.iter().any(|it| it.id.ends_with(part) && matches!(it.fate, Fate::Killed { .. }));
         assert!(is_killed, "{part}: {text}");
     }
+    let crosses_rows = ["identity-skipped", "answer-for-another", "others-written"];
+    let crossing: Vec<_> = all.cases.iter().filter(|it| crosses_rows.contains(&it.operator)).collect();
+    assert!(crossing.len() >= 6 && crossing.iter().all(|it| matches!(it.fate, Fate::Killed { .. })), "{text}");
     assert_eq!((all.exit(), all.count(|it| matches!(it, Fate::Equivalent(_)))), (Exit::Inconclusive, 0), "{text}");
     assert_eq!(survey(&["effects_as_declared"]).exit(), Exit::Violated);
 }

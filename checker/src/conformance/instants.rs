@@ -1,0 +1,167 @@
+//! The instants at which a command is tried: at each point where one of its comparisons turns, and next to it.
+
+use selvedge_spec::interpret::{self, Input, Scope, StepResult, Value, World};
+use selvedge_spec::ir::{Command, CommandId, EntityId, Expr, System, Target};
+use std::borrow::Cow;
+use std::collections::BTreeSet;
+use std::ops::RangeInclusive;
+
+/// The instants of vectors, from 1970 to the year 9000. The libraries of other languages have all of them.
+const USABLE: RangeInclusive<i64> = 0..=221_845_392_000_000;
+
+/// The milliseconds from the latest stored instant to the usual one of a step. So `now` equals no stored value.
+const PAUSE: i64 = 1_234;
+
+/// A step with its instant.
+pub(super) struct TimedStep {
+    pub(super) step: StepResult,
+    pub(super) now: i64,
+    /// The comparison at whose turn the step happens, and the distance from it. Empty for the usual instant.
+    pub(super) class: Vec<i64>,
+}
+
+/// Executes a command at each instant that is worth a vector. `has_time` is that of the system, which is slow to ask.
+pub(super) fn steps(system: &System, has_time: bool, world: &World, id: CommandId, input: &Input) -> Vec<TimedStep> {
+    let mut instants = vec![(system.clock_start, Vec::new())];
+    if has_time {
+        let latest = stored_instants(world).into_iter().rfind(|stored| USABLE.contains(&(stored + PAUSE)));
+        let usual = latest.map_or(system.clock_start, |latest| latest + PAUSE);
+        instants[0].0 = usual;
+
+        for (comparison, turn) in Turns::of(system, world, system.command(id), input, usual) {
+            instants.extend((-1..=1).map(|side| (turn.saturating_add(side), vec![comparison, side])));
+        }
+        instants.retain(|(now, _)| USABLE.contains(now));
+    }
+
+    let execute = |(now, class)| {
+        let step = interpret::step_at(system, world, id, input, now).ok()?;
+        Some(TimedStep { step, now, class })
+    };
+    instants.into_iter().filter_map(execute).collect()
+}
+
+/// The rows with each instant replaced by its rank. A search continues from one world of each such shape.
+pub(super) fn shape(system: &System, world: &World) -> World {
+    fn ranked(value: &Value, instants: &BTreeSet<i64>) -> Value {
+        match (value, value.millis()) {
+            (Value::Timestamp(_), Some(own)) => Value::instant(instants.range(..own).map(|_| 1).sum()),
+            (Value::Record(fields), _) => {
+                Value::Record(fields.iter().map(|field| field.as_ref().map(|it| ranked(it, instants))).collect())
+            }
+            (Value::List(items), _) => Value::List(items.iter().map(|item| ranked(item, instants)).collect()),
+            _ => value.clone(),
+        }
+    }
+
+    let instants = stored_instants(world);
+    if instants.is_empty() {
+        return world.clone();
+    }
+
+    let mut shape = World::empty(system);
+    for (entity, row) in world.all_rows() {
+        let mut row = row.clone();
+        row.fields.iter_mut().flatten().for_each(|value| *value = ranked(value, &instants));
+        shape.put(entity, row);
+    }
+    shape
+}
+
+fn stored_instants(world: &World) -> BTreeSet<i64> {
+    let mut instants = BTreeSet::new();
+    let mut values: Vec<&Value> = world.all_rows().flat_map(|(_, row)| row.fields.iter().flatten()).collect();
+    while let Some(value) = values.pop() {
+        match value {
+            Value::Timestamp(_) => instants.extend(value.millis()),
+            Value::Record(fields) => values.extend(fields.iter().flatten()),
+            Value::List(items) => values.extend(items.iter()),
+            _ => {}
+        }
+    }
+    instants
+}
+
+/// The instants at which the two sides of a comparison meet.
+struct Turns<'a> {
+    world: &'a World,
+    usual: i64,
+    /// The comparisons that read the clock, in the order in which they were met.
+    comparisons: Vec<&'a Expr>,
+    /// Each instant, after the number of its comparison.
+    found: BTreeSet<(i64, i64)>,
+}
+
+impl<'a> Turns<'a> {
+    fn of(
+        system: &'a System,
+        world: &'a World,
+        command: &'a Command,
+        input: &'a Input,
+        usual: i64,
+    ) -> BTreeSet<(i64, i64)> {
+        let row = input.0[command.key_input].as_ref().and_then(|key| world.row(command.entity, key));
+        let scope = Scope::guard(system, world, command, input, row);
+        let mut turns = Self { world, usual, comparisons: Vec::new(), found: BTreeSet::new() };
+
+        for outcome in &command.outcomes {
+            if let Some(guard) = &outcome.guard {
+                turns.add(&scope, guard);
+            }
+            for also in &outcome.also {
+                if let Target::Each { entity, condition } = &also.target {
+                    turns.add_for_rows(&scope, *entity, condition);
+                }
+            }
+        }
+        turns.found
+    }
+
+    fn add(&mut self, scope: &Scope<'a>, expr: &'a Expr) {
+        match expr {
+            _ if !expr.reads_clock() => {}
+            Expr::Quantified { entity, body, .. } => self.add_for_rows(scope, *entity, body),
+            Expr::Count(rows) | Expr::Sum(_, rows) | Expr::Unique(_, rows) => {
+                self.add_for_rows(scope, rows.entity, &rows.condition);
+            }
+            Expr::Elements(over) => {
+                let Ok(Some(Cow::Borrowed(Value::List(items)))) = scope.find(&over.list) else { return };
+                items.iter().for_each(|item| self.add(&scope.clone().with_element(item), &over.condition));
+            }
+            _ => {
+                if let Expr::Compare(_, left, right) = expr {
+                    self.add_comparison(scope, expr, left, right);
+                }
+                expr.for_each_child(|child, _| self.add(scope, child));
+            }
+        }
+    }
+
+    fn add_for_rows(&mut self, scope: &Scope<'a>, entity: EntityId, condition: &'a Expr) {
+        let world = self.world;
+        for row in world.rows(entity) {
+            self.add(&scope.clone().with_bound_row(entity, row), condition);
+        }
+    }
+
+    /// The difference of the sides is taken to be linear in `now`. Where it is not, the instant is merely another one.
+    fn add_comparison(&mut self, scope: &Scope<'a>, comparison: &'a Expr, left: &Expr, right: &Expr) {
+        let known = self.comparisons.iter().position(|other| std::ptr::eq(*other, comparison));
+        let number = known.unwrap_or_else(|| {
+            self.comparisons.push(comparison);
+            self.comparisons.len() - 1
+        });
+
+        let difference = |now| {
+            let scope = scope.clone().at(now);
+            scope.number(left).ok()?.checked_sub(scope.number(right).ok()?)
+        };
+        let turn = || {
+            let first = difference(self.usual)?;
+            let slope = difference(self.usual + 1)?.checked_sub(first)?;
+            Some((i64::try_from(number).ok()?, self.usual.checked_sub(first.checked_div(slope)?)?))
+        };
+        let turn = turn();
+        self.found.extend(turn);
+    }
+}
