@@ -77,6 +77,8 @@ struct World {
     refusals: AtomicUsize,
     /// Those of them that the bystander got while rows of the victim were locked.
     refusals_beside_locks: usize,
+    /// The longest time from the end of a fault, or the start of a silence, until everything worked again.
+    slowest_recovery: Duration,
 }
 
 /// The oracle.
@@ -93,12 +95,12 @@ impl World {
             bookings: 0.into(),
             refusals: 0.into(),
             refusals_beside_locks: 0,
+            slowest_recovery: Duration::ZERO,
         }
     }
 
     fn suffer(mut self, mut faults: Vec<Fault>) {
         let rounds: usize = asked_or("SELVEDGE_FAULT_ROUNDS", 1);
-        let mut slowest = Duration::ZERO;
         for _ in 0..rounds {
             self.random.shuffle(&mut faults);
             for (name, fault) in &faults {
@@ -107,7 +109,7 @@ impl World {
 
                 let ended = Instant::now();
                 self.assert_serves(VICTIM);
-                slowest = slowest.max(ended.elapsed());
+                self.record_recovery(ended);
             }
         }
 
@@ -117,9 +119,13 @@ impl World {
         println!(
             "faults: {} suffered, slowest recovery {} ms, {} errors beside locked rows",
             rounds * faults.len(),
-            slowest.as_millis(),
+            self.slowest_recovery.as_millis(),
             self.refusals_beside_locks
         );
+    }
+
+    fn record_recovery(&mut self, since: Instant) {
+        self.slowest_recovery = self.slowest_recovery.max(since.elapsed());
     }
 
     /// Takes a booking through commands, a page, the outbox and a timer.
@@ -262,8 +268,10 @@ impl World {
 
         eventually("no call that was given up still waits", || observer.run(WAITERS) == [0]);
         drop(holder);
+        let ended = Instant::now();
         let held = format!("SELECT count(*) FROM booking WHERE {rows} AND state = 'Held'");
         eventually("the timers of the rows have fired", || observer.run(&held) == [0]);
+        self.record_recovery(ended);
     }
 
     /// Even reads wait for this lock, which a change of the schema takes.
@@ -301,6 +309,7 @@ impl World {
             self.book(BYSTANDER, &self.new_name());
             std::thread::sleep(Duration::from_millis(200));
         };
+        let started = Instant::now();
         Self::under_load(clients, book, || {
             relay.silence_at(&name);
             self.try_to_book(VICTIM, &name).assert_problem(503, "repeat");
@@ -314,6 +323,7 @@ impl World {
             value_of(&metrics, "connections_open") == value_of(&metrics, "connections_idle")
         });
         relay.close_silent();
+        self.record_recovery(started);
     }
 
     /// The connections that are made meanwhile stay read-only, as those to a standby do after a failover.

@@ -70,6 +70,40 @@ async fn commands_follow_the_function_and_take_effect_together<B: Backend>(pool:
     assert_nothing_is_left(&pool).await;
 }
 
+#[tokio::test]
+async fn with_a_timeout_a_locked_row_fails_only_the_message_whose_commands_need_it() {
+    let Some(server) = Server::start() else { return };
+    let pool = sqlx::PgPool::connect(&server.url()).await.unwrap();
+    let database = open_relay(&pool, &[(1, 11), (2, 21), (2, 22)]).await;
+    sql(&pool, "INSERT INTO flag VALUES (1, 'Raised')").await;
+    let mut holder = pool.begin().await.unwrap();
+    sqlx::query("SELECT FROM flag FOR UPDATE").execute(&mut *holder).await.unwrap();
+
+    // On a busy machine any attempt or round can run out of time, so the worker goes on until the result is there.
+    let limited = database.with_timeout(Duration::from_secs(1));
+    let mut worker = limited.outbox().with_first_pause(Duration::ZERO).with_attempts(u32::MAX);
+    let mut work_until_left = async |messages: i64, must_fail: bool| {
+        let mut lacks_failure = must_fail;
+        for _ in 0..100 {
+            let receive: Receiver<'_> = &mut |_| answer(true);
+            let round = Box::pin(worker.send_due(|message, _: Event| receive(message))).await.unwrap_or_default();
+            lacks_failure &=
+                !round.failures.iter().any(|it| it.seq == 1 && it.error.to_string().contains("lock timeout"));
+            if !lacks_failure && number(&pool, "SELECT count(*) FROM selvedge_outbox").await == messages {
+                return;
+            }
+            tokio::time::sleep(round.pause).await;
+        }
+        panic!("the outbox never has {messages} messages");
+    };
+
+    work_until_left(1, true).await;
+    assert_eq!([written(&pool, 1).await, written(&pool, 2).await], [0, 2122]);
+    holder.rollback().await.unwrap();
+    work_until_left(0, false).await;
+    assert_eq!(written(&pool, 1).await, 11);
+}
+
 async fn a_sender_that_has_stalled_repeats_no_command<B: Backend>(pool: Pool<B>) {
     let database = open_relay(&pool, &[(1, 11), (1, 13)]).await;
     let _ = database.run(Pass { id: 1, source: 1 }).await.unwrap();
