@@ -251,3 +251,36 @@ fn wrong_values_are_refused_with_the_remedy() {
         assert!(problem.starts_with(message) && problem.contains(help), "{ty}: {bound}\n{problem}");
     }
 }
+
+#[test]
+fn a_count_gives_record_keys_one_tenant_unless_the_bound_lists_more() {
+    let keys = |fields: &str, entries: &str| {
+        let system = declared(&format!(
+            "context example.shelves {{
+                newtype Shop(String);
+                supplied shop: Shop isolates;
+                record Place {{ aisle: String, number: Int }}
+                record ShelfId {{ {fields} }}
+                entity Shelf {{ key id: ShelfId; states initial final Built; }}
+                command Build(id: ShelfId) on Shelf[id] {{ built when absent => create; known otherwise => keep; }}
+                command Look(id: ShelfId, near: Place) on Shelf[id] {{ seen when absent || present => keep; }}
+                bound few {{ Shelf: 3; near: {{Place {{ aisle = \"x\", number = 9 }}}}; {entries} }}
+            }}"
+        ));
+        let system = system.unwrap_or_else(|problem| panic!("{problem}"));
+        let ty = &system.entities[0].key.ty;
+        let keys = system.bounds[0].keys[0].iter();
+        keys.map(|key| selvedge_spec::interpret::wire::encode_value(&system, ty, &key.into())).collect::<Vec<_>>()
+    };
+    let shelf = |shop: &str, name: &str| serde_json::json!({"shop": shop, "name": name});
+
+    assert_eq!(keys("name: String, shop: Shop", ""), [shelf("a", "a"), shelf("a", "b"), shelf("a", "c")]);
+    assert_eq!(
+        keys("shop: Shop, name: String", r#"Shop: {"x", "y"};"#),
+        [shelf("x", "a"), shelf("y", "a"), shelf("x", "b")]
+    );
+    assert_eq!(
+        keys("shop: Shop, place: Place", "")[2],
+        serde_json::json!({"shop": "a", "place": {"aisle": "a", "number": 3}})
+    );
+}

@@ -10,7 +10,7 @@ use selvedge_engine::subject::{Interpreted, Opaque};
 use selvedge_engine::task::Task;
 use selvedge_engine::verdict::Verdict;
 use selvedge_spec::interpret::{self, Scope, has_uncounted_copies, is_in_transaction, is_repeat};
-use selvedge_spec::ir::{RuleBody, RuleKind, System};
+use selvedge_spec::ir::{Inbox, RuleBody, RuleKind, System};
 use std::sync::Arc;
 use std::time::Instant;
 
@@ -21,12 +21,14 @@ pub(super) fn agrees_with_queues(report: &Report) -> bool {
     let declared = system.as_declared();
     let context = format!("{}\n{}", report.declaration.text, shown(report));
     let (worlds, real) = queues::explore(declared);
-    let lowered = explore_lowered(system);
+    let (lowered, has_merged) = explore_lowered(system);
 
-    let missing = real.moments.difference(&lowered.moments).chain(real.at_rest.difference(&lowered.at_rest)).next();
+    // Nothing waits for a merged message, and the report then proves nothing that depends on waiting.
+    let waiting = real.at_rest.difference(&lowered.at_rest).filter(|_| !has_merged);
+    let missing = real.moments.difference(&lowered.moments).chain(waiting).next();
     assert_eq!(missing, None, "{context}");
 
-    let is_exact = !(real.is_inexact || lowered.is_inexact || system.uses_time());
+    let is_exact = !(real.is_inexact || lowered.is_inexact || has_merged || system.uses_time());
     let added = lowered.moments.difference(&real.moments).next();
     assert!(added.is_none() || !is_exact, "{added:?} in {context}");
 
@@ -41,8 +43,8 @@ pub(super) fn agrees_with_queues(report: &Report) -> bool {
     added.is_none()
 }
 
-/// Explores the lowered system in ticks, with the clock of the engine.
-fn explore_lowered(system: &Arc<System>) -> Reached {
+/// Explores the lowered system in ticks, with the clock of the engine. The flag is true if a message was merged.
+fn explore_lowered(system: &Arc<System>) -> (Reached, bool) {
     let task = task(system);
     let lockstep = Lockstep::new(&task);
     let all: Vec<_> = (0..task.commands.len()).collect();
@@ -80,7 +82,10 @@ fn explore_lowered(system: &Arc<System>) -> Reached {
         let successors = actions.into_iter().filter_map(|action| lockstep.step_from(number, &world, action));
         open.extend(successors.filter(|after| after.is_new).map(|after| (after.number, after.world)));
     }
-    reached
+
+    let states = lockstep.finish().0.states;
+    let mut inboxes = system.commands.iter().filter_map(|command| command.inbox.as_ref());
+    (reached, inboxes.any(|inbox| states.contains(&(inbox.keys.0, Inbox::MERGED))))
 }
 
 fn task(system: &Arc<System>) -> Task {

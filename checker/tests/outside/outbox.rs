@@ -243,3 +243,57 @@ fn a_design_that_waits_for_each_answer_sends_for_ever_in_one_slot() {
 }";
     expect(text, &[("agree", Holds)]);
 }
+
+#[test]
+fn a_row_that_sends_for_ever_gets_the_verdicts_that_need_no_order() {
+    let text = |rule: &str| {
+        format!(
+            "context river.gauge {{
+    entity Gauge {{ key id: Int; high: Bool; states initial final Placed; }}
+    entity Board {{ key id: Int; high: Bool; states initial final Hung; }}
+    event Changed {{ id: Int, high: Bool }}
+    command Turn(id: Int) on Gauge[id] {{
+        placed when absent => create, set {{ high = false }}, emit Changed {{ high = false }};
+        fell when self.high => set {{ high = false }}, emit Changed {{ high = false }};
+        rose otherwise => set {{ high = true }}, emit Changed {{ high = true }};
+    }}
+    command Show(id: Int, high: Bool) on Board[id] from Changed {{ hung when absent => create, set {{ high }}; shown otherwise => set {{ high }}; }}
+    bound one {{ Gauge: 1; Board: 1; Show.messages: 2; }}
+    {rule};
+}}"
+        )
+    };
+
+    expect(&text("always r: all b in Board: Gauge[b.id] is some"), &[("r", Holds)]);
+    expect(&text("always r: all b in Board: Gauge[b.id] is some && Gauge[b.id].high == b.high"), &[("r", Violated)]);
+    for rule in [
+        "always r: step of Board by Show: before.high != after.high",
+        "eventually r: all g in Gauge: g in Placed leads to Board[g.id] is some",
+    ] {
+        let report = expect(&text(rule), &[("r", Incomplete)]);
+        assert!(report.incomplete.is_some_and(|said| said.contains("forgets their order and number")));
+    }
+}
+
+#[test]
+fn a_merged_message_leaves_no_gap_before_the_next_of_its_step() {
+    let text = edited(SCHOOL, "sit, emit Marked", "sit, emit Seated, emit Marked");
+    let text = edited(
+        &edited(&text, "create, emit Seated", "create, emit Seated, emit Noted"),
+        "twice otherwise => delete",
+        "twice otherwise => keep",
+    );
+    let text = edited(&text, "error NoSeat {}", "error NoSeat {} event Noted { id: Int }");
+    let note = "command Note(id: Int) on Pupil[id] from Noted { noted when absent || present => keep; } bound one { Give.messages: 1;";
+    let text = edited(&text, "bound one {", note);
+
+    // Only a pupil who sits before a seat is given can be marked in this design, and that needs the merge.
+    let text = edited(&text, "sat when in New", "sat when in New && Seat[input.id] is none");
+    let text = edited(
+        &text,
+        "eventually marked: all p in Pupil: p in Sat leads to Mark[p.id] is some;",
+        "never marked: Mark[1] is some;",
+    );
+    expect(&text, &[("marked", Incomplete)]);
+    expect(&edited(&text, "Give.messages: 1;", ""), &[("marked", Violated)]);
+}

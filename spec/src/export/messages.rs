@@ -11,7 +11,7 @@ pub(super) fn lowered(system: &System) -> Result<System, Unexportable> {
     let mut system = system.clone().with_messages();
     for command in &system.commands {
         let Some(inbox) = &command.inbox else { continue };
-        let has_lost = Box::new(Expr::In(Root::Bound(0), Inbox::LOST.into()));
+        let has_lost = Box::new(Expr::In(Root::Bound(0), Inbox::LOST.into_iter().chain([Inbox::MERGED]).collect()));
         system.rules.push(Rule {
             name: Name { text: format!("a message for {} is beyond the bound", command.name), at: command.name.at },
             docs: String::new(),

@@ -6,7 +6,9 @@ use crate::memory::peak_bytes;
 use crate::options::EngineChoice;
 use crate::report::coverage::coverage_within;
 use crate::report::incomplete::incomplete_reason;
-use crate::report::messages::{blocked_messages, overflow_reason, uncounted_reason, without_lost_messages};
+use crate::report::messages::{
+    blocked_messages, merged_reason, overflow_reason, uncounted_reason, without_lost_messages,
+};
 use crate::report::permanent_rows::PermanentRows;
 use crate::report::{CellReport, Coverage, FirstRowReport, FoundHazard, Report, RuleReport, StepReport, describe_path};
 use crate::rules::{Builtin, Kind, RuleInfo, rules_of};
@@ -17,6 +19,7 @@ use crate::support::numbers::grouped;
 use crate::verdict::Verdict;
 use selvedge_spec::interpret::{self, Input};
 use selvedge_spec::ir::{Bound, CommandId, RuleBody, System};
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 /// The inputs of a check, for its report.
@@ -66,11 +69,11 @@ impl CheckRun<'_> {
             Some(zones) if stop == Stop::Undecided => zones.reasons().join("; "),
             _ => incomplete_reason(system, stop, &explored.contents),
         });
-        let mut uncounted: Vec<_> = explored.rulings.iter().filter_map(|it| verdicts.uncounted(it)).collect();
-        uncounted.sort();
-        uncounted.dedup();
+        let unreal = (0..explored.rulings.len()).filter_map(|index| verdicts.inexact_messages(index));
+        let unreal: BTreeSet<_> =
+            unreal.filter(|reason| overflow.as_ref().is_none_or(|it| !it.contains(reason))).collect();
         let incomplete =
-            incomplete.into_iter().chain(overflow).chain(uncounted).reduce(|one, other| format!("{one}; {other}"));
+            incomplete.into_iter().chain(overflow).chain(unreal).reduce(|one, other| format!("{one}; {other}"));
         let report = Report {
             declaration: self.declaration.clone(),
             system: system.name.text.clone(),
@@ -192,7 +195,7 @@ impl RuleVerdicts<'_> {
             Some(_) => zones.open_coverage.as_ref(),
             None => zones.open.get(&RuleId(index)),
         });
-        let open = open.cloned().or_else(|| self.uncounted(ruling));
+        let open = open.cloned().or_else(|| self.inexact_messages(index));
         let verdict = match missing {
             _ if open.is_some() => Verdict::Incomplete,
             Some([]) => Verdict::Holds,
@@ -217,9 +220,20 @@ impl RuleVerdicts<'_> {
         }
     }
 
-    /// The reason why the path of a ruling does not count, if it guesses the number of some equal messages.
-    fn uncounted(&self, ruling: &Ruling) -> Option<String> {
-        uncounted_reason(&self.run.declaration.system, self.run.commands, ruling)
+    /// The reason why a rule stays open, if the search has guessed the number or the order of some messages.
+    fn inexact_messages(&self, index: usize) -> Option<String> {
+        let system = &self.run.declaration.system;
+        let ruling = &self.explored.rulings[index];
+        let is_about_runs = match RuleId(index).rule() {
+            RuleRef::Builtin(rule) => rule == Builtin::RowsComeBack && ruling.exercised > 0,
+            RuleRef::Declared(declared) => system.rules.get(declared).is_some_and(|rule| {
+                let names_bound = |bound: &usize| system.bounds[*bound].name.text == self.run.bound.name.text;
+                matches!(rule.body, RuleBody::Run(_)) && (rule.within.is_empty() || rule.within.iter().any(names_bound))
+            }),
+        };
+
+        merged_reason(system, self.explored, ruling, is_about_runs)
+            .or_else(|| uncounted_reason(system, self.run.commands, ruling))
     }
 
     fn zones(&self) -> Option<&ZoneSummary> {

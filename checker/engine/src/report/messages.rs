@@ -15,6 +15,47 @@ pub(crate) fn is_overflow(system: &System, entity: usize, state: StateId) -> boo
     Inbox::LOST.contains(&state) && inboxes.any(|inbox| inbox.keys.0 == entity)
 }
 
+/// Returns true if a row in this state records that a message was merged with an equal one.
+pub(crate) fn is_merged(system: &System, entity: usize, state: StateId) -> bool {
+    merged_command(system, entity, state).is_some()
+}
+
+fn merged_command(system: &System, entity: usize, state: StateId) -> Option<&Command> {
+    let has_keys = |command: &&Command| command.inbox.as_ref().is_some_and(|inbox| inbox.keys.0 == entity);
+    system.commands.iter().find(has_keys).filter(|_| state == Inbox::MERGED)
+}
+
+fn merged_text(command: &Command) -> String {
+    let name = &command.name;
+    format!(
+        "more messages can wait for `{name}` than `{name}.messages` has room for, and beyond that the checker forgets \
+         their order and number: raise it in the bound, or let the sender wait for an answer if it can send for ever"
+    )
+}
+
+/// Says why merged messages leave a rule open, if they do. They add runs and remove waiting. So no path counts that
+/// has one, and a rule that `depends_on_waiting` is not proved.
+pub(super) fn merged_reason(
+    system: &System,
+    explored: &Explored,
+    ruling: &Ruling,
+    depends_on_waiting: bool,
+) -> Option<String> {
+    let command = match &ruling.decided {
+        Some(path) => path
+            .iter()
+            .flat_map(|step| step.before.all_rows())
+            .find_map(|(entity, row)| merged_command(system, entity.0, row.state)),
+        None if depends_on_waiting => first_merged(system, explored),
+        None => None,
+    };
+    command.map(merged_text)
+}
+
+fn first_merged<'s>(system: &'s System, explored: &Explored) -> Option<&'s Command> {
+    explored.states.iter().find_map(|(entity, state)| merged_command(system, *entity, *state))
+}
+
 /// Says which messages did not fit into the bound, if there were any.
 pub(super) fn overflow_reason(system: &System, bound: &Bound, explored: &Explored) -> Option<String> {
     let mut reasons = Vec::new();
@@ -39,6 +80,10 @@ pub(super) fn overflow_reason(system: &System, bound: &Bound, explored: &Explore
             reasons.push(format!("a message for `{name}` names a key of `{entity}` that the bound lacks"));
         }
     }
+
+    // A message that should wait for a merged one would get its deadline too early.
+    let has_delay = system.commands.iter().zip(&bound.delay).any(|(it, delay)| it.inbox.is_some() && delay.is_some());
+    reasons.extend(first_merged(system, explored).filter(|_| has_delay).map(merged_text));
     (!reasons.is_empty()).then(|| reasons.join("; "))
 }
 

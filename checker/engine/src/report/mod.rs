@@ -35,7 +35,7 @@ pub use html::{THEME, html};
 pub use json::json;
 pub use junit::junit;
 pub use markdown::markdown;
-pub(crate) use messages::is_overflow;
+pub(crate) use messages::{is_merged, is_overflow};
 pub use path::{Change, ChangedRow, Late, StepReport, describe_path, describe_path_from};
 pub use phrases::code_spans;
 pub use sarif::sarif;

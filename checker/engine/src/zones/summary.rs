@@ -3,7 +3,7 @@
 use super::ZoneCheck;
 use super::branch::Observation;
 use crate::limits::Stop;
-use crate::report::{coverage, is_overflow};
+use crate::report::{coverage, is_merged, is_overflow};
 use crate::rules::{RuleId, RuleRef, TimerRule};
 use crate::search::{Explored, Method};
 use crate::state_graph::Cell;
@@ -68,11 +68,11 @@ impl ZoneCheck<'_> {
         let is_covered = self.is_covered();
         let ReachedItems { cells, moves, states } = self.reached();
         let real = &self.confirmed.observations;
+        let is_beyond_bound = |entity, state| is_overflow(system, entity, state) || is_merged(system, entity, state);
         for (observation, reason) in self.doubts.into_iter().filter(|(observation, _)| !real.contains(observation)) {
             match observation.rule() {
                 // Unless zones exclude that a message is lost, they prove nothing.
-                None if matches!(observation, Observation::State(entity, state) if is_overflow(system, entity, state)) =>
-                {
+                None if matches!(observation, Observation::State(entity, state) if is_beyond_bound(entity, state)) => {
                     self.summary.declined.get_or_insert(reason);
                 }
                 Some(rule) => drop(self.summary.open.entry(rule).or_insert(reason)),

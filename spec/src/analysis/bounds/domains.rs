@@ -92,7 +92,7 @@ impl BoundResolver<'_> {
         })
     }
 
-    fn nth_key(&self, index: i64, ty: &Type) -> Option<Literal> {
+    pub(super) fn nth_key(&self, index: i64, ty: &Type) -> Option<Literal> {
         match ty {
             Type::Int => Some(Literal::Int(index + 1)),
             Type::String => {
@@ -105,6 +105,7 @@ impl BoundResolver<'_> {
                     Some(Literal::Newtype(*id, Box::new(Literal::Int(key))))
                 }
                 TypeKind::Newtype(base, None) => Some(Literal::Newtype(*id, Box::new(self.nth_key(index, base)?))),
+                TypeKind::Record(fields) => self.nth_record(index, *id, fields),
                 _ => None,
             },
             _ => None,

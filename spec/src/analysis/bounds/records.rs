@@ -53,6 +53,34 @@ impl BoundResolver<'_> {
         Some(records.into_iter().map(|fields| Literal::Record(*id, fields)).collect())
     }
 
+    /// The key with this index, of a record in which some field has no values. The keys go through the combinations of
+    /// the fields that have values, and then count up one field that has none. The others, such as the tenant, are the
+    /// same in all keys.
+    pub(super) fn nth_record(&self, index: i64, id: TypeId, fields: &[Field]) -> Option<Literal> {
+        let name = &self.system.type_def(id).name;
+        let no_keys = vec![Vec::new(); self.system.entities.len()];
+        let domains: Vec<_> = fields.iter().map(|field| self.field_values(name, field, &no_keys)).collect();
+        let unlisted = (0..fields.len()).filter(|at| domains[*at].is_none());
+        let counted = unlisted.max_by_key(|at| !self.system.is_tenant(&fields[*at].ty))?;
+
+        let mut rest = usize::try_from(index).ok()?;
+        let mut values = Vec::new();
+        for domain in &domains {
+            let Some(domain) = domain else {
+                values.push(None);
+                continue;
+            };
+            values.push(domain.get(rest.checked_rem(domain.len())?)?.clone());
+            rest /= domain.len();
+        }
+
+        for (at, field) in fields.iter().enumerate().filter(|(at, _)| domains[*at].is_none()) {
+            let index = if at == counted { i64::try_from(rest).ok()? } else { 0 };
+            values[at] = Some(self.nth_key(index, &field.ty)?);
+        }
+        Some(Literal::Record(id, values))
+    }
+
     /// The values of a record's field: of the entry for this field, for its name, or for its type; without an entry, all
     /// values of a small type.
     fn field_values(&self, record: &Name, field: &Field, keys: &[Vec<Literal>]) -> Option<Values> {

@@ -10,6 +10,7 @@
 //! - a called command gets the first message, but the worker misses the answer. This matters only if the command can
 //!   reject the next attempt: otherwise it is the same as an answer and a repeat;
 //! - one of an unknown number of copies is delivered, and the number stays unknown;
+//! - a routed command gets a message again, in place of one that was merged with it;
 //! - a routed command rejects, and gets another turn in the same transaction.
 
 use super::expressions::{
@@ -135,7 +136,10 @@ impl Delivery<'_> {
             let turn = transaction::turn(self, declared);
             let counts = any([is_first, all([self.is_last(), is_uncounted])]);
             let is_allowed = any([all([counts, turn.decides]), all([receiver.is_repeat(), turn.is_put_off])]);
-            return all([exists, self.is_ready(), self.is_addressed(), turn.is_free, is_allowed]);
+            let stands_for_merged =
+                all([constant(mailbox.can_merge()), receiver.is_repeat(), is_in(&slot, &[DONE, AGAIN])]);
+            let is_allowed = any([all([self.is_ready(), is_allowed]), stands_for_merged]);
+            return all([exists, is_allowed, self.is_addressed(), turn.is_free, not(outbox.has_lost())]);
         }
 
         let may_miss_answer = constant(receiver.can_reject && mailbox.queue.is_some());
@@ -143,7 +147,7 @@ impl Delivery<'_> {
             all([mailbox.is_next(&slot), any([may_miss_answer, receiver.has_accepted(&slot), is_uncounted])]);
         let may_repeat = all([receiver.is_repeat(), any([is_in(&slot, &[DONE, AGAIN]), is_unsettled])]);
         let is_allowed = any([all([is_first, self.is_ready()]), may_repeat]);
-        all([exists, not(outbox.is_in_transaction()), is_allowed, self.is_addressed()])
+        all([exists, not(outbox.is_in_transaction()), is_allowed, self.is_addressed(), not(outbox.has_lost())])
     }
 
     /// The condition that an accepting outcome takes the slot out of its queue.
@@ -177,15 +181,25 @@ impl Delivery<'_> {
         // Only what a repeat or a rule reads stays in the slot, so that worlds do not differ by their past.
         let unread = mailbox.routed().filter(|it| !it.is_watched).flat_map(|it| it.fields.clone());
         let order = queue.origins.iter().map(|(_, field)| *field).chain([queue.place, queue.copies]);
+        let order: Vec<_> = order.chain(flags.clone()).collect();
+        let is_kept = receiver.has_keys_in(&[Inbox::MERGED], 1);
         let end = Effect::Move(if may_repeat { ACCEPT } else { DELETE });
-        let settle = self.change_slot(self.settles(), end, at).clearing(unread.chain(order).chain(flags.clone()));
+        let mut changes = Vec::new();
+        let mut settles = self.settles();
+        if receiver.is_routed && mailbox.can_merge() {
+            let keep = self.change_slot(all([settles.clone(), is_kept.clone()]), Effect::Move(ACCEPT), at);
+            changes.push(keep.clearing(order.clone()));
+            settles = all([settles, not(is_kept)]);
+        }
+        changes.push(self.change_slot(settles, end, at).clearing(unread.chain(order)));
 
         let has_more = all([is_first.clone(), self.is_last(), not(self.settles())]);
         let fewer = outbox.stored(compute(Arithmetic::Sub, read(&CHANGED, queue.copies), number(1)));
         let effect = if may_repeat { Effect::Move(SEND_AGAIN) } else { Effect::Update };
         let next_copy = self.change_slot(has_more, effect, at).setting([(queue.copies, fewer)]).clearing(flags.clone());
 
-        let mut changes = vec![settle, next_copy];
+        changes.push(next_copy);
+
         if let Some(flag) = receiver.accepted {
             let pass = self.change_slot(all([is_first, not(self.is_last())]), Effect::Update, at);
             changes

@@ -3,16 +3,17 @@
 //! A step changes each slot at most once, and reads the slots as they were before it. So a step that settles one message
 //! and emits others moves the queue up and extends it in the same changes.
 
+use super::Inbox;
 use super::delivery::Delivery;
 use super::expressions::{
     CHANGED, all, any, change_each, column, compare, compute, constant, count, equals, input, is_in, key, none, not,
     number, read,
 };
-use super::hidden::{DONE, FREE, GO_ASTRAY, OVERFLOW, SEND, SEND_AGAIN};
+use super::hidden::{DONE, FREE, GO_ASTRAY, INTACT, MERGE, OVERFLOW, SEND, SEND_AGAIN};
 use super::mailbox::{Mailbox, Outbox, Receiver};
 use crate::ir::{
     Arithmetic, Command, Comparison, Effect, Emission, EntityId, EventId, Expr, Literal, Outcome, RelatedChange, Root,
-    SpanId, System, Target, ValueExpr,
+    SpanId, StateId, System, Target, ValueExpr,
 };
 
 /// The events that an outcome emits for one row, in their order.
@@ -73,17 +74,17 @@ pub(super) fn record(system: &mut System, outbox: &Outbox) {
 
 fn changes(outbox: &Outbox, delivery: Option<Delivery<'_>>, rows: &[RowEvents<'_>], at: SpanId) -> Vec<RelatedChange> {
     let mut changes = Vec::new();
-    let mut firsts: Vec<SentMessage<'_>> = Vec::new();
+    let mut messages: Vec<SentMessage<'_>> = Vec::new();
 
     for row in rows {
         let mailboxes = |event| outbox.mailboxes.iter().filter(move |mailbox| mailbox.event == event);
         let sent = row.events.iter().flat_map(|emission| mailboxes(emission.event).map(move |it| (*emission, it)));
-        for (earlier, (emission, mailbox)) in sent.enumerate() {
-            let message = SentMessage { outbox, mailbox, delivery, row, emission, earlier, at };
-            changes.extend(message.changes(firsts.last().filter(|_| earlier > 0)));
-            if earlier == 0 {
-                firsts.push(message);
-            }
+        let start = messages.len();
+        for (emission, mailbox) in sent {
+            let is_first = messages.len() == start;
+            let message = SentMessage { outbox, mailbox, delivery, row, emission, is_first, at };
+            changes.extend(message.changes(&messages[start..]));
+            messages.push(message);
         }
     }
 
@@ -95,7 +96,7 @@ fn changes(outbox: &Outbox, delivery: Option<Delivery<'_>>, rows: &[RowEvents<'_
         }
 
         let place = read(&CHANGED, queue.place);
-        let shared = firsts.iter().filter(|message| message.mailbox.slots == mailbox.slots);
+        let shared = messages.iter().filter(|message| message.mailbox.slots == mailbox.slots);
         let moves_up = all([
             delivery.settles(),
             mailbox.is_of_same_row(&CHANGED, delivery.mailbox, &delivery.slot()),
@@ -116,8 +117,8 @@ struct SentMessage<'a> {
     delivery: Option<Delivery<'a>>,
     row: &'a RowEvents<'a>,
     emission: &'a Emission,
-    /// The number of messages that the step has emitted for the same row before this one.
-    earlier: usize,
+    /// True unless the step has emitted another message for the same row before this one.
+    is_first: bool,
     at: SpanId,
 }
 
@@ -166,35 +167,78 @@ impl SentMessage<'_> {
         let slot = Root::Bound(depth);
         let is_equal = self.has_inputs(self.mailbox.receivers.iter(), depth);
         let Some(queue) = &self.mailbox.queue else { return all([not(is_in(&slot, &[FREE, DONE])), is_equal]) };
-        let Some(is_of_row) = self.is_of_row(self.mailbox, depth).filter(|_| self.earlier == 0) else {
+        let Some(is_of_row) = self.is_of_row(self.mailbox, depth).filter(|_| self.is_first) else {
             return constant(false);
         };
 
         let end = compute(Arithmetic::Add, read(&slot, queue.place), number(1));
         let is_last = compare(Comparison::Eq, end, self.queue_length(depth + 1));
-        let own = self.delivery.filter(|delivery| delivery.mailbox.slots == self.mailbox.slots);
-        all([is_of_row, not(any(own.map(|delivery| delivery.is_chosen(&slot)))), is_last, is_equal])
+        all([is_of_row, not(self.is_being_delivered(depth)), is_last, is_equal, not(self.is_merging(depth + 1))])
     }
 
     /// The condition that a slot keeps an equal message only for its repeats.
     fn revives(&self, depth: usize) -> Expr {
-        if self.mailbox.called().next().is_none() {
+        if self.mailbox.repeated().next().is_none() {
             return constant(false);
         }
-        all([is_in(&Root::Bound(depth), &[DONE]), self.has_inputs(self.mailbox.called(), depth)])
+        all([is_in(&Root::Bound(depth), &[DONE]), self.has_inputs(self.mailbox.repeated(), depth)])
     }
 
-    /// The values of a slot that this message begins. `first` is the step's first message for the same row.
-    fn values(&self, first: Option<&Self>) -> Vec<(usize, ValueExpr)> {
+    /// The condition that the message can be merged with that of a slot, which the outbox delivers before it.
+    fn merges(&self, depth: usize) -> Expr {
+        let Some(is_of_row) = self.is_of_row(self.mailbox, depth).filter(|_| self.mailbox.can_merge()) else {
+            return constant(false);
+        };
+        all([is_of_row, not(self.is_being_delivered(depth)), self.has_inputs(self.mailbox.receivers.iter(), depth)])
+    }
+
+    /// The condition that the emitting step delivers the message of a slot.
+    fn is_being_delivered(&self, depth: usize) -> Expr {
+        let own = self.delivery.filter(|delivery| delivery.mailbox.slots == self.mailbox.slots);
+        any(own.map(|delivery| delivery.is_chosen(&Root::Bound(depth))))
+    }
+
+    /// The condition that the mailbox has given up the order of its messages. Merging then needs no lack of room, and
+    /// keeps the number of worlds small.
+    fn is_merging(&self, depth: usize) -> Expr {
+        all([constant(self.mailbox.can_merge()), self.mailbox.receivers[0].has_keys_in(&[Inbox::MERGED], depth)])
+    }
+
+    /// The condition that the message neither joins a slot nor is merged at once. It binds rows from this depth on.
+    fn needs_slot(&self, depth: usize) -> Expr {
+        let slots = self.mailbox.slots;
+        all([none(slots, self.joins(depth)), any([not(self.is_merging(depth)), none(slots, self.merges(depth))])])
+    }
+
+    /// The condition that no slot before this one satisfies a condition of the next depth.
+    fn is_first_with(&self, condition: Expr, depth: usize) -> Expr {
+        let [own, other] = [depth, depth + 1].map(|depth| Expr::Path(key(&Root::Bound(depth))));
+        none(self.mailbox.slots, all([compare(Comparison::Lt, other, own), condition]))
+    }
+
+    /// The condition that the message takes a slot with an equal one that is kept for repeats.
+    fn takes_equal(&self, depth: usize) -> Expr {
+        all([self.revives(depth), self.is_first_with(self.revives(depth + 1), depth), self.needs_slot(depth + 1)])
+    }
+
+    /// The condition that the message takes a free slot.
+    fn takes_free(&self, depth: usize) -> Expr {
+        let is_free = |depth| is_in(&Root::Bound(depth), &[FREE]);
+        let is_new = none(self.mailbox.slots, self.revives(depth + 1));
+        all([is_free(depth), self.is_first_with(is_free(depth + 1), depth), self.needs_slot(depth + 1), is_new])
+    }
+
+    /// The values of the slot that the message takes, after the step's `earlier` messages for the same row.
+    fn values(&self, earlier: &[Self]) -> Vec<(usize, ValueExpr)> {
         let mut values: Vec<_> = self.mailbox.receivers.iter().flat_map(|receiver| self.inputs(receiver, 0)).collect();
         let Some((queue, origin)) = self.mailbox.queue.as_ref().zip(self.mailbox.origin_field(self.row.entity)) else {
             return values;
         };
 
         let mut place = self.moved_up(self.queue_length(1), 1);
-        if let Some(first) = first {
-            let new_slots = compute(Arithmetic::Sub, number(self.earlier), count(first.mailbox.slots, first.joins(1)));
-            place = compute(Arithmetic::Add, place, new_slots);
+        for message in earlier {
+            let taken = count(message.mailbox.slots, any([message.takes_free(1), message.takes_equal(1)]));
+            place = compute(Arithmetic::Add, place, taken);
         }
 
         values.push((origin, within(&self.row.key, 0)));
@@ -203,25 +247,21 @@ impl SentMessage<'_> {
         values
     }
 
-    /// The changes that record the message: it joins a slot, or revives one, or fills a free one, or does not fit.
-    fn changes(&self, first: Option<&Self>) -> Vec<RelatedChange> {
+    /// The changes that record the message: it joins a slot, or revives one, or fills a free one. Otherwise it is
+    /// merged or lost.
+    fn changes(&self, earlier: &[Self]) -> Vec<RelatedChange> {
         let Self { outbox, mailbox, at, .. } = *self;
         let slots = mailbox.slots;
         let other = Root::Bound(1);
-        let is_before = compare(Comparison::Lt, Expr::Path(key(&other)), Expr::Path(key(&CHANGED)));
-        let is_first_with = |condition: Expr| none(slots, all([is_before.clone(), condition]));
-        let joins_none = none(slots, self.joins(1));
-        let is_new = all([joins_none.clone(), none(slots, self.revives(1))]);
 
-        let fills = all([is_in(&CHANGED, &[FREE]), is_first_with(is_in(&other, &[FREE])), is_new.clone()]);
-        let mut changes = vec![change_each(slots, fills, Effect::Move(SEND), at).setting(self.values(first))];
-
-        if mailbox.called().next().is_some() {
-            let revives = all([self.revives(0), is_first_with(self.revives(1)), joins_none]);
-            changes.push(change_each(slots, revives, Effect::Move(SEND_AGAIN), at).setting(self.values(first)));
+        let take =
+            |condition, taken| change_each(slots, condition, Effect::Move(taken), at).setting(self.values(earlier));
+        let mut changes = vec![take(self.takes_free(0), SEND)];
+        if mailbox.repeated().next().is_some() {
+            changes.push(take(self.takes_equal(0), SEND_AGAIN));
         }
 
-        if let Some(queue) = mailbox.queue.as_ref().filter(|_| self.earlier == 0) {
+        if let Some(queue) = mailbox.queue.as_ref().filter(|_| self.is_first) {
             let counted = compute(Arithmetic::Min, read(&CHANGED, queue.copies), count(slots, constant(true)));
             let copies = outbox.stored(compute(Arithmetic::Add, counted, number(1)));
             let place = outbox.stored(self.moved_up(read(&CHANGED, queue.place), 1));
@@ -232,14 +272,17 @@ impl SentMessage<'_> {
         for (index, receiver) in mailbox.receivers.iter().enumerate() {
             let addressed = &self.inputs(receiver, 1)[receiver.key_input].1;
             let is_stray = none(receiver.keys, equals(key(&other), addressed));
-            let record = |condition: Expr, taken| {
-                change_each(receiver.keys, all([is_in(&CHANGED, &[FREE]), condition]), Effect::Move(taken), at)
+            let record = |from: &[StateId], condition: Expr, taken| {
+                change_each(receiver.keys, all([is_in(&CHANGED, from), condition]), Effect::Move(taken), at)
             };
             if index == 0 {
-                let is_full = none(slots, is_in(&other, &[FREE]));
-                changes.push(record(all([is_full, is_new.clone(), not(is_stray.clone())]), OVERFLOW));
+                let is_new = all([self.needs_slot(1), none(slots, self.revives(1))]);
+                let lacks_room = all([none(slots, is_in(&other, &[FREE])), is_new, not(is_stray.clone())]);
+                let is_alone = none(slots, self.merges(1));
+                changes.push(record(&INTACT, all([lacks_room.clone(), is_alone.clone()]), OVERFLOW));
+                changes.push(record(&[FREE], all([lacks_room, not(is_alone)]), MERGE));
             }
-            changes.push(record(is_stray, GO_ASTRAY));
+            changes.push(record(&INTACT, is_stray, GO_ASTRAY));
         }
         changes
     }

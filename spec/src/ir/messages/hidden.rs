@@ -23,6 +23,10 @@ pub(super) const DELETE: MoveId = MoveId(3);
 pub(super) const OVERFLOW: MoveId = MoveId(0);
 pub(super) const GO_ASTRAY: MoveId = MoveId(1);
 pub(super) const ROLL_BACK: MoveId = MoveId(2);
+pub(super) const MERGE: MoveId = MoveId(3);
+
+/// The states of the keys in which no message has been lost.
+pub(super) const INTACT: [StateId; 2] = [FREE, Inbox::MERGED];
 
 /// Some commands of an event have accepted it, and the others have to follow.
 pub(crate) const OPEN: StateId = StateId(1);
@@ -46,14 +50,15 @@ pub(super) fn add_slots(system: &mut System, command: &Command, id: usize, field
 
 /// Adds a row for each key to which a bound sends a command.
 pub(super) fn add_keys(system: &mut System, command: &Command, id: usize) -> EntityId {
-    let moves: [(_, &[_], _); 3] = [
-        ("overflow", &[FREE], Inbox::FULL),
-        ("go_astray", &[FREE], Inbox::STRAY),
-        ("roll_back", &[FREE], Inbox::ROLLED_BACK),
+    let moves: [(_, &[_], _); 4] = [
+        ("overflow", &INTACT, Inbox::FULL),
+        ("go_astray", &INTACT, Inbox::STRAY),
+        ("roll_back", &INTACT, Inbox::ROLLED_BACK),
+        ("merge", &[FREE], Inbox::MERGED),
     ];
     let name = named(&format!("{} key", command.name), command.name.at);
     let key = system.identity(command.entity).clone();
-    let keys = entity(name, key, Vec::new(), &["Open", "Full", "Stray", "RolledBack"], &moves);
+    let keys = entity(name, key, Vec::new(), &["Open", "Full", "Stray", "RolledBack", "Merged"], &moves);
 
     add_entity(system, keys, |bound| bound.inputs[id][command.key_input].iter().flatten().cloned().collect())
 }

@@ -5,14 +5,18 @@
 //! share a slot, which counts these *copies*. The count ends at one more than the number of slots, and then stands for
 //! that many or more.
 //!
+//! A message that finds no slot is *merged* if an equal one waits in the queue of its row. It is not stored, and from then
+//! on each accepted message can be repeated. So every real order of steps remains possible, but nothing waits for the
+//! merged message: such a search proves no rule about runs, and none that may need a `delay` of messages.
+//!
 //! The events of outside systems have no queue, and each of their commands has slots of its own.
 
 use super::expressions::{all, any, column, compare, compute, count, has, input, is_in, number, read, same};
 use super::hidden::{self, AGAIN, OPEN, WAITING, field};
-use super::{emission, expressions};
+use super::{Inbox, emission, expressions};
 use crate::ir::{
-    Arithmetic, CommandId, Comparison, EntityId, EventId, Expr, Field, Lookup, Outcome, Path, Root, RuleBody, System,
-    Type, ValueExpr,
+    Arithmetic, CommandId, Comparison, EntityId, EventId, Expr, Field, Lookup, Outcome, Path, Root, RuleBody, StateId,
+    System, Type, ValueExpr,
 };
 use std::ops::Range;
 
@@ -93,6 +97,16 @@ impl Outbox {
         is_in(&Root::Other(Box::new(Lookup { entity, key })), &[OPEN])
     }
 
+    /// The condition that a message was lost.
+    pub(super) fn has_lost(&self) -> Expr {
+        self.has_keys_in(&Inbox::LOST, 0)
+    }
+
+    /// The condition that the keys of some receiver are in one of these states, within `depth` quantifiers.
+    pub(super) fn has_keys_in(&self, states: &[StateId], depth: usize) -> Expr {
+        any(self.mailboxes.iter().flat_map(|it| &it.receivers).map(|receiver| receiver.has_keys_in(states, depth)))
+    }
+
     /// A place or a count to store. The limits change no value: they tell exports which numbers occur.
     pub(super) fn stored(&self, value: Expr) -> ValueExpr {
         let limited = compute(Arithmetic::Min, compute(Arithmetic::Max, value, number(0)), number(self.most));
@@ -169,6 +183,17 @@ impl Mailbox {
         self.receivers.iter().filter(|receiver| !receiver.is_routed)
     }
 
+    /// Returns true if repeats can stand for a message that finds no slot. A repeat is one step, so they cannot stand for
+    /// a transaction, nor for its order after outside commands.
+    pub(super) fn can_merge(&self) -> bool {
+        self.queue.is_some() && (self.receivers.len() == 1 || self.routed().next().is_none())
+    }
+
+    /// Iterates over the receivers that can get a repeat.
+    pub(super) fn repeated(&self) -> impl Iterator<Item = &Receiver> {
+        self.receivers.iter().filter(|receiver| !receiver.is_routed || self.can_merge())
+    }
+
     /// The slot that a receiver's input chooses.
     pub(super) fn chosen(&self, receiver: &Receiver) -> Root {
         Root::Other(Box::new(Lookup { entity: self.slots, key: receiver.slot_input() }))
@@ -214,6 +239,10 @@ fn share_assumptions(system: &mut System, commands: &[CommandId], routed: &[Comm
 impl Receiver {
     pub(super) fn slot_input(&self) -> Path {
         input(self.fields.len())
+    }
+
+    pub(super) fn has_keys_in(&self, states: &[StateId], depth: usize) -> Expr {
+        Expr::Quantified { all: false, entity: self.keys, body: Box::new(is_in(&Root::Bound(depth), states)) }
     }
 
     pub(super) fn is_repeat(&self) -> Expr {

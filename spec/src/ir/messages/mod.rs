@@ -64,6 +64,10 @@ impl Inbox {
     pub const UNCOUNTED: StateId = Self::ROLLED_BACK;
     /// The states of the keys after a message did not fit.
     pub const LOST: [StateId; 3] = [Self::FULL, Self::STRAY, Self::ROLLED_BACK];
+    /// The state of the keys after a message has found no free slot, but an equal one in the queue of its row. That one
+    /// stands for it: from then on the messages of this inbox can be repeated.
+    #[doc(hidden)]
+    pub const MERGED: StateId = StateId(4);
 
     /// Returns true if the messages pass through the outbox of the service.
     #[doc(hidden)]
@@ -82,8 +86,8 @@ impl Inbox {
 
 impl Command {
     /// Returns true for the last outcome of a command with an [`Inbox`]: the inputs choose no message. No real command
-    /// corresponds to such a step. If an event has several commands of the service, every command has this outcome,
-    /// and it answers while their transaction is open.
+    /// corresponds to such a step. The other commands of such a system have this outcome too. It answers while
+    /// a transaction is open, and after a message was lost.
     #[must_use]
     pub fn lacks_message(&self, outcome: OutcomeId) -> bool {
         outcome.0 + 1 == self.outcomes.len() && self.outcome(outcome).name.text == NO_MESSAGE
@@ -125,6 +129,10 @@ impl System {
         emission::record(&mut system, &outbox);
         transaction::isolate(&mut system, &outbox);
 
+        // The runs after a lost message decide nothing, and there are far more of them than before it.
+        let is_running = expressions::not(expressions::any([outbox.is_in_transaction(), outbox.has_lost()]));
+        system.commands.iter_mut().filter(|it| it.inbox.is_none()).for_each(|command| command.restrict_to(&is_running));
+
         // Without a clock, a limit on the delay excludes no order of steps.
         if !system.uses_time() {
             system.bounds.iter_mut().for_each(|bound| bound.delay.fill(None));
@@ -132,6 +140,10 @@ impl System {
 
         for rule in &mut system.rules {
             if let RuleBody::Run(body) = &mut rule.body {
+                // A run that has left the bound is no counterexample, and must not hide one. The report says so.
+                let is_beyond_bound = outbox
+                    .has_keys_in(&[&Inbox::LOST[..], &[Inbox::MERGED]].concat(), usize::from(body.entity.is_some()));
+                body.goal = expressions::any([is_beyond_bound, body.goal.clone()]);
                 body.fair.extend(outbox.mailboxes.iter().flat_map(fair_deliveries));
             }
         }

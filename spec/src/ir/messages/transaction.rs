@@ -9,7 +9,7 @@
 
 use super::delivery::{Delivery, redirect_input};
 use super::expressions::{CHANGED, all, any, change_each, column, compare, constant, has, is_in, not, number, read};
-use super::hidden::{BEGIN, COMMIT, FREE, OPEN, ROLL_BACK};
+use super::hidden::{BEGIN, COMMIT, FREE, INTACT, OPEN, ROLL_BACK};
 use super::mailbox::{Outbox, Receiver};
 use crate::ir::{
     Change, Command, Comparison, Effect, EntityId, Expr, Literal, Lookup, Outcome, Path, RelatedChange, Root, RuleBody,
@@ -174,18 +174,17 @@ pub(super) fn on_acceptance(delivery: Delivery<'_>, at: SpanId) -> Vec<RelatedCh
 /// The change that records a rejection which would have to undo earlier steps.
 pub(super) fn on_rejection(delivery: Delivery<'_>, at: SpanId) -> Option<RelatedChange> {
     position(delivery)?;
-    let undoes = [is_in(&CHANGED, &[FREE]), not(delivery.receiver.is_repeat()), delivery.outbox.is_in_transaction()];
+    let undoes = [is_in(&CHANGED, &INTACT), not(delivery.receiver.is_repeat()), delivery.outbox.is_in_transaction()];
     Some(change_each(delivery.receiver.keys, all(undoes), Effect::Move(ROLL_BACK), at))
 }
 
-/// Hides the rows from other commands and from rules while a transaction is open.
+/// Hides the rows from rules while a transaction is open.
 pub(super) fn isolate(system: &mut System, outbox: &Outbox) {
     if outbox.transaction.is_none() {
         return;
     }
     let is_open = outbox.is_in_transaction();
     let is_closed = not(is_open.clone());
-    system.commands.iter_mut().filter(|it| it.inbox.is_none()).for_each(|command| command.restrict_to(&is_closed));
 
     let only_if_closed = |condition: &mut Expr| *condition = all([is_closed.clone(), condition.clone()]);
     for rule in &mut system.rules {
