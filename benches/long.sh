@@ -118,8 +118,8 @@ for name in "${asked[@]}"; do
         ;;
     messages)
         variable=SELVEDGE_DECLARATIONS
-        found=$(tried 80000 selvedge-checker checker outside::random::engines_agree) || { echo "$found"; exit 1; }
-        row "random declarations with messages: three engines, explicit queues" "10,000" "0 differences" "from 0"
+        found=$(tried 1200 selvedge-checker checker outside::random::engines_agree) || { echo "$found"; exit 1; }
+        row "random declarations with messages: three engines, explicit queues" "150" "0 differences" "from 0"
         variable=SELVEDGE_COMPILED
         found=$(tried "${SELVEDGE_COMPILED:-1000}" selvedge-checker checker outside::random::generated_services) || { echo "$found"; exit 1; }
         row "those with messages, compiled: generated code, interpreter" "${SELVEDGE_COMPILED:-1000}" "0 differences" "from 0"

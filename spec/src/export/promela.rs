@@ -150,11 +150,15 @@ fn rows(table: &RowTable) -> String {
     text
 }
 
-/// Renders a command as an inline macro.
+/// SPIN refuses an `inline` of more than 65,536 characters.
+const LONGEST_INLINE: usize = 60_000;
+
+/// Renders a command as an inline macro; or, if it is too long for that, as a macro of the preprocessor.
 fn inline(machine: &Machine, procedure: &Procedure) -> String {
     let inputs = procedure.params.iter().map(|param| param.column.name.as_str());
     let params: Vec<&str> = std::iter::once(machine.reserved.row.as_str()).chain(inputs).collect();
-    let mut text = format!("\n{}inline {}({}) {{\n", actor_comment(procedure), procedure.name, params.join(", "));
+    let head = format!("{}({})", procedure.name, params.join(", "));
+    let mut text = String::new();
     let promela = Promela { machine, procedure: Some(procedure), copied: ColumnSet::new() };
     let mut open = 0;
     for branch in &procedure.branches {
@@ -172,8 +176,13 @@ fn inline(machine: &Machine, procedure: &Procedure) -> String {
         }
     }
     let _ = writeln!(text, "    {}", vec!["fi"; open].join(" "));
-    text.push_str("}\n");
-    text
+
+    let comment = actor_comment(procedure);
+    if text.len() > LONGEST_INLINE {
+        format!("\n{comment}#define {head} \\\n{}\n", text.trim_end().replace('\n', " \\\n"))
+    } else {
+        format!("\n{comment}inline {head} {{\n{text}}}\n")
+    }
 }
 
 fn rules(machine: &Machine) -> String {
