@@ -140,8 +140,8 @@ for name in "${asked[@]}"; do
         ;;
     migrations)
         variable=SELVEDGE_MIGRATIONS
-        found=$(tried "${SELVEDGE_MIGRATIONS:-2000}" selvedge-checker checker migrations::random) || { echo "$found"; exit 1; }
-        row "random migrations: \`selvedge migrate\`, brute force in a wider bound" "${SELVEDGE_MIGRATIONS:-2000}" "0 differences ($(sed -n 's/.*migrations: {\(.*\)}/\1/p' <<<"$found" | tr -d '"'))" "from 0"
+        found=$(tried "${SELVEDGE_MIGRATIONS:-600}" selvedge-checker checker migrations::random) || { echo "$found"; exit 1; }
+        row "random migrations: \`selvedge migrate\`, brute force" "${SELVEDGE_MIGRATIONS:-600}" "0 differences ($(sed -n 's/.*migrations: {\(.*\)}/\1/p' <<<"$found" | tr -d '"'))" "from 0"
         ;;
     fuzz)
         # The number of inputs for each target. A valid declaration takes a thousand times as long as a document.

@@ -13,6 +13,7 @@ use selvedge_engine::limits::{Limits, Stop};
 use selvedge_engine::report::{ChangedRow, Report, RuleReport, StepReport, first_rows_text, skew_text};
 use selvedge_engine::unbounded::{Induction, Inference, ProofTask, Proofs, all_invariants, prove_with_invariants};
 use selvedge_spec::ir::{Expr, Rule, RuleKind, System};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Instant;
 
@@ -31,6 +32,20 @@ pub(super) struct SearchExtent<'a> {
     pub(super) worlds: Option<usize>,
     /// Numbers for a small bound to try first.
     pub(super) numbers: &'a [i64],
+}
+
+/// The lemmas that a further induction adds.
+#[derive(Clone, Copy)]
+enum Attempt {
+    NewInvariants,
+    OldInvariants,
+    Guesses,
+}
+
+/// The names of the rules that have no proof.
+fn unproved(rules: &[Rule], proofs: &Proofs) -> BTreeSet<String> {
+    let failed = rules.iter().zip(&proofs.rules).filter(|(_, result)| **result != Induction::Proved);
+    failed.map(|(rule, _)| rule.name.to_string()).collect()
 }
 
 impl Engine<'_> {
@@ -84,8 +99,51 @@ impl Engine<'_> {
         }
     }
 
-    /// Returns a result for each goal, or the reason why Z3 did not answer.
-    pub(super) fn induction(
+    /// Returns a result for each goal, or the reason why Z3 did not answer. It tries more and more lemmas: the rules
+    /// that are not listed as goals, the invariants of the new version, those of the old one, and guesses about both.
+    pub(super) fn prove(
+        &self,
+        phases: &Phases<'_>,
+        goals: &[Rule],
+        is_listed: &dyn Fn(&Rule) -> bool,
+    ) -> Result<Proofs, String> {
+        let mut inferred = [Vec::new(), Vec::new()];
+        let mut proofs = self.induction(phases, goals, phases.lemmas(is_listed, &inferred), Inference::None)?;
+
+        // The runs across a migration include those of a new database, so a rule without a proof there has none here.
+        let mut wanted = unproved(goals, &proofs);
+        let (invariants, hopeless) = self.prove_version(self.union.new, &wanted);
+        wanted.retain(|name| !hopeless.contains(name));
+        inferred[1] = invariants;
+
+        for attempt in [Attempt::NewInvariants, Attempt::OldInvariants, Attempt::Guesses] {
+            let open = unproved(goals, &proofs);
+            wanted.retain(|name| open.contains(name));
+            if wanted.is_empty() {
+                break;
+            }
+            let inference = match attempt {
+                Attempt::NewInvariants => Inference::None,
+                Attempt::OldInvariants => {
+                    inferred[0] = self.prove_version(self.union.old, &wanted).0;
+                    if inferred[0].is_empty() {
+                        continue;
+                    }
+                    Inference::None
+                }
+                Attempt::Guesses => Inference::Plain,
+            };
+
+            // A limit that ends this attempt leaves the earlier proofs.
+            let Ok(next) = self.induction(phases, goals, phases.lemmas(is_listed, &inferred), inference) else { break };
+            if unproved(goals, &next).len() <= open.len() {
+                proofs = next;
+            }
+        }
+        Ok(proofs)
+    }
+
+    fn induction(
         &self,
         phases: &Phases<'_>,
         goals: &[Rule],
@@ -127,11 +185,21 @@ impl Engine<'_> {
         self.declaration(system)
     }
 
-    /// The invariants with which `selvedge check` proves the rules of one version.
-    pub(super) fn inferred_invariants(&self, version: &System) -> Vec<Expr> {
-        let task = ProofTask { inference: Inference::Wide, is_goal: &|_| true, is_costly: &|_| false };
-        let proofs = prove_with_invariants(&self.alone(version), &self.options(None), task);
-        proofs.map(|proofs| proofs.invariants).unwrap_or_default()
+    /// Proves some rules of one version as `selvedge check` does. Returns the invariants, and the rules that stay open.
+    fn prove_version(&self, version: &System, names: &BTreeSet<String>) -> (Vec<Expr>, BTreeSet<String>) {
+        let declaration = self.alone(version);
+        let rules = &declaration.system.rules;
+        let is_goal = |rule: &Rule| names.contains(rule.name.as_str());
+        if !rules.iter().any(is_goal) {
+            return Default::default();
+        }
+
+        let task = ProofTask { inference: Inference::Wide, is_goal: &is_goal, is_costly: &|_| false };
+        let Ok(proofs) = prove_with_invariants(&declaration, &self.options(None), task) else {
+            return Default::default();
+        };
+        let open = unproved(rules, &proofs);
+        (proofs.invariants, open)
     }
 
     /// All wanted invariants of the old version that can be inferred, or the reason why Z3 did not answer.

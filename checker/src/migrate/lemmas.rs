@@ -2,6 +2,7 @@
 
 use super::backfill;
 use super::legal::{all_rows, field_path, invariant};
+use super::old_rows::OldRows;
 use super::phases::{OLD, Phases, WRITTEN, always};
 use super::renumber::Renumber;
 use super::union::Union;
@@ -23,6 +24,13 @@ impl Phases<'_> {
             lemmas.push((self.is_in([OLD]), claim.clone()));
             if !new.rules.iter().filter_map(invariant).any(|it| it == claim) && !started.contains(&claim) {
                 started.push(claim);
+            }
+        }
+        // What is true of new rows is often true of the old ones too.
+        for claim in inferred[1].iter().filter(|claim| OldRows::new(self.union).expr(claim).is_some()) {
+            let lemma = (self.is_in([OLD]), claim.clone());
+            if !lemmas.contains(&lemma) {
+                lemmas.push(lemma);
             }
         }
         for conversion in self.union.conversions {

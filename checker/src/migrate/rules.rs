@@ -21,8 +21,8 @@ use super::union::Union;
 use super::{MigrateOptions, everywhere};
 use selvedge_engine::checklist::{Checklist, EntryId, Finding};
 use selvedge_engine::declaration::{CommandError, Declaration};
-use selvedge_engine::unbounded::{Induction, Inference, Proofs};
-use selvedge_spec::ir::{RuleKind, System};
+use selvedge_engine::unbounded::Induction;
+use selvedge_spec::ir::{Rule, RuleKind, System};
 use selvedge_sql_schema::{Dialect, Migration, is_constraint};
 use std::time::Instant;
 
@@ -230,23 +230,8 @@ impl<'a> RuleClaims<'a> {
         }
         let phases = Phases::new(engine.union, Purpose::Induction);
         let goals: Vec<_> = open.iter().filter_map(|claim| claim.phased(&phases)).collect();
-        let attempt = |inferred: [Vec<_>; 2], inference| {
-            let lemmas = phases.lemmas(&|rule| open.iter().any(|claim| claim.name() == rule.name.text), &inferred);
-            engine.induction(&phases, &goals, lemmas, inference)
-        };
-
-        // Each attempt costs more than the one before. A limit that ends it leaves the earlier proofs.
-        let mut proofs = attempt(Default::default(), Inference::None);
-        let has_failed = |proofs: &Result<Proofs, _>| proofs.as_ref().is_ok_and(|it| count_proved(it) < goals.len());
-        let mut inferred = None;
-        for inference in [Inference::None, Inference::Plain] {
-            if has_failed(&proofs) {
-                let versions = [engine.union.old, engine.union.new];
-                let inferred = inferred.get_or_insert_with(|| versions.map(|it| engine.inferred_invariants(it)));
-                let next = attempt(inferred.clone(), inference).into_iter();
-                proofs = proofs.map(|known| [known].into_iter().chain(next).max_by_key(count_proved).expect("one"));
-            }
-        }
+        let is_listed = |rule: &Rule| open.iter().any(|claim| claim.name() == rule.name.text);
+        let proofs = engine.prove(&phases, &goals, &is_listed);
         proofs.iter().for_each(|proofs| self.premises.add_proof(engine.union, &proofs.invariants));
 
         let mut hints = Vec::new();
@@ -348,8 +333,4 @@ fn cone_of<'a>(union: &'a Union<'a>, claims: &[&RuleClaim<'_>]) -> Cone<'a> {
     cone.add_conversions();
     cone.close();
     cone
-}
-
-fn count_proved(proofs: &Proofs) -> usize {
-    proofs.rules.iter().filter(|result| **result == Induction::Proved).count()
 }

@@ -1,210 +1,263 @@
-//! Executes a migration of [`super::versions`] on a model of the database, in every order. It shares only the interpreter
-//! with `selvedge migrate`.
+//! Executes a migration on a model of the database, in every order of commands and steps. It shares with `selvedge
+//! migrate` only the interpreter and the reading of the options.
+//!
+//! The model keeps the rows twice, as each version reads them. Both versions have the same entities and types.
 
-use selvedge_spec::interpret::{self, Input, Row, Scope, Value, World};
-use selvedge_spec::ir::{CommandId, EntityId, RuleBody, RuleKind, StateId, System, TypeKind};
-use std::collections::BTreeSet;
+use selvedge_spec::interpret::{self, Input, Row, Scope, StepResult, Value, World};
+use selvedge_spec::ir::{CommandId, EntityId, Expr, FieldId, RuleBody, RuleKind, StateId, System, ValueExpr};
+use selvedge_sql_schema::{DefaultValue, RowConversion};
+use std::collections::{BTreeMap, BTreeSet, HashSet, VecDeque};
 
 /// The claim that the triggers of a backfill find nothing to convert, except after an old command.
 pub(super) const TRIGGERS: &str = "the triggers keep what new code writes";
 
-/// A stored pool, with the columns of both versions.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Pool {
-    is_open: bool,
-    pub(super) cap: i64,
-    pub(super) used: Option<i64>,
+const MOST_STATES: usize = 3_000;
+/// The milliseconds that can pass.
+const HORIZON: i64 = 4;
+
+/// An event by its name, with its present fields.
+type Message = (String, BTreeMap<String, Value>);
+
+#[derive(Clone, PartialEq, Eq, Hash)]
+struct State {
+    /// The rows of the old and of the new version. Before the step, the latter are those that a backfill has converted.
+    worlds: [World; 2],
+    has_migrated: bool,
+    now: i64,
+    /// All that was emitted. Each message can be delivered at any time, and again.
+    messages: BTreeSet<Message>,
 }
 
-/// A stored job. Jobs are never deleted, so a timer is a part of its job.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Job<'a> {
-    pub(super) state: &'a str,
-    pub(super) pool: i64,
-    pub(super) is_large: bool,
-    has_timer: bool,
+pub(super) struct Migration<'a> {
+    /// The old and the new version, as they are written.
+    pub(super) systems: [&'a System; 2],
+    pub(super) conversions: &'a [RowConversion],
+    pub(super) offline: bool,
 }
 
-/// The rows. The first of each table has the key 1.
-#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Tables<'a> {
-    pub(super) pools: [Option<Pool>; 2],
-    pub(super) jobs: [Option<Job<'a>>; 4],
+#[derive(Default)]
+pub(super) struct Explored {
+    /// The old rules that break before the step, and the new ones that break from the step on.
+    pub(super) broken: [BTreeSet<String>; 2],
+    pub(super) is_complete: bool,
 }
 
-impl Tables<'_> {
-    /// No version names the key of a job or orders two, so tables that differ only in these keys break the same rules.
-    fn with_sorted_jobs(mut self) -> Self {
-        self.jobs.sort_by(|a, b| b.cmp(a));
-        self
-    }
-}
+impl Migration<'_> {
+    /// Explores the shortest runs first.
+    pub(super) fn explore(&self) -> Explored {
+        let [old, new] = self.systems;
+        let first = interpret::first_worlds(old, &old.bounds[0]).into_iter().map(|world| State {
+            worlds: [world, World::empty(new)],
+            has_migrated: false,
+            now: old.clock_start,
+            messages: BTreeSet::new(),
+        });
 
-/// One version, with all its commands to some pools and jobs.
-pub(super) struct Code<'a> {
-    system: &'a System,
-    commands: Vec<(CommandId, Input)>,
-    /// The index of the variant `Large`.
-    large: usize,
-    pool: EntityId,
-    job: EntityId,
-    timer: Option<EntityId>,
-}
-
-impl<'a> Code<'a> {
-    pub(super) fn new(system: &'a System, pools: i64, jobs: i64) -> Self {
-        let variants =
-            system.types.iter().find_map(|it| if let TypeKind::Enum(all) = &it.kind { Some(all) } else { None });
-        let large = variants.and_then(|all| all.iter().position(|(name, _)| name.text == "Large")).expect("a size");
-        let mut commands = Vec::new();
-        for (index, command) in system.commands.iter().enumerate() {
-            let mut inputs = vec![Vec::new()];
-            for input in &command.inputs {
-                let values: Vec<_> = match (command.name.as_str(), input.name.as_str()) {
-                    (_, "size") => vec![Value::Variant(0), Value::Variant(1)],
-                    (_, "cap") => (0..jobs).map(Value::Int).collect(),
-                    ("Manage", _) | (_, "pool") => (1..=pools).map(Value::Int).collect(),
-                    _ => (1..=jobs).map(Value::Int).collect(),
-                };
-                let longer = |known: &Vec<_>| {
-                    values.iter().map(|it| [&known[..], &[Some(it.clone())]].concat()).collect::<Vec<_>>()
-                };
-                inputs = inputs.iter().flat_map(longer).collect();
-            }
-            commands.extend(inputs.into_iter().map(|input| (CommandId(index), Input(input))));
+        let mut explored = Explored::default();
+        let mut open: VecDeque<_> = first.collect();
+        let mut known: HashSet<_> = open.iter().cloned().collect();
+        while known.len() < MOST_STATES
+            && let Some(state) = open.pop_front()
+        {
+            let next = self.successors(&state, &mut explored.broken[usize::from(state.has_migrated)]);
+            open.extend(next.into_iter().filter(|state| known.insert(state.clone())));
         }
-        let entity = |name| system.entities.iter().position(|it| it.name.text == name).map(EntityId);
-        let [pool, job] = ["Pool", "Job"].map(|name| entity(name).expect("each version has it"));
-        Self { system, commands, large, pool, job, timer: entity("Timer") }
+        explored.is_complete = open.is_empty();
+        explored
     }
 
-    /// Panics if this version cannot read a row.
-    fn load(&self, tables: &Tables<'_>) -> World {
-        let mut world = World::empty(self.system);
-        let mut put = |id, key, state: &str, column: &dyn Fn(&str) -> Value| {
-            let entity = self.system.entity(id);
-            let state = StateId(entity.states.iter().position(|it| it.name.text == state).expect("a known state"));
-            let fields = entity.fields.iter().map(|field| Some(column(field.name.as_str())));
-            world.put(id, Row { key: Value::Int(key), state, fields: fields.collect() });
-        };
-        for (key, pool) in (1..).zip(tables.pools).filter_map(|(key, pool)| Some((key, pool?))) {
-            let column = |name: &str| Value::Int(if name == "cap" { pool.cap } else { pool.used.expect("a counter") });
-            put(self.pool, key, if pool.is_open { "Open" } else { "Closed" }, &column);
-        }
-        for (key, job) in (1..).zip(tables.jobs).filter_map(|(key, job)| Some((key, job?))) {
-            let size = Value::Variant(if job.is_large { self.large } else { 1 - self.large });
-            put(self.job, key, job.state, &|name| if name == "pool" { Value::Int(job.pool) } else { size.clone() });
-            if let Some(timer) = self.timer.filter(|_| job.has_timer) {
-                put(timer, key, "Armed", &|_| unreachable!("a timer has no fields"));
-            }
-        }
-        world
-    }
-
-    /// Writes the columns of this version, and leaves the others as they are.
-    fn store(&self, world: &World, mut tables: Tables<'a>) -> Tables<'a> {
-        let number = |value: &Value| if let Value::Int(number) = value { *number } else { unreachable!("a number") };
-        for (id, row) in world.all_rows() {
-            let entity = self.system.entity(id);
-            let index = usize::try_from(number(&row.key) - 1).expect("keys start at 1");
-            let state = entity.state(row.state).name.as_str();
-            let column = |name| row.fields[entity.fields.iter().position(|it| it.name.text == name)?].as_ref();
-            if id == self.pool {
-                let used = column("used").map(number).or(tables.pools[index].and_then(|pool| pool.used));
-                let cap = number(column("cap").expect("a capacity"));
-                tables.pools[index] = Some(Pool { is_open: state == "Open", cap, used });
-            } else if id == self.job {
-                let had_timer = tables.jobs[index].is_some_and(|job| job.has_timer);
-                let has_timer = self.timer.map_or(had_timer, |timer| world.row(timer, &row.key).is_some());
-                let is_large = column("size") == Some(&Value::Variant(self.large));
-                let pool = number(column("pool").expect("a pool"));
-                tables.jobs[index] = Some(Job { state, pool, is_large, has_timer });
-            }
-        }
-        tables
-    }
-
-    /// The tables after each command that changes them.
-    fn successors(&self, tables: &Tables<'a>) -> Vec<Tables<'a>> {
-        let before = self.load(tables);
-        let worlds = self.commands.iter().filter_map(|(command, input)| self.execute(&before, *command, input));
-        worlds.map(|after| self.store(&after, *tables)).collect()
-    }
-
-    /// The world after a command, if that changes it.
-    fn execute(&self, world: &World, command: CommandId, input: &Input) -> Option<World> {
-        let mut after = world.clone();
-        interpret::apply(&mut after, &interpret::step(self.system, world, command, input).expect("an outcome"));
-        (after != *world).then_some(after)
-    }
-
-    /// Adds the rules that these tables, or the steps from them, break.
-    fn add_broken(&self, tables: &Tables<'_>, successors: &[Tables<'_>], broken: &mut BTreeSet<&'a str>) {
-        let system = self.system;
-        let world = self.load(tables);
-        let is_broken = |kind, body: &RuleBody| match body {
-            RuleBody::World(body) => Scope::world(system, &world).holds(body) != Ok(kind == RuleKind::Always),
-            RuleBody::Step(step) => successors.iter().map(|it| self.load(it)).any(|after| {
-                let mut pairs =
-                    world.rows(step.entity).filter_map(|row| Some((row, after.row(step.entity, &row.key)?)));
-                pairs.any(|(old, new)| {
-                    Scope::step(system, &after, step.entity, Some(old), Some(new)).holds(&step.condition) != Ok(true)
-                })
-            }),
-            // Only `Finish` changes whether a running job can be finished, so the job is stuck exactly if it cannot now.
-            RuleBody::Run(run) => world.rows(self.job).any(|job| {
-                let scope = Scope::world(system, &world).with_bound_row(self.job, job);
-                scope.holds(run.premise.as_ref().expect("a premise")) == Ok(true)
-                    && self.execute(&world, run.fair[0].command, &Input(vec![Some(job.key.clone())])).is_none()
-            }),
-            _ => unreachable!("no version has such a rule"),
-        };
+    fn successors(&self, state: &State, broken: &mut BTreeSet<String>) -> Vec<State> {
+        let judged = usize::from(state.has_migrated);
+        let system = self.systems[judged];
         for rule in &system.rules {
-            if !broken.contains(rule.name.as_str()) && is_broken(rule.kind, &rule.body) {
-                broken.insert(rule.name.as_str());
+            if let RuleBody::World(condition) = &rule.body
+                && is_broken(rule.kind, &Scope::world(system, &state.worlds[judged]).at(state.now), condition)
+            {
+                broken.insert(rule.name.to_string());
             }
         }
+
+        let mut next = Vec::new();
+        if self.systems.iter().any(|it| it.reads_clock()) && state.now < self.systems[0].clock_start + HORIZON {
+            next.push(State { now: state.now + 1, ..state.clone() });
+        }
+        if !state.has_migrated {
+            next.push(State { has_migrated: true, ..self.converted(state, &|_, _| true) });
+            let batches = state.worlds[0].all_rows().filter(|(entity, _)| self.is_backfilled(*entity));
+            next.extend(batches.map(|(entity, row)| self.converted(state, &|it, own| it == entity && own == row)));
+        } else if !self.offline && self.converted(state, &|entity, _| self.is_backfilled(entity)) != *state {
+            broken.insert(TRIGGERS.to_owned());
+        }
+
+        let versions = if state.has_migrated { usize::from(self.offline)..=1 } else { 0..=0 };
+        for version in versions {
+            for (command, input) in self.commands(version, state) {
+                let own = self.systems[version];
+                let step =
+                    interpret::step_at(own, &state.worlds[version], command, &input, state.now).expect("a result");
+                let after = self.after(version, state, &step);
+                broken.extend(self.broken_by([state, &after], (version, &step, &input)));
+                next.push(after);
+            }
+        }
+        next
+    }
+
+    fn commands(&self, version: usize, state: &State) -> Vec<(CommandId, Input)> {
+        let system = self.systems[version];
+        let mut all: Vec<_> = interpret::commands(system, &system.bounds[0]).collect();
+        all.retain(|(id, _)| system.command(*id).from.is_none());
+
+        for (index, command) in system.commands.iter().enumerate() {
+            let Some(from) = &command.from else { continue };
+            let fields = &system.events[from.event.expect("a declared event").0].fields;
+            for (_, values) in state.messages.iter().filter(|(name, _)| *name == from.name.text) {
+                let input = from.fields.iter().map(|field| values.get(&fields[*field].wire).cloned());
+                all.push((CommandId(index), Input(input.collect())));
+            }
+        }
+        all
+    }
+
+    fn after(&self, version: usize, state: &State, step: &StepResult) -> State {
+        let system = self.systems[version];
+        let mut after = state.clone();
+        interpret::apply(&mut after.worlds[version], step);
+
+        let more = step.more_events.iter().map(|it| &it.event);
+        for (id, values) in step.event.iter().chain(more) {
+            let event = &system.events[id.0];
+            let fields =
+                event.fields.iter().zip(values).filter_map(|(it, value)| Some((it.wire.clone(), value.clone()?)));
+            if system.commands.iter().any(|command| command.comes_from(*id)) {
+                after.messages.insert((event.name.to_string(), fields.collect()));
+            }
+        }
+        if after.worlds == state.worlds || self.offline && version == 1 {
+            return after;
+        }
+
+        let [own, other] = [version, 1 - version].map(|it| after.worlds[it].clone());
+        for (entity, row) in other.all_rows().filter(|(entity, row)| own.row(*entity, &row.key).is_none()) {
+            after.worlds[1 - version].remove(entity, &row.key);
+        }
+        if version == 1 {
+            own.all_rows().for_each(|(entity, row)| self.show_to_old_code(&mut after, entity, row));
+            after
+        } else if state.has_migrated {
+            self.converted(&after, &|_, _| true)
+        } else {
+            after
+        }
+    }
+
+    /// `None` for an outside entity, whose rows stay as they are.
+    fn conversion(&self, entity: EntityId) -> Option<&RowConversion> {
+        self.conversions.iter().find(|conversion| conversion.old == entity)
+    }
+
+    fn is_backfilled(&self, entity: EntityId) -> bool {
+        self.conversion(entity).is_some_and(|conversion| conversion.is_backfilled)
+    }
+
+    /// The state in which some old rows are converted.
+    fn converted(&self, state: &State, is_due: &dyn Fn(EntityId, &Row) -> bool) -> State {
+        let mut after = state.clone();
+        for (entity, row) in state.worlds[0].all_rows().filter(|(entity, row)| is_due(*entity, row)) {
+            let new = self.conversion(entity).map_or_else(|| row.clone(), |it| self.convert(it, state, row));
+            if self.is_backfilled(entity) {
+                self.show_to_old_code(&mut after, entity, &new);
+            }
+            after.worlds[1].put(entity, new);
+        }
+        after
+    }
+
+    fn convert(&self, conversion: &RowConversion, state: &State, old: &Row) -> Row {
+        let scope = Scope::world(self.systems[0], &state.worlds[0]).with_bound_row(conversion.old, old);
+        let holds = |condition: &Expr| scope.holds(condition).expect("a result");
+        let split = conversion.splits.iter().find(|split| split.from == old.state && holds(&split.condition));
+        let new_state = split.map(|split| split.to).or(conversion.states[old.state.0]).expect("a legal state");
+
+        let stored = state.worlds[1].row(conversion.new, &old.key);
+        let value = |(index, source): (usize, &Option<_>)| match source {
+            Some(FieldId(source)) => old.fields[*source].clone(),
+            None if conversion.recomputed.iter().any(|field| field.0 == index) => None,
+            None => stored.and_then(|row| row.fields[index].clone()),
+        };
+        let mut fields: Vec<_> = conversion.sources.iter().enumerate().map(value).collect();
+
+        // Without triggers, only a new row gets the default of a column.
+        for default in conversion.defaults.iter().filter(|_| conversion.is_backfilled || stored.is_none()) {
+            let applies =
+                default.state.is_none_or(|it| it == new_state) && default.condition.as_ref().is_none_or(holds);
+            if applies && fields[default.field.0].is_none() {
+                let computed = |value| scope.source(&value).expect("a value");
+                fields[default.field.0] = match &default.value {
+                    DefaultValue::Constant(value) => Some(value.clone()),
+                    DefaultValue::Computed(Expr::Path(path), _) => computed(ValueExpr::Path(path.clone())),
+                    DefaultValue::Computed(number, _) => computed(ValueExpr::Number(number.clone().into())),
+                };
+            }
+        }
+        Row { key: old.key.clone(), state: new_state, fields }
+    }
+
+    /// Copies the columns that both versions have. The others stay as they are.
+    fn show_to_old_code(&self, state: &mut State, entity: EntityId, row: &Row) {
+        let [old, new] = self.systems.map(|system| system.entity(entity));
+        let name = &new.state(row.state).name.text;
+        let old_state = old.states.iter().position(|it| it.name.text == *name).expect("a state that old code reads");
+
+        let stored = state.worlds[0].row(entity, &row.key);
+        let fields = old.fields.iter().enumerate().map(|(index, field)| {
+            match new.fields.iter().position(|it| it.name.text == field.name.text) {
+                Some(index) => row.fields[index].clone(),
+                None => stored.and_then(|row| row.fields[index].clone()),
+            }
+        });
+        let row = Row { key: row.key.clone(), state: StateId(old_state), fields: fields.collect() };
+        state.worlds[0].put(entity, row);
+    }
+
+    /// The rules over steps that a command of some version breaks. They name commands and outcomes of any version.
+    fn broken_by(
+        &self,
+        [before, after]: [&State; 2],
+        (version, step, input): (usize, &StepResult, &Input),
+    ) -> Vec<String> {
+        let judged = usize::from(before.has_migrated);
+        let system = self.systems[judged];
+        let command = self.systems[version].command(step.command);
+
+        let mut broken = Vec::new();
+        for rule in &system.rules {
+            let RuleBody::Step(body) = &rule.body else { continue };
+            let named = body.command.map(|id| system.command(id));
+            let is_judged = named.is_none_or(|it| {
+                let outcome = &command.outcome(step.outcome).wire;
+                it.name.text == command.name.text && body.outcome.is_none_or(|id| it.outcome(id).wire == *outcome)
+            });
+
+            let mut rows = Vec::from_iter(is_judged.then_some((step.entity, &step.key)));
+            if named.is_none() && !body.reads_basis() {
+                rows.extend(step.others.iter().map(|other| (other.entity, &other.key)));
+            }
+            for (entity, key) in rows.into_iter().filter(|(entity, _)| *entity == body.entity) {
+                let [Some(old), Some(new)] = [before, after].map(|it| it.worlds[judged].row(entity, key)) else {
+                    continue;
+                };
+                let scope = Scope::step(system, &after.worlds[judged], entity, Some(old), Some(new));
+                let scope = scope.with_command(named.unwrap_or(command), input).with_basis(Some(old), false);
+                broken.extend(
+                    is_broken(rule.kind, &scope.at(before.now), &body.condition).then(|| rule.name.to_string()),
+                );
+            }
+        }
+        broken
     }
 }
 
-/// The changes that the steps of a migration make to the tables.
-pub(super) trait Steps {
-    /// Converts all rows, before the new code starts.
-    fn convert<'a>(&self, tables: Tables<'a>) -> Tables<'a>;
-
-    /// Completes the writes of an old command that runs after the conversion. `None` if no old command does.
-    fn complete<'a>(&self, tables: Tables<'a>) -> Option<Tables<'a>>;
-
-    /// The tables after a backfill has converted one row. There are none without a backfill.
-    fn batches<'a>(&self, tables: Tables<'a>) -> Vec<Tables<'a>>;
-}
-
-/// The rules of the new version that some order of commands and the steps breaks.
-pub(super) fn broken_rules<'a>([old, new]: [&Code<'a>; 2], steps: &impl Steps) -> BTreeSet<&'a str> {
-    let mut broken = BTreeSet::new();
-    let before = reachable([Tables::default()], |tables| [old.successors(tables), steps.batches(*tables)].concat());
-    reachable(before.into_iter().map(|tables| steps.convert(tables)), |tables| {
-        let mut successors = new.successors(tables);
-        if let Some(completed) = steps.complete(*tables) {
-            broken.extend((completed != *tables).then_some(TRIGGERS));
-            successors.extend(old.successors(tables).into_iter().filter_map(|after| steps.complete(after)));
-        }
-        new.add_broken(tables, &successors, &mut broken);
-        successors
-    });
-    broken
-}
-
-fn reachable<'a>(
-    first: impl IntoIterator<Item = Tables<'a>>,
-    mut successors: impl FnMut(&Tables<'a>) -> Vec<Tables<'a>>,
-) -> BTreeSet<Tables<'a>> {
-    let mut known = BTreeSet::new();
-    let mut open = Vec::from_iter(first);
-    while let Some(tables) = open.pop().map(Tables::with_sorted_jobs) {
-        if known.insert(tables) {
-            open.extend(successors(&tables));
-        }
-    }
-    known
+fn is_broken(kind: RuleKind, scope: &Scope<'_>, condition: &Expr) -> bool {
+    scope.holds(condition).expect("a result") == (kind == RuleKind::Never)
 }

@@ -6,7 +6,6 @@ mod pairs;
 mod random;
 mod time;
 mod unproved;
-mod versions;
 
 use selvedge_checker::migrate::{JudgedMigration, MigrateOptions, judge_migration};
 use selvedge_engine::check::Options;

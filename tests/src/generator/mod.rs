@@ -20,10 +20,12 @@ mod grammar;
 mod occurrence;
 pub mod outline;
 mod parts;
+mod versions;
 
 pub use construct::Construct;
 pub use outline::Outline;
 pub use parts::TimeUnit;
+pub use versions::Version;
 
 use draft::Draft;
 use fastrand::Rng;

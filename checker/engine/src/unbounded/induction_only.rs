@@ -125,7 +125,7 @@ fn with_interpreter<T>(
 }
 
 fn proofs(mut check: UnboundedCheck<'_>, task: ProofTask<'_>) -> Result<Proofs, String> {
-    let hints = check.prove_alone(task.inference)?;
+    let hints = check.prove_alone(task)?;
     let result = |rule: usize| {
         let evidence = &check.evidence[RuleId::declared(rule).0];
         if evidence.is_proof() {

@@ -5,7 +5,7 @@ use super::induction::FailedClaim;
 use super::inference::Breadth;
 use super::solver::SmtSolver;
 use crate::rules::RuleId;
-use crate::unbounded::{Inference, UnboundedCheck};
+use crate::unbounded::{Inference, ProofTask, UnboundedCheck};
 
 impl<'a> UnboundedCheck<'a> {
     /// Uses the solver if the searches left something to it.
@@ -30,21 +30,22 @@ impl<'a> UnboundedCheck<'a> {
 
     /// Runs only the induction, with inferred invariants. Returns each rule that fails, with the integers of the step
     /// that breaks it.
-    pub(in crate::unbounded) fn prove_alone(
-        &mut self,
-        inference: Inference,
-    ) -> Result<Vec<(usize, Vec<i128>)>, String> {
+    pub(in crate::unbounded) fn prove_alone(&mut self, task: ProofTask<'_>) -> Result<Vec<(usize, Vec<i128>)>, String> {
         let (mut solver, failures) = self.start_with_induction()?;
-        if inference != Inference::None {
+        let mut goals = failures.clone();
+        goals.retain(|failure| (task.is_goal)(&self.places.system.rules[failure.rule]));
+        if task.inference != Inference::None && !goals.is_empty() {
             self.run_randomly();
             let mut proved = Vec::new();
             if !self.has_searches {
-                self.infer_invariants(Breadth::Narrow, &mut solver, &mut failures.clone(), &mut proved)?;
+                self.infer_invariants(Breadth::Narrow, &mut solver, &mut goals, &mut proved)?;
             }
-            let has_room = self.infer_invariants(Breadth::Plain, &mut solver, &mut failures.clone(), &mut proved)?;
-            if has_room && inference == Inference::Wide {
+            if task.inference == Inference::Wide {
                 self.run_longer();
-                self.infer_invariants(Breadth::Wide, &mut solver, &mut failures.clone(), &mut proved)?;
+            }
+            let has_room = self.infer_invariants(Breadth::Plain, &mut solver, &mut goals, &mut proved)?;
+            if has_room && task.inference == Inference::Wide {
+                self.infer_invariants(Breadth::Wide, &mut solver, &mut goals, &mut proved)?;
             }
         }
         let numbers = self.explain(&mut solver, &failures);
