@@ -7,10 +7,6 @@
 mod cached;
 mod commands;
 mod compiled;
-pub(crate) mod draw;
-mod keyed;
-pub(crate) mod linked;
-mod listed;
 mod logs;
 mod pairs;
 mod planted;
@@ -19,7 +15,6 @@ mod queried;
 mod records;
 mod typed;
 
-use draw::Draw;
 use selvedge_checker::check::{EngineChoice, Options, check_interpreted};
 use selvedge_checker::declaration::Declaration;
 use selvedge_checker::explore::Limits;
@@ -36,13 +31,6 @@ const MOST_WORLDS: usize = 250;
 /// The number of declarations of each kind.
 pub(crate) fn count() -> usize {
     asked_or("SELVEDGE_DECLARATIONS", 64)
-}
-
-/// The declaration with this seed, if it is valid.
-pub(crate) fn sound(number: u64, draw: fn(&mut Draw) -> String) -> Option<(String, Declaration)> {
-    let text = draw(&mut Draw::of(number));
-    let declaration = Declaration::parse("random.life", &text, false).ok()?;
-    Some((text, declaration))
 }
 
 /// A drawn declaration as the checker takes it.

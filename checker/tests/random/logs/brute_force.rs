@@ -46,6 +46,12 @@ impl<'a> BruteForce<'a> {
             return None;
         }
 
+        // The search takes the instant of a step from its first line, so it cannot judge those of the others.
+        let has_also = system.commands.iter().flat_map(|it| &it.outcomes).any(|outcome| !outcome.also.is_empty());
+        if hides_values && has_also && system.uses_time() {
+            return None;
+        }
+
         let lines = self.placed(lines);
         if is_whole {
             return Some(self.explains_from(World::empty(system), &lines, options, kept));

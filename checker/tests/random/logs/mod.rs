@@ -53,9 +53,9 @@ fn right_logs_are_explained_and_wrong_ones_refused() {
 /// Most declarations lack these constructs, so they get a test of their own.
 #[test]
 fn so_are_logs_with_time() {
-    let generators = [Construct::SearchesByTime, Construct::TimerDelays, Construct::MessageDelays];
-    let mut each = generators.map(|it| Generator::all().with(it).declarations_from(asked_or("SELVEDGE_SEED", 0)));
-    let counts = compare(&mut (0..each.len()).cycle().filter_map(|turn| each[turn].next()));
+    let sets: [&[Construct]; 3] =
+        [&[Construct::SearchesByTime], &[Construct::TimerDelays], &[Construct::MessageDelays]];
+    let counts = compare(&mut Generator::all().declarations_with_each(&sets));
     assert!(counts.delays_kept * 500 > counts.right && counts.delays_broken * 500 > counts.right);
 }
 
