@@ -239,7 +239,7 @@ fn values(system: &System, field: &Field) -> Option<Vec<Value>> {
     })
 }
 
-/// The keys of the bound, and the neighbours of their last number, which no row has.
+/// The keys of the bound, and some that no row has: with a near last number, or of another tenant.
 fn keys(system: &System, entity: EntityId) -> Vec<Value> {
     fn moved(key: &Value, by: i64) -> Value {
         match key {
@@ -255,6 +255,11 @@ fn keys(system: &System, entity: EntityId) -> Vec<Value> {
     }
 
     let listed = system.bounds[0].keys[entity.0].iter().map(Value::from);
-    let all: BTreeSet<Value> = listed.flat_map(|key| (-2..=2).map(move |by| moved(&key, by))).collect();
+    let mut all: BTreeSet<Value> = listed.flat_map(|key| (-2..=2).map(move |by| moved(&key, by))).collect();
+    if let Some(Value::Record(fields)) = all.first() {
+        let mut foreign = fields.to_vec();
+        foreign[0] = Some(Value::text("another tenant"));
+        all.insert(Value::Record(foreign.into()));
+    }
     all.into_iter().collect()
 }

@@ -115,7 +115,13 @@ struct Counts {
 #[test]
 fn no_combination_of_options_passes_or_accuses_wrongly() {
     let mut counts = Counts::default();
-    for drawn in Generator::all().declarations_from(asked_or("SELVEDGE_SEED", 0)) {
+    // Every second declaration is one for which brute force can judge all options.
+    let hard =
+        [Construct::Time, Construct::RelatedRows, Construct::WideNumbers, Construct::Lists, Construct::Documents];
+    let plain = hard.into_iter().fold(Generator::all(), |plain, it| plain.without(it, "too many runs to try"));
+    let [any, plain] = [Generator::all(), plain].map(|it| it.declarations_from(asked_or("SELVEDGE_SEED", 0)));
+
+    for drawn in any.zip(plain).flat_map(<[_; 2]>::from) {
         let system = &*drawn.system.service();
         let random = &mut Rng::with_seed(drawn.seed);
         let mut brute_force = BruteForce::new(system);
