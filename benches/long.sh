@@ -2,10 +2,10 @@
 # Long versions of tests that run briefly after every change. Prints rows for the table in docs/testing.md: subject, number of runs,
 # result, name, seed, date, commit. A run that finds a fault fails and prints it.
 #
-#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|timed-logs|diff|clients|values|outbox|tables|rollout|kills|charges|operator|operator-histories|agent|host|unbounded|trades|migrations|keys|classes|zones|timed-proofs|messages|pages|faults|service]...     (all of them, if none is named)
+#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|timed-logs|diff|clients|values|outbox|tables|rollout|kills|charges|operator|operator-histories|agent|host|unbounded|trades|migrations|keys|classes|zones|timed-proofs|messages|running|pages|faults|service]...     (all of them, if none is named)
 set -euo pipefail
 cd "$(dirname "$0")/.."
-known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs timed-logs diff clients values outbox tables rollout kills charges operator operator-histories agent host unbounded trades migrations keys classes zones timed-proofs messages pages faults service)
+known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs timed-logs diff clients values outbox tables rollout kills charges operator operator-histories agent host unbounded trades migrations keys classes zones timed-proofs messages running pages faults service)
 asked=("${@:-${known[@]}}")
 for name in "${asked[@]}"; do
     [[ " ${known[*]} " == *" $name "* ]] || { echo "error: no long run is called \`$name\`; known are ${known[*]}" >&2; exit 2; }
@@ -156,6 +156,15 @@ for name in "${asked[@]}"; do
         cargo run --quiet --release --package selvedge-sql-testing -- load 1000000 >target/clients.jsonl
         cargo run --quiet --release -- trace sql/testing/src/stock.life target/clients.jsonl >&2
         row "commands of 64 clients on PostgreSQL: store in memory, \`selvedge trace\`" "1,000,000" "0 differences, 0 rules broken, 0 deadlocks" "0 to 999,999"
+        ;;
+    running)
+        variable=SELVEDGE_DECLARATIONS
+        found=$(tried "${SELVEDGE_DECLARATIONS:-4000}" selvedge-sql-testing databases oracle::) || { echo "$found"; exit 1; }
+        for database in SQLite PostgreSQL; do
+            counts=$(sed -n "s/.*runs on $database: //p" <<<"$found")
+            row "random declarations that run on $database with the real workers: checker, \`selvedge trace\`" \
+                "$(grep -o '[0-9]* declarations' <<<"$counts" | cut -d ' ' -f 1)" "0 disagreements ($counts)" fixed
+        done
         ;;
     values)
         variable=SELVEDGE_SQL_VALUES

@@ -12,6 +12,7 @@ mod existing;
 mod explored;
 mod failures;
 mod footprints;
+mod oracle;
 mod outbox;
 mod premises;
 mod queries;
