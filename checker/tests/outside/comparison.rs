@@ -38,6 +38,8 @@ pub(super) fn agrees_with_queues(report: &Report) -> bool {
         let is_broken = values.any(|value| value != Ok(claim.kind == RuleKind::Always));
 
         let is_violated = rule(report, claim.name.as_str()).verdict == Verdict::Violated;
+        // The queues show no rows within a transaction, where a constraint applies too.
+        let is_exact = is_exact && !(claim.row_constraint().is_some() && interpret::has_transactions(system));
         assert!(is_broken == is_violated || (is_violated && !is_exact), "{} in {context}", claim.name);
     }
     added.is_none()

@@ -111,6 +111,23 @@ fn a_rejection_rolls_back_the_other_commands_of_its_event() {
 }
 
 #[test]
+fn a_rule_that_can_be_a_constraint_holds_after_each_command_of_a_transaction() {
+    let text = "context hall.doors {
+        entity Door { key id: Int; locked: Bool; states initial Open, final Shut; move shut: Open -> Shut; }
+        event Left { id: Int }
+        command Hang(id: Int) on Door[id] { hung when absent => create, set { locked = false }, emit Left; known otherwise => keep; }
+        command Lock(id: Int) on Door[id] from Left { unknown when absent => keep; locked otherwise => set { locked = true }; }
+        command Shut(id: Int) on Door[id] from Left { shut when in Open => move shut; known when absent || present => keep; }
+        bound one { Door: 1; }
+        always shut_first: all d in Door: d.locked implies d in Shut;
+        never locked_open: some d in Door: d in Open && d.locked;
+        always locked_first: all d in Door: d in Shut implies d.locked;
+        always counted: count(d in Door: d.locked) == count(d in Door: d in Shut);
+    }";
+    expect(text, &[("shut_first", Violated), ("locked_open", Violated), ("locked_first", Holds), ("counted", Holds)]);
+}
+
+#[test]
 fn a_command_can_wait_for_a_later_one_of_the_same_event() {
     let text = edited(HIRE, "Licence[input.id] is none", "Deposit[input.id] is none");
     expect(&text, &[("together", Holds), ("late", Holds), ("taken", Holds)]);

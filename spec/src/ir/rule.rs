@@ -154,6 +154,16 @@ impl Rule {
     pub fn is_decided_within(&self, bound: usize) -> bool {
         self.within.is_empty() || self.within.contains(&bound)
     }
+
+    /// The entity and the condition of a rule that each row must keep by itself. A table can have a constraint for it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn row_constraint(&self) -> Option<(EntityId, &Expr)> {
+        let RuleBody::World(Expr::Quantified { all, entity, body }) = &self.body else { return None };
+        let kind = if *all { RuleKind::Always } else { RuleKind::Never };
+        let reads_only_its_row = !body.relates_rows() && !body.reads_elements() && !body.uses_time();
+        (self.kind == kind && self.within.is_empty() && reads_only_its_row).then_some((*entity, body))
+    }
 }
 
 impl RuleKind {

@@ -1,9 +1,7 @@
 //! The fingerprint of a table, by which a program notices a schema that was made from another declaration.
 
 use super::{columns, moves, record_fields};
-use crate::ir::{
-    Entity, EntityId, Expr, Fact, Field, Known, Presence, RuleBody, RuleKind, Slot, Step, System, Type, TypeKind,
-};
+use crate::ir::{Entity, EntityId, Expr, Fact, Field, Known, Presence, Slot, Step, System, Type, TypeKind};
 use crate::print::Printer;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -105,13 +103,9 @@ fn add_fact(system: &System, field: &Field, fact: &Fact, path: &str, parts: &mut
 
 /// The operators and constants of each rule about one row of the entity. They do not depend on declared names.
 fn rules(system: &System, id: EntityId) -> impl Iterator<Item = String> {
-    system.rules.iter().filter(|rule| rule.within.is_empty()).filter_map(move |rule| {
-        let RuleBody::World(Expr::Quantified { all, entity, body }) = &rule.body else { return None };
-        let kind = if *all { RuleKind::Always } else { RuleKind::Never };
-        if rule.kind != kind || *entity != id || body.relates_rows() || body.reads_elements() || body.uses_time() {
-            return None;
-        }
-        let mut words = vec![kind.keyword().to_owned()];
+    system.rules.iter().filter_map(move |rule| {
+        let (_, body) = rule.row_constraint().filter(|(entity, _)| *entity == id)?;
+        let mut words = vec![rule.kind.keyword().to_owned()];
         body.visit(&mut |expr| words.push(word(system, system.entity(id), expr)));
         Some(words.join(" "))
     })

@@ -2,7 +2,7 @@
 //!
 //! They take turns in declared order, and one that rejects gets another turn after the others. If all that are left
 //! reject, the transaction is rolled back. Each accepting command is a step. Until the last one, no other command runs,
-//! and no rule about worlds or runs looks at the rows.
+//! and no rule about worlds or runs looks at the rows, unless a table can have a constraint for it.
 //!
 //! Steps cannot be undone. So a transaction does not begin if a command is certain to reject, whatever the others do.
 //! If it has begun and fails all the same, the keys record that, and the check is incomplete.
@@ -187,7 +187,9 @@ pub(super) fn isolate(system: &mut System, outbox: &Outbox) {
     let is_closed = not(is_open.clone());
 
     let only_if_closed = |condition: &mut Expr| *condition = all([is_closed.clone(), condition.clone()]);
-    for rule in &mut system.rules {
+
+    // The database tests its constraints after each command, so their rules must hold within a transaction too.
+    for rule in system.rules.iter_mut().filter(|rule| rule.row_constraint().is_none()) {
         match &mut rule.body {
             RuleBody::World(condition) if rule.kind == RuleKind::Always => {
                 *condition = Expr::Implies(Box::new(is_closed.clone()), Box::new(condition.clone()));
