@@ -22,6 +22,9 @@ pub(super) struct MutantsArgs {
     /// The bound to check within [default: the first declared one]
     #[arg(long, value_name = "NAME")]
     bound: Option<String>,
+    /// Execute the mutants in random runs; the default if no bound is declared
+    #[arg(long, conflicts_with = "bound")]
+    unbounded: bool,
     /// Output format
     #[arg(long, value_enum, default_value_t = OutputFormat::Text)]
     format: OutputFormat,
@@ -55,7 +58,11 @@ pub(super) fn mutants(args: &MutantsArgs, targets: Targets<'_>) -> Result<Exit, 
     let watch = &signals.watch();
     let progress = MutantProgress::start(&declaration.system.name.text, &args.progress);
     let observer = SurveyWatch { watch, progress: &|begun, all| progress.show(begun, all) };
-    let survey = seeded_faults::run_watched(&declaration, args.bound.as_deref(), &without, threads, observer)?;
+    let survey = if args.unbounded {
+        seeded_faults::run_unbounded(&declaration, &without, threads, observer)?
+    } else {
+        seeded_faults::run_watched(&declaration, args.bound.as_deref(), &without, threads, observer)?
+    };
     drop((progress, signals));
     output::print(&match args.format {
         OutputFormat::Text => seeded_faults::text(&survey, args.verbose),

@@ -114,7 +114,8 @@ tracing-subscriber = { version = "0.3", default-features = false, features = ["f
 "#;
 
 fn manifest(name: &str, source: &Source, is_nested: bool, is_service: bool) -> String {
-    let (selvedge, engine) = (source.dependency("runtime"), source.dependency("checker/engine"));
+    let selvedge = source.dependency("runtime");
+    let engine = source.dependency_with("checker/engine", is_service.then_some("solver"));
     let workspace = if is_nested { OWN_WORKSPACE } else { "" };
     let (mut for_service, mut for_its_tests) = (String::new(), String::new());
     if is_service {

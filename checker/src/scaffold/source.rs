@@ -51,14 +51,22 @@ impl Source {
 
     /// The value of a dependency in `Cargo.toml` on the crate in this folder of the repository.
     pub(super) fn dependency(&self, folder: &str) -> String {
+        self.dependency_with(folder, None)
+    }
+
+    /// The same, with a feature of the crate.
+    pub(super) fn dependency_with(&self, folder: &str, feature: Option<&str>) -> String {
         // A JSON string is a TOML string.
         let quoted = |text: &str| Value::from(text).to_string();
-        match self {
-            Self::Clone(root) => format!("{{ path = {} }}", quoted(&root.join(folder).display().to_string())),
-            Self::Git { url, rev: None } => format!("{{ git = {} }}", quoted(url)),
-            Self::Git { url, rev: Some(rev) } => format!("{{ git = {}, rev = {} }}", quoted(url), quoted(rev)),
-            Self::Registry(version) => quoted(version),
-        }
+        let place = match self {
+            Self::Clone(root) => format!("path = {}", quoted(&root.join(folder).display().to_string())),
+            Self::Git { url, rev: None } => format!("git = {}", quoted(url)),
+            Self::Git { url, rev: Some(rev) } => format!("git = {}, rev = {}", quoted(url), quoted(rev)),
+            Self::Registry(version) if feature.is_none() => return quoted(version),
+            Self::Registry(version) => format!("version = {}", quoted(version)),
+        };
+        let features = feature.map_or_else(String::new, |feature| format!(", features = [{}]", quoted(feature)));
+        format!("{{ {place}{features} }}")
     }
 }
 

@@ -28,6 +28,7 @@ mod subject;
 mod views;
 
 pub use render::{json, text};
+pub(crate) use run::run_unbounded;
 pub use run::{Case, MutantResult, Proof, Survey, SurveyWatch, run, run_watched};
 
 use selvedge_spec::ir::{Command, CommandId, Outcome, OutcomeId, System};

@@ -7,10 +7,13 @@ use super::{Mutant, mutants_of};
 use crate::check::{CheckOptions, EngineChoice, check_interpreted, check_subject};
 use crate::sync::atomic::{AtomicUsize, Ordering};
 use crate::sync::thread;
+use selvedge_engine::check::Options;
 use selvedge_engine::declaration::{CommandError, Declaration};
 use selvedge_engine::limits::Limits;
 use selvedge_engine::progress::Watch;
 use selvedge_engine::report::{Report, RuleReport};
+use selvedge_engine::subject::Opaque;
+use selvedge_engine::unbounded::seek_violation;
 use selvedge_engine::verdict::{Exit, Verdict};
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -42,8 +45,8 @@ pub enum MutantResult {
         /// The bound.
         bound: String,
     },
-    /// The system has time, and no rule is violated at the instants at which zones execute it. That does not prove
-    /// the mutant equivalent.
+    /// No rule is violated in random runs, or at the instants at which zones execute a system with time. That does not
+    /// prove the mutant equivalent.
     Unnoticed {
         /// The last bound that was checked.
         bound: String,
@@ -88,7 +91,7 @@ pub struct Survey {
     pub system: String,
     /// The path of the declaring file.
     pub path: String,
-    /// The bounds within which mutants were checked, the given one first.
+    /// The bounds within which mutants were checked, the given one first. Without any, they were executed in random runs.
     pub bounds: Vec<String>,
     /// The derived bounds that were left out, because the unchanged declaration violates a rule in them.
     pub left_out: Vec<String>,
@@ -134,6 +137,9 @@ impl Mutant {
     }
 }
 
+/// What results have in place of the name of a bound, if they come from random runs.
+pub(super) const NO_BOUND: &str = "none";
+
 /// The greatest number of steps to compare a mutant with the system.
 const MOST_STEPS: usize = 20_000_000;
 
@@ -161,6 +167,10 @@ pub fn run_watched(
     threads: usize,
     observer: SurveyWatch<'_>,
 ) -> Result<Survey, CommandError> {
+    if declaration.system.bounds.is_empty() && bound.is_none() {
+        return run_unbounded(declaration, without, threads, observer);
+    }
+
     let mut bounds = Bounds::derive(&declaration.system, declaration.bound(bound)?.1)?;
     if !holds(declaration, &bounds.given, threads, observer.watch)? {
         let message =
@@ -172,14 +182,44 @@ pub fn run_watched(
     if declaration.system.relates_rows() {
         bounds.explore(MOST_STEPS, threads, observer.watch);
     }
+
+    let survey = survey(declaration, Some(&bounds), without, threads, observer)?;
+    Ok(Survey { bounds: bounds.all().map(|within| within.name.clone()).collect(), left_out: bounds.left_out, ..survey })
+}
+
+/// Executes every mutant in the random runs of a check without a bound.
+///
+/// # Errors
+/// If the unchanged declaration violates a rule in them.
+pub(crate) fn run_unbounded(
+    declaration: &Declaration,
+    without: &BTreeSet<String>,
+    threads: usize,
+    observer: SurveyWatch<'_>,
+) -> Result<Survey, CommandError> {
+    let runner = MutantRunner { declaration, without: &BTreeSet::new(), watch: observer.watch };
+    if let MutantResult::Killed { rules, .. } = runner.check_in_runs(None)? {
+        let message = format!("`{}` violates `{}` without any fault", declaration.path, rules.join("`, `"));
+        return Err(CommandError { message: format!("error: {message}: see `selvedge check`"), exit: Exit::Violated });
+    }
+    survey(declaration, None, without, threads, observer)
+}
+
+fn survey(
+    declaration: &Declaration,
+    bounds: Option<&Bounds>,
+    without: &BTreeSet<String>,
+    threads: usize,
+    observer: SurveyWatch<'_>,
+) -> Result<Survey, CommandError> {
     let mutants = mutants_of(&declaration.system);
-    let results = results(declaration, &bounds, &mutants, without, threads, observer)?;
+    let results = results(declaration, bounds, &mutants, without, threads, observer)?;
     let cases = mutants.into_iter().zip(results);
     Ok(Survey {
         system: declaration.system.name.text.clone(),
         path: declaration.path.clone(),
-        bounds: bounds.all().map(|within| within.name.clone()).collect(),
-        left_out: bounds.left_out,
+        bounds: Vec::new(),
+        left_out: Vec::new(),
         without: without.iter().cloned().collect(),
         cases: cases.map(|(mutant, fate)| Case { operator: mutant.operator, id: mutant.id, fate }).collect(),
     })
@@ -188,7 +228,7 @@ pub fn run_watched(
 /// The result of each mutant, in order, for any number of threads.
 fn results(
     declaration: &Declaration,
-    bounds: &Bounds,
+    bounds: Option<&Bounds>,
     mutants: &[Mutant],
     without: &BTreeSet<String>,
     threads: usize,
@@ -205,7 +245,10 @@ fn results(
             let mut result = MutantResult::Interrupted;
             if !observer.watch.is_interrupted() {
                 (observer.progress)(index, mutants.len());
-                let found = runner.check(bounds, mutant)?;
+                let found = match bounds {
+                    Some(bounds) => runner.check(bounds, mutant)?,
+                    None => runner.check_in_runs(Some(mutant))?,
+                };
                 // A search that was cut off may have missed the rule that kills the mutant.
                 if !observer.watch.is_interrupted() {
                     result = found;
@@ -306,16 +349,32 @@ impl MutantRunner<'_> {
             let declaration = within.declaration(self.declaration);
             let options = options(within, engine, None, self.watch);
             let report = check_subject(&declaration, &options, |_, _| Ok(MutatedSystem::new(within, mutant)))?;
-            if let Some(killed) = self.violated(&report, &bound) {
-                return Ok(killed);
-            }
-            // Only ignored rules can be violated here.
-            let violated = report.rules.iter().filter(|rule| rule.verdict == Verdict::Violated);
-            if let Some(length) = violated.filter_map(|rule| rule.path.as_ref().map(Vec::len)).min() {
-                return Ok(MutantResult::Survived { bound, shows_after: length.try_into().unwrap_or(u32::MAX) });
+            if let Some(result) = self.noticed(&report, &bound) {
+                return Ok(result);
             }
         }
         Ok(MutantResult::Unnoticed { bound })
+    }
+
+    /// Executes a mutant, or the unchanged system, in random runs.
+    fn check_in_runs(&self, mutant: Option<&Mutant>) -> Result<MutantResult, CommandError> {
+        let system = &self.declaration.system;
+        let sound = MutatedSystem::for_commands(system.declared.as_ref().unwrap_or(system), [].into());
+        let subject = mutant.into_iter().fold(sound, MutatedSystem::with_fault_of);
+
+        let options = Options { watch: Arc::clone(self.watch), ..Options::default() };
+        let make = |_: &Arc<_>, commands: &[_]| Ok(Opaque::new(subject.with_commands(commands)));
+        let report = seek_violation(self.declaration, &options, &make, &|rule| !self.without.contains(rule))?;
+        Ok(self.noticed(&report, NO_BOUND).unwrap_or(MutantResult::Unnoticed { bound: NO_BOUND.to_owned() }))
+    }
+
+    /// Returns the result if any rule is violated, also an ignored one.
+    fn noticed(&self, report: &Report, bound: &str) -> Option<MutantResult> {
+        self.violated(report, bound).or_else(|| {
+            let violated = report.rules.iter().filter(|rule| rule.verdict == Verdict::Violated);
+            let length = violated.filter_map(|rule| rule.path.as_ref().map(Vec::len)).min()?;
+            Some(MutantResult::Survived { bound: bound.to_owned(), shows_after: length.try_into().unwrap_or(u32::MAX) })
+        })
     }
 
     /// Evaluates the rules where the first difference shows, which kills nearly all mutants. No counterexample is

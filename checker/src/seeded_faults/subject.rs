@@ -82,20 +82,32 @@ pub(crate) struct MutatedSystem {
 impl MutatedSystem {
     /// The unchanged system.
     pub(super) fn sound(within: &BoundedSystem) -> Self {
-        let whole = Arc::clone(&within.system);
-        let system = Arc::clone(whole.declared.as_ref().unwrap_or(&whole));
-        Self { system, whole, commands: Arc::clone(&within.commands), fault: None }
+        Self::for_commands(&within.system, Arc::clone(&within.commands))
+    }
+
+    /// The unchanged system, for commands that no bound lists.
+    pub(super) fn for_commands(whole: &Arc<System>, commands: Arc<[(CommandId, Input)]>) -> Self {
+        let system = Arc::clone(whole.declared.as_ref().unwrap_or(whole));
+        Self { system, whole: Arc::clone(whole), commands, fault: None }
     }
 
     /// The system with the mutant's fault.
     pub(super) fn new(within: &BoundedSystem, mutant: &Mutant) -> Self {
-        let sound = Self::sound(within);
+        Self::sound(within).with_fault_of(mutant)
+    }
+
+    /// The same system for other commands.
+    pub(super) fn with_commands(&self, commands: &[(CommandId, Input)]) -> Self {
+        Self { system: Arc::clone(&self.system), whole: Arc::clone(&self.whole), commands: commands.into(), ..*self }
+    }
+
+    pub(super) fn with_fault_of(self, mutant: &Mutant) -> Self {
         match &mutant.seed {
-            FaultKind::Interpreter(fault) => Self { fault: Some(*fault), ..sound },
+            FaultKind::Interpreter(fault) => Self { fault: Some(*fault), ..self },
             FaultKind::Declaration(change) => {
-                let mut changed = System::clone(&sound.system);
+                let mut changed = System::clone(&self.system);
                 change(&mut changed);
-                Self { system: Arc::new(changed), ..sound }
+                Self { system: Arc::new(changed), ..self }
             }
         }
     }

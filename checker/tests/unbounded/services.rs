@@ -1,9 +1,11 @@
 //! Declarations with tenants, time and messages, checked without a bound.
 
 use crate::unbounded::support::{checked, declared, has_z3, is_proved, rule, shown, with_rules};
+use selvedge_checker::mutants::{self, Case, Fate};
 use selvedge_engine::check::Options;
 use selvedge_engine::report::{Extent, Report};
 use selvedge_engine::verdict::Verdict;
+use std::collections::BTreeSet;
 
 const TICKETS: &str = include_str!("../../../examples/tickets/src/lifecycle.life");
 
@@ -146,6 +148,20 @@ fn a_timer_that_stays_due_is_found_and_never_passes_untried() {
         edited(OFFERS, &[("{ closed otherwise", "{ waits when now < self.ends + 1s => keep; closed otherwise")]);
     assert_eq!(rule(&run(&stuck), "timers_advance").verdict, Verdict::Violated);
     assert_eq!(rule(&run(OFFERS), "timers_advance").verdict, Verdict::Incomplete);
+}
+
+#[test]
+fn random_runs_kill_the_mutants_of_a_declaration_without_a_bound() {
+    let offers = edited(OFFERS, &[("o in Open && now > o.ends + 5s", "o in Closed && now < o.ends")]);
+    let survey = |text: &str| mutants::run(&declared(text), None, &BTreeSet::new(), 1);
+
+    let cases = survey(&offers).unwrap_or_else(|refused| panic!("{}", refused.message)).cases;
+    for part in ["Make.made/ends=90001ms", "Close.not_due/<:<="] {
+        let is_killed = |case: &Case| case.id.ends_with(part) && matches!(case.fate, Fate::Killed { .. });
+        assert!(cases.iter().any(is_killed), "{part}: {cases:?}");
+    }
+    assert!(!cases.iter().any(|case| matches!(case.fate, Fate::Equivalent(_))), "runs prove nothing");
+    assert!(survey(OFFERS).is_err_and(|refused| refused.message.contains("violates `late` without any fault")));
 }
 
 const INVOICES: &str = r#"context shop.invoices {

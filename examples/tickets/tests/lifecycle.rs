@@ -6,11 +6,12 @@ use selvedge_sql_schema::{Dialect, schema};
 
 const TICKETS: GeneratedSystem = system!("tickets", TicketsStore, "src/lifecycle.life");
 
-/// The model checker executes every command in every reachable state within the bound, at every instant.
+/// Z3 proves the rules for every value and any number of rows. The generated code is compared with the declaration in
+/// random runs, and within the bound. Without Z3, the report lists the rules that stay open.
 #[test]
-#[ignore = "slow: run it with `cargo test --release -- --ignored`"]
-fn every_interleaving_satisfies_the_rules() {
-    TICKETS.assert_holds("small");
+#[ignore = "slow: needs Z3; run it with `cargo test --release -- --ignored`"]
+fn every_rule_is_proved() {
+    TICKETS.assert_holds("unbounded");
 }
 
 #[test]

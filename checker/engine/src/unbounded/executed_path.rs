@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 /// Steps with real values and instants.
 #[derive(Default)]
-pub(super) struct ConcretePath {
+pub(super) struct PlannedPath {
     /// The commands, to which the actions refer by index.
     pub(super) commands: Vec<(CommandId, Input)>,
     pub(super) actions: Vec<Action>,
@@ -21,7 +21,7 @@ pub(super) struct ConcretePath {
 }
 
 pub(super) struct ExecutedPath {
-    pub(super) path: ConcretePath,
+    pub(super) path: PlannedPath,
     pub(super) graph: StateGraph,
     /// The world before each action, and then the last one. It ends early at a step that fails.
     pub(super) worlds: Vec<WorldId>,

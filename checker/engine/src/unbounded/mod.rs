@@ -18,6 +18,7 @@
 //! | `smt` | induction for the remaining rules, inference of invariants, paths, and certificates (feature `solver`) |
 //! | `induction_only` | the induction without the searches, for `selvedge migrate` |
 //! | `derived_bound` | a bound for the liveness rules of a declaration that has none |
+//! | `runs_only` | the runs without the rest, for `selvedge mutants` |
 //! | `fixed_rows`, `verdicts` | the scope of each verdict, and the report |
 //!
 //! `docs/soundness.md` lists the assumptions of these proofs.
@@ -42,6 +43,7 @@ mod plan;
 mod replay;
 mod run_inputs;
 mod runs;
+mod runs_only;
 mod search;
 mod simulation;
 #[cfg(feature = "solver")]
@@ -50,6 +52,8 @@ mod usage;
 mod verdicts;
 
 pub use crate::options::UnboundedOptions;
+#[doc(hidden)]
+pub use runs_only::seek_violation;
 #[cfg(feature = "solver")]
 pub use smt::{ConditionSolver, Satisfiability};
 
@@ -129,7 +133,8 @@ impl<'a> UnboundedCheck<'a> {
 
     /// Returns the reason to start nothing more, if there is one.
     fn stop(&self) -> Option<Stop> {
-        self.options.limits.over(self.started, &self.options.watch)
+        let is_found = self.runs.sought.iter().flatten().any(|rule| self.path_length(*rule) < usize::MAX);
+        self.options.limits.over(self.started, &self.options.watch).or(is_found.then_some(Stop::Violation))
     }
 }
 

@@ -1,7 +1,7 @@
 //! Executes commands that no bound lists, in lock-step.
 
 use super::UnboundedCheck;
-use super::executed_path::{ConcretePath, ExecutedPath};
+use super::executed_path::{PlannedPath, ExecutedPath};
 use super::plan::searched_condition;
 use super::runs::Run;
 use super::simulation::{CLOCK_END, RunStep};
@@ -79,7 +79,7 @@ impl UnboundedCheck<'_> {
             actions.push(Action { command: world_id(index), way });
         }
 
-        let path = ConcretePath { commands: commands.to_vec(), actions, ..ConcretePath::default() };
+        let path = PlannedPath { commands: commands.to_vec(), actions, ..PlannedPath::default() };
         self.execute(first, path).is_some_and(|executed| self.record(rule, &executed))
     }
 
@@ -110,7 +110,7 @@ impl UnboundedCheck<'_> {
         true
     }
 
-    fn execute(&mut self, first: &World, path: ConcretePath) -> Option<ExecutedPath> {
+    fn execute(&mut self, first: &World, path: PlannedPath) -> Option<ExecutedPath> {
         let system = &self.declaration.system;
         // The system under check has no logs of messages.
         let first = World::merge(system, [first]);
@@ -129,7 +129,7 @@ impl UnboundedCheck<'_> {
     /// Executes those steps of a run that are possible.
     fn execute_run(&mut self, run: &Run) -> Option<ExecutedPath> {
         let mut simulation = self.simulation(run.first);
-        let mut path = ConcretePath::default();
+        let mut path = PlannedPath::default();
         path.settled.insert(0, (Arc::new(simulation.world.clone()), simulation.now));
 
         for step in &run.steps {

@@ -6,6 +6,7 @@ use super::goals::PathGoal;
 use super::run_inputs::{RandomInputs, constants_of};
 use super::simulation::{RunStep, Simulation};
 use crate::limits::Stop;
+use crate::rules::RuleId;
 use crate::state_graph::Cell;
 use selvedge_spec::interpret::World;
 use selvedge_spec::ir::{Effect, ValueExpr};
@@ -86,6 +87,8 @@ impl Run {
 #[derive(Default)]
 pub(super) struct RandomRuns {
     pub(super) count: usize,
+    /// The rules whose violation ends the check, if it consists only of runs.
+    pub(super) sought: Option<Vec<RuleId>>,
     /// The limit that ended the first runs early.
     pub(super) stop: Option<Stop>,
     /// Some of the worlds that they reached, each with an instant at which it existed.
@@ -172,10 +175,9 @@ impl<'a> UnboundedCheck<'a> {
         run.shortened(|shorter| answers(shorter) == expected)
     }
 
-    /// Adds runs while a rule is open. The solver needs far longer to give up on a false rule than a run to break it.
-    #[cfg(feature = "solver")]
-    pub(super) fn run_longer(&mut self) {
-        self.run_while(4 * RUNS, &mut self.random_inputs(), &Self::has_open_rule);
+    /// Adds more runs while they are needed.
+    pub(super) fn run_longer(&mut self, is_needed: &dyn Fn(&Self) -> bool) {
+        self.run_while(4 * RUNS, &mut self.random_inputs(), is_needed);
     }
 
     fn run_while(&mut self, most: usize, inputs: &mut RandomInputs<'_>, is_needed: &dyn Fn(&Self) -> bool) {

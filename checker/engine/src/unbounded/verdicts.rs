@@ -55,6 +55,12 @@ impl UnboundedCheck<'_> {
         (0..self.system().rules.len()).chain(self.timer_rule()).any(|rule| self.is_open(rule))
     }
 
+    /// Lists those of the built-in and declared safety rules whose names pass a test.
+    pub(super) fn safety_rules(&self, is_listed: &dyn Fn(&str) -> bool) -> Vec<RuleId> {
+        let rules = rules_of(self.system()).into_iter().enumerate().filter(|(_, rule)| is_listed(&rule.name));
+        rules.map(|(index, _)| RuleId(index)).filter(|rule| self.form(*rule) == RuleForm::Safety).collect()
+    }
+
     /// Returns the index that `timers_advance` has after the declared rules, if the induction is to prove it.
     pub(super) fn timer_rule(&self) -> Option<usize> {
         let system = self.system();
@@ -155,7 +161,7 @@ impl UnboundedCheck<'_> {
 
     /// Checks within the bound for the sake of some rules, in the time that is left.
     fn check_bound(&mut self, undecided: &[RuleId]) -> Result<Option<Report>, CommandError> {
-        if undecided.is_empty() {
+        if undecided.is_empty() || self.runs.sought.is_some() {
             return Ok(None);
         }
 

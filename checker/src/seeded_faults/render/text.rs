@@ -2,6 +2,7 @@
 
 use super::super::{Case, MutantResult, Proof, Survey};
 use super::{Counts, by_operator, why};
+use crate::seeded_faults::run::NO_BOUND;
 use selvedge_engine::support::numbers::plural;
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -10,7 +11,8 @@ use std::fmt::Write as _;
 #[must_use]
 pub fn text(survey: &Survey, verbose: bool) -> String {
     let mut text = format!("{} ({})\n", survey.system, survey.path);
-    let _ = writeln!(text, "mutants of the interpreted declaration within {}", quoted(&survey.bounds));
+    let scope = if survey.bounds.is_empty() { within(NO_BOUND) } else { format!("within {}", quoted(&survey.bounds)) };
+    let _ = writeln!(text, "mutants of the interpreted declaration {scope}");
     if !survey.left_out.is_empty() {
         let _ = writeln!(text, "skipped {}, where the unchanged declaration violates a rule", quoted(&survey.left_out));
     }
@@ -94,15 +96,22 @@ fn results(text: &mut String, survey: &Survey, title: &str, words: impl Fn(&Muta
     }
 }
 
+fn within(bound: &str) -> String {
+    if bound == NO_BOUND { "in random runs".to_owned() } else { format!("within `{bound}`") }
+}
+
 fn killed(fate: &MutantResult) -> Option<String> {
     let MutantResult::Killed { rules, path_length, bound } = fate else { return None };
     let path = path_length.map_or("without a path".to_owned(), |length| format!("after {}", plural(length, "step")));
-    Some(format!("{path} within `{bound}`: {}", rules.join(", ")))
+    Some(format!("{path} {}: {}", within(bound), rules.join(", ")))
 }
 
 fn undecided(fate: &MutantResult) -> Option<String> {
     match fate {
         MutantResult::Undecided { bound } => Some(format!("too many worlds to compare within `{bound}`")),
+        MutantResult::Unnoticed { bound } if bound == NO_BOUND => {
+            Some("no random run shows a difference; only a bound can prove that there is none".to_owned())
+        }
         MutantResult::Unnoticed { bound } => {
             Some(format!("no rule is violated within `{bound}`, and zones prove no equivalence"))
         }
@@ -112,7 +121,7 @@ fn undecided(fate: &MutantResult) -> Option<String> {
 
 fn survived(fate: &MutantResult) -> Option<String> {
     let MutantResult::Survived { bound, shows_after } = fate else { return None };
-    Some(format!("differs after {} within `{bound}`, and no rule is violated", plural(*shows_after, "step")))
+    Some(format!("differs after {} {}, and no rule is violated", plural(*shows_after, "step"), within(bound)))
 }
 
 fn summary(survey: &Survey) -> String {
@@ -121,8 +130,11 @@ fn summary(survey: &Survey) -> String {
         return "no mutants: there is nothing to change".to_owned();
     }
     let are_all_found = survived == 0 && undecided == 0;
-    let verdict =
-        if are_all_found { "survived: the rules find every fault that this bound can show" } else { "survived" };
+    let verdict = if are_all_found && !survey.bounds.is_empty() {
+        "survived: the rules find every fault that this bound can show"
+    } else {
+        "survived"
+    };
     let undecided = if undecided > 0 { format!(", {undecided} undecided") } else { String::new() };
     let is_interrupted = survey.cases.iter().any(|case| case.fate == MutantResult::Interrupted);
     let interrupted = if is_interrupted { "; interrupted" } else { "" };

@@ -41,7 +41,7 @@ impl<'a> UnboundedCheck<'a> {
                 self.infer_invariants(Breadth::Narrow, &mut solver, &mut goals, &mut proved)?;
             }
             if task.inference == Inference::Wide {
-                self.run_longer();
+                self.run_longer(&Self::has_open_rule);
             }
             let has_room = self.infer_invariants(Breadth::Plain, &mut solver, &mut goals, &mut proved)?;
             if has_room && task.inference == Inference::Wide {
@@ -67,7 +67,8 @@ impl<'a> UnboundedCheck<'a> {
             self.infer_invariants(Breadth::Narrow, solver, failures, &mut proved)?;
         }
 
-        self.run_longer();
+        // The solver needs far longer to give up on a false rule than a run to break it.
+        self.run_longer(&Self::has_open_rule);
         // The worlds of these paths refute the guesses that hold only because no run got there.
         self.find_paths(Self::coverage_goals)?;
         let has_room = self.infer_invariants(Breadth::Plain, solver, failures, &mut proved)?;
