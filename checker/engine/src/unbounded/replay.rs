@@ -1,7 +1,7 @@
 //! Executes commands that no bound lists, in lock-step.
 
 use super::UnboundedCheck;
-use super::executed_path::{PlannedPath, ExecutedPath};
+use super::executed_path::{ExecutedPath, PlannedPath};
 use super::plan::searched_condition;
 use super::runs::Run;
 use super::simulation::{CLOCK_END, RunStep};

@@ -18,6 +18,9 @@ pub(super) const MAX_GUESSES: usize = 5_000;
 /// The largest constant factor of a guess. With it, no guess needs more than 128 bits.
 pub(super) const MAX_FACTOR: i64 = 1_000_000;
 
+/// The most pairs of numbers of one entity that are treated as versions.
+const MAX_VERSIONS: usize = 4;
+
 /// What guesses can say about the rows of one entity.
 pub(super) struct Vocabulary<'s> {
     pub(super) row: BoundRow<'s>,
@@ -93,6 +96,27 @@ impl<'s> Vocabulary<'s> {
         self.row.system.is_hidden(self.row.entity)
     }
 
+    fn has_logs(&self) -> bool {
+        let system = self.row.system;
+        system.entities.len() > system.as_declared().entities.len()
+    }
+
+    /// Lists the numbers of a row, each with one of the same type in a row that it names. Where there are
+    /// messages, such a pair is often a version, and how far the other side has got.
+    fn versions(&self) -> Vec<(Expr, Expr)> {
+        let system = self.row.system;
+        let mut pairs = Vec::new();
+        for link in self.links.iter().filter(|_| self.has_logs()) {
+            let linked = terms_of(system, link.entity, &lookup(link.entity, &link.key), false);
+            for own in self.numbers() {
+                let alike = linked.iter().filter(|other| other.is_number() && other.ty == own.ty);
+                pairs.extend(alike.map(|other| (own.expr.clone(), other.expr.clone())));
+            }
+        }
+        pairs.truncate(MAX_VERSIONS);
+        pairs
+    }
+
     pub(super) fn numbers(&self) -> impl Iterator<Item = &RowValue> + Clone {
         self.terms.iter().filter(|term| term.is_number())
     }
@@ -142,6 +166,14 @@ impl<'s> Vocabulary<'s> {
     pub(super) fn premises(&self, breadth: Breadth) -> Vec<Expr> {
         let mut premises = flags_of(self.row.system, self.row.entity, &ROW).concat();
         premises.retain(|premise| breadth == Breadth::Wide || !matches!(premise, Expr::Is(..)));
+        if breadth == Breadth::Narrow {
+            let flags = premises.clone();
+            for (own, other) in self.versions() {
+                let is_current = compare(Comparison::Eq, &own, &other);
+                premises.extend(flags.iter().map(|flag| Expr::All(vec![is_current.clone(), flag.clone()])));
+                premises.extend([is_current, compare(Comparison::Gt, &own, &other)]);
+            }
+        }
         if self.is_log() {
             // A message that is on its way to a new row knows more than a repeat.
             premises.extend(self.links.iter().map(|link| Expr::Exists(lookup(link.entity, &link.key), false)));
@@ -177,7 +209,10 @@ impl<'s> Vocabulary<'s> {
         }
         self.links.iter().for_each(|link| self.guess_link(link, guesses));
         self.numbers().for_each(|term| guess_constant(term, 0, guesses));
-        if all.iter().any(Self::is_log) {
+        for (own, other) in self.versions() {
+            guesses.add([compare(Comparison::Le, &own, &compute(Arithmetic::Add, other, int(1)))]);
+        }
+        if self.has_logs() {
             // A message can fix the key of the row that it creates, as an idempotency key does.
             let keys = self.terms.iter().filter(|term| term.sort == ValueSort::Int && term.is_identity);
             keys.filter(|key| key.range.0 >= 0).for_each(|key| guess_constant(key, 0, guesses));
