@@ -64,13 +64,13 @@ for name in "${asked[@]}"; do
         ;;
     random)
         variable=SELVEDGE_DECLARATIONS
-        found=$(tried 2000 selvedge-checker checker random::engines_agree) || { echo "$found"; exit 1; }
+        found=$(tried 3334 selvedge-checker checker random::engines_agree_on) || { echo "$found"; exit 1; }
         row "random declarations: three engines" "10,000" "0 differences" "from 0"
         ;;
     related)
         variable=SELVEDGE_DECLARATIONS
-        found=$(tried 10000 selvedge-checker checker 'with_references no_fault_of_random') || { echo "$found"; exit 1; }
-        row "random declarations with related rows and liveness rules: three engines; all mutants of 40 of them" "10,000" \
+        found=$(tried 10000 selvedge-checker checker 'rows_are_related no_fault_of_random') || { echo "$found"; exit 1; }
+        row "random declarations with related rows: three engines; all mutants of 40 of them" "10,000" \
             "0 differences; $(grep -o '[0-9]* faults found' <<<"$found"), 0 hidden by the cache" "from 0"
         ;;
     logs)
@@ -94,7 +94,7 @@ for name in "${asked[@]}"; do
     keys)
         variable=SELVEDGE_DECLARATIONS
         found=$(tried 4000 selvedge-checker checker soundness::keys::) || { echo "$found"; exit 1; }
-        row "random declarations about keys: symmetry and the step cache against the walk; proofs of 1,000 against a wider bound" "4,000" "0 differences" "from 0"
+        row "random declarations about keys: symmetry and the step cache against the walk" "4,000" "0 differences" "from 0"
         ;;
     classes)
         variable=SELVEDGE_DECLARATIONS
@@ -114,7 +114,7 @@ for name in "${asked[@]}"; do
         variable=SELVEDGE_TIMED_PROOFS
         found=$(tried "${SELVEDGE_TIMED_PROOFS:-1000}" selvedge-checker checker time::random::induction) || { echo "$found"; exit 1; }
         row "random declarations with time: induction alone, ticks of 1 ms with late timers" "${SELVEDGE_TIMED_PROOFS:-1000}" \
-            "0 wrong proofs ($(sed -n 's/.*timed proofs: //p' <<<"$found"))" "from 0"
+            "0 wrong proofs ($(sed -n 's/.*timed proofs: {\(.*\)}/\1/p' <<<"$found" | tr -d '"'))" "from 0"
         ;;
     messages)
         variable=SELVEDGE_DECLARATIONS
@@ -127,8 +127,9 @@ for name in "${asked[@]}"; do
     unbounded)
         variable=SELVEDGE_DECLARATIONS
         found=$(tried 10000 selvedge-checker checker unbounded::random::) || { echo "$found"; exit 1; }
-        row "random declarations: without a bound; three engines in a bound with 12 values and one with 4 or 5 rows" "10,000" "0 contradictions ($(sed -n 's/.*compared: //p' <<<"$found"))" "from 0"
-        row "random declarations that need inferred invariants, against two bounds" "1,000" "0 contradictions ($(sed -n 's/.*compared accounts: //p' <<<"$found"))" "from 0"
+        row "random declarations: without a bound; three engines in bounds with more values and more rows" "10,000" "0 contradictions ($(sed -n 's/.*compared: //p' <<<"$found"))" "from 0"
+        row "random declarations that need inferred invariants, against bounds" "1,000" "0 contradictions ($(sed -n 's/.*compared accounts: //p' <<<"$found"))" "from 0"
+        row "random declarations with record keys, tenants, computed keys or messages: induction, bounds" "1,000" "0 contradictions ($(sed -n 's/.*compared keys: //p' <<<"$found"))" "from 0"
         variable=SELVEDGE_COMPILED
         found=$(tried "${SELVEDGE_COMPILED:-10000}" selvedge-checker checker unbounded::compiled::) || { echo "$found"; exit 1; }
         row "random declarations without a bound, compiled: generated code, interpreter" "${SELVEDGE_COMPILED:-10000}" "0 differences ($(sed -n 's/.*replayed: //p' <<<"$found"))" "from 0"

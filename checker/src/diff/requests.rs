@@ -5,7 +5,8 @@ use super::timers::runs_unasked;
 use super::{Paired, Versions, paired};
 use selvedge_spec::ir::{Field, Path, Query, Step, System, View};
 use selvedge_spec::print::Printer;
-use std::collections::BTreeSet;
+use std::cmp::Ordering;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// A change of a supplied value changes what clients must send, or which rows they reach.
 pub(super) fn supplied(Versions { old, new }: Versions<'_>, notes: &mut Notes) {
@@ -106,9 +107,17 @@ impl WireForm<'_> {
         each.collect()
     }
 
-    fn selectors(&self, parameter: &Field) -> BTreeSet<(Vec<&str>, &str, Vec<&str>)> {
+    /// For each column and each part of a parameter, the results of their comparison with which a row is selected.
+    fn selectors(&self, parameter: &Field) -> BTreeMap<[Vec<&str>; 2], Vec<Ordering>> {
         let index = self.query.parameters.iter().take_while(|it| it.wire != parameter.wire).count();
-        let own = self.query.selectors.iter().filter(|it| it.parameter.steps[0] == Step::Input(index));
-        own.map(|it| (self.path(&it.column), it.comparison.symbol(), self.path(&it.parameter))).collect()
+
+        let mut selecting = BTreeMap::new();
+        for selector in self.query.selectors.iter().filter(|it| it.parameter.steps[0] == Step::Input(index)) {
+            selecting
+                .entry([self.path(&selector.column), self.path(&selector.parameter)])
+                .or_insert_with(|| vec![Ordering::Less, Ordering::Equal, Ordering::Greater])
+                .retain(|order| selector.comparison.holds(*order));
+        }
+        selecting
     }
 }

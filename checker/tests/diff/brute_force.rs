@@ -133,9 +133,15 @@ fn in_step(old: &System, new: &System, moment: &Moment, command: CommandId, inpu
 }
 
 fn in_views(old: &System, new: &System, (world, now): &Moment) -> Difference {
-    let rows = |system: &System| -> Vec<_> {
-        let rows = |view| interpret::view_rows_at(system, view, world, *now).expect("a view has rows");
-        system.views.iter().map(rows).collect()
+    let rows = |system: &System| {
+        let mut all = Vec::new();
+        for view in &system.views {
+            all.push(interpret::view_rows_at(system, view, world, *now).expect("a view has rows"));
+            for parameters in view.query.iter().flat_map(|query| product(system, &query.parameters)) {
+                all.push(interpret::query_rows(system, view, world, &Input(parameters)).expect("a query has rows"));
+            }
+        }
+        all
     };
     if rows(old) == rows(new) { Difference::None } else { Difference::Breaks }
 }

@@ -48,6 +48,23 @@ fn a_change_of_what_a_request_means_is_reported() {
 }
 
 #[test]
+fn comparisons_with_one_parameter_count_together() {
+    let with = |operators: &[&str]| {
+        let parts: Vec<_> = operators.iter().map(|operator| format!("self.size {operator} input.least")).collect();
+        parse(&SOURCE.replace("self.size >= input.least", &parts.join(" && "))).unwrap()
+    };
+
+    for (old, new, exit) in [
+        (&["<"][..], &["<=", "<"][..], Exit::Holds),
+        (&["=="], &["<=", ">="], Exit::Holds),
+        (&["<="], &["<=", "<"], Exit::Violated),
+        (&[">="], &["<=", ">="], Exit::Violated),
+    ] {
+        assert_eq!(compare(&with(old), &with(new), false, 2_000).exit(), exit, "{old:?} to {new:?}");
+    }
+}
+
+#[test]
 fn an_event_that_leaves_or_enters_the_responses_breaks_clients() {
     let emitting = SOURCE.replace("set { owner, size };", "set { owner, size }, emit Filled;");
     let with =

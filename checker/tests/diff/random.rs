@@ -48,7 +48,10 @@ fn verdicts_on_mutants_agree_with_brute_force() {
                     assert_eq!(replay(&old, &new, witness), expected, "{context}");
                 }
                 None => {
-                    assert!(!change.breaking || change.concern == Concern::Wire && new.has_more_events(), "{context}");
+                    // Replies with several events, and the parameters of queries, are compared by their form.
+                    let is_by_form = change.concern == Concern::Wire && new.has_more_events()
+                        || change.what.starts_with("the parameter");
+                    assert!(!change.breaking || is_by_form, "{context}");
                 }
             }
         }

@@ -30,10 +30,10 @@ fn generator() -> Generator {
 }
 
 /// Most of them have what is hardest for zones: timers, their delays, and liveness.
-fn declarations(generator: &Generator) -> impl Iterator<Item = Drawn> + use<> {
+fn declarations() -> impl Iterator<Item = Drawn> {
     use Construct::{Liveness, Skew, TimerDelays, Timers};
 
-    generator.declarations_with_each(&[&[], &[Timers, Liveness], &[TimerDelays], &[TimerDelays, Skew, Liveness]])
+    generator().declarations_with_each(&[&[], &[Timers, Liveness], &[TimerDelays], &[TimerDelays, Skew, Liveness]])
 }
 
 #[test]
@@ -42,7 +42,7 @@ fn zones_agree_with_ticks_of_one_millisecond() {
     let options = Options { limits: Limits { worlds: Some(MOST_ZONES), ..Limits::default() }, ..Options::default() };
     let mut tally: BTreeMap<&str, usize> = BTreeMap::new();
 
-    for drawn in declarations(&generator()).take(count * 4) {
+    for drawn in declarations().take(count * 4) {
         let declaration = parsed(&drawn);
         let report = checked(&declaration, &options);
         let ticks = if report.incomplete.is_none() { BruteForce::explore(&declaration.system) } else { None };
@@ -112,11 +112,10 @@ fn induction_proves_no_rule_that_ticks_break() {
     if !has_z3() {
         return;
     }
-    let generator = generator().without(Construct::Messages, "`--unbounded` refuses them");
     let mut left = asked_or("SELVEDGE_TIMED_PROOFS", 6);
     let mut tally: BTreeMap<&str, usize> = BTreeMap::new();
 
-    for drawn in declarations(&generator) {
+    for drawn in declarations() {
         let drawn = drawn.edited(|outline| add_limits(outline, drawn.seed)).expect("the limits are valid");
         // A proof assumes no delay, so it must also hold in the runs in which timers are late.
         let late = drawn.edited(|outline| outline.bounds[0].entries.retain(|(name, _)| !name.ends_with("delay")));
@@ -151,7 +150,7 @@ fn induction_proves_no_rule_that_ticks_break() {
 #[ignore = "slow: compiles other crates"]
 fn timed_paths_replay_on_generated_code() {
     let programs = Programs { name: "timed", dependencies: "", source: |batch| checking(batch, MOST_ZONES) };
-    let (count, paths) = programs.run(declarations(&generator()), 8);
+    let (count, paths) = programs.run(declarations(), 8);
     println!("replayed: {paths} paths");
     assert!(paths >= count);
 }

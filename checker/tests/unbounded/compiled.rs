@@ -1,13 +1,18 @@
 //! Compiles random declarations: their generated code gets the verdicts and the paths of the interpreter.
 
 use crate::random::programs::{Programs, checking};
-use crate::unbounded::random::{ARRANGEMENTS, generator, without_bound};
-use selvedge_tests::generator::Construct;
+use crate::unbounded::random::{ARRANGEMENTS, without_bound};
+use selvedge_tests::generator::{Construct, Generator};
 
 #[test]
 #[ignore = "slow: compiles other crates"]
 fn paths_replay_on_generated_code() {
-    let generator = generator().with(Construct::WideNumbers).without(Construct::FirstRows, "they need a bound");
+    let generator = Generator::all()
+        .with(Construct::WideNumbers)
+        .without(Construct::FirstRows, "they need a bound")
+        .without(Construct::Time, "`time::random` compiles it")
+        .without(Construct::Messages, "`outside::random` compiles them")
+        .without(Construct::Reads, "`outside::random` compiles it");
     let declarations = generator.declarations().map(|drawn| without_bound(&drawn));
 
     let programs = Programs { name: "unbounded", dependencies: "", source: |batch| checking(batch, ARRANGEMENTS) };

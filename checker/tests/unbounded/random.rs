@@ -15,18 +15,12 @@ use selvedge_tests::generator::outline::Bound;
 use selvedge_tests::generator::{Construct, Drawn, Generator, Outline};
 use std::collections::BTreeMap;
 
-/// The declarations about which proofs are tried.
-pub(crate) fn generator() -> Generator {
-    Generator::all()
-        .without(Construct::Time, "`time::random` compares its proofs with ticks")
-        .without(Construct::Messages, "`--unbounded` refuses them")
-        .without(Construct::Reads, "`--unbounded` refuses it")
-}
-
-/// Leaves a declaration without a bound, unless that has its first rows.
+/// Leaves a declaration without a bound, unless that has its first rows or its skew.
 pub(crate) fn without_bound(drawn: &Drawn) -> Drawn {
-    let edited = drawn.edited(|outline| outline.bounds.retain(|bound| !bound.starts.is_empty()));
-    edited.expect("a bound is optional")
+    if drawn.has(Construct::FirstRows) || drawn.has(Construct::Skew) {
+        return drawn.clone();
+    }
+    drawn.edited(|outline| outline.bounds.clear()).expect("a bound is optional")
 }
 
 /// Adds a bound with many values and one with many rows.
@@ -47,7 +41,7 @@ fn add_wider_bounds(outline: &mut Outline, has_wide_numbers: bool) {
     let has_loans = many_rows.rows.iter().any(|(entity, _)| entity == "Loan");
     for (entity, count) in &mut many_rows.rows {
         match entity.as_str() {
-            "Lamp" if !has_loans => *count = (*count + 2).min(4),
+            "Lamp" | "Remote" if !has_loans => *count = (*count + 2).min(4),
             "Loan" => *count = 3,
             _ => *count = (*count).max(2),
         }
@@ -107,12 +101,15 @@ fn no_bound_contradicts_a_proof() {
     let mut counts = BTreeMap::new();
 
     // Proofs by search rest on the order of values and on the number of rows.
-    let searched = generator()
+    let searched = Generator::all()
         .with(Construct::WideNumbers)
+        .without(Construct::Time, "the other half has it; there is no such search with it")
+        .without(Construct::Messages, "the other half has them; there is no such search with them")
+        .without(Construct::Reads, "the other half has it; there is no such search with it")
         .without(Construct::Arithmetic, "the other half has it; a search only samples it")
         .without(Construct::Lists, "the other half has them; a search only samples them")
         .without(Construct::Also, "the other half has it; no number of rows suffices for it");
-    let any = generator().declarations_with_each(&[&[], &[Construct::DistinctKeys], &[Construct::FirstRows]]);
+    let any = Generator::all().declarations_with_each(&[&[], &[Construct::DistinctKeys], &[Construct::FirstRows]]);
 
     let both = searched.declarations().zip(any).flat_map(<[Drawn; 2]>::from);
     let declarations = both.take(asked_or("SELVEDGE_DECLARATIONS", 50));
@@ -135,7 +132,7 @@ fn no_bound_contradicts_a_proof_with_inferred_invariants() {
     let mut counts = BTreeMap::new();
 
     // One of these takes as long as ten of the other declarations with Z3.
-    let declarations = generator().with(Construct::Totals).declarations();
+    let declarations = Generator::all().with(Construct::Totals).declarations();
     for (index, drawn) in declarations.take(asked_or("SELVEDGE_DECLARATIONS", 40) / 10).enumerate() {
         prove_and_compare(&drawn, true, index % 10 == 0, &mut counts);
     }
@@ -146,16 +143,25 @@ fn no_bound_contradicts_a_proof_with_inferred_invariants() {
 
 #[test]
 #[ignore = "slow: needs Z3"]
-fn no_bound_contradicts_an_induction_over_keys() {
-    use Construct::{ComputedKeys, RecordKeys, References, RelatedRows, Tenants};
+fn no_bound_contradicts_an_induction_over_keys_and_messages() {
+    use Construct::{
+        ComputedKeys, Messages, Outside, RecordKeys, References, RelatedRows, SeveralReceivers, Tenants, Timers,
+    };
 
     if !has_z3() {
         return;
     }
     let mut counts = BTreeMap::new();
 
-    let sets: [&[Construct]; 3] = [&[RecordKeys, References, RelatedRows], &[Tenants, RelatedRows], &[ComputedKeys]];
-    for drawn in generator().declarations_with_each(&sets).take(asked_or("SELVEDGE_DECLARATIONS", 60) / 10) {
+    let sets: [&[Construct]; 6] = [
+        &[RecordKeys, References, RelatedRows],
+        &[Tenants, Messages],
+        &[ComputedKeys],
+        &[Outside, Timers],
+        &[Tenants, RelatedRows],
+        &[SeveralReceivers],
+    ];
+    for drawn in Generator::all().declarations_with_each(&sets).take(asked_or("SELVEDGE_DECLARATIONS", 60) / 10) {
         prove_and_compare(&drawn, true, false, &mut counts);
     }
 
@@ -180,13 +186,15 @@ fn compare_with_bounds(
         count("bounds", 1);
         for engine in [EngineChoice::Exact, EngineChoice::Walk, EngineChoice::Stateright] {
             let bound = Some(bound.name.text.clone());
-            let options =
-                Options { bound, engine, limits: limits(MOST_WORLDS), threads: Some(1), ..Options::default() };
+            // A zone or a world with messages costs as much as ten others.
+            let is_costly = declaration.system.uses_time() || declaration.system.declared.is_some();
+            let worlds = if is_costly { FEW_WORLDS } else { MOST_WORLDS };
+            let options = Options { bound, engine, limits: limits(worlds), threads: Some(1), ..Options::default() };
             let bounded = checked(declaration, &options);
             compare(report, &bounded).map_err(|fault| format!("{fault}\n{}", shown(&bounded)))?;
             count(&format!("bounds that {} completed", engine.word()), bounded.incomplete.is_none().into());
             others.extend(bounded.rules);
-            if bounded.worlds > FEW_WORLDS {
+            if is_costly || bounded.worlds > FEW_WORLDS {
                 break;
             }
         }
