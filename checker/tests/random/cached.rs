@@ -64,8 +64,8 @@ fn the_cache_hides_no_fault_in_a_condition_over_several_rows() {
 fn the_cache_hides_no_fault_of_random_declarations() {
     let generator = untimed()
         .with(Construct::RelatedRows)
-        .without(Construct::Messages, "`mutants` refuses them")
-        .without(Construct::Reads, "`mutants` refuses it");
+        .without(Construct::Reads, "it turns the cache off")
+        .without(Construct::Messages, "the mutants of one such declaration take a minute");
     let sets: [&[Construct]; 3] = [&[Construct::References], &[Construct::Lists], &[Construct::Also]];
 
     let declarations = generator.declarations_with_each(&sets).map(|drawn| parsed(&drawn));

@@ -5,9 +5,11 @@ use crate::random::{count, found, parsed, untimed};
 use crate::time::paths::replay_all;
 use crate::unbounded::support::{checked, shown};
 use selvedge_engine::check::{EngineChoice, Options};
+use selvedge_engine::declaration::Declaration;
 use selvedge_engine::limits::Limits;
+use selvedge_engine::report::Report;
 use selvedge_tests::generator::outline::Sender;
-use selvedge_tests::generator::{Construct, Drawn, Outline};
+use selvedge_tests::generator::{Construct, Drawn, Generator, Outline};
 use std::collections::BTreeSet;
 
 /// Larger declarations are left out.
@@ -24,6 +26,26 @@ const WITH_KEYS: [&[Construct]; 7] = [
     &[Construct::Scalars],
 ];
 
+/// Conditions that tell keys apart. A drawn declaration often has several, and then one that is overlooked goes unnoticed.
+const BREAKERS: [&str; 8] = [
+    "input.id != 2",
+    "Lamp[1] is some",
+    "Lamp[input.id + 1] is none",
+    "sum(x.id for x in Lamp) != 1",
+    "(some x in Lamp: x.id < input.id)",
+    "(some x in Lamp: x.id == 2 && x in S1)",
+    "(some x in Lamp: Lamp[x.id - 1] in S0)",
+    "Lamp[2] in S0",
+];
+
+/// Adds a condition to the guard of the move `on`.
+fn with_breaker(outline: &mut Outline, breaker: &str) {
+    let outcomes = outline.commands.iter_mut().flat_map(|command| &mut command.outcomes);
+    for guard in outcomes.filter(|outcome| outcome.name == "lit").filter_map(|outcome| outcome.guard.as_mut()) {
+        *guard += &format!(" && {breaker}");
+    }
+}
+
 /// Gives the bound two or three lamps, and room for few messages.
 fn with_several_lamps(outline: &mut Outline) {
     let receivers = outline.commands.iter().filter(|command| matches!(command.sender, Sender::Message(_)));
@@ -37,34 +59,61 @@ fn with_several_lamps(outline: &mut Outline) {
     }
 }
 
-#[test]
-fn symmetry_reduction_agrees_with_the_walk() {
-    let related = untimed()
+fn related() -> Generator {
+    untimed()
         .with(Construct::RelatedRows)
         .without(Construct::Liveness, "it turns the reduction off")
         .without(Construct::Resettable, "it turns the reduction off")
-        .without(Construct::Reads, "it turns the reduction off");
-    let alike = related.clone().without(Construct::DistinctKeys, "the other half has it");
-    let distinct = related.with(Construct::DistinctKeys);
+        .without(Construct::Reads, "it turns the reduction off")
+}
 
+/// The declaration with several lamps, if it has few worlds. The cached search tells that quickly.
+fn small(drawn: &Drawn) -> Option<(Drawn, Declaration)> {
+    let drawn = drawn.edited(with_several_lamps)?;
+    let limits = Limits { worlds: Some(MOST_WORLDS), ..Limits::default() };
+    let report = checked(&parsed(&drawn), &Options { limits, threads: Some(1), ..Options::default() });
+
+    (report.incomplete.is_none() && report.worlds >= 4).then_some((drawn, report.declaration))
+}
+
+/// Checks with the reduction, which must find what the walk finds.
+fn compare(drawn: &Drawn, declaration: &Declaration) -> Report {
     let options = Options { threads: Some(1), ..Options::default() };
-    let limited = Options { limits: Limits { worlds: Some(MOST_WORLDS), ..Limits::default() }, ..options.clone() };
-    // The cached search tells quickly whether a declaration is too large.
-    let small = |drawn: Drawn| {
-        let drawn = drawn.edited(with_several_lamps)?;
-        let report = checked(&parsed(&drawn), &limited);
-        (report.incomplete.is_none() && report.worlds >= 4).then_some((drawn, report.declaration))
-    };
-    let [alike, distinct] = [alike, distinct].map(|half| half.declarations_with_each(&WITH_KEYS).filter_map(small));
+    let walk = checked(declaration, &Options { engine: EngineChoice::Walk, ..options.clone() });
+    let report = checked(declaration, &Options { symmetry: true, ..options });
+
+    assert_eq!(found(&report), found(&walk), "{drawn}\n{}{}", shown(&report), shown(&walk));
+    report
+}
+
+#[test]
+fn a_single_condition_tells_keys_apart() {
+    let generator = related()
+        .without(Construct::DistinctKeys, "the test adds exactly one such condition")
+        .without(Construct::RecordKeys, "the conditions are about numbers");
+
+    let mut declarations = generator.declarations();
+    for breaker in BREAKERS.iter().cycle().take(count() / 8) {
+        let broken = |drawn: Drawn| small(&drawn.edited(|outline| with_breaker(outline, breaker))?);
+        let (drawn, declaration) = declarations.find_map(broken).expect("declarations do not end");
+
+        let report = compare(&drawn, &declaration);
+        assert!(report.method.contains("tells keys of `Lamp`"), "{drawn}\n{}", shown(&report));
+    }
+}
+
+#[test]
+fn symmetry_reduction_agrees_with_the_walk() {
+    let alike = related().without(Construct::DistinctKeys, "the other half has it");
+    let distinct = related().with(Construct::DistinctKeys);
+    let [alike, distinct] =
+        [alike, distinct].map(|half| half.declarations_with_each(&WITH_KEYS).filter_map(|it| small(&it)));
 
     let mut reduced = 0;
     let mut paths = 0;
     let mut constructs = BTreeSet::new();
     for (drawn, declaration) in alike.zip(distinct).flat_map(<[_; 2]>::from).take(count()) {
-        let walk = checked(&declaration, &Options { engine: EngineChoice::Walk, ..options.clone() });
-        let report = checked(&declaration, &Options { symmetry: true, ..options.clone() });
-        assert_eq!(found(&report), found(&walk), "{drawn}\n{}{}", shown(&report), shown(&walk));
-
+        let report = compare(&drawn, &declaration);
         if report.orbits.is_some_and(|classes| classes < report.worlds as u64) {
             reduced += 1;
             paths += replay_all(&report);

@@ -13,11 +13,8 @@ use selvedge_engine::state_graph::{Action, Delivery};
 use selvedge_spec::interpret;
 use std::sync::Arc;
 
-/// Saves a report, replays each of its paths, and returns their number. `replay` refuses messages.
+/// Saves a report, replays each of its paths, and returns their number.
 pub(crate) fn replay_all(report: &Report) -> usize {
-    if report.declaration.system.commands.iter().any(|command| command.from.is_some()) {
-        return 0;
-    }
     let saved = json(report.verdict, std::slice::from_ref(report));
     let rules = report.rules.iter().filter(|rule| rule.path.is_some());
     rules.clone().for_each(|rule| {
