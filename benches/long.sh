@@ -143,6 +143,10 @@ for name in "${asked[@]}"; do
         variable=SELVEDGE_MIGRATIONS
         found=$(tried "${SELVEDGE_MIGRATIONS:-600}" selvedge-checker checker migrations::random) || { echo "$found"; exit 1; }
         row "random migrations: \`selvedge migrate\`, brute force" "${SELVEDGE_MIGRATIONS:-600}" "0 differences ($(sed -n 's/.*migrations: {\(.*\)}/\1/p' <<<"$found" | tr -d '"'))" "from 0"
+        variable=SELVEDGE_CHAINS
+        found=$(tried "${SELVEDGE_CHAINS:-200}" selvedge-sql-testing databases oracle::migrations) || { echo "$found"; exit 1; }
+        row "chains of two random migrations on a database, with clients, timers and the outbox of both versions" \
+            "${SELVEDGE_CHAINS:-200} on SQLite, half as many on PostgreSQL" "0 faults ($(sed -n 's/.*chains on //p' <<<"$found" | paste -sd ';'))" "from 0"
         ;;
     fuzz)
         # The number of inputs for each target. A valid declaration takes a thousand times as long as a document.

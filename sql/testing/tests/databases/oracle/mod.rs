@@ -9,10 +9,12 @@
 //! | `rules` | the run breaks no declared rule that holds |
 //! | `refuted` | no rule holds that is written to be false in the run |
 //! | `history` | `selvedge trace` accepts the history, and refuses it with a wrong reply |
+//! | `migrations` | after two random migrations, the rows are as `selvedge migrate` has said |
 
 mod driver;
 mod history;
 mod layout;
+mod migrations;
 mod outside;
 mod refuted;
 mod rules;
