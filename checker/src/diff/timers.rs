@@ -26,6 +26,11 @@ pub(super) fn unasked(
         Paired::Added(command) => return added(versions, command, notes),
         Paired::Both(before, after) => (before, after),
     };
+
+    for other in overtaken(versions, after) {
+        notes.breaks(format!("`{name}` ran after `{}` for each message, and now runs before it", other.name), None);
+    }
+
     match (&before.due, &after.due) {
         (Some(_), None) => notes.breaks(format!("no timer sends `{name}` any more"), None),
         (None, Some(_)) => notes.breaks(format!("a timer now sends `{name}`"), None),
@@ -38,6 +43,19 @@ pub(super) fn unasked(
             }
         }
     }
+}
+
+/// Lists the commands from the same event that a command now precedes, if their order can matter.
+fn overtaken<'a>(Versions { old, new }: Versions<'a>, command: &Command) -> Vec<&'a Command> {
+    let Some(from) = &command.from else { return Vec::new() };
+    let has_event = |other: &&Command| other.from.as_ref().is_some_and(|it| it.name.text == from.name.text);
+    let is_other = |other: &&Command| other.name.text != command.name.text;
+    let relates_rows = |it: &Command| it.outcomes.iter().any(Outcome::relates_rows);
+
+    let earlier: Vec<_> = old.commands.iter().filter(has_event).take_while(is_other).collect();
+    let later = new.commands.iter().filter(has_event).skip_while(is_other).skip(1);
+    let swapped = later.filter(|other| earlier.iter().any(|it| it.name.text == other.name.text));
+    swapped.filter(|other| other.entity == command.entity || relates_rows(other) || relates_rows(command)).collect()
 }
 
 fn added(versions @ Versions { old, new }: Versions<'_>, command: &Command, notes: &mut Notes) {

@@ -137,3 +137,20 @@ fn whatever_lets_a_message_act_unasked_or_later_is_breaking() {
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
+
+#[test]
+fn the_order_of_two_commands_from_one_event_counts_if_one_can_see_the_other() {
+    let stamp = "command Stamp(id: Int) on Loan[id] from Late { gone when absent => keep; done otherwise => set { since = now }; }";
+    let reads_fine = stamp.replace("when absent", "when absent || Fine[input.id] is some");
+    let cancel =
+        "command Cancel(id: Int) on Fine[id] from Late { gone when absent => keep; done otherwise => delete; }";
+
+    for (command, exit) in [(stamp, Exit::Holds), (&reads_fine, Exit::Violated), (cancel, Exit::Violated)] {
+        let [first, last] = ["command Charge", "bound b"]
+            .map(|next| parse(&LOANS.replace(next, &format!("{command} {next}"))).unwrap());
+        for (old, new) in [(&first, &last), (&last, &first)] {
+            let compared = compare(old, new, false, 20_000);
+            assert_eq!(compared.exit(), exit, "{}", selvedge_checker::diff::text(&compared, "old", "new"));
+        }
+    }
+}
