@@ -7,7 +7,7 @@ use crate::options::EngineChoice;
 use crate::report::coverage::coverage_within;
 use crate::report::incomplete::incomplete_reason;
 use crate::report::messages::{
-    blocked_messages, merged_reason, overflow_reason, uncounted_reason, without_lost_messages,
+    blocked_messages, merged_reason, overflow_reason, uncounted_reason, undone_reason, without_lost_messages,
 };
 use crate::report::permanent_rows::PermanentRows;
 use crate::report::{CellReport, Coverage, FirstRowReport, FoundHazard, Report, RuleReport, StepReport, describe_path};
@@ -220,7 +220,8 @@ impl RuleVerdicts<'_> {
         }
     }
 
-    /// The reason why a rule stays open, if the search has guessed the number or the order of some messages.
+    /// The reason why a rule stays open, if the search has guessed the number or the order of some messages, or its path
+    /// ends with steps that are undone.
     fn inexact_messages(&self, index: usize) -> Option<String> {
         let system = &self.run.declaration.system;
         let ruling = &self.explored.rulings[index];
@@ -234,6 +235,7 @@ impl RuleVerdicts<'_> {
 
         merged_reason(system, self.explored, ruling, is_about_runs)
             .or_else(|| uncounted_reason(system, self.run.commands, ruling))
+            .or_else(|| undone_reason(system, self.run.commands, ruling))
     }
 
     fn zones(&self) -> Option<&ZoneSummary> {

@@ -68,12 +68,7 @@ pub(super) fn overflow_reason(system: &System, bound: &Bound, explored: &Explore
             ));
         }
         if explored.states.contains(&(inbox.keys.0, Inbox::ROLLED_BACK)) {
-            let others = listed(siblings(system, command));
-            reasons.push(format!(
-                "`{name}` can reject a message that {others} has accepted, for a reason that may depend on that step, and \
-                 the checker cannot roll it back: put a rejection that reads nothing of what {others} changes first, or \
-                 give `{name}` an event of its own"
-            ));
+            reasons.push(rollback_text(system, command));
         }
         if explored.states.contains(&(inbox.keys.0, Inbox::STRAY)) {
             let entity = &system.entity(command.entity).name;
@@ -85,6 +80,50 @@ pub(super) fn overflow_reason(system: &System, bound: &Bound, explored: &Explore
     let has_delay = system.commands.iter().zip(&bound.delay).any(|(it, delay)| it.inbox.is_some() && delay.is_some());
     reasons.extend(first_merged(system, explored).filter(|_| has_delay).map(merged_text));
     (!reasons.is_empty()).then(|| reasons.join("; "))
+}
+
+fn rollback_text(system: &System, command: &Command) -> String {
+    let name = &command.name;
+    let others = listed(siblings(system, command));
+    format!(
+        "`{name}` can reject a message that {others} has accepted, for a reason that may depend on that step, and the \
+         checker cannot roll it back: put a rejection that reads nothing of what {others} changes first, or give \
+         `{name}` an event of its own"
+    )
+}
+
+/// Says why the path of a ruling is no real run, if it ends within a transaction that is then rolled back.
+pub(super) fn undone_reason(system: &System, commands: &[(CommandId, Input)], ruling: &Ruling) -> Option<String> {
+    let path = ruling.decided.as_ref().filter(|_| interpret::has_transactions(system))?;
+    let now = path.iter().fold(system.clock_start, |now, step| step.act.time_after(now));
+    let execute = |world: &World, (id, input): &(CommandId, Input)| {
+        let mut after = world.clone();
+        interpret::apply(&mut after, &interpret::step_at(system, world, *id, input, now).ok()?);
+        Some(after)
+    };
+
+    let last = path.last()?;
+    let mut world = match &last.after {
+        Some(after) => World::clone(after),
+        None => execute(&last.before, commands.get(last.act.command as usize)?)?,
+    };
+
+    let routed = commands.iter().filter(|(id, _)| system.command(*id).inbox.as_ref().is_some_and(Inbox::is_routed));
+    loop {
+        let has_failed = |command: &&Command| {
+            let mut keys = command.inbox.iter().flat_map(|inbox| world.rows(inbox.keys));
+            keys.any(|row| row.state == Inbox::ROLLED_BACK)
+        };
+        if let Some(command) = system.commands.iter().find(has_failed) {
+            return Some(rollback_text(system, command));
+        }
+        if !interpret::is_in_transaction(system, &world) {
+            return None;
+        }
+
+        // Within a transaction only the command whose turn it is changes the world, and each does so once.
+        world = routed.clone().filter_map(|command| execute(&world, command)).find(|after| *after != world)?;
+    }
 }
 
 /// Forgets the paths on which a message was lost. No real run need follow them.
