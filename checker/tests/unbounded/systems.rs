@@ -135,10 +135,12 @@ fn an_interrupted_check_proves_nothing() {
 }
 
 #[test]
-fn liveness_without_any_bound_is_incomplete() {
+fn liveness_without_any_bound_is_checked_in_a_derived_one() {
     let report =
         checked(&declared(&expanded("make()\neventually e under fair C0: some x in E: x in Made;")), &unbounded());
-    assert_eq!((report.verdict, rule(&report, "e").verdict), (Verdict::Incomplete, Verdict::Incomplete));
+    assert_eq!((report.verdict, rule(&report, "e").verdict), (Verdict::Holds, Verdict::Holds));
+    assert_eq!(report.scope("e").map(|scope| scope.extent), Some(Extent::Bound));
+    assert!(report.bound_says.ends_with("only within a small derived bound."), "{}", report.bound_says);
 }
 
 #[test]

@@ -1,7 +1,8 @@
 //! A small bound for a declaration that has none, in which its liveness rules can be checked.
 //!
 //! A bound with arbitrary values would rarely reach the premise of a rule. So this one has the keys and the values of
-//! a short run to each premise and on to its goal, and one value for every other input.
+//! a short run to each premise and on to its goal, and one value for every other input. That is mostly one row of each
+//! entity, so a wider one has a second row, which can get in the way of the first.
 
 use super::UnboundedCheck;
 use super::places::{example, sort_of};
@@ -10,7 +11,9 @@ use super::simulation::RunStep;
 use crate::declaration::Declaration;
 use fastrand::Rng;
 use selvedge_spec::interpret::{Input, Scope, Value, World};
-use selvedge_spec::ir::{CommandId, EntityId, Expr, Fairness, Field, RuleBody, RunBody, System, Type, TypeKind};
+use selvedge_spec::ir::{
+    CommandId, Effect, EntityId, Expr, Fairness, Field, RuleBody, RunBody, System, Type, TypeKind,
+};
 use selvedge_spec::print::duration;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -37,8 +40,8 @@ struct Domains<'a> {
 }
 
 impl UnboundedCheck<'_> {
-    /// Derives a bound; `None` if its values cannot be written.
-    pub(super) fn derive_bound(&mut self) -> Option<DerivedBound> {
+    /// Derives a narrow bound and a wider one; none if their values cannot be written.
+    pub(super) fn derive_bounds(&mut self) -> Vec<DerivedBound> {
         let system = self.system();
         let mut domains = Domains::new(system);
         let mut runs = vec![Run { first: 0, steps: Vec::new() }];
@@ -48,13 +51,20 @@ impl UnboundedCheck<'_> {
             }
         }
 
-        runs.iter().for_each(|run| self.add_values(run, &mut domains));
+        for run in &runs {
+            self.add_values(run, &mut domains);
+        }
         domains.fill_gaps();
         self.add_reached_keys(&runs, &mut domains);
+        let mut texts = vec![domains.text()];
 
-        let text = domains.text();
-        let declaration = self.declaration.with_bound(&text)?;
-        Some(DerivedBound { text, declaration })
+        domains.add_second_keys();
+        self.add_reached_keys(&runs, &mut domains);
+        texts.push(domains.text());
+        texts.dedup();
+
+        let declared = |text: String| Some(DerivedBound { declaration: self.declaration.with_bound(&text)?, text });
+        texts.into_iter().map_while(declared).collect()
     }
 
     /// Returns a short run that reaches the premise of a rule, and if possible its goal afterwards.
@@ -130,13 +140,21 @@ impl UnboundedCheck<'_> {
     }
 }
 
-/// Returns true if a bound has every input of the commands that a rule assumes to be fair. If it lacks one, the rule may
-/// fail only because no client can send what would help.
+/// Returns true if a bound has every input that matters to the commands which a rule assumes to be fair. If it lacks one,
+/// the rule may fail only because no client can send what would help.
 pub(super) fn has_all_fair_inputs(system: &System, rule: &RunBody) -> bool {
-    rule.fair.iter().flat_map(Fairness::commands).all(|(id, _)| {
+    rule.fair.iter().flat_map(Fairness::commands).all(|(id, fair_outcome)| {
         let command = system.command(id);
+
+        // A key that the bound lacks has no row, so it matters only if the command can act without one.
+        let mut without_row = command.answers.absent.iter().filter(|it| fair_outcome.is_none_or(|fair| fair == **it));
+        let needs_row = without_row.all(|id| {
+            let outcome = command.outcome(*id);
+            !matches!(outcome.effect, Effect::Create) && outcome.also.is_empty() && outcome.emissions().next().is_none()
+        });
+
         let mut inputs = command.inputs.iter().enumerate();
-        inputs.all(|(index, input)| index == command.key_input || has_few_values(system, input))
+        inputs.all(|(index, input)| (index == command.key_input && needs_row) || has_few_values(system, input))
     })
 }
 
@@ -198,6 +216,24 @@ impl<'a> Domains<'a> {
         }
     }
 
+    /// Gives a second key to the entities of the rules about runs and of their fair commands.
+    fn add_second_keys(&mut self) {
+        let system = self.system;
+        let mut read = BTreeSet::new();
+        for rule in &system.rules {
+            let RuleBody::Run(body) = &rule.body else { continue };
+            read.extend(body.entity);
+            read.extend(body.fair.iter().flat_map(Fairness::commands).map(|(id, _)| system.command(id).entity));
+        }
+
+        for entity in read {
+            let keys = &mut self.keys[entity.0];
+            if let (Some(first), 1) = (keys.first(), keys.len()) {
+                keys.insert(other_value(system, &system.entity(entity).key.ty, first));
+            }
+        }
+    }
+
     /// Draws a command of the bound that a client or a timer sends.
     fn draw(&self, random: &mut Rng) -> Option<RunStep> {
         let (index, command) =
@@ -243,7 +279,7 @@ impl<'a> Domains<'a> {
         for (name, uses) in by_name {
             match &uses[0].1 {
                 Some(values) if uses.iter().all(|it| it.1 == uses[0].1) => {
-                    entries.push(format!("{name}: {{{values}}};"))
+                    entries.push(format!("{name}: {{{values}}};"));
                 }
                 _ => {
                     let own = uses.iter().filter_map(|(command, values)| Some((&command.name, values.as_ref()?)));
@@ -253,6 +289,21 @@ impl<'a> Domains<'a> {
         }
         format!("bound derived {{ {} }}", entries.join(" "))
     }
+}
+
+/// Returns a value that differs from a given one, if its type has two. A record keeps its tenant, so that both rows can
+/// meet.
+fn other_value(system: &System, ty: &Type, value: &Value) -> Value {
+    if let (Value::Record(values), Some(TypeKind::Record(fields))) = (value, system.underlying_kind(ty)) {
+        let mut values = values.to_vec();
+        if let Some(index) = fields.iter().rposition(|field| !system.is_tenant(&field.ty)) {
+            values[index] = values[index].as_ref().map(|part| other_value(system, &fields[index].ty, part));
+        }
+        return Value::Record(values.into());
+    }
+
+    let mut examples = (0..2).map(|seed| example(system, ty, seed, false));
+    examples.find(|other| other != value).unwrap_or_else(|| value.clone())
 }
 
 /// Writes a value as a constant of a bound.

@@ -6,7 +6,7 @@ use super::fixed_rows::fixed_entity;
 use super::plan::searched_condition;
 use crate::bounded::check_within_bound;
 use crate::checklist::Finding;
-use crate::declaration::CommandError;
+use crate::declaration::{CommandError, Declaration};
 use crate::options::Options;
 use crate::report::{CheckRun, Extent, FoundHazard, Report, RuleReport, VerdictScope};
 use crate::rules::{Builtin, Kind, RuleId, RuleRef, TimerRule, rules_of};
@@ -27,6 +27,9 @@ const TESTED_WORLDS: usize = 5_000;
 
 /// The most worlds of a search within a derived bound: with time, and without.
 const DERIVED_WORLDS: (usize, usize) = (10_000, 200_000);
+
+/// The wider derived bound is tried only if the limit leaves room for this many times the worlds of the narrow one.
+const WIDER_FACTOR: usize = 100;
 
 /// The kind of evidence that decides a rule.
 #[derive(Clone, Copy, PartialEq)]
@@ -143,6 +146,9 @@ impl UnboundedCheck<'_> {
         report.unbounded = Some(std::mem::take(&mut self.report));
         report.incomplete = self.incomplete(&report);
         report.bound_says = self.summary(&report);
+        if self.bound.is_none() && liveness_rules(&report).any(|rule| rule.verdict == Verdict::Holds) {
+            report.bound_says += " Liveness is checked only within a small derived bound.";
+        }
         report.seconds = self.started.elapsed().as_secs_f64();
         Ok(report.judged())
     }
@@ -176,15 +182,40 @@ impl UnboundedCheck<'_> {
         check_within_bound(self.lowered, &options, Box::new(self.make)).map(Some)
     }
 
-    /// Checks the liveness rules within a bound that the user has not chosen, and withdraws what may be due to that choice.
+    /// Checks the liveness rules within a bound that the user has not chosen: the wider one, if that decides as much.
     fn check_derived_bound(&mut self, mut options: Options) -> Option<Report> {
-        let derived = self.derive_bound()?;
-        self.report.notes.push(format!("The derived bound, ready to paste: {}", derived.text));
-
-        let system = self.system();
         let most = if self.uses_time { DERIVED_WORLDS.0 } else { DERIVED_WORLDS.1 };
-        options.limits.worlds = options.limits.worlds.or(Some(most));
-        let mut report = check_within_bound(&derived.declaration, &options, Box::new(self.make)).ok()?;
+        let most = options.limits.worlds.unwrap_or(most);
+        options.limits.worlds = Some(most);
+
+        let mut best = None;
+        for derived in self.derive_bounds() {
+            options.limits.time = self.options.limits.time.map(|time| time.saturating_sub(self.started.elapsed()));
+            let Some(report) = self.check_in_derived(&derived.declaration, &options) else { break };
+
+            let count = |report: &Report, verdict| liveness_rules(report).filter(|it| it.verdict == verdict).count();
+            let is_violated = count(&report, Verdict::Violated) > 0;
+            let is_better =
+                |(_, known): &(_, Report)| count(&report, Verdict::Incomplete) <= count(known, Verdict::Incomplete);
+
+            let has_room = report.incomplete.is_none() && report.worlds <= most / WIDER_FACTOR;
+            if is_violated || best.as_ref().is_none_or(is_better) {
+                best = Some((derived.text, report));
+            }
+            if is_violated || !has_room {
+                break;
+            }
+        }
+
+        let (text, report) = best?;
+        self.report.notes.push(format!("The derived bound, ready to paste: {text}"));
+        Some(report)
+    }
+
+    /// Withdraws the verdicts that may be due to the choice of a derived bound.
+    fn check_in_derived(&self, declaration: &Declaration, options: &Options) -> Option<Report> {
+        let system = self.system();
+        let mut report = check_within_bound(declaration, options, Box::new(self.make)).ok()?;
 
         for rule in &mut report.rules {
             let declared = system.rules.iter().find(|declared| declared.name.text == rule.name);
@@ -339,6 +370,10 @@ impl UnboundedCheck<'_> {
         }
         VerdictScope { extent, bound: None, reason }
     }
+}
+
+fn liveness_rules(report: &Report) -> impl Iterator<Item = &RuleReport> {
+    report.rules.iter().filter(|rule| rule.kind == Kind::Eventually)
 }
 
 /// Replaces an open verdict by the one within the bound, where that says more.
