@@ -3,6 +3,7 @@
 mod answer_first;
 mod conform;
 mod diff;
+mod drawn;
 mod every;
 mod examples;
 mod existing_tables;
