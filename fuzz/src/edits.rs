@@ -1,6 +1,6 @@
 //! Mutations that keep the words, brackets and statements of a declaration intact, so that the result is often valid.
 
-use crate::draw::Draw;
+use crate::generator::Generator;
 use fastrand::Rng;
 use std::ops::Range;
 
@@ -23,8 +23,7 @@ pub fn edit(data: &mut [u8], size: usize, seed: u32, other: impl FnOnce(&mut [u8
 
 /// Draws a random declaration.
 fn drawn(rng: &mut Rng) -> String {
-    let kinds = [Draw::independent, Draw::related, Draw::started];
-    kinds[rng.usize(..kinds.len())](&mut Draw::of(rng.u64(..)))
+    Generator::all().outline(rng.u64(..)).to_string()
 }
 
 /// Deletes or copies a part of the text, or replaces a part by another one.

@@ -16,6 +16,6 @@ pub mod seeds;
 #[cfg(feature = "systems")]
 pub mod wire;
 
-// The generator of random declarations is that of the checker's tests.
-#[path = "../../checker/tests/random/draw.rs"]
-mod draw;
+#[allow(dead_code, unreachable_pub, unused_imports, reason = "the tests use more of their generator")]
+#[path = "../../tests/src/generator/mod.rs"]
+mod generator;
