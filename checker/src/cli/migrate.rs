@@ -54,7 +54,7 @@ pub(super) struct MigrateArgs {
     /// Do not judge this rule; repeatable
     #[arg(long, value_name = "RULE")]
     skip_rule: Vec<String>,
-    /// Do not require that both versions can decode the messages of this event; repeatable
+    /// Do not require that both versions can handle the messages of this event; repeatable
     #[arg(long, value_name = "EVENT")]
     skip_event: Vec<String>,
     /// Search within this bound of the new declaration, and accept that for rules without a proof

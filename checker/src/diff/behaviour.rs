@@ -16,7 +16,7 @@ use selvedge_spec::ir::{Command, CommandId, Entity, Expr, Root, Slot, System, Vi
 
 pub(super) fn command<'a>(comparison: &mut Comparison<'a>, before: &'a Command, after: &'a Command, notes: &mut Notes) {
     let (breaks, accepts) = match Differences::new(comparison.versions, before, after) {
-        Ok(Differences { breaks, accepts }) => {
+        Ok(Differences { breaks, accepts, .. }) => {
             let mut ask = |condition| comparison.prover.answer(&Question::about_command(before, condition));
             // A timer or a delivery that accepts more acts in more cases, and no client has asked for that.
             if runs_unasked(after) { (ask(any([breaks, accepts])), ask(FALSE)) } else { (ask(breaks), ask(accepts)) }

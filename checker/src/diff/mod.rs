@@ -11,6 +11,7 @@
 //! | `behaviour` | compare commands and the rows of views: by a proof, or else by an example |
 //! | `logic`, `translate`, `outcomes` | write both declarations in one normal form, and state when they differ |
 //! | `proof` | show that they never do, by the analysis of guards or by Z3 |
+//! | `likeness` | the same proofs for `migrate` and `mutants` |
 //! | `walk`, `draw`, `clock`, `observe` | search for a run after which they do, on the interpreter |
 //! | `render` | text and JSON |
 //!
@@ -21,6 +22,7 @@ mod bounds;
 mod claims;
 mod clock;
 mod draw;
+mod likeness;
 mod logic;
 mod observe;
 mod outcomes;
@@ -36,6 +38,7 @@ mod walk;
 mod wire;
 
 pub(crate) use bounds::covers_bound;
+pub(crate) use likeness::{CommandLikeness, command_likenesses};
 pub use render::{json, text};
 pub(crate) use wire::exchanged_meaning;
 

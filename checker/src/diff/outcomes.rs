@@ -19,13 +19,17 @@ pub(super) struct Differences {
     pub(super) accepts: Expr,
     /// It has a different result in any other way.
     pub(super) breaks: Expr,
+    /// The part of `breaks` in which the old one does not reject.
+    pub(super) changes_success: Expr,
 }
 
 impl Differences {
     pub(super) fn new(versions: Versions<'_>, before: &Command, after: &Command) -> Result<Self, Gap> {
         let old = normal_forms(versions, versions.old, before)?;
         let new = normal_forms(versions, versions.new, after)?;
-        let (mut accepts, mut breaks) = (Vec::new(), Vec::new());
+
+        let mut accepts = Vec::new();
+        let mut breaks = Vec::new();
         for one in &old {
             let same = new.iter().find(|other| other.wire == one.wire);
             let differs = match (&one.result, same.and_then(|other| other.result.as_ref())) {
@@ -42,7 +46,10 @@ impl Differences {
             accepts.push(all([one.answers.clone(), is_accepted.clone()]));
             breaks.push(all([one.answers.clone(), not(is_same), not(is_accepted)]));
         }
-        Ok(Self { accepts: any(accepts), breaks: any(breaks) })
+
+        let of_successes = old.iter().zip(&breaks).filter(|(outcome, _)| !outcome.rejects);
+        let changes_success = any(of_successes.map(|(_, condition)| condition.clone()));
+        Ok(Self { accepts: any(accepts), breaks: any(breaks), changes_success })
     }
 }
 

@@ -3,11 +3,14 @@
 //! If both versions have the rule, the step changes no column of the cone, and the old and the new commands do the same
 //! to these columns, then the runs across the migration show in the cone exactly what the old version's runs show.
 //! That is so from any stored rows, so it needs no test of them.
+//!
+//! Commands do the same if they have the same text within the cone, or if `diff` proves it. A client's command that only
+//! rejects more takes runs away, so it keeps each rule about worlds.
 
 use super::legal::all_rows;
 use super::renumber::Renumber;
 use super::union::{Union, range};
-use crate::diff::covers_bound;
+use crate::diff::{CommandLikeness, covers_bound};
 use selvedge_spec::ir::{
     Change, Command, Effect, Emission, EntityId, Expr, Fairness, Field, FieldId, Outcome, Path, Root, Rule, RuleBody,
     Slot, Step, System, Target, Type, TypeKind, ValueExpr,
@@ -29,6 +32,8 @@ pub(super) struct Cone<'a> {
     order: Vec<usize>,
     /// True if a command with `from` changes the cone. Messages hold each other back, so all of them count then.
     has_messages: bool,
+    /// The old commands that have every step of their new namesake.
+    stand_ins: BTreeSet<&'a str>,
 }
 
 /// The rows and the command that an expression can read.
@@ -52,7 +57,7 @@ impl ReadScope {
 impl<'a> Cone<'a> {
     pub(super) fn new(union: &'a Union<'a>) -> Self {
         let (columns, inputs, watched, order) = Default::default();
-        Self { union, columns, inputs, watched, order, has_messages: false }
+        Self { union, columns, inputs, watched, order, has_messages: false, stand_ins: BTreeSet::new() }
     }
 
     /// The columns that a condition about worlds reads itself.
@@ -133,12 +138,41 @@ impl<'a> Cone<'a> {
             let size = (self.columns.len(), self.has_messages);
             let mut versions = [BTreeSet::new(), BTreeSet::new()];
             for (index, command) in self.union.system.commands.iter().enumerate() {
-                versions[usize::from(self.union.is_old(index))].extend(self.slice(index, command));
+                if !self.stand_ins.contains(command.name.as_str()) {
+                    versions[usize::from(self.union.is_old(index))].extend(self.slice(index, command));
+                } else if self.union.is_old(index) {
+                    // What it reads joins the cone, so that the step must keep all on which the proof of likeness rests.
+                    self.slice(index, command);
+                }
             }
             if size == (self.columns.len(), self.has_messages) {
                 return versions[0] == versions[1] && self.columns.iter().all(|column| self.is_kept(*column));
             }
         }
+    }
+
+    /// Lets old commands stand in for the new ones of which enough is proved, and which get the same inputs.
+    fn add_stand_ins(&mut self, likenesses: &[CommandLikeness], rule: &Rule) {
+        let union = self.union;
+        for (index, (new, likeness)) in union.new.commands.iter().zip(likenesses).enumerate() {
+            let Some(old) = union.old.commands.iter().position(|old| old.name.text == new.name.text) else { continue };
+
+            // A rejected timer or message waits, and rules over steps and runs see rejections.
+            let may_reject = new.due.is_none() && new.from.is_none() && matches!(rule.body, RuleBody::World(_));
+            let least = if may_reject { CommandLikeness::Stricter } else { CommandLikeness::Equal };
+            if *likeness >= least && self.sending(index) == self.sending(union.new.commands.len() + old) {
+                self.stand_ins.insert(new.name.as_str());
+            }
+        }
+    }
+
+    /// Describes when a command comes, and with which inputs.
+    fn sending(&self, index: usize) -> (String, Vec<String>) {
+        let (version, command) = self.union.declared(index);
+        let inputs = command.inputs.iter().enumerate().map(|(position, input)| {
+            format!("{} {}: {} {}", input.name, input.wire, values(version, input, 0), self.origin(index, position))
+        });
+        (self.union.timing(index), inputs.collect())
     }
 
     fn is_kept(&self, (entity, slot): (EntityId, Slot)) -> bool {
@@ -366,8 +400,9 @@ impl<'a> Cone<'a> {
     }
 }
 
-/// Returns true if a migration changes nothing on which a rule of the new version depends.
-pub(super) fn is_unaffected(union: &Union<'_>, rule: &Rule) -> bool {
+/// Returns true if a migration changes nothing on which a rule of the new version depends. `likenesses` has an entry for
+/// each new command, or none.
+pub(super) fn is_unaffected(union: &Union<'_>, rule: &Rule, likenesses: &[CommandLikeness]) -> bool {
     let printer = Printer::new(&union.system);
     let meaning = |body: &RuleBody| {
         (printer.rule(body), if let RuleBody::Run(run) = body { printer.fairness(run) } else { String::new() })
@@ -387,6 +422,7 @@ pub(super) fn is_unaffected(union: &Union<'_>, rule: &Rule) -> bool {
     };
     let mut cone = Cone::new(union);
     cone.add_rule(rule);
+    cone.add_stand_ins(likenesses, rule);
     // The old command reads the same inputs for the rule, and they need the same values.
     if let RuleBody::Step(step) = &rule.body
         && let Some(new) = step.command.map(|id| union.new.command(id))

@@ -223,7 +223,7 @@ impl JudgedMigration {
             }
             Verdict::Violated if is_refuted(TENANTS) => "refused: a row can get the data of another tenant",
             Verdict::Violated if is_refuted(MESSAGES) => {
-                "refused: a worker cannot decode the other version's messages; see `--offline` and `--skip-event`"
+                "refused: a worker cannot handle the other version's messages; see `--offline` and `--skip-event`"
             }
             Verdict::Violated if is_refuted(WRITES) => "refused: a write of the old code can be lost",
             Verdict::Violated if is_refuted(SETTLED) => {

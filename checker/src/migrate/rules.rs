@@ -19,11 +19,13 @@ use super::premises::Premises;
 use super::senders::{outside_conversions, sender_in};
 use super::union::Union;
 use super::{MigrateOptions, everywhere};
+use crate::diff::command_likenesses;
 use selvedge_engine::checklist::{Checklist, EntryId, Finding};
 use selvedge_engine::declaration::{CommandError, Declaration};
 use selvedge_engine::unbounded::Induction;
 use selvedge_spec::ir::{Rule, RuleKind, System};
 use selvedge_sql_schema::{Dialect, Migration, is_constraint};
+use std::cell::LazyCell;
 use std::time::Instant;
 
 const NEEDS_DELAY: &str = "it breaks if a timer is late, and no `delay` is assumed across a migration";
@@ -189,11 +191,20 @@ impl<'a> RuleClaims<'a> {
         let conversions = [services.conversions, &outside_conversions(whole)].concat();
         let Ok(union) = Union::new(whole, &conversions, self.options) else { return };
 
+        // These proofs relate columns and states by their names.
+        let keeps_names = union.keeps_wire_names();
+        let likenesses = LazyCell::new(|| command_likenesses(whole[0], whole[1], &self.options.check));
+
         for claim in self.all.iter_mut().filter(|claim| claim.finding.is_none()) {
             let is_unaffected = match claim.subject {
-                ClaimSubject::Rule(rule) => is_unaffected(&union, rule),
+                ClaimSubject::Rule(rule) if is_unaffected(&union, rule, &[]) => true,
+                ClaimSubject::Rule(rule) if keeps_names && is_unaffected(&union, rule, &likenesses) => {
+                    let scope = "as in the old version, because the changed commands add no step".to_owned();
+                    claim.finding = Some(Finding::Established { scope });
+                    continue;
+                }
                 ClaimSubject::Resettable => keeps_resettable(&union),
-                ClaimSubject::LegalRows | ClaimSubject::Settled => false,
+                ClaimSubject::Rule(_) | ClaimSubject::LegalRows | ClaimSubject::Settled => false,
             };
             let scope = "as in the old version, because the migration changes nothing that it depends on".to_owned();
             claim.finding = is_unaffected.then_some(Finding::Established { scope });

@@ -241,6 +241,20 @@ impl<'a> Union<'a> {
         conversion.splits.is_empty() && places.all(|(place, target)| Some(*place) == *target)
     }
 
+    /// Returns true if the step takes each field and each state to the one with the same name on the wire.
+    pub(super) fn keeps_wire_names(&self) -> bool {
+        self.conversions.iter().all(|conversion| {
+            let old = self.old.entity(conversion.old);
+            let new = self.new.entity(conversion.new);
+            let mut fields = new.fields.iter().zip(&conversion.sources);
+            let mut states = old.states.iter().zip(&conversion.states);
+
+            old.name.text == new.name.text
+                && fields.all(|(field, source)| source.is_none_or(|it| old.field(it).wire == field.wire))
+                && states.all(|(state, target)| target.is_none_or(|it| new.state(it).wire == state.wire))
+        })
+    }
+
     /// The conversions that happen while the old code runs.
     pub(super) fn backfilled(&self) -> impl Iterator<Item = &'a RowConversion> + use<'a> {
         self.conversions.iter().filter(|conversion| conversion.is_backfilled)

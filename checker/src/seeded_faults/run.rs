@@ -3,8 +3,9 @@
 use super::bounds::{BoundedSystem, Bounds};
 use super::compare::{ComparisonResult, DifferingPlaces, compare};
 use super::subject::MutatedSystem;
-use super::{Mutant, mutants_of};
+use super::{FaultKind, Mutant, mutants_of};
 use crate::check::{CheckOptions, EngineChoice, check_interpreted, check_subject};
+use crate::diff::{CommandLikeness, command_likenesses};
 use crate::sync::atomic::{AtomicUsize, Ordering};
 use crate::sync::thread;
 use selvedge_engine::check::Options;
@@ -31,7 +32,7 @@ pub enum MutantResult {
         /// The bound.
         bound: String,
     },
-    /// The mutant is equivalent to the system, so no rule can be violated.
+    /// The mutant is equivalent to the system, so no rule can be violated. A proof that needs no bound has no entry.
     Equivalent(Vec<Proof>),
     /// The mutant differs from the system, and no rule is violated.
     Survived {
@@ -247,7 +248,7 @@ fn results(
                 (observer.progress)(index, mutants.len());
                 let found = match bounds {
                     Some(bounds) => runner.check(bounds, mutant)?,
-                    None => runner.check_in_runs(Some(mutant))?,
+                    None => runner.check_without_bound(mutant)?,
                 };
                 // A search that was cut off may have missed the rule that kills the mutant.
                 if !observer.watch.is_interrupted() {
@@ -354,6 +355,27 @@ impl MutantRunner<'_> {
             }
         }
         Ok(MutantResult::Unnoticed { bound })
+    }
+
+    fn check_without_bound(&self, mutant: &Mutant) -> Result<MutantResult, CommandError> {
+        let result = self.check_in_runs(Some(mutant))?;
+        let is_equivalent = matches!(result, MutantResult::Unnoticed { .. }) && self.has_equal_commands(mutant);
+        Ok(if is_equivalent { MutantResult::Equivalent(Vec::new()) } else { result })
+    }
+
+    /// Returns true if a mutant changes no view, and each of its commands is proved to have the declared results.
+    fn has_equal_commands(&self, mutant: &Mutant) -> bool {
+        let FaultKind::Declaration(change) = &mutant.seed else { return false };
+        if mutant.operator.starts_with("view-") {
+            return false;
+        }
+
+        let declared = self.declaration.system.as_declared();
+        let mut changed = declared.clone();
+        change(&mut changed);
+
+        let options = Options { watch: Arc::clone(self.watch), ..Options::default() };
+        command_likenesses(declared, &changed, &options).iter().all(|it| *it == CommandLikeness::Equal)
     }
 
     /// Executes a mutant, or the unchanged system, in random runs.

@@ -160,11 +160,15 @@ fn random_runs_kill_the_mutants_of_a_declaration_without_a_bound() {
         let is_killed = |case: &Case| case.id.ends_with(part) && matches!(case.fate, Fate::Killed { .. });
         assert!(cases.iter().any(is_killed), "{part}: {cases:?}");
     }
-    assert!(!cases.iter().any(|case| matches!(case.fate, Fate::Equivalent(_))), "runs prove nothing");
+    let equivalent = cases.iter().filter(|case| matches!(case.fate, Fate::Equivalent(_)));
+    assert_eq!(
+        equivalent.map(|case| case.id.as_str()).collect::<Vec<_>>(),
+        ["guard-part-dropped:Close.not_due/part-1"]
+    );
     assert!(survey(OFFERS).is_err_and(|refused| refused.message.contains("violates `late` without any fault")));
 }
 
-const INVOICES: &str = r#"context shop.invoices {
+const INVOICES: &str = "context shop.invoices {
     newtype Tenant(String);
     supplied tenant: Tenant isolates;
     record InvoiceId { tenant: Tenant, name: String }
@@ -172,7 +176,7 @@ const INVOICES: &str = r#"context shop.invoices {
     command Bill(id: InvoiceId, total: Int) on Invoice[id] { made when absent && input.total > 40 => create, set { total }; no when absent || present => keep; }
     command Pay(id: InvoiceId, amount: Int) on Invoice[id] { paid when in Open && input.amount == self.total => move pay; no when absent || present => keep; }
     eventually paid under fair Pay: all i in Invoice: i in Open leads to i in Paid;
-}"#;
+}";
 
 #[test]
 fn a_liveness_rule_gets_a_bound_that_reaches_its_premise_and_can_be_pasted() {
@@ -192,4 +196,28 @@ fn a_derived_bound_violates_no_rule_for_lack_of_an_input() {
 
     let rare = run(&edited(INVOICES, &[("input.amount == self.total", "input.amount / 7919 == self.total + 13")]));
     assert_eq!(rule(&rare, "paid").verdict, Verdict::Incomplete, "{}", shown(&rare));
+}
+
+#[test]
+fn a_derived_bound_violates_no_rule_for_lack_of_a_key() {
+    let text = "context port.tugs {
+        entity Tow { key id: Int; states initial Waiting, final Done; move finish: Waiting -> Done; }
+        entity Tug { key id: Int; states initial Afloat, final Sunk; move sink: Afloat -> Sunk; }
+        command Ask(id: Int) on Tow[id] { asked when absent => create; known otherwise => keep; }
+        command Launch(id: Int) on Tug[id] { launched when absent => create; known otherwise => keep; }
+        command Sink(id: Int) on Tug[id] { sunk when in Afloat && count(t in Tug: t in Sunk) < 5 => move sink; no when absent || present => keep; }
+        command Pull(id: Int) on Tow[id] { done when in Waiting && (some t in Tug: t in Afloat) => move finish; no when absent || present => keep; }
+        eventually towed under fair Launch, fair Pull: all t in Tow: t in Waiting leads to t in Done;
+    }";
+    let report = run(text);
+    assert_eq!(rule(&report, "towed").verdict, Verdict::Incomplete, "{}", shown(&report));
+}
+
+#[test]
+fn a_derived_bound_has_a_second_row_of_the_same_tenant() {
+    let only_first = "amount: Int) on Invoice[id] { paid when in Open && input.amount == self.total";
+    let with_guard =
+        ") on Invoice[id] { paid when in Open && count(i in Invoice: i in Paid && i.id.tenant == input.id.tenant) < 1";
+    let report = run(&edited(INVOICES, &[(&format!(", {only_first}"), with_guard)]));
+    assert_eq!(rule(&report, "paid").verdict, Verdict::Violated, "{}", shown(&report));
 }

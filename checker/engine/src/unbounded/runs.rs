@@ -180,6 +180,11 @@ impl<'a> UnboundedCheck<'a> {
         self.run_while(4 * RUNS, &mut self.random_inputs(), is_needed);
     }
 
+    /// Adds still more runs, for a caller that has no other method.
+    pub(super) fn run_longest(&mut self) {
+        self.run_while(10 * RUNS, &mut self.random_inputs(), &|_| true);
+    }
+
     fn run_while(&mut self, most: usize, inputs: &mut RandomInputs<'_>, is_needed: &dyn Fn(&Self) -> bool) {
         while self.runs.count < most && self.stop().is_none() && is_needed(self) {
             let beginning = inputs.random.choice(&self.runs.beginnings).filter(|_| self.runs.count % 2 == 1).cloned();

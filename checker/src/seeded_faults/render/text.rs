@@ -80,7 +80,9 @@ fn equivalents(text: &mut String, survey: &Survey) {
     for (proofs, cases) in proved {
         let bounds: Vec<_> =
             proofs.iter().map(|proof| format!("in all {} worlds of `{}`", proof.worlds, proof.bound)).collect();
-        let _ = writeln!(text, "equivalent: the same rows, views and replies {}", bounds.join(" and "));
+        let scope =
+            if bounds.is_empty() { "for every value and any number of rows".to_owned() } else { bounds.join(" and ") };
+        let _ = writeln!(text, "equivalent: the same rows, views and replies {scope}");
         for case in cases {
             let _ = writeln!(text, "  {}\n    {}", case.id, why(case.operator));
         }

@@ -1,12 +1,13 @@
 //! The messages in the outbox. They keep the format of the version that emitted them, and a worker of either version
 //! may take them. A worker sets aside what it cannot decode, and that holds back the later messages of the row.
+//! It executes only the commands that its own version has for the event, and then deletes the message.
 
 use super::tenants::can_mix_tenants;
 use super::values::misfit_fields;
 use super::{Problem, ProblemKind};
 use crate::audit::select;
 use crate::dialect::text;
-use selvedge_spec::ir::{Emission, Field, Outcome, Payload, System, ValueExpr};
+use selvedge_spec::ir::{Command, Emission, Field, Outcome, Payload, System, ValueExpr};
 
 /// The events of a migration that the user has not left out.
 pub(super) struct Messages<'a> {
@@ -81,7 +82,30 @@ fn obstacle([writer, reader]: [&System; 2], event: &Payload, fields: &[Field]) -
         return Some(format!("cannot decode {example}"));
     }
 
-    let has_receiver = reader.commands.iter().flat_map(|it| &it.from).any(|from| from.name.text == event.name.text);
-    let can_cross = has_receiver && can_mix_tenants([writer, reader], fields, &known.fields);
+    if let Some(command) = lost_receiver([writer, reader], event) {
+        return Some(format!("would take it without executing `{}`", command.name));
+    }
+
+    let can_cross = !receivers(reader, event).is_empty() && can_mix_tenants([writer, reader], fields, &known.fields);
     can_cross.then(|| "takes it to hold one tenant, although it can hold several".to_owned())
+}
+
+fn receivers<'s>(system: &'s System, event: &Payload) -> Vec<&'s Command> {
+    let receives = |command: &&Command| command.from.as_ref().is_some_and(|from| from.name.text == event.name.text);
+    system.commands.iter().filter(receives).collect()
+}
+
+/// Finds a command that the writer of a message counts on, and that its reader lacks. A command may get another name
+/// if it keeps its entity.
+fn lost_receiver<'s>([writer, reader]: [&'s System; 2], event: &Payload) -> Option<&'s Command> {
+    let mut expected = receivers(writer, event);
+    let mut others = receivers(reader, event);
+    let shared: Vec<_> = expected.extract_if(.., |own| others.iter().any(|it| it.name.text == own.name.text)).collect();
+    others.retain(|other| shared.iter().all(|it| it.name.text != other.name.text));
+
+    expected.into_iter().find(|command| {
+        let entity = &writer.entity(command.entity).name.text;
+        let renamed = others.iter().position(|other| reader.entity(other.entity).name.text == *entity);
+        renamed.map(|index| others.remove(index)).is_none()
+    })
 }
