@@ -48,7 +48,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
         schema::check_version::<S>(versions.iter().map(String::as_str))?;
 
         // `PostgreSQL` refuses a row lock on a standby and without the privilege to update, even if no row is selected.
-        let addressed = S::layout().commands.iter().flat_map(|command| command.reads.first());
+        let addressed = S::layout().commands.iter().filter_map(|command| command.reads.first());
         let is_locked = |table| addressed.clone().any(|read| read.table == table && read.may_change);
         let tables = S::layout().tables.iter().enumerate().map(|(index, table)| {
             (table.name, if B::DIALECT == Dialect::Postgres && is_locked(index) { " FOR NO KEY UPDATE" } else { "" })

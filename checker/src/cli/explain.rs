@@ -64,7 +64,7 @@ pub(super) fn explain(name: &str) -> Result<Exit, CommandError> {
         return Ok(Exit::Holds);
     }
     let Some(code) = Code::named(name) else {
-        let rules = Builtin::ALL.iter().map(|rule| rule.name());
+        let rules = Builtin::ALL.iter().map(|rule| rule.name()).chain(TimerRule::ALL.iter().map(|rule| rule.name()));
         let near = nearest(
             name,
             Code::ALL.iter().map(|code| code.name()).chain(rules).chain(TERMS.iter().map(|(names, _)| names[0])),

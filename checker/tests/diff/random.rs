@@ -42,17 +42,14 @@ fn verdicts_on_mutants_agree_with_brute_force() {
         let context = format!("{sources}\n{}", text(&compared, "old", "new"));
         let (old, new) = (old.service(), new.service());
         for change in &compared.changes {
-            match &change.witness {
-                Some(witness) => {
-                    let expected = if change.breaking { Difference::Breaks } else { Difference::Accepts };
-                    assert_eq!(replay(&old, &new, witness), expected, "{context}");
-                }
-                None => {
-                    // Replies with several events, and the parameters of queries, are compared by their form.
-                    let is_by_form = change.concern == Concern::Wire && new.has_more_events()
-                        || change.what.starts_with("the parameter");
-                    assert!(!change.breaking || is_by_form, "{context}");
-                }
+            if let Some(witness) = &change.witness {
+                let expected = if change.breaking { Difference::Breaks } else { Difference::Accepts };
+                assert_eq!(replay(&old, &new, witness), expected, "{context}");
+            } else {
+                // Replies with several events, and the parameters of queries, are compared by their form.
+                let is_by_form = change.concern == Concern::Wire && new.has_more_events()
+                    || change.what.starts_with("the parameter");
+                assert!(!change.breaking || is_by_form, "{context}");
             }
         }
         let found = || difference(&old, &new, name.as_deref(), TRIED_WORLDS);

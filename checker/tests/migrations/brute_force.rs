@@ -3,6 +3,8 @@
 //!
 //! The model keeps the rows twice, as each version reads them. Both versions have the same entities and types.
 
+#![expect(clippy::disallowed_types, reason = "nothing iterates over the set of known worlds")]
+
 use selvedge_spec::interpret::{self, Input, Row, Scope, StepResult, Value, World};
 use selvedge_spec::ir::{CommandId, EntityId, Expr, FieldId, RuleBody, RuleKind, StateId, System, ValueExpr};
 use selvedge_sql_schema::{DefaultValue, RowConversion};

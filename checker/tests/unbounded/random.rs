@@ -30,8 +30,8 @@ fn add_wider_bounds(outline: &mut Outline, has_wide_numbers: bool) {
     let mut many_values = Bound { name: "many_values".to_owned(), ..drawn.clone() };
     for (name, values) in &mut many_values.entries {
         match name.as_str() {
-            "n" if has_wide_numbers => *values = "-2..=9".to_owned(),
-            "amount" => *values = "0..=3".to_owned(),
+            "n" if has_wide_numbers => *values = String::from("-2..=9"),
+            "amount" => *values = String::from("0..=3"),
             _ => {}
         }
     }

@@ -90,6 +90,7 @@ const TIME_OR_MESSAGES: &str = "no search without a bound covers time, messages 
 pub type MakeSubject<'a> = &'a dyn Fn(&Arc<System>, &[(CommandId, Input)]) -> Result<Opaque, String>;
 
 /// A check in progress.
+#[expect(clippy::struct_excessive_bools, reason = "they are independent facts about the declaration and the caller")]
 struct UnboundedCheck<'a> {
     /// The declaration for a check within a bound, in which messages are rows.
     lowered: &'a Declaration,

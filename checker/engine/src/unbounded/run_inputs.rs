@@ -357,13 +357,16 @@ pub(super) fn constants_of(system: &System) -> Vec<Value> {
             }
         }
     }
-    for source in outcomes().filter(|outcome| !outcome.is_rejection()).flat_map(Outcome::sources) {
+
+    let mut sources: Vec<_> = outcomes().filter(|outcome| !outcome.is_rejection()).flat_map(Outcome::sources).collect();
+    while let Some(source) = sources.pop() {
         match source {
             ValueExpr::Literal(literal) => _ = constants.insert(Value::from(literal)),
             ValueExpr::Number(number) => conditions.push(number),
-            _ => {}
+            _ => sources.extend(source.parts()),
         }
     }
+
     for condition in conditions {
         condition.visit(&mut |part| {
             if let Expr::Literal(literal) = part {

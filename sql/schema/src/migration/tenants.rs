@@ -176,13 +176,13 @@ fn is_trusted(systems: [&System; 2], old: &Type, new: &Type, entered: &mut Vec<[
     }
 
     entered.push(pair);
-    match (from.underlying_type(old), to.underlying_type(new)) {
-        (Type::List(old) | Type::Set(old), Type::List(new) | Type::Set(new)) => is_trusted(systems, old, new, entered),
-        _ => {
-            let fields = record_fields(from, old);
-            !fields.is_empty() && are_trusted(systems, fields, record_fields(to, new), entered)
-        }
+    let types = (from.underlying_type(old), to.underlying_type(new));
+    if let (Type::List(old) | Type::Set(old), Type::List(new) | Type::Set(new)) = types {
+        return is_trusted(systems, old, new, entered);
     }
+
+    let fields = record_fields(from, old);
+    !fields.is_empty() && are_trusted(systems, fields, record_fields(to, new), entered)
 }
 
 fn are_trusted(systems: [&System; 2], old: &[Field], new: &[Field], entered: &mut Vec<[Type; 2]>) -> bool {

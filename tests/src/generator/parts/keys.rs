@@ -63,7 +63,7 @@ fn use_records(draft: &mut Draft) {
     };
     let keys = draft.one_of(&[[("a", 1), ("a", 2), ("b", 1), ("b", 2)], [("a", 1), ("b", 1), ("a", 2), ("b", 2)]]);
     let lamp = draft.entity_mut("Lamp");
-    lamp.key_type = "Key".to_owned();
+    lamp.key_type = String::from("Key");
     lamp.keys = keys.map(key).into();
 
     // Both sides of a comparison take the same part.
@@ -85,7 +85,7 @@ fn add_links(draft: &mut Draft) {
     };
 
     let link = draft.entity("Link", &["initial final S0"], &[]);
-    link.key_type = "Ends".to_owned();
+    link.key_type = String::from("Ends");
     link.keys = keys.map(|key| format!("Ends {{ {key} }}")).into();
     let rows = if is_optional { 3 } else { draft.one_of(&[2, 4]) };
     draft.set_rows("Link", rows);

@@ -99,5 +99,5 @@ fn add_states(draft: &mut Draft) {
         members.push("resettable");
     }
 
-    draft.entity("Lamp", &states, &members).key_type = "Int".to_owned();
+    draft.entity("Lamp", &states, &members).key_type = String::from("Int");
 }

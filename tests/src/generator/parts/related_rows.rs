@@ -57,7 +57,7 @@ fn add_rooms(draft: &mut Draft) {
         draft.grammar.add("as_room", &[if key_type == "Int" { "" } else { key_type }]);
 
         let room = draft.entity_mut("Room");
-        room.key_type = key_type.to_owned();
+        room.key_type = String::from(key_type);
         room.keys.clear();
         room.allow = is_shared.then(|| "#[allow(shared_rows, reason = \"all tenants use them\")]".to_owned());
 

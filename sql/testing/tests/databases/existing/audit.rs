@@ -227,9 +227,9 @@ async fn agrees<B: Readable>(pool: &Pool<B>, text: &str) {
     // A view is parsed once.
     sql(pool, &format!("CREATE VIEW illegal AS {}", script.sql)).await;
     let mut broken = BTreeSet::new();
-    let worlds = asked_or("SELVEDGE_WORLDS", 80);
+    let worlds: u64 = asked_or("SELVEDGE_WORLDS", 80);
     for seed in 0..worlds {
-        let rng = &mut Rng::with_seed(seed as u64);
+        let rng = &mut Rng::with_seed(seed);
         let mut all = random_rows(system, rng);
         if seed % 2 == 1 {
             all.iter_mut().for_each(|(entity, row)| damage_row(system, *entity, row, rng));

@@ -51,7 +51,7 @@ async fn migrated_rows_are_as_the_verdicts_say_on_postgres() {
         pool
     };
 
-    let counts = run_chains(asked_or("SELVEDGE_CHAINS", 4) / 2, 1 << 20, empty_database).await;
+    let counts = Box::pin(run_chains(asked_or("SELVEDGE_CHAINS", 4) / 2, 1 << 20, empty_database)).await;
     println!("chains on PostgreSQL: {counts}");
 }
 

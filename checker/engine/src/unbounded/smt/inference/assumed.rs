@@ -7,7 +7,7 @@ use crate::unbounded::smt::session::SmtSession;
 use crate::unbounded::smt::solver::SmtSolver;
 use selvedge_spec::ir::{Expr, Rule};
 
-impl<'a> UnboundedCheck<'a> {
+impl UnboundedCheck<'_> {
     /// Proves the goals that have a proof once more, with as few costly invariants as the solver finds. Afterwards
     /// `self.invariants` has those of the new proof. It stays as it is if there is none.
     pub(in crate::unbounded) fn reduce_invariants(
