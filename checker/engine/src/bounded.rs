@@ -36,12 +36,14 @@ pub(crate) fn check_within_bound(
             ));
         }
     };
+
     let count = interpret::command_count(system, bound);
     if count > MAX_COMMANDS {
         let message = format!("the bound `{}` has {count} commands, more than the limit of a million", bound.name);
         return Err(CommandError::usage(format!("{message}: give its inputs fewer values")));
     }
     let commands: Arc<[(CommandId, Input)]> = interpret::commands(system, bound).collect();
+
     let subject = match make(system, &commands) {
         Ok(subject) => subject,
         Err(fault) => return Ok(Report::unusable(declaration, bound, options.engine, fault)),
@@ -51,6 +53,7 @@ pub(crate) fn check_within_bound(
         Ok(first) => first,
         Err(fault) => return Ok(Report::unusable(declaration, bound, options.engine, fault)),
     };
+
     let started = Instant::now();
     let task = Task {
         system: Arc::clone(system),
@@ -67,6 +70,7 @@ pub(crate) fn check_within_bound(
         started,
         watch: Arc::clone(&options.watch),
     };
+
     let report = |explored: &Explored| {
         let run = CheckRun {
             declaration,

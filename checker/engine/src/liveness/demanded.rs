@@ -38,6 +38,7 @@ pub(crate) fn find_runs(
     let parts = [graph];
     let Some(graph) = &ProductGraph::new(&parts, &budget) else { return Ok(Err(Stop::Memory)) };
     let keys = rule.entity.map_or_else(|| vec![None], |entity| graph.keys(entity).into_iter().map(Some).collect());
+
     let mut found = RunFindings::default();
     let mut lassos = Vec::new();
     for key in keys {
@@ -50,9 +51,12 @@ pub(crate) fn find_runs(
             Err(error) => found.error = found.error.or(Some((error.world, error.message))),
         }
     }
+
+    // A search that the budget ended has seen only a part of the graph, so neither its lassos nor its errors count.
     if let Some(stop) = budget.stop() {
         return Ok(Err(stop));
     }
+
     found.starts.sort_unstable();
     found.starts.dedup();
     let shortest = lassos.into_iter().collect::<Result<Vec<_>, _>>()?.into_iter().flatten().min_by_key(Lasso::length);

@@ -57,12 +57,14 @@ pub(crate) fn check(task: &Task, parts: &[&dyn WorldGraph]) -> Result<LivenessRe
     let addressed_rows = number_addressed_rows(&task.system, &task.commands);
     let reason_to_end = || task.over();
     let budget = SearchBudget::new(&reason_to_end, budget::USUAL_INTERVAL);
+
     let mut result = LivenessResult { rulings: BTreeMap::new(), stop: None };
     for (index, rule) in task.system.rules.iter().enumerate() {
         let RuleBody::Run(body) = &rule.body else { continue };
         if !rule.is_decided_within(task.bound) {
             continue;
         }
+
         task.watch.begin(Stage::Runs, None);
         let constraints = FairnessConstraints::new(&body.fair, &addressed_rows).across_transactions(&task.system);
         let check = RuleCheck { system: &task.system, rule: body, constraints, budget: &budget, parts };
@@ -73,6 +75,8 @@ pub(crate) fn check(task: &Task, parts: &[&dyn WorldGraph]) -> Result<LivenessRe
             let graph = ProductGraph::new(parts, &budget).filter(|graph| graph.size() as u64 <= max_worlds);
             graph.map(|graph| check.check_product(&graph)).transpose()
         };
+
+        // A search that the budget ended has seen only a part of the graph, so neither its ruling nor its error counts.
         if let Some(stop) = budget.stop() {
             result.stop = Some(stop);
             break;
@@ -82,6 +86,7 @@ pub(crate) fn check(task: &Task, parts: &[&dyn WorldGraph]) -> Result<LivenessRe
             None => result.stop = Some(Stop::Memory),
         }
     }
+
     Ok(result)
 }
 

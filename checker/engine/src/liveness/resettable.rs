@@ -12,6 +12,7 @@ pub(crate) fn check_resettable(system: &System, graph: &dyn WorldGraph) -> Rulin
     if !system.entities.iter().any(|entity| entity.is_resettable) {
         return Ruling::default();
     }
+
     let predecessors = Predecessors::new(graph);
     let mut is_exercised = vec![false; graph.size() as usize];
     let mut nearest: Option<(WorldId, String)> = None;
@@ -30,6 +31,7 @@ pub(crate) fn check_resettable(system: &System, graph: &dyn WorldGraph) -> Rulin
             }
         }
     }
+
     let (world, detail) = nearest.unzip();
     let decided = world.map(|world| graph.path_to(world));
     let first = decided.iter().flatten().next().map(|step| Arc::clone(&step.before));

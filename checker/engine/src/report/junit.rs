@@ -112,6 +112,7 @@ fn properties(out: &mut String, report: &Report) {
         ("cells", cells),
         ("hazards", report.findings.len().to_string()),
     ];
+
     out.push_str("    <properties>\n");
     let saturated = report.has_saturated_counts().then(|| ("counts_saturated", true.to_string()));
     let gaps = report.checklist().gaps().map(|gaps| ("gaps", gaps));

@@ -95,6 +95,7 @@ fn sarif_log(errors: &[DeclarationError]) -> String {
             "defaultConfiguration": { "level": "error" },
         })
     };
+
     let result = |error: &DeclarationError| {
         json!({
             "ruleId": format!("declaration/{}", error.code),
@@ -112,6 +113,7 @@ fn sarif_log(errors: &[DeclarationError]) -> String {
             } }],
         })
     };
+
     let exit = errors.iter().map(DeclarationError::exit).min_by_key(|exit| *exit as u8).unwrap_or(Exit::Holds);
     let invocation = json!({ "executionSuccessful": exit != Exit::Usage, "exitCode": exit as u8 });
     let results: Vec<Value> = errors.iter().map(result).collect();

@@ -140,6 +140,7 @@ impl Evaluator<'_> {
         let commands = self.commands;
         let (command, input) = &commands[action.command as usize];
         let (Some(before), Some(after)) = (self.graph.rows(witness.world), self.graph.rows(to)) else { return };
+
         let expected = match interpret::step_at(system, &before, *command, input, action.reading(self.now)) {
             Ok(expected) => expected,
             Err(error) => {
@@ -147,6 +148,7 @@ impl Evaluator<'_> {
                 return;
             }
         };
+
         let is_expected_outcome = reply.command == *command && reply.outcome == expected.outcome;
         let step = ObservedStep {
             store,
@@ -161,7 +163,9 @@ impl Evaluator<'_> {
             before: &before,
             after: &after,
         };
+
         self.builtin_step_rules(&step, *command, &expected);
+        // No real command corresponds to a step without a message, so the declared rules say nothing about it.
         if !system.command(*command).lacks_message(expected.outcome) {
             self.declared_step_rules(&step);
         }

@@ -36,6 +36,8 @@ impl Evaluator<'_> {
         let Some(columns) = &self.rules.view_columns[entity.0] else { return };
         let (system, before, after) = (self.system, step.before.row(entity, key), step.after.row(entity, key));
         let outcome = || format!("{}.{}", system.command(step.reply.command).name, step.outcome.name);
+
+        // The first event must describe the change.
         let mut faults = match events.next() {
             None if agree_in(columns, before, after) => return,
             None => vec![format!("`{}` changed the row without an event", outcome())],
@@ -49,6 +51,8 @@ impl Evaluator<'_> {
                 Err(error) => vec![error.to_string()],
             },
         };
+
+        // A later event must not describe another one: on the new row it is impossible, or changes nothing.
         for (event, payload) in events {
             match interpret::fold_kept(system, entity, columns, after, *event, payload) {
                 Err(FoldError::Impossible { .. }) => {}
@@ -62,6 +66,7 @@ impl Evaluator<'_> {
                 }
             }
         }
+
         self.check(Builtin::EventsRebuildRows, step.witness, faults.is_empty(), || faults[0].clone());
         self.graph.event_faults.extend(faults);
     }

@@ -150,11 +150,13 @@ impl Evaluator<'_> {
                     };
                     return format!("`more_events[{index}]` is `{found}` {difference}");
                 }
+
                 let name = |id: Option<EventId>| id.map_or("none", |id| system.events[id.0].name.as_str());
                 let found = step.reply.event.as_ref().map(|(id, _)| *id);
                 describe_message("event", name(found), name(expected.event.as_ref().map(|(id, _)| *id)))
             },
         );
+
         self.check(Builtin::ErrorsAsDeclared, step.witness, step.reply.error == expected.error, || {
             let name = |id: Option<ErrorId>| id.map_or("none", |id| system.errors[id.0].name.as_str());
             let found = step.reply.error.as_ref().map(|(id, _)| *id);

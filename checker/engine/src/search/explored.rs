@@ -90,6 +90,7 @@ impl Explored {
             if let Some(ruling) = liveness_result.rulings.remove(&rule) {
                 return ruling;
             }
+
             let record = graph.record(rule);
             let path = |witness: Option<Witness>| witness.map(|witness| graph.path_steps(witness));
             let shown = record.meaningless.or(record.decided);
@@ -103,6 +104,7 @@ impl Explored {
             }
         };
         let rulings = (0..graph.rules()).map(RuleId).map(&mut ruling).collect();
+
         Ok(Self {
             worlds: graph.worlds() as u64,
             steps: u128::from(graph.steps),

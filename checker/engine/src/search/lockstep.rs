@@ -113,6 +113,7 @@ impl Lockstep {
     #[must_use]
     pub fn actions(&self, world: &SystemState, commands: &[usize]) -> Vec<Action> {
         let action = |command: &usize, way| Action { command: command_index(*command), way };
+
         let has_reads = self.system.commands.iter().any(|command| !command.reads.is_empty());
         let rows = has_reads.then(|| self.subject.observe_at(&world.store, world.now()).ok()).flatten();
         let can_be_sent = |command: &&usize| {
@@ -121,12 +122,15 @@ impl Lockstep {
         };
         let mut actions: Vec<Action> =
             commands.iter().filter(can_be_sent).map(|command| action(command, Delivery::AtOnce)).collect();
+
         if self.subject.lags() {
             actions.extend(eventual_views(&self.system).map(|view| action(&view, Delivery::Projected)));
         }
+
         if self.max_in_flight.iter().all(|max| *max == 0) {
             return actions;
         }
+
         let may_issue = |command: &&usize| {
             let (entity, key) = self.addressed_row(**command);
             let to_same_row =
@@ -135,6 +139,7 @@ impl Lockstep {
             !is_delivery && can_be_sent(command) && to_same_row.count() < self.max_in_flight[entity.0]
         };
         actions.extend(commands.iter().filter(may_issue).map(|command| action(command, Delivery::Issued)));
+
         for (index, in_flight) in world.flights.iter().enumerate() {
             if commands.binary_search(&(in_flight.command as usize)).is_ok() {
                 actions.push(Action { command: in_flight.command, way: Delivery::Late(index) });

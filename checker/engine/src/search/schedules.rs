@@ -98,6 +98,7 @@ fn assert_interruption_is_reported(schedules: usize, search: impl RunSearch) {
     let interrupted = Arc::new(AtomicUsize::new(0));
     let count_complete = Arc::clone(&complete);
     let count_interrupted = Arc::clone(&interrupted);
+
     on_many(schedules, move || {
         let expected = expected.get_or_init(|| search(1, &Arc::default()));
         let watch = Arc::<Watch>::default();
@@ -107,11 +108,13 @@ fn assert_interruption_is_reported(schedules: usize, search: impl RunSearch) {
             (0..delay).for_each(|_| thread::yield_now());
             interrupting.interrupt();
         });
+
         let found = search(2, &watch);
         if found.stop.is_none() {
             count_complete.fetch_add(1, Ordering::Relaxed);
             return assert_equal(expected, &found);
         }
+
         count_interrupted.fetch_add(1, Ordering::Relaxed);
         assert_eq!(found.stop, Some(Stop::Interrupted));
         assert!(found.worlds <= expected.worlds && found.steps <= expected.steps && found.depth <= expected.depth);
@@ -121,6 +124,7 @@ fn assert_interruption_is_reported(schedules: usize, search: impl RunSearch) {
             assert!(ruling.decided.is_none() || is_confirmed, "{ruling:?}, and the complete search {expected:?}");
         }
     });
+
     let complete = complete.load(Ordering::Relaxed);
     let interrupted = interrupted.load(Ordering::Relaxed);
     assert!(complete > 0 && interrupted > 0, "{complete} searches were complete, {interrupted} interrupted");

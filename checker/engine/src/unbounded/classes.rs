@@ -241,6 +241,7 @@ impl<'a> ValueClasses<'a> {
     pub(super) fn inputs(&self, command: CommandId, rows: &[FlatRow]) -> Option<Vec<FlatValues>> {
         let places = self.places.commands[command.0];
         let stored = self.symbolic_values(rows);
+
         let mut inputs: Vec<FlatValues> = vec![Vec::new()];
         for place in places.iter() {
             if self.of(place).usage == ValueUse::Ordered && self.of(place).inputs > MAX_ORDERED {
@@ -255,6 +256,8 @@ impl<'a> ValueClasses<'a> {
                 }
             }
         }
+
+        // `choices` leaves out an absence that is only copied. So each input gets a twin that lacks all such values.
         for index in 0..inputs.len() {
             let mut sparse = inputs[index].clone();
             for place in places.iter() {
@@ -266,6 +269,7 @@ impl<'a> ValueClasses<'a> {
                 inputs.push(sparse);
             }
         }
+
         Some(inputs)
     }
 
@@ -276,9 +280,11 @@ impl<'a> ValueClasses<'a> {
     fn choices(&self, at: PlaceId, first: PlaceId, earlier: &[Option<Value>], stored: &[Value]) -> FlatValues {
         let place = &self.places.all[at];
         let class = self.of(at);
+        // The fields of an absent record are absent too.
         if place.parent.is_some_and(|record| earlier[record.offset_from(first)] != Some(PRESENT)) {
             return vec![None];
         }
+
         let mut values = class.constants.clone();
         stored.iter().for_each(|value| insert_sorted(&mut values, value.clone()));
         for (offset, value) in earlier.iter().enumerate() {
@@ -288,6 +294,7 @@ impl<'a> ValueClasses<'a> {
                 insert_sorted(&mut values, value.clone());
             }
         }
+
         match class.usage {
             ValueUse::Copied => values = vec![self.places.example(at, at.seed())],
             ValueUse::Equated => values.extend(class.pool.iter().find(|value| !values.contains(value)).cloned()),
@@ -305,6 +312,7 @@ impl<'a> ValueClasses<'a> {
                 values = (place.range.0..=place.range.1).map(|number| class.sort.value(number)).collect();
             }
         }
+
         let mut choices = Vec::new();
         for value in values {
             if is_within(&value, place.range) {

@@ -78,6 +78,7 @@ impl<'a> ConcretePath<'a> {
         if let Some(known) = self.variables.iter().position(is_same) {
             return known;
         }
+
         let (mut greater, mut unused, mut height) = (Vec::new(), class.pool.clone(), 1);
         for (number, other) in self.variables.iter_mut().enumerate() {
             let Some(current) = other.current.as_ref().filter(|_| other.class == index) else { continue };
@@ -91,8 +92,11 @@ impl<'a> ConcretePath<'a> {
                 }
             }
         }
+
         let (current, value) = (Some(value.clone()), unused.first().unwrap_or(value).clone());
         self.variables.push(PathVariable { class: index, current, value, greater, height });
+
+        // The new variable lengthens the chains that pass through it.
         let mut raised = vec![new];
         while let Some(lower) = raised.pop() {
             for upper in self.variables[lower].greater.clone() {
@@ -102,6 +106,7 @@ impl<'a> ConcretePath<'a> {
                 }
             }
         }
+
         new
     }
 

@@ -46,6 +46,7 @@ impl UnboundedCheck<'_> {
         if self.leaves_examples_to_bound() || !self.needs_path(Builtin::EveryOutcomeReached.into()) {
             return goals;
         }
+
         for (index, command) in system.commands.iter().enumerate() {
             let id = CommandId(index);
             let entity = system.entity(command.entity);
@@ -62,6 +63,7 @@ impl UnboundedCheck<'_> {
                     goals.extend(cells.filter(|cell| !self.found.cells.contains(cell)).map(PathGoal::Cell));
                 }
             }
+
             for also in command.outcomes.iter().flat_map(|outcome| &outcome.also) {
                 if let Effect::Move(taken) = also.effect
                     && !self.found.moves.contains(&(also.entity().0, taken))
@@ -71,6 +73,7 @@ impl UnboundedCheck<'_> {
                 }
             }
         }
+
         goals
     }
 

@@ -73,6 +73,7 @@ impl UnboundedCheck<'_> {
         let (system, first) = (self.places.system, self.first_row_counts());
         let cutoffs = RowCutoffs::new(self.places, &first);
         let cutoffs = || cutoffs.as_ref().map_err(String::clone);
+
         let mut plans = Vec::new();
         for entity in 0..system.entities.len() {
             let plan = SearchPlan { builtin: true, ..SearchPlan::default() };
@@ -87,6 +88,7 @@ impl UnboundedCheck<'_> {
             }
             plans.push(plan);
         }
+
         for (index, rule) in system.rules.iter().enumerate() {
             let Some(condition) = searched_condition(rule) else { continue };
             let mut plan = SearchPlan { rules: vec![index], ..SearchPlan::default() };
@@ -94,6 +96,7 @@ impl UnboundedCheck<'_> {
                 self.obstruct(&plan, ANY_LENGTH);
                 continue;
             }
+
             condition.visit(&mut |part| {
                 plan.computes |= matches!(part, Expr::Arithmetic(..) | Expr::Count(_) | Expr::Sum(..));
             });
@@ -102,12 +105,14 @@ impl UnboundedCheck<'_> {
             {
                 plan.basis = Some(body.entity);
             }
+
             let plan = self.with_cutoff(plan, cutoffs().and_then(|cutoffs| cutoffs.of_rule(rule)));
             match plans.iter_mut().find(|other| other.covers(&plan)) {
                 Some(other) => other.rules.push(index),
                 None => plans.push(plan),
             }
         }
+
         plans
     }
 

@@ -216,6 +216,7 @@ impl<'s> ArrangementSearch<'s, '_> {
             || self.plan.builtin && !graph.event_faults.is_subset(&found.event_faults)
             || rules.iter().any(|(own, rule)| graph.record(*own).exercised > 0 && found.rulings[rule.0].exercised == 0);
         if is_new {
+            // Only the error matters here: a path without integers must not add to what was found.
             self.path_to(index)?;
             let found = &mut self.check.found;
             found.cells.extend(&graph.cells);
@@ -225,6 +226,7 @@ impl<'s> ArrangementSearch<'s, '_> {
                 found.event_faults.extend(graph.event_faults.iter().cloned());
             }
         }
+
         for &(own, rule) in rules {
             let record = graph.record(own);
             self.check.found.rulings[rule.0].exercised += record.exercised.min(1);

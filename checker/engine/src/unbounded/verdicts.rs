@@ -329,6 +329,7 @@ impl UnboundedCheck<'_> {
             skew: Vec::new(),
             start: Vec::new(),
         };
+
         let declaration = self.declaration;
         let engine = self.options.engine;
         let took = self.started.elapsed();
@@ -338,6 +339,7 @@ impl UnboundedCheck<'_> {
             _ => METHOD,
         };
         let run = CheckRun { declaration, bound, commands: &self.commands, engine, subject, symmetry: false, took };
+
         Report {
             declaration: self.lowered.clone(),
             bound: "none".to_owned(),

@@ -88,6 +88,8 @@ pub(super) fn drifts(model: &mut TimedModel<'_>, is_taken: &[bool]) -> Drifts {
     let mut known: BTreeMap<ShapeId, Distances> = BTreeMap::new();
     let mut pending = BTreeSet::new();
     let mut arrivals: Vec<_> = model.first.iter().map(|it| (it.shape, Zone::start().image(&it.values))).collect();
+
+    // A shape is visited again whenever its limits grow. That ends, because `include` soon rounds them up.
     loop {
         for (shape, mut zone) in arrivals.drain(..) {
             zone.pass_time();
@@ -97,11 +99,13 @@ pub(super) fn drifts(model: &mut TimedModel<'_>, is_taken: &[bool]) -> Drifts {
                 pending.insert(shape);
             }
         }
+
         let Some(shape) = pending.pop_first() else { return found };
         let location = model.location(shape);
         let clock = [Constraint { left: NOW, right: ZERO, most: LAST_CLOCK }];
         let limits = known[&shape].limits.iter().chain(&location.limits).chain(&clock);
         let Some(zone) = Zone::all(location.shape.size()).within(limits) else { continue };
+
         for branch in model.branches(shape).iter().filter(|branch| is_taken.get(branch.id) == Some(&true)) {
             let (BranchOf::Command(index), Some(part)) = (branch.of, branch.guard.part_of(&zone)) else { continue };
             for end in [RangeEnd::First, RangeEnd::Last] {

@@ -31,10 +31,12 @@ impl ZoneCheck<'_> {
         let mut open = rules.to_vec();
         let mut doubts = Vec::new();
         let mut budget = usize::MAX;
+
         for (level, precision) in PRECISIONS.into_iter().enumerate() {
             if open.is_empty() {
                 break;
             }
+
             let graph = RunGraph::build(model, &open, precision, budget);
             let mut stop = graph.stop;
             let mut new_doubts = Vec::new();
@@ -56,6 +58,8 @@ impl ZoneCheck<'_> {
                     self.summary.open.insert(rule, text.clone());
                 }
             }
+
+            // Only the first graph has to be complete. If a limit ends a finer one, the earlier doubts stay.
             if level == 0 {
                 self.stop = self.stop.or(stop);
                 budget = refinement_budget(graph.nodes.len());
@@ -63,10 +67,13 @@ impl ZoneCheck<'_> {
             if level == 0 || stop.is_none() {
                 doubts = new_doubts;
             }
+
+            // Every real run follows a path of each graph, so a finer one can only help a rule that is still in doubt.
             let is_doubted =
                 |index| doubts.iter().any(|(it, _): &(Observation, _)| it.rule() == Some(RuleId::declared(index)));
             open.retain(|(index, _)| stop.is_none() && is_doubted(*index));
         }
+
         self.doubts.extend(doubts);
         Ok(())
     }
@@ -90,6 +97,7 @@ impl ZoneCheck<'_> {
             self.confirmed.observations.insert(Observation::Fails(rule));
             return None;
         }
+
         if let Some((stem, cycle)) = &found.lasso {
             let edges =
                 |worlds: &[WorldId]| worlds.iter().filter_map(|world| graph.edge_of(*world)).collect::<Vec<_>>();
@@ -103,10 +111,12 @@ impl ZoneCheck<'_> {
                 let reason = whole.doubt_or(model.input, "an endless run that violates it", cause);
                 return Some((Observation::Decides(rule), reason));
             };
+
             self.confirmed.offer(rule, ruling);
             self.confirmed.observations.extend([Observation::Decides(rule), Observation::Exercises(rule)]);
             return None;
         }
+
         let routes: Vec<Route> =
             nodes(graph, &found.starts).take(MAX_STARTS).map(|node| graph.route_to(node)).collect();
         if routes.iter().any(|route| real_run(model, route).is_some()) {

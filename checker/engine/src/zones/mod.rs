@@ -171,6 +171,7 @@ impl ZoneCheck<'_> {
                 decline(rule, "with zones, `eventual` views lag by only one command");
             }
         }
+
         if task.late.iter().any(|late| *late > 0) {
             let reason =
                 "zones do not cover commands in flight: check a declaration with time in a bound without `late`";
@@ -181,6 +182,7 @@ impl ZoneCheck<'_> {
             self.summary.declined = Some(format!("zones do not cover the `reads` of `{}`", command.name));
             return None;
         }
+
         let mut first = Vec::new();
         for (index, store) in task.first.iter().enumerate() {
             let Ok(observed) = task.subject.observe_at(store, task.system.clock_start) else {

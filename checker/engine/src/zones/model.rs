@@ -54,6 +54,7 @@ impl<'a> ModelInput<'a> {
             let key = input.0[command.key_input].as_ref().filter(|_| !is_repeat(command, input))?;
             Some(DelayedTimer { index: *index, command: *id, entity: command.entity, key, limit: time.limits[id.0]? })
         });
+
         let mut step_rules = Vec::new();
         let mut world_rules = Vec::new();
         for (index, rule) in task.system.rules.iter().enumerate().filter(|(_, it)| it.is_decided_within(task.bound)) {
@@ -64,10 +65,12 @@ impl<'a> ModelInput<'a> {
                 RuleBody::Run(_) | RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState => {}
             }
         }
+
         let timer_keys = task.commands.iter().filter_map(|(id, input)| {
             let command = task.system.command(*id);
             command.due.as_ref().and(input.0[command.key_input].as_ref()).map(|key| (*id, key))
         });
+
         Self {
             task,
             rules,
@@ -247,13 +250,16 @@ impl<'a> TimedModel<'a> {
         if let Some(known) = self.branches.get(&id) {
             return Rc::clone(known);
         }
+
         let input = self.input;
         let system = &*input.task.system;
         let shape = &*Rc::clone(self.shapes.get(id));
         let mut branches = Vec::new();
+
         let cases =
             all_cases(shape.size(), |case| rows_and_views(input, shape, &mut Symbolic::new(system, shape, case)));
         self.add(&mut branches, BranchOf::Rows, cases);
+
         let at = Surroundings { scope: Scope::world(system, &shape.rows), rows: &shape.rows };
         for rule in &input.world_rules {
             let item = BranchOf::Rule(rule.index);
@@ -266,6 +272,7 @@ impl<'a> TimedModel<'a> {
             });
             self.add(&mut branches, item, cases);
         }
+
         for &index in input.commands {
             let cases = all_cases(shape.size(), |case| {
                 let mut symbolic = Symbolic::new(system, shape, case);
@@ -277,6 +284,7 @@ impl<'a> TimedModel<'a> {
             });
             self.add(&mut branches, BranchOf::Command(index), cases);
         }
+
         Rc::clone(self.branches.entry(id).or_insert(branches.into()))
     }
 

@@ -181,6 +181,7 @@ fn ranges(system: &System, shapes: &Shapes, at: &Location) -> Vec<Constraint> {
             constraints.push(Constraint { left: variable, right: ZERO, most: high });
             constraints.push(Constraint { left: ZERO, right: variable, most: low.saturating_neg() });
         };
+
         let mut ty = &entity.fields[position[0]].ty;
         for index in &position[1..] {
             ty = match (system.underlying_type(ty), system.underlying_kind(ty)) {
@@ -189,12 +190,14 @@ fn ranges(system: &System, shapes: &Shapes, at: &Location) -> Vec<Constraint> {
                 _ => ty,
             };
         }
+
         while let Type::Named(id) = ty
             && let TypeKind::Newtype(base, range) = &system.type_def(*id).kind
         {
             range.iter().for_each(|range| limit(range.low, range.high));
             ty = base;
         }
+
         let facts = at.shape.rows.row(*id, key).and_then(|row| entity.facts[row.state.0].as_ref());
         if let Some(Known::Int(set)) = facts.map(|facts| &facts.fields[position[0]].value)
             && let Some((first, last)) = set.ranges.first().zip(set.ranges.last())
@@ -202,5 +205,6 @@ fn ranges(system: &System, shapes: &Shapes, at: &Location) -> Vec<Constraint> {
             limit(first.0, last.1);
         }
     }
+
     constraints
 }

@@ -95,10 +95,12 @@ impl RunGraph {
             cuts: Map::default(),
             graph: Self::default(),
         };
+
         'restart: loop {
             task.watch.begin(Stage::Runs, None);
             builder.cuts.clear();
             builder.graph = Self::default();
+
             for (index, first) in Rc::clone(&builder.model.first).iter().enumerate() {
                 first.values.iter().for_each(|value| builder.widening.learn_constant(value.by));
                 for (sides, zone) in builder.split(first.shape, Zone::start().image(&first.values)) {
@@ -106,6 +108,7 @@ impl RunGraph {
                     builder.graph.nodes[node].first.get_or_insert(index);
                 }
             }
+
             for next in 0.. {
                 let count = builder.graph.nodes.len();
                 let is_done = next == count || builder.graph.stop.is_some();
@@ -115,6 +118,7 @@ impl RunGraph {
                 if is_done {
                     break;
                 }
+
                 let RunNode { shape, depth, .. } = builder.graph.nodes[next];
                 builder.graph.stop = control.stop(builder.model, shape, depth, count);
                 if builder.graph.stop.is_none() {
@@ -203,13 +207,16 @@ impl GraphBuilder<'_, '_> {
     fn node(&mut self, shape: ShapeId, sides: Vec<Constraint>, zone: Zone, parent: Option<usize>) -> usize {
         let location = self.model.location(shape);
         sides.iter().for_each(|side| self.widening.learn_constraint(&location, *side));
+
         let stay = |zone: Zone| {
             let mut later = zone.clone();
             later.pass_time();
             later.within(&sides).unwrap_or(zone)
         };
         let zone = self.widening.widen(&stay(zone), &location);
+        // Widening and rounding may cross a cut, so the zone is limited to its sides again.
         let zone = stay(if self.rounds { self.widening.round(&zone) } else { zone });
+
         let graph = &mut self.graph;
         *graph.ids.entry((shape, zone)).or_insert_with_key(|(_, zone)| {
             let mut chooser = Chooser::new(0);
@@ -257,9 +264,11 @@ impl GraphBuilder<'_, '_> {
         if let Some(known) = self.cuts.get(&id) {
             return Rc::clone(known);
         }
+
         let input = self.model.input;
         let system = &*input.task.system;
         let shape = &*Rc::clone(self.model.shapes.get(id));
+
         let mut cuts = Vec::new();
         for branch in self.model.branches(id).iter().filter(|branch| matches!(branch.of, BranchOf::Command(_))) {
             if !branch.guard.unknowns.is_empty() {
@@ -270,6 +279,7 @@ impl GraphBuilder<'_, '_> {
                 cuts.extend(&branch.guard.constraints);
             }
         }
+
         let world = Surroundings { scope: Scope::world(system, &shape.rows), rows: &shape.rows };
         for (index, rule) in self.rules {
             let rows: Vec<_> = rule.entity.map_or_else(|| vec![world.clone()], |entity| world.each(entity).collect());
@@ -290,6 +300,8 @@ impl GraphBuilder<'_, '_> {
                 }
             }
         }
+
+        // A cut and its negation split a zone in the same way, so one of them is enough.
         let cuts = cuts.into_iter().map(|cut| cut.min(cut.negated())).collect();
         Rc::clone(self.cuts.entry(id).or_insert(Rc::new(cuts)))
     }

@@ -166,6 +166,8 @@ impl<'a> Schedule<'a> {
         let size = self.values.len();
         let now = self.values[NOW].clone();
         let mut reading = now.clone();
+
+        // Each constraint is required as soon as its last variable has a value.
         self.require_all(&branch.guard.constraints, 0)?;
         for unknown in &branch.guard.unknowns {
             let value = match unknown {
@@ -185,6 +187,7 @@ impl<'a> Schedule<'a> {
             self.values.push(value);
             self.require_all(&branch.guard.constraints, self.values.len() - 1)?;
         }
+
         if let BranchOf::Command(index) = branch.of {
             self.appointments.push((now, Some((index, reading))));
         }

@@ -29,6 +29,7 @@ impl Standstills {
         if timers.iter().all(|timer| timer.limit > 0) {
             return None;
         }
+
         let here = (shape, zone.clone().within(&model.location(shape).limits)?);
         let again = self.way.iter().position(|(world, _)| *world == here);
         if again.is_some() || self.way.len() == MAX_STEPS {
@@ -38,21 +39,25 @@ impl Standstills {
         if self.done.contains(&here) {
             return None;
         }
+
         let found = model.branches(shape).iter().find_map(|branch| {
             let prompt = timers.iter().find(|timer| timer.limit == 0 && branch.of == BranchOf::Command(timer.index))?;
             if !model.input.task.system.command(prompt.command).fires(branch.result.outcome?) {
                 return None;
             }
+
             let part = branch.guard.part_of(&here.1)?;
             let (shape, zone) = match &branch.result.arrival {
                 Some(arrival) => (arrival.shape, part.image(&arrival.values)),
                 None => (shape, part.without_unknowns(here.1.size())),
             };
+
             self.way.push((here.clone(), Rc::clone(branch)));
             let found = self.find(model, shape, &zone);
             self.way.pop();
             found
         });
+
         self.done.insert(here);
         found
     }

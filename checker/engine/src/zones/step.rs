@@ -94,10 +94,12 @@ impl SymbolicStep<'_, '_, '_> {
         if !outcome.changes_rows() {
             return Ok(None);
         }
+
         let mut after = at.rows.clone();
         let (entity, key) = &touched[0];
         let own = Change { entity: *entity, effect: &outcome.effect, sets: &outcome.sets, clears: &outcome.clears };
         self.change_row(own, key, at, &mut after)?;
+
         for also in &outcome.also {
             let mut targets = Vec::new();
             match &also.target {
@@ -112,6 +114,7 @@ impl SymbolicStep<'_, '_, '_> {
                     }
                 }
             }
+
             for (key, at) in targets {
                 self.change_row(also.change(), &key, &at, &mut after)?;
                 let target = (also.entity(), key);
@@ -121,6 +124,7 @@ impl SymbolicStep<'_, '_, '_> {
                 touched.push(target);
             }
         }
+
         Ok(Some(after))
     }
 
@@ -150,10 +154,12 @@ impl SymbolicStep<'_, '_, '_> {
                 return Err(NoValue::Meaningless);
             }
         };
+
         change.clears.iter().for_each(|field| row.fields[field.0] = None);
         for assignment in change.sets {
             row.fields[assignment.field.0] = self.symbolic.stored(&assignment.value, at)?;
         }
+
         after.put(change.entity, row);
         Ok(())
     }
@@ -250,6 +256,7 @@ impl SymbolicStep<'_, '_, '_> {
         let is_affected = |timer: &DelayedTimer<'_>| {
             is_touched(timer.entity, timer.key) || system.command(timer.command).inbox.is_some()
         };
+
         let mut rows = after.clone();
         let mut written: Vec<(SlotId, Linear)> = Vec::new();
         for (entity, key) in touched {
@@ -262,19 +269,23 @@ impl SymbolicStep<'_, '_, '_> {
             });
             rows.put(*entity, row);
         }
+
         let is_kept =
             |(slot, value): &(SlotId, Linear)| from.variable(*slot).map(Linear::variable).as_ref() == Some(value);
         let changes_row = rows != from.rows || !written.iter().all(is_kept);
+
         for (index, timer) in timers.iter().enumerate().filter(|(_, timer)| is_affected(timer)) {
             let restarts = has_fired && restarts_delay(system, after, &commands[self.index], &commands[timer.index]);
             if let Some(since) = self.due_since(index, after, restarts)? {
                 written.push((self.shapes.number_slot(TimeSlot::DueSince(index)), since));
             }
         }
+
         let mut slots: Vec<(SlotId, Offset)> = Vec::with_capacity(from.slots.len() + written.len());
         for (slot, value) in written {
             slots.push((slot, self.symbolic.case.offset(&value)?));
         }
+        // The slots that the step did not write keep their values.
         for (variable, slot) in (FIRST_SLOT..).zip(&from.slots) {
             let is_written = match self.shapes.slot(*slot) {
                 TimeSlot::Stored { entity, key, .. } => is_touched(*entity, key),
@@ -285,6 +296,7 @@ impl SymbolicStep<'_, '_, '_> {
             }
         }
         slots.sort_unstable_by_key(|(slot, _)| *slot);
+
         let values: Vec<Offset> =
             [ZERO.into(), NOW.into()].into_iter().chain(slots.iter().map(|slot| slot.1)).collect();
         let shape = self.shapes.number_shape(Shape { rows, slots: slots.iter().map(|slot| slot.0).collect() });

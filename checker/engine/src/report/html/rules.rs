@@ -119,6 +119,7 @@ fn failure(out: &mut String, report: &Report, rule: &RuleReport, twin: Option<&R
         prose(&reason(report, rule)),
         code(&format!("{}:{}", place.path, place.line)),
     );
+
     let path = rule.path.as_ref().filter(|path| !path.is_empty());
     if let Some(twin) = path.and(twin) {
         let _ = writeln!(out, "<p>The path is the same as for {} above.</p>", code(&twin.name));
@@ -135,6 +136,7 @@ fn failure(out: &mut String, report: &Report, rule: &RuleReport, twin: Option<&R
         };
         out.push_str(&path_section(path, &title, &PathEnd { class: "broken", text, again: rule.loop_from }));
     }
+
     out.push_str("</article>\n");
 }
 

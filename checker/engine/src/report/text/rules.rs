@@ -115,9 +115,11 @@ impl Page {
             let allow = "`#[allow(every_outcome_reached, reason = \"...\")]`";
             self.line(indent, &format!("Widen the bound, or write {allow} before the outcome."));
         }
+
         if !rule.start.is_empty() {
             self.line(indent, &describe_start(&rule.start));
         }
+
         match &rule.path {
             Some(path) if rule.loop_from.is_some() => {
                 self.line(indent, &describe_run(rule));

@@ -143,24 +143,29 @@ impl Product {
         let visited = bitmap();
         let mut current = bitmap();
         let mut next = bitmap();
+
         visited[0].store(1, Ordering::Relaxed);
         current[0].store(1, Ordering::Relaxed);
         limits.watch.begin(Stage::Combinations, u64::try_from(self.size).ok());
         limits.watch.found(1, 0);
         let mut result = SweepResult { levels: vec![1], ..SweepResult::default() };
+
         loop {
             let depth = u32::try_from(result.levels.len() - 1).unwrap_or(u32::MAX);
             let stop = limits.reached(depth, result.worlds()).or_else(|| is_violated().then_some(Stop::Violation));
             let bitmaps = Bitmaps { visited: &visited, current: &current, next: &next };
             let level = Level { product: self, depth, may_expand: stop.is_none(), limits, bitmaps };
             let LevelCounts { found, expanded } = level.run(threads, visit);
+
             result.expanded += expanded;
+            // A limit makes the result incomplete only if it has left a world unexpanded.
             if expanded < result.levels[depth as usize] {
                 result.stop = stop.or_else(|| limits.is_over());
             }
             if found == 0 {
                 return result;
             }
+
             result.levels.push(found);
             std::mem::swap(&mut current, &mut next);
             for word in &mut next {

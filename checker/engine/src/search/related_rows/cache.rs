@@ -113,6 +113,7 @@ impl<'a> AnswerCache<'a> {
         let task = executor.task;
         let always_exercised = executor.check_world(task.subject.first())?;
         let mut cache = Self { answers: CachedAnswers::new(executor), groups: Vec::new(), always_exercised };
+
         let mut commands: BTreeMap<_, Vec<Query<'a>>> = BTreeMap::new();
         for (index, command) in task.commands.iter().enumerate() {
             commands
@@ -120,6 +121,7 @@ impl<'a> AnswerCache<'a> {
                 .or_default()
                 .push(Query::Command(index));
         }
+
         let mut over_worlds = Vec::new();
         for (index, rule) in task.system.rules.iter().enumerate() {
             if let RuleBody::World(body) = &rule.body {
@@ -132,6 +134,7 @@ impl<'a> AnswerCache<'a> {
                 over_worlds.extend(rows.map(|row| Query::View(row, filter)));
             }
         }
+
         for group in commands.values().chain([&over_worlds]).flat_map(|queries| queries.chunks(MAX_GROUP)) {
             let queries: Vec<_> = group.iter().map(|query| cache.answers.add_query(*query)).collect();
             let has_steps = matches!(group[0], Query::Command(_));
@@ -140,6 +143,7 @@ impl<'a> AnswerCache<'a> {
                 return Err(Unfit::System);
             }
         }
+
         Ok(cache)
     }
 

@@ -234,13 +234,17 @@ impl<'s> Expander<'s> {
         self.hashes.clear();
         self.hashes.extend(self.targets.chunks_exact(width).map(WorldHash::of).zip(0..));
         self.drop_repeated_targets();
+
+        // Each pass covers all targets, so that the processor waits for many reads of memory at once.
         black_box(self.hashes.iter().fold(0, |read, (hash, _)| read ^ worlds.prefetch(*hash)));
         for (hash, index) in &self.hashes {
             self.steps[*index as usize].to = worlds.guess(*hash).unwrap_or(FoundStep::NEW);
         }
+
         let first = chunk.steps.len();
         for (_, index) in &self.hashes {
             let (step, target) = (&mut self.steps[*index as usize], &self.targets[*index as usize * width..][..width]);
+            // A guess rests on the hash alone, so it may be another world.
             if step.to != FoundStep::NEW && !is_same(worlds.get(step.to), target) {
                 step.to = worlds.find(target).unwrap_or(FoundStep::NEW);
             }
@@ -254,10 +258,12 @@ impl<'s> Expander<'s> {
             }
             chunk.steps.push(*step);
         }
+
         let transitions = &self.cache.answers.executor.transitions;
         for of_world in chunk.steps[first..].chunk_by_mut(|one, other| one.from == other.from) {
             of_world.sort_unstable_by_key(|step| transitions[step.transition as usize].action);
         }
+
         self.steps.clear();
         self.targets.clear();
     }

@@ -50,6 +50,7 @@ impl ReachableRows {
         if system.uses_time() {
             return None;
         }
+
         let subject = Opaque::new(Interpreted::new(Arc::clone(system), Arc::clone(commands)));
         let task = Task {
             system: Arc::clone(system),
@@ -66,6 +67,7 @@ impl ReachableRows {
             started: Instant::now(),
             watch: Arc::clone(watch),
         };
+
         with_all_identities(&task, |keys| {
             let mut search = RelatedRows::new(&task, keys)?;
             search.keeps_edges = false;
@@ -76,6 +78,7 @@ impl ReachableRows {
                     levels.push(next);
                 }
             }
+
             let executor = search.cache.answers.executor;
             Ok(Self {
                 task: task.clone(),

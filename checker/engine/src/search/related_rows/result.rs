@@ -18,6 +18,7 @@ impl RelatedRows<'_> {
         let rules = (0..self.cache.answers.executor.rules.count).map(RuleId);
         let rulings = rules.map(|rule| liveness.rulings.remove(&rule).map_or_else(|| self.ruling(rule), Ok));
         let rulings = rulings.collect::<Result<_, _>>()?;
+
         let identities = self.cache.identities();
         let contents = identities.all().map(|row| (identities.key(row).0, identities.contents_of(row))).collect();
         let executed = self.cache.answers.executed;
@@ -28,6 +29,7 @@ impl RelatedRows<'_> {
             (None, SymmetryMode::Off(reasons)) => (Method::Joined(executed), reasons),
             (None, _) => (Method::Joined(executed), Vec::new()),
         };
+
         let coverage = self.cache.answers.executor.coverage;
         Ok(Explored {
             worlds: saturated(self.counts.worlds),

@@ -17,12 +17,16 @@ impl Terms {
                 self.intern(operator, &open)
             }
             (Operator::All | Operator::Any, _) => self.chain(operator, operands),
+
             (Operator::If, [Term::TRUE, result, _] | [Term::FALSE, _, result]) => *result,
+            // A condition that reads nothing, and is neither true nor false, has failed.
             (Operator::If, [condition, ..]) if self.first_read(*condition).is_none() => Term::ERROR,
+            // Equal branches do not make a condition needless if it can fail.
             (Operator::If, [condition, then, otherwise]) if then == otherwise && !self.may_fail(*condition) => *then,
             (Operator::Each(combiner, depth), [list, body]) if self.first_read(*list).is_none() => {
                 self.each(combiner, depth, *list, *body)
             }
+
             (
                 Operator::If
                 | Operator::Each(..)
@@ -33,6 +37,7 @@ impl Terms {
                 | Operator::Element(_),
                 _,
             ) => self.intern(operator, operands),
+
             _ if operands.contains(&Term::ERROR) => Term::ERROR,
             (Operator::Sum, _) => self.sum(operands),
             (Operator::Unique, _) => self.unique(operands),

@@ -133,12 +133,14 @@ impl SmtScript<'_> {
         let mut earlier: Vec<(usize, &Value, String)> = Vec::new();
         for (at, value) in first.onwards().zip(&row.values) {
             let (place, class) = (&self.places.all[at], classes.of(at));
+
             if place.optional
                 && !class.ignores_presence
                 && place.parent.is_none_or(|record| row.values[record.offset_from(first)].is_some())
             {
                 parts.push(has_value(self.parameter(entity, RowFunction::Has(at)), value.is_some()));
             }
+
             let counts = class.usage != ValueUse::Copied && class.sort != ValueSort::Record;
             let Some(value) = value.as_ref().filter(|_| counts) else { continue };
             let (term, is_ordered) = (self.parameter(entity, RowFunction::At(at)), class.usage == ValueUse::Ordered);
@@ -146,6 +148,7 @@ impl SmtScript<'_> {
                 parts.push(format!("(= {term} {})", self.literal(value)));
                 continue;
             }
+
             if is_ordered {
                 let (low, high) = class.gap(value);
                 parts.push(format!("(< {} {term} {})", integer(low), integer(high)));
@@ -154,6 +157,7 @@ impl SmtScript<'_> {
                     class.constants.iter().map(|constant| format!("(distinct {term} {})", self.literal(constant))),
                 );
             }
+
             for (_, other, other_term) in earlier.iter().filter(|other| other.0 == classes.index[at]) {
                 let relation = match value.cmp(other) {
                     std::cmp::Ordering::Equal => "=",
@@ -165,6 +169,7 @@ impl SmtScript<'_> {
             }
             earlier.push((classes.index[at], value, term));
         }
+
         parts
     }
 }

@@ -38,12 +38,14 @@ impl UnboundedCheck<'_> {
     ) -> Result<ShownStep, String> {
         let without_world = |why: &str| ShownStep { text: format!("{}{why}", failure.reason), numbers: Vec::new() };
         let Some(step) = failure.step else { return Ok(without_world("")) };
+
         let rows = vec![MAX_SHOWN; self.places.entities.len()];
         let script = failure.claim.broken_by(SmtScript::new(self.places, Some(&rows)), step);
         let Some(mut script) = script.filter(|it| it.approximated.or(it.unsupported).is_none()) else {
             return Ok(without_world(""));
         };
         script.assume(&failure.assumed);
+
         let mut counted = Vec::new();
         for (entity, keys) in script.named.clone().iter().enumerate() {
             for key in keys {
@@ -53,10 +55,12 @@ impl UnboundedCheck<'_> {
                 ));
             }
         }
+
         let mut smallest = without_world(&format!(
             ", and found no world with up to {MAX_SHOWN} rows of each entity in which it breaks: that needs more rows, \
              or a law of counts and sums that the induction lacks"
         ));
+        // After each model, ask for one with fewer rows, until there is none.
         while solver.is_satisfiable(&script.text)? == Some(true) {
             let mut model = SolverModel::new(solver, &mut script);
             let Some((world, input)) = model.world().zip(model.input(step.0, 0)) else { break };

@@ -286,6 +286,7 @@ impl<'a> UnboundedCheck<'a> {
             let name = format!("the types of {}", entity.name);
             claims.push(InductiveClaim::auxiliary(name, ClaimBody::Types(EntityId(index))));
         }
+
         for (index, entity) in system.entities.iter().enumerate() {
             for (field, declared) in entity.fields.iter().enumerate() {
                 let Type::Ref(target) = declared.ty else { continue };
@@ -300,6 +301,7 @@ impl<'a> UnboundedCheck<'a> {
                 ));
             }
         }
+
         for (index, rule) in system.rules.iter().enumerate().filter(|(index, _)| self.is_unbroken(*index)) {
             let body = match &rule.body {
                 RuleBody::World(condition) => ClaimBody::World(condition.clone(), rule.kind == RuleKind::Always),
@@ -312,14 +314,17 @@ impl<'a> UnboundedCheck<'a> {
                 body,
             });
         }
+
         if let Some(index) = self.timer_rule().filter(|index| self.is_open(*index)) {
             let name = TimerRule::TimersAdvance.name().to_owned();
             claims.push(InductiveClaim { name, rule: Some(index), is_proved: false, body: ClaimBody::TimersAdvance });
         }
+
         for (index, entity) in system.entities.iter().enumerate() {
             let name = format!("the facts of {}", entity.name);
             claims.push(InductiveClaim::auxiliary(name, ClaimBody::Facts(EntityId(index))));
         }
+
         claims
     }
 

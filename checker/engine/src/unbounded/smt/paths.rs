@@ -209,6 +209,7 @@ impl<'a> SmtScript<'a> {
                 parts
                     .push(has_value(self.read(entity, RowFunction::Exists, &key, Moment::Before), keys.contains(&key)));
             }
+
             for (row, key) in world.rows(entity).zip(&keys) {
                 let state = self.read(entity, RowFunction::State, key, Moment::Before);
                 parts.push(format!("(= {state} {})", row.state.0));
@@ -217,6 +218,7 @@ impl<'a> SmtScript<'a> {
                         let has = self.read(entity, RowFunction::Has(place), key, Moment::Before);
                         parts.push(has_value(has, value.is_some()));
                     }
+
                     let Some(value) = value.filter(|_| !places.is_record(place)) else { continue };
                     let stored = self.read(entity, RowFunction::At(place), key, Moment::Before);
                     parts.push(format!("(= {stored} {})", self.literal(&value)));
@@ -231,6 +233,7 @@ impl<'a> SmtScript<'a> {
                 }
             }
         }
+
         and(&parts)
     }
 

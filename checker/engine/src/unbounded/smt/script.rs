@@ -104,11 +104,13 @@ impl<'a> SmtScript<'a> {
             changes: Vec::new(),
             constants: 0,
         };
+
         script.declare_tuples();
         script.declare_world();
         if places.system.uses_time() {
             script.declare_clock();
         }
+
         for entity in (0..places.entities.len()).map(EntityId) {
             (0..rows.map_or(0, |rows| rows[entity.0])).for_each(|_| script.name_new_key(entity));
         }

@@ -63,14 +63,18 @@ impl<'a> UnboundedCheck<'a> {
         if !has_hope(self, failures) {
             return Ok(true);
         }
+
         let mut session = SmtSession::start(self.options, self.started, MAX_WORK)?;
         let candidates = self.candidates(breadth);
         self.options.watch.begin(Stage::Invariants, Some(candidates.list.len() as u64));
+
+        // Screening and selection need not be right: only what `confirm` proves is kept.
         let mut claims = [self.claims(), proved.clone()].concat();
         let pool = self.screen(&mut session, &mut claims, &candidates.list, failures)?;
         let chosen = selection::select(&mut session, self.places, &mut claims, &pool)?;
         proved.extend(self.confirm(solver, claims, &chosen)?);
         self.options.watch.begin(Stage::Worlds, None);
+
         let is_cut = candidates.is_cut || session.is_exhausted();
         if is_cut && breadth != Breadth::Narrow && has_hope(self, failures) {
             self.report.notes.push(format!(

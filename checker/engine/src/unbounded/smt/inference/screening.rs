@@ -47,19 +47,24 @@ impl<'a> UnboundedCheck<'a> {
     ) -> Result<Vec<Expr>, String> {
         let system = self.places.system;
         let as_claim = |invariant| InductiveClaim::invariant(String::new(), invariant);
+
         let own = claims.len();
         let all: Vec<_> = claims.drain(..).chain(candidates.iter().map(|it| as_claim(it.invariant(system)))).collect();
+        // A claim that fails in a first world is no invariant.
         let is_alive = all.iter().map(|claim| self.first.iter().all(|world| claim.holds_in(system, world))).collect();
         let mut screening = Screening { claims: &all, is_alive, dropped: Vec::new() };
+
         let mut world = SmtScript::small(self.places, ROWS, &self.first[..1]);
         screening.assume_all(&mut world);
         let text = std::mem::take(&mut world.text);
         session.with(&text, |session| self.drop_claims(session, &world, &mut screening))?;
+
         let survivors = |is_alive: &[bool]| {
             let kept = all[..own].iter().zip(is_alive).filter(|it| *it.1).map(|it| it.0.clone());
             let merged = merge(system, candidates.iter().zip(&is_alive[own..]).filter(|it| *it.1).map(|it| it.0));
             (kept.collect::<Vec<_>>(), merged)
         };
+
         for (rule, step, is_alive) in &screening.dropped {
             if let Some(failure) = failures.iter_mut().find(|failure| failure.rule == *rule && failure.step.is_some()) {
                 let (kept, invariants) = survivors(is_alive);
@@ -67,6 +72,7 @@ impl<'a> UnboundedCheck<'a> {
                 failure.assumed = kept.into_iter().chain(invariants.into_iter().map(as_claim)).collect();
             }
         }
+
         let (kept, invariants) = survivors(&screening.is_alive);
         *claims = kept;
         Ok(invariants)
