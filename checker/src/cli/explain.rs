@@ -51,6 +51,7 @@ pub(super) fn explain(name: &str) -> Result<Exit, CommandError> {
         output::print(&list)?;
         return Ok(Exit::Holds);
     }
+
     if let Some((term, definition)) = define(name) {
         output::print(&format!("{term}\n\n{definition}\n"))?;
         return Ok(Exit::Holds);
@@ -63,6 +64,7 @@ pub(super) fn explain(name: &str) -> Result<Exit, CommandError> {
         output::print(&format!("{name}\n\nA built-in rule for declarations with timers. {}\n", rule.says()))?;
         return Ok(Exit::Holds);
     }
+
     let Some(code) = Code::named(name) else {
         let rules = Builtin::ALL.iter().map(|rule| rule.name()).chain(TimerRule::ALL.iter().map(|rule| rule.name()));
         let near = nearest(
@@ -72,6 +74,7 @@ pub(super) fn explain(name: &str) -> Result<Exit, CommandError> {
         let help = near.map_or("`selvedge explain` lists them".to_owned(), |near| format!("did you mean `{near}`?"));
         return Err(CommandError::usage(format!("no code is called `{name}`: {help}")));
     };
+
     let allow = if code.is_allowable() {
         format!("\nTo accept it, write `#[allow({code}, reason = \"...\")]` before the declared item.\n")
     } else {

@@ -334,6 +334,7 @@ fn dispatch(cli: Cli, targets: Targets<'_>, output: Output) -> Exit {
         Some(Command::Man(args)) => shell::man(&args),
         Some(Command::Explain { words }) => explain::explain(&words.join(" ")),
     };
+
     result.unwrap_or_else(|error| {
         output::complain(&error.message);
         error.exit

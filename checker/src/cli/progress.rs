@@ -143,12 +143,14 @@ fn describe(progress: Progress, took: Duration, bytes: u64) -> String {
             );
         }
     };
+
     let of = progress.total.map_or(String::new(), |total| format!(" of {}", grouped(total)));
     let rate = u128::from(progress.found) * 1000 / took.as_millis().max(1);
     let left = progress.total.filter(|_| rate > 0).map_or(String::new(), |total| {
         let seconds = u128::from(total.saturating_sub(progress.found)).div_ceil(rate);
         format!(" · {} s left", grouped(seconds))
     });
+
     format!(
         "{stage}: {}{of} worlds, {}/s · frontier {} · depth {} · {} MiB{left}",
         grouped(progress.found),

@@ -16,10 +16,12 @@ pub(super) fn replay(args: &ReplayArgs, targets: Targets<'_>) -> Result<Exit, Co
         std::fs::read(&args.file).map_err(|error| CommandError::usage(format!("cannot read `{path}`: {error}")))?;
     let saved = SavedPath::read(&bytes, args.rule.as_deref())
         .map_err(|error| CommandError::usage(format!("`{path}` cannot be replayed: {error}")))?;
+
     let target = match &args.against {
         Some(name) => targets.find(name)?,
         None => targets.declared_at(&saved.declaration)?,
     };
+
     let replayed = match &saved.in_loop {
         None => replay_path(&target.declaration, &saved, |input| target.start_session(input)),
         Some((policy, bound)) => {
@@ -28,12 +30,14 @@ pub(super) fn replay(args: &ReplayArgs, targets: Targets<'_>) -> Result<Exit, Co
         }
     };
     output::print(&render(&target.declaration, &saved, &replayed))?;
+
     if replayed.departs() {
         if args.promote.is_some() {
             output::complain("error: no test is written, because the results differ from the file");
         }
         return Ok(Exit::Violated);
     }
+
     if let Some(path) = &args.promote {
         let store = target.store().ok_or_else(|| {
             CommandError::usage(

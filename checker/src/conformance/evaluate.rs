@@ -109,6 +109,7 @@ impl Conversation<'_> {
                 quoted(&answer)
             )));
         }
+
         for vector in &vectors.all {
             let answer = self.send(&vector.question(self.system))?;
             if answer["id"] != vector.number {
@@ -122,6 +123,7 @@ impl Conversation<'_> {
             }
             self.evaluate(vector, &answer, found);
         }
+
         match self.process.unsolicited() {
             Some(line) => {
                 Err(Ended::Babbles(format!("an answer without a request: {}", quoted(&String::from_utf8_lossy(&line)))))

@@ -22,12 +22,14 @@ pub fn text(found: &Conformance, system: &str) -> String {
         (None, true) if found.unsupported.is_empty() && found.missing.is_empty() => "conforms".to_owned(),
         (None, true) => "conforms where it was tested".to_owned(),
     };
+
     let _ = writeln!(out, "{system}: {verdict}");
     let (failed, unsupported) = (found.failed.len(), found.unsupported.len());
     let _ =
         write!(out, "  {} vectors: {} passed, {failed} failed, {unsupported} unsupported", found.vectors, found.passed);
     let rest = found.vectors - sent;
     let _ = if rest > 0 { writeln!(out, ", {rest} not sent") } else { writeln!(out) };
+
     for failure in found.failed.iter().take(MOST_FAILURES) {
         let _ = writeln!(out, "\n  vector {}, {}\n    sent {}", failure.vector, failure.cell, failure.question);
         for difference in &failure.differences {
@@ -37,14 +39,17 @@ pub fn text(found: &Conformance, system: &str) -> String {
     if found.failed.len() > MOST_FAILURES {
         let _ = writeln!(out, "\n  and {} more", found.failed.len() - MOST_FAILURES);
     }
+
     let mut whys: BTreeMap<&str, usize> = BTreeMap::new();
     found.unsupported.iter().for_each(|(_, why)| *whys.entry(why).or_default() += 1);
     for (why, count) in whys {
         let _ = writeln!(out, "  unsupported, {count}: {why}");
     }
+
     for missing in &found.missing {
         let _ = writeln!(out, "  no vector for {missing}");
     }
+
     out
 }
 

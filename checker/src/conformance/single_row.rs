@@ -36,6 +36,7 @@ impl SingleRowSearch<'_> {
         let mut constants = Candidates::default();
         commands.iter().for_each(|(_, reads)| constants.add_all(&reads.constants));
         let key = crate::inputs::key(system, entity);
+
         let mut seen = BTreeSet::from([row_class(&commands, &constants, None)]);
         let mut open: Vec<Option<Row>> = vec![None];
         for row in first_rows(system, entity, &key) {
@@ -43,11 +44,13 @@ impl SingleRowSearch<'_> {
                 open.push(Some(row));
             }
         }
+
         while let Some(before) = open.pop() {
             let mut world = World::empty(system);
             before.iter().for_each(|row| world.put(entity, row.clone()));
             let mut candidates = constants.clone();
             before.iter().for_each(|row| candidates.add_row(row));
+
             for (id, reads) in &commands {
                 let Some(inputs) = reads.inputs(&key, &candidates.with_neighbours(1)) else {
                     self.oversized.insert(*id);

@@ -50,7 +50,9 @@ impl<C: Controller> Explorer<'_, C> {
             if let Some(converged) = self.convergences.converged.get(&idle) {
                 break *converged;
             }
+
             let kinds = self.rows.kinds(&idle.rows);
+            // If the schedule has returned to an earlier world, no world of that cycle ever settles.
             if let Some(before) = open.iter().position(|earlier| *earlier == idle) {
                 let never = Convergence { end: End::Never, rounds: 0, kinds };
                 for idle in open.drain(before..) {
@@ -58,6 +60,7 @@ impl<C: Controller> Explorer<'_, C> {
                 }
                 break never;
             }
+
             let round = self.round(idle)?;
             if round == idle {
                 let end = if self.is_goal(&idle)? { End::Goal } else { End::Wedged };
@@ -65,9 +68,12 @@ impl<C: Controller> Explorer<'_, C> {
                 self.convergences.converged.insert(idle, converged);
                 break converged;
             }
+
             open.push(idle);
             idle = self.carried_on(round)?;
         };
+
+        // Each world on the way has the same end, one round later than the next.
         for idle in open.into_iter().rev() {
             converged.rounds = converged.rounds.saturating_add(1);
             self.convergences.converged.insert(idle, converged);

@@ -86,6 +86,7 @@ impl<'a, C: Controller> Explorer<'a, C> {
                 return Err(format!("the declaration has no actor `{actor}`"));
             }
         }
+
         let mut rows = Rows::new(Arc::clone(system));
         let mut others = Vec::new();
         for command in &config.others {
@@ -97,6 +98,7 @@ impl<'a, C: Controller> Explorer<'a, C> {
             let carries_on = actor.is_some_and(|actor| config.carries_on.contains(&actor));
             others.push(Other { command: number, carries_on });
         }
+
         match config.wanted.len() {
             0 => return Err("nothing may be wanted".to_owned()),
             1..=256 => {}
@@ -105,6 +107,7 @@ impl<'a, C: Controller> Explorer<'a, C> {
         if config.parts.as_ref().is_some_and(|parts| config.wanted.len().checked_rem(parts.count.into()) != Some(0)) {
             return Err("the wanted states do not belong to the parts, equally many to each".to_owned());
         }
+
         let rules = rules(&config.permits, &config.claims, config.rounds);
         let tallies = vec![Tally::default(); rules.len()];
         Ok(Self {
@@ -137,12 +140,14 @@ impl<'a, C: Controller> Explorer<'a, C> {
         for first in self.first()? {
             self.enter(first, 0, None);
         }
+
         let mut next = 0;
         while next < self.entries.len() {
             let number = u32::try_from(next).expect("fewer than 2^32 worlds");
             let Entry { world, depth, .. } = self.entries[next];
             self.judge(number, &world)?;
             next += 1;
+
             let reached = [
                 (options.watch.is_interrupted(), Stop::Interrupted),
                 (limits.depth.is_some_and(|most| depth >= most), Stop::Depth),
@@ -153,6 +158,7 @@ impl<'a, C: Controller> Explorer<'a, C> {
                 self.stop = self.stop.or(Some(*stop));
                 continue;
             }
+
             for act in self.acts(&world) {
                 if let Some(after) = self.execute(&world, act)? {
                     self.steps += 1;
@@ -160,6 +166,7 @@ impl<'a, C: Controller> Explorer<'a, C> {
                 }
             }
         }
+
         Ok(())
     }
 
@@ -233,6 +240,7 @@ impl<'a, C: Controller> Explorer<'a, C> {
             }
             LoopStep::Crash => Some(World { memory: 0, position: None, last: None, on: None, ..*world }),
         };
+
         Ok(after.filter(|after| after != world))
     }
 

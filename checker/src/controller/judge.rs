@@ -100,6 +100,7 @@ impl<C: Controller> Explorer<'_, C> {
         if !is_danger && !(self.config.permits.speaks_of)(wanted) {
             return Ok(RuleResult::Nothing);
         }
+
         Ok(match common {
             Common::EventuallyStable | Common::WithinRounds
                 if !(self.config.permits.reaches_from)(wanted, &round.listed) =>

@@ -78,6 +78,7 @@ impl<C: Controller> Explorer<'_, C> {
         let Some(parts) = &self.config.parts else { return Ok(None) };
         let all = self.plans.met();
         let tried = (parts.try_together)(&self.config.controller, &Explored { explorer: self, all: &all });
+
         let (detail, path) = match tried.departs {
             None => (String::new(), None),
             Some((place, detail)) => {
@@ -93,12 +94,14 @@ impl<C: Controller> Explorer<'_, C> {
                 (detail, Some(path.unwrap_or_default()))
             }
         };
+
         let verdict = match &path {
             Some(_) => Verdict::Violated,
             None if self.stop.is_some() => Verdict::Incomplete,
             None if tried.count == 0 => Verdict::Vacuous,
             None => Verdict::Holds,
         };
+
         let rule = RuleReport {
             name: "together_as_alone".to_owned(),
             kind: Kind::Always,

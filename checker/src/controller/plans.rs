@@ -66,9 +66,11 @@ impl<C: Controller> Plans<C> {
         if let Some(decided) = self.decided.get(&(listed, wanted, memory)) {
             return Ok(*decided);
         }
+
         let store = rows.store(&listed)?;
         let remembered = self.memory(memory);
         let decision = config.controller.observe(&config.wanted[usize::from(wanted)].1, &store, remembered);
+
         let mut steps = Vec::new();
         for step in &decision.steps {
             let commands = step.commands.iter().map(|command| config.own(rows, command)).collect::<Result<_, _>>()?;
@@ -79,6 +81,7 @@ impl<C: Controller> Plans<C> {
             steps.push(Planned { says: step.says.clone(), row, ends: step.ends, commands });
         }
         steps.retain(|step| !step.commands.is_empty());
+
         let decided = PlannedRound {
             plan: self.number(Plan { steps, breaks: decision.breaks }),
             memory: self.remember(decision.memory),

@@ -42,10 +42,12 @@ impl<C: Controller> Explorer<'_, C> {
         for row in (0..self.rows.count()).filter(|row| is_of(*row)) {
             codes[row] = world.rows[row];
         }
+
         let mut text = format!("wanted {}, {}", world.wanted, remembered(self.plans.memory(world.memory)));
         for (_, row) in self.rows.store(&codes)?.rows() {
             let _ = write!(text, ", {row}");
         }
+
         let Some(position) = world.position else { return Ok(text) };
         let ahead = self.plans.plan(position.plan).steps.iter().enumerate().skip(position.step.into());
         for (place, step) in ahead {
@@ -60,6 +62,7 @@ impl<C: Controller> Explorer<'_, C> {
                 );
             }
         }
+
         Ok(text)
     }
 }

@@ -47,6 +47,7 @@ impl<C: Controller> Explorer<'_, C> {
     ) -> Result<StepReport, String> {
         let agent = Some(self.config.agent);
         let next = before.position.map(|position| self.plans.command(position));
+
         Ok(match act {
             LoopStep::Happens(command) => self.command(declaration, before, command, after)?,
             LoopStep::Issues => match next {

@@ -45,11 +45,13 @@ impl<C: Controller> Explorer<'_, C> {
                 rules.push(self.rule(declaration, index)?);
             }
         }
+
         let mut method = self.method();
         if let Some((rule, tried)) = self.together(declaration)? {
             method = format!("{method}; {tried}");
             rules.push(rule);
         }
+
         let system = Arc::clone(&self.system);
         let cells: BTreeSet<_> = self.rows.cells().collect();
         let taken = cells.iter().filter_map(|(command, _, outcome)| {
@@ -59,6 +61,7 @@ impl<C: Controller> Explorer<'_, C> {
         });
         let states = self.rows.states().map(|(entity, state)| (entity.0, state)).collect();
         let coverage = coverage(&system, &cells, &taken.collect(), &states);
+
         let worst = rules.iter().map(|rule| rule.verdict).max().unwrap_or(Verdict::Vacuous);
         let unfinished = if self.stop.is_some() { Verdict::Incomplete } else { Verdict::Holds };
         Ok(Report {
@@ -104,6 +107,7 @@ impl<C: Controller> Explorer<'_, C> {
             None => None,
             Some((world, acts)) => Some(self.describe(declaration, *world, acts)?),
         };
+
         let rule = &self.rules[index];
         let verdict = match (rule.kind, &path) {
             (Kind::Hazard, Some(_)) => Verdict::Holds,
@@ -113,10 +117,12 @@ impl<C: Controller> Explorer<'_, C> {
             _ if tally.exercised == 0 => Verdict::Vacuous,
             _ => Verdict::Holds,
         };
+
         let detail = match rule.what {
             What::Common(Common::WithinRounds) => format!("rounds needed: {}", self.most_rounds),
             _ => String::new(),
         };
+
         Ok(RuleReport {
             name: rule.name.to_owned(),
             kind: rule.kind,

@@ -179,6 +179,7 @@ impl Common {
                 "Repeating an interrupted round leads to another final state than an undisturbed round."
             }
         };
+
         says.to_owned()
     }
 }

@@ -126,6 +126,7 @@ impl<'a> DiffClaim<'a> {
     pub(super) fn examine(&self, comparison: &mut Comparison<'a>) -> Notes {
         let versions = comparison.versions;
         let mut notes = Notes { concern: self.concern(), changes: Vec::new(), gap: None, scope: "as declared" };
+
         match self {
             Self::Context => {
                 wire::context(versions, &mut notes);
@@ -151,6 +152,7 @@ impl<'a> DiffClaim<'a> {
             Self::Exemptions => promises::exemptions(versions, &mut notes),
             Self::FirstRows => bounds::first_rows(versions, &mut notes),
         }
+
         notes
     }
 }

@@ -21,6 +21,7 @@ pub(super) fn constants(Versions { old, new }: Versions<'_>) -> Candidates {
             other => other.parts().into_iter().for_each(|part| add_value(part, add)),
         }
     }
+
     let mut found = Candidates::default();
     let mut add = |condition: &Expr| {
         let mut add_literal = |part: &Expr| {
@@ -35,6 +36,7 @@ pub(super) fn constants(Versions { old, new }: Versions<'_>) -> Candidates {
             }
         });
     };
+
     for system in [old, new] {
         let outcomes = || system.commands.iter().flat_map(|command| &command.outcomes);
         outcomes().filter_map(|outcome| outcome.guard.as_ref()).for_each(&mut add);
@@ -46,6 +48,7 @@ pub(super) fn constants(Versions { old, new }: Versions<'_>) -> Candidates {
         }
         system.views.iter().filter_map(|view| view.filter.as_ref()).for_each(&mut add);
     }
+
     found.with_neighbours(1)
 }
 

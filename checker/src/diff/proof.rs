@@ -91,6 +91,7 @@ impl<'a> Prover<'a> {
         if *condition == FALSE {
             return ProofResult::Never(Method::NormalForm);
         }
+
         let Deadline { options, started } = self.deadline;
         let mut method = Method::Guards;
         for system in &self.systems {
@@ -98,12 +99,14 @@ impl<'a> Prover<'a> {
             if let Some(stop) = self.deadline.stop() {
                 return ProofResult::Unknown(stop.reason().to_owned());
             }
+
             if open.is_empty() {
                 continue;
             }
             if open.iter().any(Expr::uses_time) {
                 return ProofResult::Unknown("Z3 is not asked about conditions that compute with time".to_owned());
             }
+
             method = Method::Solver;
             let answer = match self.solver.get_or_insert_with(|| ConditionSolver::start(options, started)) {
                 Ok(solver) => solver.satisfiability(system, command, &Expr::Any(open)),
@@ -115,6 +118,7 @@ impl<'a> Prover<'a> {
                 Err(cause) => return ProofResult::Unknown(cause),
             }
         }
+
         ProofResult::Never(method)
     }
 }

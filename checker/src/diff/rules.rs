@@ -48,6 +48,7 @@ fn successor<'a>(versions: Versions<'a>, before: &Rule) -> Option<&'a Rule> {
 /// A rule is a promise by its wording, so a change breaks it unless the two conditions are shown to be equivalent.
 fn conditions(comparison: &mut Comparison<'_>, before: &Rule, after: &Rule, notes: &mut Notes) {
     let versions @ Versions { old, new } = comparison.versions;
+
     let mut doubt = String::new();
     if let (Ok(first), Ok(second)) = (Meaning::new(versions, old, before), Meaning::new(versions, new, after)) {
         if first == second {
@@ -58,6 +59,7 @@ fn conditions(comparison: &mut Comparison<'_>, before: &Rule, after: &Rule, note
             && matches!(before.body, RuleBody::World(_))
             && !old.entities.is_empty()
         {
+            // A question needs an addressed row. Any will do: it may be absent, so no world is left out.
             let question = Question::about_row(old, EntityId(0), differ(one.clone(), other.clone()));
             match comparison.prover.answer(&question) {
                 ProofResult::Never(method) => {
@@ -73,6 +75,7 @@ fn conditions(comparison: &mut Comparison<'_>, before: &Rule, after: &Rule, note
             }
         }
     }
+
     let text = |system, rule: &Rule| {
         let keyword = if before.kind == after.kind { String::new() } else { format!("{}: ", rule.kind.keyword()) };
         keyword + &Printer::new(system).rule(&rule.body)
@@ -93,6 +96,7 @@ impl Meaning {
     fn new(versions: Versions<'_>, system: &System, rule: &Rule) -> Result<Self, Gap> {
         let mut translator = Translator::new(versions, system);
         let mut conditions = Vec::new();
+
         let frame = match &rule.body {
             RuleBody::World(condition) => {
                 conditions.push(condition);
@@ -118,8 +122,10 @@ impl Meaning {
                 Printer::new(system).rule(&rule.body)
             }
         };
+
         let conditions = conditions.into_iter().map(|condition| translator.condition(condition));
         let conditions = conditions.collect::<Result<Vec<_>, _>>()?;
+        // `never P` is the same promise as `always !P`.
         Ok(if rule.kind == RuleKind::Never {
             Self { frame: format!("always {frame}"), conditions: conditions.into_iter().map(not).collect() }
         } else {

@@ -142,6 +142,7 @@ impl<'a> ExampleSearch<'a> {
 
     /// Notes a difference, with a run from which commands are removed as long as the difference stays.
     fn note(&self, mut run: Run<'_>, input: &Input, mut seen: ObservedResult, notes: &mut Notes) {
+        // A pass tries to remove one stretch of `width` commands after another. If none can go, the width is halved.
         let mut spent = 0;
         let mut width = run.path.len();
         while width > 0 {
@@ -164,6 +165,7 @@ impl<'a> ExampleSearch<'a> {
                 width /= 2;
             }
         }
+
         if let Some(Worlds { old, .. }) = self.replay(&run)
             && old.all_rows().count() > usize::from(!seen.witness["row"].is_null())
         {
@@ -181,6 +183,7 @@ impl<'a> ExampleSearch<'a> {
         if !self.is_old(run.leader) {
             seen.witness["path_in"] = "new".into();
         }
+
         notes.add(seen.breaking, seen.what, Some(seen.witness.to_string()));
     }
 

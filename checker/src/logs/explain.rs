@@ -109,6 +109,7 @@ impl<'a> Explainer<'a> {
     pub(super) fn steps(&self, from: &[Possibility], seen: &Observation, most: u32, may_delete: bool) -> Satisfiable {
         let (mut solver, mut variables) = (Solver::default(), Variables::new(self.system));
         let (mut frontier, mut visited, mut best) = (from.to_vec(), Set::default(), Satisfiable::No);
+
         for depth in 1..=most {
             for before in &frontier {
                 for cause in self.leading(before.row(), seen) {
@@ -120,9 +121,11 @@ impl<'a> Explainer<'a> {
                     }
                 }
             }
+
             if depth == most || frontier.is_empty() {
                 break;
             }
+
             for before in std::mem::take(&mut frontier) {
                 let causes = self.causes(seen.entity).iter();
                 for after in
@@ -142,6 +145,7 @@ impl<'a> Explainer<'a> {
                 }
             }
         }
+
         best
     }
 

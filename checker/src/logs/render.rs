@@ -20,6 +20,7 @@ pub fn text(traced: &Traced, system: &str, log: &str) -> String {
     let mut out = String::new();
     let lines = plural(traced.lines, "line");
     let _ = writeln!(out, "{system}, {log}: {}", headline(traced));
+
     if let Some((_, why)) = &traced.unexplained {
         explanation(&mut out, why);
     }
@@ -32,6 +33,7 @@ pub fn text(traced: &Traced, system: &str, log: &str) -> String {
     for words in &traced.overdue {
         let _ = writeln!(out, "  {words}");
     }
+
     for same in traced.unreadable.chunk_by(|(_, one), (_, next)| one == next) {
         let _ = writeln!(out, "  line {}: {}", same[0].0, same[0].1);
         if same.len() > 1 {
@@ -45,10 +47,12 @@ pub fn text(traced: &Traced, system: &str, log: &str) -> String {
     if !traced.passed_over.is_empty() {
         let _ = writeln!(out, "  passed over: {}", passed_over(&traced.passed_over));
     }
+
     open_entries(&mut out, &traced.checklist);
     if traced.skipped_world_rules {
         out.push_str("  rules that relate several rows were not evaluated at every line\n");
     }
+
     let _ = write!(out, "  {lines}, {} valid", grouped(traced.read));
     if traced.gaps > 0 {
         let _ = write!(out, ", {}", plural(traced.gaps, "gap"));

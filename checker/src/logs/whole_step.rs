@@ -23,6 +23,7 @@ pub(super) fn search(explainer: &Explainer, knowledge: &Knowledge, shown: &[Obse
     let (mut solver, mut variables) = (Solver::default(), Variables::new(system));
     let mut found = WholeStep { complete: Satisfiable::No, partial: Satisfiable::No };
     let fits = |cause: &&Cause| cause.unexplained_fields(before, after).next().is_none();
+
     for cause in explainer.leading(before.into(), first).filter(fits) {
         solver.is_strict = cause.is_determined_by(knowledge);
         for (key, addressed) in addressed_rows(explainer, knowledge, &mut variables, cause, shown) {
@@ -30,16 +31,19 @@ pub(super) fn search(explainer: &Explainer, knowledge: &Knowledge, shown: &[Obse
             let evaluator =
                 Evaluator::new(system, Some(knowledge), &input, addressed.row()).during(explainer.window.get());
             let step = AssumedStep { knowledge, shown, cause, evaluator, key: key.value(), addressed: &addressed };
+
             let own_is_shown = step.own_is_shown();
             if found.partial == Satisfiable::Yes && own_is_shown.is(false) {
                 continue;
             }
+
             let explains = Term::all(shown.iter().map(|seen| step.leaves(seen.entity, &seen.key, seen.row.as_ref())))
                 .and(|| evaluator.answers(cause.command, cause.id))
                 .and(|| addressed.condition.clone());
             if explains.is(false) {
                 continue;
             }
+
             let complete = own_is_shown.and(|| Term::all(cause.outcome().also.iter().map(|also| step.is_shown(also))));
             for (best, rest) in [(&mut found.complete, complete.clone()), (&mut found.partial, complete.negated())] {
                 if *best != Satisfiable::Yes {
@@ -51,6 +55,7 @@ pub(super) fn search(explainer: &Explainer, knowledge: &Knowledge, shown: &[Obse
             }
         }
     }
+
     found
 }
 

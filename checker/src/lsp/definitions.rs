@@ -32,6 +32,7 @@ pub(super) fn definitions(system: &System, uses: &Uses) -> BTreeMap<At, Definiti
     for (name, value, docs) in &uses.constants {
         found.add(name, format!("const {name} = {value};"), docs);
     }
+
     found.types(system);
     (0..system.entities.len()).for_each(|id| found.entity(system, EntityId(id)));
     for (word, payloads) in [("error", &system.errors), ("event", &system.events)] {
@@ -41,6 +42,7 @@ pub(super) fn definitions(system: &System, uses: &Uses) -> BTreeMap<At, Definiti
             found.fields(&payload.fields, &format!("of the {word} {}", payload.name));
         }
     }
+
     system.commands.iter().for_each(|command| found.command(system, command));
     for view in &system.views {
         found.add(&view.name, found.printer.view_head(view), &view.docs);
@@ -51,10 +53,12 @@ pub(super) fn definitions(system: &System, uses: &Uses) -> BTreeMap<At, Definiti
         let claims = found.printer.rule(&rule.body);
         found.add(&rule.name, format!("{} {}: {claims}", rule.kind.keyword(), rule.name), &rule.docs);
     }
+
     for (row, entity) in &uses.rows {
         found.add(row, format!("{row} in {}", system.entity(*entity).name), "");
     }
     uses.elements.iter().for_each(|(element, list)| found.add(element, format!("{element} in {list}"), ""));
+
     found.definitions
 }
 

@@ -213,6 +213,7 @@ impl JudgedMigration {
     pub fn headline(&self) -> String {
         let is_refuted = |subject| matches!(self.finding(subject), Some(Finding::Refuted { .. }));
         let gaps = self.checklist.gaps();
+
         let words = match self.checklist.verdict() {
             Verdict::Violated if is_refuted(DATA) => "refused: the steps cannot keep all data",
             Verdict::Violated if is_refuted(ROWS) => {
@@ -241,6 +242,7 @@ impl JudgedMigration {
             Verdict::Holds if self.finding(OVERLAP).is_none() => "proved: every old row is legal in the new version",
             Verdict::Holds => "proved: every row is legal in both versions, and they can run at once",
         };
+
         gaps.map_or_else(|| words.to_owned(), |gaps| format!("{words} ({gaps})"))
     }
 

@@ -207,17 +207,20 @@ impl<'a> Phases<'a> {
         let mut conversion = Conversion::new(self.union, system, self.purpose == Purpose::Induction);
         let changes = conversion.changes()?;
         let equations = Expr::All(conversion.equations.unwrap_or_default());
+
         let added = (0..self.union.new.entities.len()).map(EntityId);
         let added = added.filter(|id| self.union.conversions.iter().all(|it| it.new != *id));
         let are_empty = Expr::All(added.map(|id| all_rows(id, Expr::Any(Vec::new()))).collect());
         let is = |phase| Expr::In(Root::Row, [phase].into());
         let commits = Expr::All(vec![is(CONVERTED), self.new_legal.clone()]);
+
         let [created, _, converted, overlapping, switched, _] = &mut command.outcomes[..] else {
             unreachable!("the template has six outcomes")
         };
         created.effect = Effect::Keep;
         converted.guard = Some(self.assuming(is(OLD), &[&self.old_legal, &are_empty, &equations]));
         converted.also = changes;
+
         let never = Expr::Any(Vec::new());
         let (overlaps, switches) = match self.purpose {
             _ if self.union.offline => (never, commits),
@@ -226,6 +229,7 @@ impl<'a> Phases<'a> {
         };
         overlapping.guard = Some(overlaps);
         switched.guard = Some(switches);
+
         if self.union.has_backfill() {
             let mut conversion = Conversion::new(self.union, system, self.purpose == Purpose::Induction);
             conversion.is_repeated = true;
@@ -234,8 +238,10 @@ impl<'a> Phases<'a> {
             let guard = Some(self.assuming(is(WRITTEN), &[&self.old_legal, &equations]));
             let wire = "converted again".to_owned();
             let again = Outcome { guard, effect: Effect::Move(CONVERT_AGAIN), also, wire, ..converted.clone() };
+            // It goes before the outcome `otherwise`, and after `SWITCHED`, which has to keep its number.
             command.outcomes.insert(SWITCHED.0 + 1, again);
         }
+
         command.entity = self.row().entity;
         MIGRATION.clone_into(&mut command.name.text);
         Ok(command)

@@ -99,6 +99,7 @@ impl<'a> RuleClaims<'a> {
             sender: None,
             obstacle: None,
         };
+
         if let ClaimSubject::Rule(rule) = subject {
             claim.is_outside = self.new.system.outside_rules().any(|it| it.name.text == rule.name.text);
             if matches!(rule.kind, RuleKind::Reach | RuleKind::Hazard) {
@@ -110,6 +111,7 @@ impl<'a> RuleClaims<'a> {
                 claim.finding = self.options.check.bound.is_some().then_some(Finding::LeftOut { cause });
             }
         }
+
         if self.options.skipped_rules.iter().any(|name| name == claim.name()) {
             claim.finding = Some(Finding::LeftOut { cause: "`--skip-rule` names it".to_owned() });
         }
@@ -276,16 +278,21 @@ impl<'a> RuleClaims<'a> {
             if due.is_empty() {
                 continue;
             }
+
             let cone = cone_of(engine.union, &due.iter().map(|claim| &**claim).collect::<Vec<_>>());
             let run = |phases: Phases<'_>| match engine.stop() {
                 Some(stop) => Err(stop.reason().to_owned()),
                 None => engine.search(&phases, due.iter().filter_map(|it| it.phased(&phases)).collect(), &cone, search),
             };
             let report = run(Phases::new(engine.union, purpose));
+
+            // A violation may need a timer that is later than its `delay`. So it counts only if a search without late
+            // timers finds one too. Only safety rules get that second search.
             let has_delays = !engine.union.delays(search.bound).is_empty();
             let may_be_late = |it: &RuleClaim<'_>| has_delays && report.iter().any(|all| it.violation(all).is_some());
             let is_repeated = purpose == Purpose::Safety && due.iter().any(|claim| may_be_late(claim));
             let punctual = is_repeated.then(|| run(Phases::punctual(engine.union, search.bound))).and_then(Result::ok);
+
             for claim in due {
                 claim.is_search_complete = report.as_ref().is_ok_and(|it| it.incomplete.is_none());
                 let own = if may_be_late(claim) {

@@ -205,6 +205,7 @@ impl<'a> Union<'a> {
     fn copy_old_items(&mut self) {
         let mut system = self.system.clone();
         let renumber = Renumber::new(self);
+
         for def in &self.old.types {
             let mut def = def.clone();
             match &mut def.kind {
@@ -214,6 +215,7 @@ impl<'a> Union<'a> {
             }
             system.types.push(def);
         }
+
         for (old, place) in self.old.entities.iter().zip(&self.entities) {
             let new_fields = self.new.entities.get(place.id.0).map(|new| new.fields.len());
             let entity = &mut system.entities[place.id.0];
@@ -223,6 +225,7 @@ impl<'a> Union<'a> {
             for (field, id) in old.fields.iter().zip(&place.fields).filter(|(_, id)| id.0 >= new_fields.unwrap_or(0)) {
                 entity.fields[id.0].ty = renumber.ty(&field.ty);
             }
+
             for declared in &old.moves {
                 let mut own = declared.clone();
                 own.from = declared.from.iter().map(|state| place.states[state.0]).collect();
@@ -230,6 +233,7 @@ impl<'a> Union<'a> {
                 entity.moves.push(own);
             }
         }
+
         system.actors.extend(self.old.actors.iter().cloned());
         system.commands.extend(self.old.commands.iter().map(|command| renumber.command(command)));
         self.system = system;

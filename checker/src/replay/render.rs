@@ -16,6 +16,7 @@ pub fn render(declaration: &Declaration, saved: &SavedPath, replayed: &Replayed)
     if let Some(ends) = &replayed.ends {
         let _ = writeln!(out, "The path ends here: {ends}.");
     }
+
     let departing = replayed.steps.iter().position(|step| !step.departures.is_empty());
     let count = saved.steps.len();
     match saved.loop_from {
@@ -30,6 +31,7 @@ pub fn render(declaration: &Declaration, saved: &SavedPath, replayed: &Replayed)
         }
         _ => {}
     }
+
     let _ = match departing {
         Some(index) => {
             writeln!(out, "The file is stale: step {} of {count} is the first with another result.", index + 1)
@@ -45,6 +47,7 @@ pub fn render(declaration: &Declaration, saved: &SavedPath, replayed: &Replayed)
 fn render_step(out: &mut String, number: usize, step: &ReplayedStep) {
     let reported = &step.told;
     let _ = writeln!(out, "{number}. {}", reported.command);
+
     let skew = skew_text(reported);
     let taken = reported.taken.as_ref().map_or(String::new(), |taken| format!(" by the move {taken}"));
     let late = match reported.late {
@@ -57,6 +60,7 @@ fn render_step(out: &mut String, number: usize, step: &ReplayedStep) {
             writeln!(out, "   {}: {late}{skew}{}{taken}", reported.outcome, state_change(&reported.from, &reported.to))
         }
     };
+
     for change in &reported.all_changes() {
         let side = |value: &Option<String>| value.clone().unwrap_or_else(|| "absent".to_owned());
         let _ = writeln!(out, "   {}: {} → {}", change.field, side(&change.before), side(&change.after));
@@ -70,5 +74,6 @@ fn render_step(out: &mut String, number: usize, step: &ReplayedStep) {
     for departure in &step.departures {
         let _ = writeln!(out, "   differs: {departure}");
     }
+
     out.push('\n');
 }

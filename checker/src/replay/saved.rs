@@ -170,12 +170,14 @@ impl SavedPath {
             selvedge_engine::declaration::utf8_text(bytes.to_vec()).map_err(|problem| format!("it {problem}"))?;
         let json = serde_json::from_str(text.trim_start_matches('\u{feff}'));
         let json: Json = json.map_err(|error| format!("it is not JSON: {error}"))?;
+
         let neither = "it is neither a report of `selvedge check --format json` nor a path saved in the explorer";
         let version = FileVersion::deserialize(&json).map_err(|_| neither.to_owned())?;
         if version.schema_version != SCHEMA_VERSION {
             let found = version.schema_version;
             return Err(format!("it has schema version {found}, but this program reads version {SCHEMA_VERSION}"));
         }
+
         let Some(systems) = version.systems else {
             let SinglePath { declaration, start, clock_start_ms, steps } =
                 SinglePath::deserialize(&json).map_err(|error| format!("{neither}: {error}"))?;
@@ -192,6 +194,7 @@ impl SavedPath {
                 in_loop: None,
             });
         };
+
         let systems = Vec::<SystemEntry>::deserialize(&systems).map_err(|error| format!("{neither}: {error}"))?;
         select_path(systems, rule)
     }

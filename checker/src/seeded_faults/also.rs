@@ -19,6 +19,7 @@ fn change_mutants(system: &System, outcome_ref: &OutcomeRef<'_>, index: usize, a
     let mut mutants = vec![outcome_ref.mutant("also-dropped", &place, move |outcome| {
         outcome.also.remove(index);
     })];
+
     for (number, set) in also.sets.iter().enumerate() {
         let place = format!("{place}.{}", entity.field(set.field).name);
         mutants.push(outcome_ref.mutant("set-dropped", &place, move |outcome| {
@@ -37,6 +38,7 @@ fn change_mutants(system: &System, outcome_ref: &OutcomeRef<'_>, index: usize, a
             outcome.also[index].emits.remove(number);
         }));
     }
+
     if let Effect::Move(original) = also.effect {
         let from = &entity.move_(original).from;
         let others = entity.moves.iter().enumerate().filter(|(id, mv)| *id != original.0 && mv.from.is_superset(from));
@@ -46,6 +48,7 @@ fn change_mutants(system: &System, outcome_ref: &OutcomeRef<'_>, index: usize, a
                 .mutant("move-exchanged", &place, move |outcome| outcome.also[index].effect = Effect::Move(MoveId(id)))
         }));
     }
+
     mutants.extend(target_mutants(system, outcome_ref, index, also, &place));
     mutants
 }

@@ -227,6 +227,7 @@ fn more(
             .flat_map(|outcome| outcome.guard.iter())
             .flat_map(|guard| compared_values(guard, index)),
     );
+
     let is_finite = match &field.ty {
         Type::Bool => true,
         Type::Named(id) => matches!(system.type_def(*id).kind, TypeKind::Enum(_)),
@@ -235,6 +236,7 @@ fn more(
     if is_finite || values.iter().all(Option::is_none) {
         wanted.extend(constants(system, &field.ty).into_iter().map(Some));
     }
+
     let mut more: Vec<Option<Literal>> = Vec::new();
     for value in wanted {
         if !values.contains(&value) && !more.contains(&value) {

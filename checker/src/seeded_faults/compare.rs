@@ -58,6 +58,7 @@ fn compare_in_worlds(
         (world.clone(), world)
     };
     let differs = |pair: &_, command| step(sound, mutant, pair, command).is_none_or(|(left, right)| left != right);
+
     let (deciding, suspected) = match suspects {
         Suspects::Declared(system) => (Some(reachable.deciding_steps(system)), None),
         Suspects::Command(command) => (None, Some(*command)),
@@ -66,21 +67,26 @@ fn compare_in_worlds(
     let suspected = (0..within.commands.len()).filter(|index| Some(within.commands[*index].0) == suspected);
     let suspected: BTreeSet<usize> = suspected.collect();
     let has_other_views = !mutant.has_views_of(sound);
+
     let (mut found, mut depth) = (DifferingPlaces::default(), 0);
     for level in reachable.levels() {
         let worlds = || level.clone().take_while(|_| !watch.is_interrupted());
         if has_other_views {
             found.worlds.extend(worlds().filter(|id| !are_observed_equal(sound, mutant, &pair(*id))));
         }
+        // Steps that differ were found in the level before and lead to this one, so `depth` fits them too.
         if found != DifferingPlaces::default() {
             break;
         }
+
+        // No earlier level has a difference, so a command that differs in this one does so in a deciding step.
         let mut commands = suspected.clone();
         while let Some((id, command)) = deciding.next_if(|(id, _)| *id < level.end && !watch.is_interrupted()) {
             if !commands.contains(&command) && differs(&pair(id), command) {
                 commands.insert(command);
             }
         }
+
         let Some(left) = most.checked_sub(level.len() * suspected.len()) else { return ComparisonResult::TooMany };
         for id in worlds().take_while(|_| !commands.is_empty()) {
             let pair = pair(id);
@@ -90,6 +96,7 @@ fn compare_in_worlds(
         }
         (most, depth) = (left, depth + 1);
     }
+
     if watch.is_interrupted() {
         ComparisonResult::TooMany
     } else if found != DifferingPlaces::default() {

@@ -18,6 +18,7 @@ pub(super) fn mutants(system: &System) -> Vec<Mutant> {
             ));
         }
     }
+
     for (index, entity) in system.entities.iter().enumerate() {
         let id = EntityId(index);
         if deletes(system, id) && !entity.fields.is_empty() {
@@ -28,11 +29,13 @@ pub(super) fn mutants(system: &System) -> Vec<Mutant> {
             ));
         }
     }
+
     for (index, command) in system.commands.iter().enumerate() {
         let (id, name) = (CommandId(index), command.name.as_str());
         mutants.push(Mutant::planted("identity-skipped", name, InterpreterFault::IdentitySkipped(id)));
         mutants.push(Mutant::planted("answer-for-another", name, InterpreterFault::AnswerForAnother(id)));
     }
+
     for outcome_ref in outcomes_of(system) {
         if !matches!(outcome_ref.outcome.effect, Effect::Keep | Effect::Reject { .. }) {
             mutants.push(Mutant::planted(
@@ -42,6 +45,7 @@ pub(super) fn mutants(system: &System) -> Vec<Mutant> {
             ));
         }
     }
+
     mutants
 }
 

@@ -40,6 +40,7 @@ pub(super) fn wrong(
         }
         return all;
     }
+
     if let (Source::List(list, edits), Type::List(ty) | Type::Set(ty)) = (source, target.ty) {
         let mut all = Vec::new();
         for (index, (edit, element)) in edits.iter().enumerate() {
@@ -52,10 +53,12 @@ pub(super) fn wrong(
         }
         return all;
     }
+
     if let Source::Number(number) = source {
         let wrong = rewrite::numbers(number).into_iter();
         return wrong.map(|(words, number)| (format!("={words}"), Source::Number(Box::new(number)))).collect();
     }
+
     let mut all = paths(system.entity(outcome_ref.command.entity), outcome_ref, target.ty);
     all.extend(
         constants(system, target.ty).into_iter().map(|literal| (constant(system, &literal), Source::Literal(literal))),

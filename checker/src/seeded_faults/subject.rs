@@ -211,6 +211,7 @@ impl MutatedSystem {
     fn apply_fault(&self, held: &MutantWorld, command: CommandId, step: &StepResult, rows: &mut World) {
         let is_here = |at: (CommandId, OutcomeId)| at == (command, step.outcome);
         let (before, after) = (held.rows.row(step.entity, &step.key), rows.row(step.entity, &step.key).cloned());
+
         match self.fault {
             Some(InterpreterFault::StateKept(at)) if is_here(at) => {
                 if let (Some(before), Some(after)) = (before, after) {

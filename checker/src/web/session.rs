@@ -95,12 +95,14 @@ impl WebSession {
             let message = format!("the bound `{}` has {count} commands, more than the {MOST_COMMANDS}", found.name);
             return Err(CommandError::usage(format!("{message} that a page can show: choose another with `--bound`")));
         }
+
         let first = interpret::first_worlds(&declaration.system, found);
         if first.len() as u128 > MOST_COMMANDS {
             let message = format!("the bound `{}` has {} first worlds, more than the", found.name, first.len());
             let limit = format!("{MOST_COMMANDS} that a page can show: choose another with `--bound`");
             return Err(CommandError::usage(format!("{message} {limit}")));
         }
+
         let input = SessionInput {
             system: Arc::clone(&declaration.system),
             commands: interpret::commands(&declaration.system, found).collect(),
@@ -112,6 +114,7 @@ impl WebSession {
             message: format!("error: {fault}"),
             exit: selvedge_engine::verdict::Exit::Violated,
         })?;
+
         let bound = found.name.text.clone();
         let fingerprint = fingerprint(&declaration, &bound);
         let rules = rules_of(&declaration.system);

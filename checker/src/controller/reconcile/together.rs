@@ -125,6 +125,7 @@ impl Host {
     fn departs(&self, planner: &Planner) -> Option<String> {
         let (plan, next) = self.plan(planner);
         let policy = planner.policy;
+
         let (mut left, mut memory, mut is_goal) = (plan.steps.len(), Memory::default(), true);
         for spec in self.desired.distinct() {
             let alone = self.alone(&spec.id);
@@ -138,10 +139,12 @@ impl Host {
                     listed(&expected.steps)
                 ));
             }
+
             left -= found.len();
             memory = memory.joined(remembered);
             is_goal &= policy.check_goal(&alone.desired, &alone.actual).is_ok();
         }
+
         if left > 0 {
             return Some(format!("a step belongs to no desired workload: {}", listed(&plan.steps)));
         }
@@ -151,6 +154,7 @@ impl Host {
         if memory != next {
             return Some(format!("the memory is {next:?}, and for separate workloads {memory:?}"));
         }
+
         let is_met = policy.check_goal(&self.desired, &self.actual).is_ok();
         (is_met != is_goal).then(|| "the goal for the host differs from the goals of its workloads".to_owned())
     }

@@ -14,6 +14,7 @@ impl Term {
     pub(super) fn compare(&self, comparison: Comparison, other: &Self) -> Self {
         let is_equality = matches!(comparison, Eq | Ne);
         let or_negated = |equal: Self| if comparison == Eq { equal } else { equal.negated() };
+
         match (self, other) {
             (Self::Int(left), Self::Int(right)) => Self::Bool(comparison.holds(left.cmp(right))),
             (Self::Bool(left), Self::Bool(right)) => Self::Bool(comparison.holds(left.cmp(right))),

@@ -31,6 +31,7 @@ pub(in super::super) fn found(
         Some(rule) => body.raw("<p>Hazard <code>").text(&rule.name.text).raw("</code>: ").prose(&rule.docs).raw("</p>"),
         None => body.raw("<p><code>").text(condition).raw("</code></p>"),
     };
+
     let looked_at = plural(found.looked_at, "world");
     let title = match &found.path {
         Some(path) => {
@@ -48,6 +49,7 @@ pub(in super::super) fn found(
             "Not found so far"
         }
     };
+
     if let Some((count, why)) = &found.meaningless {
         body.raw("<p class=\"warn\">In ").text(&plural(*count, "world"));
         body.raw(" it cannot be evaluated: ").text(why).raw(".</p>");
@@ -55,11 +57,13 @@ pub(in super::super) fn found(
     if found.unread > 0 {
         body.raw("<p class=\"warn\">In ").text(&plural(found.unread, "world")).raw(" the rows cannot be read.</p>");
     }
+
     if let Some(position) = found.path.clone().and_then(|path| session.position(path).ok()) {
         let mut notice = Html::default();
         notice.raw("<div class=\"banner\" id=\"found\">").add(&body).raw("</div>");
         return world(session, &position, condition, &notice);
     }
+
     body.add(&back(session, from));
     titled(session, title, from, condition, &body)
 }

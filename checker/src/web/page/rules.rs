@@ -45,6 +45,7 @@ pub(super) fn alert(session: &WebSession, position: &PathPosition) -> Html {
         line.raw(" <a href=\"#path\">See the path</a>.</p>");
         lines.push(line);
     }
+
     for rule in session.violations().filter(|_| position.path.is_empty()) {
         let mut line = Html::default();
         line.raw("<p><strong class=\"bad\">✗ <code>").text(&rule.name).raw("</code> is violated within this bound.");
@@ -58,6 +59,7 @@ pub(super) fn alert(session: &WebSession, position: &PathPosition) -> Html {
         line.raw("</p>");
         lines.push(line);
     }
+
     let mut banner = Html::default();
     if !lines.is_empty() {
         banner.raw("<div class=\"banner violation\">");
@@ -156,6 +158,7 @@ pub(super) fn verdicts(
     let lights = || step.iter().chain(after.into_iter().flatten());
     let mut html = Html::default();
     let here = position.here().map_or(&[][..], |view| &view.lights);
+
     for (index, light) in lights().enumerate() {
         let index = index % session.rules.len();
         let rule = &session.rules[index];
@@ -179,6 +182,7 @@ pub(super) fn verdicts(
             RuleStatus::Holds | RuleStatus::NotExercised | RuleStatus::Elsewhere => {}
         }
     }
+
     html
 }
 
