@@ -59,6 +59,7 @@ pub(super) fn expand_reply_conversion(command: &CommandInState<'_>, scope: &Scop
     let private = scope.private();
     let outcome_enum = command.outcome_enum_path(scope);
     let arguments = command.outcome_enum_arguments(&quote!(S));
+
     if command.accepting().iter().any(|outcome| outcome.has_more_events()) {
         let arms = command.accepting().into_iter().map(|outcome| {
             let (variant, event) = (scope.pascal(&outcome.name), event_member(outcome));
@@ -74,6 +75,7 @@ pub(super) fn expand_reply_conversion(command: &CommandInState<'_>, scope: &Scop
             }
         };
     }
+
     let expand_variant = |outcome: &Outcome| {
         let variant = scope.pascal(&outcome.name);
         let flat = scope.outcome_variant(command.command, outcome);

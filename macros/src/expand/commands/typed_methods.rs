@@ -108,6 +108,7 @@ fn expand_method_outcome(outcome: &Outcome, command: &CommandInState<'_>, scope:
         let error = command.expand_error(outcome, &quote!(&self.row), scope);
         return quote!(::core::result::Result::Err(#krate::Rejected { error: #error, subject: self }));
     }
+
     let outcome_enum = command.outcome_enum_path(scope);
     let variant = scope.pascal(&outcome.name);
     let path = quote!(#outcome_enum::#variant);
@@ -117,6 +118,7 @@ fn expand_method_outcome(outcome: &Outcome, command: &CommandInState<'_>, scope:
     let event = event_member(outcome);
     let now = now_argument(outcome);
     let row = payload_reads_row(outcome).then(|| quote!(&self.row));
+
     let (statement, value) = match (&outcome.effect, outcome.emits.is_some()) {
         (Effect::Move(_), true) => (
             quote!(let event = input.#effect(#now &mut self.row);),
@@ -134,6 +136,7 @@ fn expand_method_outcome(outcome: &Outcome, command: &CommandInState<'_>, scope:
         (_, true) => (quote!(let event = input.#effect(#now #row);), quote!(#path { #event })),
         (_, false) => (quote!(), path),
     };
+
     if command.rejecting().is_empty() {
         quote!(#statement #value)
     } else {
@@ -188,12 +191,14 @@ fn expand_function_outcome(outcome: &Outcome, command: &CommandInState<'_>, scop
         }
         return quote!(::core::result::Result::Err(#error));
     }
+
     let outcome_enum = command.outcome_enum(scope);
     let typed_row = scope.ident(&command.entity.name);
     let field = scope.snake(&command.entity.name);
     let effect = effect_method(outcome, scope);
     let event = event_member(outcome);
     let now = now_argument(outcome);
+
     let value = match (&outcome.effect, outcome.emits.is_some()) {
         (Effect::Create, true) => quote! {{
             let (row, event) = input.#effect(#now );
@@ -205,5 +210,6 @@ fn expand_function_outcome(outcome: &Outcome, command: &CommandInState<'_>, scop
         (_, true) => quote!({ let event = input.#effect(#now); #outcome_enum::#variant { #event } }),
         (_, false) => quote!(#outcome_enum::#variant),
     };
+
     if command.rejecting().is_empty() { value } else { quote!(::core::result::Result::Ok(#value)) }
 }

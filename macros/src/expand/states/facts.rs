@@ -94,6 +94,7 @@ impl Requirements {
     ) {
         let tokens = &place.tokens;
         let mut facts = facts.to_vec();
+
         if field.optional {
             let with =
                 |presence| facts.iter().filter(move |(_, fact)| fact.presence == presence).map(|(state, _)| *state);
@@ -101,6 +102,7 @@ impl Requirements {
             self.add(with(Presence::Present).collect(), path, "must be present", || quote!(#tokens.is_some()));
             facts.retain(|(_, fact)| fact.presence != Presence::Absent);
         }
+
         for (value, states) in group_by_value(&facts) {
             let Some((must, pattern)) = expand_known_value(value, &field.ty, scope) else { continue };
             self.add(states, path, &must, || {
@@ -111,6 +113,7 @@ impl Requirements {
                 quote!(#option.is_none_or(|value| ::core::matches!(*value, #pattern)))
             });
         }
+
         let Some(TypeKind::Record(fields)) = scope.system.underlying_kind(&field.ty) else { return };
         for (index, inner) in fields.iter().enumerate() {
             let inside = |(state, fact): &(StateId, &'a Fact)| match &fact.value {

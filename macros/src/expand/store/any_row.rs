@@ -37,6 +37,7 @@ fn expand_method(command: &Command, scope: &Scope<'_>) -> TokenStream {
     let (method, input) = (scope.snake(&command.name), scope.ident(&command.name));
     let key = scope.ident(&command.inputs[command.key_input].name);
     let Now { parameter, argument, .. } = scope.now(command.reads_clock());
+
     let (result, body) = if may_delete(command) {
         let (rows, execute) = (scope.rows_field(scope.system.entity(command.entity)), execute_method(command));
         let body = quote! {
@@ -55,6 +56,7 @@ fn expand_method(command: &Command, scope: &Scope<'_>) -> TokenStream {
         };
         (quote!((Self, Reply)), body)
     };
+
     let docs = docs(
         "",
         &format!(

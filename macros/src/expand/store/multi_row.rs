@@ -61,18 +61,22 @@ fn expand_outcome<'a>(
         let error = error_struct(outcome, scope);
         return quote!(Reply::rejected(Outcome::#flat, Error::#error(#payload)));
     }
+
     let read_event = outcome.emits.iter().map(|_| quote!(let event = #payload;));
     let own = RowChange::of_named_row(outcome, command, scope);
     let others = outcome.also.iter().enumerate().map(|(index, also)| RowChange::of_other_rows(index, also, scope));
     let changes: Vec<_> = own.into_iter().chain(others).collect();
     let reads = changes.iter().map(|change| change.expand_reads(command.command, roots, scope));
     let writes = changes.iter().map(|change| change.expand_writes(scope));
+
     let reply = expand_accepted(command.command, outcome, scope);
     let (start, end) = if changes.iter().all(|change| change.emits.is_empty()) {
         (None, reply)
     } else {
         (Some(quote!(let mut reply = #reply;)), quote!(reply))
     };
+
+    // All reads come before the first write, so that they see the rows as they were before the command.
     quote! {
         #(#read_event)*
         #(#reads)*
@@ -215,6 +219,7 @@ impl<'a> RowChange<'a> {
         let rows = scope.rows_field(self.entity);
         let variables = self.value_variables();
         let state_enum = scope.state_enum(self.entity);
+
         match self.effect {
             Effect::Create => {
                 let row = self.expand_new_row(scope);

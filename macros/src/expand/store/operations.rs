@@ -23,6 +23,7 @@ pub(super) fn expand_operations(scope: &Scope<'_>) -> TokenStream {
             let is_text = *form == UrlForm::Text;
             quote!(s::UrlParameter { path: &[#(#path),*], is_text: #is_text })
         });
+
         quote! {
             s::Operation {
                 path: #path,
@@ -34,6 +35,7 @@ pub(super) fn expand_operations(scope: &Scope<'_>) -> TokenStream {
             }
         }
     });
+
     quote! {
         const OPERATIONS: &'static [#krate::serve::Operation] = {
             #[allow(unused_imports)]

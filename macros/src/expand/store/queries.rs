@@ -66,20 +66,24 @@ fn expand_query_layout(view: &View, stored: &StoredQuery<'_>, scope: &Scope<'_>)
     let (name, table, sql_view, ident) = (view.name.as_str(), view.entity.0, &stored.name, query_struct(view, scope));
     let actor = view.actor.map(|id| system.actors[id.0].name.as_str());
     let actor = actor.map_or_else(|| quote!(None), |name| quote!(Some(#name)));
+
     let parameters = query.parameters.iter().filter(|it| system.supplier(it).is_none()).map(|it| {
         let (wire, ty, optional) = (&it.wire, variant(&storage::stored_type(system, &it.ty)), it.optional);
         quote!(#krate::query::QueryParameter { wire: #wire, ty: #krate::storage::ColumnType::#ty, optional: #optional })
     });
+
     let values = stored.values.iter().map(|value| expand_value(value, scope));
     let selectors = query.selectors.iter().map(|it| {
         let (value, comparison) = (stored.position(&it.column), variant(&it.comparison));
         let path = system.fields_along(entity, &query.parameters, &it.parameter).into_iter().map(|field| &field.wire);
         quote!(#krate::query::Selector { value: #value, comparison: #krate::query::Comparison::#comparison, parameter: &[#(#path),*] })
     });
+
     let order = query.order.iter().map(|key| {
         let (value, descends) = (stored.position(&key.column), key.is_descending);
         quote!((#value, #descends))
     });
+
     let shown = view.fields.iter().map(|shown| {
         let stored = match shown.slot {
             Slot::Key => entity.key.wire.as_str(),
@@ -89,6 +93,7 @@ fn expand_query_layout(view: &View, stored: &StoredQuery<'_>, scope: &Scope<'_>)
         let wire = &shown.wire;
         quote!((#wire, #stored))
     });
+
     quote! {
         #krate::query::QueryLayout {
             name: #name,

@@ -187,10 +187,12 @@ fn expand_absent(command: &CommandInState<'_>, scope: &Scope<'_>) -> TokenStream
         let reply = expand_rejections(command, &quote!(), scope);
         return quote!(return #reply;);
     }
+
     let function = command.function_path(scope);
     let field = scope.snake(&command.entity.name);
     let outcome_enum = command.outcome_enum_path(scope);
     let rows = scope.rows_field(command.entity);
+
     let arms = command.accepting().into_iter().map(|outcome| {
         let variant = scope.pascal(&outcome.name);
         let (binding, reply) = (event_member(outcome), expand_accepted(command.command, outcome, scope));
@@ -206,6 +208,7 @@ fn expand_absent(command: &CommandInState<'_>, scope: &Scope<'_>) -> TokenStream
         }
     });
     let arms: TokenStream = arms.collect();
+
     let now = scope.now(command.command.reads_clock()).argument;
     let call = quote!(#function(input #now));
     match expand_absent_rejections(command, scope) {
