@@ -22,6 +22,7 @@ fn wrong(allow: &Allow, ran: bool) -> Option<Diagnostic> {
     let problem = |message: String| Diagnostic::new(Code::UnknownLint, name.at, message);
     let is_rule = ALLOWABLE_RULES.contains(&name.as_str()) || name.text == ABSENT_IN_OLD_ROWS;
     let code = Code::named(&name.text);
+
     if name.text == "every_cell_reached" {
         let help = "write `#[allow(every_outcome_reached, reason = \"...\")]` before the outcome: it covers its cells";
         return Some(problem(format!("no lint is called `{name}`")).help(help));
@@ -39,6 +40,7 @@ fn wrong(allow: &Allow, ran: bool) -> Option<Diagnostic> {
         let help = format!("write `#[allow({name}, reason = \"...\")]`");
         return Some(problem("the attribute gives no reason".to_owned()).help(help));
     }
+
     let is_idle = ran && !allow.used.get();
     let help = match name.as_str() {
         "events_rebuild_rows" => "put it before the context, an event, a command or an outcome",
@@ -55,27 +57,32 @@ fn attributes(context: &Context) -> Vec<&Attributes> {
     all.extend(context.constants.iter().map(|decl| &decl.attributes));
     all.extend(context.actors.iter().map(|decl| &decl.attributes));
     all.extend(context.supplied.iter().map(|decl| &decl.field.attributes));
+
     for decl in &context.types {
         all.push(&decl.attributes);
         if let TypeDeclKind::Record(fields) = &decl.kind {
             all.extend(fields.iter().map(|field| &field.attributes));
         }
     }
+
     for decl in &context.entities {
         all.push(&decl.attributes);
         all.extend(decl.key.iter().chain(&decl.fields).map(|field| &field.attributes));
         all.extend(decl.states.iter().map(|state| &state.attributes));
         all.extend(decl.moves.iter().map(|mv| &mv.attributes));
     }
+
     for decl in context.events.iter().chain(&context.errors) {
         all.push(&decl.attributes);
         all.extend(decl.fields.iter().map(|field| &field.attributes));
     }
+
     for decl in &context.commands {
         all.push(&decl.attributes);
         all.extend(decl.inputs.iter().map(|field| &field.attributes));
         all.extend(decl.outcomes.iter().map(|outcome| &outcome.attributes));
     }
+
     all.extend(context.views.iter().map(|decl| &decl.attributes));
     all.extend(context.views.iter().flat_map(|decl| &decl.parameters).map(|field| &field.attributes));
     all.extend(context.bounds.iter().map(|decl| &decl.attributes));

@@ -21,6 +21,7 @@ fn entity(decl: &EntityDecl, scope: &GlobalScope<'_>, styles: &WireStyles) -> En
     let groups = decl.groups.iter().filter_map(|group| states.declare(group, scope)).collect();
     let moves = declared_moves(decl, &states, scope, styles.moves);
     let key = key(decl, scope, styles.entity_fields);
+
     let entity = Entity {
         name: decl.name.clone(),
         docs: decl.attributes.docs.clone(),
@@ -43,6 +44,7 @@ fn entity(decl: &EntityDecl, scope: &GlobalScope<'_>, styles: &WireStyles) -> En
         key,
         table: None,
     };
+
     scope.check_distinct("field", &mut decl.key.iter().chain(&decl.fields).map(|field| &field.name));
     reserved_columns(&entity, scope);
     way_back(decl, &entity, scope);

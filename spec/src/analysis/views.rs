@@ -32,11 +32,13 @@ fn view(
 ) -> Option<View> {
     let id = scope.entity(&decl.entity)?;
     let parameters = super::types::fields(&decl.parameters, scope, styles.command_inputs);
+
     let named = Inputs::new(&parameters);
     let mut local = LocalScope::world(system, scope, members);
     (local.row, local.known) = (Some(id), Narrowing::present());
     local.inputs = (!decl.parameters.is_empty()).then_some(&named);
     let filter = decl.filter.as_ref().and_then(|filter| local.condition(filter));
+
     let fields = columns(decl, system.entity(id), scope)
         .into_iter()
         .map(|(name, slot)| ViewField { slot, wire: styles.view_fields.spell(&name.text) })
@@ -51,6 +53,7 @@ fn view(
         actor: decl.actor.as_ref().and_then(|name| scope.find("actor", name, &scope.actors)),
         query: None,
     };
+
     if !(decl.parameters.is_empty() && decl.order.is_empty() && system.supplied.is_empty()) {
         queries::resolve(decl, &parameters, &local, &mut view);
     }

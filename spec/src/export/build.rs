@@ -52,6 +52,7 @@ impl Machine {
         let declared = &system.bounds[bound];
         refuse_late(system, declared)?;
         refuse_composite_keys(system, declared)?;
+
         let mut names = Identifiers::new(reserved);
         let reserved = reserved_idents(system, declared, &mut names);
         let constants = Constants::new(system, declared, &mut names)?;
@@ -64,9 +65,11 @@ impl Machine {
             tables: Vec::new(),
             names,
         };
+
         for (entity, empty) in empty.iter().enumerate() {
             plan.table(EntityId(entity), empty);
         }
+
         let names: Vec<String> = system.commands.iter().map(|command| plan.names.give(&command.name.text)).collect();
         let rules = with_rules.then_some(bound);
         let translated = names.into_iter().enumerate().map(|(command, name)| plan.procedure(command, name, rules));
@@ -74,10 +77,12 @@ impl Machine {
         let claims = if with_rules { rules::invariants(system, bound, &plan.scope("a rule"))? } else { Vec::new() };
         let computed = system.computes_numbers().then(|| plan.names.give("computed"));
         let first = plan.first_worlds()?;
+
         let mut id = |claim: Claim| (plan.names.give(&format!("rule_{}", claim.name)), claim);
         let invariants = claims.into_iter().map(&mut id).collect();
         let unclaimed = rules::unclaimed(system, bound, with_rules);
         let title = system.version.as_ref().map_or_else(String::new, |version| format!(" @ {}", in_comment(version)));
+
         Ok(Self {
             title: format!("{}{title}", system.name),
             bound: declared.name.text.clone(),

@@ -171,10 +171,12 @@ fn definition(machine: &Machine, procedure: &Procedure) -> String {
     let params: Vec<String> = std::iter::once(row).chain(inputs).collect();
     let issued = procedure.actor.as_ref().map_or_else(String::new, |actor| format!("-- by {actor}\n"));
     let mut text = format!("\n{issued}procedure {}({});\n", procedure.name, params.join("; "));
+
     let kept = procedure.branches.iter().flat_map(Branch::columns_to_copy).map(|(table, _)| table);
     for table in kept.collect::<BTreeSet<_>>() {
         let _ = writeln!(text, "var {}: {};", machine.tables[table].saved, machine.tables[table].all_type);
     }
+
     text.push_str("begin\n");
     let murphi = Murphi { machine, procedure: Some(procedure), copied: ColumnSet::new() };
     for (index, branch) in procedure.branches.iter().enumerate() {
@@ -190,6 +192,7 @@ fn definition(machine: &Machine, procedure: &Procedure) -> String {
             break;
         }
     }
+
     if procedure.branches.iter().all(|branch| branch.guard != Test::Decided(true)) {
         text.push_str("  else\n    error \"no outcome answers\";\n");
     }

@@ -170,11 +170,14 @@ pub(super) fn wrapped(nodes: &[SyntaxNode], indent: usize) -> String {
         };
         nodes[from..].iter().skip(1).position(breaks).map_or(nodes.len(), |at| from + at + 1)
     };
+
     let mut out = inline(&nodes[..head]).unwrap_or_default();
+    // A head counts as a full line, so the condition begins on the next one.
     let (mut from, mut length) = (head, WIDTH);
     if head == 0 {
         length = indent;
     }
+
     while from < nodes.len() {
         let to = next(from);
         let part = inline(&nodes[from..to]).unwrap_or_default();
@@ -214,11 +217,13 @@ fn write_with_comments(out: &mut String, nodes: &[SyntaxNode], indent: usize) {
             SyntaxKind::Comment(_) => node.lines > 0,
             _ => false,
         };
+
         if has_own_line && !out.is_empty() {
             line_break(out, indent);
         } else if spaces.before(index) && !out.ends_with([' ', '\n']) && !out.is_empty() {
             out.push(' ');
         }
+
         match &node.kind {
             SyntaxKind::Word(text)
             | SyntaxKind::Literal(text)
@@ -233,6 +238,7 @@ fn write_with_comments(out: &mut String, nodes: &[SyntaxNode], indent: usize) {
                 group(out, (open, inner, close), pad, indent);
             }
         }
+
         if has_own_line || node.ends_line() {
             line_break(out, indent);
         }

@@ -103,6 +103,7 @@ impl<'t> NodeReader<'t> {
             token => token.span().byte_range(),
         };
         self.between(range.start);
+
         match (first, rest.get(1)) {
             (TokenTree::Group(group), _) => {
                 let close = group.span_close().byte_range();
@@ -111,6 +112,7 @@ impl<'t> NodeReader<'t> {
                 1
             }
             (TokenTree::Punct(hash), Some(TokenTree::Group(group))) if hash.as_char() == '#' => {
+                // A doc comment arrives as the tokens of an attribute, so only the text tells them apart.
                 if text[range.clone()].starts_with('/') {
                     self.push(SyntaxKind::Docs(text[range.clone()].trim_end()), range.end);
                 } else {

@@ -20,6 +20,7 @@ pub(super) fn related_changes(
     if outcome.also.is_empty() {
         return Ok(others);
     }
+
     for also in &outcome.also {
         match &also.target {
             Target::One(lookup) => {
@@ -33,6 +34,7 @@ pub(super) fn related_changes(
             }
         }
     }
+
     let mut seen = BTreeSet::from([own]);
     match others.iter().find(|other| !seen.insert((other.entity, &other.key))) {
         None => Ok(others),

@@ -74,6 +74,7 @@ impl System {
     pub fn service(&self) -> Cow<'_, Self> {
         let whole = self.as_declared();
         let Some(own) = whole.boundary else { return Cow::Borrowed(whole) };
+
         let mut service = Self { boundary: None, declared: Some(Arc::new(whole.clone())), ..whole.clone() };
         service.actors.truncate(own.actors);
         service.types.truncate(own.types);
@@ -81,6 +82,7 @@ impl System {
         service.errors.truncate(own.errors);
         service.events.truncate(own.events);
         service.commands.truncate(own.commands);
+
         service.rules.retain(|rule| !whole.is_about_outside(rule));
         service.exemptions.retain(|exemption| match exemption.part {
             ExemptPart::System => true,
@@ -90,6 +92,7 @@ impl System {
         for from in service.commands.iter_mut().filter_map(|command| command.from.as_mut()) {
             from.event = from.event.filter(|event| event.0 < own.events);
         }
+
         for bound in &mut service.bounds {
             bound.keys.truncate(own.entities);
             bound.late.truncate(own.entities);
@@ -99,6 +102,7 @@ impl System {
             bound.skew.truncate(own.actors);
             bound.start.iter_mut().for_each(|start| start.rows.retain(|row| row.entity.0 < own.entities));
         }
+
         Cow::Owned(service)
     }
 

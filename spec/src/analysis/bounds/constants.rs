@@ -57,6 +57,7 @@ impl BoundResolver<'_> {
             ConstantDecl::Record(name, _) => name.at,
             ConstantDecl::List(at, _) => *at,
         };
+
         let help = match ty {
             Type::List(_) | Type::Set(_) => "write a list: `[...]`".to_owned(),
             Type::Named(id) => match &self.system.type_def(*id).kind {

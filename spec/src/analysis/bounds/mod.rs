@@ -94,6 +94,7 @@ fn bound(
     for (entry, subject) in decl.entries.iter().zip(subjects) {
         entries.or_insert(subject.text, entry);
     }
+
     let local = LocalScope::world(system, scope, members);
     let (read, missing) = (RefCell::default(), RefCell::default());
     let resolver = BoundResolver {
@@ -108,6 +109,7 @@ fn bound(
         earliest,
     };
     resolver.check_subjects();
+
     let keys: Vec<Vec<Literal>> = system.entities.iter().map(|entity| resolver.keys(entity)).collect();
     let late = system.entities.iter().map(|entity| resolver.late(entity)).collect();
     let mut inputs: Vec<_> = system.commands.iter().map(|command| resolver.inputs(command, &keys)).collect();
@@ -117,6 +119,7 @@ fn bound(
     let delay = system.commands.iter().map(|command| resolver.delay(command)).collect();
     let skew = system.actors.iter().map(|actor| resolver.skew(actor)).collect();
     let messages = system.commands.iter().map(|command| resolver.messages(command, &keys)).collect();
+
     Bound {
         name: decl.name.clone(),
         docs: decl.attributes.docs.clone(),
@@ -261,9 +264,11 @@ impl<'a> BoundResolver<'a> {
             subjects.insert(field.name.as_str());
             subjects.insert(self.type_name(&field.ty));
         }
+
         let commands: NameMap<&Command> =
             self.system.commands.iter().map(|command| (command.name.as_str(), command)).collect();
         let meant = self.meant();
+
         for entry in self.entries.things() {
             let known = match entry.subject.as_slice() {
                 [entity, late] if late.text == "late" && self.local.scope.entities.contains(&entity.text) => {

@@ -29,6 +29,7 @@ impl BoundResolver<'_> {
         let mut each: Vec<FirstRow> = Vec::new();
         for row in &decl.rows {
             let Some(entity) = self.local.scope.entity(&row.entity) else { continue };
+
             let key = match &row.key {
                 None => None,
                 Some((at, key)) => {
@@ -39,6 +40,7 @@ impl BoundResolver<'_> {
                     Some(key)
                 }
             };
+
             let Some((states, fields)) = self.first_row(row, entity) else { continue };
             let named = key.is_some();
             let all = key.map_or_else(|| keys[entity.0].clone(), |key| vec![key]);
@@ -48,9 +50,11 @@ impl BoundResolver<'_> {
                 self.report(row.entity.at, message, "name each row once; another `start` gives other first worlds");
                 continue;
             }
+
             let first = |key| FirstRow { entity, key, states: states.clone(), fields: fields.clone() };
             known.extend(all.into_iter().map(first));
         }
+
         let is_named = |row: &FirstRow| rows.iter().any(|other| (other.entity, &other.key) == (row.entity, &row.key));
         let others: Vec<FirstRow> = each.into_iter().filter(|row| !is_named(row)).collect();
         rows.extend(others);

@@ -67,6 +67,7 @@ fn command(
     let entity = scope.entity(&decl.entity)?;
     let key_input = key_input(decl, &inputs, system, entity, scope)?;
     let actor = decl.actor.as_ref().and_then(|name| scope.find("actor", name, &scope.actors));
+
     let elsewhere = elsewhere(decl, system, members, entity);
     let named = Inputs::new(&inputs);
     let mut local = LocalScope::world(system, scope, members);
@@ -75,21 +76,25 @@ fn command(
     if !decl.whole {
         local.known.doubt();
     }
+
     let due = decl.due.as_ref().and_then(|due| due::due(decl, due, &local));
     let not_due = due.as_ref().map(|due| due::not_due(due, styles));
     if decl.due.is_some() {
         local.known.learn(not_due.as_ref().and_then(|outcome| outcome.guard.as_ref()), false);
     }
+
     let declared = decl.outcomes.iter().map(|outcome| &outcome.name);
     scope.check_distinct("outcome", &mut not_due.iter().map(|outcome| &outcome.name).chain(declared));
     let whole = decl.whole && context.entities[entity.0].whole;
     let declared = decl.outcomes.iter().filter_map(|outcome| self::outcome(outcome, &mut local, styles, whole));
     let outcomes: Vec<Outcome> = not_due.into_iter().chain(declared).collect();
     check_distinct_wire_names(outcomes.iter().map(|outcome| (&outcome.name, outcome.wire.as_str())), "outcomes", scope);
+
     let answers = Answers { absent: Vec::new(), states: vec![Vec::new(); system.entity(entity).states.len()] };
     let sender = sender::SenderResolver { decl, inputs: &inputs, system, scope };
     let from = sender.trigger();
     let reads = sender.reads(system.entity(entity));
+
     Some(Command {
         name: decl.name.clone(),
         docs: decl.attributes.docs.clone(),

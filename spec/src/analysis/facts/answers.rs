@@ -16,6 +16,7 @@ pub(super) fn answering_outcomes(
 ) -> Answers {
     let command = system.command(id);
     let entity = system.entity(command.entity);
+
     let mut answers = Answers { absent: Vec::new(), states: vec![Vec::new(); entity.states.len()] };
     let mut unanswered: Option<Witness<'_, '_>> = None;
     for place in std::iter::once(None).chain(entity.state_ids().map(Some)) {
@@ -32,6 +33,7 @@ pub(super) fn answering_outcomes(
             Some(state) => answers.states[state.0] = found.outcomes,
         }
     }
+
     if let Some(witness) = unanswered {
         let message = format!("no outcome of `{}` answers {witness}", command.name);
         let problem = Diagnostic::new(Code::OutcomesNotTotal, command.name.at, message);
@@ -41,6 +43,7 @@ pub(super) fn answering_outcomes(
         Some(problem) => scope.report(problem),
         None => shadowed(command, &answers, scope),
     }
+
     answers
 }
 

@@ -27,6 +27,7 @@ fn birth_and_death(out: &mut String, system: &System, id: EntityId) {
     let whose = |is_meant: fn(&Effect) -> bool| changing(system, id, |change| is_meant(change.effect));
     let key = code(&Printer::new(system).field(&entity.key));
     let _ = writeln!(out, "- Identified by {key}.");
+
     let initial = code(entity.state(entity.initial).name.as_str());
     let created = whose(|effect| matches!(effect, Effect::Create));
     if !created.is_empty() {
@@ -38,6 +39,7 @@ fn birth_and_death(out: &mut String, system: &System, id: EntityId) {
     } else {
         let _ = writeln!(out, "- Deleted by {deleted}.");
     }
+
     for group in &entity.groups {
         let states = codes(group.states.iter().map(|id| entity.state(*id).name.as_str()));
         let _ = writeln!(out, "- The group {} stands for {states}.", code(group.name.as_str()));
@@ -52,6 +54,7 @@ fn birth_and_death(out: &mut String, system: &System, id: EntityId) {
     if entity.is_resettable {
         let _ = writeln!(out, "- Can come back to {initial} from every state that is not final.");
     }
+
     out.push('\n');
 }
 

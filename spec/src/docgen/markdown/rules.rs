@@ -10,6 +10,7 @@ pub(super) fn write(out: &mut String, system: &System) {
     if system.rules.is_empty() {
         return;
     }
+
     let printer = Printer::new(system);
     let mut table = Table::new(["Claim", "Rule", "Condition", "Meaning"]);
     for rule in &system.rules {
@@ -27,6 +28,7 @@ pub(super) fn write(out: &mut String, system: &System) {
         let condition = code(&printer.rule(&rule.body));
         table.row([claim, code(rule.name.as_str()), condition, rule.docs.clone()]);
     }
+
     out.push_str(
         "## Rules\n\n`always` and `never` speak of every world or step, `reach` of at least one. A `hazard` is a danger \
          that the declaration permits: the checker must find it.\n\n",
@@ -37,6 +39,7 @@ pub(super) fn write(out: &mut String, system: &System) {
              in some world, or, where it says `leads to`, in some world after each in which the premise holds.\n\n",
         );
     }
+
     table.write(out);
 }
 
@@ -53,6 +56,7 @@ fn bound_section(out: &mut String, system: &System, bound: &Bound) {
     let printer = Printer::new(system);
     let _ = writeln!(out, "### {}\n", code(bound.name.as_str()));
     paragraph(out, &bound.docs);
+
     let mut table = Table::new(["Command", "Each input ranges over", "Commands"]);
     let mut total: usize = 0;
     for (command, domains) in system.commands.iter().zip(&bound.inputs) {
@@ -60,16 +64,19 @@ fn bound_section(out: &mut String, system: &System, bound: &Bound) {
         total = total.saturating_add(count);
         table.row([code(command.name.as_str()), text, count.to_string()]);
     }
+
     let keys_by_entity = system.entities.iter().zip(&bound.keys);
     let identities = keys_by_entity
         .map(|(entity, keys)| format!("{} of {}", counted(keys.len(), "row"), code(entity.name.as_str())));
     let identities = identities.collect::<Vec<_>>().join(", ");
     let _ = writeln!(out, "At most {identities}; in every world {} are tried.\n", counted(total, "command"));
     table.write(out);
+
     let assumptions = printer.assumptions(bound);
     if !assumptions.is_empty() {
         let _ = writeln!(out, "It assumes {}.\n", codes(&assumptions));
     }
+
     for (index, start) in bound.start.iter().enumerate() {
         let words = match (index, start.rows.is_empty()) {
             (0, false) => "In the first world, these rows exist:",

@@ -20,6 +20,7 @@ fn view_section(out: &mut String, system: &System, view: &View) {
     let printer = Printer::new(system).on(view.entity);
     let _ = writeln!(out, "### {}\n", code(view.name.as_str()));
     paragraph(out, &view.docs);
+
     let name = code(entity.name.as_str());
     let whose =
         if view.query.as_ref().is_some_and(|query| query.tenant.is_some()) { " of the caller's tenant" } else { "" };
@@ -36,6 +37,7 @@ fn view_section(out: &mut String, system: &System, view: &View) {
         None => "in no promised order".to_owned(),
     };
     let _ = writeln!(out, "{rows}, {order}; {freshness}.\n");
+
     if let Some(actor) = view.actor {
         let _ = writeln!(out, "Read by {}.\n", code(system.actors[actor.0].name.as_str()));
     }
@@ -43,6 +45,7 @@ fn view_section(out: &mut String, system: &System, view: &View) {
     if !parameters.is_empty() {
         let _ = writeln!(out, "Its parameters are {}.\n", codes(parameters.iter()));
     }
+
     let mut table = Table::new(["Field", "Type", "On the wire"]);
     for shown in &view.fields {
         let (name, ty) = match shown.slot {

@@ -25,10 +25,12 @@ pub(super) fn draw(diagram: &Diagram, labels: &[Label], current: &BTreeSet<usize
     diagram.edges.iter().zip(labels).for_each(|(edge, label)| leaving[edge.from].push((edge, label)));
     let mut order: Vec<usize> = (0..nodes.len()).filter(|node| nodes[*node].kind != NodeKind::End).collect();
     order.sort_by_key(|node| nodes[*node].kind != NodeKind::Start);
+
     let tip = ROW + labels.iter().map(Label::width).fold(0.0, f64::max) + ARROW;
     let mut body = String::new();
     let mut width: f64 = 0.0;
     let mut y = -ROW / 2.0;
+
     for node in order {
         y += ROW + 4.0;
         let top = y;
@@ -51,10 +53,12 @@ pub(super) fn draw(diagram: &Diagram, labels: &[Label], current: &BTreeSet<usize
                 y += label.below() * LINE;
             }
         }
+
         let (own_width, _) = node_size(&nodes[node]);
         let x = (4.0 + own_width / 2.0).max(STEM);
         width = width.max(x + own_width / 2.0);
         draw::node(&mut body, &nodes[node], (x, top), 15.0, current.contains(&node));
     }
+
     Drawing { body, width: (width + 4.0).ceil(), height: (y + ROW / 2.0 + 2.0).ceil() }
 }

@@ -71,6 +71,7 @@ pub(super) fn check_access(
         if !rules.iter().filter_map(|rule| rule["rule"].as_str()).any(reads) {
             continue;
         }
+
         if name.starts_with(|c: char| c.is_ascii_digit())
             || !name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_')
         {
@@ -83,10 +84,12 @@ pub(super) fn check_access(
                          it in a record, such as `record Detail { value: Json }`";
             return Err(Unexportable::new(place, words));
         }
+
         if let Some(TypeKind::Record(fields)) = system.underlying_kind(&field.ty) {
             check_access(system, fields, &place, &path, rules)?;
         }
     }
+
     Ok(())
 }
 

@@ -179,11 +179,14 @@ impl<'a> Resource<'a> {
                 required.push(field.wire.clone().into());
             }
         }
+
         let states: Vec<&str> = self.entity.states.iter().map(|state| state.wire.as_str()).collect();
         properties.insert("state".to_owned(), json!({ "type": "string", "enum": states }));
+
         let conditions = self.conditions.as_ref().map(|(index, _)| *index);
         let rules = cel::rules(self.system, id, conditions);
         cel::check_access(self.system, &self.entity.fields, &self.entity.name.text, "self", &rules.claimed)?;
+
         let mut description = "The state of the resource, as its controller last observed it.".to_owned();
         if !rules.unclaimed.is_empty() {
             let names = rules.unclaimed.join(", ");

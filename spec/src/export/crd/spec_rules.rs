@@ -44,6 +44,7 @@ fn extend(schema: &mut Value, entry: &Map<String, Value>) -> Result<(), String> 
                 ));
             }
         };
+
         match word.as_str() {
             _ if !fits => return Err(format!("`{word}` needs {need}")),
             "rule" | "message" => {
@@ -59,6 +60,7 @@ fn extend(schema: &mut Value, entry: &Map<String, Value>) -> Result<(), String> 
             _ => schema[word] = value.clone(),
         }
     }
+
     Ok(())
 }
 

@@ -85,6 +85,7 @@ fn path(system: &System, operation: &Operation<'_>) -> Value {
     let mut responses = problems::of(operation.action);
     let mut answer = |words: &str, schema: Value| responses.insert("200".to_owned(), content(words, &schema));
     let mut described = json!({ "operationId": name.text });
+
     let (method, docs) = match operation.action {
         Action::Command(command) => {
             parameters.push(idempotency_key());
@@ -109,6 +110,7 @@ fn path(system: &System, operation: &Operation<'_>) -> Value {
             ("get", &view.docs)
         }
     };
+
     described["responses"] = responses.into();
     if !parameters.is_empty() {
         described["parameters"] = parameters.into();

@@ -39,6 +39,7 @@ impl<'de> Visitor<'de> for ReplySeed<'_> {
         let find = |name: &str| {
             KEYS.iter().position(|key| *key == name && (name != "more_events" || system.has_more_events()))
         };
+
         while let Some(index) = map.next_key_seed(KeySeed { reader: self.0, find, unknown: "unknown key" })? {
             let path = self.0.key(KEYS[index]);
             let reader = self.0.under(&path);
@@ -55,6 +56,7 @@ impl<'de> Visitor<'de> for ReplySeed<'_> {
                 return Err(reader.wrong(TWICE));
             }
         }
+
         let ([command, outcome], [event, error]) = (names, carried);
         let commands = system.commands.iter().map(|command| command.name.as_str());
         let command = CommandId(self.choice("command", command.as_ref(), commands)?);
