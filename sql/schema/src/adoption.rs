@@ -89,6 +89,7 @@ fn add_checks(table: &Table<'_>, dialect: Dialect) -> String {
 
 /// Records each way in which a table differs from its mapping, or would refuse the rows that commands write.
 fn mismatches(table: &Table<'_>, dialect: Dialect) -> String {
+    // The first two columns hold the key and the state.
     let optional = [false, false].into_iter().chain(table.entity.fields.iter().map(|field| field.optional));
     let columns = table.columns.iter().zip(optional);
     let declared = columns.flat_map(|(column, optional)| column.leaves().iter().map(move |leaf| (leaf, optional)));
@@ -97,8 +98,10 @@ fn mismatches(table: &Table<'_>, dialect: Dialect) -> String {
         let other = if dialect == Dialect::Sqlite && survives_numeric_affinity(column) { "numeric" } else { &ty };
         format!("({}, {is_optional})", texts(&[&column.name, &ty, other]))
     });
+
     let key: Vec<&str> = table.columns[0].leaves().iter().map(|column| column.name.as_str()).collect();
     let labels = table.columns.iter().flat_map(StoredColumn::leaves).filter_map(|it| missing_labels(it, dialect));
+
     format!(
         "WITH declared (name, type, other_type, is_optional) AS (VALUES\n    {declared}
 ), found AS (\n    {found}\n), problems (problem) AS (

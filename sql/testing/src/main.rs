@@ -7,6 +7,7 @@ use std::error::Error;
 async fn main() -> Result<(), Box<dyn Error>> {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
     let server = || Server::start().ok_or("the long runs need PostgreSQL");
+
     match arguments.iter().map(String::as_str).collect::<Vec<_>>()[..] {
         ["load", commands] => print!("{}", load::run(&server()?, commands.parse()?).await),
         ["kills", count] => println!("{}", kills::run(&mut server()?, &std::env::current_exe()?, count.parse()?).await),

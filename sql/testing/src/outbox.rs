@@ -54,8 +54,10 @@ pub async fn throughput(server: &Server, rounds: usize, waiting: usize) -> Strin
     let mut outbox = database.outbox();
     let accept = || ready(Ok::<_, String>(()));
     add(&database, waiting + PER_ROUND).await;
+
     let mut rates = vec![[0.0; WAYS.len()]; rounds];
     for (round, rates) in rates.iter_mut().enumerate() {
+        // Each round begins with another way, so that none always runs first.
         for way in (round..round + WAYS.len()).map(|way| way % WAYS.len()) {
             let started = Instant::now();
             let mut sent = 0;
@@ -70,10 +72,12 @@ pub async fn throughput(server: &Server, rounds: usize, waiting: usize) -> Strin
             add(&database, sent).await;
         }
     }
+
     let median = |figure: &dyn Fn(&[f64; WAYS.len()]) -> f64| {
         let mut figures: Vec<f64> = rates.iter().map(figure).collect();
         *figures.select_nth_unstable_by(rounds / 2, f64::total_cmp).1
     };
+
     let mut table = "| code | messages a second | divided by the first |\n| --- | ---: | ---: |\n".to_owned();
     for (way, name) in WAYS.iter().enumerate() {
         let row = writeln!(table, "| {name} | {:.0} | {:.2} |", median(&|it| it[way]), median(&|it| it[way] / it[0]));

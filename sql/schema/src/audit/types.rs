@@ -41,6 +41,7 @@ impl<'a> Translator<'a> {
             Stored::Parts(_) => None,
         };
         let mut parts: Vec<String> = form.into_iter().collect();
+
         let IntRange { low, high } = range(system, ty);
         let is_limited = (low, high) != (i64::MIN, i64::MAX) || matches!(value, Stored::Json(_));
         match system.underlying_type(ty) {
@@ -64,6 +65,7 @@ impl<'a> Translator<'a> {
             }
             _ => {}
         }
+
         Ok(parts)
     }
 
@@ -147,6 +149,7 @@ impl<'a> Translator<'a> {
                 each.reduce(|a, b| format!("{a} AND {b}"))
             }
         };
+
         let presence = value.presence();
         match (fact.presence, known) {
             (Presence::Absent, _) => Some(format!("{presence} IS NULL")),

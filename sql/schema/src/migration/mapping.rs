@@ -55,6 +55,7 @@ impl<'a> Mapping<'a> {
             added: new.iter().filter(|table| find(old, table).is_none()).collect(),
             removed: old.iter().filter(|table| find(new, table).is_none()).collect(),
         };
+
         let wrong = |option: &str, text: &str, words| Unexportable { place: format!("--{option} {text}"), words };
         let reader = |table: &TableMapping<'a>| OptionReader { old: table.old, new: table.new, old_text, dialect };
         for text in &options.renames {
@@ -67,6 +68,7 @@ impl<'a> Mapping<'a> {
             let result = parts.and_then(|(table, field, value)| table.fill(field, value, &reader(table)));
             result.map_err(|words| wrong("default", text, words))?;
         }
+
         match options.drops.iter().find(|text| !mapping.lost().iter().any(|(name, ..)| name == *text)) {
             Some(text) => Err(wrong(
                 "drop",

@@ -228,6 +228,7 @@ pub(super) fn advice(mapping: &TableMapping<'_>, problems: &[Problem]) -> Vec<St
     let TableMapping { old, new, .. } = mapping;
     let has = |kind| problems.iter().any(|problem| problem.kind == kind);
     let mut advice = Vec::new();
+
     for (index, field) in new.entity.fields.iter().enumerate().filter(|_| has(ProblemKind::IllegalRow)) {
         let mut old_states =
             new.states().zip(&new.entity.facts).filter(|(state, _)| old.states().any(|it| it == *state));
@@ -241,6 +242,7 @@ pub(super) fn advice(mapping: &TableMapping<'_>, problems: &[Problem]) -> Vec<St
                 .push(format!("if old rows may stay without `{}`, write `{attribute}` before it", new.describe(field)));
         }
     }
+
     let could_hold_back = || {
         let held = TableMapping { holds_back: true, ..mapping.clone() };
         let is_online = |table: &TableMapping<'_>| overlap_problems(table, needs_backfill(table), false).is_empty();
@@ -250,6 +252,7 @@ pub(super) fn advice(mapping: &TableMapping<'_>, problems: &[Problem]) -> Vec<St
         advice
             .push(format!("pass `--hold-back` if new code need not write such rows of `{}` at once", new.entity.name));
     }
+
     if has(ProblemKind::Overlap)
         && !has(ProblemKind::IllegalRow)
         && !mapping.backfills
@@ -258,6 +261,7 @@ pub(super) fn advice(mapping: &TableMapping<'_>, problems: &[Problem]) -> Vec<St
     {
         advice.push(format!("pass `--backfill` to convert the rows of `{}` while old code runs", new.entity.name));
     }
+
     advice
 }
 

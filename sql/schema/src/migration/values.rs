@@ -72,8 +72,10 @@ impl<'a> Misfits<'a> {
             | (Type::Bool, _, Type::Bool, _) => None,
             (Type::Int, _, Type::Int, _) => {
                 let (old, new) = (range(from, old), range(to, new));
+                // Both ranges are intervals, so every old value fits if the two ends do.
                 [old.low, old.high].into_iter().find(|limit| !new.contains(*limit)).map(Value::from)
             }
+            // A list may have an item twice, and a set may not.
             (Type::List(old), _, Type::Set(_), _) => Some(json!([simple(from, old), simple(from, old)])),
             (Type::List(old) | Type::Set(old), _, Type::List(new) | Type::Set(new), _) => {
                 self.of_type(old, new).map(|item| json!([item]))

@@ -128,11 +128,13 @@ impl<B: Backend> Fixture<B> {
                     let result = self.until(point, self.run_in(&mut transaction, key, command.clone())).await;
                     has_ended &= result.transpose().unwrap().is_some();
                     let _ = self.database.run_in(&mut transaction, LATER).await.unwrap();
+
                     if !commits {
                         transaction.rollback().await.unwrap();
                         assert_eq!(self.stored().await, before, "{command:?} at {point:?}");
                         continue;
                     }
+
                     transaction.commit().await.unwrap();
                     let without = after(&(after(&before, None, EARLIER).0, 0, 0), None, LATER);
                     let stored = self.stored().await;
@@ -142,6 +144,7 @@ impl<B: Backend> Fixture<B> {
                     );
                     seen.insert(stored == without);
                 }
+
                 if has_ended {
                     assert!(point.waits > 5 && seen.len() == 2, "{point:?}");
                     break;

@@ -60,6 +60,7 @@ async fn constraints_refuse<B: Backend>(pool: Pool<B>) {
     let database = open::<OrderStore, B>(&pool, TEXT).await;
     let _ = database.run(put("flag", json!(true))).await.unwrap();
     sql(&pool, r#"UPDATE "order" SET state = 'Closed', small = -2, detail = '{"size": 5, "it''s": true}'"#).await;
+
     let before = database.snapshot().await.unwrap();
     for (change, words) in [
         ("state = 'Lost'", "type_of_state"),
@@ -84,6 +85,7 @@ async fn constraints_refuse<B: Backend>(pool: Pool<B>) {
     ] {
         fails(migrate(&pool, &format!("UPDATE \"order\" SET {change}")).await, words);
     }
+
     assert_eq!(database.snapshot().await.unwrap(), before);
 }
 

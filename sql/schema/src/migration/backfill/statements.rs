@@ -244,6 +244,7 @@ impl TableWriter<'_> {
         let mut all = Vec::new();
         for (entity, dependency) in Dependencies::followed(self.table).0 {
             let read = &self.translator.tables[entity.0];
+
             let fields = read.slots().filter(|(slot, _)| dependency.slots.contains(slot));
             let columns = fields.flat_map(|(_, field)| read.column_names(&column_name(field)));
             let changes = columns.map(|column| self.differs(&format!("OLD.{column}"), &format!("NEW.{column}")));
@@ -255,6 +256,8 @@ impl TableWriter<'_> {
                 format!("({old}) <> ({new})")
             }));
             let is_changed = changes.reduce(|a, b| format!("{a} OR {b}")).unwrap_or_else(|| "0 = 1".to_owned());
+
+            // An update converts the rows that were linked to the old row, and those that are linked to the new one.
             for (event, rows) in [("insert", &["NEW"][..]), ("update", &["OLD", "NEW"][..]), ("delete", &["OLD"][..])] {
                 let mut updates = Vec::new();
                 for (row, link) in
@@ -268,6 +271,7 @@ impl TableWriter<'_> {
                 all.push(trigger(&suffix, &when, &updates.join("\n    "), self.dialect));
             }
         }
+
         Ok(all)
     }
 

@@ -112,6 +112,7 @@ fn damage(value: &mut Value, rng: &mut Rng) {
         "2024-02-29T23:59:59.123456789+05:30",
         "2026-01-01 00:00:00Z",
     ]);
+
     match value {
         Value::Array(items) if !items.is_empty() && rng.u8(..4) > 0 => damage(rng.choice(items).unwrap(), rng),
         Value::Object(fields) if !fields.is_empty() && rng.u8(..6) > 0 => {

@@ -151,10 +151,12 @@ fn other_changes_of_a_mapping_are_refused() {
         ),
         (django, &[optional], &[], "SQLite cannot drop `NOT NULL`"),
     ];
+
     for (old, edits, defaults, words) in cases {
         let error = plan(old, &edited(old, edits), &offline(&[], defaults), Dialect::Sqlite).unwrap_err();
         assert!(error.words.contains(words), "{words}: {error}");
     }
+
     let renamed = edited(prisma, &[("Cancelled", "Void"), ("CANCELLED", "VOID")]);
     let error = plan(prisma, &renamed, &offline(&["Reservation.Cancelled=Void"], &[]), Dialect::Postgres).unwrap_err();
     assert!(error.words.contains("add a label"), "{error}");

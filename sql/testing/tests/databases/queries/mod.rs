@@ -283,16 +283,19 @@ fn the_checker_reads_pages_in_memory_and_through_sql() {
 #[test]
 fn the_store_in_memory_sorts_as_the_interpreter_does() {
     use selvedge_spec::interpret::{Input, World, query_rows, wire as reference};
+
     let system = declare(TEXT).system;
     let (mut store, mut world, ann) = (DeskStore::new(), World::empty(&system), caller("a", "ann"));
     let mut random = fastrand::Rng::with_seed(3);
     for round in 0..200 {
         let _ = store.execute(random_command(&mut random, &caller(WORDS[round % 2], ["ann", "ann", "bob"][round % 3])));
     }
+
     for (entity, row) in store.rows() {
         let entity = selvedge_spec::ir::EntityId(usize::from(entity == "Note"));
         world.put(entity, reference::decode_row(&system, entity, &row).unwrap());
     }
+
     for (name, parameters) in questions() {
         let view = system.views.iter().find(|view| view.name.text == name).unwrap();
         let mut whole = parameters.clone();
@@ -302,6 +305,7 @@ fn the_store_in_memory_sorts_as_the_interpreter_does() {
         let input = Input(
             fields.map(|it| Some(reference::decode_value(&system, &it.ty, whole.get(&it.wire)?).unwrap())).collect(),
         );
+
         let rows = query_rows(&system, view, &world, &input).unwrap();
         let rows = rows.iter().map(|row| reference::encode_view_row(&system, view, row)).collect();
         assert_eq!(
