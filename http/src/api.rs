@@ -229,9 +229,12 @@ impl Api {
         } else {
             request::query_pairs(head.uri.query().unwrap_or_default())
         };
+
         let session = (self.identify)(head, self.timeout).await?;
         permit(&*session, operation, span)?;
+        // A mistake in the URL is reported only now, to a caller who may use the operation.
         let mut parameters = Parameters::read(operation, pairs?)?;
+
         let answer = match operation.action {
             Action::Page => session.page(operation.name, parameters),
             Action::Row if parameters.values["key"].is_null() && !operation.parameters.is_empty() => {
