@@ -33,17 +33,21 @@ impl<J: Journal, C: Clock> Host<J, C> {
         let (digest, body) = request.read(Method::Post, "/resources")?;
         let envelope = Envelope::of_create(&body);
         envelope.as_ref().map_or(Ok(()), |envelope| request.principal.uses(&envelope.space))?;
+
         let form = envelope.as_ref().ok().and_then(|envelope| deployment_form(&envelope.form));
         let create = |deployment: &Uid, worker: &Uid, operation: Uid, form| -> Command {
             let (deployment, worker, request) = (deployment.clone(), worker.clone(), digest.clone());
             CreateDeployment { deployment, worker, form, operation, request }.into()
         };
+
+        // A known key goes to `replay` first, also if the body has a mistake.
         if let Some(operation) = self.known(request) {
             let row = self.store.get_operation(&operation).map(|row| row.deployment().clone());
             let deployment = row.unwrap_or_else(|| Uid::new(""));
             let form = form.unwrap_or(super::DEPLOYMENT_FORMS[0].1);
             return self.replay(request, operation.clone(), create(&deployment, &Uid::new(""), operation, form));
         }
+
         let envelope = envelope?;
         let Some(form) = form else {
             let detail = format!("no Form of this host is called {:?}", envelope.form);
@@ -51,6 +55,7 @@ impl<J: Journal, C: Clock> Host<J, C> {
         };
         let spec = read_spec(&envelope.spec)?;
         self.name_is_free(&envelope)?;
+
         let deployment = self.next_deployment();
         let record = DeploymentRecord {
             space: envelope.space,

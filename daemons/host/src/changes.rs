@@ -83,6 +83,7 @@ impl Changes {
                 }
             }
         }
+
         for record in entry.records {
             let Record::Row(entity, uid, row) = record else {
                 records.put(record);
@@ -94,6 +95,7 @@ impl Changes {
                 self.touch(Entity::Context, Uid::new(uid));
             }
         }
+
         for (_, context) in self.changed.iter().filter(|(entity, _)| *entity == Entity::Context) {
             records.passed("ctx-", context);
         }

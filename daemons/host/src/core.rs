@@ -65,6 +65,7 @@ impl<J: Journal, C: Clock> Host<J, C> {
             entries += 1;
             changes.restore(&mut store, &mut records, entry)
         })?;
+
         let mut host = Self {
             store,
             records,
@@ -83,10 +84,12 @@ impl<J: Journal, C: Clock> Host<J, C> {
             waiting: Vec::new(),
             forgets_at: Moment(i64::MIN),
         };
+
         host.left = host.entries_until_snapshot().saturating_sub(entries).max(1);
         if host.journal.is_outdated() {
             host.checkpoint()?;
         }
+
         let deployments: Vec<Uid> = host.store.iter_deployment().map(|row| row.deployment().clone()).collect();
         deployments.iter().for_each(|deployment| host.select_anew(deployment));
         host.lose_replies()?;

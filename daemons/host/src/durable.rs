@@ -100,6 +100,7 @@ impl Redb {
             entries.insert(self.next, entry.to_json().as_str()).map_err(unwritten)?;
             return Ok(());
         }
+
         let mut rows = write.open_table(ROWS).map_err(unwritten)?;
         let mut records = write.open_table(STORED).map_err(unwritten)?;
         for record in &entry.records {

@@ -36,11 +36,13 @@ impl<J: Journal, C: Clock> Host<J, C> {
                     _ => refusal,
                 })
             });
+
         if let Err(refusal) = accepted {
             proposed.into_iter().for_each(|share| drop(self.run(WithdrawShare { share })));
             self.discard();
             return Err(refusal);
         }
+
         self.note(Record::Deployment(deployment.clone(), record));
         let now = self.clock.now();
         let record = OperationRecord {
@@ -52,6 +54,7 @@ impl<J: Journal, C: Clock> Host<J, C> {
             input_required: None,
         };
         self.note(Record::Operation(operation.clone(), record));
+
         self.commit()?;
         Ok(Accepted { operation, replayed: false })
     }

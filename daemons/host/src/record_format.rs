@@ -36,6 +36,7 @@ impl Record {
     pub fn to_value(&self) -> Value {
         let (kind, uid) = self.identity();
         let mut value = json!({ "kind": kind, "uid": uid });
+
         match self {
             Self::Space(_, space) => value["space"] = space.as_str().into(),
             Self::Deployment(_, record) => {
@@ -72,6 +73,7 @@ impl Record {
             Self::EventDirectories(directories) => value["directories"] = json!(directories),
             Self::Deadline(_, None) | Self::Forgotten(_) => {}
         }
+
         value
     }
 

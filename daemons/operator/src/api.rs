@@ -150,6 +150,7 @@ fn encode(namespace: &str, kind: Kind, request: Request<'_>) -> http::Result<htt
     let with_body = |method: Method, suffix: &str, format: &str, body: &Value| {
         start(method, suffix).header(header::CONTENT_TYPE, format).body(body.to_string().into_bytes())
     };
+
     match request {
         Request::Get(name) => start(Method::GET, &format!("/{name}")).body(Vec::new()),
         Request::Metadata(name) => {

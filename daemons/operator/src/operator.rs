@@ -86,6 +86,7 @@ impl Operator {
         let cached = self.caches.related(namespace, agent);
         let context = Context { settings: &self.settings, cached: &cached, now: jiff::Timestamp::now() };
         let reconciled = reconcile(context, &objects, agent, &mut memory).await;
+
         let result = match &reconciled {
             Ok(Reconciled::Done | Reconciled::Polling(_)) => "done",
             Ok(Reconciled::Waiting) => "waiting",
@@ -95,6 +96,7 @@ impl Operator {
                 "error"
             }
         };
+
         let backoff = FIRST_PAUSE.saturating_mul(2_u32.saturating_pow(memory.attempts)).min(LONGEST_PAUSE);
         let (pause, attempts) = match reconciled {
             Ok(Reconciled::Done) => (None, 0),
@@ -102,8 +104,10 @@ impl Operator {
             _ => (Some(backoff), memory.attempts.saturating_add(1)),
         };
         memory.attempts = attempts;
+
         tracing::debug!(namespace, agent, result, retry_seconds = pause.map(|pause| pause.as_secs_f64()), "reconciled");
         self.metrics.reconciled(result, start.elapsed());
+
         if self.caches.agents.get(&watch::key(namespace, agent)).is_some() {
             self.memories().insert(key, memory);
         }

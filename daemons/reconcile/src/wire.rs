@@ -72,6 +72,7 @@ impl Decode for WorkloadSpec {
             "startPeriod",
             "revision",
         ];
+
         let mut fields = Fields::read(doc, known)?;
         let id: Arc<str> = fields.required::<NamePart>("id")?.into();
         let spec = Self {
@@ -92,6 +93,7 @@ impl Decode for WorkloadSpec {
             start_period: fields.optional::<Relaxed<u32>>("startPeriod")?.map(|seconds| seconds.0),
             revision: fields.optional::<Label>("revision")?.map(Into::into),
         };
+
         let needs_port =
             [("publishPort", spec.publish_port.is_some()), ("healthCheckPath", spec.health_check_path.is_some())];
         if let Some((field, _)) = needs_port.iter().find(|(_, given)| *given && spec.port.is_none()) {
@@ -100,6 +102,7 @@ impl Decode for WorkloadSpec {
         if spec.replicas > MOST_REPLICAS {
             return Err(WireError::new(format!("more than {MOST_REPLICAS} replicas")).under("replicas"));
         }
+
         Ok(spec)
     }
 }

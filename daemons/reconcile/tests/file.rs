@@ -107,11 +107,13 @@ fn each_error_has_a_position() {
             "at `workloads[1].volumes[0].target`: expected a path that begins with `/`, found \"data\"",
         ),
     ];
+
     for (place, value, expected) in mistakes {
         let mut document = full();
         *document.pointer_mut(place).expect(place) = value;
         assert_eq!(read(&document.to_string(), Policy::Published), Err(expected.to_owned()));
     }
+
     let mut without_port = full();
     without_port["workloads"][1].as_object_mut().unwrap().remove("port");
     let told = "at `workloads[1].publishPort`: needs a `port` beside it";
@@ -159,6 +161,7 @@ fn common_variations_of_a_file_are_read() {
     let expected = read(plain, Policy::Published).unwrap();
     let web = &expected.workloads[0];
     assert_eq!((web.egg.as_str(), web.env.as_slice()), ("web", &["A=1".into(), "HOME".into()][..]));
+
     let written = [
         plain.replace("\"3\"", "3"),
         plain.replace(":2,", ":\"2\","),
@@ -172,9 +175,11 @@ fn common_variations_of_a_file_are_read() {
     for text in written {
         assert_eq!(read(&text, Policy::Published), Ok(expected.clone()), "{text}");
     }
+
     let map = plain.replace(r#"["A=1","HOME"]"#, r#"{"A":1,"B":"x=y"}"#);
     let map = read(&map, Policy::Published).unwrap();
     assert_eq!(map.workloads[0].env, ["A=1".into(), "B=x=y".into()]);
+
     let units: Vec<u16> = std::iter::once(0xfeff).chain(plain.encode_utf16()).collect();
     for bytes in [units.iter().flat_map(|unit| unit.to_le_bytes()).collect::<Vec<_>>(), plain.into()] {
         assert_eq!(DesiredState::from_bytes(&bytes, Policy::Published).unwrap(), expected);
@@ -202,6 +207,7 @@ fn two_workloads_never_get_one_volume() {
 fn unrunnable_workloads_are_rejected() {
     let web = |more: &str| format!(r#"{{"id":"web","image":"web:1","replicas":2,"port":80{more}}}"#);
     let one = |id: &str, more: &str| format!(r#"{{"id":"{id}","image":"web:1","replicas":1,"port":80{more}}}"#);
+
     let refused = [
         (
             web(r#","publishPort":8080"#),
@@ -226,6 +232,7 @@ fn unrunnable_workloads_are_rejected() {
             "at `workloads[0].image`: expected the name of an image, without spaces, found \"web 1\"",
         ),
     ];
+
     for (workloads, told) in refused {
         let text = format!(r#"{{"host":"h","version":"1","workloads":[{workloads}]}}"#);
         for policy in Policy::ALL {

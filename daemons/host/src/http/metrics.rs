@@ -83,6 +83,7 @@ impl Metrics {
         let store = host.store();
         let sees = |uid: &Uid| host.space(uid).is_some_and(|space| principal.may_use(space));
         let sees_deployment = |uid: &Uid| store.get_deployment(uid).is_some_and(|row| sees(row.worker()));
+
         let mut registry = Registry::with_prefix("selvedge_host");
         if store.iter_worker().all(|row| sees(row.worker())) {
             registry.register(
@@ -93,11 +94,13 @@ impl Metrics {
             let help = "Time until an answer begins, by route";
             registry.register_with_unit("http_request_duration", help, Unit::Seconds, self.times.clone());
         }
+
         let work = Family::<MetricLabels<2>, Counter>::default();
         for ((version, result), count) in self.tenants().work.iter().filter(|((version, _), _)| sees(version)) {
             work.get_or_create(&[("version", version.to_string()), ("result", result.clone())]).inc_by(*count);
         }
         registry.register("work", "New work that a Version was started for, by how it ended", work);
+
         let operations = Family::<MetricLabels<2>, Counter>::default();
         for ((_, labels), count) in self.tenants().operations.iter().filter(|((space, _), _)| principal.may_use(space))
         {
@@ -105,6 +108,7 @@ impl Metrics {
         }
         registry.register("operations", "Settled Operations by action and status", operations);
         registry.register("reloads", "Reloads of the files by result", self.reloads.clone());
+
         let strays = host.strays.values().filter(|stray| host.worker_of(stray).is_some_and(sees)).count();
         let running = store.running().filter(|row| sees_deployment(&row.deployment)).count() + strays;
         registry.register("contexts_running", "Contexts that are not known to be gone", gauge(running));
@@ -121,6 +125,7 @@ impl Metrics {
             "Attachments that a Version with weight cannot serve",
             gauge(waiting.count()),
         );
+
         let ready = Family::<MetricLabels<2>, Gauge>::default();
         for row in store.iter_version().filter(|row| row.state() != VersionState::VersionDeleted && sees(row.worker()))
         {
@@ -128,6 +133,7 @@ impl Metrics {
             ready.get_or_create(&labels).set(i64::from(row.state() == VersionState::Ready));
         }
         registry.register("version_ready", "1 for each Version that can be started, 0 for any other", ready);
+
         let mut text = String::new();
         encode(&mut text, &registry)?;
         Ok(text)

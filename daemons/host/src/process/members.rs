@@ -88,12 +88,14 @@ pub(super) fn of_events(directories: &[PathBuf], inherited: &[PathBuf]) -> io::R
         .filter(|(group, _)| !group.is_reused())
         .map(|(group, event)| ((group.number, group.session), event))
         .collect();
+
     let mut members = BTreeMap::<PathBuf, Vec<Pid>>::new();
     for process in fs::read_dir("/proc")? {
         let process = process?;
         let Some(pid) = process.file_name().to_str().and_then(|name| Pid::from_raw(name.parse().ok()?)) else {
             continue;
         };
+
         let is_event =
             |event: &PathBuf| event.parent().is_some_and(|parent| directories.iter().any(|own| own == parent));
         let stream = |name| fs::read_link(process.path().join(name)).ok().map(without_mark);
@@ -106,10 +108,12 @@ pub(super) fn of_events(directories: &[PathBuf], inherited: &[PathBuf]) -> io::R
             named_event(&environment(&process.path())),
             status.and_then(|it| groups.get(&(it.group, it.session))).map(|event| (*event).clone()),
         ];
+
         for event in events.into_iter().flatten().filter(is_event).collect::<BTreeSet<_>>() {
             members.entry(event).or_default().push(pid);
         }
     }
+
     Ok(members)
 }
 

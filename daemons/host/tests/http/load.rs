@@ -98,6 +98,7 @@ fn roll_out(client: &Client, rollouts: &Rollouts, mut rng: Rng, end: Instant) ->
     let mut figures = Figures::default();
     let (mut uid, mut generation) = ("wd-1".to_owned(), 1);
     let settled = |answer: super::client::Answer| assert_eq!(client.settled(&answer)["status"], "succeeded");
+
     while Instant::now() < end {
         let (number, weight) = (figures.rollouts + figures.deletions, rng.i64(1..10_000));
         let weights = match rng.u8(..3) {
@@ -106,6 +107,7 @@ fn roll_out(client: &Client, rollouts: &Rollouts, mut rng: Rng, end: Instant) ->
             _ => vec![("v1", weight), ("v2", 10_000 - weight)],
         };
         let versions: Vec<&str> = weights.iter().map(|(version, _)| *version).collect();
+
         if rng.u8(..20) == 0 {
             rollouts.roll(Vec::new(), || settled(client.delete(&uid, &format!("delete-{number}"), generation)));
             rollouts.roll(versions, || {
@@ -123,6 +125,7 @@ fn roll_out(client: &Client, rollouts: &Rollouts, mut rng: Rng, end: Instant) ->
             generation += 1;
         }
     }
+
     figures
 }
 
@@ -193,9 +196,11 @@ fn mixed(lasting: Duration, seed: u64) -> Figures {
     let journal = Recorded(Redb::open(directory.path().join("journal")).unwrap(), Arc::clone(&written));
     let server = Server::with(journal, InPlace, PROGRAM);
     let (client, rollouts, mut rng) = (&server.client, &Rollouts::default(), Rng::with_seed(seed));
+
     rollouts.roll(vec!["v1"], || {
         assert_eq!(client.create("first", &create_body("main", &spec(&[("v1", 10_000)]))).status, 200);
     });
+
     let end = Instant::now() + lasting;
     let mut forks = || rng.fork();
     let (mut figures, served) = thread::scope(|scope| {
@@ -215,6 +220,7 @@ fn mixed(lasting: Duration, seed: u64) -> Figures {
         }
         (figures, served)
     });
+
     let mut accepted = accepted(&written.lock().unwrap());
     figures.accepted = accepted.len();
     for (context, version) in served {

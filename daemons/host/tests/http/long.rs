@@ -117,6 +117,7 @@ fn kill_at_random(host: Running, client: &Client, kills: usize, start: impl Fn()
             }
             operations.len()
         });
+
         for _ in 0..kills {
             thread::sleep(Duration::from_millis(rng.u64(20..400)));
             host.take().unwrap().kill();
@@ -125,6 +126,7 @@ fn kill_at_random(host: Running, client: &Client, kills: usize, start: impl Fn()
         ended.store(true, Ordering::Relaxed);
         rolling.join().unwrap()
     });
+
     println!("killed {kills} times during {updates} updates: nothing lost, nothing doubled");
     let deployment = client.get("/resources/wd-1").value;
     assert_eq!(deployment["generation"], updates + 1);

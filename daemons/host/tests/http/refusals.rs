@@ -21,6 +21,7 @@ fn ha_13_each_refusal_has_its_status_its_code_and_nothing_else() {
     let good = create_body("other", &spec(&[("v1", 10_000)]));
     let large = format!("{good}{}", " ".repeat(MOST_BYTES));
     let expects = |generation| ("takoform-expected-generation", generation);
+
     let cases: &[Case] = &[
         ("POST", "/resources", &[JSON], &good, (400, "invalid_request")),
         ("POST", "/resources", &[JSON, KEY, ("idempotency-key", "fedcba9876543210")], &good, (400, "invalid_request")),
@@ -50,6 +51,7 @@ fn ha_13_each_refusal_has_its_status_its_code_and_nothing_else() {
         ("POST", "/resources", &[JSON, KEY], &good.replace("0.5.0/", "9/"), (422, "unsupported_form")),
         ("DELETE", "/resources/wd-1", &[KEY], "", (428, "expected_generation_required")),
     ];
+
     for (method, path, headers, body, expected) in cases {
         let answer = server.client.send(method, &format!("{ROOT}{path}"), headers, body);
         assert_eq!(answer.refusal(), *expected, "{method} {path}: {}", answer.value);
@@ -60,6 +62,7 @@ fn ha_13_each_refusal_has_its_status_its_code_and_nothing_else() {
         assert_eq!(answer.header("www-authenticate"), if expected.0 == 401 { challenge } else { "" });
         assert!(expected.0 != 405 || answer.header("allow").contains("GET"), "{method} {path}");
     }
+
     assert_eq!(server.ask(|keeper| Ok(keeper.host.store().clone())).unwrap(), before);
 }
 

@@ -10,6 +10,7 @@ use serde_json::json;
 #[ignore = "slow: needs Kubernetes"]
 fn a_spec_that_cannot_run_is_refused_with_the_cause() {
     let Some((tenant, _operator)) = operated("refused") else { return };
+
     let cases = [
         (json!({ "schedule": { "cron": "61 * * * *" } }), "above maximum (59)"),
         (json!({ "schedule": { "cron": "@daily", "timeZone": "Mars/Base" } }), "unknown time zone"),
@@ -28,6 +29,7 @@ fn a_spec_that_cannot_run_is_refused_with_the_cause() {
         (json!({ "boundary": { "model": { "upstream": "", "audience": "a" } } }), "boundary.model.upstream"),
         (json!({ "connectorsConfig": "a".repeat(1_100_000) }), "Too long"),
     ];
+
     for (index, (spec, words)) in cases.into_iter().enumerate() {
         let agent = tenant.agent(&format!("a{index}"), spec, "Refused CheckFailed");
         let message = text(&agent["status"]["check"]["message"]);
@@ -35,6 +37,7 @@ fn a_spec_that_cannot_run_is_refused_with_the_cause() {
         tenant.event(&format!("a{index}"), "CheckFailed");
     }
     tenant.has_children(ConfigMap, &[]);
+
     let image =
         json!({ "repository": "registry.example:5000/a", "tag": format!("v1.0_a-b@sha256:{}", "0".repeat(64)) });
     tenant.agent("pinned", json!({ "image": image }), "Running Starting");
@@ -90,6 +93,7 @@ fn a_status_that_somebody_changed_is_rebuilt_without_a_second_run() {
     let Some((tenant, _operator)) = operated("edited") else { return };
     let agent = tenant.agent("a", json!({ "command": {} }), "Running RunActive");
     let job = tenant.child(Job, &agent);
+
     for (edit, cause) in [
         (json!({ "state": "Completed", "run": { "exitCode": 0 } }), "its fields contradict"),
         (json!({ "state": "Failed", "run": {}, "conditions": null }), "its run contradicts"),
@@ -100,6 +104,7 @@ fn a_status_that_somebody_changed_is_rebuilt_without_a_second_run() {
         tenant.event("a", &format!("StatusRebuilt: somebody else changed the status: {cause}"));
         tenant.reaches("a", "Running RunActive");
     }
+
     tenant.finish(&job, 3, 1);
     tenant.reaches("a", "Failed RunFailed");
     for edit in [json!({ "run": { "exitCode": 4 } }), json!({ "state": "Completed", "conditions": null }), json!(null)]
@@ -108,6 +113,7 @@ fn a_status_that_somebody_changed_is_rebuilt_without_a_second_run() {
         tenant.until("a", |status| status["state"] == "Failed" && status["run"]["exitCode"] == 3);
     }
     assert_eq!(tenant.child(Job, &agent)["metadata"]["uid"], job["metadata"]["uid"]);
+
     tenant.agent("server", json!({}), "Running Starting");
     for mut edit in
         [json!({ "state": "Completed", "run": {} }), json!({ "state": "Refused", "check": { "exitCode": 1 } })]

@@ -123,6 +123,7 @@ fn workload_kind(agent: &Value) -> Kind {
 fn operate(tenant: &Tenant, random: &mut Rng, number: u32) -> bool {
     let agent_name = format!("a{}", random.u32(..AGENTS));
     let agent = tenant.get(LoomAgent, &agent_name);
+
     let spec = json!({
         "routes": number,
         "command": random.bool().then(|| json!({})),
@@ -130,6 +131,7 @@ fn operate(tenant: &Tenant, random: &mut Rng, number: u32) -> bool {
         "workspace": (random.u8(..8) == 0).then(|| json!({ "mountPath": "/" })),
     });
     let exit_code = if random.bool() { 0 } else { random.u32(1..256) };
+
     match random.u8(..20) {
         _ if agent.is_null() => tenant.try_agent(&agent_name, spec).expect("a valid agent"),
         0 => tenant.delete(LoomAgent, &agent_name),

@@ -140,6 +140,7 @@ fn every_field_of_the_spec_reaches_the_pod() {
         "boundary": { "git": { "upstream": "u", "audience": "forge", "repositories": ["r"] } },
         "schedule": { "cron": "@daily", "timeZone": "Etc/UTC", "suspend": true, "startingDeadlineSeconds": 9, "input": { "text": "i" } },
     });
+
     let longest_name = format!("{}a", "a.".repeat(126));
     let agent = tenant.agent(&longest_name, spec.clone(), "Running Scheduled");
     tenant.event(&longest_name, "Scheduled");
@@ -147,6 +148,7 @@ fn every_field_of_the_spec_reaches_the_pod() {
     for field in ["timeZone", "suspend", "startingDeadlineSeconds"] {
         assert_eq!(cron_job["spec"][field], spec["schedule"][field]);
     }
+
     let pod = &cron_job["spec"]["jobTemplate"]["spec"]["template"]["spec"];
     let files = items(&pod["volumes"][0]["projected"]["sources"][0]["configMap"]["items"]);
     let files: serde_json::Value =
@@ -156,6 +158,7 @@ fn every_field_of_the_spec_reaches_the_pod() {
         "files/routes.json": "mine", "input": "i", "routes.json": "[1]",
     });
     assert_eq!(files, expected);
+
     for (path, expected) in [
         ("/containers/0/image", "r:t"),
         ("/containers/0/command/0", "sh"),

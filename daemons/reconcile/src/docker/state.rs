@@ -19,6 +19,7 @@ pub(super) fn inspected(labels: &Labels, inspected: ContainerInspectResponse) ->
     let mut bindings = published.filter_map(|(_, bindings)| bindings).flatten();
     let config = inspected.config.unwrap_or_default();
     let labelled = config.labels.unwrap_or_default();
+
     let container = Container {
         state,
         healthy,
@@ -29,11 +30,13 @@ pub(super) fn inspected(labels: &Labels, inspected: ContainerInspectResponse) ->
         has_image_volumes: config.volumes.is_some_and(|volumes| !volumes.is_empty()),
         ..labels.container(inspected.id.unwrap_or_default(), &labelled)
     };
+
     let start_period = labels.get(&labelled, "startperiod").and_then(|seconds| seconds.parse().ok());
     let evidence = inspected.state.as_ref().map(|state| evidence(state, start_period.unwrap_or(START_PERIOD)));
     let host_config = inspected.host_config.unwrap_or_default();
     let mut requested = host_config.port_bindings.into_iter().flatten().filter_map(|(_, bindings)| bindings).flatten();
     let mounts = inspected.mounts.into_iter().flatten();
+
     Inspected {
         container,
         name: inspected.name.unwrap_or_default().trim_start_matches('/').to_owned(),

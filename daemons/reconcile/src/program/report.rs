@@ -38,10 +38,12 @@ impl<'a> Reporter<'a> {
         let policy: Policy = self.options.policy;
         warnings.iter().for_each(|warning| warn!("{warning}"));
         desired.distinct().for_each(|spec| self.without_effect(spec));
+
         let remarks = policy.remarks(desired, &round.listed, agent.memory());
         for remark in &remarks {
             if remark.is_problem { warn!("{remark}") } else { info!("{remark}") }
         }
+
         let problems = policy.differences(desired, &round.listed);
         let steps = round.plan.steps.len();
         let applied = agent.applied().map(tracing::field::display);
@@ -60,6 +62,7 @@ impl<'a> Reporter<'a> {
                 }
             }
         }
+
         self.status.note(desired, round, problems);
     }
 

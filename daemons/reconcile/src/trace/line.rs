@@ -221,6 +221,7 @@ impl Decode for Container {
             "imageVolumes",
             "trouble",
         ];
+
         let mut fields = Fields::read(doc, known)?;
         Ok(Self {
             id: ContainerId::new(fields.required::<String>("id")?),

@@ -124,6 +124,7 @@ impl Dockerd {
         }
         fs::write(root.join("www/healthy"), "yes").expect("a file can be written");
         let tar = Command::new("tar").arg("-C").arg(&root).args(["-c", "."]).output().expect("tar runs");
+
         let raw = self.raw();
         let images = [
             ("1", vec!["sh", "-c", SERVE]),
@@ -136,6 +137,7 @@ impl Dockerd {
             ("empty", vec!["/no/such/program"]),
             ("crash", vec!["false"]),
         ];
+
         for (repository, (tag, command)) in
             ["app", "db"].into_iter().flat_map(|name| images.iter().map(move |it| (name, it)))
         {

@@ -86,6 +86,7 @@ impl Store {
             object if version.is_none_or(|version| object["metadata"]["resourceVersion"] == version) => Ok(object),
             _ => Err(refusal(409, "the object has been modified")),
         };
+
         let mut object = match request {
             Request::Get(name) => return stored(name).cloned(),
             Request::Metadata(name) => return Ok(json!({ "metadata": stored(name)?["metadata"] })),
@@ -109,6 +110,7 @@ impl Store {
                 } else if matches!(request, Request::Validate(_)) {
                     return Ok(Value::Null);
                 }
+
                 let mut created = json!({ "metadata": { "uid": format!("{:08x}", self.version), "generation": 1 } });
                 merge(&mut created, object);
                 created
@@ -128,6 +130,7 @@ impl Store {
                 after
             }
         };
+
         object["metadata"]["resourceVersion"] = self.version.to_string().into();
         Ok(object)
     }
