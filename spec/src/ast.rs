@@ -8,7 +8,7 @@ mod table;
 pub(crate) use bound::{BoundDecl, BoundEntry, ConstantDecl, DomainDecl, FirstRowDecl, StartDecl};
 pub(crate) use condition::{
     Aggregate, AggregateDecl, ArithmeticDecl, Calendar, CalendarDecl, ConditionDecl, LiteralDecl, Operand, PathDecl,
-    Quantifier,
+    Quantifier, RecordDecl,
 };
 pub(crate) use rule::{FairDecl, RuleBodyDecl, RuleDecl, RunDecl, StepDecl};
 pub(crate) use table::{ColumnDecl, ColumnTypeDecl, SpellingDecl, TableDecl};
@@ -297,12 +297,24 @@ pub(crate) struct AssignDecl {
 #[derive(Debug)]
 pub(crate) enum ValueDecl {
     Operand(Operand),
-    Record(SpanId, Vec<AssignDecl>),
+    /// `{ a, b = 1 }`, or `Name { a, b = 1 }`
+    Record(SpanId, Option<Name>, Vec<AssignDecl>),
     /// `[a, b]`
     List(SpanId, Vec<ValueDecl>),
     /// `append(list, element)`
     Edit(SpanId, ListEdit, Box<ValueDecl>, Box<ValueDecl>),
     None(SpanId),
+}
+
+impl From<Operand> for ValueDecl {
+    fn from(operand: Operand) -> Self {
+        let Operand::Record(record) = operand else { return Self::Operand(operand) };
+        let assign = |(field, value): (Name, Option<Operand>)| {
+            let value = value.map_or(Self::None(field.at), Self::from);
+            AssignDecl { field, value: Some(value) }
+        };
+        Self::Record(record.name.at, Some(record.name), record.fields.into_iter().map(assign).collect())
+    }
 }
 
 /// `supplied name: Type isolates;`

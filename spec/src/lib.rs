@@ -115,5 +115,7 @@ fn declare_for(tokens: TokenStream, is_expanded: bool) -> Analysis {
     };
     let mut diagnostics = sink.into_diagnostics();
     diagnostics.sort_by_cached_key(|diagnostic| spans.position(diagnostic.at));
+    // An error in a constant is found again wherever the constant is used.
+    diagnostics.dedup_by(|later, first| (later.at, &later.message) == (first.at, &first.message));
     Analysis { system, spans, uses, diagnostics }
 }

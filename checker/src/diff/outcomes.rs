@@ -332,10 +332,22 @@ impl WrittenValue {
         }
     }
 
+    fn of_key_field(field: Option<&Expr>) -> Self {
+        match field {
+            None => Self::Absent,
+            Some(Expr::Path(path)) => Self::Read(path.clone(), false),
+            Some(Expr::Record(_, fields)) => {
+                Self::Record(fields.iter().map(|field| Self::of_key_field(field.as_ref())).collect())
+            }
+            Some(value) => Self::Value(value.clone()),
+        }
+    }
+
     /// The fields of a record that is present.
     fn parts(&self, fields: &[Field]) -> Vec<Self> {
         let part = |(index, field): (usize, &Field)| match self {
             Self::Record(parts) => parts[index].clone(),
+            Self::Read(path, _) if let Some(parts) = path.built_key() => Self::of_key_field(parts[index].as_ref()),
             Self::Read(Path { root, steps }, _) => Self::Read(
                 Path { root: root.clone(), steps: [steps, &[Step::Field(index)][..]].concat() },
                 field.optional,

@@ -128,6 +128,8 @@ impl<'a> Translator<'a> {
             }
             Expr::Exists(root, exists) => has_value(Expr::Exists(self.root(root)?.0, true), *exists),
             Expr::Gone => Expr::Gone,
+            // Only `key` knows the old type.
+            Expr::Record(id, _) => return Err(self.other_type(&Type::Named(*id))),
             Expr::Time(time) => {
                 let mut gap = None;
                 let time = time.map_operands(|it| {
@@ -223,12 +225,33 @@ impl<'a> Translator<'a> {
             Root::Other(lookup) => (Root::Other(Box::new(self.lookup(lookup)?)), lookup.entity),
             Root::Key(entity, key) => {
                 let old = self.entity(*entity)?;
-                let key = match &**key {
-                    Expr::Literal(literal) => Expr::Literal(self.literal(literal, self.versions.old.identity(old))?),
-                    number => self.operand(number)?,
-                };
-                (Root::Key(old, Box::new(key)), *entity)
+                (Root::Key(old, Box::new(self.key(key, self.versions.old.identity(old))?)), *entity)
             }
+        })
+    }
+
+    /// Translates a constant, computed or built key, or a field of one, that stands for a value of an old type.
+    fn key(&self, key: &Expr, old: &Type) -> Result<Expr, Gap> {
+        let system = self.versions.old;
+        Ok(match key {
+            Expr::Literal(literal) => Expr::Literal(self.literal(literal, old)?),
+            Expr::Path(path) => Expr::Path(self.value_for(path, old)?.path),
+            Expr::Record(id, values) => {
+                let source = Type::Named(*id);
+                let (Type::Named(old_id), Some(TypeKind::Record(fields))) =
+                    (system.underlying_type(old), system.underlying_kind(old))
+                else {
+                    return Err(self.other_type(&source));
+                };
+                if !are_alike((system, old), (self.source, &source), Likeness::Layout) {
+                    return Err(self.other_type(&source));
+                }
+
+                let each = fields.iter().zip(values);
+                let values = each.map(|(field, value)| value.as_ref().map(|it| self.key(it, &field.ty)).transpose());
+                Expr::Record(*old_id, values.collect::<Result<_, _>>()?)
+            }
+            number => self.operand(number)?,
         })
     }
 

@@ -123,6 +123,7 @@ impl<'a> GuardReads<'a> {
             }
             Expr::Count(rows) | Expr::Sum(_, rows) | Expr::Unique(_, rows) => self.condition(&rows.condition),
             Expr::In(Root::Other(lookup), _) | Expr::Exists(Root::Other(lookup), _) => self.path(&lookup.key),
+            Expr::Record(_, fields) => fields.iter().flatten().for_each(|field| self.condition(field)),
             Expr::Time(time) => time.operands().for_each(|operand| self.condition(operand)),
             Expr::In(..) | Expr::Exists(..) | Expr::Gone => {}
         }

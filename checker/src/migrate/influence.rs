@@ -345,6 +345,7 @@ impl<'a> Cone<'a> {
     fn read(&mut self, expr: &Expr, scope: &ReadScope) {
         match expr {
             Expr::Literal(_) | Expr::Gone => {}
+            Expr::Record(_, fields) => fields.iter().flatten().for_each(|field| self.read(field, scope)),
             Expr::Time(time) => time.operands().for_each(|operand| self.read(operand, scope)),
             Expr::Path(path) | Expr::Is(path, _) => self.read_path(path, scope),
             Expr::In(root, _) | Expr::Exists(root, _) => _ = self.read_root(root, scope),

@@ -74,8 +74,29 @@ impl<'a> OldRows<'a> {
                 let mut operands = time.operands().map(|it| self.expr(it)).collect::<Option<Vec<_>>>()?;
                 Expr::Time(time.map_operands(|_| operands.remove(0)))
             }
+            Expr::Record(id, fields) => self.built_key(*id, fields)?,
             Expr::Gone => return None,
         })
+    }
+
+    /// Rewrites a key that is built of its fields. `None` if the old record has other fields, or another order.
+    fn built_key(&self, id: TypeId, fields: &[Option<Expr>]) -> Option<Expr> {
+        let old = self.old_type(id)?;
+        if record_fields(self.union.old, &Type::Named(old)).len() != fields.len() {
+            return None;
+        }
+
+        let mut old_fields = Vec::new();
+        for (index, field) in fields.iter().enumerate() {
+            if self.old_member(old, index) != Some(index) {
+                return None;
+            }
+            old_fields.push(match field {
+                Some(field) => Some(self.expr(field)?),
+                None => None,
+            });
+        }
+        Some(Expr::Record(old, old_fields))
     }
 
     fn is_phase(&self, entity: EntityId) -> bool {

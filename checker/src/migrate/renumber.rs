@@ -162,6 +162,10 @@ impl<'a> Renumber<'a> {
             }
             Expr::Exists(root, exists) => Expr::Exists(self.root(root), *exists),
             Expr::Gone => Expr::Gone,
+            Expr::Record(id, fields) => {
+                let fields = fields.iter().map(|field| field.as_ref().map(|field| self.expr(field)));
+                Expr::Record(self.type_id(*id), self.arranged(*id, fields, None))
+            }
             Expr::Time(time) => Expr::Time(time.map_operands(|operand| self.expr(operand))),
             Expr::Not(part) => Expr::Not(inner(part)),
             Expr::All(parts) => Expr::All(parts.iter().map(|part| self.expr(part)).collect()),

@@ -139,7 +139,31 @@ impl PendingReads {
             Term::Int(value) => vec![value.into()],
             Term::Text(value) => vec![value.into()],
             Term::Computed(..) => self.numbers(term)?.into_iter().map(|number| integer(number).into()).collect(),
+            Term::Record(fields) => self.records(fields)?,
         })
+    }
+
+    /// One record for each combination of the values of its fields.
+    #[inline]
+    fn records(&self, fields: &[(&str, Term)]) -> Option<Vec<Value>> {
+        let mut records = vec![serde_json::Map::new()];
+        for (name, term) in fields {
+            let mut values = self.values(term)?;
+            // The rows of one read often share a value, such as their tenant.
+            values.sort_by_cached_key(ToString::to_string);
+            values.dedup();
+
+            let mut longer = Vec::new();
+            for record in &records {
+                for value in &values {
+                    let mut record = record.clone();
+                    record.insert((*name).into(), value.clone());
+                    longer.push(record);
+                }
+            }
+            records = longer;
+        }
+        Some(records.into_iter().map(Value::Object).collect())
     }
 
     #[inline]

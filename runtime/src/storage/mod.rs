@@ -209,4 +209,6 @@ pub enum Term {
     Text(&'static str),
     /// An operation of the language on two integers: `+`, `-`, `*`, `/`, `%`, `min` or `max`.
     Computed(&'static str, &'static Term, &'static Term),
+    /// A record with these fields, by wire name.
+    Record(&'static [(&'static str, Term)]),
 }

@@ -1,7 +1,9 @@
-//! Named constants. The parser has replaced each use by the value, so only the names are left to check.
+//! Named constants. The parser has replaced each use by the value, so only names and records are left to check.
 
+use super::conditions::LocalScope;
 use super::scope::GlobalScope;
-use crate::ast::{Context, TypeDeclKind};
+use crate::ast::{Context, Operand, TypeDeclKind};
+use crate::ir::Type;
 
 /// Reports constants that repeat a name or hide a variant, and records the uses for editors.
 pub(super) fn check(context: &Context, scope: &GlobalScope<'_>) {
@@ -17,5 +19,16 @@ pub(super) fn check(context: &Context, scope: &GlobalScope<'_>) {
     context.constants.iter().for_each(|decl| scope.add_constant(decl));
     for (name, declared) in &context.constant_uses {
         scope.add_reference(name, *declared);
+    }
+}
+
+/// Checks the constants that are records against their types, also those that nothing uses.
+pub(super) fn check_records(context: &Context, local: &LocalScope<'_>) {
+    for decl in &context.constants {
+        if let Operand::Record(record) = &decl.value
+            && let Some(id) = local.scope.find("type", &record.name, &local.scope.types)
+        {
+            local.built_record(record, &Type::Named(id));
+        }
     }
 }

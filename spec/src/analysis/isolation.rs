@@ -129,9 +129,23 @@ impl IsolationCheck<'_> {
     fn expr(&self, expr: &Expr, depth: usize) -> Option<()> {
         let mut invents = false;
         expr.visit_paths(&mut |path| {
-            invents |= matches!(path.root, Root::Key(entity, _) if self.system.tenant_of(entity).is_some());
+            if let Root::Key(entity, key) = &path.root {
+                invents |= self.key_invents(key, self.system.identity(*entity));
+            }
         });
         if invents { self.refuse_invented() } else { self.binders(expr, depth) }
+    }
+
+    /// Returns true if a constant, computed or built key of this type can contain a tenant that was not read.
+    fn key_invents(&self, key: &Expr, ty: &Type) -> bool {
+        match key {
+            Expr::Path(_) => false,
+            Expr::Record(_, values) => {
+                let mut fields = values.iter().zip(record_fields(self.system, ty));
+                fields.any(|(value, field)| value.as_ref().is_some_and(|value| self.key_invents(value, &field.ty)))
+            }
+            _ => self.system.contains_tenant(ty),
+        }
     }
 
     fn binders(&self, expr: &Expr, depth: usize) -> Option<()> {

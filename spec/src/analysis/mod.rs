@@ -79,6 +79,7 @@ pub(crate) fn check(context: &Context, poisoned: NameSet, sink: &Sink, is_expand
     system.supplied = supplied::values(context, &system, &scope, &styles);
     tables::map(context, &mut system, &scope);
     let members = Members::new(&system);
+    constants::check_records(context, &conditions::LocalScope::world(&system, &scope, &members));
     let (commands, sound): (Vec<_>, Vec<_>) =
         commands::commands(context, &scope, &styles, &system, &members).into_iter().unzip();
     system.commands = commands;

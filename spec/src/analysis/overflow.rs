@@ -22,6 +22,7 @@ use crate::ir::{
     TypeKind, ValueExpr,
 };
 use crate::print::{Printer, duration};
+use crate::storage::record_fields;
 
 use relations::Relations;
 
@@ -121,9 +122,28 @@ fn collect_new_keys<'s>(system: &'s System, command: &'s Command, id: OutcomeId,
         if let (Effect::Create, Target::One(lookup)) = (&also.effect, &also.target)
             && let Root::Key(_, value) = &lookup.key.root
         {
-            let field = &system.entity(lookup.entity).key;
-            written.push(WrittenNumber { outcome: id, also: Some(also), field, ty: &field.ty, value, at: also.at });
+            collect_key_parts(system, &system.entity(lookup.entity).key, value, &mut |field, value| {
+                written.push(WrittenNumber { outcome: id, also: Some(also), field, ty: &field.ty, value, at: also.at });
+            });
         }
+    }
+}
+
+/// Calls `found` for each constant or computed part of a key, with the field that receives it.
+fn collect_key_parts<'s>(
+    system: &'s System,
+    field: &'s Field,
+    key: &'s Expr,
+    found: &mut impl FnMut(&'s Field, &'s Expr),
+) {
+    match key {
+        Expr::Path(_) => {}
+        Expr::Record(_, values) => {
+            for (field, value) in record_fields(system, &field.ty).iter().zip(values) {
+                value.iter().for_each(|value| collect_key_parts(system, field, value, found));
+            }
+        }
+        value => found(field, value),
     }
 }
 

@@ -42,7 +42,10 @@ fn problem(value: &Supplied, earlier: &[Supplied], system: &System) -> Option<(S
     Some(if *optional {
         (format!("every caller has a `{name}`"), "remove the `?`")
     } else if system.leaves(ty) != Some(vec![Vec::new()]) {
-        (format!("`{name}` is no single value"), "supply each of its parts by itself")
+        (
+            format!("`{name}` is no single value"),
+            "supply each of its parts by itself, and build the record where it is needed: `Name { a = input.a }`",
+        )
     } else if value.isolates && !is_own_type {
         let help = "declare `newtype Tenant(String);` or `newtype Tenant(Int);`, and use it in every key";
         (format!("`{name}` isolates, so it needs a type of its own"), help)

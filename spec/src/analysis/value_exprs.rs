@@ -52,7 +52,12 @@ impl ValueResolver<'_, '_> {
             ValueDecl::None(at) => self.never_absent(*at, target),
             ValueDecl::List(at, items) => self.list(*at, items, field, target),
             ValueDecl::Edit(at, edit, list, element) => self.edit((*at, *edit), [list, element], field, target),
-            ValueDecl::Record(at, assigns) => self.record(*at, assigns, target),
+            ValueDecl::Record(at, name, assigns) => {
+                if let Some(name) = name {
+                    self.local.named_record(name, target.ty)?;
+                }
+                self.record(*at, assigns, target)
+            }
             ValueDecl::Operand(Operand::Path(path)) if path.bare().is_none() => {
                 self.check_readable(path)?;
                 let at = path.names.last().map_or(field.at, |name| name.at);

@@ -43,6 +43,14 @@ pub(crate) enum ConstantDecl {
     List(SpanId, Vec<(SpanId, ConstantDecl)>),
 }
 
+impl From<Operand> for ConstantDecl {
+    fn from(operand: Operand) -> Self {
+        let Operand::Record(record) = operand else { return Self::Operand(operand) };
+        let fields = record.fields.into_iter().map(|(field, value)| (field, value.map(Self::from)));
+        Self::Record(record.name, fields.collect())
+    }
+}
+
 /// `start { rows }`
 #[derive(Debug)]
 pub(crate) struct StartDecl {

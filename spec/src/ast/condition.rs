@@ -5,7 +5,7 @@ use selvedge_instant::millis::DurationText;
 use std::fmt;
 
 /// A value in a condition.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) enum Operand {
     /// `input.a.b`, or a single word. A word is a variant of an enum; the type of the other operand tells which enum.
     Path(PathDecl),
@@ -18,6 +18,27 @@ pub(crate) enum Operand {
     Conversion(Name, Box<Operand>),
     /// `months(a, n)`, `next(a, d)`
     Calendar(Box<CalendarDecl>),
+    /// `PersonId { tenant, name = input.user }`
+    Record(Box<RecordDecl>),
+}
+
+/// A record that is built of its fields.
+#[derive(Clone, Debug)]
+pub(crate) struct RecordDecl {
+    pub(crate) name: Name,
+    /// The fields that are listed; `None` is `none`. A field that stands alone has been given its input.
+    pub(crate) fields: Vec<(Name, Option<Operand>)>,
+}
+
+impl fmt::Display for RecordDecl {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let field = |(name, value): &(Name, Option<Operand>)| match value {
+            Some(value) => format!("{name} = {value}"),
+            None => format!("{name} = none"),
+        };
+        let fields: Vec<String> = self.fields.iter().map(field).collect();
+        write!(f, "{} {{ {} }}", self.name, fields.join(", "))
+    }
 }
 
 /// A function that leads from an instant to another.
@@ -28,7 +49,7 @@ pub(crate) enum Calendar {
 }
 
 /// `months(anchor, step)` or `next(anchor, step)`
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct CalendarDecl {
     pub(crate) function: Calendar,
     pub(crate) name: Name,
@@ -37,7 +58,7 @@ pub(crate) struct CalendarDecl {
 }
 
 /// An operation on two numbers.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct ArithmeticDecl {
     pub(crate) operator: Arithmetic,
     /// The location of the operator.
@@ -47,7 +68,7 @@ pub(crate) struct ArithmeticDecl {
 }
 
 /// `input.a.b`, `Worker[input.worker].a`, a row or a single word.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct PathDecl {
     /// The key in `Entity[key]`. The first element of `names` is the entity then.
     pub(crate) key: Option<Box<Operand>>,
@@ -91,6 +112,7 @@ impl fmt::Display for Operand {
             Self::Arithmetic(operation) => operation.fmt(f),
             Self::Calendar(call) => write!(f, "{}({}, {})", call.name, call.anchor, call.step),
             Self::Conversion(ty, value) => write!(f, "{ty}({value})"),
+            Self::Record(record) => record.fmt(f),
             Self::Aggregate(_) => f.write_str("..."),
         }
     }
@@ -123,6 +145,7 @@ impl Operand {
             Self::Arithmetic(arithmetic) => arithmetic.at,
             Self::Conversion(name, _) => name.at,
             Self::Calendar(call) => call.name.at,
+            Self::Record(record) => record.name.at,
         }
     }
 
@@ -144,7 +167,7 @@ pub(crate) enum Aggregate {
 }
 
 /// `sum(value for row in entity: condition)`
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct AggregateDecl {
     pub(crate) function: Aggregate,
     pub(crate) at: SpanId,
@@ -166,7 +189,7 @@ pub(crate) enum LiteralDecl {
 }
 
 /// A condition.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) enum ConditionDecl {
     Operand(Operand),
     Compare(Comparison, SpanId, Operand, Operand),
@@ -188,7 +211,7 @@ pub(crate) enum ConditionDecl {
 }
 
 /// `all x in collection:`
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Quantifier {
     /// `All`, `Some` or `First`.
     pub(crate) query: ListQuery,

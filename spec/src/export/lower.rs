@@ -69,6 +69,7 @@ impl LoweringScope<'_> {
             Expr::Count(_) | Expr::Sum(..) | Expr::Arithmetic(..) | Expr::Convert(..) | Expr::Time(_) => {
                 return Err(self.refuse("a number as a condition"));
             }
+            Expr::Record(..) => return Err(self.refuse("a key that is a record")),
         })
     }
 
@@ -162,6 +163,7 @@ impl LoweringScope<'_> {
             (Root::Element(depth), _) => Symbolic::Single(self.elements[*depth].clone()),
             (Root::Key(_, key), _) => Symbolic::Single(match &**key {
                 Expr::Literal(literal) => self.constant(literal),
+                Expr::Record(..) => return Err(self.refuse("a key that is a record")),
                 number if self.constants.has_no_gaps() => self.stored_number(number)?,
                 _ => return Err(self.refuse("a computed key")),
             }),

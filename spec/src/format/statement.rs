@@ -54,13 +54,19 @@ fn body_length(nodes: &[SyntaxNode], ends: Ends) -> usize {
         is_open |= node.is_operator(":") || node.is_operator("=");
         is_timer |= node.is_word("due");
         let has_states = is_timer && nodes[..index].last().is_some_and(|before| before.is_word("in"));
-        if !is_open && !has_states && node.group("{").is_some() {
+        let has_fields = is_timer && node.group("{").is_some_and(starts_with_assignment);
+        if !is_open && !has_states && !has_fields && node.group("{").is_some() {
             let closed = nodes.get(index + 1).is_some_and(|next| next.is_operator(";"));
             return index + 1 + usize::from(closed);
         }
     }
     // The last statement may lack its separator. Comments after it do not belong to it.
     nodes.iter().rposition(|node| !matches!(node.kind, SyntaxKind::Comment(_))).map_or(0, |last| last + 1)
+}
+
+/// Returns true for the fields of a record, as in `a = 1, b = 2`.
+fn starts_with_assignment(nodes: &[SyntaxNode]) -> bool {
+    nodes.iter().filter(|node| !node.leads()).nth(1).is_some_and(|second| second.is_operator("="))
 }
 
 /// Returns the number of comments after a statement that belong to it: those on its last line, if nothing else follows

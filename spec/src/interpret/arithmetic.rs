@@ -47,6 +47,7 @@ impl Scope<'_> {
     pub(super) fn key(&self, key: &Expr) -> Result<Option<Value>, EvalError> {
         match key {
             Expr::Literal(literal) => Ok(Some(Value::from(literal))),
+            Expr::Record(..) => Ok(Some(self.operand(key)?.into_owned())),
             number => Ok(i64::try_from(self.exact(number)?).ok().map(Value::Int)),
         }
     }

@@ -155,9 +155,12 @@ impl<'a> Scope<'a> {
                 let mut seen = BTreeSet::new();
                 Ok(self.values(path, rows)?.into_iter().all(|value| seen.insert(value)))
             }
-            Expr::Count(_) | Expr::Sum(..) | Expr::Arithmetic(..) | Expr::Convert(..) | Expr::Time(_) => {
-                Err(EvalError::new("a condition is neither true nor false"))
-            }
+            Expr::Count(_)
+            | Expr::Sum(..)
+            | Expr::Arithmetic(..)
+            | Expr::Convert(..)
+            | Expr::Time(_)
+            | Expr::Record(..) => Err(EvalError::new("a condition is neither true nor false")),
         }
     }
 
@@ -256,11 +259,16 @@ impl<'a> Scope<'a> {
     }
 
     /// Evaluates an operand, which must be present.
-    fn operand(&self, value: &Expr) -> Result<Cow<'a, Value>, EvalError> {
+    pub(super) fn operand(&self, value: &Expr) -> Result<Cow<'a, Value>, EvalError> {
         match value {
             Expr::Literal(literal) => Ok(Cow::Owned(Value::from(literal))),
             Expr::Path(path) => self.present(path),
             Expr::Elements(elements) => self.over_elements(elements).map(Cow::Owned),
+            Expr::Record(_, fields) => {
+                let value = |field: &Expr| self.operand(field).map(Cow::into_owned);
+                let fields = fields.iter().map(|field| field.as_ref().map(value).transpose());
+                Ok(Cow::Owned(Value::Record(fields.collect::<Result<_, _>>()?)))
+            }
             Expr::Count(rows) => {
                 let count = self.each_bound(rows.entity, &rows.condition)?.len();
                 Ok(Cow::Owned(Value::Int(i64::try_from(count).unwrap_or(i64::MAX))))

@@ -49,6 +49,7 @@ impl Expr {
             | Self::All(_)
             | Self::Any(_)
             | Self::Time(_)
+            | Self::Record(..)
             | Self::Count(_) => {
                 *self = self.map_children(|child, _| {
                     let mut child = child.clone();

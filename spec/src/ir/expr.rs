@@ -52,6 +52,10 @@ pub enum Expr {
     Elements(Box<Elements>),
     /// `now`, `months(a, n)`, a `Timestamp` in a computation, ...
     Time(Time),
+    /// `PersonId { tenant = input.tenant, name = input.user }`, with its fields in declared order; `None` is absent. It
+    /// occurs only as the key in a [`Root::Key`]. Each field is a constant, a path, a number of at most 64 bits, or such
+    /// a record.
+    Record(TypeId, Vec<Option<Expr>>),
 }
 
 /// The rows of an entity that satisfy a condition.
@@ -173,8 +177,8 @@ pub enum Root {
     Bound(usize),
     /// The row with a given key: `Worker[input.worker]`.
     Other(Box<Lookup>),
-    /// No row, but the key of one of this entity: a constant as in `Room[1]`, or a computed number as in
-    /// `Node[self.node + 1]`. The path has a single step, [`Slot::Key`].
+    /// No row, but the key of one of this entity: a constant as in `Room[1]`, a computed number as in
+    /// `Node[self.node + 1]`, or an [`Expr::Record`]. The path has a single step, [`Slot::Key`].
     Key(EntityId, Box<Expr>),
     /// No row, but the element that an enclosing [`Elements`] binds. The outermost one has depth 0. The path starts
     /// with [`Step::Element`].

@@ -1,10 +1,10 @@
-//! Comparisons of records.
+//! Comparisons of records, and keys that are built of their fields.
 //!
 //! The analysis expands `a == b` to the comparisons of the fields, so every consumer of conditions can evaluate it without
 //! knowing of it. It wraps their chain in a chain of one part, which no text parses to. By that mark the printer and the
 //! storage find the whole comparison again.
 
-use super::{Comparison, Expr, Path, Step};
+use super::{Comparison, Expr, Path, Root, Step};
 
 /// `left == right` or `left != right`, for two records that are present.
 #[derive(Debug, PartialEq, Eq)]
@@ -48,5 +48,16 @@ impl Expr {
         let (comparison, [Self::Path(mut left), Self::Path(mut right)]) = self.as_comparison()? else { return None };
         let last_steps = [left.steps.pop(), right.steps.pop()];
         (last_steps == [Some(Step::Field(index)); 2]).then_some(RecordComparison { comparison, left, right })
+    }
+}
+
+impl Path {
+    /// The fields of the key, if the path stands for an [`Expr::Record`].
+    #[must_use]
+    pub fn built_key(&self) -> Option<&[Option<Expr>]> {
+        match &self.root {
+            Root::Key(_, key) if let Expr::Record(_, fields) = &**key => Some(fields),
+            _ => None,
+        }
     }
 }

@@ -43,6 +43,7 @@ impl Expr {
             }
             Self::Convert(_, number) => children(&[Some(number)], VALUE),
             Self::Time(time) => time.operands().for_each(|operand| children(&[Some(operand)], VALUE)),
+            Self::Record(_, fields) => fields.iter().for_each(|field| children(&[field.as_ref()], VALUE)),
             Self::Not(inner) => children(&[Some(inner)], CONDITION),
             Self::All(parts) | Self::Any(parts) => parts.iter().for_each(|part| children(&[Some(part)], CONDITION)),
             Self::Implies(premise, conclusion) => children(&[Some(premise), Some(conclusion)], CONDITION),
@@ -79,6 +80,9 @@ impl Expr {
             }
             Self::Convert(ty, number) => Self::Convert(*ty, map(number, VALUE)),
             Self::Time(time) => Self::Time(time.map_operands(|operand| *map(operand, VALUE))),
+            Self::Record(id, fields) => {
+                Self::Record(*id, fields.iter().map(|field| field.as_ref().map(|field| *map(field, VALUE))).collect())
+            }
             Self::Not(inner) => Self::Not(map(inner, CONDITION)),
             Self::All(parts) => Self::All(parts.iter().map(|part| *map(part, CONDITION)).collect()),
             Self::Any(parts) => Self::Any(parts.iter().map(|part| *map(part, CONDITION)).collect()),
@@ -128,6 +132,7 @@ impl Expr {
             | Self::Arithmetic(..)
             | Self::Convert(..)
             | Self::Time(_)
+            | Self::Record(..)
             | Self::Not(_)
             | Self::All(_)
             | Self::Any(_)

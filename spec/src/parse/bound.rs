@@ -77,7 +77,7 @@ fn constant(cursor: &mut Cursor<'_>) -> Parsed<ConstantDecl> {
     let is_record =
         matches!(cursor.peek_second(), Some(TokenTree::Group(group)) if group.delimiter() == Delimiter::Brace);
     if !is_record {
-        return Ok(ConstantDecl::Operand(operand::operand(cursor)?));
+        return Ok(operand::operand(cursor)?.into());
     }
     let name = cursor.name("a record")?;
     let body = cursor.group(Delimiter::Brace, "`{` and the fields")?;

@@ -5,6 +5,8 @@ use super::{Parsed, condition, entity, operand, types, unknown_word};
 use crate::ast::{
     AlsoDecl, AssignDecl, Attributes, CommandDecl, DueDecl, EffectDecl, OutcomeDecl, TargetDecl, ValueDecl,
 };
+use crate::code::Code;
+use crate::diagnostics::Diagnostic;
 use crate::ir::{ListEdit, Name};
 use proc_macro2::{Delimiter, TokenTree};
 
@@ -19,12 +21,19 @@ pub(super) fn command(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed
     let entity = cursor.name("the entity it addresses")?;
     let key = cursor.group(Delimiter::Bracket, "`[` and the input that names the row")?;
     let mut inside = Cursor::inside(cursor.parser(), &key);
+    if inside.peek_record() {
+        let problem = Diagnostic::new(Code::Syntax, inside.location(), "a command addresses its row by one input");
+        let help =
+            "make the whole key an input; guards, effects and `also` can name a row by a record of several values";
+        return Err(problem.help(help).into());
+    }
     let key_input = inside.name("the input that names the row")?;
     inside.end("`]`")?;
     let actor = match cursor.take_word("by") {
         Some(_) => Some(cursor.name("the actor that issues it")?),
         None => None,
     };
+    cursor.ends_with_block = true;
     let due = due(cursor)?;
     let from = trigger(cursor)?;
     let reads = reads(cursor)?;
@@ -104,6 +113,7 @@ fn effect(cursor: &mut Cursor<'_>) -> Parsed<EffectDecl> {
 
 /// `Entity[key] { effects }` or `each row in Entity: condition { effects }`
 fn also(cursor: &mut Cursor<'_>) -> Parsed<AlsoDecl> {
+    cursor.ends_with_block = true;
     let (entity, target) = if cursor.take_word("each").is_some() {
         let (row, entity, condition) = condition::rows(cursor)?;
         (condition::entity_only(&entity)?, TargetDecl::Each(row, condition))
@@ -142,8 +152,9 @@ fn value(cursor: &mut Cursor<'_>) -> Parsed<ValueDecl> {
     if cursor.take_word("none").is_some() {
         return Ok(ValueDecl::None(at));
     }
-    if cursor.peek_group(Delimiter::Brace) {
-        return Ok(ValueDecl::Record(at, cursor.parser().nested(cursor, values)?));
+    if cursor.peek_group(Delimiter::Brace) || cursor.peek_record() {
+        let name = if cursor.peek_record() { Some(cursor.name("a record")?) } else { None };
+        return Ok(ValueDecl::Record(at, name, cursor.parser().nested(cursor, values)?));
     }
     let parser = cursor.parser();
     if let Some(group) = cursor.take_group(Delimiter::Bracket) {
@@ -151,7 +162,7 @@ fn value(cursor: &mut Cursor<'_>) -> Parsed<ValueDecl> {
             .nested(&mut Cursor::inside(parser, &group), |inside| Ok(parser.parse_each(inside.split(','), value)))?;
         return Ok(ValueDecl::List(at, items));
     }
-    let Some(edit) = edit(cursor) else { return Ok(ValueDecl::Operand(operand::operand(cursor)?)) };
+    let Some(edit) = edit(cursor) else { return Ok(operand::operand(cursor)?.into()) };
     let group = cursor.group(Delimiter::Parenthesis, "`(`")?;
     operand::in_parentheses(cursor, &group, |inside| {
         let list = value(inside)?;

@@ -21,6 +21,8 @@ pub(super) struct Cursor<'a> {
     followers: String,
     /// True if the separator that must follow is missing.
     lacks_separator: bool,
+    /// True if the braces at the end of the sequence contain outcomes or effects, whatever stands before them.
+    pub(super) ends_with_block: bool,
 }
 
 impl<'a> Cursor<'a> {
@@ -37,7 +39,15 @@ impl<'a> Cursor<'a> {
     }
 
     pub(super) fn over_tokens(parser: &'a Parser<'a>, tokens: Vec<TokenTree>, end: End) -> Self {
-        Self { parser, tokens, position: 0, end, followers: "the end".to_owned(), lacks_separator: false }
+        Self {
+            parser,
+            tokens,
+            position: 0,
+            end,
+            followers: "the end".to_owned(),
+            lacks_separator: false,
+            ends_with_block: false,
+        }
     }
 
     /// Sets the tokens that can follow: the separator and, after the last element of a list, the closing bracket.
@@ -70,6 +80,26 @@ impl<'a> Cursor<'a> {
     /// The token after the next one.
     pub(super) fn peek_second(&self) -> Option<&TokenTree> {
         self.tokens.get(self.position + 1)
+    }
+
+    /// The tokens that have not been consumed.
+    pub(super) fn rest(&self) -> &[TokenTree] {
+        &self.tokens[self.position..]
+    }
+
+    /// Returns true if the last token is a pair of braces.
+    pub(super) fn ends_with_braces(&self) -> bool {
+        matches!(self.tokens.last(), Some(TokenTree::Group(group)) if group.delimiter() == Delimiter::Brace)
+    }
+
+    /// Returns true if a name and the braces with the fields of a record are next.
+    pub(super) fn peek_record(&self) -> bool {
+        match self.rest() {
+            [TokenTree::Ident(_), TokenTree::Group(fields), rest @ ..] => {
+                fields.delimiter() == Delimiter::Brace && !(self.ends_with_block && rest.is_empty())
+            }
+            _ => false,
+        }
     }
 
     /// Adds all identifiers in the sequence to `words`, including those inside brackets.

@@ -1,14 +1,17 @@
 //! Literals and named constants. The parser replaces the name of a constant by its value, so a constant can stand
 //! wherever a literal can, also in a range or a bound.
 
-use super::Parsed;
 use super::cursor::Cursor;
+use super::{Parsed, operand};
 use crate::ast::{Attributes, ConstDecl, LiteralDecl, Operand};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
 use crate::ir::SpanId;
 use proc_macro2::{Delimiter, Spacing, TokenTree};
 use selvedge_instant::millis::{LONGEST, UNITS};
+
+/// The most values in a constant. A record of two earlier constants has twice as many as they have.
+const MOST_VALUES: usize = 256;
 
 /// An integer, or a duration in milliseconds.
 #[derive(Clone, Copy)]
@@ -29,7 +32,7 @@ impl Quantity {
     }
 }
 
-/// `const NAME = literal;`
+/// `const NAME = literal;` or `const NAME = Record { field = constant };`
 pub(super) fn const_(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<ConstDecl> {
     let name = cursor.name("a constant")?;
     if name.text.starts_with(|letter: char| !letter.is_uppercase()) {
@@ -38,16 +41,52 @@ pub(super) fn const_(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<
         return Err(problem.help("write it in capitals: the words of the language are in lower case").into());
     }
     cursor.punct("=")?;
-    let Some(value) = literal(cursor)? else {
-        return Err(cursor.expected("an integer, a duration, a text, `true` or `false`").into());
+    let value = if let Some(value) = literal(cursor)? {
+        Operand::Literal(name.at, value)
+    } else if let Some(record) = operand::record_value(cursor)? {
+        record
+    } else {
+        return Err(cursor.expected("an integer, a duration, a text, `true`, `false` or a record").into());
     };
+    if count_values(&value)? > MOST_VALUES {
+        let message = format!("the constant `{name}` has more than {MOST_VALUES} values");
+        return Err(Diagnostic::new(Code::NestingTooDeep, name.at, message).help("split it up").into());
+    }
+
     cursor.parser().constants.borrow_mut().or_insert(name.as_str(), (value.clone(), name.at));
-    Ok(ConstDecl { attributes, value: Operand::Literal(name.at, value), name })
+    Ok(ConstDecl { attributes, name, value })
+}
+
+/// Counts the values in a constant, with its records. Returns an error for a part that is read or computed.
+fn count_values(value: &Operand) -> Parsed<usize> {
+    match value {
+        Operand::Literal(..) => Ok(1),
+        // A single word is a variant.
+        Operand::Path(path) if path.bare().is_some() => Ok(1),
+        Operand::Record(record) => {
+            let values = record.fields.iter().filter_map(|(_, value)| value.as_ref());
+            Ok(1 + values.map(count_values).sum::<Parsed<usize>>()?)
+        }
+        other => {
+            let problem = Diagnostic::new(Code::TypeMismatch, other.location(), format!("`{other}` is no constant"));
+            Err(problem.help("write a value").into())
+        }
+    }
+}
+
+/// The value of a constant that is a record, if its name is next.
+pub(super) fn take_record_constant(cursor: &mut Cursor<'_>) -> Option<Operand> {
+    take_constant(cursor, |value| matches!(value, Operand::Record(_)).then(|| value.clone()))
+}
+
+/// The value of a constant that is no record.
+fn as_literal(value: &Operand) -> Option<&LiteralDecl> {
+    if let Operand::Literal(_, literal) = value { Some(literal) } else { None }
 }
 
 /// A Boolean, a string, an integer, a duration or the name of a constant, if one is next.
 pub(super) fn literal(cursor: &mut Cursor<'_>) -> Parsed<Option<LiteralDecl>> {
-    if let Some(value) = take_constant(cursor, |value| Some(value.clone())) {
+    if let Some(value) = take_constant(cursor, |value| as_literal(value).cloned()) {
         return Ok(Some(value));
     }
     if cursor.take_word("true").is_some() {
@@ -65,7 +104,7 @@ pub(super) fn literal(cursor: &mut Cursor<'_>) -> Parsed<Option<LiteralDecl>> {
 }
 
 /// Consumes the name of a constant if it is next and `accept` takes its value.
-fn take_constant<T>(cursor: &mut Cursor<'_>, accept: impl FnOnce(&LiteralDecl) -> Option<T>) -> Option<T> {
+fn take_constant<T>(cursor: &mut Cursor<'_>, accept: impl FnOnce(&Operand) -> Option<T>) -> Option<T> {
     // Before a bracket or a single dot, the name is that of an entity, a type or a row.
     let starts_more = match cursor.peek_second() {
         Some(TokenTree::Group(group)) => group.delimiter() != Delimiter::Brace,
@@ -93,7 +132,7 @@ pub(super) fn integer(cursor: &mut Cursor<'_>) -> Parsed<Option<(SpanId, i64)>> 
 /// An integer or a duration, if one is next.
 pub(super) fn quantity(cursor: &mut Cursor<'_>) -> Parsed<Option<Quantity>> {
     let start = cursor.location();
-    if let Some(constant) = take_constant(cursor, |value| Quantity::of(start, value)) {
+    if let Some(constant) = take_constant(cursor, |value| Quantity::of(start, as_literal(value)?)) {
         return Ok(Some(constant));
     }
     let negative = cursor.take_punct("-").is_some();

@@ -39,7 +39,7 @@ mod types;
 mod view;
 mod wire;
 
-use crate::ast::{Context, LiteralDecl};
+use crate::ast::{Context, Operand};
 use crate::code::Code;
 use crate::diagnostics::{Diagnostic, Sink, Spans};
 use crate::ir::{Name, SpanId};
@@ -63,7 +63,7 @@ struct Parser<'a> {
     /// All words in skipped text. The analysis does not report these names as unknown.
     skipped_words: RefCell<NameSet>,
     /// The value of each constant, and the location of its name.
-    constants: RefCell<NameMap<(LiteralDecl, SpanId)>>,
+    constants: RefCell<NameMap<(Operand, SpanId)>>,
     /// Each use of a constant, with the location of its declaration.
     constant_uses: RefCell<Vec<(Name, SpanId)>>,
 }

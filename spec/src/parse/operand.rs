@@ -1,12 +1,12 @@
 //! Operands: paths, constants, numbers over rows, and arithmetic. `*`, `/` and `%` bind tighter than `+` and `-`.
 
 use super::cursor::Cursor;
-use super::literal::literal;
+use super::literal::{literal, take_record_constant};
 use super::{Parsed, condition, unknown_word};
-use crate::ast::{Aggregate, AggregateDecl, ArithmeticDecl, Calendar, CalendarDecl, Operand, PathDecl};
+use crate::ast::{Aggregate, AggregateDecl, ArithmeticDecl, Calendar, CalendarDecl, Operand, PathDecl, RecordDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
-use crate::ir::{Arithmetic, SpanId};
+use crate::ir::{Arithmetic, Name, SpanId};
 use proc_macro2::{Delimiter, Group, TokenTree};
 
 /// The maximum number of operators in one operand. It limits the depth of the syntax tree.
@@ -68,7 +68,7 @@ fn take_operator(
     Ok(found)
 }
 
-/// A path, a literal, an aggregate, `min(a, b)`, `Money(a)` or `(a + b)`
+/// A path, a literal, a record, an aggregate, `min(a, b)`, `Money(a)` or `(a + b)`
 pub(super) fn term(cursor: &mut Cursor<'_>) -> Parsed<Operand> {
     let at = cursor.location();
     if let Some(literal) = literal(cursor)? {
@@ -80,7 +80,40 @@ pub(super) fn term(cursor: &mut Cursor<'_>) -> Parsed<Operand> {
     if cursor.peek_second().is_some_and(is_parenthesized) {
         return call(cursor, at);
     }
+    if let Some(record) = record_value(cursor)? {
+        return Ok(record);
+    }
     path(cursor).map(Operand::Path)
+}
+
+/// `PersonId { tenant, name = input.user }` or the name of such a constant, if one is next
+pub(super) fn record_value(cursor: &mut Cursor<'_>) -> Parsed<Option<Operand>> {
+    if !cursor.peek_record() {
+        return Ok(take_record_constant(cursor));
+    }
+    let name = cursor.name("a record")?;
+    let body = cursor.group(Delimiter::Brace, "`{` and the fields")?;
+
+    let parser = cursor.parser();
+    let mut fields = Vec::new();
+    for mut piece in Cursor::inside(parser, &body).split(',') {
+        fields.push(parser.nested(&mut piece, field_value)?);
+        piece.finish()?;
+    }
+    Ok(Some(Operand::Record(Box::new(RecordDecl { name, fields }))))
+}
+
+/// `name = input.user`, `name = none`, or `name` for `name = input.name`
+fn field_value(cursor: &mut Cursor<'_>) -> Parsed<(Name, Option<Operand>)> {
+    let field = cursor.name("a field")?;
+    if cursor.take_punct("=").is_none() {
+        let names = vec![Name { text: "input".to_owned(), at: field.at }, field.clone()];
+        return Ok((field, Some(Operand::Path(PathDecl { key: None, names }))));
+    }
+    if cursor.take_word("none").is_some() {
+        return Ok((field, None));
+    }
+    Ok((field, Some(operand(cursor)?)))
 }
 
 /// Parses the whole text in parentheses, one nesting level deeper.

@@ -27,7 +27,10 @@ pub(super) fn all_items(mut cursor: Cursor<'_>, context: &mut Context) {
         let parsed = items::item(&mut item, context).and_then(|()| item.finish());
         parser.recover(&item, parsed);
     };
-    constants.into_iter().chain(foreign_constants).for_each(|item| parse(item, context));
+    // A record can contain every other constant, and the records above it.
+    let (records, literals): (Vec<_>, Vec<_>) =
+        constants.into_iter().chain(foreign_constants).partition(Cursor::ends_with_braces);
+    literals.into_iter().chain(records).for_each(|item| parse(item, context));
     if !has_blocks {
         return own.into_iter().for_each(|item| parse(item, context));
     }

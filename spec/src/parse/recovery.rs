@@ -28,7 +28,7 @@ impl<'a> Cursor<'a> {
                 break;
             }
             let closes = match next {
-                _ if awaits_states(&taken) => None,
+                _ if belongs_to_timer(&taken, next) => None,
                 TokenTree::Group(group) if group.delimiter() == Delimiter::Brace && !needs_semicolon => {
                     Some(End::closing(group))
                 }
@@ -122,8 +122,15 @@ fn is_punct(token: &TokenTree, character: char) -> bool {
     matches!(token, TokenTree::Punct(punct) if punct.as_char() == character)
 }
 
-/// Returns true if the tokens end with `in`, in the condition of a `due`. Braces after them contain states.
-fn awaits_states(taken: &[TokenTree]) -> bool {
+/// Returns true for braces in the condition of a `due`: the states after `in`, or the fields of a record.
+fn belongs_to_timer(taken: &[TokenTree], next: &TokenTree) -> bool {
+    let TokenTree::Group(group) = next else { return false };
     let is_word = |token: &TokenTree, word: &str| matches!(token, TokenTree::Ident(ident) if ident == word);
-    taken.last().is_some_and(|last| is_word(last, "in")) && taken.iter().any(|token| is_word(token, "due"))
+    if !taken.iter().any(|token| is_word(token, "due")) {
+        return false;
+    }
+
+    // The second token of an outcome is a word.
+    let has_fields = group.stream().into_iter().nth(1).is_some_and(|second| is_punct(&second, '='));
+    has_fields || taken.last().is_some_and(|last| is_word(last, "in"))
 }

@@ -60,6 +60,9 @@ impl Printer<'_> {
             Expr::Sum(path, rows) => self.over("sum", Some(path), rows),
             Expr::Unique(path, rows) => self.over("unique", Some(path), rows),
             Expr::Arithmetic(operator, left, right) => self.arithmetic(*operator, left, right),
+            Expr::Record(id, fields) => {
+                self.record_value(*id, fields.iter().map(|field| field.as_ref().map(|field| self.expr(field))))
+            }
             Expr::Time(Time::Now) => "now".into(),
             Expr::Time(Time::Millis(inner) | Time::Instant(inner)) => self.expr(inner),
             Expr::Time(Time::Months(anchor, count)) => format!("months({}, {})", self.expr(anchor), self.expr(count)),
@@ -244,6 +247,7 @@ impl Printer<'_> {
             Expr::Arithmetic(..)
             | Expr::Convert(..)
             | Expr::Time(_)
+            | Expr::Record(..)
             | Expr::Literal(_)
             | Expr::Path(_)
             | Expr::Exists(..)

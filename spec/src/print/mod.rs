@@ -134,7 +134,9 @@ impl<'a> Printer<'a> {
                 Literal::Int(millis) if self.system.type_def(*id).is_duration => duration(millis),
                 _ => self.literal(base),
             },
-            Literal::Record(id, values) => self.record_literal(*id, values),
+            Literal::Record(id, values) => {
+                self.record_value(*id, values.iter().map(|value| value.as_ref().map(|value| self.literal(value))))
+            }
             Literal::List(items) => {
                 format!("[{}]", items.iter().map(|item| self.literal(item)).collect::<Vec<_>>().join(", "))
             }
@@ -143,12 +145,11 @@ impl<'a> Printer<'a> {
     }
 
     /// Formats a record without its absent fields: `OrderKey { tenant = "a", number = 1 }`.
-    fn record_literal(&self, id: TypeId, values: &[Option<Literal>]) -> String {
+    fn record_value(&self, id: TypeId, values: impl Iterator<Item = Option<String>>) -> String {
         let def = self.system.type_def(id);
         let TypeKind::Record(fields) = &def.kind else { return def.name.text.clone() };
-        let values = fields.iter().zip(values).filter_map(|(field, value)| Some((field, value.as_ref()?)));
-        let values: Vec<String> =
-            values.map(|(field, value)| format!("{} = {}", field.name, self.literal(value))).collect();
+        let values = fields.iter().zip(values).filter_map(|(field, value)| Some((field, value?)));
+        let values: Vec<String> = values.map(|(field, value)| format!("{} = {value}", field.name)).collect();
         if values.is_empty() {
             format!("{} {{}}", def.name)
         } else {

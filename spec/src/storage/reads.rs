@@ -9,7 +9,7 @@
 use super::record_fields;
 use crate::ir::{
     Arithmetic, Command, Comparison, Entity, EntityId, Expr, Field, Literal, Lookup, Path, Root, Slot, StateId, Step,
-    System, Target, ValueExpr,
+    System, Target, Type, ValueExpr,
 };
 
 /// Rows of one entity that a command reads.
@@ -36,6 +36,8 @@ pub enum ReadValue {
     Constant(Literal),
     /// A computed number.
     Computed(Arithmetic, Box<Self>, Box<Self>),
+    /// A record with these fields, by wire name.
+    Record(Vec<(String, Self)>),
 }
 
 /// The widest kind of read of a command, which concurrent commands must not disturb.
@@ -155,6 +157,7 @@ impl ReadCollector<'_> {
                 self.visit(right);
             }
             Expr::Not(inner) | Expr::Convert(_, inner) => self.visit(inner),
+            Expr::Record(_, fields) => fields.iter().flatten().for_each(|field| self.visit(field)),
             Expr::Time(time) => time.operands().for_each(|operand| self.visit(operand)),
             Expr::All(parts) | Expr::Any(parts) => parts.iter().for_each(|part| self.visit(part)),
             Expr::Elements(elements) => {
@@ -241,6 +244,15 @@ impl ReadCollector<'_> {
             Expr::Arithmetic(operation, left, right) => {
                 Some(ReadValue::Computed(*operation, self.operand(left)?.into(), self.operand(right)?.into()))
             }
+            Expr::Record(id, values) => {
+                let mut fields = Vec::new();
+                for (field, value) in record_fields(self.system, &Type::Named(*id)).iter().zip(values) {
+                    if let Some(value) = value {
+                        fields.push((field.wire.clone(), self.operand(value)?));
+                    }
+                }
+                Some(ReadValue::Record(fields))
+            }
             _ => None,
         }
     }
@@ -287,6 +299,7 @@ pub(crate) fn is_known_before(operand: &Expr, row: &Root) -> bool {
         Expr::Literal(_) => true,
         Expr::Convert(_, inner) => is_known_before(inner, row),
         Expr::Arithmetic(_, left, right) => is_known_before(left, row) && is_known_before(right, row),
+        Expr::Record(_, fields) => fields.iter().flatten().all(|field| is_known_before(field, row)),
         Expr::Path(path) => {
             let mut root = &path.root;
             while let Root::Other(lookup) = root {

@@ -285,6 +285,10 @@ impl<'a> RowCutoffs<'a> {
             Expr::Path(path) => self.root(&path.root, true),
             Expr::Convert(_, inner) => self.operand(inner),
             Expr::Arithmetic(_, left, right) => Ok(self.operand(left)?.with(&self.operand(right)?, true)),
+            Expr::Record(_, fields) => {
+                let mut fields = fields.iter().flatten();
+                fields.try_fold(self.none(), |support, field| Ok(support.with(&self.operand(field)?, true)))
+            }
             _ => Err(AGGREGATE),
         }
     }

@@ -78,6 +78,7 @@ impl EntityReads {
             | Expr::Implies(..)
             | Expr::Arithmetic(..)
             | Expr::Time(_)
+            | Expr::Record(..)
             | Expr::Convert(..) => {}
         });
     }

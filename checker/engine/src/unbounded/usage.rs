@@ -168,6 +168,7 @@ impl<'a> PlaceUsage<'a> {
         match condition {
             Expr::Elements(_) => unreachable!("{NOT_SEARCHED}"),
             Expr::Time(_) => unreachable!("a check without a bound gets no declaration with time"),
+            Expr::Record(..) => unreachable!("a record is the key of a row"),
             Expr::Gone => {}
             Expr::Compare(Comparison::Eq | Comparison::Ne, left, right) => {
                 self.relate(None, &[left, right], ValueUse::Equated, roots);
@@ -218,6 +219,11 @@ impl<'a> PlaceUsage<'a> {
     fn operand(&mut self, operand: &Expr, roots: &PathRoots, found: &mut Operands) {
         match operand {
             Expr::Literal(literal) => found.constants.push(literal.into()),
+            Expr::Path(path @ Path { root: Root::Key(entity, key), .. }) if path.built_key().is_some() => {
+                let place = self.places.key(*entity);
+                self.copy_key(place, key, roots);
+                found.places.push(place);
+            }
             Expr::Path(Path { root: Root::Key(_, inner), .. }) | Expr::Convert(_, inner) => {
                 self.operand(inner, roots, found);
             }
@@ -238,6 +244,19 @@ impl<'a> PlaceUsage<'a> {
                 }
             }
             condition => self.condition(condition, roots),
+        }
+    }
+
+    /// Puts each field of a built key into the class of that field in the keys of its entity.
+    fn copy_key(&mut self, place: PlaceId, key: &Expr, roots: &PathRoots) {
+        let Expr::Record(_, fields) = key else { return self.relate(Some(place), &[key], ValueUse::Equated, roots) };
+
+        for (index, field) in fields.iter().enumerate() {
+            let place = self.places.record_field(place, index);
+            self.tests_presence[place] |= self.places.all[place].optional;
+            if let Some(field) = field {
+                self.copy_key(place, field, roots);
+            }
         }
     }
 

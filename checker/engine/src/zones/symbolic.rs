@@ -110,6 +110,7 @@ impl<'a, 'c> Symbolic<'a, 'c> {
             | Expr::Sum(..)
             | Expr::Arithmetic(..)
             | Expr::Convert(..)
+            | Expr::Record(..)
             | Expr::Time(_) => Err(NoValue::Meaningless),
         }
     }
@@ -228,19 +229,24 @@ impl<'a, 'c> Symbolic<'a, 'c> {
     fn check_root(&mut self, root: &Root, at: &Surroundings<'_>) -> Result<(), NoValue> {
         match root {
             Root::Other(lookup) => self.key(&lookup.key, at).map(drop),
-            Root::Key(_, key) if !matches!(**key, Expr::Literal(_)) => {
+            Root::Key(_, key) => self.check_key(key, at),
+            Root::Input | Root::Row | Root::Before | Root::After | Root::Basis | Root::Bound(_) | Root::Element(_) => {
+                Ok(())
+            }
+        }
+    }
+
+    /// Makes sure that a constant, computed or built key does not depend on the clock.
+    fn check_key(&mut self, key: &Expr, at: &Surroundings<'_>) -> Result<(), NoValue> {
+        match key {
+            Expr::Literal(_) => Ok(()),
+            Expr::Path(path) => self.key(path, at).map(drop),
+            Expr::Record(_, fields) => fields.iter().flatten().try_for_each(|field| self.check_key(field, at)),
+            number => {
                 let reads = self.reads;
-                self.number(key, at)?;
+                self.number(number, at)?;
                 if self.reads == reads { Ok(()) } else { Err(KEY) }
             }
-            Root::Key(..)
-            | Root::Input
-            | Root::Row
-            | Root::Before
-            | Root::After
-            | Root::Basis
-            | Root::Bound(_)
-            | Root::Element(_) => Ok(()),
         }
     }
 

@@ -229,6 +229,10 @@ impl<'a> Evaluator<'a> {
             Expr::Quantified { .. } | Expr::Count(_) | Expr::Sum(..) | Expr::Unique(..) => self.aggregate(expr),
             Expr::Arithmetic(operator, left, right) => Term::compute(*operator, self.term(left), self.term(right)),
             Expr::Convert(_, inner) => self.term(inner),
+            Expr::Record(_, fields) => {
+                let term = |field: &Option<Expr>| field.as_ref().map_or(Term::Absent, |field| self.term(field));
+                Term::record(fields.iter().map(term).collect())
+            }
         }
     }
 

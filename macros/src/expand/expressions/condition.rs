@@ -49,6 +49,7 @@ pub(crate) fn expand_condition<'a>(expr: &Expr, roots: &Roots<'a>, scope: &Scope
         // A Boolean field.
         Expr::Path(_) => with_operand(expr, &quote!(value), roots, scope, |value| value.unwrapped(0, scope)),
         Expr::Literal(_) | Expr::Exists(..) | Expr::Implies(..) => unreachable!("`simplify_guard` removes these"),
+        Expr::Record(..) => unreachable!("a record is the key of a row"),
         Expr::Gone => unreachable!("only rules use `gone`"),
         Expr::Count(_) | Expr::Sum(..) | Expr::Arithmetic(..) | Expr::Convert(..) | Expr::Time(_) => {
             unreachable!("a number is an operand of a comparison")

@@ -2,7 +2,7 @@
 
 use super::condition::{expand_aggregate, expand_elements};
 use super::constant::{expand_constant, expand_unwrapping, expand_wrapping, value_type, wrapped_type};
-use super::place::{Form, Place, Roots, expand_path};
+use super::place::{Form, Place, Roots, expand_path, record_fields};
 use super::simplify_guard::{KnownState, simplify_operand};
 use crate::expand::scope::Scope;
 use proc_macro2::{Literal as Token, TokenStream};
@@ -59,13 +59,37 @@ pub(crate) fn expand_stored_number<'a>(number: &Expr, ty: &Type, roots: &Roots<'
 
 /// Expands a constant or computed key. The flag is false if the value is an `Option`: a number beyond 64 bits is no
 /// key.
-pub(super) fn expand_key<'a>(key: &Expr, ty: &Type, roots: &Roots<'a>, scope: &Scope<'a>) -> (TokenStream, bool) {
+pub(super) fn expand_key<'a>(key: &Expr, ty: &'a Type, roots: &Roots<'a>, scope: &Scope<'a>) -> (TokenStream, bool) {
     if let Expr::Literal(literal) = key {
         return (expand_constant(literal, scope), true);
+    }
+    if matches!(key, Expr::Record(..)) {
+        return (expand_key_part(key, ty, roots, scope), true);
     }
     let number = expand_number(&simplify_operand(key, KnownState::Any), roots, scope);
     let wrapped = wrap(quote!(key), ty, scope);
     (quote!(::core::primitive::i64::try_from(#number).ok().map(|key| #wrapped)), false)
+}
+
+/// Expands a key that is built of its fields, or one of them. The declaration proves that all it reads is present.
+fn expand_key_part<'a>(part: &Expr, ty: &'a Type, roots: &Roots<'a>, scope: &Scope<'a>) -> TokenStream {
+    match part {
+        Expr::Literal(literal) => expand_constant(literal, scope),
+        Expr::Path(path) => expand_path(path, roots, scope).owned(false, false, scope),
+        Expr::Record(id, values) => {
+            let fields = record_fields(ty, scope).iter().zip(values).map(|(field, value)| {
+                let ident = scope.ident(&field.name);
+                match value.as_ref().map(|value| expand_key_part(value, &field.ty, roots, scope)) {
+                    None => quote!(#ident: ::core::option::Option::None),
+                    Some(value) if field.optional => quote!(#ident: ::core::option::Option::Some(#value)),
+                    Some(value) => quote!(#ident: #value),
+                }
+            });
+            let record = scope.ident(&scope.system.type_def(*id).name);
+            quote!(#record { #(#fields),* })
+        }
+        number => expand_stored_number(&simplify_operand(number, KnownState::Any), ty, roots, scope),
+    }
 }
 
 /// Wraps an `i64` or a `Timestamp` in the newtypes of a type.

@@ -228,7 +228,7 @@ fn expand_with_key<'a>(
     quote!(#option.#combinator(|key| #call))
 }
 
-fn record_fields<'a>(ty: &'a Type, scope: &Scope<'a>) -> &'a [Field] {
+pub(super) fn record_fields<'a>(ty: &'a Type, scope: &Scope<'a>) -> &'a [Field] {
     let Some(TypeKind::Record(fields)) = scope.system.underlying_kind(ty) else {
         unreachable!("only records have fields")
     };

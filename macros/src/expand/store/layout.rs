@@ -142,6 +142,11 @@ fn expand_term(value: &ReadValue, system: &System) -> TokenStream {
             let (symbol, left, right) = (operation.symbol(), expand_term(left, system), expand_term(right, system));
             quote!(s::Term::Computed(#symbol, &#left, &#right))
         }
+        ReadValue::Record(fields) => {
+            let names = fields.iter().map(|(name, _)| name);
+            let terms = fields.iter().map(|(_, value)| expand_term(value, system));
+            quote!(s::Term::Record(&[#((#names, #terms)),*]))
+        }
     }
 }
 

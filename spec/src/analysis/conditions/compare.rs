@@ -2,7 +2,7 @@
 
 use super::LocalScope;
 use super::numbers::is_computed;
-use crate::ast::Operand;
+use crate::ast::{Operand, RecordDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
 use crate::foreign_words;
@@ -12,9 +12,10 @@ use crate::ir::{Comparison, Expr, Name, Path, SpanId, Step, Type, TypeDef, TypeK
 const MOST_FIELDS: usize = 64;
 
 /// An operand of a comparison.
-enum Side {
+enum Side<'d> {
     /// A value that is read, with its type.
     Value(Expr, Type),
+    Built(&'d RecordDecl),
     Constant,
     Wrong,
 }
@@ -31,6 +32,15 @@ impl LocalScope<'_> {
             (Side::Value(left, ty), Side::Value(right, other)) => {
                 self.check_same_type(at, &ty, &other)?;
                 (left, right, ty)
+            }
+            (Side::Value(Expr::Path(path), ty), Side::Built(record))
+            | (Side::Built(record), Side::Value(Expr::Path(path), ty)) => {
+                let built = self.built_record(record, &ty)?;
+                return Some(with_absence(op, self.compare_built(op, at, &path, built, &ty)?, &optional));
+            }
+            (Side::Built(_), _) | (_, Side::Built(_)) => {
+                let message = "a record in braces is compared with an input or a field";
+                return self.wrong_place(at, message, "compare the values in it one by one");
             }
             (Side::Value(_, ty), Side::Constant) if self.is_clock_for(right, &ty) => {
                 return self.compare_numbers(op, at, left, right);
@@ -50,7 +60,7 @@ impl LocalScope<'_> {
     }
 
     /// Compares two values that are present; records field by field. `count` is the number of fields so far.
-    fn compare_values(
+    pub(super) fn compare_values(
         &self,
         op: Comparison,
         at: SpanId,
@@ -131,7 +141,7 @@ impl LocalScope<'_> {
 
     /// Classifies an operand. A single word is a constant: a variant whose enum follows from the other operand.
     /// An operand of `==` or `!=` that may be absent is added to `optional`.
-    fn side(&self, op: Comparison, operand: &Operand, optional: &mut Vec<Path>) -> Side {
+    fn side<'d>(&self, op: Comparison, operand: &'d Operand, optional: &mut Vec<Path>) -> Side<'d> {
         match operand {
             Operand::Path(path) if self.is_value(path) => {
                 let found = match op {
@@ -144,6 +154,7 @@ impl LocalScope<'_> {
                 }
                 Side::Value(Expr::Path(typed.path), typed.ty)
             }
+            Operand::Record(record) => Side::Built(record),
             _ => Side::Constant,
         }
     }

@@ -19,6 +19,7 @@ impl LocalScope<'_> {
             (Operand::Arithmetic(arithmetic), _) => self.no_constant(arithmetic.at, "a computed number"),
             (Operand::Conversion(name, _), _) => self.no_constant(name.at, "a computed number"),
             (Operand::Calendar(call), _) => self.no_constant(call.name.at, "a computed instant"),
+            (Operand::Record(_), _) => self.mismatch(operand, ty),
             (_, Type::Ref(entity)) => self.literal(operand, self.system.identity(*entity)),
             (_, Type::Named(id)) => match &self.system.type_def(*id).kind {
                 TypeKind::Enum(variants) => self.variant(operand, *id, variants),
@@ -115,7 +116,11 @@ impl LocalScope<'_> {
                 found.map(|index| Literal::Variant(id, index))
             }
             // This operand has been reported already.
-            Operand::Aggregate(_) | Operand::Arithmetic(_) | Operand::Conversion(..) | Operand::Calendar(_) => None,
+            Operand::Aggregate(_)
+            | Operand::Arithmetic(_)
+            | Operand::Conversion(..)
+            | Operand::Calendar(_)
+            | Operand::Record(_) => None,
             Operand::Literal(at, _) => {
                 let message = format!("this is no `{}`", self.system.type_def(id).name);
                 let names: Vec<String> = names().map(|name| format!("`{name}`")).collect();

@@ -7,6 +7,7 @@ mod narrowing;
 mod numbers;
 mod paths;
 mod premises;
+mod records;
 mod rows;
 mod time;
 
@@ -120,9 +121,11 @@ impl<'a> LocalScope<'a> {
         match operand {
             Operand::Literal(_, LiteralDecl::Bool(value)) => Some(Expr::Literal(Literal::Bool(*value))),
             Operand::Aggregate(rows) => self.unique(rows),
-            Operand::Literal(..) | Operand::Arithmetic(_) | Operand::Conversion(..) | Operand::Calendar(_) => {
-                self.not_a_condition(operand.location())
-            }
+            Operand::Literal(..)
+            | Operand::Arithmetic(_)
+            | Operand::Conversion(..)
+            | Operand::Calendar(_)
+            | Operand::Record(_) => self.not_a_condition(operand.location()),
             Operand::Path(path) => {
                 let typed = self.present_path(path)?;
                 if typed.ty == Type::Bool { Some(Expr::Path(typed.path)) } else { self.not_a_condition(typed.at) }

@@ -1,7 +1,7 @@
 //! Flow-sensitive facts: conclusions from the conditions that were evaluated before.
 
 use super::premises::Premises;
-use crate::ir::{Binder, Comparison, Expr, Literal, Path, Root, StateId};
+use crate::ir::{Binder, Comparison, Expr, Literal, Path, Root, StateId, Step};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -102,6 +102,9 @@ impl Narrowing {
 
     /// Returns true if two values are known to differ.
     pub(in crate::analysis) fn differ(&self, left: &Path, right: &Path) -> bool {
+        if left.built_key().or(right.built_key()).is_some() {
+            return self.built_keys_differ(left, right);
+        }
         let constants = self.constant(left).zip(self.constant(right));
         let excludes = |path: &Path, other: &Path| {
             self.constant(other)
@@ -112,6 +115,16 @@ impl Narrowing {
             || excludes(left, right)
             || excludes(right, left)
             || self.differ.iter().any(|(a, b)| (a, b) == (left, right) || (b, a) == (left, right))
+    }
+
+    /// Returns true if two keys are known to differ in some field. At least one of them is built.
+    fn built_keys_differ(&self, left: &Path, right: &Path) -> bool {
+        let value = |path: &Path| match &path.root {
+            Root::Key(_, key) => (**key).clone(),
+            _ => Expr::Path(path.clone()),
+        };
+        let mut equal = Vec::new();
+        !pair_fields(value(left), value(right), &mut equal) || self.premises.refute(&equal)
     }
 
     /// The constant that a value is known to be.
@@ -194,6 +207,32 @@ impl Narrowing {
                 self.add(conclusion, false);
             }
             _ => {}
+        }
+    }
+}
+
+/// Collects the pairs of values that are equal if two keys are. Returns false if their constants or absent fields tell
+/// the keys apart.
+fn pair_fields(left: Expr, right: Expr, equal: &mut Vec<[Expr; 2]>) -> bool {
+    match (left, right) {
+        (Expr::Literal(left), Expr::Literal(right)) => left.compare(&right).is_eq(),
+        (Expr::Record(_, left), Expr::Record(_, right)) => left.into_iter().zip(right).all(|fields| match fields {
+            (Some(left), Some(right)) => pair_fields(left, right, equal),
+            (left, right) => left.is_none() && right.is_none(),
+        }),
+        (Expr::Path(path), Expr::Record(_, fields)) | (Expr::Record(_, fields), Expr::Path(path)) => {
+            fields.into_iter().enumerate().all(|(index, field)| {
+                let stored = Expr::Path(path.extended(&[Step::Field(index)]));
+                field.is_none_or(|field| pair_fields(stored, field, equal))
+            })
+        }
+        (left, right) => {
+            // The keys can come from two scopes, in which the variable of a count or a sum has different depths.
+            let binds_row = |value: &Expr| value.contains(|part| matches!(part, Expr::Count(_) | Expr::Sum(..)));
+            if !binds_row(&left) && !binds_row(&right) {
+                equal.push([left, right]);
+            }
+            true
         }
     }
 }

@@ -52,6 +52,7 @@ impl LocalScope<'_> {
                 Some(Time::Millis(Box::new(Expr::Literal(self.literal(operand, &Type::Timestamp)?))).into())
             }
             Operand::Literal(at, _) => self.no_number(*at, "this constant"),
+            Operand::Record(record) => self.no_number(record.name.at, "a record"),
             Operand::Calendar(call) => self.calendar(call),
             _ if self.is_now(operand) => Some(Time::Now.into()),
             Operand::Path(path) => {

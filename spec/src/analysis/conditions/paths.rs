@@ -79,10 +79,12 @@ impl<'a> LocalScope<'a> {
         Some((Root::Other(Box::new(Lookup { entity: id, key: typed.path })), id))
     }
 
-    /// Resolves `Room[1]` and `Node[self.node + 1]`.
+    /// Resolves `Room[1]`, `Node[self.node + 1]` and `Person[PersonId { ... }]`.
     fn lookup_value(&self, id: EntityId, key: &Operand, at: SpanId) -> Option<(Root, EntityId)> {
         let identity = self.system.identity(id);
-        let value = if is_computed(key) {
+        let value = if let Operand::Record(record) = key {
+            self.built_record(record, identity)?
+        } else if is_computed(key) {
             let number = self.number(key)?;
             if !self.is_number(identity) {
                 let message = format!("a `{}` is no number", self.type_name(identity));
@@ -255,7 +257,7 @@ impl<'a> LocalScope<'a> {
         self.report(Diagnostic::new(Code::RowMayBeAbsent, first.at, message).help(help));
     }
 
-    fn record_field(&self, ty: &Type, name: &Name) -> Option<(usize, &'a Field)> {
+    pub(super) fn record_field(&self, ty: &Type, name: &Name) -> Option<(usize, &'a Field)> {
         let record = match self.system.underlying_type(ty) {
             Type::Named(id) => match &self.system.type_def(*id).kind {
                 TypeKind::Record(fields) => Some((*id, fields)),

@@ -1,6 +1,6 @@
 //! Conclusions from several conditions together: if `a && b` is false and `a` is true, then `b` is false.
 
-use crate::ir::{Binder, Expr};
+use crate::ir::{Binder, Comparison, Expr};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -29,6 +29,20 @@ impl Premises {
         let all = self.earlier.iter().chain(&self.here);
         self.here = all.map(|premise| Arc::new((binder.expr(&premise.0), premise.1))).collect();
         self.earlier = Arc::default();
+    }
+
+    /// Returns true if some premise would have the other value if all these pairs were equal.
+    pub(super) fn refute(&self, equal: &[[Expr; 2]]) -> bool {
+        let known = Decided { equal, ..self.decided() };
+        self.earlier.iter().chain(&self.here).any(|premise| known.value(&premise.0) == Some(!premise.1))
+    }
+
+    /// Everything that follows from the premises, alone or together.
+    fn decided(&self) -> Decided<'_> {
+        let mut known = Decided::default();
+        self.earlier.iter().chain(&self.here).for_each(|premise| known.add(&premise.0, premise.1));
+        self.conclusions().into_iter().for_each(|(condition, value)| known.add(condition, value));
+        known
     }
 
     /// Returns the conditions whose value follows from several premises, and from none alone.
@@ -72,6 +86,8 @@ enum Remaining<'e> {
 struct Decided<'e> {
     values: BTreeMap<&'e Expr, bool>,
     clauses: Vec<Clause<'e>>,
+    /// Pairs of values that are assumed to be equal, whatever `values` says.
+    equal: &'e [[Expr; 2]],
 }
 
 impl<'e> Decided<'e> {
@@ -110,6 +126,12 @@ impl<'e> Decided<'e> {
             let values: Vec<Option<bool>> = parts.iter().map(|part| self.value(part)).collect();
             if values.contains(&Some(!unit)) { Some(!unit) } else { values.iter().all(Option::is_some).then_some(unit) }
         };
+        if !self.equal.is_empty()
+            && let Some((comparison, [a, b])) = condition.as_comparison()
+            && self.equal.iter().any(|[left, right]| (left, right) == (&a, &b) || (left, right) == (&b, &a))
+        {
+            return Some(matches!(comparison, Comparison::Eq | Comparison::Le | Comparison::Ge));
+        }
         match condition {
             Expr::Not(inner) => self.value(inner).map(|value| !value),
             Expr::All(parts) => all(parts, true),

@@ -47,9 +47,13 @@ impl CaseAnalysis<'_, '_> {
             Expr::Implies(premise, conclusion) => {
                 CaseGuard::Any(vec![not(self.guard(premise)), self.guard(conclusion)])
             }
-            Expr::Gone | Expr::Count(_) | Expr::Sum(..) | Expr::Arithmetic(..) | Expr::Convert(..) | Expr::Time(_) => {
-                CaseGuard::Constant(false)
-            }
+            Expr::Gone
+            | Expr::Count(_)
+            | Expr::Sum(..)
+            | Expr::Arithmetic(..)
+            | Expr::Convert(..)
+            | Expr::Time(_)
+            | Expr::Record(..) => CaseGuard::Constant(false),
         }
     }
 

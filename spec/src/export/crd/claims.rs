@@ -65,6 +65,7 @@ impl StatusRow<'_> {
             | Expr::Count(_)
             | Expr::Sum(..)
             | Expr::Unique(..)
+            | Expr::Record(..)
             // The API server refuses a loop over a list without `maxItems` as too costly.
             | Expr::Elements(_)
             // CEL computes with 64 bits and rounds quotients towards zero.

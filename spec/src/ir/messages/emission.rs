@@ -34,6 +34,7 @@ fn events_by_row<'a>(command: &Command, outcome: &'a Outcome) -> Vec<RowEvents<'
         let key = match &lookup.key.root {
             Root::Key(_, key) => match &**key {
                 Expr::Literal(literal) => ValueExpr::Literal(literal.clone()),
+                Expr::Record(..) => ValueExpr::Path(lookup.key.clone()),
                 _ => ValueExpr::Number(key.clone()),
             },
             _ => ValueExpr::Path(lookup.key.clone()),

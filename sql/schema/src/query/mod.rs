@@ -269,10 +269,30 @@ impl<'a> Scope<'a> {
         let row = self.bind(lookup.entity).1;
         let (key, ty) = (row.value(Slot::Key), &row.table.entity.key.ty);
         let filter = match &lookup.key.root {
-            Root::Key(_, wanted) => format!("{} = {}", self.translator.exact(&key, ty)?, self.checked(wanted)?),
+            Root::Key(_, wanted) => self.has_key(&key, wanted, ty)?,
             _ => self.equal(&key, &self.path(&lookup.key)?.0, ty)?,
         };
         Ok(Row { filter: Some(filter), ..row })
+    }
+
+    /// The condition that a stored key, or a field of one, equals a constant, computed or built one.
+    fn has_key(&self, stored: &Stored<'a>, wanted: &Expr, ty: &Type) -> Translated {
+        match wanted {
+            Expr::Path(path) => self.equal(stored, &self.path(path)?.0, ty),
+            Expr::Record(_, values) => {
+                let mut parts = Vec::new();
+                for (index, (field, value)) in record_fields(self.translator.system, ty).iter().zip(values).enumerate()
+                {
+                    let stored = stored.field(self.translator.dialect, index, field);
+                    parts.push(match value {
+                        Some(value) => self.has_key(&stored, value, &field.ty)?,
+                        None => format!("{} IS NULL", stored.presence()),
+                    });
+                }
+                Ok(if parts.is_empty() { "1 = 1".to_owned() } else { parts.join(" AND ") })
+            }
+            value => Ok(format!("{} = {}", self.translator.exact(stored, ty)?, self.checked(value)?)),
+        }
     }
 
     /// The value at the end of a path, and its type.

@@ -221,6 +221,7 @@ pub(super) fn distinguishes_keys(condition: &Expr, bound: &[EntityId]) -> bool {
         Expr::Sum(path, rows) | Expr::Unique(path, rows) => reads_key(path) || inside(rows.entity, &rows.condition),
         Expr::In(root, _) | Expr::Exists(root, _) => root.is_other(),
         Expr::Time(time) => time.operands().any(|operand| distinguishes_keys(operand, bound)),
+        Expr::Record(..) => true,
         Expr::Literal(_) | Expr::Gone => false,
     }
 }

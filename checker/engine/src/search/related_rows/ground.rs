@@ -60,6 +60,10 @@ impl<'a> Grounder<'a> {
             }
             Expr::Compare(how, left, right) => (Operator::Compare(*how), vec![self.expr(left), self.expr(right)]),
             Expr::Arithmetic(how, left, right) => (Operator::Arithmetic(*how), vec![self.expr(left), self.expr(right)]),
+            Expr::Record(_, fields) => {
+                let fields = fields.iter().map(|field| field.as_ref().map_or(Term::ABSENT, |field| self.expr(field)));
+                (Operator::Record, fields.collect())
+            }
             Expr::Not(inner) => (Operator::Not, vec![self.expr(inner)]),
             Expr::All(parts) => (Operator::All, parts.iter().map(|part| self.expr(part)).collect()),
             Expr::Any(parts) => (Operator::Any, parts.iter().map(|part| self.expr(part)).collect()),

@@ -53,6 +53,7 @@ impl Grounder<'_> {
         match expr {
             Expr::Literal(_) | Expr::Gone => {}
             Expr::Time(time) => time.operands().for_each(|operand| self.operands(operand, values)),
+            Expr::Record(_, fields) => fields.iter().flatten().for_each(|field| self.operands(field, values)),
             Expr::Not(inner) | Expr::Convert(_, inner) => self.operands(inner, values),
             Expr::All(parts) | Expr::Any(parts) => parts.iter().for_each(|part| self.operands(part, values)),
             // Only the order of two values matters. That keeps the keys of rows out of the probe.

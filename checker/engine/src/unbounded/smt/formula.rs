@@ -225,6 +225,9 @@ impl SmtScript<'_> {
             return (and(&[]), scope.elements[depth].clone());
         }
         match (&path.root, self.places.of_path(path, &scope.roots).map(|place| place.plus(offset))) {
+            (Root::Key(entity, key), Some(place)) if path.built_key().is_some() => {
+                self.in_built_key(self.places.key(*entity), key, place, scope)
+            }
             (Root::Key(_, key), _) => (and(&[]), self.operand(key, scope)),
             (root, None) => (and(&[]), self.at_root(root, RowFunction::State, scope)),
             (Root::Input, Some(place)) => self.input(place),

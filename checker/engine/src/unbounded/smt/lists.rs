@@ -304,6 +304,7 @@ fn reads_only_elements(elements: &Elements) -> bool {
         Expr::In(..)
         | Expr::Exists(..)
         | Expr::Gone
+        | Expr::Record(..)
         | Expr::Quantified { .. }
         | Expr::Count(_)
         | Expr::Sum(..)

@@ -7,11 +7,11 @@
 
 use super::formula::TermScope;
 use super::script::{RowFunction, SmtScript};
-use super::{and, has_value, integer};
+use super::{and, has_value, integer, or};
 use crate::unbounded::place_id::PlaceId;
 use crate::unbounded::places::{ValuePlaces, ValueSort};
 use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::{EntityId, Path, Root};
+use selvedge_spec::ir::{EntityId, Expr, Path, Root};
 use std::collections::BTreeSet;
 
 impl ValuePlaces<'_> {
@@ -83,6 +83,39 @@ impl SmtScript<'_> {
 
         let components = self.components_at(path, scope);
         self.key_from(entity, &components)
+    }
+
+    /// Returns the presence and the value at the place `wanted`, within a part of a built key whose place is `whole`.
+    pub(super) fn in_built_key(
+        &mut self,
+        whole: PlaceId,
+        part: &Expr,
+        wanted: PlaceId,
+        scope: &TermScope,
+    ) -> (String, String) {
+        let places = self.places;
+        match part {
+            Expr::Record(_, fields) => {
+                for (index, field) in fields.iter().enumerate() {
+                    let place = places.record_field(whole, index);
+                    if places.with_fields(place).contains(wanted) {
+                        return match field {
+                            Some(field) => self.in_built_key(place, field, wanted, scope),
+                            None => (or(&[]), places.if_absent(RowFunction::At(wanted))),
+                        };
+                    }
+                }
+                // The record itself is wanted. Its value is never compared, only those of its fields.
+                (and(&[]), integer(0))
+            }
+            Expr::Path(path) if places.is_record(whole) && self.record_at(path, scope).is_none() => {
+                (and(&[]), self.refuse("lists of keys that are records"))
+            }
+            Expr::Path(path) if wanted != whole => self.path(path, wanted.offset_from(whole), scope),
+            // The static analysis has proved that the path leads to a value.
+            Expr::Path(path) => (and(&[]), self.path(path, 0, scope).1),
+            value => (and(&[]), self.operand(value, scope)),
+        }
     }
 
     /// Returns a constant key.

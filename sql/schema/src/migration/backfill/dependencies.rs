@@ -80,6 +80,7 @@ impl Dependencies {
             | Expr::Implies(..)
             | Expr::Arithmetic(..)
             | Expr::Convert(..)
+            | Expr::Record(..)
             | Expr::Time(_) => {}
         }
         expr.for_each_child(|child, role| self.add(child, &[bound, role.bound.as_slice()].concat()));

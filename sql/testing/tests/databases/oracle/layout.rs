@@ -91,6 +91,9 @@ fn term(system: &System, value: &ReadValue) -> Term {
         ReadValue::Computed(operation, left, right) => {
             Term::Computed(operation.symbol(), operand(left), operand(right))
         }
+        ReadValue::Record(fields) => {
+            Term::Record(list(fields.iter().map(|(name, value)| (text(name), term(system, value)))))
+        }
     }
 }
 

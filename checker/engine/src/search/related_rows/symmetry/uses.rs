@@ -304,7 +304,7 @@ impl<'a> ValueUses<'a> {
                     UseScope { enclosing: scope.enclosing.or(Some((expr, scope.bound.len()))), ..scope.clone() };
                 self.elements(elements, inner, &text);
             }
-            Expr::Time(_) => self.unknown = Some(text()),
+            Expr::Time(_) | Expr::Record(..) => self.unknown = Some(text()),
         }
         COMPUTED
     }
@@ -355,9 +355,7 @@ impl<'a> ValueUses<'a> {
                 Some(&self.rows[lookup.entity.0])
             }
             Root::Key(entity, key) => {
-                let value = self.value(key, scope);
-                let text = || scope.quote_expr(key);
-                self.equate(&UsedValue::At(self.key(*entity)), &value, &text);
+                self.copy_key(&self.key(*entity), key, scope);
                 Some(&self.rows[entity.0])
             }
         };
@@ -365,6 +363,20 @@ impl<'a> ValueUses<'a> {
             self.unknown = Some(scope.quote(&scope.printer.root(root)));
             ValueShape::Fixed
         })
+    }
+
+    /// Relates a key that is not read as a whole, or a field of it, to the places of the keys of its entity.
+    fn copy_key(&mut self, target: &ValueShape, key: &'a Expr, scope: &UseScope<'a>) {
+        let Expr::Record(_, fields) = key else {
+            let value = self.value(key, scope);
+            return self.equate(&UsedValue::At(target.clone()), &value, &|| scope.quote_expr(key));
+        };
+
+        for (index, field) in fields.iter().enumerate() {
+            if let Some(field) = field {
+                self.copy_key(target.field(index), field, scope);
+            }
+        }
     }
 
     fn lookup(&mut self, Lookup { entity, key }: &'a Lookup, scope: &UseScope<'a>) {
