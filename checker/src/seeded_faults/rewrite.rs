@@ -150,6 +150,10 @@ pub(super) fn numbers(number: &Expr) -> Vec<(String, Expr)> {
                 all.push(("exchanged".to_owned(), with(Sub, right, left)));
             }
             all.extend(numbers(left).into_iter().map(|(words, left)| (words, with(*operator, &left, right))));
+            // A divisor must stay positive, so the `max` around it is not changed.
+            if matches!((operator, &**right), (Div | Rem, Expr::Arithmetic(..))) {
+                return all;
+            }
             let right = numbers(right).into_iter().filter(|(_, right)| *right != Expr::Literal(Literal::Int(0)));
             all.extend(right.map(|(words, right)| (words, with(*operator, left, &right))));
             all

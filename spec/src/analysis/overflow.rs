@@ -10,6 +10,7 @@ mod linear;
 mod list_length;
 mod relations;
 
+pub(super) use linear::integer;
 #[cfg(feature = "tools")]
 pub(crate) use list_length::longest_list;
 

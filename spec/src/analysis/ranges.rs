@@ -46,7 +46,7 @@ impl Range {
         Self { low: self.low.max(other.low), high: self.high.min(other.high) }
     }
 
-    /// The results of an operation. `None` if some may need more than 128 bits. Divisors are positive constants.
+    /// The results of an operation. `None` if some may need more than 128 bits. Divisors are positive.
     pub(crate) fn combine(self, operator: Arithmetic, other: Self) -> Option<Self> {
         let (low, high) = match operator {
             Arithmetic::Add => (self.low.checked_add(other.low)?, self.high.checked_add(other.high)?),
@@ -60,9 +60,12 @@ impl Range {
                 ];
                 (corners.into_iter().min()?, corners.into_iter().max()?)
             }
-            Arithmetic::Div => (self.low.div_euclid(other.low), self.high.div_euclid(other.low)),
+            Arithmetic::Div => {
+                let quotients = |end: i128| [other.low, other.high].map(|divisor| end.div_euclid(divisor.max(1)));
+                (quotients(self.low).into_iter().min()?, quotients(self.high).into_iter().max()?)
+            }
             Arithmetic::Rem if self.low >= 0 && self.high < other.low => (self.low, self.high),
-            Arithmetic::Rem => (0, other.low - 1),
+            Arithmetic::Rem => (0, other.high.max(1) - 1),
             Arithmetic::Min => (self.low.min(other.low), self.high.min(other.high)),
             Arithmetic::Max => (self.low.max(other.low), self.high.max(other.high)),
         };

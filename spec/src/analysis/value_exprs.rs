@@ -126,11 +126,10 @@ impl ValueResolver<'_, '_> {
             self.report(Diagnostic::new(Code::TypeMismatch, at, message));
             return None;
         }
-        if optional && !target.optional {
+        if optional && !target.optional && !self.local.known.is_some(&path) {
             let message = format!("`{}` is never absent, and this may be", target.name);
-            self.report(
-                Diagnostic::new(Code::MayBeAbsent, at, message).help(format!("make it `{}: ...?`", target.name)),
-            );
+            let help = format!("require in the guard that it `is some`, or make it `{}: ...?`", target.name);
+            self.report(Diagnostic::new(Code::MayBeAbsent, at, message).help(help));
             return None;
         }
         Some(ValueExpr::Path(path))
@@ -228,8 +227,9 @@ impl ValueResolver<'_, '_> {
         }
         let candidates = self.candidates(target.name);
         let are_one = |left: &Type, right: &Type| self.local.system.are_interchangeable(left, right);
-        let fits = matches!(candidates.as_slice(), [(_, ty, optional), rest @ ..]
-            if are_one(ty, target.ty) && (target.optional || !optional) && rest.iter().all(|(_, other, _)| are_one(other, ty)));
+        let is_sure = |path: &Path, optional: bool| target.optional || !optional || self.local.known.is_some(path);
+        let fits = matches!(candidates.as_slice(), [(path, ty, optional), rest @ ..]
+            if are_one(ty, target.ty) && is_sure(path, *optional) && rest.iter().all(|(_, other, _)| are_one(other, ty)));
         if !fits && !self.local.scope.is_first_report(format!("{payload}.{}", target.name)) {
             return None;
         }

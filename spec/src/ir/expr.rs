@@ -44,7 +44,8 @@ pub enum Expr {
     Sum(Path, Rows),
     /// `unique(x.field for x in Entity: condition)`: no two of these rows have the same value.
     Unique(Path, Rows),
-    /// `a + b`, `min(a, b)`, ...: computed exactly, with 128 bits.
+    /// `a + b`, `min(a, b)`, ...: computed exactly, with 128 bits. A divisor is a positive constant, or has the form
+    /// `max(divisor, 1)`.
     Arithmetic(Arithmetic, Box<Expr>, Box<Expr>),
     /// `Money(a)`, or `Int(a)` without a type: a number as a value of another type. The number stays the same.
     Convert(Option<TypeId>, Box<Expr>),

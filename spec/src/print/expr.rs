@@ -1,7 +1,9 @@
 //! Formats conditions with the minimal number of parentheses.
 
 use super::{Printer, bound_name};
-use crate::ir::{Arithmetic, Due, EntityId, Expr, Path, Root, Rows, RuleBody, RunBody, StateId, StepBody, Time};
+use crate::ir::{
+    Arithmetic, Due, EntityId, Expr, Literal, Path, Root, Rows, RuleBody, RunBody, StateId, StepBody, Time,
+};
 use std::collections::BTreeSet;
 
 /// Operator precedence. An operand with lower precedence needs parentheses.
@@ -81,6 +83,15 @@ impl Printer<'_> {
             }
             Arithmetic::Add | Arithmetic::Sub => (Tightness::Sum, Tightness::Product),
             Arithmetic::Mul | Arithmetic::Div | Arithmetic::Rem => (Tightness::Product, Tightness::Not),
+        };
+        // The analysis wraps each divisor that is no constant in `max(divisor, 1)`.
+        let right = match (operator, right) {
+            (Arithmetic::Div | Arithmetic::Rem, Expr::Arithmetic(Arithmetic::Max, divisor, one))
+                if **one == Expr::Literal(Literal::Int(1)) =>
+            {
+                divisor
+            }
+            _ => right,
         };
         format!("{} {} {}", self.inside(left, own), operator.symbol(), self.inside(right, next))
     }

@@ -145,6 +145,11 @@ impl Narrowing {
         self.in_doubt || self.implies(|known| known.some.contains(path))
     }
 
+    /// Returns true if a number that is at least `low` is known to be positive.
+    pub(super) fn is_positive(&self, number: &Expr, low: i128) -> bool {
+        self.in_doubt || low > 0 || self.premises.least(number, low) > 0
+    }
+
     fn row(&mut self, root: &Root) -> &mut RowNarrowing {
         self.rows.entry(root.clone()).or_default()
     }

@@ -102,11 +102,11 @@ impl LocalScope<'_> {
 
     fn arithmetic(&self, decl: &ArithmeticDecl) -> Option<Number> {
         let (left, right) = (self.number(&decl.left), self.number(&decl.right));
-        let (left, right) = (left?, right?);
+        let (left, mut right) = (left?, right?);
         let unit = match decl.operator {
             _ if left.unit.is_time() || right.unit.is_time() => self.time_unit(decl, &left.unit, &right)?,
             Arithmetic::Div | Arithmetic::Rem => {
-                self.check_divisor(decl, &right.expr)?;
+                right = self.divisor(decl, right)?;
                 left.unit
             }
             Arithmetic::Mul => self.product(decl.at, left.unit, right.unit)?,
@@ -128,13 +128,36 @@ impl LocalScope<'_> {
         Some(Number { expr, unit, range })
     }
 
+    /// Checks that a divisor is positive, by its type or by the conditions before it. One that is no constant becomes
+    /// `max(divisor, 1)`: that is the same number, and the quotient stays defined for tools that ignore the conditions.
+    fn divisor(&self, decl: &ArithmeticDecl, divisor: Number) -> Option<Number> {
+        if matches!(divisor.expr, Expr::Literal(_)) {
+            return self.check_divisor(decl, &divisor.expr).map(|()| divisor);
+        }
+        if !matches!(divisor.unit, Unit::Any | Unit::SumOf(_) | Unit::Of(Type::Int)) {
+            let help = format!("convert it: `Int({})`", decl.right);
+            return self.wrong_place(decl.at, "this divides by a number that is no plain `Int`", &help);
+        }
+
+        let low = if divisor.expr.is_count() { 0 } else { divisor.range.low };
+        if !self.known.is_positive(&divisor.expr, low) {
+            let found = if low < 0 { "zero or negative" } else { "zero" };
+            let help = format!("require `{} > 0` before it", decl.right);
+            return self.wrong_place(decl.at, &format!("this divides by a number that may be {found}"), &help);
+        }
+
+        let one = Expr::Literal(Literal::Int(1));
+        let range = divisor.range.combine(Arithmetic::Max, Range::only(1))?;
+        Some(Number { expr: Expr::Arithmetic(Arithmetic::Max, divisor.expr.into(), one.into()), range, ..divisor })
+    }
+
     /// Checks that a divisor is a positive constant. The result is therefore always defined, and rounded down.
     pub(super) fn check_divisor(&self, decl: &ArithmeticDecl, divisor: &Expr) -> Option<()> {
         let (message, help) = match divisor {
             Expr::Literal(Literal::Int(1..)) => return Some(()),
             Expr::Literal(Literal::Int(0)) => ("this divides by zero", "divide by a positive constant"),
             Expr::Literal(_) => ("this divides by a negative number", "divide by a positive constant"),
-            _ => ("this divides by a number that may be zero", "divide by a constant"),
+            _ => ("this divides a duration by a number that varies", "divide by a constant"),
         };
         self.report(Diagnostic::new(Code::TypeMismatch, decl.at, message).help(help));
         None

@@ -1,5 +1,6 @@
 //! Conclusions from several conditions together: if `a && b` is false and `a` is true, then `b` is false.
 
+use crate::analysis::overflow::integer;
 use crate::ir::{Binder, Comparison, Expr};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -37,6 +38,29 @@ impl Premises {
         self.earlier.iter().chain(&self.here).any(|premise| known.value(&premise.0) == Some(!premise.1))
     }
 
+    /// Raises the lower limit `low` of a number by its comparisons with constants.
+    pub(super) fn least(&self, number: &Expr, low: i128) -> i128 {
+        let mut least = low;
+        let mut may_be_zero = true;
+        for (condition, value) in self.decided().values {
+            let Expr::Compare(comparison, left, right) = condition else { continue };
+            let comparison = if value { *comparison } else { comparison.negated() };
+
+            for (comparison, side, other) in [(comparison, left, right), (comparison.mirrored(), right, left)] {
+                let Some(constant) = constant(other).filter(|_| unconverted(side) == unconverted(number)) else {
+                    continue;
+                };
+                match comparison {
+                    Comparison::Gt => least = least.max(constant + 1),
+                    Comparison::Ge | Comparison::Eq => least = least.max(constant),
+                    Comparison::Ne => may_be_zero &= constant != 0,
+                    Comparison::Lt | Comparison::Le => {}
+                }
+            }
+        }
+        if least == 0 && !may_be_zero { 1 } else { least }
+    }
+
     /// Everything that follows from the premises, alone or together.
     fn decided(&self) -> Decided<'_> {
         let mut known = Decided::default();
@@ -69,6 +93,16 @@ impl Premises {
             conclusions[before..].iter().for_each(|(condition, value)| known.add(condition, *value));
         }
     }
+}
+
+fn constant(number: &Expr) -> Option<i128> {
+    let Expr::Literal(literal) = number else { return None };
+    integer(literal).map(i128::from)
+}
+
+/// A conversion leaves a number as it is.
+fn unconverted(number: &Expr) -> &Expr {
+    if let Expr::Convert(_, inner) = number { unconverted(inner) } else { number }
 }
 
 /// Conditions of which at least one has its value.

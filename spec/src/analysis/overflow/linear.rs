@@ -12,7 +12,7 @@ pub(super) struct Linear {
 }
 
 /// The integer of a constant.
-pub(super) fn integer(literal: &Literal) -> Option<i64> {
+pub(in crate::analysis) fn integer(literal: &Literal) -> Option<i64> {
     match literal {
         Literal::Int(value) => Some(*value),
         Literal::Newtype(_, inner) => integer(inner),

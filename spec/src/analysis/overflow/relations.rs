@@ -157,9 +157,27 @@ impl<'s> Relations<'s> {
         // What is known of the operands narrows a product, a minimum and the like.
         let compound = linear.parts.keys().filter_map(|part| {
             let Expr::Arithmetic(operator, left, right) = part else { return None };
-            Some((part, self.range(left).combine(*operator, self.range(right))?))
+            let range = self.range(left).combine(*operator, self.range(right))?;
+            Some((part, self.share(part).map_or(range, |share| range.within(share))))
         });
         Proof { all: self, relations, compound: compound.collect() }.least(linear, MAX_STEPS)
+    }
+
+    /// The range of `amount * part / whole`, if `whole` is no constant and `0 <= part <= whole`: the result lies between
+    /// 0 and `amount`, also when it is rounded down.
+    fn share(&self, number: &Expr) -> Option<Range> {
+        let Expr::Arithmetic(Arithmetic::Div, product, whole) = number else { return None };
+        let Expr::Arithmetic(Arithmetic::Mul, one, other) = &**product else { return None };
+        // The analysis has wrapped the divisor in `max(whole, 1)`, which is not smaller.
+        let Expr::Arithmetic(Arithmetic::Max, whole, _) = &**whole else { return None };
+
+        let is_part = |part: &Expr| {
+            let rest = Linear::of(whole).zip(Linear::of(part)).and_then(|(whole, part)| whole.plus(&part, -1));
+            self.range(part).low >= 0 && rest.and_then(|rest| self.least(&rest)) >= Some(0)
+        };
+        let (_, amount) = [(one, other), (other, one)].into_iter().find(|(part, _)| is_part(part))?;
+        let amount = self.range(amount);
+        Some(Range { low: amount.low.min(0), high: amount.high.max(0) })
     }
 
     /// The values that the types of a number's parts permit.
@@ -238,7 +256,7 @@ fn inherent(part: &Expr) -> Vec<Linear> {
         Arithmetic::Min => vec![left.plus(&whole, -1), right.plus(&whole, -1)],
         Arithmetic::Max => vec![whole.clone().plus(&left, -1), whole.plus(&right, -1)],
         // `a - 3 * (a / 3)` is from 0 to 2.
-        Arithmetic::Div => {
+        Arithmetic::Div if right.parts.is_empty() => {
             let rest = left.plus(&whole, -right.constant);
             let above = rest
                 .clone()

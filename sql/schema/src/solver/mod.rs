@@ -116,8 +116,8 @@ impl Solver {
             match variable {
                 Variable::Present(place) => _ = model.present.insert(place.clone(), number > 0),
                 Variable::Value(place) => _ = model.values.insert(place.clone(), self.value(place.ty, number)?),
-                Variable::Computed(Arithmetic::Mul, a, b)
-                    if a.value(values)?.checked_mul(b.value(values)?)? != number =>
+                Variable::Computed(operation @ (Arithmetic::Mul | Arithmetic::Div | Arithmetic::Rem), a, b)
+                    if operation.apply(a.value(values)?, b.value(values)?)? != number =>
                 {
                     return None;
                 }
@@ -196,10 +196,10 @@ impl Solver {
             Arithmetic::Sub => Sum::of(&[(1, &a), (-1, &b)]),
             Arithmetic::Mul if a.factors.is_empty() => Sum::of(&[(a.constant, &b)]),
             Arithmetic::Mul if b.factors.is_empty() => Sum::of(&[(b.constant, &a)]),
-            Arithmetic::Rem => {
+            Arithmetic::Rem if b.factors.is_empty() => {
                 Sum::of(&[(1, &a), (-b.constant, &self.variable(Variable::Computed(Arithmetic::Div, a.clone(), b))?)])
             }
-            Arithmetic::Mul | Arithmetic::Div | Arithmetic::Min | Arithmetic::Max => {
+            Arithmetic::Mul | Arithmetic::Div | Arithmetic::Rem | Arithmetic::Min | Arithmetic::Max => {
                 self.variable(Variable::Computed(operation, a, b))
             }
         }
@@ -219,7 +219,7 @@ impl Solver {
         self.definitions.extend(match &variable {
             Variable::Value(Place { ty: StoredType::Bool, .. }) => between(&own, 0, 1)?,
             Variable::Value(Place { ty: StoredType::Int, .. }) => between(&own, i64::MIN.into(), i64::MAX.into())?,
-            Variable::Computed(Arithmetic::Div, a, b) => {
+            Variable::Computed(Arithmetic::Div, a, b) if b.factors.is_empty() => {
                 between(&Sum::of(&[(1, a), (-b.constant, &own)])?, 0, b.constant - 1)?
             }
             Variable::Computed(operation @ (Arithmetic::Min | Arithmetic::Max), a, b) => {
@@ -230,9 +230,10 @@ impl Solver {
             // A variable without a definition admits more rows, so it can cost a proof but cannot produce one.
             Variable::Present(_)
             | Variable::Value(Place { ty: StoredType::Text | StoredType::Timestamp | StoredType::Json, .. })
-            | Variable::Computed(Arithmetic::Add | Arithmetic::Sub | Arithmetic::Mul | Arithmetic::Rem, ..) => {
-                Vec::new()
-            }
+            | Variable::Computed(
+                Arithmetic::Add | Arithmetic::Sub | Arithmetic::Mul | Arithmetic::Div | Arithmetic::Rem,
+                ..,
+            ) => Vec::new(),
         });
         self.variables.push(variable);
         Some(own)

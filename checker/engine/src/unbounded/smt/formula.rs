@@ -194,7 +194,7 @@ impl SmtScript<'_> {
                 match operator {
                     Arithmetic::Min => select("<", left, right),
                     Arithmetic::Max => select(">", left, right),
-                    // Divisors are positive constants, for which SMT-LIB rounds down as the interpreter does.
+                    // Divisors are positive, and for those SMT-LIB rounds down as the interpreter does.
                     Arithmetic::Div => format!("(div {left} {right})"),
                     Arithmetic::Rem => format!("(mod {left} {right})"),
                     Arithmetic::Add | Arithmetic::Sub | Arithmetic::Mul => {
