@@ -304,6 +304,8 @@ pub(crate) enum ValueDecl {
     /// `append(list, element)`
     Edit(SpanId, ListEdit, Box<ValueDecl>, Box<ValueDecl>),
     None(SpanId),
+    /// `input.left < 3`
+    Condition(SpanId, ConditionDecl),
 }
 
 impl From<Operand> for ValueDecl {

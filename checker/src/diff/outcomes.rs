@@ -215,6 +215,7 @@ impl<'a> Translator<'a> {
         Ok(match value {
             ValueExpr::Absent => WrittenValue::Absent,
             ValueExpr::Literal(literal) => WrittenValue::Value(Expr::Literal(self.literal(literal, types.old)?)),
+            ValueExpr::Number(condition) if condition.is_condition() => WrittenValue::Value(self.condition(condition)?),
             ValueExpr::Number(number) => WrittenValue::Value(self.operand(number)?),
             ValueExpr::Path(path) => match self.value_for(path, types.old) {
                 Ok(place) => WrittenValue::Read(place.path, place.optional),
@@ -312,7 +313,11 @@ impl WrittenValue {
             }
             // Conditions cannot compare these.
             (Some(TypeKind::External(_)), _) | (_, Type::Json | Type::List(_) | Type::Set(_)) => TRUE,
-            _ => self.scalar().zip(other.scalar()).map_or(TRUE, |(one, other)| compare(Comparison::Ne, one, other)),
+            _ => match self.scalar().zip(other.scalar()) {
+                Some((one, other)) if one.is_condition() || other.is_condition() => differ(one, other),
+                Some((one, other)) => compare(Comparison::Ne, one, other),
+                None => TRUE,
+            },
         };
         any([differ(self.is_present(), other.is_present()), all([self.is_present(), other.is_present(), values])])
     }

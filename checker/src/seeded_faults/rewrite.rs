@@ -158,6 +158,7 @@ pub(super) fn numbers(number: &Expr) -> Vec<(String, Expr)> {
             all.extend(right.map(|(words, right)| (words, with(*operator, left, &right))));
             all
         }
+        condition if condition.is_condition() => vec![("negated".to_owned(), Expr::Not(condition.clone().into()))],
         Expr::Convert(ty, inner) => {
             numbers(inner).into_iter().map(|(words, inner)| (words, Expr::Convert(*ty, Box::new(inner)))).collect()
         }

@@ -179,6 +179,7 @@ fn collect_parts<'s>(
     found: &mut impl FnMut(&'s Field, &'s Type, &'s Expr),
 ) {
     match value {
+        ValueExpr::Number(condition) if condition.is_condition() => {}
         ValueExpr::Number(number) => found(field, ty, number),
         ValueExpr::List(_, edits) => {
             let (Type::List(ty) | Type::Set(ty)) = ty else { return };

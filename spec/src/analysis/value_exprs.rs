@@ -3,7 +3,7 @@
 mod lists;
 
 use super::conditions::{LocalScope, Unit};
-use crate::ast::{AssignDecl, Operand, PathDecl, ValueDecl};
+use crate::ast::{AssignDecl, ConditionDecl, Operand, PathDecl, ValueDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
 use crate::ir::{EntityId, Expr, Field, Name, Path, Root, Slot, SpanId, Step, Time, Type, TypeId, TypeKind, ValueExpr};
@@ -50,6 +50,7 @@ impl ValueResolver<'_, '_> {
         match value {
             ValueDecl::None(_) if target.optional => Some(ValueExpr::Absent),
             ValueDecl::None(at) => self.never_absent(*at, target),
+            ValueDecl::Condition(at, condition) => self.truth(*at, condition, target),
             ValueDecl::List(at, items) => self.list(*at, items, field, target),
             ValueDecl::Edit(at, edit, list, element) => self.edit((*at, *edit), [list, element], field, target),
             ValueDecl::Record(at, name, assigns) => {
@@ -110,6 +111,38 @@ impl ValueResolver<'_, '_> {
         }
         let number = Box::new(number.expr);
         Some(ValueExpr::Number(if is_instant { Box::new(Expr::Time(Time::Instant(number))) } else { number }))
+    }
+
+    /// Resolves a condition as a `Bool`.
+    fn truth(&self, at: SpanId, decl: &ConditionDecl, target: &TargetField<'_>) -> Option<ValueExpr> {
+        let refuse = |message: &str, help: &str| {
+            self.report(Diagnostic::new(Code::TypeMismatch, at, message).help(help));
+            None
+        };
+        if *target.ty != Type::Bool {
+            let message =
+                format!("`{}` is a `{}`, and this is a condition", target.name, self.local.type_name(target.ty));
+            return refuse(&message, "a condition is stored as a `Bool`");
+        }
+
+        let condition = self.local.condition(decl)?;
+        // A proof can only approximate a quantifier, and a stored value must be exact.
+        let quantifies = |part: &Expr| {
+            part.is_condition() && matches!(part, Expr::Quantified { .. } | Expr::Unique(..) | Expr::Elements(_))
+        };
+        if condition.contains(quantifies) {
+            let help = "compare a count, as in `count(x in ...: ...) > 0`, or write one outcome for each case";
+            return refuse("a stored condition cannot search rows or elements", help);
+        }
+        if condition.contains(|part| matches!(part, Expr::In(Root::Row, _) | Expr::Exists(Root::Row, _))) {
+            let help = "test it in the guard, with one outcome for each case";
+            return refuse("a stored condition cannot test the state of the addressed row", help);
+        }
+        Some(match condition {
+            Expr::Path(path) => ValueExpr::Path(path),
+            Expr::Literal(constant) => ValueExpr::Literal(constant),
+            condition => ValueExpr::Number(Box::new(condition)),
+        })
     }
 
     fn never_absent<T>(&self, at: SpanId, target: &TargetField<'_>) -> Option<T> {

@@ -63,7 +63,13 @@ fn source(value: &ValueExpr, found: &mut impl FnMut(&Literal)) {
     match value {
         ValueExpr::Literal(literal) => scalars(literal, found),
         ValueExpr::Record(..) | ValueExpr::List(..) => value.parts().into_iter().for_each(|part| source(part, found)),
-        ValueExpr::Number(number) => expr(number, found),
+        ValueExpr::Number(computed) => {
+            expr(computed, found);
+            if computed.is_condition() {
+                found(&Literal::Bool(false));
+                found(&Literal::Bool(true));
+            }
+        }
         ValueExpr::Path(path) => key(path, found),
         ValueExpr::Absent => {}
     }

@@ -82,6 +82,10 @@ impl LoweringScope<'_> {
                 let fields = fields.iter().map(|field| self.source(field)).collect::<Result<_, _>>()?;
                 Symbolic::Record(Term::There, fields)
             }
+            ValueExpr::Number(condition) if condition.is_condition() => {
+                let [yes, no] = [true, false].map(|value| self.constant(&Literal::Bool(value)));
+                Symbolic::Single(Term::choose(self.test(condition)?, yes, no))
+            }
             ValueExpr::Number(number) => Symbolic::Single(self.stored_number(number)?),
             ValueExpr::List(list, edits) => self.edited(list, edits)?,
             ValueExpr::Absent => Symbolic::Nothing,

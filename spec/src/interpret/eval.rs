@@ -194,6 +194,7 @@ impl<'a> Scope<'a> {
             ValueExpr::Record(_, fields) => {
                 Some(Value::Record(fields.iter().map(|field| self.source(field)).collect::<Result<_, _>>()?))
             }
+            ValueExpr::Number(condition) if condition.is_condition() => Some(Value::Bool(self.holds(condition)?)),
             ValueExpr::Number(number) => Some(self.stored_number(number)?),
             ValueExpr::Absent => None,
             ValueExpr::List(list, edits) => {

@@ -304,7 +304,8 @@ pub enum ValueExpr {
     Path(Path),
     /// A record, with its fields in declared order.
     Record(TypeId, Vec<ValueExpr>),
-    /// A computed number. The analysis guarantees that it is in the range of the field.
+    /// A computed value. A number is in the range of its field. A [condition](Expr::is_condition) is a `Bool`; it has
+    /// no quantifier, and does not test the state of the addressed row.
     Number(Box<Expr>),
     /// Absent.
     Absent,

@@ -8,6 +8,33 @@ impl Expr {
         matches!(self, Self::Count(_)) || matches!(self, Self::Elements(elements) if elements.query == ListQuery::Count)
     }
 
+    /// Returns true for an expression that is computed to be true or false. A constant or a path is none.
+    #[must_use]
+    pub fn is_condition(&self) -> bool {
+        match self {
+            Self::Compare(..)
+            | Self::Is(..)
+            | Self::In(..)
+            | Self::Exists(..)
+            | Self::Gone
+            | Self::Not(_)
+            | Self::All(_)
+            | Self::Any(_)
+            | Self::Implies(..)
+            | Self::Quantified { .. }
+            | Self::Unique(..) => true,
+            Self::Elements(elements) => !elements.is_number(),
+            Self::Literal(_)
+            | Self::Path(_)
+            | Self::Count(_)
+            | Self::Sum(..)
+            | Self::Arithmetic(..)
+            | Self::Convert(..)
+            | Self::Time(_)
+            | Self::Record(..) => false,
+        }
+    }
+
     /// Returns true if the condition reads `basis`.
     #[must_use]
     pub fn reads_basis(&self) -> bool {
@@ -76,7 +103,7 @@ impl ValueExpr {
 
     fn computes_numbers(&self) -> bool {
         match self {
-            Self::Number(_) => true,
+            Self::Number(value) => !value.is_condition() || value.computes_numbers(),
             Self::Record(..) | Self::List(..) => self.parts().into_iter().any(Self::computes_numbers),
             Self::Literal(_) | Self::Path(_) | Self::Absent => false,
         }

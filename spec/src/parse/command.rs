@@ -139,11 +139,31 @@ fn values(cursor: &mut Cursor<'_>) -> Parsed<Vec<AssignDecl>> {
     Ok(parser.parse_each(Cursor::inside(parser, &body).split(','), |piece| {
         let field = piece.name("a field")?;
         let value = match piece.take_punct("=") {
+            Some(_) if is_condition(piece.rest()) => {
+                Some(ValueDecl::Condition(piece.location(), condition::condition(piece)?))
+            }
             Some(_) => Some(value(piece)?),
             None => None,
         };
         Ok(AssignDecl { field, value })
     }))
+}
+
+/// Returns true if the tokens of a value have an operator of conditions. Its words can also be names: of a field after a
+/// dot, of a row before one, or of a variant that stands alone.
+fn is_condition(tokens: &[TokenTree]) -> bool {
+    if let [TokenTree::Group(group)] = tokens {
+        let inside: Vec<TokenTree> = group.stream().into_iter().collect();
+        return group.delimiter() == Delimiter::Parenthesis && is_condition(&inside);
+    }
+    tokens.iter().enumerate().any(|(index, token)| match (token, tokens.get(index + 1)) {
+        (TokenTree::Punct(punct), _) => "=<>!&|".contains(punct.as_char()),
+        (TokenTree::Ident(word), Some(TokenTree::Ident(_))) => ["is", "in", "implies"].iter().any(|it| word == it),
+        (TokenTree::Ident(word), Some(TokenTree::Group(states))) => {
+            word == "in" && index > 0 && states.delimiter() == Delimiter::Brace
+        }
+        _ => false,
+    })
 }
 
 /// `{ a, b = input.c }`, `[a, b]`, `append(list, a)`, `none` or an operand

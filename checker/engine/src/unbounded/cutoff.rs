@@ -297,6 +297,8 @@ impl<'a> RowCutoffs<'a> {
         match source {
             ValueExpr::Literal(_) | ValueExpr::Absent => Ok(self.none()),
             ValueExpr::Path(path) => self.root(&path.root, true),
+            ValueExpr::Number(condition) if condition.is_condition() && !condition.relates_rows() => Ok(self.none()),
+            ValueExpr::Number(condition) if condition.is_condition() => Err("stores a condition on other rows"),
             ValueExpr::Number(number) => self.operand(number),
             ValueExpr::Record(..) | ValueExpr::List(..) => {
                 let mut parts = source.parts().into_iter();

@@ -153,6 +153,7 @@ impl<'a, 'c> Symbolic<'a, 'c> {
             ValueExpr::Record(_, fields) => {
                 Some(Value::Record(fields.iter().map(|field| self.stored(field, at)).collect::<Result<_, _>>()?))
             }
+            ValueExpr::Number(condition) if condition.is_condition() => Some(Value::Bool(self.holds(condition, at)?)),
             ValueExpr::Number(number) => {
                 let is_instant = matches!(**number, Expr::Time(Time::Instant(_)));
                 let sum = self.number(number, at)?;

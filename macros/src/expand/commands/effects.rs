@@ -3,10 +3,11 @@
 //!
 //! A method reads everything before it writes anything, so that events and new values see the row before the change.
 
+use crate::expand::expressions::condition::expand_condition;
 use crate::expand::expressions::constant::expand_constant;
 use crate::expand::expressions::number::expand_stored_number;
 use crate::expand::expressions::place::{Roots, expand_path};
-use crate::expand::expressions::simplify_guard::{KnownState, simplify_operand};
+use crate::expand::expressions::simplify_guard::{KnownState, simplify, simplify_operand};
 use crate::expand::scope::Scope;
 use proc_macro2::{Ident, TokenStream};
 use quote::{format_ident, quote};
@@ -261,8 +262,11 @@ impl<'a, 's> OutcomeExpander<'a, 's> {
                 number.visit_paths(&mut |path| {
                     self.is_last_use(path);
                 });
-                let number = simplify_operand(number, KnownState::Any);
-                expand_stored_number(&number, ty, &self.roots, self.scope)
+                if number.is_condition() {
+                    expand_condition(&simplify(number, KnownState::Any), &self.roots, self.scope)
+                } else {
+                    expand_stored_number(&simplify_operand(number, KnownState::Any), ty, &self.roots, self.scope)
+                }
             }
             Source::Record(id, parts) => {
                 let def = self.scope.system.type_def(*id);

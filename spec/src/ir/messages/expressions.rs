@@ -105,6 +105,11 @@ pub(super) fn equals(stored: Path, value: &ValueExpr) -> Expr {
         ValueExpr::Literal(literal) => {
             Expr::All(vec![is_present, is_equal(Expr::Path(stored), Expr::Literal(literal.clone()))])
         }
+        ValueExpr::Number(condition) if condition.is_condition() => {
+            let sides = [Expr::Path(stored), (**condition).clone()];
+            let are_equal = Expr::Any(vec![Expr::All(sides.to_vec()), Expr::All(sides.map(not).into())]);
+            Expr::All(vec![is_present, are_equal])
+        }
         ValueExpr::Number(number) => {
             let same = match &**number {
                 Expr::Time(Time::Instant(millis)) => {

@@ -137,6 +137,10 @@ impl SmtScript<'_> {
             ValueExpr::List(..) => writes.push((RowFunction::At(place), self.any_for_each_row(place))),
             ValueExpr::Absent => {}
             ValueExpr::Literal(literal) => writes.push((RowFunction::At(place), self.literal(&literal.into()))),
+            ValueExpr::Number(condition) if condition.is_condition() => {
+                // It has no quantifier, so its formula is false exactly if it is.
+                writes.push((RowFunction::At(place), format!("(ite {} 1 0)", self.condition(condition, true, scope))));
+            }
             ValueExpr::Number(number) => writes.push((RowFunction::At(place), self.operand(number, scope))),
             ValueExpr::Path(path) => {
                 for inner in self.places.with_fields(place).iter() {

@@ -87,12 +87,20 @@ impl Restatement {
     /// Guesses that a field keeps the value that it gets.
     fn assignments(&mut self, viewpoint: &Viewpoint, sets: &[Assignment]) {
         for set in sets {
+            let field = Expr::Path(column(ROW, Slot::Field(set.field)));
             let value = match &set.value {
+                ValueExpr::Number(condition) if condition.is_condition() => {
+                    if let Some(condition) = viewpoint.expr(condition, 0) {
+                        let implies = |a: &Expr, b: &Expr| Expr::Implies(a.clone().into(), b.clone().into());
+                        let conditions = &mut self.entities[viewpoint.entity.0].conditions;
+                        conditions.extend([implies(&field, &condition), implies(&condition, &field)]);
+                    }
+                    continue;
+                }
                 ValueExpr::Literal(literal) => Some(Expr::Literal(literal.clone())),
                 ValueExpr::Number(number) => viewpoint.expr(number, 0),
                 _ => None,
             };
-            let field = Expr::Path(column(ROW, Slot::Field(set.field)));
             let conditions = &mut self.entities[viewpoint.entity.0].conditions;
             conditions.extend(value.as_ref().map(|value| compare(Comparison::Eq, &field, value)));
             // `set { issued = now, ends = now + 8h }` suggests `a.ends == a.issued + 8h`.
