@@ -15,6 +15,7 @@ pub(crate) use table::{ColumnDecl, ColumnTypeDecl, SpellingDecl, TableDecl};
 
 use crate::ir::{Boundary, ListEdit, Name, SpanId};
 use std::cell::Cell;
+use std::fmt;
 use std::ops::Range;
 
 /// `context name @ "version" { items }`.
@@ -115,6 +116,17 @@ pub(crate) enum TypeRef {
     Set(Box<TypeRef>),
     /// `ref Entity`
     Ref(Name),
+}
+
+impl fmt::Display for TypeRef {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Named(name) => write!(f, "{name}"),
+            Self::List(element) => write!(f, "List<{element}>"),
+            Self::Set(element) => write!(f, "Set<{element}>"),
+            Self::Ref(entity) => write!(f, "ref {entity}"),
+        }
+    }
 }
 
 /// A declared type.

@@ -1,7 +1,10 @@
 //! Source texts: `.life` files, and Rust files that contain `lifecycle! { ... }`.
 
+mod single_quotes;
 mod slips;
 mod unclosed;
+
+pub(crate) use single_quotes::SINGLE_QUOTED;
 
 use crate::diagnostics::Spans;
 use crate::ir::SpanId;
@@ -30,6 +33,7 @@ impl LexError {
             rest if rest.starts_with(['(', '[', '{']) => "this bracket is never closed".to_owned(),
             rest if rest.starts_with([')', ']', '}']) => "this bracket closes none that is open here".to_owned(),
             rest if rest.starts_with("/*") => "this comment is never closed".to_owned(),
+            rest if rest.starts_with('\'') => "a text has double quotes: write `\"...\"`".to_owned(),
             rest if rest.trim_start_matches(['b', 'c', 'r', '#']).starts_with(['"', '\'']) => {
                 "this string is never closed, or contains an invalid escape".to_owned()
             }
@@ -80,7 +84,7 @@ pub fn lifecycles(text: &str) -> Result<Vec<TokenStream>, LexError> {
 /// meaning, such as `1,000` for one number.
 pub fn declarations(text: &str, is_rust: bool) -> Result<Vec<TokenStream>, LexError> {
     if !is_rust {
-        let tokens = tokens(text)?;
+        let tokens = tokens(text).or_else(|error| single_quotes::tokens(text).ok_or(error))?;
         return slips::check(text, 0..text.len()).map(|()| vec![tokens]);
     }
     let checked = |block: &Group| slips::check(text, block.span().byte_range()).map(|()| block.stream());

@@ -113,6 +113,7 @@ fn editors_know_every_word() {
 fn productions_and_parsing_functions_have_the_same_names() {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../spec/src/parse");
     let files = fs::read_dir(folder).expect("the parser's folder").map(|entry| entry.expect("an entry").path());
+    let files = files.filter(|path| path.is_file());
     let parser: String = files.map(|path| fs::read_to_string(path).expect("a source file")).collect();
     let productions: Vec<&str> = grammar()
         .flat_map(str::lines)

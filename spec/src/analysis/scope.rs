@@ -242,8 +242,10 @@ impl<'a> GlobalScope<'a> {
         let could_stand = candidates.iter().map(ToString::to_string).collect();
         self.references.borrow_mut().candidates.push((name.at, could_stand));
         let foreign = if kind == "type" { foreign_words::base_type } else { foreign_words::operator };
-        let help = match nearest(&name.text, candidates.iter().copied()) {
-            _ if foreign(&name.text).is_some() => foreign(&name.text).map(str::to_owned),
+        let advice = foreign(&name.text);
+        let near = nearest(&name.text, candidates.iter().copied());
+        let help = match near {
+            _ if let Some(advice) = advice => Some(advice.help.to_owned()),
             // An accent is part of its letter, or a character of its own after it. Both look alike.
             Some(near) if has_separate_accent(near) != has_separate_accent(&name.text) => Some(format!(
                 "did you mean `{near}`? Their accents are encoded differently: `{}` is declared, and this is `{}`",
@@ -251,6 +253,9 @@ impl<'a> GlobalScope<'a> {
                 name.text.escape_default()
             )),
             Some(near) => Some(format!("did you mean `{near}`?")),
+            None if kind == "type" && name.text.ends_with("Id") => {
+                Some(format!("declare it, as in `newtype {name}(Int);`"))
+            }
             None if self.comparisons_left.get() == 0 => None,
             None if candidates.is_empty() => Some(format!("no {kind} is declared here")),
             None if candidates.len() <= 8 => {
@@ -260,7 +265,8 @@ impl<'a> GlobalScope<'a> {
             None => None,
         };
         let message = format!("no {kind} is called `{name}`");
-        self.report(Diagnostic::new(Code::UnknownName, name.at, message).maybe_help(help));
+        let replacement = advice.map_or(near, |advice| advice.replacement);
+        self.report(Diagnostic::new(Code::UnknownName, name.at, message).maybe_help(help).replacing(replacement));
     }
 
     /// Reports a lint unless an attribute of the item allows it.

@@ -5,6 +5,7 @@ use super::wire_names::{WireStyle, WireStyles, check_distinct_fields};
 use crate::ast::{Context, FieldDecl, PayloadDecl, RangeDecl, TypeDeclKind, TypeRef};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
+use crate::foreign_words;
 use crate::ir::{Field, IntRange, Name, Payload, System, Type, TypeDef, TypeKind};
 use crate::parse::MAX_NESTING;
 use selvedge_instant::millis::LONGEST;
@@ -160,6 +161,14 @@ fn type_of(reference: &TypeRef, scope: &GlobalScope<'_>) -> Option<Type> {
     }
     if is_duration(reference, scope) {
         return Some(Type::Named(scope.duration()));
+    }
+    // The type of another language is read as the one that stands for it, so that its uses are checked as well.
+    if let Some(advice) = foreign_words::base_type(&name.text).filter(|_| !scope.is_poisoned(&name.text))
+        && let Some((right, base)) = BASES.iter().find(|(base, _)| Some(*base) == advice.replacement)
+    {
+        let problem = Diagnostic::new(Code::UnknownName, name.at, format!("no type is called `{name}`"));
+        scope.report(problem.help(advice.help).replacing(Some(right)));
+        return Some(base.clone());
     }
     let bases = BASES.iter().map(|(base, _)| *base);
     scope.report_unknown("type", name, &mut scope.types.names().chain(bases));

@@ -6,6 +6,7 @@ use super::conditions::{LocalScope, Unit};
 use crate::ast::{AssignDecl, ConditionDecl, Operand, PathDecl, ValueDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
+use crate::foreign_words;
 use crate::ir::{EntityId, Expr, Field, Name, Path, Root, Slot, SpanId, Step, Time, Type, TypeId, TypeKind, ValueExpr};
 use crate::name_map::NameMap;
 
@@ -71,9 +72,21 @@ impl ValueResolver<'_, '_> {
                 | Operand::Aggregate(_)
                 | Operand::Calendar(_)),
             ) => self.computed(operand, field.at, target),
+            ValueDecl::Operand(Operand::Path(word)) if self.means_none(word.first(), target) => {
+                let problem = Diagnostic::new(Code::UnknownName, word.first().at, "an absent value is `none`");
+                self.report(problem.help("write `none`").replacing(Some("none")));
+                Some(ValueExpr::Absent)
+            }
             ValueDecl::Operand(now) if self.local.is_clock_for(now, target.ty) => self.computed(now, field.at, target),
             ValueDecl::Operand(constant) => self.local.literal(constant, target.ty).map(ValueExpr::Literal),
         }
+    }
+
+    /// Returns true if a single word stands for an absent value in another language, and is no variant of the target.
+    fn means_none(&self, word: &Name, target: &TargetField<'_>) -> bool {
+        let is_variant = matches!(self.local.system.underlying_kind(target.ty), Some(TypeKind::Enum(variants))
+            if variants.iter().any(|(variant, _)| variant.text == word.text));
+        target.optional && foreign_words::is_absent(&word.text) && !is_variant
     }
 
     fn check_readable(&self, path: &PathDecl) -> Option<()> {

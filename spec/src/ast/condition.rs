@@ -208,6 +208,8 @@ pub(crate) enum ConditionDecl {
     Quantified(Quantifier, Box<ConditionDecl>),
     /// `value in list`
     Member(Operand, SpanId, PathDecl),
+    /// A guard with a syntax error, which has been reported.
+    Skipped,
 }
 
 /// `all x in collection:`

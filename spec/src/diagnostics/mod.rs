@@ -5,11 +5,14 @@
 
 #[cfg(feature = "render")]
 mod annotated;
+mod edit;
 mod excerpt;
 mod plain;
 
 #[cfg(feature = "render")]
 pub use annotated::{render, render_lex_error};
+pub use edit::Edit;
+pub(crate) use edit::TokenEdge;
 pub use plain::{render_plain, render_plain_lex_error};
 
 use crate::code::Code;
@@ -30,13 +33,15 @@ pub struct Diagnostic {
     pub help: Option<String>,
     /// A second location that explains the problem, such as the first of two declarations.
     pub related: Option<(SpanId, String)>,
+    /// The edits that apply the help, in the order of the text. Empty if the author has to decide something.
+    pub fix: Vec<Edit>,
 }
 
 impl Diagnostic {
     /// Creates a diagnostic without help.
     #[must_use]
     pub fn new(code: Code, at: SpanId, message: impl Into<String>) -> Self {
-        Self { code, at, message: message.into(), help: None, related: None }
+        Self { code, at, message: message.into(), help: None, related: None, fix: Vec::new() }
     }
 
     /// Adds the remedy.
@@ -51,6 +56,18 @@ impl Diagnostic {
     pub fn maybe_help(mut self, help: Option<String>) -> Self {
         self.help = help;
         self
+    }
+
+    /// Adds the edits that apply the help.
+    pub(crate) fn fix(mut self, edits: Vec<Edit>) -> Self {
+        self.fix = edits;
+        self
+    }
+
+    /// Adds the fix that replaces the wrong token, if there is a replacement.
+    pub(crate) fn replacing(self, replacement: Option<&str>) -> Self {
+        let edits = replacement.map(|text| Edit::replace(self.at, self.at, text));
+        self.fix(Vec::from_iter(edits))
     }
 
     /// Adds a second location.

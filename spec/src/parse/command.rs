@@ -1,16 +1,19 @@
 //! Commands, their outcomes and effects.
 
+mod foreign;
+
 use super::cursor::Cursor;
 use super::{Parsed, condition, entity, operand, types, unknown_word};
 use crate::ast::{
-    AlsoDecl, AssignDecl, Attributes, CommandDecl, DueDecl, EffectDecl, OutcomeDecl, TargetDecl, ValueDecl,
+    AlsoDecl, AssignDecl, Attributes, CommandDecl, ConditionDecl, DueDecl, EffectDecl, OutcomeDecl, PathDecl,
+    TargetDecl, ValueDecl,
 };
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
-use crate::ir::{ListEdit, Name};
+use crate::ir::{ListEdit, Name, SpanId};
 use proc_macro2::{Delimiter, TokenTree};
 
-const EFFECTS: [&str; 9] = ["create", "move", "keep", "delete", "set", "clear", "emit", "reject", "also"];
+pub(super) const EFFECTS: [&str; 9] = ["create", "move", "keep", "delete", "set", "clear", "emit", "reject", "also"];
 
 /// `command Name(inputs) on Entity[key] by actor due instant when condition { outcomes }`
 pub(super) fn command(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<CommandDecl> {
@@ -72,31 +75,55 @@ fn reads(cursor: &mut Cursor<'_>) -> Parsed<Vec<Name>> {
 fn outcome(cursor: &mut Cursor<'_>) -> Parsed<OutcomeDecl> {
     let attributes = types::attributes(cursor)?;
     let name = cursor.name("an outcome")?;
-    let (guard, guard_at) = if let Some(at) = cursor.take_word("otherwise") {
+    let parser = cursor.parser();
+    let (guard, guard_at) = match guard(cursor) {
+        Ok(guard) => guard,
+        // The effects have errors of their own.
+        Err(problem) if cursor.skip_past_arrow() => {
+            parser.sink.report(*problem);
+            (Some(ConditionDecl::Skipped), name.at)
+        }
+        Err(problem) => return Err(problem),
+    };
+
+    let before = parser.problems();
+    let row = PathDecl { key: None, names: vec![Name { text: "self".to_owned(), at: name.at }] };
+    let effects = parser.parse_each(cursor.split(','), |piece| effect(piece, &row));
+    let whole = parser.problems() == before;
+    Ok(OutcomeDecl { attributes, name, guard, guard_at, effects, whole })
+}
+
+/// `when condition =>` or `otherwise =>`. Returns the condition and its location.
+fn guard(cursor: &mut Cursor<'_>) -> Parsed<(Option<ConditionDecl>, SpanId)> {
+    let otherwise = cursor.take_word("otherwise").or_else(|| cursor.take_foreign_word(&["else"], "otherwise"));
+    let guard = if let Some(at) = otherwise {
         (None, at)
-    } else if cursor.take_word("when").is_some() {
+    } else if cursor.take_word("when").or_else(|| cursor.take_foreign_word(&["if", "where"], "when")).is_some() {
         let at = cursor.location();
         (Some(condition::condition(cursor)?), at)
     } else {
         return Err(cursor.expected("`when` and a guard, or `otherwise`").into());
     };
-    cursor.punct("=>")?;
-    let parser = cursor.parser();
-    let before = parser.problems();
-    let effects = parser.parse_each(cursor.split(','), effect);
-    let whole = parser.problems() == before;
-    Ok(OutcomeDecl { attributes, name, guard, guard_at, effects, whole })
+
+    if cursor.take_foreign_punct("->", "=>").is_none() {
+        cursor.punct("=>")?;
+    }
+    Ok(guard)
 }
 
-fn effect(cursor: &mut Cursor<'_>) -> Parsed<EffectDecl> {
-    let word = cursor.any_name("an effect")?;
+/// One effect. `row` is how a value reads the row that the effect changes.
+fn effect(cursor: &mut Cursor<'_>, row: &PathDecl) -> Parsed<EffectDecl> {
+    if let Some(update) = foreign::update(cursor)? {
+        return Ok(update);
+    }
+    let word = foreign::effect_word(cursor).map_or_else(|| cursor.any_name("an effect"), Ok)?;
     let at = word.at;
     Ok(match word.text.as_str() {
         "create" => EffectDecl::Create(at),
         "keep" => EffectDecl::Keep(at),
         "delete" => EffectDecl::Delete(at),
         "move" => EffectDecl::Move(at, cursor.name("a declared move")?),
-        "set" => EffectDecl::Set(at, values(cursor)?),
+        "set" => EffectDecl::Set(at, values(cursor, Some(row))?),
         "clear" => {
             let body = cursor.group(Delimiter::Brace, "`{` and the fields to clear")?;
             EffectDecl::Clear(at, entity::names(&mut Cursor::inside(cursor.parser(), &body), "a field"))
@@ -124,21 +151,38 @@ fn also(cursor: &mut Cursor<'_>) -> Parsed<AlsoDecl> {
     };
     let body = cursor.group(Delimiter::Brace, "`{` and what becomes of the row")?;
     let parser = cursor.parser();
-    let effects = parser.parse_each(Cursor::inside(parser, &body).split(','), effect);
+    let row = changed_row(&entity, &target);
+    let effects = parser.parse_each(Cursor::inside(parser, &body).split(','), |piece| effect(piece, &row));
     Ok(AlsoDecl { entity, target, effects })
 }
 
-fn optional_values(cursor: &mut Cursor<'_>) -> Parsed<Vec<AssignDecl>> {
-    if cursor.peek_group(Delimiter::Brace) { values(cursor) } else { Ok(Vec::new()) }
+/// The path by which values read the row that an `also` changes.
+fn changed_row(entity: &Name, target: &TargetDecl) -> PathDecl {
+    match target {
+        TargetDecl::One(key) => PathDecl { key: Some(Box::new(key.clone())), names: vec![entity.clone()] },
+        TargetDecl::Each(row, _) => PathDecl { key: None, names: vec![row.clone()] },
+    }
 }
 
-/// `{ a = value, b }`
-fn values(cursor: &mut Cursor<'_>) -> Parsed<Vec<AssignDecl>> {
+fn optional_values(cursor: &mut Cursor<'_>) -> Parsed<Vec<AssignDecl>> {
+    if let Some(mut inside) = foreign::values_in_parentheses(cursor) {
+        return values(&mut inside, None);
+    }
+    if cursor.peek_group(Delimiter::Brace) { values(cursor, None) } else { Ok(Vec::new()) }
+}
+
+/// `{ a = value, b }`. `row` is the row whose fields these are, after `set`.
+fn values(cursor: &mut Cursor<'_>, row: Option<&PathDecl>) -> Parsed<Vec<AssignDecl>> {
     let body = cursor.group(Delimiter::Brace, "`{` and the fields")?;
     let parser = cursor.parser();
-    Ok(parser.parse_each(Cursor::inside(parser, &body).split(','), |piece| {
+    Ok(parser.parse_each(Cursor::inside(parser, &body).split_fields(), |piece| {
         let field = piece.name("a field")?;
-        let value = match piece.take_punct("=") {
+        if let Some(row) = row
+            && let Some(value) = foreign::compound_assignment(piece, row, &field)?
+        {
+            return Ok(AssignDecl { field, value: Some(value.into()) });
+        }
+        let value = match piece.take_assignment() {
             Some(_) if is_condition(piece.rest()) => {
                 Some(ValueDecl::Condition(piece.location(), condition::condition(piece)?))
             }
@@ -174,7 +218,7 @@ fn value(cursor: &mut Cursor<'_>) -> Parsed<ValueDecl> {
     }
     if cursor.peek_group(Delimiter::Brace) || cursor.peek_record() {
         let name = if cursor.peek_record() { Some(cursor.name("a record")?) } else { None };
-        return Ok(ValueDecl::Record(at, name, cursor.parser().nested(cursor, values)?));
+        return Ok(ValueDecl::Record(at, name, cursor.parser().nested(cursor, |cursor| values(cursor, None))?));
     }
     let parser = cursor.parser();
     if let Some(group) = cursor.take_group(Delimiter::Bracket) {

@@ -1,5 +1,7 @@
 //! Conditions. `implies` binds loosest, then `||`, `&&`, `!`; comparisons bind tightest.
 
+mod foreign;
+
 use super::cursor::Cursor;
 use super::{Parsed, entity, operand};
 use crate::ast::{ConditionDecl, Operand, PathDecl, Quantifier};
@@ -35,24 +37,24 @@ pub(super) fn condition(cursor: &mut Cursor<'_>) -> Parsed<ConditionDecl> {
 
 /// `a || b || c`
 fn disjunction(cursor: &mut Cursor<'_>) -> Parsed<ConditionDecl> {
-    chain(cursor, "||", conjunction, ConditionDecl::Any)
+    chain(cursor, ("||", "or"), conjunction, ConditionDecl::Any)
 }
 
 /// `a && b && c`
 fn conjunction(cursor: &mut Cursor<'_>) -> Parsed<ConditionDecl> {
-    chain(cursor, "&&", negation, ConditionDecl::All)
+    chain(cursor, ("&&", "and"), negation, ConditionDecl::All)
 }
 
-/// Parses `part operator part operator ...`. A chain of one part is that part.
+/// Parses `part operator part operator ...`. A chain of one part is that part. `word` is the operator in SQL.
 fn chain(
     cursor: &mut Cursor<'_>,
-    operator: &str,
+    (operator, word): (&str, &str),
     part: fn(&mut Cursor<'_>) -> Parsed<ConditionDecl>,
     join: fn(Vec<ConditionDecl>) -> ConditionDecl,
 ) -> Parsed<ConditionDecl> {
     let first = part(cursor)?;
     let mut parts = vec![first];
-    while cursor.take_punct(operator).is_some() {
+    while cursor.take_punct(operator).or_else(|| cursor.take_foreign_word(&[word], operator)).is_some() {
         parts.push(part(cursor)?);
     }
     Ok(if parts.len() == 1 { parts.remove(0) } else { join(parts) })
@@ -60,7 +62,7 @@ fn chain(
 
 /// `!a`
 fn negation(cursor: &mut Cursor<'_>) -> Parsed<ConditionDecl> {
-    if cursor.take_punct("!").is_some() {
+    if cursor.take_punct("!").or_else(|| foreign::not(cursor)).is_some() {
         let inner = cursor.parser().nested(cursor, negation)?;
         return Ok(ConditionDecl::Not(Box::new(inner)));
     }
@@ -105,14 +107,23 @@ pub(super) fn quantifier(cursor: &mut Cursor<'_>) -> Parsed<Option<Quantifier>> 
         Some("all") => ListQuery::All,
         Some("some") => ListQuery::Some,
         Some("first") if has_name => ListQuery::First,
+        Some(_) if has_name && let Some(query) = foreign::quantifier(cursor) => query,
         _ => return Ok(None),
     };
     cursor.next();
     let name = cursor.name("a name for the row")?;
+    if cursor.peek_comma() {
+        return Err(foreign::several_names(cursor, &query, &name).into());
+    }
     cursor.word("in")?;
     let collection = collection(cursor)?;
-    cursor.punct(":")?;
+    take_colon(cursor).ok_or_else(|| cursor.expected("`:`"))?;
     Ok(Some(Quantifier { query, name, collection }))
+}
+
+/// Consumes the `:` before the condition on rows or elements.
+fn take_colon(cursor: &mut Cursor<'_>) -> Option<SpanId> {
+    cursor.take_punct(":").or_else(|| cursor.take_foreign_word(&["where", "if", "when"], ":"))
 }
 
 /// An entity, or the path of a list
@@ -139,7 +150,7 @@ fn is_list_next(cursor: &Cursor<'_>) -> bool {
 
 /// `A` or `{A, B}`
 pub(super) fn states(cursor: &mut Cursor<'_>) -> Parsed<Vec<Name>> {
-    let Some(group) = cursor.take_group(Delimiter::Brace) else {
+    let Some(group) = cursor.take_group(Delimiter::Brace).or_else(|| foreign::states(cursor)) else {
         return Ok(vec![cursor.name("a state, or `{` and states")?]);
     };
     Ok(entity::names(&mut Cursor::inside(cursor.parser(), &group), "a state"))
@@ -169,7 +180,11 @@ fn compared(cursor: &mut Cursor<'_>, first: Operand) -> Parsed<ConditionDecl> {
         }
         return Ok(ConditionDecl::Member(left, at, operand::path(cursor)?));
     }
-    let operator = COMPARISONS.into_iter().find_map(|(text, op)| cursor.take_punct(text).map(|at| (op, at)));
+    if let Some(between) = foreign::between(cursor, &left)? {
+        return Ok(between);
+    }
+    let operator = foreign::comparison(cursor)
+        .or_else(|| COMPARISONS.into_iter().find_map(|(text, op)| cursor.take_punct(text).map(|at| (op, at))));
     match operator {
         Some((op, at)) => Ok(ConditionDecl::Compare(op, at, left, operand::operand(cursor)?)),
         None => Ok(ConditionDecl::Operand(left)),
@@ -185,14 +200,20 @@ enum PathTest {
 
 /// `path is some`, `path is none`, `basis is gone`, `row in {A, B}`
 fn path_test(cursor: &mut Cursor<'_>, path: PathDecl) -> Parsed<PathTest> {
-    if cursor.take_word("is").is_some() {
+    if let Some(condition) = foreign::path_test(cursor, &path)? {
+        return Ok(PathTest::Condition(condition));
+    }
+    if cursor.take_word("is").or_else(|| cursor.take_foreign_word(&["is"], "is")).is_some() {
         if let (Some(row), Some(at)) = (path.bare(), cursor.take_word("gone")) {
             return basis_is_gone(row, at).map(PathTest::Condition);
         }
-        let some = cursor.take_word("some").is_some();
-        if !some {
-            cursor.take_word("none").ok_or_else(|| cursor.expected("`some` or `none`"))?;
-        }
+        let some = if cursor.take_word("some").is_some() {
+            true
+        } else if cursor.take_word("none").is_some() {
+            false
+        } else {
+            foreign::presence(cursor).ok_or_else(|| cursor.expected("`some` or `none`"))?
+        };
         return Ok(PathTest::Condition(ConditionDecl::Is(path, some)));
     }
     if path.names.len() == 1
@@ -221,7 +242,7 @@ pub(super) fn rows(cursor: &mut Cursor<'_>) -> Parsed<(Name, PathDecl, Option<Co
     let row = cursor.name("a name for the row")?;
     cursor.word("in")?;
     let collection = collection(cursor)?;
-    let condition = match cursor.take_punct(":") {
+    let condition = match take_colon(cursor) {
         Some(_) => Some(condition(cursor)?),
         None => None,
     };

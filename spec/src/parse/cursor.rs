@@ -3,10 +3,11 @@
 use super::token::{End, describe, start_span};
 use super::{Parsed, Parser};
 use crate::code::Code;
-use crate::diagnostics::Diagnostic;
+use crate::diagnostics::{Diagnostic, Edit};
 use crate::foreign_words;
 use crate::ir::{Name, SpanId};
 use crate::name_map::NameSet;
+use crate::source::SINGLE_QUOTED;
 use crate::spelling::nearest;
 use proc_macro2::{Delimiter, Group, Spacing, TokenStream, TokenTree};
 
@@ -122,6 +123,20 @@ impl<'a> Cursor<'a> {
         self.parser.spans.add(span)
     }
 
+    /// The location of the token that was consumed last. For a group, that includes its content.
+    pub(super) fn last_location(&self) -> SpanId {
+        let last = self.tokens[..self.position].last();
+        self.parser.spans.add(last.map_or(self.end.span, TokenTree::span))
+    }
+
+    /// Continues behind the first `=>` of the sequence. Returns false if there is none.
+    pub(super) fn skip_past_arrow(&mut self) -> bool {
+        let is_arrow = |pair: &[TokenTree]| matches!(pair, [TokenTree::Punct(a), TokenTree::Punct(b)] if (a.as_char(), b.as_char()) == ('=', '>'));
+        let Some(arrow) = self.tokens.windows(2).position(is_arrow) else { return false };
+        self.position = arrow + 2;
+        true
+    }
+
     pub(super) fn next(&mut self) -> Option<TokenTree> {
         let token = self.peek()?.clone();
         self.position += 1;
@@ -138,9 +153,19 @@ impl<'a> Cursor<'a> {
         };
         let word = self.peek_any_word().unwrap_or_default();
         let words = what.split('`').skip(1).step_by(2).filter(|word| word.starts_with(char::is_alphabetic));
-        let near = nearest(&word, words).map(|near| format!("did you mean `{near}`?"));
-        Diagnostic::new(Code::Syntax, at, format!("expected {what}, found {found}"))
-            .maybe_help(near.or_else(|| foreign_words::operator(&word).map(str::to_owned)))
+        let problem = Diagnostic::new(Code::Syntax, at, format!("expected {what}, found {found}"));
+
+        // A word of another language comes first: `not` resembles `none`, and means the opposite. The parser reads such a
+        // word wherever its replacement fits, so there is no fix here.
+        if found == "`--`" {
+            problem.help("a comment begins with `//`").replacing(Some("//"))
+        } else if let Some(advice) = foreign_words::operator(&word).or_else(|| foreign_words::clause(&word)) {
+            problem.help(advice.help)
+        } else if let Some(near) = nearest(&word, words) {
+            problem.help(format!("did you mean `{near}`?")).replacing(Some(near))
+        } else {
+            problem
+        }
     }
 
     /// The next operator with all of its characters, and its location.
@@ -172,6 +197,12 @@ impl<'a> Cursor<'a> {
     pub(super) fn has_keyword(&self, word: &str) -> bool {
         let first = self.tokens.iter().find(|token| matches!(token, TokenTree::Ident(_)));
         matches!(first, Some(TokenTree::Ident(ident)) if ident == word)
+    }
+
+    /// The second word of the sequence, if this is the first.
+    pub(super) fn name_after_keyword(&self, word: &str) -> Option<String> {
+        let mut words = self.tokens.iter().filter(|token| matches!(token, TokenTree::Ident(_)));
+        self.has_keyword(word).then(|| words.nth(1))?.map(|name| without_raw(&name.to_string()).to_owned())
     }
 
     /// Consumes this word if it is next.
@@ -276,13 +307,21 @@ impl<'a> Cursor<'a> {
 
     /// Consumes a string literal.
     pub(super) fn text(&mut self, what: &str) -> Parsed<String> {
-        match self.peek_literal() {
+        let text = match self.peek_literal() {
             Some(syn::Lit::Str(text)) if text.suffix().is_empty() => {
                 self.position += 1;
-                Ok(text.value())
+                return Ok(text.value());
             }
-            _ => Err(self.expected(what).into()),
-        }
+            Some(syn::Lit::Str(text)) if text.suffix() == SINGLE_QUOTED => text.value(),
+            Some(syn::Lit::Char(letter)) if letter.suffix().is_empty() => letter.value().to_string(),
+            _ => return Err(self.expected(what).into()),
+        };
+
+        let at = self.location();
+        let right = format!("{text:?}");
+        self.parser.correct(at, "a text has double quotes", &right, vec![Edit::replace(at, at, &right)]);
+        self.position += 1;
+        Ok(text)
     }
 
     /// Returns an error if a token is left.

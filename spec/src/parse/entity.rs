@@ -4,7 +4,8 @@ use super::cursor::Cursor;
 use super::{Parsed, condition, table, types};
 use crate::ast::{Attributes, EntityDecl, FromStates, GroupDecl, MoveDecl, StateDecl};
 use crate::code::Code;
-use crate::diagnostics::Diagnostic;
+use crate::diagnostics::{Diagnostic, Edit};
+use crate::foreign_words;
 use crate::ir::Name;
 use crate::spelling::nearest;
 use proc_macro2::{Delimiter, TokenTree};
@@ -64,6 +65,9 @@ fn member(cursor: &mut Cursor<'_>, entity: &mut EntityDecl) -> Parsed<()> {
             let problem = Diagnostic::new(Code::DuplicateName, at, "a second `resettable` of one entity");
             return Err(problem.related(first, "the first one").into());
         }
+    } else if ["timer", "timeout", "after"].iter().any(|word| cursor.peek_word(word)) && !cursor.is_followed_by(':') {
+        let problem = Diagnostic::new(Code::Syntax, cursor.location(), "an entity declares no timers");
+        return Err(problem.help(foreign_words::TIMER).into());
     } else {
         let near =
             cursor.peek_any_word().and_then(|word| nearest(&word, ["key", "states", "group", "move", "resettable"]));
@@ -103,7 +107,9 @@ fn move_(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<MoveDecl> {
     let name = cursor.name("a move")?;
     cursor.punct(":")?;
     let from = from(cursor)?;
-    cursor.punct("->")?;
+    if cursor.take_foreign_punct("=>", "->").is_none() {
+        cursor.punct("->")?;
+    }
     let to = cursor.name("the state the move ends in")?;
     Ok(MoveDecl { attributes, name, from, to })
 }
@@ -113,10 +119,20 @@ fn from(cursor: &mut Cursor<'_>) -> Parsed<FromStates> {
     if let Some(group) = cursor.take_group(Delimiter::Brace) {
         return Ok(FromStates::Named(names(&mut Cursor::inside(cursor.parser(), &group), "a state")));
     }
-    if cursor.take_word("any").is_some() {
+    if cursor.take_word("any").or_else(|| cursor.take_foreign_punct("*", "any")).is_some() {
         return Ok(FromStates::Any);
     }
-    Ok(FromStates::Named(vec![cursor.name("the state the move starts from, `{A, B}` or `any`")?]))
+
+    let mut states = vec![cursor.name("the state the move starts from, `{A, B}` or `any`")?];
+    while cursor.take_punct("|").or_else(|| cursor.take_punct(",")).is_some() {
+        states.push(cursor.name("a state")?);
+    }
+    if let [first, .., last] = &states[..] {
+        let right = format!("{{{}}}", states.iter().map(Name::as_str).collect::<Vec<_>>().join(", "));
+        let edit = Edit::replace(first.at, last.at, &right);
+        cursor.parser().correct(first.at, "several states stand in braces", &right, vec![edit]);
+    }
+    Ok(FromStates::Named(states))
 }
 
 /// A list of names.

@@ -3,6 +3,9 @@
 use super::cursor::Cursor;
 use super::{Parsed, bound, command, entity, literal, rule, table, types, unknown_word, view, wire};
 use crate::ast::{ActorDecl, Attributes, Context, FieldDecl, SuppliedDecl};
+use crate::code::Code;
+use crate::diagnostics::Diagnostic;
+use crate::foreign_words;
 use crate::ir::RuleKind;
 use crate::spelling::nearest;
 
@@ -34,7 +37,10 @@ pub(super) const ALL: [&str; 21] = [
 /// Returns true if an item with this keyword ends with `;` instead of a closing brace. A misspelled keyword counts as
 /// the most similar one.
 pub(super) fn ends_at_semicolon(word: &str) -> bool {
-    let meant = if ALL.contains(&word) { Some(word) } else { nearest(word, ALL) };
+    if matches!(word, "type" | "timer") {
+        return true;
+    }
+    let meant = if ALL.contains(&word) { Some(word) } else { synonym(word).or_else(|| nearest(word, ALL)) };
     matches!(
         meant,
         Some(
@@ -52,6 +58,15 @@ pub(super) fn ends_at_semicolon(word: &str) -> bool {
     )
 }
 
+/// The keyword for a word that other languages have in its place.
+fn synonym(word: &str) -> Option<&'static str> {
+    match word {
+        "invariant" | "assert" | "constraint" => Some("always"),
+        "struct" | "interface" => Some("record"),
+        _ => None,
+    }
+}
+
 /// Parses one item and adds it to the context.
 pub(super) fn item(cursor: &mut Cursor<'_>, context: &mut Context) -> Parsed<()> {
     let attributes = types::attributes(cursor)?;
@@ -59,8 +74,11 @@ pub(super) fn item(cursor: &mut Cursor<'_>, context: &mut Context) -> Parsed<()>
         return Err(cursor.expected("an item such as `entity` or `command`").into());
     };
     let at = cursor.location();
-    cursor.next();
-    match word.as_str() {
+    let meant = synonym(&word).filter(|meant| cursor.take_foreign_word(&[&word], meant).is_some());
+    if meant.is_none() {
+        cursor.next();
+    }
+    match meant.unwrap_or(&word) {
         "wire" => context.wire.extend(wire::wire(cursor)?),
         "const" => context.constants.push(literal::const_(cursor, attributes)?),
         "actor" => context.actors.push(actor(cursor, attributes)?),
@@ -83,7 +101,12 @@ pub(super) fn item(cursor: &mut Cursor<'_>, context: &mut Context) -> Parsed<()>
         "reach" => rule::reach(cursor, attributes, &mut context.rules)?,
         _ => {
             let message = format!("no item of a context starts with `{word}`");
-            return Err(unknown_word(&word, at, message, "items", &ALL).into());
+            let help = match word.as_str() {
+                "timer" | "timeout" | "after" => foreign_words::TIMER,
+                "type" => "declare `enum Name { A, B }`, `newtype Name(Int);` or `record Name { field: Int }`",
+                _ => return Err(unknown_word(&word, at, message, "items", &ALL).into()),
+            };
+            return Err(Diagnostic::new(Code::Syntax, at, message).help(help).into());
         }
     }
     Ok(())

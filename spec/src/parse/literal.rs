@@ -5,7 +5,8 @@ use super::cursor::Cursor;
 use super::{Parsed, operand};
 use crate::ast::{Attributes, ConstDecl, LiteralDecl, Operand};
 use crate::code::Code;
-use crate::diagnostics::Diagnostic;
+use crate::diagnostics::{Diagnostic, Edit};
+use crate::foreign_words::time_unit;
 use crate::ir::SpanId;
 use proc_macro2::{Delimiter, Spacing, TokenTree};
 use selvedge_instant::millis::{LONGEST, UNITS};
@@ -95,7 +96,7 @@ pub(super) fn literal(cursor: &mut Cursor<'_>) -> Parsed<Option<LiteralDecl>> {
     if cursor.take_word("false").is_some() {
         return Ok(Some(LiteralDecl::Bool(false)));
     }
-    if matches!(cursor.peek_literal(), Some(syn::Lit::Str(_))) {
+    if matches!(cursor.peek_literal(), Some(syn::Lit::Str(_) | syn::Lit::Char(_))) {
         return cursor.text("a text without suffix").map(|text| Some(LiteralDecl::Text(text)));
     }
     let literal =
@@ -143,15 +144,38 @@ pub(super) fn quantity(cursor: &mut Cursor<'_>) -> Parsed<Option<Quantity>> {
         _ => return Err(cursor.expected("an integer").into()),
     };
     let text = format!("{}{}", if negative { "-" } else { "" }, token.base10_digits());
-    let is_duration = !token.suffix().is_empty();
+    let spelled_out = spelled_out_unit(cursor, token.suffix());
+    let unit = spelled_out.map_or(token.suffix(), |(unit, _)| unit);
+    let is_duration = !unit.is_empty();
     let value = if is_duration {
-        duration(cursor, &text, token.suffix())?
+        duration(cursor, &text, unit)?
     } else {
         let message = format!("`{text}` does not fit: integers have 64 bits with a sign");
         text.parse().map_err(|_| Diagnostic::new(Code::Syntax, at, message))?
     };
     cursor.next();
+
+    if let Some((unit, more_tokens)) = spelled_out {
+        for _ in 0..more_tokens {
+            cursor.next();
+        }
+        let right = format!("{text}{unit}");
+        let edit = Edit::replace(start, cursor.last_location(), &right);
+        cursor.parser().correct(start, "a duration is a number with a suffix", &right, vec![edit]);
+    }
     Ok(Some(Quantity { at: start, value, is_duration }))
+}
+
+/// The suffix for `7days`, `7 days` or `7.days`, with the number of tokens that follow the integer. That is next, and has
+/// this suffix.
+fn spelled_out_unit(cursor: &Cursor<'_>, suffix: &str) -> Option<(&'static str, usize)> {
+    let (word, more_tokens) = match &cursor.rest()[1..] {
+        _ if !suffix.is_empty() => return Some((time_unit(suffix).filter(|unit| *unit != suffix)?, 0)),
+        [TokenTree::Ident(word), ..] => (word, 1),
+        [TokenTree::Punct(dot), TokenTree::Ident(word), ..] if dot.as_char() == '.' => (word, 2),
+        _ => return None,
+    };
+    Some((time_unit(&word.to_string())?, more_tokens))
 }
 
 /// `90s`: the milliseconds of the next token, which has these digits and this suffix.

@@ -18,6 +18,8 @@
 //! then the elements between commas. Each element gets a cursor of its own. If its function returns an error,
 //! [`Parser::recover`] reports it, skips the element and continues with the next one.
 //!
+//! A spelling from another language is no reason to skip anything: see [`habits`].
+//!
 //! The skipped text may have declared names. The parser therefore passes all words in it to the analysis, which does not
 //! report these names as unknown. Nodes with a field `whole` tell whether all of their elements could be parsed, so that
 //! the analysis does not report a missing element that was only skipped.
@@ -27,6 +29,7 @@ mod command;
 mod condition;
 mod cursor;
 mod entity;
+mod habits;
 mod items;
 mod literal;
 mod operand;
@@ -66,6 +69,10 @@ struct Parser<'a> {
     constants: RefCell<NameMap<(Operand, SpanId)>>,
     /// Each use of a constant, with the location of its declaration.
     constant_uses: RefCell<Vec<(Name, SpanId)>>,
+    /// The names of all newtypes.
+    newtypes: RefCell<NameSet>,
+    /// The number of reported problems after which the text was read as it was meant.
+    corrections: Cell<usize>,
 }
 
 impl Parser<'_> {
@@ -102,9 +109,9 @@ impl Parser<'_> {
         nodes
     }
 
-    /// The number of problems reported so far. A node is whole if parsing it added none.
+    /// The number of problems so far for which text was skipped. A node is whole if parsing it added none.
     fn problems(&self) -> usize {
-        self.sink.count()
+        self.sink.count() - self.corrections.get()
     }
 }
 
@@ -122,6 +129,8 @@ pub(crate) fn parse(tokens: TokenStream, spans: &Spans, sink: &Sink) -> Option<(
         skipped_words: RefCell::default(),
         constants: RefCell::default(),
         constant_uses: RefCell::default(),
+        newtypes: RefCell::default(),
+        corrections: Cell::new(0),
     };
     let mut cursor = Cursor::over_text(&parser, tokens);
     let parsed = context(&mut cursor);
@@ -157,14 +166,15 @@ fn first_too_deep(tokens: &TokenStream) -> Option<Span> {
 
 /// The error for a word where one of `known` is expected.
 fn unknown_word(word: &str, at: SpanId, message: String, what: &str, known: &[&str]) -> Diagnostic {
-    let help = nearest(word, known.iter().copied()).map_or_else(
+    let near = nearest(word, known.iter().copied());
+    let help = near.map_or_else(
         || {
             let list: Vec<String> = known.iter().map(|known| format!("`{known}`")).collect();
             format!("the {what} are {}", list.join(", "))
         },
         |near| format!("did you mean `{near}`?"),
     );
-    Diagnostic::new(Code::Syntax, at, message).help(help)
+    Diagnostic::new(Code::Syntax, at, message).help(help).replacing(near)
 }
 
 /// `context name @ "version" { items }`

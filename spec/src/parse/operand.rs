@@ -5,7 +5,7 @@ use super::literal::{literal, take_record_constant};
 use super::{Parsed, condition, unknown_word};
 use crate::ast::{Aggregate, AggregateDecl, ArithmeticDecl, Calendar, CalendarDecl, Operand, PathDecl, RecordDecl};
 use crate::code::Code;
-use crate::diagnostics::Diagnostic;
+use crate::diagnostics::{Diagnostic, Edit};
 use crate::ir::{Arithmetic, Name, SpanId};
 use proc_macro2::{Delimiter, Group, TokenTree};
 
@@ -83,7 +83,45 @@ pub(super) fn term(cursor: &mut Cursor<'_>) -> Parsed<Operand> {
     if let Some(record) = record_value(cursor)? {
         return Ok(record);
     }
-    path(cursor).map(Operand::Path)
+    let path = path(cursor)?;
+    let Some((dot, _)) = cursor.take_method(&["len"]) else { return Ok(Operand::Path(path)) };
+    let edits = vec![Edit::before(at, "len("), Edit::replace(dot, cursor.last_location(), ")")];
+    cursor.parser().correct(dot, "a value has no methods", &format!("len({path})"), edits);
+    Ok(length(at, path))
+}
+
+/// Creates `len(list)`.
+pub(super) fn length(at: SpanId, list: PathDecl) -> Operand {
+    Operand::Conversion(Name { text: "len".to_owned(), at }, Box::new(Operand::Path(list)))
+}
+
+/// `now()` or `Some(a)`, after the name
+fn foreign_call(cursor: &mut Cursor<'_>, name: &Name, group: &Group) -> Parsed<Option<Operand>> {
+    let parser = cursor.parser();
+    if name.text.eq_ignore_ascii_case("now") && group.stream().is_empty() {
+        parser.correct(
+            name.at,
+            "`now` is no function",
+            "now",
+            vec![Edit::replace(name.at, cursor.last_location(), "now")],
+        );
+        return Ok(Some(Operand::Path(PathDecl {
+            key: None,
+            names: vec![Name { text: "now".to_owned(), at: name.at }],
+        })));
+    }
+    if name.text != "Some" || parser.has_newtype("Some") {
+        return Ok(None);
+    }
+
+    let value = in_parentheses(cursor, group, operand)?;
+    let (open, close) = parser.brackets(group);
+    let edits = match value {
+        Operand::Arithmetic(_) => vec![Edit::replace(name.at, name.at, "")],
+        _ => vec![Edit::replace(name.at, open, ""), Edit::replace(close, close, "")],
+    };
+    parser.correct(name.at, "a value that is present needs no `Some`", &value.to_string(), edits);
+    Ok(Some(value))
 }
 
 /// `PersonId { tenant, name = input.user }` or the name of such a constant, if one is next
@@ -96,7 +134,7 @@ pub(super) fn record_value(cursor: &mut Cursor<'_>) -> Parsed<Option<Operand>> {
 
     let parser = cursor.parser();
     let mut fields = Vec::new();
-    for mut piece in Cursor::inside(parser, &body).split(',') {
+    for mut piece in Cursor::inside(parser, &body).split_fields() {
         fields.push(parser.nested(&mut piece, field_value)?);
         piece.finish()?;
     }
@@ -106,7 +144,7 @@ pub(super) fn record_value(cursor: &mut Cursor<'_>) -> Parsed<Option<Operand>> {
 /// `name = input.user`, `name = none`, or `name` for `name = input.name`
 fn field_value(cursor: &mut Cursor<'_>) -> Parsed<(Name, Option<Operand>)> {
     let field = cursor.name("a field")?;
-    if cursor.take_punct("=").is_none() {
+    if cursor.take_assignment().is_none() {
         let names = vec![Name { text: "input".to_owned(), at: field.at }, field.clone()];
         return Ok((field, Some(Operand::Path(PathDecl { key: None, names }))));
     }
@@ -138,6 +176,9 @@ fn call(cursor: &mut Cursor<'_>, at: SpanId) -> Parsed<Operand> {
     }
     let name = cursor.name("a value")?;
     let group = cursor.group(Delimiter::Parenthesis, "`(`")?;
+    if let Some(value) = foreign_call(cursor, &name, &group)? {
+        return Ok(value);
+    }
     let function = FUNCTIONS.iter().find(|(word, _)| *word == name.text);
     in_parentheses(cursor, &group, |inside| {
         let first = operand(inside)?;
@@ -191,11 +232,17 @@ fn aggregate(cursor: &mut Cursor<'_>, function: Aggregate, at: SpanId) -> Parsed
 /// `input.a.b`, `Worker[input.worker].a`, or one word
 pub(super) fn path(cursor: &mut Cursor<'_>) -> Parsed<PathDecl> {
     let mut names = vec![cursor.any_name("a value")?];
+    if let Some(colons) = cursor.take_punct("::") {
+        let start = names[0].at;
+        names[0] = cursor.name("a variant")?;
+        let message = "a variant or a state is named without its type";
+        cursor.parser().correct(start, message, names[0].as_str(), vec![Edit::replace(start, colons, "")]);
+    }
     let key = match cursor.take_group(Delimiter::Bracket) {
         Some(group) => Some(Box::new(row_key(cursor, &group)?)),
         None => None,
     };
-    while cursor.take_punct(".").is_some() {
+    while !cursor.peek_method() && cursor.take_punct(".").is_some() {
         names.push(cursor.name("a field")?);
     }
     Ok(PathDecl { key, names })

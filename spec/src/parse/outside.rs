@@ -20,8 +20,13 @@ pub(super) fn all_items(mut cursor: Cursor<'_>, context: &mut Context) {
     let (blocks, own): (Vec<_>, Vec<_>) =
         std::iter::from_fn(|| cursor.next_item()).partition(|item| item.has_keyword("outside"));
     let has_blocks = !blocks.is_empty();
-    let foreign = parser.parse_each(blocks, outside).into_iter().flatten();
-    let (foreign_constants, foreign): (Vec<_>, Vec<_>) = foreign.partition(|item| item.has_keyword("const"));
+    let foreign: Vec<_> = parser.parse_each(blocks, outside).into_iter().flatten().collect();
+    for name in own.iter().chain(&foreign).filter_map(|item| item.name_after_keyword("newtype")) {
+        parser.newtypes.borrow_mut().insert(name);
+    }
+
+    let (foreign_constants, foreign): (Vec<_>, Vec<_>) =
+        foreign.into_iter().partition(|item| item.has_keyword("const"));
     let (constants, own): (Vec<_>, Vec<_>) = own.into_iter().partition(|item| item.has_keyword("const"));
     let parse = |mut item: Cursor<'_>, context: &mut Context| {
         let parsed = items::item(&mut item, context).and_then(|()| item.finish());

@@ -74,10 +74,16 @@ impl<'a> Cursor<'a> {
 
     /// Splits the rest of the sequence at each `separator`. A trailing separator is allowed.
     pub(super) fn split(&mut self, separator: char) -> Vec<Cursor<'a>> {
+        self.split_at(&[separator])
+    }
+
+    /// Does the same at each of several separators. Errors name only the first.
+    pub(super) fn split_at(&mut self, separators: &[char]) -> Vec<Cursor<'a>> {
+        let separator = separators[0];
         let mut pieces = Vec::new();
         let mut piece = Vec::new();
         while let Some(token) = self.next() {
-            if is_punct(&token, separator) {
+            if matches!(&token, TokenTree::Punct(punct) if separators.contains(&punct.as_char())) {
                 let piece = Cursor::over_tokens(self.parser(), std::mem::take(&mut piece), End::before(&token));
                 pieces.push(piece.followed_by(separator, None));
             } else {

@@ -1,5 +1,6 @@
 //! Locations and descriptions of tokens for error messages.
 
+use crate::source::SINGLE_QUOTED;
 use proc_macro2::{Delimiter, Group, Span, TokenTree};
 
 /// The token after a sequence: its location and its description.
@@ -46,7 +47,7 @@ pub(super) fn start_span(token: &TokenTree) -> Span {
 pub(super) fn describe(token: &TokenTree) -> String {
     match token {
         TokenTree::Group(group) => brackets(group.delimiter()).0.to_owned(),
-        TokenTree::Literal(literal) => shortened(&literal.to_string()),
+        TokenTree::Literal(literal) => shortened(literal.to_string().trim_end_matches(SINGLE_QUOTED)),
         other => format!("`{other}`"),
     }
 }

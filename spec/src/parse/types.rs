@@ -5,8 +5,10 @@ use super::cursor::Cursor;
 use super::literal::{Quantity, quantity};
 use crate::ast::{Allow, Attributes, FieldDecl, PayloadDecl, RangeDecl, TypeDecl, TypeDeclKind, TypeRef};
 use crate::code::Code;
-use crate::diagnostics::Diagnostic;
-use proc_macro2::Delimiter;
+use crate::diagnostics::{Diagnostic, Edit, TokenEdge};
+use crate::foreign_words;
+use crate::ir::Name;
+use proc_macro2::{Delimiter, TokenTree};
 use std::cell::Cell;
 
 /// `/// documentation` and `#[allow(code, reason = "...")]`.
@@ -58,9 +60,15 @@ fn allow(cursor: &mut Cursor<'_>) -> Parsed<Allow> {
 pub(super) fn field(cursor: &mut Cursor<'_>) -> Parsed<FieldDecl> {
     let attributes = attributes(cursor)?;
     let name = cursor.name("a field")?;
+    let early_mark = if cursor.is_followed_by(':') { cursor.take_punct("?") } else { None };
     cursor.punct(":")?;
-    let ty = type_(cursor)?;
-    let optional = cursor.take_punct("?").is_some();
+    let (ty, mut optional) = optional_type(cursor)?;
+    if let Some(at) = early_mark {
+        let edits =
+            vec![Edit::replace(at, at, ""), Edit::after(cursor.last_location(), if optional { "" } else { "?" })];
+        cursor.parser().correct(at, "the `?` follows the type", &format!("{name}: {ty}?"), edits);
+        optional = true;
+    }
     let wire = match cursor.take_word("as") {
         Some(_) => Some(cursor.text("a wire name in quotes")?),
         None => None,
@@ -68,22 +76,68 @@ pub(super) fn field(cursor: &mut Cursor<'_>) -> Parsed<FieldDecl> {
     Ok(FieldDecl { attributes, name, ty, optional, wire })
 }
 
+/// `Type` or `Type?`. The flag is true for the latter.
+fn optional_type(cursor: &mut Cursor<'_>) -> Parsed<(TypeRef, bool)> {
+    let message = "an optional value has no type of its own";
+    if cursor.is_followed_by('<')
+        && let Some(at) = cursor.take_word("Option")
+    {
+        let open = cursor.punct("<")?;
+        let ty = type_(cursor)?;
+        let close = cursor.punct(">")?;
+        let edits = vec![Edit::replace(at, open, ""), Edit::replace(close, close, "?")];
+        cursor.parser().correct(at, message, &format!("{ty}?"), edits);
+        return Ok((ty, true));
+    }
+
+    let ty = type_(cursor)?;
+    if matches!(cursor.peek_second(), Some(TokenTree::Ident(word)) if foreign_words::is_absent(&word.to_string())) {
+        let end = TokenEdge::After(cursor.last_location());
+        if let Some(at) = cursor.take_punct("|") {
+            cursor.next();
+            let edit = Edit::between(end, TokenEdge::After(cursor.last_location()), "?");
+            cursor.parser().correct(at, message, &format!("{ty}?"), vec![edit]);
+            return Ok((ty, true));
+        }
+    }
+    Ok((ty, cursor.take_punct("?").is_some()))
+}
+
 /// A list of fields inside `{ }` or `( )`.
 pub(super) fn fields(cursor: &mut Cursor<'_>, delimiter: Delimiter) -> Parsed<Vec<FieldDecl>> {
     let what = if delimiter == Delimiter::Brace { "`{` and the fields" } else { "`(` and the inputs" };
     let body = cursor.group(delimiter, what)?;
     let parser = cursor.parser();
-    Ok(parser.parse_each(Cursor::inside(parser, &body).split(','), field))
+    Ok(parser.parse_each(Cursor::inside(parser, &body).split_fields(), field))
 }
 
 /// `Name`, `List<Type>`, `Set<Type>` or `ref Entity`
 pub(super) fn type_(cursor: &mut Cursor<'_>) -> Parsed<TypeRef> {
-    let name = cursor.name("a type")?;
+    let mut name = cursor.name("a type")?;
     if name.text == "ref" {
         return Ok(TypeRef::Ref(cursor.name("the entity whose rows it names")?));
     }
+    if matches!(cursor.peek(), Some(TokenTree::Group(it)) if it.delimiter() == Delimiter::Bracket && it.stream().is_empty())
+    {
+        let at = cursor.location();
+        cursor.next();
+        let edits = vec![Edit::before(name.at, "List<"), Edit::replace(at, cursor.last_location(), ">")];
+        cursor.parser().correct(at, "a list has no `[]` in its type", &format!("List<{name}>"), edits);
+        return Ok(TypeRef::List(Box::new(TypeRef::Named(name))));
+    }
     if cursor.take_punct("<").is_none() {
         return Ok(TypeRef::Named(name));
+    }
+
+    let meant = match name.as_str() {
+        "Vec" | "Array" => Some("List"),
+        "HashSet" | "BTreeSet" => Some("Set"),
+        _ => None,
+    };
+    if let Some(meant) = meant {
+        let edit = Edit::replace(name.at, name.at, meant);
+        cursor.parser().correct(name.at, format!("no type is called `{name}`"), &format!("{meant}<T>"), vec![edit]);
+        meant.clone_into(&mut name.text);
     }
     if !matches!(name.text.as_str(), "List" | "Set" | "Option") {
         let message = format!("`{name}` takes no type in `<>`");
@@ -91,14 +145,8 @@ pub(super) fn type_(cursor: &mut Cursor<'_>) -> Parsed<TypeRef> {
     }
     let element = cursor.parser().nested(cursor, type_)?;
     if name.text == "Option" {
-        let written = match &element {
-            TypeRef::Named(element) => element.to_string(),
-            TypeRef::Ref(entity) => format!("ref {entity}"),
-            TypeRef::List(_) => "List<...>".to_owned(),
-            TypeRef::Set(_) => "Set<...>".to_owned(),
-        };
-        let problem = Diagnostic::new(Code::Syntax, name.at, "an optional value has no type of its own");
-        return Err(problem.help(format!("write `{written}?`")).into());
+        let problem = Diagnostic::new(Code::Syntax, name.at, "only a field can be optional");
+        return Err(problem.help(format!("write `{element}`, and `?` after the type of the field")).into());
     }
     if let Some(at) = cursor.take_punct("?") {
         let problem = Diagnostic::new(Code::Syntax, at, "the elements of a list are never absent");
@@ -132,7 +180,12 @@ fn range(cursor: &mut Cursor<'_>) -> Parsed<RangeDecl> {
 
 /// `..=10`, after the first number.
 pub(super) fn range_from(cursor: &mut Cursor<'_>, low: Quantity) -> Parsed<RangeDecl> {
-    cursor.punct("..=")?;
+    if cursor.take_punct("..=").is_none() {
+        let problem = cursor.expected("`..=`");
+        let help =
+            cursor.take_punct("..").map(|_| "a range includes both of its ends: `1..=3` is 1, 2 and 3".to_owned());
+        return Err(problem.maybe_help(help).into());
+    }
     match quantity(cursor)? {
         Some(high) if high.is_duration != low.is_duration => {
             let problem = Diagnostic::new(Code::Syntax, low.at, "only one end of this range is a duration");
@@ -180,13 +233,28 @@ pub(super) fn external(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parse
 pub(super) fn event(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<PayloadDecl> {
     let name = cursor.name("an event")?;
     let is_internal = cursor.take_word("internal").is_some();
-    let fields = fields(cursor, Delimiter::Brace)?;
+    let fields = payload_fields(cursor, &name)?;
     Ok(PayloadDecl { attributes, name, is_internal, fields })
 }
 
 /// `error Name { field: Type, ... }`
 pub(super) fn error(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<PayloadDecl> {
     let name = cursor.name("an error")?;
-    let fields = fields(cursor, Delimiter::Brace)?;
+    let fields = payload_fields(cursor, &name)?;
     Ok(PayloadDecl { attributes, name, is_internal: false, fields })
+}
+
+/// The fields of an event or an error. Their braces are required even if there are none.
+fn payload_fields(cursor: &mut Cursor<'_>, name: &Name) -> Parsed<Vec<FieldDecl>> {
+    if !cursor.is_empty() {
+        return fields(cursor, Delimiter::Brace);
+    }
+    let edit = Edit::after(cursor.last_location(), " {}");
+    cursor.parser().correct(
+        name.at,
+        format!("`{name}` lacks the braces for its fields"),
+        &format!("{name} {{}}"),
+        vec![edit],
+    );
+    Ok(Vec::new())
 }

@@ -76,7 +76,7 @@ fn order(cursor: &mut Cursor<'_>) -> Parsed<Vec<SortDecl>> {
 
 fn clause(cursor: &mut Cursor<'_>, view: &mut ViewDecl) -> Parsed<()> {
     if cursor.take_word("rows").is_some() {
-        if cursor.take_word("when").is_some() {
+        if cursor.take_word("when").or_else(|| cursor.take_foreign_word(&["where", "if"], "when")).is_some() {
             view.filter = Some(condition::condition(cursor)?);
         } else {
             cursor.take_word("all").ok_or_else(|| cursor.expected("`all` or `when` and a condition"))?;

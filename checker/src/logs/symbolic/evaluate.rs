@@ -193,8 +193,7 @@ impl<'a> Evaluator<'a> {
             ValueExpr::Path(path) => self.path(path),
             ValueExpr::Record(_, fields) => Term::record(fields.iter().map(|field| self.source(field)).collect()),
             ValueExpr::Number(condition) if condition.is_condition() => {
-                let holds = self.holds(condition);
-                Term::cases([(holds.clone(), Term::Bool(true)), (holds.negated(), Term::Bool(false))])
+                self.holds(condition).choose(Term::Bool(true), Term::Bool(false))
             }
             ValueExpr::Number(number) => self.term(number),
             ValueExpr::List(list, edits) => self.edited(list, edits),

@@ -130,5 +130,6 @@ pub(super) fn emissions(effects_by_kind: &SortedEffects<'_>, sources: &ValueReso
         let event = local.scope.find("event", name, &local.scope.events)?;
         Some(Emission { event, payload: sources.payload(name, &local.system.events[event.0].fields, written)? })
     });
-    emissions.collect()
+    // Report the errors of all events before giving up.
+    emissions.collect::<Vec<_>>().into_iter().collect()
 }

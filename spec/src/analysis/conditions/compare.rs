@@ -2,9 +2,9 @@
 
 use super::LocalScope;
 use super::numbers::is_computed;
-use crate::ast::{Operand, RecordDecl};
+use crate::ast::{LiteralDecl, Operand, RecordDecl};
 use crate::code::Code;
-use crate::diagnostics::Diagnostic;
+use crate::diagnostics::{Diagnostic, Edit};
 use crate::foreign_words;
 use crate::ir::{Comparison, Expr, Name, Path, SpanId, Step, Type, TypeDef, TypeKind};
 
@@ -22,7 +22,8 @@ enum Side<'d> {
 
 impl LocalScope<'_> {
     pub(super) fn compare(&self, op: Comparison, at: SpanId, left: &Operand, right: &Operand) -> Option<Expr> {
-        self.check_present(op, left, right)?;
+        self.check_present(op, at, left, right)?;
+        self.check_no_state(op, left, right)?;
         if is_computed(left) || is_computed(right) {
             return self.compare_numbers(op, at, left, right);
         }
@@ -116,13 +117,13 @@ impl LocalScope<'_> {
     }
 
     /// Reports a comparison with `none`, or with what other languages call it.
-    fn check_present(&self, op: Comparison, left: &Operand, right: &Operand) -> Option<()> {
+    fn check_present(&self, op: Comparison, at: SpanId, left: &Operand, right: &Operand) -> Option<()> {
         let is_variant = |word: &Name| {
             let names = |def: &TypeDef| matches!(&def.kind, TypeKind::Enum(all) if all.iter().any(|(name, _)| name.text == word.text));
             self.system.types.iter().any(names)
         };
         let absent = |side: &Operand| match side {
-            Operand::Path(path) => {
+            Operand::Path(path) if !self.is_value(path) => {
                 path.bare().filter(|word| foreign_words::is_absent(&word.text) && !is_variant(word)).cloned()
             }
             _ => None,
@@ -135,7 +136,32 @@ impl LocalScope<'_> {
         let value = if let Operand::Path(path) = other { path.to_string() } else { "...".to_owned() };
         let test = if op == Comparison::Ne { "some" } else { "none" };
         let problem = Diagnostic::new(Code::TypeMismatch, word.at, "an absent value cannot be compared");
-        self.report(problem.help(format!("ask `{value} is {test}`")));
+        let is_test =
+            matches!((op, left), (Comparison::Eq | Comparison::Ne, Operand::Path(_))) && absent(left).is_none();
+        let edit = is_test.then(|| Edit::replace(at, word.at, format!("is {test}")));
+        self.report(problem.help(format!("ask `{value} is {test}`")).fix(Vec::from_iter(edit)));
+        None
+    }
+
+    /// Reports `row.state == Open` and `row.state == "Open"`. No field is called `state`.
+    fn check_no_state(&self, op: Comparison, left: &Operand, right: &Operand) -> Option<()> {
+        let Operand::Path(path) = left else { return Some(()) };
+        let ([row, field], None, Comparison::Eq | Comparison::Ne) = (&path.names[..], &path.key, op) else {
+            return Some(());
+        };
+        if field.text != "state" || row.text == "input" || self.element_depth(path).is_some() {
+            return Some(());
+        }
+        let state = match right {
+            Operand::Literal(_, LiteralDecl::Text(state)) => state.as_str(),
+            Operand::Path(state) if state.bare().is_some() => state.first().as_str(),
+            _ => return Some(()),
+        };
+
+        let test = if op == Comparison::Eq { format!("{row} in {state}") } else { format!("!({row} in {state})") };
+        let problem =
+            Diagnostic::new(Code::UnknownName, field.at, "the state is no field").help(format!("ask `{test}`"));
+        self.report(problem.fix(vec![Edit::replace(row.at, right.location(), test)]));
         None
     }
 

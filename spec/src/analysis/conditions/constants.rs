@@ -78,13 +78,15 @@ impl LocalScope<'_> {
     }
 
     fn mismatch<T>(&self, operand: &Operand, ty: &Type) -> Option<T> {
-        let help = match operand {
+        let suggestion = match operand {
             Operand::Path(path) if self.scope.is_poisoned(&path.first().text) => return None,
             Operand::Path(path) => self.suggest_qualified(path.first()),
             _ => None,
         };
         let message = format!("this is no `{}`", self.type_name(ty));
-        self.report(Diagnostic::new(Code::TypeMismatch, operand.location(), message).maybe_help(help));
+        let (help, replacement) = suggestion.unzip();
+        let problem = Diagnostic::new(Code::TypeMismatch, operand.location(), message).maybe_help(help);
+        self.report(problem.replacing(replacement.flatten().as_deref()));
         None
     }
 
@@ -121,8 +123,15 @@ impl LocalScope<'_> {
             | Operand::Conversion(..)
             | Operand::Calendar(_)
             | Operand::Record(_) => None,
-            Operand::Literal(at, _) => {
+            Operand::Literal(at, literal) => {
                 let message = format!("this is no `{}`", self.system.type_def(id).name);
+                if let LiteralDecl::Text(text) = literal
+                    && let Some(meant) = names().find(|name| name.eq_ignore_ascii_case(text))
+                {
+                    let problem = Diagnostic::new(Code::TypeMismatch, *at, message);
+                    self.report(problem.help(format!("write `{meant}`, without quotes")).replacing(Some(meant)));
+                    return None;
+                }
                 let names: Vec<String> = names().map(|name| format!("`{name}`")).collect();
                 let help = format!("it is one of {}", names.join(", "));
                 self.report(Diagnostic::new(Code::TypeMismatch, *at, message).help(help));

@@ -95,6 +95,7 @@ impl<'a> LocalScope<'a> {
             }
             ConditionDecl::Quantified(quantifier, body) => self.quantified(quantifier, body),
             ConditionDecl::Member(value, at, list) => self.member(value, *at, list),
+            ConditionDecl::Skipped => None,
         }
     }
 

@@ -4,7 +4,7 @@ use super::LocalScope;
 use super::numbers::is_computed;
 use crate::ast::{Operand, PathDecl};
 use crate::code::Code;
-use crate::diagnostics::Diagnostic;
+use crate::diagnostics::{Diagnostic, Edit, TokenEdge};
 use crate::foreign_words;
 use crate::ir::{EntityId, Expr, Field, Lookup, Name, Path, Root, Slot, SpanId, Step, Type, TypeKind};
 use crate::spelling::nearest;
@@ -52,9 +52,26 @@ impl<'a> LocalScope<'a> {
                 self.scope.report(problem.help("name the command: `step of Entity by Command:`"));
             }
             "before" | "after" | "basis" => self.outside_steps(&name.text, name.at),
+            "this" if let Some(entity) = self.row => {
+                let problem = Diagnostic::new(Code::UnknownName, name.at, "no row is called `this`");
+                self.report(problem.help("write `self`").replacing(Some("self")));
+                return Some((Root::Row, entity));
+            }
+            _ if let [_, variant] = &path.names[..]
+                && self.is_variant_of(name, variant) =>
+            {
+                let problem = Diagnostic::new(Code::UnknownName, name.at, "a variant is named without its type");
+                let edit = Edit::between(TokenEdge::Before(name.at), TokenEdge::Before(variant.at), "");
+                self.report(problem.help(format!("write `{variant}`")).fix(vec![edit]));
+            }
             _ => self.scope.report_unknown("row", name, &mut self.roots().iter().map(String::as_str)),
         }
         found
+    }
+
+    fn is_variant_of(&self, ty: &Name, variant: &Name) -> bool {
+        let kind = self.scope.types.get(&ty.text).map(|(id, _)| &self.system.type_def(*id).kind);
+        matches!(kind, Some(TypeKind::Enum(variants)) if variants.iter().any(|(name, _)| name.text == variant.text))
     }
 
     /// Resolves `Entity[key]`. If the key is that of the addressed row, the result is the addressed row.
@@ -288,7 +305,8 @@ impl<'a> LocalScope<'a> {
         let message = format!("`{word}` alone is no value here");
         let similar_word = nearest(&word.text, ["absent", "present", "elsewhere"]).filter(|_| self.row.is_some());
         let near = similar_word.map(|near| format!("did you mean `{near}`?"));
-        let help = self.suggest_qualified(word).or_else(|| self.suggest_state(word)).or(near).unwrap_or_else(|| {
+        let (help, replacement) = self.suggest_qualified(word).unzip();
+        let help = help.or_else(|| self.suggest_state(word)).or(near).unwrap_or_else(|| {
             let roots: Vec<String> = self.roots().iter().map(|root| format!("`{root}.`")).collect();
             if roots.is_empty() {
                 "nothing can be read here".to_owned()
@@ -296,7 +314,8 @@ impl<'a> LocalScope<'a> {
                 format!("a value starts with {}", roots.join(" or "))
             }
         });
-        self.report(Diagnostic::new(Code::UnknownName, word.at, message).help(help));
+        let problem = Diagnostic::new(Code::UnknownName, word.at, message).help(help);
+        self.report(problem.replacing(replacement.flatten().as_deref()));
     }
 
     /// Suggests the test for a state, if a single word names one.
@@ -311,17 +330,25 @@ impl<'a> LocalScope<'a> {
         Some(format!("ask `{row}in {word}`, or `{row}in {{{word}, ...}}` for one of several states"))
     }
 
-    /// Suggests the input or field that a single word may refer to, or what stands for a word of another language.
-    pub(super) fn suggest_qualified(&self, word: &Name) -> Option<String> {
+    /// Suggests the input, field or key that a single word may refer to, or what stands for a word of another language.
+    /// Returns the help, and the replacement if there is only one.
+    pub(super) fn suggest_qualified(&self, word: &Name) -> Option<(String, Option<String>)> {
         let is_input = self.inputs.is_some_and(|inputs| inputs.position(&word.text).is_some());
-        let is_stored = |id: EntityId| {
-            let is_key = self.system.entity(id).key.name.text == word.text;
-            is_key || self.members.entity(id).fields.contains(&word.text)
+        let is_key = self.row.is_some_and(|id| self.system.entity(id).key.name.text == word.text);
+        let is_field = self.row.is_some_and(|id| self.members.entity(id).fields.contains(&word.text));
+
+        let meant = if is_input && is_field && self.known.is_present(&Root::Row) {
+            return Some((format!("did you mean `input.{word}` or `self.{word}`?"), None));
+        } else if is_input {
+            format!("input.{word}")
+        } else if is_key || is_field {
+            format!("self.{word}")
+        } else if let Some((_, entity)) = self.bound.iter().rfind(|(row, _)| row.text == word.text) {
+            format!("{word}.{}", self.system.entity(*entity).key.name)
+        } else {
+            let advice = foreign_words::operator(&word.text)?;
+            return Some((advice.help.to_owned(), advice.replacement.map(str::to_owned)));
         };
-        let root = if is_input { Some("input") } else { self.row.filter(|id| is_stored(*id)).map(|_| "self") };
-        match root {
-            Some(root) => Some(format!("did you mean `{root}.{word}`?")),
-            None => foreign_words::operator(&word.text).map(str::to_owned),
-        }
+        Some((format!("did you mean `{meant}`?"), Some(meant)))
     }
 }
