@@ -7,6 +7,9 @@ use std::collections::BTreeSet;
 /// A larger domain is certainly a mistake: the number of worlds would explode.
 const MAX_RECORDS: usize = 10_000;
 
+/// The most fields of a record whose values are derived, with those of inner records. Nesting can double them at each level.
+const MAX_FIELDS: usize = 10_000;
+
 impl BoundResolver<'_> {
     /// The record with this name.
     pub(super) fn record(&self, name: &str) -> Option<(TypeId, &TypeDef)> {
@@ -33,6 +36,9 @@ impl BoundResolver<'_> {
         let Type::Named(id) = ty else { return None };
         let def = self.system.type_def(*id);
         let TypeKind::Record(fields) = &def.kind else { return None };
+        if !self.check_size(*id) {
+            return Some(Vec::new());
+        }
         let domains: Vec<Values> =
             fields.iter().map(|field| self.field_values(&def.name, field, keys)).collect::<Option<_>>()?;
         let count = domains.iter().fold(1, |product: usize, values| product.saturating_mul(values.len()));
@@ -53,10 +59,31 @@ impl BoundResolver<'_> {
         Some(records.into_iter().map(|fields| Literal::Record(*id, fields)).collect())
     }
 
+    /// Returns false after reporting a record with too many fields.
+    fn check_size(&self, id: TypeId) -> bool {
+        let mut open = vec![id];
+        let mut count = 0;
+        while let Some(inner) = open.pop().filter(|_| count <= MAX_FIELDS) {
+            let TypeKind::Record(fields) = &self.system.type_def(inner).kind else { continue };
+            count += fields.len();
+            open.extend(fields.iter().filter_map(|field| if let Type::Named(id) = field.ty { Some(id) } else { None }));
+        }
+
+        let name = &self.system.type_def(id).name;
+        if count > MAX_FIELDS && self.local.scope.is_first_report(format!("{}: {name}", self.decl.name)) {
+            let message = format!("`{name}` has more than {MAX_FIELDS} fields, with those of its inner records");
+            self.report(self.decl.name.at, message, "nest fewer records in it");
+        }
+        count <= MAX_FIELDS
+    }
+
     /// The key with this index, of a record in which some field has no values. The keys go through the combinations of
     /// the fields that have values, and then count up one field that has none. The others, such as the tenant, are the
     /// same in all keys.
     pub(super) fn nth_record(&self, index: i64, id: TypeId, fields: &[Field]) -> Option<Literal> {
+        if !self.check_size(id) {
+            return None;
+        }
         let name = &self.system.type_def(id).name;
         let no_keys = vec![Vec::new(); self.system.entities.len()];
         let domains: Vec<_> = fields.iter().map(|field| self.field_values(name, field, &no_keys)).collect();
