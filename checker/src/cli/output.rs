@@ -29,17 +29,20 @@ pub(super) struct Output {
 /// The width without a terminal, which fits CI logs and printed pages.
 const USUAL_WIDTH: usize = 100;
 
+fn asked_width() -> Option<usize> {
+    std::env::var("COLUMNS").ok()?.parse().ok()
+}
+
 impl Output {
     pub(super) fn new(always: bool, never: bool) -> Self {
         let no_colour = std::env::var_os("NO_COLOR").is_some_and(|value| !value.is_empty())
             || std::env::var_os("TERM").is_some_and(|name| name == "dumb");
         let wanted = |is_terminal: bool| always || (!never && !no_colour && is_terminal);
-        let columns = std::env::var("COLUMNS").ok().and_then(|columns| columns.parse().ok());
         let terminal = terminal_size::terminal_size().map(|(width, _)| usize::from(width.0));
         Self {
             colour: wanted(io::stdout().is_terminal()),
             stderr_colour: wanted(io::stderr().is_terminal()),
-            width: columns.or(terminal).unwrap_or(USUAL_WIDTH),
+            width: asked_width().or(terminal).unwrap_or(USUAL_WIDTH),
         }
     }
 
@@ -72,6 +75,45 @@ impl Output {
     }
 }
 
+/// The starts of the lines of a diagnostic that are prose. The others show source text, whose columns matter.
+const PROSE: [&str; 2] = ["error", "= help: "];
+
+/// Breaks the messages and the help of diagnostics between words, and indents the further lines.
+fn wrapped_diagnostics(text: &str, width: usize) -> String {
+    let mut lines = Vec::new();
+    for line in text.lines() {
+        let plain = without_colours(line);
+        let start = plain.trim_start();
+        if !PROSE.iter().any(|prose| start.starts_with(prose)) {
+            lines.push(line.to_owned());
+            continue;
+        }
+
+        let indent = plain.len() - start.len() + if start.starts_with('=') { PROSE[1].len() } else { 2 };
+        let mut current = String::new();
+        let mut used = 0;
+        for word in line.split_inclusive(' ') {
+            let length = without_colours(word).chars().count();
+            if used > indent && used + length - usize::from(word.ends_with(' ')) > width {
+                lines.push(current.trim_end().to_owned());
+                current = " ".repeat(indent);
+                used = indent;
+            }
+            current.push_str(word);
+            used += length;
+        }
+        lines.push(current);
+    }
+    lines.join("\n")
+}
+
+/// Removes the escape sequences that set colours. Each ends with `m`.
+fn without_colours(text: &str) -> String {
+    let mut pieces = text.split('\u{1b}');
+    let first = pieces.next().unwrap_or_default();
+    pieces.fold(first.to_owned(), |plain, piece| plain + piece.split_once('m').map_or("", |(_, rest)| rest))
+}
+
 /// Prints a result. A closed pipe is not an error: its reader has read enough.
 pub(super) fn print(text: &str) -> Result<(), CommandError> {
     let mut stdout = io::stdout().lock();
@@ -83,8 +125,11 @@ pub(super) fn print(text: &str) -> Result<(), CommandError> {
     }
 }
 
-/// Prints a message to stderr.
+/// Prints a message to stderr. Its prose is broken at the width of the terminal, or at `COLUMNS`. In a pipe its lines
+/// stay whole otherwise, for scripts.
 pub(super) fn complain(text: &str) {
+    let terminal = terminal_size::terminal_size_of(io::stderr()).map(|(width, _)| usize::from(width.0));
+    let text = asked_width().or(terminal).map_or_else(|| text.to_owned(), |width| wrapped_diagnostics(text, width));
     let _ = writeln!(io::stderr().lock(), "{text}");
 }
 

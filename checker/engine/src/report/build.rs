@@ -18,9 +18,13 @@ use crate::state_graph::PathStep;
 use crate::support::numbers::grouped;
 use crate::verdict::Verdict;
 use selvedge_spec::interpret::{self, Input};
-use selvedge_spec::ir::{Bound, CommandId, RuleBody, System};
+use selvedge_spec::ir::{Bound, CommandId, Expr, RuleBody, System};
 use std::collections::BTreeSet;
 use std::time::Duration;
+
+/// The advice for `eventually a implies b`, which is met before `a` has ever held.
+const IMPLICATION: &str =
+    "`a implies b` holds as long as `a` does not; for \"whenever `a`, then later `b`\", write `a leads to b`";
 
 /// The inputs of a check, for its report.
 pub(crate) struct CheckRun<'a> {
@@ -212,12 +216,26 @@ impl RuleVerdicts<'_> {
             worlds_exercised: if missing.is_some() { self.explored.worlds } else { ruling.exercised },
             detail: match missing {
                 Some(missing @ [_, ..]) => format!("never reached: {}", missing.join(", ")),
+                _ if verdict == Verdict::Vacuous && self.awaits_implication(index) => IMPLICATION.to_owned(),
                 _ => open.unwrap_or_else(|| self.detail(index, ruling)),
             },
             path: decided.filter(|_| shows_path).map(|path| self.describe(path)),
             start: decided.filter(|_| shows_path).map_or_else(Vec::new, |path| self.start(ruling, path)),
             loop_from: ruling.again.filter(|_| shows_path && ruling.meaningless.is_none()),
         }
+    }
+
+    /// Returns true for an `eventually` rule whose whole condition is `a implies b`, for all rows or for the world.
+    fn awaits_implication(&self, index: usize) -> bool {
+        let RuleRef::Declared(declared) = RuleId(index).rule() else { return false };
+        let rule = self.run.declaration.system.as_declared().rules.get(declared);
+        let Some(RuleBody::Run(body)) = rule.map(|rule| &rule.body) else { return false };
+
+        let goal = match &body.goal {
+            Expr::Quantified { all: true, body, .. } => body,
+            goal => goal,
+        };
+        body.premise.is_none() && body.nested.is_empty() && matches!(goal, Expr::Implies(..))
     }
 
     /// The reason why a rule stays open, if the search has guessed the number or the order of some messages, or its path
