@@ -14,6 +14,8 @@ pub(super) struct Document {
     pub(super) is_rust: bool,
     lex_error: Option<(usize, String)>,
     contexts: Vec<Context>,
+    /// The byte offset of each line.
+    line_starts: Vec<usize>,
 }
 
 /// One declaration of a document.
@@ -43,7 +45,13 @@ impl Document {
                 declared.system.as_ref().map(|system| definitions(system, &declared.uses)).unwrap_or_default();
             Context { declared, definitions }
         });
-        Self { contexts: contexts.collect(), is_rust, lex_error, text }
+        let line_starts = std::iter::once(0).chain(text.match_indices('\n').map(|(end, _)| end + 1)).collect();
+        Self { contexts: contexts.collect(), is_rust, lex_error, text, line_starts }
+    }
+
+    /// The analysis of each declaration.
+    pub(super) fn analyses(&self) -> impl Iterator<Item = &Declared> {
+        self.contexts.iter().map(|context| &context.declared)
     }
 
     /// The value expressions in the outcomes of all commands.
@@ -58,21 +66,24 @@ impl Document {
             let start = self.position_of(*offset);
             diagnostic(Range { start, end: Position { character: start.character + 1, ..start } }, message.clone())
         });
-        let found = self.contexts.iter().flat_map(|Context { declared, .. }| {
-            declared.diagnostics.iter().map(|problem| {
-                let help = problem.help.as_ref().map_or(String::new(), |help| format!("\nhelp: {help}"));
-                let related = problem.related.as_ref().map(|(at, label)| DiagnosticRelatedInformation {
-                    location: Location { uri: uri.clone(), range: self.range(declared, *at) },
-                    message: label.clone(),
-                });
-                Diagnostic {
-                    code: Some(NumberOrString::String(problem.code.name().to_owned())),
-                    related_information: related.map(|related| vec![related]),
-                    ..diagnostic(self.range(declared, problem.at), format!("{}{help}", problem.message))
-                }
-            })
-        });
+        let found = self
+            .analyses()
+            .flat_map(|declared| declared.diagnostics.iter().map(|problem| self.published(declared, problem, uri)));
         lexed.chain(found).collect()
+    }
+
+    /// A problem of a declaration, as an editor gets it.
+    pub(super) fn published(&self, declared: &Declared, problem: &selvedge_spec::Diagnostic, uri: &Uri) -> Diagnostic {
+        let help = problem.help.as_ref().map_or(String::new(), |help| format!("\nhelp: {help}"));
+        let related = problem.related.as_ref().map(|(at, label)| DiagnosticRelatedInformation {
+            location: Location { uri: uri.clone(), range: self.range(declared, *at) },
+            message: label.clone(),
+        });
+        Diagnostic {
+            code: Some(NumberOrString::String(problem.code.name().to_owned())),
+            related_information: related.map(|related| vec![related]),
+            ..diagnostic(self.range(declared, problem.at), format!("{}{help}", problem.message))
+        }
     }
 
     /// The message of the first error.
@@ -106,6 +117,19 @@ impl Document {
         self.names().into_iter().find(|name| is_here(name) && !name.declared.is_empty())
     }
 
+    /// The places that name the same items as the position, in the order of the text.
+    pub(super) fn references(&self, position: Position, with_declaration: bool) -> Vec<Range> {
+        let Some(name) = self.name_at(position) else { return Vec::new() };
+        let is_target = |range: &Range| name.declared.iter().any(|(target, _)| target == range);
+
+        let names = self.names().into_iter().filter(|other| other.declared.iter().any(|(range, _)| is_target(range)));
+        let mut places: Vec<Range> =
+            names.map(|other| other.range).filter(|range| with_declaration || !is_target(range)).collect();
+        places.sort_by_key(|range| range.start);
+        places.dedup();
+        places
+    }
+
     /// The valid names in place of an unknown name that starts here.
     pub(super) fn candidates(&self, start: Position) -> Vec<String> {
         let found = self.contexts.iter().find_map(|Context { declared, .. }| {
@@ -115,7 +139,7 @@ impl Document {
         found.unwrap_or_default()
     }
 
-    fn range(&self, declared: &Declared, at: At) -> Range {
+    pub(super) fn range(&self, declared: &Declared, at: At) -> Range {
         let (start, end) = declared.spans.range(at);
         Range { start: self.position(start), end: self.position(end) }
     }
@@ -124,21 +148,27 @@ impl Document {
     /// and columns in characters.
     fn position(&self, (line, column): (usize, usize)) -> Position {
         let row = line.saturating_sub(1);
-        let before = self.text.lines().nth(row).unwrap_or_default().chars().take(column);
+        let before = self.line(row).1.chars().take(column);
         place(row, before.map(char::len_utf16).sum())
     }
 
-    fn position_of(&self, offset: usize) -> Position {
-        let before = &self.text[..self.text.floor_char_boundary(offset)];
-        let line = before.rsplit('\n').next().unwrap_or_default();
-        place(before.matches('\n').count(), line.encode_utf16().count())
+    /// The offset and the text of a line, without its end. Behind the last line, that is the end of the text.
+    fn line(&self, row: usize) -> (usize, &str) {
+        let start_of = |row: usize| self.line_starts.get(row).copied().unwrap_or(self.text.len());
+        let start = start_of(row);
+        (start, self.text[start..start_of(row.saturating_add(1))].trim_end_matches(['\n', '\r']))
+    }
+
+    /// The position of a byte offset.
+    pub(super) fn position_of(&self, offset: usize) -> Position {
+        let offset = self.text.floor_char_boundary(offset);
+        let row = self.line_starts.partition_point(|start| *start <= offset) - 1;
+        place(row, self.text[self.line_starts[row]..offset].encode_utf16().count())
     }
 
     /// The byte offset of a position, or of the end of its line if the position is behind that.
     pub(super) fn offset(&self, position: Position) -> usize {
-        let mut lines = self.text.split_inclusive('\n');
-        let start: usize = lines.by_ref().take(position.line as usize).map(str::len).sum();
-        let line = lines.next().unwrap_or_default().trim_end_matches(['\n', '\r']);
+        let (start, line) = self.line(position.line as usize);
         let (mut units, mut bytes) = (0, 0);
         for letter in line.chars().take_while(|letter| {
             units += letter.len_utf16();

@@ -1,5 +1,5 @@
-//! A language server for `.life` files and for `lifecycle!` in Rust files, with diagnostics, hover, go to definition,
-//! rename and completion.
+//! A language server for `.life` files and for `lifecycle!` in Rust files, with diagnostics, quick fixes, hover, go to
+//! definition, references, an outline, rename, completion and formatting.
 //!
 //! ```text
 //! editor -> messages (lsp-server) -> document (text, parsed again after each change) -> names, definitions -> answer
@@ -11,7 +11,9 @@ mod addresses;
 mod complete;
 mod definitions;
 mod document;
+mod edits;
 mod frames;
+mod outline;
 mod rename;
 mod serve;
 

@@ -26,8 +26,11 @@ pub(super) fn rename(document: &Document, position: Position, to: &str) -> Resul
             "elsewhere this name refers to a field and to an input: write `field = input.name` there first".to_owned()
         );
     }
-    let edits: Vec<TextEdit> =
+    let mut edits: Vec<TextEdit> =
         places.iter().map(|name| TextEdit { range: name.range, new_text: to.to_owned() }).collect();
+    // A name in a constant is resolved wherever the constant is used.
+    edits.sort_by_key(|edit| edit.range.start);
+    edits.dedup();
     let renamed = Document::new(applied(document, &edits), document.is_rust);
     match renamed.first_error() {
         Some(error) => Err(format!("renaming to `{to}` causes an error: {error}")),
@@ -47,17 +50,15 @@ fn is_name(text: &str) -> bool {
         && text != "_"
 }
 
+/// The text after edits that are in its order.
 fn applied(document: &Document, edits: &[TextEdit]) -> String {
-    let mut places: Vec<(usize, usize, &str)> = edits
-        .iter()
-        .map(|edit| (document.offset(edit.range.start), document.offset(edit.range.end), edit.new_text.as_str()))
-        .collect();
-    places.sort_unstable();
-    let mut text = document.text.clone();
-    for (start, end, new) in places.into_iter().rev() {
-        text.replace_range(start..end, new);
+    let mut text = String::new();
+    let mut copied = 0;
+    for edit in edits {
+        text.extend([&document.text[copied..document.offset(edit.range.start)], &edit.new_text]);
+        copied = document.offset(edit.range.end);
     }
-    text
+    text + &document.text[copied..]
 }
 
 /// For each name, in the order of the text, the indices of the names that it refers to. This does not depend on their
@@ -65,7 +66,6 @@ fn applied(document: &Document, edits: &[TextEdit]) -> String {
 fn shape(document: &Document) -> Vec<Vec<usize>> {
     let mut names = document.names();
     names.sort_by_key(|name| (name.range.start, name.range.end));
-    let starts: Vec<Range> = names.iter().map(|name| name.range).collect();
-    let place = |range: &Range| starts.iter().position(|other| other == range).unwrap_or(usize::MAX);
+    let place = |range: &Range| names.partition_point(|name| name.range.start < range.start);
     names.iter().map(|name| name.declared.iter().map(|(range, _)| place(range)).collect()).collect()
 }

@@ -3,17 +3,23 @@
 use super::addresses::Addresses;
 use super::complete::complete;
 use super::document::Document;
+use super::edits::{formatting, quick_fixes};
 use super::frames;
+use super::outline::outline;
 use super::rename::rename;
 use lsp_server::{Connection, ErrorCode, Message, Notification, Request, Response};
 use lsp_types::notification::{
     DidChangeTextDocument, DidCloseTextDocument, DidOpenTextDocument, Exit, Notification as _, PublishDiagnostics,
 };
-use lsp_types::request::{Completion, GotoDefinition, HoverRequest, Initialize, Rename, Request as _, Shutdown};
+use lsp_types::request::{
+    CodeActionRequest, Completion, DocumentSymbolRequest, Formatting, GotoDefinition, HoverRequest, Initialize,
+    References, Rename, Request as _, Shutdown,
+};
 use lsp_types::{
-    CompletionOptions, CompletionParams, DidChangeTextDocumentParams, DidCloseTextDocumentParams,
-    DidOpenTextDocumentParams, GotoDefinitionParams, Hover, HoverContents, HoverParams, HoverProviderCapability,
-    Location, MarkupContent, MarkupKind, OneOf, Position, PublishDiagnosticsParams, RenameParams, ServerCapabilities,
+    CodeActionParams, CodeActionProviderCapability, CompletionOptions, CompletionParams, DidChangeTextDocumentParams,
+    DidCloseTextDocumentParams, DidOpenTextDocumentParams, DocumentFormattingParams, DocumentSymbolParams,
+    GotoDefinitionParams, Hover, HoverContents, HoverParams, HoverProviderCapability, Location, MarkupContent,
+    MarkupKind, OneOf, Position, PublishDiagnosticsParams, ReferenceParams, RenameParams, ServerCapabilities,
     TextDocumentItem, TextDocumentPositionParams, TextDocumentSyncCapability, TextDocumentSyncKind, Uri, WorkspaceEdit,
 };
 use serde_json::{Value, json};
@@ -97,6 +103,10 @@ fn capabilities() -> ServerCapabilities {
         text_document_sync: Some(TextDocumentSyncCapability::Kind(TextDocumentSyncKind::FULL)),
         hover_provider: Some(HoverProviderCapability::Simple(true)),
         definition_provider: Some(OneOf::Left(true)),
+        references_provider: Some(OneOf::Left(true)),
+        document_symbol_provider: Some(OneOf::Left(true)),
+        document_formatting_provider: Some(OneOf::Left(true)),
+        code_action_provider: Some(CodeActionProviderCapability::Simple(true)),
         rename_provider: Some(OneOf::Left(true)),
         completion_provider: Some(CompletionOptions {
             trigger_characters: Some(vec![".".to_owned()]),
@@ -171,6 +181,10 @@ impl LanguageServer<'_> {
         let answer = match method.as_str() {
             HoverRequest::METHOD => self.hover(params),
             GotoDefinition::METHOD => self.definition(params),
+            References::METHOD => self.references(params),
+            DocumentSymbolRequest::METHOD => self.outline(params),
+            Formatting::METHOD => self.formatting(params),
+            CodeActionRequest::METHOD => self.quick_fixes(params),
             Rename::METHOD => self.rename(params),
             Completion::METHOD => self.completion(params),
             method => Err((ErrorCode::MethodNotFound, format!("`{method}` is not supported"))),
@@ -214,6 +228,40 @@ impl LanguageServer<'_> {
         let uri = place.text_document.uri;
         let places = name.declared.iter().map(|(range, _)| Location { uri: uri.clone(), range: *range });
         Ok(json!(places.collect::<Vec<_>>()))
+    }
+
+    fn references(&self, params: Value) -> Result<Value, RequestError> {
+        let params: ReferenceParams = read(params)?;
+        let (document, position) = self.locate(&params.text_document_position)?;
+        let uri = &params.text_document_position.text_document.uri;
+        let places = document.references(position, params.context.include_declaration).into_iter();
+        Ok(json!(places.map(|range| Location { uri: uri.clone(), range }).collect::<Vec<_>>()))
+    }
+
+    fn outline(&self, params: Value) -> Result<Value, RequestError> {
+        let params: DocumentSymbolParams = read(params)?;
+        let uri = &params.text_document.uri;
+        let items = outline(self.document(uri)?);
+        if self.client["documentSymbol"]["hierarchicalDocumentSymbolSupport"] == true {
+            return Ok(json!(items));
+        }
+
+        // Other editors take a flat list.
+        let flat = items.iter().map(
+            |item| json!({ "name": item.name, "kind": item.kind, "location": { "uri": uri, "range": item.range } }),
+        );
+        Ok(flat.collect())
+    }
+
+    fn formatting(&self, params: Value) -> Result<Value, RequestError> {
+        let params: DocumentFormattingParams = read(params)?;
+        Ok(json!(Vec::from_iter(formatting(self.document(&params.text_document.uri)?))))
+    }
+
+    fn quick_fixes(&self, params: Value) -> Result<Value, RequestError> {
+        let params: CodeActionParams = read(params)?;
+        let uri = &params.text_document.uri;
+        Ok(json!(quick_fixes(self.document(uri)?, uri, params.range)))
     }
 
     // The protocol's type for edits is a hash map. Its key is a URI, which does not change.

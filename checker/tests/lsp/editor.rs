@@ -22,8 +22,11 @@ impl Editor {
         let mut server = Running::start(command.stdin(Stdio::piped()).stdout(Stdio::piped()));
         let (to, from) = (server.stdin.take(), BufReader::new(server.stdout.take().expect("a pipe")));
         let mut editor = Self { server, to, from, asked: 0 };
-        let reads =
-            json!({ "hover": { "contentFormat": ["markdown"] }, "publishDiagnostics": { "relatedInformation": true } });
+        let reads = json!({
+            "hover": { "contentFormat": ["markdown"] },
+            "publishDiagnostics": { "relatedInformation": true },
+            "documentSymbol": { "hierarchicalDocumentSymbolSupport": true },
+        });
         let agreed = editor
             .ask("initialize", &json!({ "capabilities": { "textDocument": reads } }))
             .expect("it can do something");

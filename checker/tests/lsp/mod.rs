@@ -2,6 +2,8 @@
 
 mod broken;
 mod editor;
+mod extension;
+mod overview;
 
 use editor::{Editor, cursor};
 use serde_json::{Value, json};
@@ -292,7 +294,7 @@ fn the_declaration_in_a_rust_file_is_found() {
 #[test]
 fn unsupported_requests_are_rejected() {
     let (mut editor, _) = Editor::start();
-    assert!(editor.ask("textDocument/formatting", &json!({})).is_err_and(|words| words.contains("not supported")));
+    assert!(editor.ask("textDocument/inlayHint", &json!({})).is_err_and(|words| words.contains("not supported")));
     let place = json!({ "textDocument": { "uri": URI }, "position": { "line": 0, "character": 0 } });
     assert!(editor.ask("textDocument/hover", &place).is_err_and(|words| words.contains("is not open")));
     assert!(editor.ask("textDocument/hover", &json!({})).is_err_and(|words| words.contains("missing field")));

@@ -1,0 +1,80 @@
+//! The outline of a document: its items, with the members of entities and the outcomes of commands.
+
+use super::document::Document;
+use lsp_types::{DocumentSymbol, Range, SymbolKind};
+use selvedge_spec::Declared;
+use selvedge_spec::ir::{Name, TypeKind};
+
+/// The items of all declarations, in the order of the text.
+pub(super) fn outline(document: &Document) -> Vec<DocumentSymbol> {
+    let mut items: Vec<_> = document.analyses().flat_map(|declared| Outline { document, declared }.items()).collect();
+    items.sort_by_key(|item| item.range.start);
+    items
+}
+
+struct Outline<'a> {
+    document: &'a Document,
+    declared: &'a Declared,
+}
+
+impl Outline<'_> {
+    fn items(&self) -> Vec<DocumentSymbol> {
+        let Some(system) = &self.declared.system else { return Vec::new() };
+        let mut items = Vec::new();
+        let mut add = |name, keyword, kind, members| items.push(self.symbol(name, keyword, kind, members));
+
+        for (name, ..) in &self.declared.uses.constants {
+            add(name, "const", SymbolKind::CONSTANT, Vec::new());
+        }
+        for def in system.types.iter().filter(|def| !def.is_built_in()) {
+            let (keyword, kind) = match def.kind {
+                TypeKind::Newtype(..) => ("newtype", SymbolKind::TYPE_PARAMETER),
+                TypeKind::Enum(_) => ("enum", SymbolKind::ENUM),
+                TypeKind::Record(_) => ("record", SymbolKind::STRUCT),
+                TypeKind::External(_) => ("external", SymbolKind::TYPE_PARAMETER),
+            };
+            add(&def.name, keyword, kind, Vec::new());
+        }
+        for entity in &system.entities {
+            let member = |name, keyword, kind| self.symbol(name, keyword, kind, Vec::new());
+            let mut members = vec![member(&entity.key.name, "key", SymbolKind::KEY)];
+            members.extend(entity.fields.iter().map(|it| member(&it.name, "field", SymbolKind::FIELD)));
+            members.extend(entity.states.iter().map(|it| member(&it.name, "state", SymbolKind::ENUM_MEMBER)));
+            members.extend(entity.moves.iter().map(|it| member(&it.name, "move", SymbolKind::METHOD)));
+            add(&entity.name, "entity", SymbolKind::CLASS, members);
+        }
+        for command in &system.commands {
+            // The first outcome of a timer is not in the text.
+            let outcomes = command.outcomes.iter().skip(usize::from(command.due.is_some()));
+            let outcomes = outcomes.map(|it| self.symbol(&it.name, "outcome", SymbolKind::ENUM_MEMBER, Vec::new()));
+            add(&command.name, "command", SymbolKind::FUNCTION, outcomes.collect());
+        }
+
+        system.events.iter().for_each(|it| add(&it.name, "event", SymbolKind::EVENT, Vec::new()));
+        system.errors.iter().for_each(|it| add(&it.name, "error", SymbolKind::STRUCT, Vec::new()));
+        system.views.iter().for_each(|it| add(&it.name, "view", SymbolKind::INTERFACE, Vec::new()));
+        system.bounds.iter().for_each(|it| add(&it.name, "bound", SymbolKind::OBJECT, Vec::new()));
+        system.rules.iter().for_each(|it| add(&it.name, it.kind.keyword(), SymbolKind::BOOLEAN, Vec::new()));
+        items
+    }
+
+    /// A symbol that reaches from its name to that of its last member.
+    // The protocol's type has a deprecated field, and no default.
+    #[allow(deprecated)]
+    fn symbol(&self, name: &Name, keyword: &str, kind: SymbolKind, mut members: Vec<DocumentSymbol>) -> DocumentSymbol {
+        let own = self.document.range(self.declared, name.at);
+        members.sort_by_key(|member| member.range.start);
+        let end = members.last().map_or(own.end, |last| last.range.end.max(own.end));
+
+        DocumentSymbol {
+            name: name.text.clone(),
+            detail: Some(keyword.to_owned()),
+            kind,
+            tags: None,
+            deprecated: None,
+            range: Range { start: own.start, end },
+            selection_range: own,
+            children: (!members.is_empty()).then_some(members),
+        }
+    }
+}
