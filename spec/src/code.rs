@@ -58,7 +58,7 @@ codes! {
     RecursiveType = "recursive_type", false,
         "The type contains itself without a list in between, so that it has no finite value. Put a `List` in between.";
     MayBeAbsent = "may_be_absent", false,
-        "A condition reads a value that may be absent. Put `... is some &&` before it, so that the condition is always true or false.";
+        "A value may be absent where one is needed. In a condition, put `... is some &&` before it. For an effect, require `... is some` in the guard.";
     RowMayBeAbsent = "row_may_be_absent", false,
         "A guard reads `self` although the row may not exist. Add an outcome `when absent` before it, or put `present &&` before the condition.";
     AmbiguousPayload = "ambiguous_payload", false,

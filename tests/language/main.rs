@@ -1,6 +1,7 @@
 //! Tests of the language: parser, static analysis, interpreter, formatter, documents and exports.
 
 mod bounds;
+mod built_values;
 mod comparisons;
 mod diagrams;
 mod documents;

@@ -18,7 +18,7 @@ mod hall {
     selvedge::lifecycle!(file = "tests/engine/hall.life");
 }
 
-use selvedge_tests::systems::{checkout, fleet, shop, subscription};
+use selvedge_tests::systems::{checkout, expenses, fleet, shop, subscription};
 
 #[track_caller]
 fn assert_holds<S: Store + 'static>(declaration: &Declaration, bound: &str, worlds: usize) {
@@ -41,6 +41,13 @@ fn a_shop_holds() {
 #[test]
 fn a_fleet_holds() {
     assert_holds::<fleet::FleetStore>(&declared_rust(fleet::SOURCE), "small", 3 * 5 * 5 * 5);
+}
+
+/// Each of two people is absent, or has a boss or none. For each who has one, the claim can have one of two totals, be
+/// approved or not, and have a note of one of two authors or none.
+#[test]
+fn expenses_hold() {
+    assert_holds::<expenses::ExpensesStore>(&declared(expenses::SOURCE), "small", 3 * 3 + 2 * 3 * (2 * 2 * 3));
 }
 
 /// Sums, counts, quantifiers, `unique`, the operators for disjunction and negation in guards. An independent program

@@ -1,5 +1,6 @@
 //! Checks without a bound: they prove what is true for every value and any number of rows, and nothing else.
 
+mod built_keys;
 mod command;
 mod compiled;
 mod inference;

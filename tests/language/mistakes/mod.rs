@@ -1,6 +1,7 @@
 //! One error causes one message, at the smallest wrong token, with a remedy.
 
 mod alone;
+mod habits;
 mod outside;
 mod queries;
 mod several;

@@ -58,6 +58,8 @@ constructs! {
     Also needs RelatedRows;
     /// A row that `also` creates with a computed key, which the bound may lack.
     ComputedKeys needs Also, DistinctKeys;
+    /// A row that is named by a record which is built of its fields.
+    BuiltKeys needs RecordKeys, RelatedRows;
     /// A field that keeps the total of other rows. Rules about it are true, but not inductive.
     Totals needs Also, References, Arithmetic, WideNumbers;
     /// A view.

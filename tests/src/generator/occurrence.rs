@@ -83,6 +83,7 @@ impl<'a> Survey<'a> {
             Construct::ComputedKeys => {
                 self.changes().any(|also| matches!(also.effect, Effect::Create) && has_computed_key(also))
             }
+            Construct::BuiltKeys => self.mentions(|part| matches!(part, Expr::Record(..))),
             Construct::Totals => self.changes().any(adds_to_a_field),
             Construct::Views => !system.views.is_empty(),
             Construct::Queries => system.views.iter().any(|view| view.query.is_some()),
@@ -187,8 +188,20 @@ fn searches_by_time(part: &Expr) -> bool {
     matches!(part, Expr::Quantified { .. } | Expr::Count(_)) && part.reads_clock()
 }
 
+/// Returns true if a row is named by a key with a part that is not read.
+fn is_constant_or_computed(root: &Root) -> bool {
+    fn has_such_part(key: &Expr) -> bool {
+        match key {
+            Expr::Path(_) => false,
+            Expr::Record(_, fields) => fields.iter().flatten().any(has_such_part),
+            _ => true,
+        }
+    }
+    root.computed_key().is_some_and(has_such_part)
+}
+
 fn has_computed_key(also: &RelatedChange) -> bool {
-    matches!(&also.target, Target::One(lookup) if lookup.key.root.computed_key().is_some())
+    matches!(&also.target, Target::One(lookup) if is_constant_or_computed(&lookup.key.root))
 }
 
 /// Returns true if a change adds to a number of the other row, as `used = Lamp[input.other].used + 1` does.
@@ -205,7 +218,6 @@ fn adds_to_a_field(also: &RelatedChange) -> bool {
 fn tells_keys_apart(part: &Expr) -> bool {
     let is_key_path = |path: &Path| matches!(path.steps.first(), Some(Step::Slot(Slot::Key) | Step::Input(0)));
     let is_key = |operand: &Expr| matches!(operand, Expr::Path(path) if is_key_path(path));
-    let is_computed = |root: &Root| root.computed_key().is_some();
 
     match part {
         Expr::Compare(Comparison::Eq | Comparison::Ne, left, right) => {
@@ -213,7 +225,7 @@ fn tells_keys_apart(part: &Expr) -> bool {
         }
         Expr::Compare(_, left, right) | Expr::Arithmetic(_, left, right) => is_key(left) || is_key(right),
         Expr::Sum(path, _) => is_key_path(path),
-        Expr::In(root, _) | Expr::Exists(root, _) => is_computed(root),
+        Expr::In(root, _) | Expr::Exists(root, _) => is_constant_or_computed(root),
         _ => false,
     }
 }

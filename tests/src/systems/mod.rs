@@ -3,6 +3,7 @@
 
 pub mod checkout;
 pub mod deliveries;
+pub mod expenses;
 pub mod fleet;
 pub mod parcels;
 pub mod plans;

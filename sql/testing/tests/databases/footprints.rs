@@ -7,6 +7,7 @@ use selvedge::wire::{self, Decode};
 use selvedge_spec::interpret;
 use selvedge_sql::Backend;
 use selvedge_sql_testing::stock::{Buy, Outcome, StockStore};
+use selvedge_tests::systems::expenses::{self, ExpensesStore};
 use serde_json::{Value, json};
 use sqlx::Pool;
 use std::collections::BTreeSet;
@@ -77,4 +78,12 @@ async fn two_systems_in_one_database<B: Backend>(pool: Pool<B>) {
     assert!(compare::<selvedge_model::loom_agent::LoomAgents, B>(&pool, AGENTS).await > 20);
 }
 
-on_both!(two_systems_in_one_database);
+async fn a_built_key_reads_one_row<B: Backend>(pool: Pool<B>) {
+    assert!(ExpensesStore::LAYOUT.commands.iter().all(|command| command.isolation <= Isolation::Keys));
+
+    // A person keeps the first boss, and one without a boss could submit nothing in the whole run.
+    let text = expenses::SOURCE.replace("bound small {", "bound small { boss: {BEN};");
+    assert!(compare::<ExpensesStore, B>(&pool, &text).await >= 8);
+}
+
+on_both!(two_systems_in_one_database, a_built_key_reads_one_row);

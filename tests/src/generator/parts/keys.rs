@@ -1,7 +1,8 @@
 //! The keys of lamps: records, tenants, and what tells one key from another.
 
 use crate::generator::Construct;
-use crate::generator::draft::Draft;
+use crate::generator::draft::{CHANGES, Draft};
+use crate::generator::grammar::Place;
 use crate::generator::outline::Sender;
 
 pub(super) fn add(draft: &mut Draft) {
@@ -47,11 +48,19 @@ fn use_records(draft: &mut Draft) {
         draft.grammar.set("number", &["$.place.number"]);
         draft.grammar.add("part", &["tenant", "place", "place.number"]);
         draft.grammar.add("key_of", &["{ tenant = input.id.tenant, place = $.place }"]);
+        draft.grammar.add(
+            "built",
+            &[
+                "Key { tenant = input.id.tenant, place = $.place }",
+                "Key { tenant = input.id.tenant, place = Place { lit = input.id.place.lit, number = $.place.number } }",
+            ],
+        );
     } else {
         draft.define("Key", "record Key { tenant: Tenant, number: Int }");
         draft.grammar.set("number", &["$.number"]);
         draft.grammar.add("part", &["tenant", "number"]);
         draft.grammar.add("key_of", &["{ tenant = input.id.tenant, number = $.number }"]);
+        draft.grammar.add("built", &["Key { number = $.number, tenant = input.id.tenant }"]);
     }
 
     let key = |(tenant, number): (&str, u8)| {
@@ -70,7 +79,37 @@ fn use_records(draft: &mut Draft) {
     let part = draft.expand("<part>");
     draft.grammar.set("part", &[&part]);
     draft.grammar.add("pair", &["x.id.<part> <is> y.id.<part>"]);
-    draft.grammar.add("test", &["input.other <is> input.id", "input.other.<part> <is> input.id.<part>"]);
+    draft.grammar.add(
+        "test",
+        &["input.other <is> input.id", "input.other.<part> <is> input.id.<part>", "input.id <is> <built:input.other>"],
+    );
+
+    if draft.has(Construct::BuiltKeys) {
+        look_up_built_keys(draft);
+    }
+}
+
+/// Names the lamp that has the tenant of the addressed one and the rest of another key.
+fn look_up_built_keys(draft: &mut Draft) {
+    let key = draft.expand_at(
+        "<built:input.other>",
+        &Place { inputs: ["id", "other"].map(str::to_owned).into(), ..Place::default() },
+    );
+    let row = format!("Lamp[{key}]");
+    let tests = [format!("{row} in <states>"), format!("({row} is some && {row}.level <op> input.n)")];
+
+    let grammar = &mut draft.grammar;
+    grammar.add("test", &[&tests[0], &tests[1]]);
+    grammar.add("change", &[&format!("set {{ level = {row}.level }}«{row} is some»")]);
+    grammar.add(
+        "also",
+        &[
+            &format!("also {row} {{ <change><also_emit> }}«input.id != {key} && {row} is some»<changes_rows>"),
+            &format!("also {row} {{ create, set {{ <new_lamp> }} }}«input.id != {key} && {row} is none»<changes_rows>"),
+        ],
+    );
+    let test = &tests[usize::from(draft.one_in(2))];
+    draft.outcome("Go", &format!("found when in S<bit> && {test} => {CHANGES}"));
 }
 
 /// Adds an entity whose key consists of keys of lamps. The second of them can be optional.
@@ -90,7 +129,10 @@ fn add_links(draft: &mut Draft) {
     let rows = if is_optional { 3 } else { draft.one_of(&[2, 4]) };
     draft.set_rows("Link", rows);
 
-    let linked = if draft.has(Construct::RelatedRows) {
+    let linked = if draft.has(Construct::BuiltKeys) {
+        let other = if is_optional { "one = input.id.one" } else { "one = input.id.two, two = input.id.one" };
+        &format!("linked when absent && Link[Ends {{ {other} }}] is none => create")
+    } else if draft.has(Construct::RelatedRows) {
         "linked when absent && Lamp[input.id.one] in <states> && count(w in Link) < 2 => create"
     } else {
         "linked when absent => create"

@@ -80,6 +80,7 @@ fn add_arithmetic(draft: &mut Draft) {
             "min(max(self.level - 1, 0), 1)",
             "min(max(input.n * 2, 0), 3) / 2",
             "(1 - input.n) % 2",
+            "min(max((self.level + 1) / Int(input.n), 0), 1)«input.n > 0»",
             "<level_type>(min(count(x in Lamp: <own:x><related><lamp:x>), 1))",
         ],
     );
@@ -92,6 +93,7 @@ fn add_arithmetic(draft: &mut Draft) {
             "max(self.level, input.n) <is_level>",
             "Int(self.level) * 2 <op> 1",
             "(input.n - 1) / 2 <op> 0",
+            "(self.level >= 1 && (input.n - 1) % Int(self.level) <op> 0)",
         ],
     );
     grammar.add("step", &["after.level <op> before.level + 1"]);

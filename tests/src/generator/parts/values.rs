@@ -25,6 +25,7 @@ fn add_optional(draft: &mut Draft) {
     let grammar = &mut draft.grammar;
     grammar.add("new_spare", &["input.spare", "input.spare", "input.n"]);
     grammar.add("spare", &["input.spare", "input.n", "self.level", "none", "none"]);
+    grammar.add("level", &["input.spare«input.spare is some»", "self.spare«self.spare is some»"]);
     grammar.add("first_spare", &["0", "1", "{0, 1}"]);
     grammar.add(
         "row",
@@ -47,6 +48,10 @@ fn add_boolean(draft: &mut Draft) {
 
     let grammar = &mut draft.grammar;
     grammar.add("lit", &["input.lit", "true", "false"]);
+    grammar.add(
+        "lit",
+        &["input.n <is_level>", "self.level <op> input.n", "!self.lit", "input.lit && self.level <is_level>"],
+    );
     grammar.add("first_lit", &["true", "false", "{true, false}"]);
     grammar.add("row", &["$.lit", "!$.lit"]);
     grammar.add("test", &["input.lit", "!input.lit", "self.lit <is> input.lit"]);

@@ -1,0 +1,46 @@
+//! Proofs about rows that commands name by built keys, and about the values that they take from them.
+
+use super::support::{checked, declared, shown, unbounded};
+use selvedge_engine::report::Report;
+use selvedge_engine::verdict::Verdict;
+use selvedge_tests::is_installed;
+use selvedge_tests::systems::expenses::SOURCE;
+
+fn without_bound(text: &str) -> Report {
+    let (before, rest) = text.split_once("bound small").expect("a bound");
+    let rules = &rest[rest.find("never").expect("a rule")..];
+    checked(&declared(&format!("{before}{rules}")), &unbounded())
+}
+
+fn violated(report: &Report) -> Vec<&str> {
+    report.rules.iter().filter(|rule| rule.verdict == Verdict::Violated).map(|rule| rule.name.as_str()).collect()
+}
+
+#[test]
+fn the_rules_of_the_expenses_are_proved() {
+    if !is_installed("z3", "z3") {
+        return;
+    }
+    let report = without_bound(SOURCE);
+    assert_eq!(report.verdict, Verdict::Holds, "{}", shown(&report));
+}
+
+#[test]
+fn a_wrong_part_of_a_key_or_a_wrong_condition_is_refuted() {
+    if !is_installed("z3", "z3") {
+        return;
+    }
+    for (right, wrong, rule) in [
+        (
+            "owner = PersonId { tenant, name = input.user }",
+            "owner = PersonId { tenant, name = \"x\" }",
+            "owner_is_employed",
+        ),
+        ("position = self.notes + 1 }]", "position = self.notes + 0 }]", "notes_exist"),
+        ("is_large = input.total > LARGE", "is_large = input.total > LARGE + 1", "large_is_marked"),
+    ] {
+        assert!(SOURCE.contains(right), "{right}");
+        let report = without_bound(&SOURCE.replace(right, wrong));
+        assert!(violated(&report).contains(&rule), "{wrong}: {}", shown(&report));
+    }
+}
