@@ -6,13 +6,20 @@ use std::collections::BTreeMap;
 
 const SEEDS: u64 = 1_200;
 
+/// The rarest pairs occur about once in a thousand seeds, so the test goes on up to here while one is missing.
+const MOST_SEEDS: u64 = 4_000;
+
 /// The language allows every pair. The constructs are those of the checked declarations.
 #[test]
 fn each_pair_of_constructs_occurs() {
     let mut counts: BTreeMap<(Construct, Construct), usize> = BTreeMap::new();
-    let mut valid = 0;
+    let all_pairs = pairs(Construct::ALL.iter()).count();
+    let (mut valid, mut seeds) = (0, 0);
 
-    for seed in 0..SEEDS {
+    while seeds < SEEDS || (seeds < MOST_SEEDS && counts.len() < all_pairs) {
+        let seed = seeds;
+        seeds += 1;
+
         let outline = Generator::all().outline(seed);
         match Drawn::of(seed, outline.clone()) {
             Ok(drawn) => {
@@ -25,7 +32,7 @@ fn each_pair_of_constructs_occurs() {
 
     let missing: Vec<_> = pairs(Construct::ALL.iter()).filter(|pair| !counts.contains_key(pair)).collect();
     assert_eq!(missing, [], "these pairs never occur");
-    assert!(valid * 10 >= SEEDS * 8, "only {valid} of {SEEDS} declarations are valid");
+    assert!(valid * 10 >= seeds * 8, "only {valid} of {seeds} declarations are valid");
 
     let mut sorted: Vec<_> = counts.into_iter().map(|(pair, count)| (count, pair)).collect();
     sorted.sort_unstable();

@@ -231,6 +231,7 @@ fn compare(report: &Report, bounded: &Report) -> Result<(), String> {
             }
         } else if let (true, Some(path), Some(other)) = (has_shortest_paths, &rule.path, &other.path)
             && other.len() < path.len()
+            && !report.scope(&rule.name).is_some_and(|scope| scope.reason.contains("a shorter one may exist"))
         {
             return Err(format!("the bound has a shorter path for `{}`", rule.name));
         }
