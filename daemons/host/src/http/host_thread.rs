@@ -12,6 +12,7 @@ use super::super::refusal::{Code, Refusal};
 use super::super::runtime::NotStarted;
 use super::metrics::Metrics;
 use super::output::Awaited;
+use super::read::MOST_BYTES;
 use crate::Attachment;
 use crate::worker_deployment::{ContextKind, Uid};
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -71,12 +72,25 @@ impl HostThread {
         let drawn = self.host.draw(&worker)?;
         self.handles(&drawn.version, work.kind)?;
         let started = self.host.start(drawn, work.kind, &mut self.processes, |processes, context, version| {
-            processes.start_in(context, version, &work.event, &work.environment)
+            let result = processes.start_in(context, version, &work.event, &work.environment);
+            if let Err(NotStarted(reason)) = &result {
+                warn!(%worker, %context, %version, reason, "a request did not start");
+                self.metrics.worked(version.as_str(), "failed");
+            }
+            result
         })?;
         let output = self.processes.output(&started.context);
         let output = output.ok_or_else(|| Refusal::new(Code::Internal, "what it writes cannot be read"))?;
         let awaited = Awaited::new(&output);
         Ok((started, output, awaited))
+    }
+
+    /// Checks that a new request can be stored: its context in the store, and the largest body as an event.
+    pub(super) fn can_store(&self) -> Result<(), Refusal> {
+        self.host.can_store()?;
+        directory::probe(&self.processes.directories()[0], MOST_BYTES).map_err(|error| {
+            Refusal::new(Code::Unavailable, format!("the body of a request cannot be stored: {error}"))
+        })
     }
 
     /// Refuses work for which a Version declares no handler, if it is known what it declares (WD-20).

@@ -25,7 +25,7 @@ pub const OPENAPI: &str = include_str!("openapi.json");
 
 /// Returns 200 if the host can accept and store requests. This endpoint needs no token, and reveals nothing else.
 pub(super) async fn health(State(served): State<Served>) -> Result<Response, Refusal> {
-    let asked = served.ask(|thread| Ok(thread.host.can_store()?));
+    let asked = served.ask(|thread| thread.can_store());
     match tokio::time::timeout(PATIENCE, asked).await {
         Ok(Ok(())) => Ok(json_of(&json!({ "status": "ok" }))),
         Ok(Err(refusal)) => Err(Refusal { code: Code::Unavailable, ..refusal }),

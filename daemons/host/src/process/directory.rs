@@ -6,6 +6,7 @@
 //! | `CONTEXT.output` | a named pipe: its standard output |
 //! | `CONTEXT.origin` | its Version and its process group |
 //! | `newest` | the newest UIDs that the host has issued |
+//! | `probe` | exists only during a health check |
 
 use super::members::Group;
 use crate::worker_deployment::Uid;
@@ -20,6 +21,7 @@ pub(super) const EVENT: &str = "event";
 pub(super) const OUTPUT: &str = "output";
 const ORIGIN: &str = "origin";
 const NEWEST: &str = "newest";
+const PROBE: &str = "probe";
 
 /// The path of a context's event. Its other files differ in the extension.
 pub(super) fn event(directory: &Path, context: &Uid) -> PathBuf {
@@ -83,6 +85,14 @@ pub(crate) fn write_newest(directory: &Path, newest: &[Uid]) -> io::Result<()> {
     let new = path.with_extension("new");
     write(&new, &newest.iter().map(Uid::as_str).collect::<Vec<_>>().join(" "))?;
     fs::rename(new, path)
+}
+
+/// Tries whether an event of this size can be written now.
+pub(crate) fn probe(directory: &Path, bytes: usize) -> io::Result<()> {
+    let path = directory.join(PROBE);
+    let written = write(&path, &" ".repeat(bytes));
+    let removed = fs::remove_file(path);
+    written.and(removed)
 }
 
 fn write(path: &Path, text: &str) -> io::Result<()> {

@@ -3,7 +3,7 @@
 use super::workers::{Version, Worker, Workers, is_handler};
 use crate::http::HostThread;
 use crate::worker_deployment::{Uid, VersionState};
-use crate::{Clock, Code, Host, Journal, Refusal};
+use crate::{Clock, Code, Host, Journal, Refusal, Selection};
 use std::collections::BTreeSet;
 use tracing::info;
 
@@ -18,7 +18,15 @@ impl Workers {
         self.publish(host)
     }
 
-    /// The same for a served host, which then runs the programs of the file. A Version that the file no longer lists
+    /// Lists the Versions that have weight in a host and that this file lacks. Their share of the work would be refused.
+    #[doc(hidden)]
+    pub fn missing_versions<J: Journal, C: Clock>(&self, host: &Host<J, C>) -> BTreeSet<Uid> {
+        let programs = self.programs();
+        let weighted = host.selections.values().flat_map(Selection::versions).map(|(version, _)| version);
+        weighted.filter(|version| !programs.contains_key(*version)).cloned().collect()
+    }
+
+    /// Applies the file to a served host, which then runs the programs of the file. A Version that the file no longer lists
     /// gets no new work (WD-36).
     pub(super) fn serve(&self, thread: &mut HostThread) -> Result<(), Refusal> {
         let known: BTreeSet<Uid> = thread.host.store().iter_version().map(|row| row.version().clone()).collect();

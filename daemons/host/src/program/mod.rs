@@ -81,7 +81,8 @@ async fn serve(
 ) -> Result<(), Box<dyn Error>> {
     let (mut terminate, mut interrupt) = (signal(SignalKind::terminate())?, signal(SignalKind::interrupt())?);
     let mut hang_up = signal(SignalKind::hangup())?;
-    writeln!(io::stdout(), "listening on http://{}{ROOT}", listener.local_addr()?)?;
+    // The output may go to the disk of the log, and a host also has to start while that is full.
+    let _ = writeln!(io::stdout(), "listening on http://{}{ROOT}", listener.local_addr()?);
     let (stop, stopped) = oneshot::channel::<()>();
     let router = router(served.clone(), tokens.clone());
     let server = tokio::spawn(http::serve(listener, router, PATIENCE, async { drop(stopped.await) }));

@@ -154,6 +154,44 @@ fn a_token_is_revoked_although_the_workers_are_refused_and_the_check_knows_it_in
 }
 
 #[test]
+fn the_check_names_a_version_that_is_removed_while_it_has_any_weight() {
+    let place = Place::new("cat");
+    let (_host, client) = place.start();
+    assert_eq!(client.create("create", &create_body("main", &spec(&[("v1", 9_999), ("v2", 1)]))).status, 200);
+
+    place.write_workers(&[version("v1", "cat", "")], "");
+    let message = place.refused(&["--check"]);
+    assert!(
+        message.contains("until a rollout has moved its weight version=v2") && !message.contains("v1"),
+        "{message}"
+    );
+
+    assert_eq!(client.settled(&client.delete("wd-1", "away", 1))["status"], "succeeded");
+    assert!(place.command(&["--check"]).status().unwrap().success());
+}
+
+#[test]
+fn a_host_starts_although_its_output_and_its_log_cannot_be_written() {
+    let place = Place::new("cat");
+    let full_disk = || fs::File::options().write(true).open("/dev/full").unwrap();
+    let mut host = selvedge_tests::Running::start(place.command(&[]).stdout(full_disk()).stderr(full_disk()));
+
+    // It cannot say where it listens. But it handles SIGTERM only from the moment at which it is about to say so.
+    let handles_termination = |status: String| {
+        let caught = status.lines().find_map(|line| line.strip_prefix("SigCgt:\t"))?;
+        (u64::from_str_radix(caught, 16).ok()? & (1 << (Signal::TERM.as_raw() - 1)) != 0).then_some(())
+    };
+    until("it is about to serve", || {
+        assert_eq!(host.try_wait().unwrap(), None);
+        handles_termination(fs::read_to_string(format!("/proc/{}/status", host.id())).ok()?)
+    });
+
+    let mut host = Running(host);
+    host.signal(Signal::TERM);
+    assert!(host.0.wait().unwrap().success());
+}
+
+#[test]
 fn the_check_names_each_program_that_cannot_start() {
     let place = Place::new("cat");
     for (program, script, reason) in [

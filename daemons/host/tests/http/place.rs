@@ -5,7 +5,7 @@ use rustix::process::{Pid, Signal, kill_process};
 use std::fs::{self, File, Permissions};
 use std::io::{BufRead, BufReader};
 use std::os::unix::fs::PermissionsExt;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
 use tempfile::TempDir;
 
@@ -51,7 +51,12 @@ impl Place {
 
     /// The same with additional arguments.
     pub(crate) fn start_with(&self, arguments: &[&str]) -> (Running, Client) {
-        let log = File::options().create(true).append(true).open(self.path("log")).unwrap();
+        self.start_with_log(arguments, &self.path("log"))
+    }
+
+    /// The same with another file for the log.
+    pub(crate) fn start_with_log(&self, arguments: &[&str], log: &Path) -> (Running, Client) {
+        let log = File::options().create(true).append(true).open(log).unwrap();
         let mut child = selvedge_tests::Running::start(self.command(arguments).stdout(Stdio::piped()).stderr(log));
         let mut line = String::new();
         BufReader::new(child.stdout.take().unwrap()).read_line(&mut line).unwrap();

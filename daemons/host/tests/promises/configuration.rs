@@ -1,6 +1,7 @@
 //! The file with Workers of a history, and ways to get it wrong.
 
 use fastrand::Rng;
+use selvedge_host::program::Workers;
 use serde_json::{Value, json};
 
 /// The Workers with their Spaces. Two have the UIDs of early Operations.
@@ -39,6 +40,41 @@ impl Configuration {
         json!({ "workers": WORKERS.iter().enumerate().map(worker).collect::<Vec<_>>() })
     }
 
+    /// A file in which one field of a Worker or of one of its Versions is added, removed or changed, or in which one of
+    /// the two is missing. `unique` is a new UID. Also returns a description.
+    pub(super) fn edited(&self, rng: &mut Rng, worker: usize, unique: &str) -> (Value, String) {
+        let mut file = self.to_json();
+        let mut path = format!("/workers/{worker}");
+        if rng.u8(..3) > 0 {
+            let count = self.versions.iter().filter(|it| it.worker == worker).count();
+            path += &format!("/versions/{}", rng.usize(..count));
+        }
+
+        if rng.u8(..4) == 0 {
+            let (list, index) = path.rsplit_once('/').unwrap();
+            file.pointer_mut(list).unwrap().as_array_mut().unwrap().remove(index.parse().unwrap());
+            return (file, format!("remove {path}"));
+        }
+
+        let field = rng.choice(fields_at(&file, &path)).unwrap();
+        let object = file.pointer_mut(&path).unwrap().as_object_mut().unwrap();
+        if rng.bool() && object.remove(&field).is_some() {
+            return (file, format!("remove {path}/{field}"));
+        }
+
+        let value = match field.as_str() {
+            "uid" | "space" => json!(unique),
+            "versions" | "attachments" | "provides" => json!([]),
+            "form" => json!(FORM.replace("0.6.0", "0.5.0")),
+            "program" => json!(["/bin/true"]),
+            "cgi" => json!(true),
+            _ => panic!("the histories have no value for the field `{field}`"),
+        };
+        let description = format!("set {path}/{field} to {value}");
+        object.insert(field, value);
+        (file, description)
+    }
+
     /// A file that replaces the Versions of the first Worker, and has a mistake after that. `taken` is a UID in use.
     pub(super) fn mistaken(&self, rng: &mut Rng, taken: Option<&str>) -> Value {
         let mut file = self.to_json();
@@ -58,4 +94,13 @@ impl Configuration {
         }
         file
     }
+}
+
+/// The fields of an object in a file, as the parser lists them when it meets an unknown one.
+fn fields_at(file: &Value, path: &str) -> Vec<String> {
+    let mut file = file.clone();
+    file.pointer_mut(path).unwrap()["?"] = json!(1);
+    let message = Workers::from_json(&file.to_string()).unwrap_err().to_string();
+    let (_, fields) = message.split_once("expected one of").expect("the fields are listed");
+    fields.split('`').skip(1).step_by(2).map(str::to_owned).collect()
 }

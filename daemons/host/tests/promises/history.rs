@@ -68,7 +68,7 @@ pub(super) fn run(machine: &mut impl Machine, seed: u64, operations: u64) -> Res
 impl<M: Machine> History<'_, M> {
     fn step(&mut self) -> Result<(), String> {
         let worker = self.rng.usize(..WORKERS.len());
-        match self.rng.u16(..2_000) {
+        match self.rng.u16(..2_400) {
             0 if M::CAN_FLOOD => self.flood(worker),
             0..600 => self.roll_out(worker),
             600..750 => self.delete(worker),
@@ -76,6 +76,8 @@ impl<M: Machine> History<'_, M> {
             1_100..1_250 => self.end_request(),
             1_250..1_500 => self.reload(worker),
             1_500..1_600 => self.reload_mistaken(),
+            1_600..1_900 => self.reload_edited(worker),
+            1_900..2_000 => self.fill_disk(),
             _ => {
                 self.maintain();
                 Ok(())
@@ -118,6 +120,42 @@ impl<M: Machine> History<'_, M> {
         Ok(())
     }
 
+    /// Whatever the edit is, the check must fail if it takes a Worker down. The earlier file undoes it.
+    fn reload_edited(&mut self, worker: usize) -> Result<(), String> {
+        // An edit can only do harm to a Worker that serves.
+        let worker = self.rng.choice(self.deployments.keys().copied()).unwrap_or(worker);
+        // A broken Version makes every check fail, and never has weight.
+        let mut working = self.configuration.clone();
+        working.versions.retain(|it| it.works);
+        let unique = format!("of-{}-edit{}", WORKERS[worker].1, self.log.len());
+        let (file, edit) = working.edited(&mut self.rng, worker, &unique);
+
+        let (checked, reloaded) = self.machine.check_and_reload(&file.to_string());
+        self.log.push(format!("{edit}: checked {checked}, reloaded {reloaded}"));
+        promise!(reloaded || !checked, "promise 3: the check passes a file that the host refuses");
+
+        let serves = !self.deployments.contains_key(&worker)
+            || self.served(worker).is_ok_and(|handle| self.machine.finish(&handle));
+        promise!(serves || reloaded, "promise 2: a refused file takes a Worker down");
+        promise!(
+            !reloaded || checked == serves,
+            "promise 3: the check says {checked}, and the Worker serves: {serves}"
+        );
+
+        let (_, is_undone) = self.machine.check_and_reload(&self.file());
+        promise!(is_undone, "promise 2: the earlier file is refused");
+        Ok(())
+    }
+
+    fn fill_disk(&mut self) -> Result<(), String> {
+        let Some(worker) = self.rng.choice(self.deployments.keys().copied()) else { return Ok(()) };
+        let (uid, space) = WORKERS[worker];
+        self.log.push(format!("send a request to {uid} that cannot be stored"));
+        let seen = self.machine.request_without_room(space, uid);
+        promise!(seen.is_none_or(|seen| seen == (503, 503, true)), "promise 3: (request, health, counted) is {seen:?}");
+        Ok(())
+    }
+
     /// A restart, a backup or a restore.
     fn maintain(&mut self) {
         match (self.rng.u8(..8), self.backup.clone()) {
@@ -136,7 +174,9 @@ impl<M: Machine> History<'_, M> {
                 self.machine.restore(&self.file());
             }
             (kind, _) => {
-                self.log.push(format!("restart, killed: {}", kind > 5));
+                let has_log = self.rng.bool();
+                self.log.push(format!("restart, killed: {}, with a log: {has_log}", kind > 5));
+                self.machine.set_log(has_log);
                 self.machine.restart(&self.file(), kind > 5);
             }
         }

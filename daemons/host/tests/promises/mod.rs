@@ -23,6 +23,13 @@ trait Machine {
     /// Kills the host or stops it, if one runs, and starts one with this file.
     fn restart(&mut self, file: &str, is_killed: bool);
 
+    /// Decides whether the hosts that start from now on can write their logs.
+    fn set_log(&mut self, is_writable: bool);
+
+    /// Sends a request to a Worker while its body cannot be stored. Returns the statuses of that request and of a health
+    /// check, and whether the metrics count a failure; `None` if this machine stores no bodies.
+    fn request_without_room(&mut self, client: &str, worker: &str) -> Option<(u16, u16, bool)>;
+
     /// Checks a file, and has the host read it. Returns whether each succeeded.
     fn check_and_reload(&mut self, file: &str) -> (bool, bool);
 

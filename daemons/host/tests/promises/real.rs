@@ -34,6 +34,7 @@ fn random_histories_keep_the_promises() {
 struct Real {
     place: Place,
     host: Option<(Running, Client)>,
+    has_log: bool,
     /// The responses of the requests that the test has not ended, by process ID.
     responses: BTreeMap<String, BufReader<ureq::BodyReader<'static>>>,
 }
@@ -53,7 +54,7 @@ impl Real {
         fs::write(place.path("tokens"), json!({ "principals": principals }).to_string()).unwrap();
         fs::write(place.path("broken"), "#!/no/such/interpreter\n").unwrap();
         fs::set_permissions(place.path("broken"), Permissions::from_mode(0o700)).unwrap();
-        Self { place, host: None, responses: BTreeMap::new() }
+        Self { place, host: None, has_log: true, responses: BTreeMap::new() }
     }
 
     fn client(&self) -> &Client {
@@ -63,6 +64,13 @@ impl Real {
     fn send(&self, client: &str, method: &str, path: &str, headers: &[(&str, &str)], body: &str) -> Answer {
         let bearer = format!("Bearer {}", token(client));
         self.client().send(method, path, &[headers, &[("authorization", &bearer)]].concat(), body)
+    }
+
+    /// The sum of the counters of a metric that have this result.
+    fn count(&self, client: &str, metric: &str, result: &str) -> u64 {
+        let metrics = self.send(client, "GET", "/metrics", &[], "").value;
+        let lines = metrics.as_str().unwrap().lines().filter(|line| line.contains(metric) && line.contains(result));
+        lines.map(|line| line.rsplit(' ').next().unwrap().parse::<u64>().unwrap()).sum()
     }
 
     fn stop(&mut self, is_killed: bool) {
@@ -104,19 +112,36 @@ impl Machine for Real {
     fn restart(&mut self, file: &str, is_killed: bool) {
         self.stop(is_killed);
         fs::write(self.place.path("workers"), file).unwrap();
-        self.host = Some(self.place.start_with(&["--grace", "0"]));
+        let log = if self.has_log { self.place.path("log") } else { "/dev/full".into() };
+        self.host = Some(self.place.start_with_log(&["--grace", "0"], &log));
+    }
+
+    fn set_log(&mut self, is_writable: bool) {
+        self.has_log = is_writable;
+    }
+
+    /// Filling a disk needs root, so the directory of the events is taken away instead.
+    fn request_without_room(&mut self, client: &str, worker: &str) -> Option<(u16, u16, bool)> {
+        let (events, away) = (self.place.path("store.events"), self.place.path("away"));
+        let failures = self.count(client, "work_total{", "failed");
+        fs::rename(&events, &away).unwrap();
+        let request = self.send(client, "POST", &format!("/work/{worker}/http"), &[], "body").status;
+        let health = self.send(client, "GET", "/healthz", &[], "").status;
+        fs::rename(away, events).unwrap();
+
+        assert_eq!(self.send(client, "GET", "/healthz", &[], "").status, 200, "promise 3: it has room again");
+        Some((request, health, self.count(client, "work_total{", "failed") > failures))
     }
 
     fn check_and_reload(&mut self, file: &str) -> (bool, bool) {
         fs::write(self.place.path("workers"), file).unwrap();
         let checked = self.succeeds(&["--check"]);
-        let before = self.place.log().len();
+
+        let reloads = || ["succeeded", "failed"].map(|result| self.count(SPACES[0], "reloads_total{", result));
+        let before = reloads();
         self.host.as_ref().expect("a host runs").0.signal(Signal::HUP);
-        let rest = until("the files are read", || {
-            let log = self.place.log();
-            Some(log[before..].split_once("the files were read again")?.1.split_once('\n')?.0.to_owned())
-        });
-        (checked, rest.is_empty())
+        let after = until("the files are read", || Some(reloads()).filter(|after| *after != before));
+        (checked, after[0] > before[0])
     }
 
     fn back_up(&mut self) {

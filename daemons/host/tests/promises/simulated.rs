@@ -84,7 +84,7 @@ impl Simulated {
     }
 
     fn apply(&mut self, file: &str) -> bool {
-        if Workers::from_json(file).unwrap().apply(&mut self.host).is_err() {
+        if !Workers::from_json(file).is_ok_and(|workers| workers.apply(&mut self.host).is_ok()) {
             assert!(
                 self.host.store().get_version(&Uid::new("never")).is_none(),
                 "promise 3: a refused file has an effect"
@@ -96,7 +96,7 @@ impl Simulated {
             file["workers"].as_array().unwrap().iter().flat_map(|worker| worker["versions"].as_array().unwrap());
         self.programs.works =
             versions.map(|it| (Uid::new(it["uid"].as_str().unwrap()), it["program"] == json!(["works"]))).collect();
-        for version in self.programs.works.keys().cloned().collect::<Vec<_>>() {
+        for version in self.host.store().iter_version().map(|row| row.version().clone()).collect::<Vec<_>>() {
             self.host.check_version(&version, &mut self.programs).unwrap();
         }
         true
@@ -133,10 +133,18 @@ impl Machine for Simulated {
         self.open(journal, file);
     }
 
-    /// The check of a file needs the file system, so here it only repeats the result of the reload.
+    /// Only the program has a log.
+    fn set_log(&mut self, _: bool) {}
+
+    fn request_without_room(&mut self, _: &str, _: &str) -> Option<(u16, u16, bool)> {
+        None
+    }
+
+    /// The check of programs needs the file system, so here it only repeats the result of the reload.
     fn check_and_reload(&mut self, file: &str) -> (bool, bool) {
+        let is_complete = Workers::from_json(file).is_ok_and(|it| it.missing_versions(&self.host).is_empty());
         let reloaded = self.apply(file);
-        (reloaded && self.programs.works.values().all(|works| *works), reloaded)
+        (reloaded && is_complete && self.programs.works.values().all(|works| *works), reloaded)
     }
 
     fn back_up(&mut self) {
