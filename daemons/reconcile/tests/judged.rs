@@ -29,6 +29,15 @@ fn a_trace_of_format_2_is_read_whole() {
 }
 
 #[test]
+fn a_trace_with_volumes_of_images_is_read_whole() {
+    let trace = include_str!("../../../released/e58821b2/reconcile-trace.jsonl");
+    let judged = judge(trace.as_bytes(), &[]).unwrap();
+    assert_eq!((judged.agents, judged.rounds, judged.calls, judged.failed), (2, 13, 10, 0));
+    assert_eq!((judged.undecided, judged.broken), (0, Vec::new()));
+    assert_eq!(judged.end.iter().filter(|it| it.has_image_volumes).count(), 3);
+}
+
+#[test]
 fn recorded_rounds_satisfy_the_rules() {
     for policy in Policy::ALL {
         let mut state = desired(&[("a", 2)]);

@@ -22,6 +22,12 @@ pub trait Api {
     /// Returns true if containers in this network can have ports of the host.
     async fn publishes_ports(&self, network: &str) -> Result<bool, DockerError>;
 
+    /// Lists the ids and names of the containers that hold this TCP port of the host now, with or without the agent's
+    /// labels. By default the engine is taken to have none.
+    async fn port_holders(&self, _port: u16) -> Result<Vec<(ContainerId, String)>, DockerError> {
+        Ok(Vec::new())
+    }
+
     /// Fetches an image unless it is available.
     async fn ensure_image(&self, image: &ImageRef) -> Result<(), DockerError>;
 

@@ -3,8 +3,9 @@
 use super::api::{Api, DEFAULT_STOP_TIMEOUT, Inspected, Mounts};
 use super::connection::Client;
 use super::error::{found, gone_or};
-use super::{DockerEngine, DockerError, create, images, state};
+use super::{DockerEngine, DockerError, create, images, network, state};
 use crate::{ContainerId, ImageRef, Order};
+use bollard::models::{PortSummary, PortSummaryTypeEnum};
 use bollard::query_parameters::{
     CreateContainerOptionsBuilder, ListContainersOptionsBuilder, RemoveContainerOptionsBuilder, RenameContainerOptions,
     RestartContainerOptions, StopContainerOptions,
@@ -54,6 +55,18 @@ impl Api for Calls<'_> {
         }))
     }
 
+    async fn port_holders(&self, port: u16) -> Result<Vec<(ContainerId, String)>, DockerError> {
+        let running = self.client.convert(self.client.docker.list_containers(None).await)?;
+        let is_wanted = |it: &PortSummary| it.public_port == Some(port) && it.typ == Some(PortSummaryTypeEnum::TCP);
+
+        let holders = running.into_iter().filter(|it| it.ports.iter().flatten().any(is_wanted));
+        let named = holders.map(|it| {
+            let name = it.names.iter().flatten().next().map_or("", |name| name.trim_start_matches('/'));
+            (ContainerId::new(it.id.unwrap_or_default()), name.to_owned())
+        });
+        Ok(named.collect())
+    }
+
     async fn ensure_image(&self, image: &ImageRef) -> Result<(), DockerError> {
         let (client, name, logins) = (self.client.clone(), image.to_string(), self.engine.logins.clone());
         let what = format!("image `{name}` is being fetched");
@@ -77,7 +90,8 @@ impl Api for Calls<'_> {
     }
 
     async fn start(&self, container: &ContainerId) -> Result<(), DockerError> {
-        self.client.convert(self.client.docker.start_container(container.as_str(), None).await)
+        let started = self.client.convert(self.client.docker.start_container(container.as_str(), None).await);
+        network::retry_start(&self.client, container, started).await
     }
 
     async fn stop(&self, container: &ContainerId, seconds: Option<u32>) -> Result<(), DockerError> {
@@ -102,8 +116,10 @@ impl Api for Calls<'_> {
     async fn restart(&self, container: &ContainerId, seconds: Option<u32>) -> Result<(), DockerError> {
         let (client, id) = (self.client.waiting(seconds), container.clone());
         let options = RestartContainerOptions { t: signed(seconds), ..RestartContainerOptions::default() };
-        let restart =
-            async move { gone_or(client.convert(client.docker.restart_container(id.as_str(), Some(options)).await)) };
+        let restart = async move {
+            let restarted = client.convert(client.docker.restart_container(id.as_str(), Some(options)).await);
+            gone_or(network::retry_start(&client, &id, restarted).await)
+        };
         self.engine.background.run(&format!("{:.12} is being restarted", container.as_str()), restart).await
     }
 

@@ -22,13 +22,17 @@ pub struct Driver {
     pub(super) network: Option<String>,
     /// The desired state of the current round.
     desired: Option<DesiredState>,
-    /// The outdated containers that have failed while they cannot be replaced: their pauses, and the number of repairs.
+    /// The failed containers that no plan restarts, because they are outdated or no state is desired: their pauses, and
+    /// the number of repairs.
     repairs: Mutex<BTreeMap<ContainerId, (Memory, u32)>>,
     warnings: Mutex<BTreeSet<String>>,
 }
 
 /// A workload and one of its slots.
 type SlotId = (WorkloadId, i32);
+
+/// A slot in which a container was to be restarted, and the result.
+pub(super) type Repair = (SlotId, Result<(), DockerError>);
 
 impl Driver {
     /// Creates a driver for the containers with these labels, in this network or the engine's default one.
@@ -65,10 +69,34 @@ impl Driver {
             }
         });
         join_all(tidied).await;
+        self.forget_repairs(&all);
+        Ok(self.live(all))
+    }
+
+    /// Executes a round without a desired state: restarts a container in each slot that has only failed ones, with the
+    /// usual pauses. It creates none, and ends none that works.
+    ///
+    /// # Errors
+    /// If the engine does not answer.
+    #[doc(hidden)]
+    pub async fn keep_running(&self, api: &impl Api) -> Result<Vec<Repair>, DockerError> {
+        let all = self.inspect(api).await?;
+        self.forget_repairs(&all);
+
+        let own = all.iter().filter(|it| self.labels.owns(it));
+        let slots: BTreeSet<SlotId> = own.map(|it| slot_of(&it.container)).collect();
+        let repairs = slots.into_iter().map(async |slot| {
+            let result = Slot::new(self, api, &all, &slot).keep_running().await?;
+            Some((slot, result))
+        });
+        Ok(join_all(repairs).await.into_iter().flatten().collect())
+    }
+
+    /// Forgets the repairs of containers that are gone, or have been healthy for their whole pause.
+    fn forget_repairs(&self, all: &[Inspected]) {
         locked(&self.repairs).retain(|id, (memory, _)| {
             all.iter().any(|it| it.id() == id && (!it.container.serves() || memory.restarts(id).1 > 0))
         });
-        Ok(self.live(all))
     }
 
     /// Makes calls: those of different slots concurrently, and those of one slot in order.
@@ -115,7 +143,7 @@ impl Driver {
         locked(&self.warnings).insert(warning);
     }
 
-    /// Counts a round in which an outdated container was to be replaced. If it has failed and its pause is over, returns
+    /// Counts a round for a container that no plan restarts. If it has failed and its pause is over, returns
     /// the number of the repair that is due, from 1.
     pub(super) fn repair_due(&self, container: &Container) -> Option<u32> {
         let mut repairs = locked(&self.repairs);

@@ -16,6 +16,7 @@ mod error;
 mod images;
 mod inherit;
 mod labels;
+mod network;
 mod obstacles;
 mod settings;
 mod slot;
@@ -30,6 +31,7 @@ use crate::{Call, Container, ContainerId, DesiredState, Engine, HostId, ImageRef
 use background::Background;
 use calls::Calls;
 use connection::Connection;
+use driver::Repair;
 use std::collections::BTreeSet;
 use std::io;
 use std::path::{Path, PathBuf};
@@ -118,6 +120,12 @@ impl DockerEngine {
     pub fn preview(&mut self, desired: &DesiredState) -> Result<Vec<Container>, DockerError> {
         self.driver.wants(desired);
         self.list()
+    }
+
+    /// Executes a round without a desired state: see [`Driver::keep_running`].
+    pub(crate) fn keep_running(&mut self) -> Result<Vec<Repair>, DockerError> {
+        self.background.begin_round();
+        self.ask(async |driver, calls| driver.keep_running(calls).await)
     }
 
     /// Returns true if a call that was in progress has ended since the last round began.

@@ -1,11 +1,13 @@
-//! Finds reasons why a successor could not run, which the engine would report only after its predecessor has stopped.
+//! Finds reasons why a successor could not work, which the engine would report only after its predecessor has stopped,
+//! or never.
 
 use super::DockerError;
-use super::api::{Api, Inspected};
+use super::api::{Api, Inspected, Mounts};
 use super::driver::{Driver, slot_of};
-use super::settings::network_name;
+use super::settings::{network_name, with_value};
 use crate::{ContainerId, Order};
 use std::collections::BTreeSet;
+use std::path::Path;
 
 impl Driver {
     /// Checks that the network can publish the port of an order. `own` are the containers of its slot. An empty slot has
@@ -25,6 +27,65 @@ impl Driver {
         Err(DockerError::refused(format!(
             "the network `{network}` cannot publish the port {port}: remove `publishPort`, or use another --network"
         )))
+    }
+
+    /// Checks that the agent has each variable that an order inherits from it. A workload without containers has
+    /// nothing to lose, and neither has one whose containers of the same version lack the variable too.
+    pub(super) fn has_variables(&self, order: &Order<'_>, listed: &[Inspected]) -> Result<(), DockerError> {
+        for name in order.spec.env.iter().filter(|variable| with_value(variable).is_none()) {
+            let assignment = format!("{name}=");
+            let is_alike = |it: &Inspected| {
+                it.container.version.as_ref() == Some(&order.version)
+                    && !it.env.iter().any(|variable| variable.starts_with(&assignment))
+            };
+            if !self.of_workload(order, listed).all(is_alike) {
+                return Err(DockerError::refused(format!(
+                    "the agent has no environment variable `{name}` to pass on: set it, write `{name}=value`, or remove it \
+                     from `env`"
+                )));
+            }
+        }
+        Ok(())
+    }
+
+    /// Checks that no path changes between a volume of the image and one of `volumes`. The two have different names, so
+    /// the successor would not find the data. `image_mounts` are its volumes that only the image declares.
+    ///
+    /// All replicas count, because one that has no container now may still have data.
+    pub(super) fn keeps_volumes(
+        &self,
+        order: &Order<'_>,
+        image_mounts: &Mounts,
+        listed: &[Inspected],
+    ) -> Result<(), DockerError> {
+        let labels = &self.labels;
+        // A renamed workload is meant to have volumes of its own.
+        for old in self.of_workload(order, listed).filter(|it| !it.is_inherited) {
+            let order = Order { replica: old.container.replica, version: order.version.clone(), ..*order };
+            for (path, volume) in &old.mounts {
+                let of_image = labels.image_volume(&order, path);
+                let was_declared = labels.has_named(volume) && *volume != of_image;
+                let declared = order.spec.volumes.iter().find(|it| Path::new(&*it.target) == Path::new(path));
+
+                let other = match declared {
+                    Some(declared) if !was_declared => labels.volume(&order, &declared.name),
+                    None if was_declared && image_mounts.contains_key(path) => of_image,
+                    _ => continue,
+                };
+                if other != *volume {
+                    return Err(DockerError::refused(format!(
+                        "the data of `{path}` is in the volume `{volume}`, but the new container would get `{other}`: \
+                         undo the change of `volumes`; or set `replicas` to 0, copy the data, and raise `replicas` again"
+                    )));
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// The containers of an order's workload that fill a slot, or may do so again.
+    fn of_workload<'a>(&self, order: &Order<'_>, listed: &'a [Inspected]) -> impl Iterator<Item = &'a Inspected> {
+        listed.iter().filter(|it| it.container.workload == order.spec.id && it.may_run() && self.labels.owns(it))
     }
 
     /// Checks that no container outside the slot holds the name, the port or a volume that an order needs. `ending` are
@@ -62,6 +123,14 @@ impl Driver {
             Some(if other.is_stopping { DockerError::in_progress(message) } else { DockerError::occupied(message) })
         };
         listed.iter().find_map(held_by).map_or(Ok(()), Err)?;
+
+        if let Some(port) = order.spec.publish_port {
+            let is_own = |id: &ContainerId| listed.iter().any(|it| it.id() == id && labels.owns(it));
+            if let Some((_, holder)) = api.port_holders(port).await?.into_iter().find(|(id, _)| !is_own(id)) {
+                return Err(DockerError::occupied(format!("the container `{holder}` holds the port {port}")));
+            }
+        }
+
         if listed.iter().all(|it| it.name != name) && api.has_name(&name).await? {
             return Err(DockerError::occupied(format!("a container of somebody else has the name `{name}`")));
         }

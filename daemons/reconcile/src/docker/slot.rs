@@ -180,6 +180,40 @@ impl<'a, A: Api> Slot<'a, A> {
         Err(self.fall_back(Some(found), error).await)
     }
 
+    /// Keeps one container of the slot running, although no desired state says which. Returns `None` if nothing is due.
+    pub(super) async fn keep_running(&mut self) -> Option<Result<(), DockerError>> {
+        // Only one container is started, because two could share a volume.
+        let rank = |it: &&Inspected| {
+            let is_up = it.container.paused || it.container.runs();
+            (it.role() == Role::Live, is_up, is_up && !it.container.failed(), it.evidence)
+        };
+        let best = self.own.iter().filter(|it| it.may_run()).max_by_key(rank)?.clone();
+        if best.is_stopping || (best.role() == Role::Previous && self.has_heir(&best)) {
+            return None;
+        }
+
+        self.driver.repair_due(&best.container)?;
+        Some(self.repair(&best).await)
+    }
+
+    /// Returns true if a container of a renamed workload has taken the name or the port of this one.
+    fn has_heir(&self, previous: &Inspected) -> bool {
+        let mut live = self.listed.iter().filter(|it| it.role() == Role::Live && self.driver.labels.owns(it));
+        live.any(|it| it.live_name() == previous.live_name() || (it.port.is_some() && it.port == previous.port))
+    }
+
+    async fn repair(&mut self, found: &Inspected) -> Result<(), DockerError> {
+        if found.role() == Role::Previous {
+            return self.restore(None).await;
+        }
+
+        // An update that has succeeded must not be undone, although no round has removed its predecessor yet.
+        if found.evidence > Evidence::None {
+            self.remove_all(|it| it.role() == Role::Previous && !needs(found, it)).await?;
+        }
+        self.restart(found.id()).await
+    }
+
     /// Stops and removes a container.
     pub(super) async fn remove(&mut self, id: &ContainerId) -> Result<(), DockerError> {
         let Some(found) = self.get(id) else { return self.api.remove(id, None).await };
@@ -234,8 +268,12 @@ impl<'a, A: Api> Slot<'a, A> {
         if let Some(successor) = self.successor(order) {
             return Ok(successor);
         }
+
+        self.driver.has_variables(order, self.listed)?;
         self.api.ensure_image(&order.spec.image).await?;
         let mounts = self.image_mounts(order).await?;
+        self.driver.keeps_volumes(order, &mounts, self.listed)?;
+
         self.remove_all(|it| matches!(it.role(), Role::Next | Role::Failed)).await?;
         let name = Role::Next.name(&self.driver.labels.name(order));
         let id = self.api.create(order, &name, &mounts).await?;

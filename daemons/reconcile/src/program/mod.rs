@@ -95,9 +95,11 @@ fn run(options: &Options) -> Result<bool, Box<dyn Error>> {
             } else {
                 reporter.status.fail("no round was possible: see the log".to_owned());
             }
+        } else if !source.is_for_another_host() {
+            keep_running(engine.engine());
         }
         if let Some(failure) = source.failed() {
-            reporter.status.fail(failure.to_owned());
+            reporter.status.fail(failure.to_string());
         }
         if let Some(error) = engine.failed() {
             warn!(%error, "the trace has a gap");
@@ -173,6 +175,24 @@ fn round(
     let round = agent.converge_after(desired, engine, |plan| reporter.planned(plan));
     reporter.ended(desired, agent, &round, &engine.engine().warnings());
     round
+}
+
+/// Executes a round of an agent that has not read a valid file yet. Otherwise a mistake in the file would leave every
+/// workload down after a reboot.
+fn keep_running(engine: &mut DockerEngine) {
+    let repairs = match engine.keep_running() {
+        Ok(repairs) => repairs,
+        Err(error) => return error!("the containers cannot be listed: {error}"),
+    };
+
+    engine.warnings().iter().for_each(|warning| warn!("{warning}"));
+    for ((workload, replica), result) in repairs {
+        match result {
+            Ok(()) => info!(%workload, replica, "restarted"),
+            Err(error) if error.is_in_progress() => info!(%workload, replica, "{error}"),
+            Err(error) => error!(%workload, replica, %error, "not restarted"),
+        }
+    }
 }
 
 /// Waits until the next round is due: the interval is over, the file has changed, a long operation has ended, or a

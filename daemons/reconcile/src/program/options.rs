@@ -106,6 +106,8 @@ impl Options {
     /// Initialises the logs.
     pub(crate) fn log(&self) {
         let log = tracing_subscriber::fmt().with_writer(io::stderr).with_max_level(self.log_level).with_target(false);
+        // Otherwise a line that cannot be written is reported with `eprintln!`, which then panics.
+        let log = log.log_internal_errors(false);
         match self.log_format {
             LogFormat::Text => log.with_ansi(false).init(),
             LogFormat::Json => log.json().flatten_event(true).init(),

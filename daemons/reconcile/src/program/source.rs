@@ -18,7 +18,7 @@ pub(crate) struct Source {
     /// Identifies the version of the file that was read.
     stamp: Option<Stamp>,
     /// The reason why the current content is not used.
-    failed: Option<String>,
+    failed: Option<SourceError>,
     /// True if the last change affected only `version`.
     is_idle_change: bool,
 }
@@ -38,17 +38,17 @@ impl Source {
 
     /// Reads the file.
     pub(crate) fn read(&self) -> Result<DesiredState, SourceError> {
-        let fail = |cause| SourceError { path: self.path.clone(), cause };
+        let fail = |cause| SourceError { path: self.path.clone(), cause, is_for_another_host: false };
         let bytes = fs::read(&self.path).map_err(|error| fail(error.into()))?;
         let desired = DesiredState::from_bytes(&bytes, self.policy).map_err(|error| fail(error.into()))?;
         match &self.host {
-            Some(host) if *host != desired.host => Err(fail(
-                format!(
+            Some(host) if *host != desired.host => {
+                let cause = format!(
                     "it is for the host `{}`, but this agent runs for `{host}`: restart the agent to change its host",
                     desired.host
-                )
-                .into(),
-            )),
+                );
+                Err(SourceError { is_for_another_host: true, ..fail(cause.into()) })
+            }
             _ => Ok(desired),
         }
     }
@@ -73,16 +73,27 @@ impl Source {
                 }
             }
             Err(error) => {
-                error!(%error, "the previous desired state stays in force");
-                self.failed = Some(error.to_string());
+                if self.last.is_some() {
+                    error!(%error, "the previous desired state stays in force");
+                } else if error.is_for_another_host {
+                    error!(%error, "no desired state is in force: nothing is changed");
+                } else {
+                    error!(%error, "no desired state is in force: the existing containers are only kept running");
+                }
+                self.failed = Some(error);
             }
         }
         self.last.as_ref()
     }
 
     /// The reason why the current content is not used.
-    pub(crate) fn failed(&self) -> Option<&str> {
-        self.failed.as_deref()
+    pub(crate) fn failed(&self) -> Option<&SourceError> {
+        self.failed.as_ref()
+    }
+
+    /// Returns true if the current content is valid, and names another host than the agent's.
+    pub(crate) fn is_for_another_host(&self) -> bool {
+        self.failed.as_ref().is_some_and(|error| error.is_for_another_host)
     }
 
     /// Returns true if the file has changed since it was last read.
@@ -101,6 +112,7 @@ impl Source {
 pub(crate) struct SourceError {
     path: PathBuf,
     cause: Box<dyn Error>,
+    is_for_another_host: bool,
 }
 
 impl fmt::Display for SourceError {

@@ -2,9 +2,10 @@
 
 use crate::docker::agent::Scenario;
 use selvedge_reconcile::Policy;
+use std::fs::File;
 use std::os::unix::fs::symlink;
 use std::os::unix::net::UnixListener;
-use std::process::Output;
+use std::process::{Command, Output};
 
 fn said(output: &Output) -> String {
     String::from_utf8_lossy(&output.stderr).into_owned()
@@ -54,6 +55,41 @@ fn a_truncated_file_stops_no_container() {
     assert_eq!(scenario.containers(), before);
     scenario.write(&whole);
     scenario.end(agent);
+}
+
+#[test]
+#[ignore = "slow: needs Docker"]
+fn a_new_agent_without_a_valid_file_restarts_containers_unless_the_file_is_for_another_host() {
+    let Some(mut scenario) = Scenario::new("reboot", Policy::Published) else { return };
+    scenario.want("db:1", 1);
+    assert!(scenario.run("--once").status.success());
+    let id = scenario.containers().remove(0).id;
+    scenario.raw().stop(id.as_str());
+
+    let mut command = scenario.command();
+    command.args(["--host", "elsewhere"]);
+    let agent = scenario.spawn(command);
+    scenario.wait_for_log("no desired state is in force: nothing is changed", 3);
+    agent.terminate();
+    assert_eq!(scenario.raw().running_since(id.as_str()), None);
+
+    std::fs::remove_file(scenario.file("desired.json")).expect("it exists");
+    let agent = scenario.start();
+    scenario.wait("restarted", |containers| containers[0].id == id && containers[0].runs());
+    agent.terminate();
+    assert!(!scenario.log().contains("stays in force"), "{}", scenario.log());
+    scenario.clean();
+}
+
+#[test]
+fn a_log_that_cannot_be_written_does_not_change_the_exit_code() {
+    let folder = tempfile::tempdir().expect("a folder can be made");
+    for format in ["text", "json"] {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_reconcile-under-test"));
+        command.args(["--once", "--desired", "missing", "--socket", "missing", "--log-format", format]);
+        command.current_dir(folder.path()).stderr(File::options().write(true).open("/dev/full").expect("Linux has it"));
+        assert_eq!(command.status().expect("the agent runs").code(), Some(1));
+    }
 }
 
 /// If the engine never answers, the round does not end. A second signal stops the agent at once.

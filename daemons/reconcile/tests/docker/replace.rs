@@ -2,6 +2,7 @@
 
 use crate::docker::agent::{Scenario, under_each_policy};
 use crate::docker::dockerd::NETWORK;
+use bollard::models::NetworkCreateRequest;
 use selvedge_reconcile::{DesiredState, Policy};
 use serde_json::json;
 use std::fs;
@@ -170,6 +171,89 @@ fn another_network_or_inherited_variable_is_reported_and_replaces_nothing() {
     command.args(["--network", NETWORK]);
     assert!(once(command, false).contains("is in the network `none`, not in `bridged`"));
     assert_eq!(scenario.containers(), before);
+    scenario.clean();
+}
+
+#[test]
+#[ignore = "slow: needs Docker"]
+fn no_container_loses_an_inherited_variable() {
+    under_each_policy(|policy| {
+        let Some(mut scenario) = Scenario::new("inherited", policy) else { return };
+        let with_value = |scenario: &Scenario, value| {
+            let mut command = scenario.command();
+            command.env("API_KEY", value);
+            command
+        };
+        let fields = json!({ "env": ["A=1", "API_KEY"] });
+        scenario.want_with("app:1", 1, &fields);
+        once(with_value(&scenario, "key"), true);
+        let before = scenario.containers();
+
+        for (image, replicas) in [("app:1", 2), ("app:2", 1)] {
+            scenario.want_with(image, replicas, &fields);
+            assert!(once(scenario.command(), false).contains("`API_KEY` to pass on: set it"));
+            assert_eq!(scenario.containers(), before);
+        }
+
+        // An empty value is a value.
+        once(with_value(&scenario, ""), true);
+        scenario.clean();
+    });
+}
+
+#[test]
+#[ignore = "slow: needs Docker"]
+fn an_update_waits_until_a_foreign_container_has_freed_its_port() {
+    let Some(mut holder) = Scenario::new("holder", Policy::Published) else { return };
+    let Some(mut scenario) = Scenario::new("waiter", Policy::Published) else { return };
+    let run = |scenario: &mut Scenario, port: u16, succeeds| {
+        scenario.want_with("app:1", 1, &json!({ "publishPort": port }));
+        let mut command = scenario.command();
+        command.args(["--network", NETWORK]);
+        once(command, succeeds)
+    };
+    run(&mut holder, 18091, true);
+    run(&mut scenario, 18092, true);
+    let id = scenario.containers().remove(0).id;
+    let started = scenario.raw().running_since(id.as_str());
+
+    assert!(run(&mut scenario, 18091, false).contains("`holder-published-web-0` holds the port 18091"));
+    assert_eq!(scenario.raw().running_since(id.as_str()), started);
+
+    holder.clean();
+    run(&mut scenario, 18091, true);
+    scenario.clean();
+}
+
+#[test]
+#[ignore = "slow: needs Docker"]
+fn a_stopped_container_joins_its_recreated_network_with_its_host_names() {
+    let Some(mut scenario) = Scenario::new("recreated", Policy::Steady) else { return };
+    let raw = scenario.raw();
+    let create_network = || {
+        let request = NetworkCreateRequest { name: "recreated".to_owned(), ..NetworkCreateRequest::default() };
+        raw.with(|docker| async move { docker.create_network(request).await });
+    };
+    let run = |scenario: &Scenario, succeeds| {
+        let mut command = scenario.command();
+        command.args(["--network", "recreated"]);
+        once(command, succeeds)
+    };
+    create_network();
+    scenario.want_with("app:1", 1, &json!({ "hostnames": ["web.example"] }));
+    run(&scenario, true);
+    let id = scenario.containers().remove(0).id;
+
+    raw.stop(id.as_str());
+    raw.with(|docker| async move { docker.remove_network("recreated").await });
+    assert!(run(&scenario, false).contains("not found"));
+
+    create_network();
+    run(&scenario, true);
+    let inspected = scenario.inspect();
+    assert_eq!(inspected.id.as_deref(), Some(id.as_str()));
+    let aliases = inspected.network_settings.unwrap().networks.unwrap()["recreated"].aliases.clone().unwrap();
+    assert!(aliases.contains(&"web.example".to_owned()), "{aliases:?}");
     scenario.clean();
 }
 

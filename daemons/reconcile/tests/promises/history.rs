@@ -1,7 +1,7 @@
 //! Generates and executes one history.
 
 use super::oracle::Oracle;
-use super::wish::{Kind, WORKLOADS, Wish, file};
+use super::wish::{FIELDS, Kind, WORKLOADS, Wish, file};
 use super::{Machine, Seen};
 use fastrand::Rng;
 use selvedge_reconcile::{DesiredState, Policy};
@@ -13,6 +13,8 @@ struct History<'a, M> {
     /// The workloads before the last change.
     earlier: Vec<Wish>,
     oracle: Oracle,
+    /// True if nothing interrupted or disturbed the last run of the agent.
+    was_whole: bool,
     log: Vec<String>,
 }
 
@@ -26,7 +28,8 @@ pub(super) fn run(machine: &mut impl Machine, seed: u64, operations: u64) -> Res
     let wishes: Vec<_> = WORKLOADS.map(Wish::new).into();
     let rng = Rng::with_seed(seed);
     let oracle = Oracle::new(machine.has_ports());
-    let mut history = History { machine, rng, earlier: wishes.clone(), wishes, oracle, log: Vec::new() };
+    let mut history =
+        History { machine, rng, earlier: wishes.clone(), wishes, oracle, was_whole: false, log: Vec::new() };
     let result = history.begin().and_then(|()| (0..operations).try_for_each(|_| history.step()));
     result.map_err(|broken| {
         let seen: Vec<_> = history.machine.look().iter().map(|seen| format!("{seen:?}")).collect();
@@ -47,7 +50,10 @@ impl<M: Machine> History<'_, M> {
     /// One operation of a user or one fault, and then perhaps a run of the agent.
     fn step(&mut self) -> Result<(), String> {
         self.let_time_pass();
-        match self.rng.u8(..14) {
+        match self.rng.u8(..24) {
+            14..=21 => self.change(Self::edit_field),
+            22 => self.take_port(),
+            23 => self.reboot_with_bad_file()?,
             0..=4 => self.change(Self::update),
             12 | 13 => self.change(Self::rename),
             5 | 6 => self.change(|history, wish| wish.replicas = history.rng.i32(0..=most_replicas(wish))),
@@ -61,6 +67,7 @@ impl<M: Machine> History<'_, M> {
         if self.wishes.iter().any(|wish| wish.kind == Kind::CrashesLate) {
             self.machine.wait(2);
         }
+        self.was_whole = false;
         match self.rng.u8(..10) {
             0..=2 => self.interrupt(),
             3 => self.refuse(),
@@ -106,6 +113,33 @@ impl<M: Machine> History<'_, M> {
         wish.name = name;
         wish.port = port;
         wish.replicas = wish.replicas.min(most_replicas(wish));
+    }
+
+    /// Adds, removes or changes one field, and the variable by which the oracle tells versions apart.
+    fn edit_field(&mut self, wish: &mut Wish) {
+        // Data and variables are lost in silence, so these two fields get more turns.
+        let fields = FIELDS.iter().map(String::as_str).chain(["volumes", "volumes", "volumes", "env"]);
+        let field = self.rng.choice(fields.collect::<Vec<_>>()).expect("there are fields");
+        let others = || self.wishes.iter().filter(|other| other.id != wish.id);
+        let can_be_single = wish.replicas <= 1;
+
+        match field {
+            "id" => return self.rename(wish),
+            "replicas" => return wish.replicas = self.rng.i32(0..=most_replicas(wish)),
+            "image" => wish.kind = Kind::random(&mut self.rng),
+            "containerName" => {
+                let name = self.own_name(wish.id);
+                let is_free = others().all(|other| other.name.as_ref() != Some(&name));
+                wish.name = (wish.name.is_none() && can_be_single && is_free).then_some(name);
+            }
+            "publishPort" => {
+                let is_free = others().all(|other| other.port != Some(8000));
+                wish.port = (wish.port.is_none() && can_be_single && is_free).then_some(8000);
+            }
+            _ if wish.toggled.contains(field) => drop(wish.toggled.remove(field)),
+            _ => drop(wish.toggled.insert(field)),
+        }
+        wish.revision = self.log.len();
     }
 
     /// Gives a workload another `id` and a new version, with the same name and port. One without either gets an update.
@@ -155,9 +189,37 @@ impl<M: Machine> History<'_, M> {
         let name = self.own_name(workload);
         if self.machine.look().iter().all(|it| !it.name.starts_with(&name)) {
             self.log.push(format!("somebody else runs {name}"));
-            self.machine.run_foreign(&name);
+            self.machine.run_foreign(&name, None);
             self.oracle.foreign(&name, &self.machine.look());
         }
+    }
+
+    fn take_port(&mut self) {
+        let port = self.rng.u16(8000..8002);
+        let mark = format!("PORT={port}");
+        if !self.machine.has_ports() || self.machine.look().iter().any(|it| it.env.contains(&mark)) {
+            return;
+        }
+
+        let name = format!("{}-holder{port}", self.machine.prefix());
+        if self.oracle.foreign_ports.insert(port) {
+            self.log.push(format!("somebody else publishes the port {port}"));
+            self.machine.run_foreign(&name, Some(port));
+            self.oracle.foreign(&name, &self.machine.look());
+        }
+    }
+
+    fn reboot_with_bad_file(&mut self) -> Result<(), String> {
+        self.log.push("reboot with an invalid file".to_owned());
+        let before = self.machine.look();
+        for running in before.iter().filter(|it| it.running_since.is_some() && self.oracle.is_managed(it)) {
+            self.machine.kill(&running.id);
+        }
+        WORKLOADS.iter().for_each(|workload| self.oracle.disturbed(workload));
+
+        self.machine.serve_invalid_file();
+        let after = self.oracle.always(self.machine, &self.wishes, &[])?;
+        if self.was_whole { self.oracle.after_reboot(&before, &after) } else { Ok(()) }
     }
 
     fn bad_file(&mut self) -> Result<(), String> {
@@ -192,8 +254,12 @@ impl<M: Machine> History<'_, M> {
 
     fn once(&mut self) -> Result<(), String> {
         let before = self.machine.look();
-        let succeeded = self.machine.once(&file(&self.wishes));
-        self.log.push(format!("run: {succeeded}"));
+        let file = file(&self.wishes);
+        let has_log = self.rng.u8(..4) > 0;
+        let succeeded = if has_log { self.machine.once(&file) } else { self.machine.once_without_log(&file) };
+        self.log.push(format!("run{}: {succeeded}", if has_log { "" } else { " without a log" }));
+        self.was_whole = true;
+
         let after = self.oracle.always(self.machine, &self.wishes, &before)?;
         self.oracle.status(&self.wishes, &after, succeeded)?;
         self.oracle.after_whole_run(self.machine, &self.wishes, &after, succeeded)

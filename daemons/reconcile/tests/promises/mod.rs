@@ -21,7 +21,13 @@ trait Machine {
     /// Runs the agent with `--once` on this file. Returns true if it exits with 0.
     fn once(&mut self, file: &str) -> bool;
 
-    /// The same while the engine refuses one call; `None` if this engine cannot do that.
+    /// The same while its log cannot be written.
+    fn once_without_log(&mut self, file: &str) -> bool;
+
+    /// Runs a new agent as a service on an invalid file, until it gets no further.
+    fn serve_invalid_file(&mut self);
+
+    /// Runs the agent with `--once` while the engine refuses one call; `None` if this engine cannot do that.
     fn once_with_refusal(&mut self, file: &str, call: usize) -> Option<bool>;
 
     /// Starts the agent on this file, and kills it. The larger the number, from 0 to 30, the later.
@@ -38,8 +44,8 @@ trait Machine {
     /// Makes an image of a container, and runs a container of it with this name.
     fn copy(&mut self, container: &str, name: &str);
 
-    /// Runs a container without labels.
-    fn run_foreign(&mut self, name: &str);
+    /// Runs a container without labels. It has a port of the host only on a machine that [has ports](Self::has_ports).
+    fn run_foreign(&mut self, name: &str, port: Option<u16>);
 
     /// Runs the first replica of a workload as release 0.1.0 did, which left the names of volumes to the engine.
     fn run_as_earlier_agent(&mut self, spec: &WorkloadSpec);

@@ -1,6 +1,6 @@
 //! The four promises, in terms of what a user sees. The oracle uses no code of the agent.
 
-use super::wish::{Kind, Wish, id_of};
+use super::wish::{Kind, Wish, id_of, is_declared};
 use super::{Machine, Seen};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,12 +12,14 @@ pub(super) struct Oracle {
     has_ports: bool,
     /// The text that was written to each volume.
     written: BTreeMap<String, String>,
-    /// The volume with the data of each slot.
-    data: BTreeMap<Slot, String>,
+    /// The volume with the data of each slot: a declared one, or one of the image.
+    data: BTreeMap<(Slot, bool), String>,
     /// The slots that worked after a whole run, and have been desired since. A renamed workload keeps its slots.
     worked: BTreeSet<Slot>,
     /// The containers of other people, as they were started.
     foreign: Vec<Seen>,
+    /// The ports of the host that they hold.
+    pub(super) foreign_ports: BTreeSet<u16>,
     /// The workloads in which a fault may have made a good update fail, since they were last as desired.
     disturbed: BTreeSet<String>,
     /// The containers that have crashed late, and left their slots down, since the file last changed.
@@ -67,7 +69,7 @@ impl Oracle {
                 self.worked.remove(&first_name(slot));
             }
         }
-        self.data.retain(|slot, volume| is_in_file(wishes, slot) || volume.contains('-'));
+        self.data.retain(|(slot, _), volume| is_in_file(wishes, slot) || volume.contains('-'));
         self.crashed.clear();
     }
 
@@ -86,7 +88,8 @@ impl Oracle {
         for (seen, slot) in self.running(&after) {
             let Some(volume) = &seen.volume else { continue };
             promise!(in_use.insert(volume), "promise 1: two running containers share {volume}");
-            promise!(self.data.get(slot).is_none_or(|data| data == volume), "promise 1: {} lost its data", seen.name);
+            let data = self.data.get(&(slot.clone(), is_declared(volume)));
+            promise!(data.is_none_or(|data| data == volume), "promise 1: {} lost its data", seen.name);
             let is_own = self.written.get(volume).is_none_or(|text| *text == text_of(slot));
             promise!(is_own, "promise 4: {} has the data of another slot", seen.name);
         }
@@ -99,6 +102,8 @@ impl Oracle {
                     "promise 4: {} was touched, and its workload has not changed",
                     seen.name
                 );
+            } else if wish.would_lose_volume_of(seen) {
+                promise!(after.contains(seen), "promise 1: {} gave way to a container without its data", seen.name);
             } else if self.is_refused(wish)
                 && wish.port_mark().is_none_or(|port| self.has_ports || !seen.env.contains(&port))
             {
@@ -109,6 +114,15 @@ impl Oracle {
             promise!(after.contains(foreign), "promise 4: the foreign container {} was touched", foreign.name);
         }
         Ok(after)
+    }
+
+    /// Checks that each slot that worked before a reboot runs again. The reboot may have undone a recent update.
+    pub(super) fn after_reboot(&self, before: &[Seen], after: &[Seen]) -> Result<(), String> {
+        for (seen, slot) in self.running(before).filter(|(seen, _)| works(seen)) {
+            let is_up = |it: &Seen| it.running_since.is_some() && (works(it) || crashes_late(it));
+            promise!(self.in_slot(after, slot).any(is_up), "promise 2: {} stays down after a reboot", seen.name);
+        }
+        Ok(())
     }
 
     /// Checks an exit code.
@@ -146,8 +160,9 @@ impl Oracle {
                 continue;
             }
             let was_undone = self.of_workload(after, wish.id).any(|it| it.name.ends_with(".selvedge-failed"));
-            let is_excused =
-                !wish.kind.works() || self.is_refused(wish) || (was_undone && self.disturbed.contains(wish.id));
+            let is_refused = self.is_refused(wish)
+                || self.of_workload(after, wish.id).any(|it| may_run(it) && wish.would_lose_volume_of(it));
+            let is_excused = !wish.kind.works() || is_refused || (was_undone && self.disturbed.contains(wish.id));
             let waits = wishes.iter().filter(|other| other.id != wish.id).any(|other| {
                 let holds = |holder: &Wish, needy: &Wish| {
                     self.of_workload(after, holder.id).any(|it| may_run(it) && needy.competes_with(it))
@@ -169,7 +184,7 @@ impl Oracle {
             if let Some(volume) = seen.volume.as_ref().filter(|_| is_in_file(wishes, slot)) {
                 machine.write(volume, &text_of(slot));
                 self.written.insert(volume.clone(), text_of(slot));
-                self.data.insert(slot.clone(), volume.clone());
+                self.data.insert((slot.clone(), is_declared(volume)), volume.clone());
             }
             self.worked.insert(first_name(slot));
         }
@@ -189,7 +204,8 @@ impl Oracle {
     /// Returns true if the failure of a version can be known before anything stops.
     fn is_refused(&self, wish: &Wish) -> bool {
         matches!(wish.kind, Kind::MissingImage | Kind::RefusedSetting)
-            || (wish.port.is_some() && !self.has_ports)
+            || wish.lacks_variable()
+            || wish.port.is_some_and(|port| !self.has_ports || self.foreign_ports.contains(&port))
             || self.foreign.iter().any(|it| Some(&it.name) == wish.name.as_ref())
     }
 

@@ -7,9 +7,10 @@ use bollard::query_parameters::ListContainersOptionsBuilder;
 use selvedge_reconcile::WorkloadSpec;
 use selvedge_tests::asked_or;
 use std::collections::BTreeMap;
+use std::fs::{self, File};
 use std::path::PathBuf;
+use std::thread;
 use std::time::Duration;
-use std::{fs, thread};
 
 /// The operations of one history.
 const LENGTH: u64 = 10;
@@ -76,6 +77,21 @@ impl Machine for Host {
         self.0.spawn(command).wait().success()
     }
 
+    fn once_without_log(&mut self, file: &str) -> bool {
+        self.0.write(file);
+        let full_disk = File::options().write(true).open("/dev/full").expect("Linux has it");
+        self.0.command().arg("--once").stderr(full_disk).status().expect("the agent runs").success()
+    }
+
+    fn serve_invalid_file(&mut self) {
+        self.0.write("{");
+        let words = "no desired state is in force";
+        let rounds = self.0.log().matches(words).count();
+        let agent = self.0.start();
+        self.0.wait_for_log(words, rounds + 10);
+        agent.terminate();
+    }
+
     fn once_with_refusal(&mut self, _: &str, _: usize) -> Option<bool> {
         None
     }
@@ -121,7 +137,7 @@ impl Machine for Host {
         self.0.raw().run_copy(container, name);
     }
 
-    fn run_foreign(&mut self, name: &str) {
+    fn run_foreign(&mut self, name: &str, _: Option<u16>) {
         self.0.raw().start(&self.0.raw().create(name, &[]));
     }
 

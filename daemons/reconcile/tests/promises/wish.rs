@@ -2,10 +2,24 @@
 
 use super::Seen;
 use fastrand::Rng;
+use selvedge_reconcile::{DesiredState, Policy};
 use serde_json::{Value, json};
+use std::collections::BTreeSet;
+use std::sync::LazyLock;
 
 /// The workloads: a stateless one, one whose image declares a volume, and one that declares a volume itself.
 pub(super) const WORKLOADS: [&str; 3] = ["web", "db", "store"];
+
+/// The fields of a workload, as the parser lists them when it meets an unknown one.
+pub(super) static FIELDS: LazyLock<Vec<String>> = LazyLock::new(|| {
+    let file = r#"{"host":"h","version":"1","workloads":[{"?":1}]}"#;
+    let message = DesiredState::from_json(file, Policy::Steady).unwrap_err().to_string();
+    let (_, fields) = message.split_once("expected one of").expect("the fields are listed");
+    fields.split('`').skip(1).step_by(2).map(str::to_owned).collect()
+});
+
+/// A variable that the agent does not have.
+const UNSET: &str = "SURELY_NOT_SET";
 
 /// The behaviour of a version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -77,11 +91,38 @@ pub(super) struct Wish {
     pub(super) revision: usize,
     pub(super) name: Option<String>,
     pub(super) port: Option<u16>,
+    /// The further fields that were added to the workload's first version, or removed from it.
+    pub(super) toggled: BTreeSet<&'static str>,
 }
 
 impl Wish {
     pub(super) fn new(id: &'static str) -> Self {
-        Self { id, is_renamed: false, replicas: 1, kind: Kind::Fine, revision: 0, name: None, port: None }
+        Self {
+            id,
+            is_renamed: false,
+            replicas: 1,
+            kind: Kind::Fine,
+            revision: 0,
+            name: None,
+            port: None,
+            toggled: BTreeSet::new(),
+        }
+    }
+
+    /// Returns true if it inherits a variable that the agent does not have.
+    pub(super) fn lacks_variable(&self) -> bool {
+        self.toggled.contains("env")
+    }
+
+    fn declares_volume(&self) -> bool {
+        (self.id == "store") != self.toggled.contains("volumes")
+    }
+
+    /// Returns true if a container of this workload has its data in a volume of the image, and this version in a
+    /// declared one, or the other way round.
+    pub(super) fn would_lose_volume_of(&self, seen: &Seen) -> bool {
+        let is_own = seen.slot.as_ref().is_some_and(|(workload, _)| *workload == self.workload());
+        is_own && self.id == "db" && seen.volume.as_deref().is_some_and(|it| is_declared(it) != self.declares_volume())
     }
 
     /// The variable that identifies the containers of this version.
@@ -114,14 +155,37 @@ impl Wish {
             "db" => "db",
             _ => "app",
         };
-        let env = [Some(self.mark()), Some(format!("KIND={}", self.kind.tag())), self.name_mark(), self.port_mark()];
+        let inherited = self.lacks_variable().then(|| UNSET.to_owned());
+        let env = [
+            Some(self.mark()),
+            Some(format!("KIND={}", self.kind.tag())),
+            self.name_mark(),
+            self.port_mark(),
+            inherited,
+        ];
         let mut fields = json!({
             "id": self.workload(), "image": format!("{repository}:{}", self.kind.tag()), "replicas": self.replicas,
             "port": 8080, "env": env.into_iter().flatten().collect::<Value>(),
         });
-        let has_check = matches!(self.kind, Kind::StartsSlowly | Kind::NeverHealthy);
+
+        let has_check = matches!(self.kind, Kind::StartsSlowly | Kind::NeverHealthy)
+            || (self.kind == Kind::Fine && self.toggled.contains("healthCheckPath"));
+        for field in &self.toggled {
+            fields[*field] = match *field {
+                "egg" | "blob" | "revision" => json!("other"),
+                "hostnames" => json!([self.id]),
+                "limits" => json!({ "pidsLimit": 100 }),
+                "stopTimeout" => json!(30),
+                "startPeriod" => json!(200),
+                "port" if !has_check && self.port.is_none() => Value::Null,
+                "port" | "env" | "healthCheckPath" | "volumes" => continue,
+                _ => panic!("the histories have no value for the field `{field}`"),
+            };
+        }
+        fields.as_object_mut().expect("an object").retain(|_, value| !value.is_null());
+
         let optional = [
-            ("volumes", (self.id == "store").then(|| json!([{ "name": "data", "target": "/data" }]))),
+            ("volumes", self.declares_volume().then(|| json!([{ "name": "data", "target": "/data" }]))),
             ("limits", (self.kind == Kind::RefusedSetting).then(|| json!({ "memoryMb": 4 }))),
             ("healthCheckPath", has_check.then(|| json!("/healthy"))),
             ("startPeriod", (self.kind == Kind::NeverHealthy).then(|| json!(1))),
@@ -136,6 +200,11 @@ impl Wish {
         }
         fields
     }
+}
+
+/// Returns true if a volume is the one that a workload declares.
+pub(super) fn is_declared(volume: &str) -> bool {
+    volume.ends_with("-data")
 }
 
 /// The entry of [`WORKLOADS`] for a name in the file.

@@ -32,9 +32,11 @@ pub(super) struct Simulated {
 const START_PERIOD: usize = 1000;
 
 #[derive(Clone)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 struct Instance {
     inspected: Inspected,
     has_labels: bool,
+    has_check: bool,
     kind: Option<Kind>,
     started: usize,
     /// The ticks since its start.
@@ -54,16 +56,15 @@ impl Instance {
     }
 
     fn grow_older(&mut self, ticks: usize) {
-        let has_check = matches!(self.kind, Some(Kind::StartsSlowly | Kind::NeverHealthy));
         self.age += ticks;
         match (self.kind, self.age) {
             (Some(Kind::Crashes), _) => return self.set(ContainerState::Crashed, false),
-            (_, age) if age < if has_check { 4 } else { 2 } => return,
+            (_, age) if age < if self.has_check { 4 } else { 2 } => return,
             (kind, _) => self.set(ContainerState::Running, kind != Some(Kind::NeverHealthy)),
         }
         self.inspected.evidence = match self.age {
             _ if self.kind == Some(Kind::NeverHealthy) => Evidence::None,
-            _ if has_check => Evidence::PassedCheck,
+            _ if self.has_check => Evidence::PassedCheck,
             ..START_PERIOD => Evidence::ShortRun,
             _ => Evidence::LongRun,
         };
@@ -137,8 +138,9 @@ impl Simulated {
         self.containers.borrow_mut().insert(0, copy);
     }
 
-    pub(super) fn run_foreign(&self, name: &str) {
-        let id = self.add(&order(&WorkloadSpec::new("other", "app:1", 1)), name, Mounts::new());
+    pub(super) fn run_foreign(&self, name: &str, publish_port: Option<u16>) {
+        let spec = WorkloadSpec { publish_port, ..WorkloadSpec::new("other", "app:1", 1) };
+        let id = self.add(&order(&spec), name, Mounts::new());
         self.change(&id, |it| {
             it.has_labels = false;
             it.set(ContainerState::Running, true);
@@ -162,7 +164,7 @@ impl Simulated {
             mounts.entry(path).or_insert_with(|| format!("anonymous{id}"));
         }
         let has_image_volumes = !volumes_of(&spec.image).is_empty();
-        let env: Vec<_> = spec.env.iter().map(ToString::to_string).collect();
+        let env: Vec<_> = spec.env.iter().filter(|it| it.contains('=')).map(ToString::to_string).collect();
         let kind = Kind::of(&env);
         let inspected = Inspected {
             container: Container {
@@ -183,8 +185,16 @@ impl Simulated {
             evidence: Evidence::None,
             is_inherited: false,
         };
-        let added =
-            Instance { inspected, has_labels: true, kind, started: 0, age: 0, is_ending: false, is_doomed: false };
+        let added = Instance {
+            inspected,
+            has_labels: true,
+            has_check: spec.health_check_path.is_some(),
+            kind,
+            started: 0,
+            age: 0,
+            is_ending: false,
+            is_doomed: false,
+        };
         self.containers.borrow_mut().insert(0, added);
         id
     }
@@ -273,6 +283,13 @@ impl Api for Simulated {
 
     async fn publishes_ports(&self, _: &str) -> Result<bool, DockerError> {
         self.call().map(|()| !self.is_isolated)
+    }
+
+    async fn port_holders(&self, port: u16) -> Result<Vec<(ContainerId, String)>, DockerError> {
+        self.call()?;
+        let containers = self.containers.borrow();
+        let holders = containers.iter().filter(|it| it.runs() && it.inspected.container.published_port == Some(port));
+        Ok(holders.map(|it| (it.inspected.container.id.clone(), it.inspected.name.clone())).collect())
     }
 
     async fn ensure_image(&self, image: &ImageRef) -> Result<(), DockerError> {

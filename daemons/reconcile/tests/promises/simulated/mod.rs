@@ -119,6 +119,57 @@ fn a_run_waits_for_an_outdated_container_whose_failure_brings_its_predecessor_ba
     }
 }
 
+/// The histories demand this only after a whole run.
+#[test]
+fn a_reboot_with_an_invalid_file_leaves_no_slot_empty_at_any_step_of_an_update() {
+    let version = |revision| file(&[Wish { revision, ..Wish::new("store") }]);
+    let running = |host: &mut Host| host.look().into_iter().filter(|it| it.running_since.is_some()).collect::<Vec<_>>();
+    for (policy, when) in Policy::ALL.into_iter().flat_map(|policy| (0..=30).map(move |when| (policy, when))) {
+        let mut host = Host { policy, engine: Simulated::default() };
+        assert!(host.once(&version(1)));
+        host.interrupt(&version(2), when);
+        running(&mut host).iter().for_each(|it| host.kill(&it.id));
+
+        host.serve_invalid_file();
+        assert_eq!(running(&mut host).len(), 1, "{policy:?}, killed at call {when}");
+    }
+}
+
+#[test]
+fn a_reboot_with_an_invalid_file_undoes_no_update_that_has_lasted() {
+    let version = |revision| file(&[Wish { revision, ..Wish::new("store") }]);
+    for policy in Policy::ALL {
+        let mut host = Host { policy, engine: Simulated::default() };
+        assert!(host.once(&version(1)) && host.once(&version(2)));
+        host.wait(1000);
+        let [successor, _predecessor] = host.look().try_into().expect("no round has removed the predecessor");
+        host.kill(&successor.id);
+
+        host.serve_invalid_file();
+        let [left] = host.look().try_into().expect("one is left");
+        assert!(left.id == successor.id && left.running_since.is_some(), "{policy:?}");
+    }
+}
+
+#[test]
+fn a_volume_changes_its_kind_only_while_its_workload_has_no_container() {
+    let version = |replicas, is_declared: bool| {
+        let toggled = is_declared.then_some("volumes").into_iter().collect();
+        file(&[Wish { replicas, toggled, ..Wish::new("db") }])
+    };
+    for (policy, at_first) in Policy::ALL.into_iter().flat_map(|policy| [(policy, false), (policy, true)]) {
+        let mut host = Host { policy, engine: Simulated::default() };
+        assert!(host.once(&version(2, at_first)) && host.once(&version(1, at_first)));
+        let before = host.look();
+
+        // The second replica has no container, but it has data.
+        assert!(!host.once(&version(2, !at_first)));
+        assert_eq!(host.look(), before, "{policy:?}");
+
+        assert!(host.once(&version(0, !at_first)) && host.once(&version(2, !at_first)));
+    }
+}
+
 struct Host {
     policy: Policy,
     engine: Simulated,
@@ -168,6 +219,20 @@ impl Machine for Host {
         self.run(file, None)
     }
 
+    /// Only the program has a log.
+    fn once_without_log(&mut self, file: &str) -> bool {
+        self.once(file)
+    }
+
+    fn serve_invalid_file(&mut self) {
+        let driver = Driver::new(Labels::default(), None);
+        self.engine.connect(None);
+        for _ in 0..8 {
+            now(driver.keep_running(&self.engine)).expect("the engine answers");
+            self.engine.pass(1);
+        }
+    }
+
     fn once_with_refusal(&mut self, file: &str, call: usize) -> Option<bool> {
         Some(self.run(file, Some(Fault::Refuse(call))))
     }
@@ -196,8 +261,8 @@ impl Machine for Host {
         self.engine.copy(container, name);
     }
 
-    fn run_foreign(&mut self, name: &str) {
-        self.engine.run_foreign(name);
+    fn run_foreign(&mut self, name: &str, port: Option<u16>) {
+        self.engine.run_foreign(name, port);
     }
 
     fn run_as_earlier_agent(&mut self, spec: &WorkloadSpec) {
