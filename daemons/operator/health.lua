@@ -9,6 +9,8 @@ if obj.status and obj.status.observedGeneration == obj.metadata.generation then
       elseif obj.status.state ~= "Pending" and obj.status.state ~= "Running" then
         health.status = "Degraded"
       end
+    elseif condition.type == "Stalled" and condition.status == "True" then
+      health.status = "Degraded"
     end
   end
 end

@@ -20,6 +20,10 @@ pub const RECORDED: &str = "loom.beyond10x.dev/recorded";
 
 /// The annotation on a workload that an operator has stopped.
 pub(crate) const STOPPED: &str = "loom.beyond10x.dev/stopped";
+/// The annotation with the time at which an operator stopped a workload.
+pub(crate) const STOPPED_AT: &str = "loom.beyond10x.dev/stopped-at";
+/// The annotation on a `CronJob` that replaces another: the runs that fall due after this time are its own.
+pub(crate) const DUE_AFTER: &str = "loom.beyond10x.dev/due-after";
 /// The annotation with the reason why an operator has given up a workload.
 pub(crate) const CAUSE: &str = "loom.beyond10x.dev/cause";
 /// The annotation on a paused workload, with the time at which an operator began to create its successor.
@@ -78,6 +82,12 @@ pub(crate) fn pod_template(workload: &Value) -> &Value {
 /// The claim that the pods of a workload mount.
 pub(crate) fn claim_of(workload: &Value) -> Option<&str> {
     items(&pod_template(workload)["spec"]["volumes"]).find_map(|it| it["persistentVolumeClaim"]["claimName"].as_str())
+}
+
+/// Returns true if `kubectl rollout restart` would run two pods of this Deployment on one claim, as the default strategy
+/// does.
+pub(crate) fn may_share_claim(deployment: &Value) -> bool {
+    claim_of(deployment).is_some() && deployment["spec"]["strategy"]["type"] != "Recreate"
 }
 
 /// Returns true if a workload starts no pods, whoever caused that.
@@ -155,7 +165,12 @@ impl Agent {
                 "progressDeadlineSeconds": min_ready + PROGRESS_SECONDS,
             }),
         };
-        json!({ "metadata": self.child_metadata(), "spec": workload })
+
+        let mut workload = json!({ "metadata": self.child_metadata(), "spec": workload });
+        if workload_kind(spec) == Kind::Deployment && may_share_claim(&workload) {
+            workload["spec"]["strategy"] = json!({ "type": "Recreate" });
+        }
+        workload
     }
 
     fn template_metadata(&self) -> Value {

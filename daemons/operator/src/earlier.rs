@@ -1,7 +1,7 @@
 //! Executes the steps that [`plan`] returns for the children of earlier generations.
 
 use crate::api::{ApiError, Kind, Request, Server};
-use crate::children::{self, CAUSE, GENERATION, STOPPED, is_controlled_by};
+use crate::children::{self, CAUSE, GENERATION, STOPPED, STOPPED_AT, is_controlled_by};
 use crate::observe::has_ended;
 use crate::reconcile::Pass;
 use crate::reservation::Reservation;
@@ -19,11 +19,14 @@ use serde_json::{Value, json};
 const SECONDS_IF_STUCK: i64 = 120;
 
 impl<S: Server> Pass<'_, S> {
-    /// Stops what must not run at the same time as the successor, and keeps it stopped. Returns the reason instead if the
-    /// successor has to wait.
-    pub(crate) async fn make_way(&self, spec: &LoomAgentSpec) -> Result<Result<Reservation, Notice>, ApiError> {
+    /// Stops what must not run at the same time as the successor, and keeps it stopped. Returns the earlier workloads as
+    /// they are then, or the reason why the successor has to wait.
+    pub(crate) async fn make_way(
+        &self,
+        spec: &LoomAgentSpec,
+    ) -> Result<Result<(Reservation, Survey), Notice>, ApiError> {
         if self.agent.metadata.generation == 1 {
-            return Ok(Ok(Reservation::default()));
+            return Ok(Ok(Default::default()));
         }
         let mut survey = self.survey(Some(spec)).await?;
         // A server is paused only after the runs have gone, and a schedule may start a run just before it is paused.
@@ -44,7 +47,8 @@ impl<S: Server> Pass<'_, S> {
             return Ok(Err(Notice::new("ChildReserved", message)));
         }
         let paused = all().filter(|(it, _)| it.conflicts && it.stop == Some(Stop::Paused));
-        self.reserve(paused.map(|(_, (kind, object))| (*kind, object)).collect()).await.map(Ok)
+        let reservation = self.reserve(paused.map(|(_, (kind, object))| (*kind, object)).collect()).await?;
+        Ok(Ok((reservation, survey)))
     }
 
     /// Removes what the successor has made needless, and brings back what a failed successor has displaced.
@@ -68,7 +72,11 @@ impl<S: Server> Pass<'_, S> {
         {
             return Err(ApiError::outdated());
         }
-        self.execute(self.successor, &survey).await?;
+        if !self.execute(self.successor, &survey).await? {
+            for (kind, object) in &survey.objects {
+                self.protect_claim(*kind, object).await?;
+            }
+        }
         // No watch reports that a pod cannot start, or that a reservation has expired.
         self.is_starting |= survey.workloads.iter().any(|it| it.health == Health::Starting || it.is_reserved);
         for (kind, name, generation) in earlier {
@@ -155,7 +163,12 @@ impl<S: Server> Pass<'_, S> {
         cause: Option<&str>,
     ) -> Result<(), ApiError> {
         let name = children::name_of(object);
-        let annotations = json!({ STOPPED: stop.map(children::stop_text), CAUSE: cause });
+        let mut annotations = json!({ STOPPED: stop.map(children::stop_text), CAUSE: cause });
+        // A paused workload that is retired keeps the time of its pause.
+        if stop.is_none() || children::stop_of(object).is_none() {
+            annotations[STOPPED_AT] = stop.map(|_| format!("{:.0}", self.context.now)).into();
+        }
+
         let patch = json!({
             "metadata": { "resourceVersion": object["metadata"]["resourceVersion"], "annotations": annotations },
             "spec": match kind {

@@ -11,6 +11,7 @@
 
 mod agent;
 pub mod api;
+mod catch_up;
 mod check;
 pub mod children;
 pub mod decide;
@@ -22,6 +23,7 @@ mod metrics;
 mod observe;
 mod operator;
 mod options;
+mod orphans;
 mod pod;
 mod provision;
 pub mod reconcile;

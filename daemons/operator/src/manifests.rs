@@ -108,6 +108,7 @@ fn rights() -> Vec<Value> {
         right(Kind::Deployment, "", &["patch"]),
         right(Kind::Job, "", &["patch"]),
         right(Kind::CronJob, "", &["patch"]),
+        right(Kind::CronJob, "/status", &["patch"]),
         // Pods are created only in dry runs, which have no verb of their own.
         right(Kind::Pod, "", &["list", "create"]),
         right(Kind::Secret, "", &["get"]),

@@ -156,6 +156,11 @@ pub(crate) fn has_been_available(deployment: &Value) -> bool {
     condition(&deployment["status"], "Progressing")["reason"] == "NewReplicaSetAvailable"
 }
 
+/// Returns true if somebody has run `kubectl rollout restart` on the Deployment.
+pub(crate) fn is_restarted(deployment: &Value) -> bool {
+    deployment["spec"]["template"]["metadata"]["annotations"]["kubectl.kubernetes.io/restartedAt"].is_string()
+}
+
 /// The availability of a Deployment; `None` during its first start, and while its status is out of date.
 pub(crate) fn availability(deployment: &Value, was_observed: bool) -> Option<DeploymentAvailability> {
     let (metadata, status) = (&deployment["metadata"], &deployment["status"]);

@@ -1,8 +1,9 @@
 //! Creates the children of the current generation. Everything that can fail is tried before anything is stopped.
 
 use crate::api::{ApiError, Kind, Request, Server};
+use crate::catch_up::due_after;
 use crate::check::{Reference, check, is_object_name, references};
-use crate::children::{self, is_controlled_by, workload_kind};
+use crate::children::{self, DUE_AFTER, is_controlled_by, workload_kind};
 use crate::options::{self, PodOptions};
 use crate::pod;
 use crate::reconcile::Pass;
@@ -106,14 +107,28 @@ impl<S: Server> Pass<'_, S> {
             self.remember_config(&config);
             created.push(Kind::ConfigMap.to_string());
         }
-        let Some(workload) = workload else { return Ok(()) };
-        let reservation = match self.make_way(spec).await? {
-            Ok(reservation) => reservation,
+        let Some(mut workload) = workload else { return Ok(()) };
+
+        if let Some(orphan) = self.rival_orphan(spec).await? {
+            return Err(ProvisionError::Obstacle(orphan));
+        }
+        let (reservation, earlier) = match self.make_way(spec).await? {
+            Ok(way) => way,
             Err(wait) => {
                 self.successor = Successor::Starting;
                 return Err(ProvisionError::Obstacle(wait));
             }
         };
+
+        // A `CronJob` that replaces a deleted one cannot know which runs that one has started.
+        if kind == Kind::CronJob
+            && !self.progress.is_provisioned
+            && !children::is_suspended(spec)
+            && let Some(time) = due_after(&workload, &earlier)
+        {
+            workload["metadata"]["annotations"][DUE_AFTER] = format!("{time:.0}").into();
+        }
+
         let answer = self.namespace.send(kind, Request::Create(&workload)).await;
         // Without an answer, the workload may still appear.
         if answer.as_ref().err().is_none_or(|error| error.is_denial() || error.is_conflict()) {
@@ -124,6 +139,28 @@ impl<S: Server> Pass<'_, S> {
         self.is_starting |= kind != Kind::CronJob;
         created.push(kind.to_string());
         Ok(())
+    }
+
+    /// Gives the strategy `Recreate` to a Deployment with a claim that lacks it, as those of earlier releases do. The
+    /// strategy is no part of the pod's template, so no pod restarts.
+    pub(crate) async fn protect_claim(&self, kind: Kind, workload: &Value) -> Result<Option<Value>, ApiError> {
+        if kind != Kind::Deployment || !children::may_share_claim(workload) {
+            return Ok(None);
+        }
+
+        let name = children::name_of(workload);
+        let patch = json!({
+            "metadata": { "resourceVersion": workload["metadata"]["resourceVersion"] },
+            "spec": { "strategy": { "type": "Recreate", "rollingUpdate": null } },
+        });
+        match self.namespace.patch(kind, name, &patch).await {
+            Err(error) if error.is_denial() => {
+                let message = format!("a restart of the Deployment `{name}` would run two pods on its claim: {error}");
+                self.warn("StrategyRefused", message).await;
+                Ok(None)
+            }
+            result => result.map(Some),
+        }
     }
 
     /// Fails if the agent has been deleted since it was read. Its Job may be missing only for that reason, and creating

@@ -9,7 +9,7 @@ use crate::events::fingerprint;
 use crate::observe::{availability, proves_start, run_end, serves};
 use crate::operator::Settings;
 use crate::provision::ProvisionError;
-use crate::status::{self, Notice, Progress};
+use crate::status::{self, CHECK_FAILED, Notice, Progress, ROLLED_BACK};
 use crate::succession::Successor;
 use crate::watch::Watched;
 use jiff::Timestamp;
@@ -164,6 +164,15 @@ impl<S: Server> Pass<'_, S> {
             self.mark_scheduled_run(job, end).await?;
         }
         self.report_deleted_runs().await?;
+        self.report_orphans().await;
+
+        self.catch_up().await?;
+        if let Some((kind, workload)) = &self.workload
+            && let Some(patched) = self.protect_claim(*kind, workload).await?
+        {
+            self.workload = Some((*kind, patched));
+        }
+
         self.clean_up(spec.as_ref().ok()).await?;
         Ok(self.next_pass(spec.as_ref().ok()))
     }
@@ -220,7 +229,7 @@ impl<S: Server> Pass<'_, S> {
     async fn assess(&mut self, spec: &LoomAgentSpec, kind: Kind, workload: &Value) -> Result<Successor, ApiError> {
         if let Some(cause) = workload["metadata"]["annotations"][CAUSE].as_str() {
             let message = format!("stopped the {kind} to let the earlier workload run again: {cause}: change the spec");
-            self.progress.obstacle = Some(Notice::new("RolledBack", message));
+            self.progress.obstacle = Some(Notice::new(ROLLED_BACK, message));
             return Ok(Successor::Absent);
         }
         let has_failed = matches!(self.row, AnyLoomAgent::Failed(_));
@@ -305,7 +314,7 @@ impl<S: Server> Pass<'_, S> {
     }
 
     fn refuse(&mut self, error: &str) {
-        let notice = Notice::new("CheckFailed", error);
+        let notice = Notice::new(CHECK_FAILED, error);
         self.record_check(Err(notice.message.clone()));
         // No move leads from a passed check to `Refused`.
         if matches!(self.row, AnyLoomAgent::Running(_) | AnyLoomAgent::Degraded(_)) {

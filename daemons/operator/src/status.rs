@@ -12,6 +12,10 @@ const PROVISIONED: &str = "Provisioned";
 const RECONCILING: &str = "Reconciling";
 const STALLED: &str = "Stalled";
 
+/// The reasons of the obstacles that only a new spec removes.
+pub(crate) const ROLLED_BACK: &str = "RolledBack";
+pub(crate) const CHECK_FAILED: &str = "CheckFailed";
+
 /// The reason and the message of a condition or an event.
 #[derive(Clone, Hash)]
 pub(crate) struct Notice {
@@ -64,7 +68,8 @@ pub(crate) fn is_edited(status: &Value, row: &LoomAgentRow) -> bool {
 /// Returns the reason for the condition `Ready`, and the condition that is true instead if the agent is not ready.
 pub(crate) fn summary(row: &LoomAgentRow, progress: &Progress) -> (Notice, Option<&'static str>) {
     if let Some(obstacle) = &progress.obstacle {
-        return (obstacle.clone(), Some(RECONCILING));
+        let needs_new_spec = [ROLLED_BACK, CHECK_FAILED].contains(&obstacle.reason.as_str());
+        return (obstacle.clone(), Some(if needs_new_spec { STALLED } else { RECONCILING }));
     }
     let [checked, available, completed, _] = conditions(row).map(|it| Notice::new(&it.reason, it.message));
     match (row.state(), progress.workload) {

@@ -25,6 +25,9 @@ pub(crate) enum Health {
     Starting,
     /// A schedule that has had no occasion to start a run.
     Untried,
+    /// A server with a claim that a user has restarted. Its pod ends before the next one starts, and until that is
+    /// available, Kubernetes no longer shows whether the server has worked.
+    Restarting,
     /// A server that is not available now, but has been, or a paused schedule without a run.
     Interrupted,
     /// A server is available, the program of a run has started, or that of one of a schedule's runs has.

@@ -2,7 +2,7 @@
 
 use crate::api::{ApiError, Kind, Server};
 use crate::children::{self, GENERATION, RECORDED, UID, is_controlled_by, workload_kind};
-use crate::observe::{Start, has_been_available, has_ended, serves};
+use crate::observe::{Start, has_been_available, has_ended, is_restarted, serves};
 use crate::reconcile::Pass;
 use crate::succession::{Earlier, Health, Needs, Role, Stop};
 use selvedge_model::loom_agent::LoomAgentSpec;
@@ -128,6 +128,7 @@ impl<S: Server> Pass<'_, S> {
             Kind::Deployment if stop.is_some() => Health::Interrupted,
             Kind::Deployment if serves(object) => Health::Working,
             Kind::Deployment if has_been_available(object) => Health::Interrupted,
+            Kind::Deployment if is_restarted(object) && children::claim_of(object).is_some() => Health::Restarting,
             _ => match self.start(kind, object).await? {
                 Start::Done => Health::Working,
                 Start::Pending => Health::Starting,
@@ -137,7 +138,7 @@ impl<S: Server> Pass<'_, S> {
     }
 }
 
-fn needs_of(spec: &LoomAgentSpec) -> Needs {
+pub(crate) fn needs_of(spec: &LoomAgentSpec) -> Needs {
     let claim = spec.workspace.as_ref().and_then(|workspace| workspace.claim_name.clone());
     Needs { is_scheduled: workload_kind(spec) == Kind::CronJob, claim }
 }

@@ -98,6 +98,10 @@ fn conditions_follow_the_conventions() {
     assert_eq!((since("Checked"), since("Ready").len()), (time(0).as_str(), time(0).len()));
     tenant.change("a", &json!({ "workspace": { "mountPath": "/" } }));
     assert_eq!(health(&tenant, &tenant.reaches("a", "Refused CheckFailed")), "Degraded Stalled");
+    // A successor that was rolled back is stalled in the state `Running`.
+    let mut stalled = tenant.get(LoomAgent, "a");
+    stalled["status"]["state"] = "Running".into();
+    assert_eq!(health(&tenant, &stalled), "Degraded Stalled");
     let table = tenant.cluster.run("kubectl get loomagents --namespace conditions -o wide");
     assert!(table.contains("CheckFailed") && table.contains("workspace.mountPath"), "{table}");
 }

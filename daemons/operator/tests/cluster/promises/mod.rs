@@ -4,6 +4,7 @@
 //! Each request is judged before it takes effect, and each agent whenever the operator has nothing left to do. A pass
 //! may be killed, lose an answer, see an old cache, or be overtaken by an operation and by a second operator.
 
+mod edits;
 mod objects;
 mod oracle;
 mod scenarios;
@@ -91,6 +92,10 @@ impl Operator {
         let one_in = |count| world.borrow_mut().one_in(count);
         let mut is_stopped = false;
         for _ in 0..OPERATIONS {
+            // Not during a pass: that would go on for the deleted agent.
+            if one_in(50) {
+                world.borrow_mut().orphan_children(AGENTS[0]);
+            }
             world.borrow_mut().operate();
             if one_in(if is_stopped { 3 } else { 8 }) {
                 is_stopped = !is_stopped;
@@ -136,7 +141,9 @@ impl Operator {
             world.begin_pass();
             (fault, has_old_cache)
         };
+        world.borrow_mut().ledger.has_old_cache = has_old_cache;
         self.pass(world, AGENTS[0], Some(fault), has_old_cache)?;
+        world.borrow_mut().ledger.has_old_cache = false;
         if fault.0 == Fault::Killed {
             self.restart(world);
         }

@@ -40,3 +40,21 @@ pub(super) fn is_live(workload: &Value) -> bool {
 pub(super) fn has_claim(workload: &Value) -> bool {
     items(&pod_spec(workload)["volumes"]).any(|volume| volume["persistentVolumeClaim"].is_object())
 }
+
+/// The annotation on a Job with the time at which its run fell due.
+pub(super) const SCHEDULED_FOR: &str = "batch.kubernetes.io/cronjob-scheduled-timestamp";
+
+/// The second after which Kubernetes looks for a due run of a `CronJob`.
+pub(super) fn counts_from(cron_job: &Value) -> i64 {
+    second(cron_job["status"].get("lastScheduleTime").unwrap_or(&cron_job["metadata"]["creationTimestamp"]))
+}
+
+pub(super) fn second(time: &Value) -> i64 {
+    text(time).parse::<jiff::Timestamp>().expect("a time").as_second()
+}
+
+/// Returns true if a spec asks for runs at the times of this `CronJob`.
+pub(super) fn has_times_of(spec: &Value, cron_job: &Value) -> bool {
+    let (wanted, actual) = (&spec["schedule"], &cron_job["spec"]);
+    wanted["cron"] == actual["schedule"] && wanted["timeZone"] == actual["timeZone"] && wanted["suspend"] != true
+}

@@ -1,6 +1,9 @@
 //! The four promises of `docs/operator.md`. They are judged by what the world knows, not by the operator's own marks.
 
-use super::objects::{has_claim, has_ended, holds, is_broken, is_idle, is_live, owner, pod_spec, uid};
+use super::objects::{
+    SCHEDULED_FOR, counts_from, has_claim, has_ended, has_times_of, holds, is_broken, is_idle, is_live, owner,
+    pod_spec, second, uid,
+};
 use super::store::Store;
 use super::world::{WORKLOADS, World};
 use crate::tenant::{name, text};
@@ -8,7 +11,7 @@ use selvedge_operator::api::Kind::{self, ConfigMap, CronJob, Deployment, Event, 
 use selvedge_operator::api::{Request, condition};
 use selvedge_operator::children::{self, GENERATION, RESERVED, UID};
 use serde_json::Value;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// A time after which every deadline and pause of the operator has passed.
 pub(super) const LONG_SECONDS: i64 = 700;
@@ -30,10 +33,18 @@ pub(super) struct Ledger {
     commands: BTreeSet<Version>,
     succeeded: BTreeSet<Version>,
     shown: BTreeSet<Version>,
+    /// The uids of the agents of which a user has deleted a child.
+    incomplete_records: BTreeSet<String>,
     /// The workloads that the operator has stopped.
     stopped: BTreeSet<String>,
     /// True if a request has failed since the last long wait, so that a reservation may have been left behind.
     pub(super) has_lost_request: bool,
+    /// True during a pass whose cache is late.
+    pub(super) has_old_cache: bool,
+    /// True if a restart has run two pods on one claim.
+    pub(super) has_shared_claim: bool,
+    /// By the uid of an agent: the second at which a run fell due that has not started, and the `CronJob` at that time.
+    pub(super) late_runs: BTreeMap<String, (i64, Value)>,
 }
 
 impl Ledger {
@@ -42,6 +53,11 @@ impl Ledger {
         let is_known = |agent: &Value| holds(agent, "Provisioned") && version(child) == Some(observed(agent));
         if kind == Job && owner(child)["kind"] == "LoomAgent" && !store.all(LoomAgent).any(is_known) {
             self.commands.retain(|it| Some(it) != version(child).as_ref());
+        }
+        // Only the children show which runs have started.
+        if let Some((agent, _)) = version(child) {
+            self.late_runs.remove(&agent);
+            self.incomplete_records.insert(agent);
         }
         // Only its Jobs show that a schedule has worked.
         if kind == Job && is_scheduled(child) {
@@ -95,13 +111,18 @@ fn kind_of(spec: &Value) -> Kind {
 }
 
 fn is_invalid(spec: &Value) -> bool {
-    spec["image"]["tag"] == "a b" || spec["schedule"]["timeZone"].is_string()
+    spec["image"]["tag"] == "a b" || spec["schedule"]["timeZone"] == "Mars/Base"
+}
+
+fn needs_secret(spec: &Value) -> bool {
+    spec["secretRef"].is_object() || spec["secretFiles"].is_object()
 }
 
 /// Returns true if the manual says that this workload and that of the spec do not run at once.
 fn excludes(spec: &Value, kind: Kind, workload: &Value) -> bool {
     let are_schedules = kind_of(spec) == CronJob && (kind == CronJob || is_scheduled(workload));
-    (are_schedules || (has_claim(workload) && spec["workspace"].is_object())) && spec["schedule"]["suspend"] != true
+    (are_schedules || (has_claim(workload) && spec["workspace"]["claimName"].is_string()))
+        && spec["schedule"]["suspend"] != true
 }
 
 impl World {
@@ -156,6 +177,31 @@ impl World {
         }
     }
 
+    /// The workloads that an earlier agent of the same name has left.
+    fn orphans(&self, agent: &Value) -> impl Iterator<Item = (Kind, &Value)> {
+        let orphans = self.workloads().filter(|(_, it, _)| owner(it).is_null() && name(it).starts_with(name(agent)));
+        orphans.map(|(kind, it, _)| (kind, it))
+    }
+
+    fn rival_orphan(&self, agent: &Value) -> Option<&Value> {
+        let mut orphans = self.orphans(agent);
+        orphans.find(|(kind, it)| is_live(it) && excludes(&agent["spec"], *kind, it)).map(|(_, it)| it)
+    }
+
+    /// Notes a run that fell due while a schedule that works could not start it. Returns true if the agent owes it.
+    pub(super) fn note_late_run(&mut self, cron_job: &Value, second: i64) -> bool {
+        let (agent, _) = version(cron_job).expect("a child");
+        let is_wanted = self.store.all(LoomAgent).any(|it| uid(it) == agent && has_times_of(&it["spec"], cron_job));
+        let is_replaced = has_later(&self.ledger.worked, &version(cron_job).expect("a child"));
+        let is_suspended = is_idle(cron_job) && !self.ledger.stopped.contains(uid(cron_job));
+
+        let is_owed = is_wanted && !is_replaced && !is_suspended && self.ledger.proven.contains(uid(cron_job));
+        if is_owed {
+            self.ledger.late_runs.insert(agent, (second, cron_job.clone()));
+        }
+        is_owed
+    }
+
     pub(super) fn begin_pass(&mut self) {
         self.ledger.worked_in_pass.clear();
         self.ledger.stuck_in_pass.clear();
@@ -179,6 +225,9 @@ impl World {
                 ledger.worked_in_pass.insert(version);
             }
         }
+        ledger.late_runs.retain(|agent, (_, cron_job)| {
+            self.store.all(LoomAgent).any(|it| uid(it) == agent && has_times_of(&it["spec"], cron_job))
+        });
         ledger.shown.extend(self.store.all(LoomAgent).filter(|it| it["status"]["run"].is_object()).map(observed));
         self.ledger = ledger;
     }
@@ -204,7 +253,8 @@ impl World {
         if expected.is_some_and(|version| object["metadata"]["resourceVersion"] != version) {
             return Ok(());
         }
-        promise!(4, !is_foreign(&object), "the operator changes somebody else's {kind} {target}");
+        let is_orphan = kind != LoomAgent && owner(&object).is_null();
+        promise!(4, !is_foreign(&object) && !is_orphan, "the operator changes somebody else's {kind} {target}");
         match patch {
             None if kind == ConfigMap => {
                 let is_used = WORKLOADS.iter().any(|kind| {
@@ -223,7 +273,7 @@ impl World {
                 }
                 self.ledger.stopped.insert(uid(&object).to_owned());
             }
-            Some(patch) if patch.get("spec").is_some() => {
+            Some(patch) if patch["spec"]["replicas"] == 1 || patch["spec"]["suspend"] == false => {
                 self.ledger.stopped.remove(uid(&object));
                 for (other_kind, other, own) in
                     self.workloads().filter(|(_, other, own)| own.0 == uid(agent) && is_live(other))
@@ -246,6 +296,9 @@ impl World {
         let is_genuine = self.store.get(ConfigMap, child).is_none_or(|config| !is_foreign(config));
         promise!(4, is_genuine, "{child} mounts somebody else's configuration");
         promise!(1, kind != Job || self.ledger.commands.insert(current(agent)), "the command {child} runs twice");
+        if let Some(orphan) = self.rival_orphan(agent) {
+            promise!(1, self.ledger.has_old_cache, "{child} overlaps with the orphan {}", name(orphan));
+        }
         // The manual's limit: a second operator may have created the workload of a later generation during this pass.
         let own = current(agent);
         for (kind, other, _) in self.workloads().filter(|(.., version)| version.0 == own.0 && version.1 <= own.1) {
@@ -317,16 +370,22 @@ impl World {
             promise!(1, self.is_reported(job), "the end of the Job {} is not reported", name(job));
         }
         self.judge_status(agent, workload, has_waited)?;
+        self.judge_sharing(agent)?;
+        if let Some(cron_job) = workload.filter(|it| kind == CronJob && !is_idle(it)) {
+            self.judge_due_runs(agent, cron_job)?;
+        }
 
         let has_user = agent["metadata"]["annotations"]["pod.loom.beyond10x.dev/user"] == "1000";
         let is_taken = [kind, ConfigMap].iter().any(|kind| self.store.get(*kind, &child).is_some_and(is_foreign));
         let has_pod = self.pod_denial(has_user).is_none()
-            && (spec["secretRef"].is_null() || self.has_secret())
+            && (!needs_secret(spec) || self.has_secret())
             && (kind == Deployment || !self.refuses_jobs());
         let is_reserved = self.ledger.has_lost_request
             && earlier.iter().any(|(_, it, _)| it["metadata"]["annotations"][RESERVED].is_string());
         let is_due = !is_invalid(spec)
+            && spec["image"].is_object()
             && !is_taken
+            && self.rival_orphan(agent).is_none()
             && !self.is_frozen
             && !self.ledger.commands.contains(&now)
             && agent["status"]["run"]["reason"] != "JobDeleted"
@@ -359,13 +418,40 @@ impl World {
         Ok(())
     }
 
+    /// Judges the ways in which `kubectl` can make two workloads or pods run at once.
+    fn judge_sharing(&self, agent: &Value) -> Result<(), String> {
+        promise!(1, !self.ledger.has_shared_claim, "a restart has run two pods on one claim");
+        for (_, orphan) in self.orphans(agent) {
+            let words = format!("`{}` is left", name(orphan));
+            let is_reported = self.store.all(Event).any(|event| text(&event["message"]).contains(&words));
+            promise!(3, is_reported, "no event names the orphan {}", name(orphan));
+        }
+        Ok(())
+    }
+
+    /// Checks that the current `CronJob` will start a run that is late, and none that an earlier one has started.
+    fn judge_due_runs(&self, agent: &Value, cron_job: &Value) -> Result<(), String> {
+        if self.ledger.incomplete_records.contains(uid(agent)) {
+            return Ok(());
+        }
+
+        if let Some((due, _)) = self.ledger.late_runs.get(uid(agent)) {
+            promise!(1, counts_from(cron_job) < *due, "{} drops the run that fell due at {due}", name(cron_job));
+        }
+        for (_, job, _) in self.workloads().filter(|(_, it, version)| is_scheduled(it) && version.0 == uid(agent)) {
+            let due = second(&job["metadata"]["annotations"][SCHEDULED_FOR]);
+            promise!(1, counts_from(cron_job) >= due, "{} repeats the run of {}", name(cron_job), name(job));
+        }
+        Ok(())
+    }
+
     fn judge_status(&self, agent: &Value, workload: Option<&Value>, has_waited: bool) -> Result<(), String> {
         let (spec, status) = (&agent["spec"], &agent["status"]);
         let (kind, ready) = (kind_of(spec), condition(status, "Ready"));
         promise!(3, observed(agent) == current(agent), "the status is out of date: {status}");
         promise!(3, status["state"] != "Refused" || is_invalid(spec), "a spec that can run is refused: {ready}");
         let runs = || self.store.all(Job).filter(|job| workload.is_some_and(|it| owner(job)["uid"] == uid(it)));
-        let lacks_secret = spec["secretRef"].is_object() && !self.has_secret() && spec["schedule"]["suspend"] == false;
+        let lacks_secret = needs_secret(spec) && !self.has_secret() && spec["schedule"]["suspend"] != true;
         let (may_be_ready, must_be_ready) = match (kind, workload) {
             (Job, None) => (self.ledger.succeeded.contains(&current(agent)), false),
             (_, None) => (false, false),
@@ -383,6 +469,12 @@ impl World {
             3,
             if ready["status"] == "True" { may_be_ready } else { !must_be_ready },
             "`Ready` is untrue: {ready}"
+        );
+        let needs_new_spec = ready["reason"] == "RolledBack" || status["state"] == "Refused";
+        promise!(
+            3,
+            !needs_new_spec || (holds(agent, "Stalled") && !holds(agent, "Reconciling")),
+            "not stalled: {ready}"
         );
         let starting = workload.map(|it| (kind, it)).into_iter().chain(runs().map(|job| (Job, job)));
         for (kind, it) in starting.filter(|(_, it)| has_waited && !is_idle(it) && self.store.age(it) >= LONG_SECONDS) {

@@ -1,6 +1,6 @@
 //! Fixed histories in the simulated server: the cost of an agent, successors that cannot start, and the objects of an earlier release.
 
-use super::objects::{has_ended, is_idle};
+use super::objects::{counts_from, has_ended, is_idle, second};
 use super::store::Store;
 use super::world::{SHARED, WORKLOADS, World};
 use super::{Fault, Operator};
@@ -202,23 +202,112 @@ fn no_operator_resumes_a_workload_while_another_creates_its_successor() {
     }
 }
 
-/// The recording has an available server, a command and a scheduled run that are active, and runs that have ended.
 #[test]
-fn the_objects_of_the_released_operator_are_taken_over_unchanged() {
-    let recording = include_str!("../../../../../released/30538c1/operator/objects.json");
+fn a_server_that_is_being_restarted_outlasts_a_successor_that_cannot_start() {
+    let (world, mut operator) = with_incumbent(Deployment);
+    let deployment = world.borrow().store.all(Deployment).next().expect("it is created").clone();
+    world.borrow_mut().restart(&deployment).expect("it is available");
+
+    apply(&world, Deployment, "missing");
+    operator.come_to_rest(&world, false).expect("no promise is broken");
+    advance(&world, &mut operator, Deployment, "2");
+    operator.come_to_rest(&world, true).expect("no promise is broken");
+    assert_eq!(live(&world), ["1"]);
+}
+
+#[test]
+fn a_new_schedule_owes_the_runs_of_its_times_since_they_were_asked_for_wherever_the_operator_is_killed() {
+    // The last run began at second 1, the spec changes at 100, and the run ends at 200.
+    let cases = [
+        (vec![json!({ "startingDeadlineSeconds": 500 })], 1),
+        (vec![json!({ "cron": "@hourly" })], 100),
+        (vec![json!({ "timeZone": "Etc/UTC" })], 100),
+        (vec![json!({ "cron": "@hourly" }), json!({ "cron": "@daily" })], 1),
+    ];
+    for (edits, expected) in cases {
+        for request in 0..24 {
+            let world = RefCell::new(World::new(Store::default(), Rng::with_seed(1)));
+            let mut operator = Operator::default();
+            apply(&world, CronJob, "1");
+            operator.come_to_rest(&world, false).expect("no promise is broken");
+            let cron_job = world.borrow().store.all(CronJob).next().expect("it is created").clone();
+            world.borrow_mut().tick(&cron_job).expect("it starts a run");
+            let run_until = |stages: &[&str]| {
+                let job = world.borrow().store.all(Job).next().expect("it is started").clone();
+                assert!(
+                    (0..8).any(|_| world.borrow_mut().next_stage(Job, &job).is_some_and(|it| stages.contains(&it)))
+                );
+            };
+            run_until(&["runs"]);
+
+            world.borrow_mut().store.now = 100;
+            for schedule in &edits {
+                let patch = json!({ "spec": { "schedule": schedule } });
+                world.borrow_mut().send(false, LoomAgent, Request::Patch("a", &patch)).expect("a valid agent");
+                operator.come_to_rest(&world, false).expect("no promise is broken");
+            }
+
+            world.borrow_mut().store.now = 200;
+            run_until(&["succeeds", "fails"]);
+            operator.pass(&world, "a", Some((Fault::Killed, request)), false).expect("no promise is broken");
+            world.borrow_mut().ledger.has_lost_request = true;
+            operator.restart(&world);
+            operator.come_to_rest(&world, false).expect("no promise is broken");
+            operator.come_to_rest(&world, true).expect("no promise is broken");
+
+            let world = world.borrow();
+            let live: Vec<_> = world.store.all(CronJob).filter(|it| !is_idle(it)).map(counts_from).collect();
+            assert_eq!(live, [expected], "{edits:?}, killed at request {request}");
+        }
+    }
+}
+
+/// A world with the objects of a recording, an hour later.
+fn recorded(recording: &str) -> RefCell<World> {
     let recording: Value = serde_json::from_str(recording).expect("JSON");
     let mut store = Store::default();
     for object in items(&recording["items"]) {
-        let mut kinds = [LoomAgent, ConfigMap, Pod].into_iter().chain(WORKLOADS);
+        let mut kinds = [LoomAgent, ConfigMap, Pod, PersistentVolumeClaim].into_iter().chain(WORKLOADS);
         let kind = kinds.find(|kind| object["kind"] == kind.to_string()).expect("a known kind");
-        let created: jiff::Timestamp = text(&object["metadata"]["creationTimestamp"]).parse().expect("a time");
-        store.now = store.now.max(created.as_second() + 3600);
+        store.now = store.now.max(second(&object["metadata"]["creationTimestamp"]) + 3600);
         store.objects.entry(kind).or_default().insert(name(object).to_owned(), object.clone());
     }
-    assert_eq!([LoomAgent, Deployment, Job, CronJob].map(|kind| store.all(kind).count()), [4, 1, 4, 1]);
-    let world = RefCell::new(World::new(store, Rng::with_seed(1)));
+    RefCell::new(World::new(store, Rng::with_seed(1)))
+}
+
+/// The recording has an available server, a command and a scheduled run that are active, and runs that have ended.
+#[test]
+fn the_objects_of_release_30538c1_are_taken_over_unchanged() {
+    let world = recorded(include_str!("../../../../../released/30538c1/operator/objects.json"));
+    assert_eq!([LoomAgent, Deployment, Job, CronJob].map(|kind| world.borrow().store.all(kind).count()), [4, 1, 4, 1]);
     for agent in ["server", "command", "done", "schedule"] {
         assert_eq!(Operator::default().pass(&world, agent, None, false), Ok(true));
     }
     assert_eq!(world.into_inner().log, [""; 0], "the operator changes nothing");
+}
+
+/// The recording has a server and a command with annotations for their pods, a server whose update was rolled back, and a
+/// paused schedule whose successor waits for an active run.
+#[test]
+fn the_objects_of_release_e58821b2_are_taken_over_with_no_change_but_the_strategy() {
+    let world = recorded(include_str!("../../../../../released/e58821b2/operator/objects.json"));
+    let all = |kind| world.borrow().store.all(kind).cloned().collect::<Vec<_>>();
+    let untouched = || [Job, CronJob, ConfigMap, Pod].map(all);
+    let (before, deployments) = (untouched(), all(Deployment));
+    assert_eq!((before.each_ref().map(Vec::len), deployments.len()), ([2, 1, 6, 4], 3));
+
+    for agent in ["server", "command", "undone", "schedule"] {
+        assert_eq!(Operator::default().pass(&world, agent, None, false), Ok(true));
+    }
+
+    assert_eq!(untouched(), before);
+    let with_strategy = |mut deployment: Value| {
+        deployment["spec"]["strategy"] = json!({ "type": "Recreate" });
+        deployment["spec"].take()
+    };
+    let specs: Vec<_> = all(Deployment).iter().map(|it| it["spec"].clone()).collect();
+    assert_eq!(specs, deployments.into_iter().map(with_strategy).collect::<Vec<_>>());
+
+    let reasons = all(LoomAgent).into_iter().map(|it| condition(&it["status"], "Ready")["reason"].clone());
+    assert_eq!(reasons.collect::<Vec<_>>(), ["RunActive", "EarlierRunActive", "DeploymentAvailable", "RolledBack"]);
 }

@@ -1,12 +1,13 @@
 //! Everybody but the operator: users, admission control, the built-in controllers and the kubelet.
 
-use super::objects::{has_ended, is_broken, is_idle, owner, uid};
+use super::edits::edit;
+use super::objects::{SCHEDULED_FOR, counts_from, has_claim, has_ended, is_broken, is_idle, owner, uid};
 use super::oracle::Ledger;
 use super::store::{Store, refusal};
-use crate::tenant::{name, owned_by, time};
+use crate::tenant::{name, owned_by, text, time};
 use fastrand::Rng;
 use selvedge_operator::api::Kind::{self, ConfigMap, CronJob, Deployment, Job, LoomAgent, Pod, Secret};
-use selvedge_operator::api::{ApiError, Request, condition};
+use selvedge_operator::api::{ApiError, Request, condition, items};
 use selvedge_operator::children::{self, GENERATION, UID};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
@@ -84,8 +85,8 @@ impl World {
                 }
             }
         }
-        if matches!((kind, request), (Deployment | Job, Request::Patch(_, patch)) if patch.get("spec").is_some()) {
-            self.follow_scale(kind, &answer);
+        if matches!((kind, request), (Deployment, Request::Patch(_, patch)) if patch["spec"]["replicas"].is_number()) {
+            self.follow_scale(&answer);
         }
         Ok(answer)
     }
@@ -130,7 +131,7 @@ impl World {
         let agent = AGENTS[usize::from(self.one_in(10))];
         let operation = loop {
             let exists = self.store.get(LoomAgent, agent).is_some();
-            let done = match self.random.u8(..100) {
+            let done = match self.random.u8(..116) {
                 choice if choice < 26 || !exists => Some(self.apply(agent, exists)),
                 26..67 => self.pick(agent, &[Deployment, Job]).and_then(|(kind, it)| self.advance(kind, &it)),
                 67..82 => self.pick(agent, &[CronJob]).and_then(|(_, cron_job)| self.tick(&cron_job)),
@@ -142,6 +143,8 @@ impl World {
                     self.delete(kind, name(&child));
                     format!("delete the {kind} {}", name(&child))
                 }),
+                99..110 => self.edit_field(agent),
+                110..115 => self.pick(agent, &[Deployment]).and_then(|(_, deployment)| self.restart(&deployment)),
                 _ => {
                     self.delete(LoomAgent, agent);
                     Some(format!("delete {agent}"))
@@ -188,8 +191,53 @@ impl World {
         format!("apply generation {generation} of {agent}: {kind}, flaw {flaw}, claim {has_claim}")
     }
 
+    fn edit_field(&mut self, agent: &str) -> Option<String> {
+        let spec = edit(&self.store.get(LoomAgent, agent)?["spec"], &mut self.random)?;
+        self.send(false, LoomAgent, Request::Patch(agent, &json!({ "spec": spec }))).expect("a valid agent");
+        Some(format!("edit {agent}: {spec}"))
+    }
+
+    /// Does what `kubectl rollout restart` and the controller of Deployments do to a server that is available.
+    pub(super) fn restart(&mut self, deployment: &Value) -> Option<String> {
+        if deployment["status"]["availableReplicas"] != 1 {
+            return None;
+        }
+
+        let annotations = json!({ "kubectl.kubernetes.io/restartedAt": self.end_time() });
+        let patch = json!({ "spec": { "template": { "metadata": { "annotations": annotations } } } });
+        let restarted = self.send(false, Deployment, Request::Patch(name(deployment), &patch)).expect("a valid patch");
+
+        if restarted["spec"]["strategy"]["type"] == "Recreate" {
+            self.delete(Pod, uid(deployment));
+            // The new rollout is not complete, whatever the earlier one was.
+            let mut without_history = restarted;
+            without_history["status"] = Value::Null;
+            self.set_deployment(&without_history, false, None);
+        } else {
+            // The old pod serves until the new one is available.
+            self.ledger.has_shared_claim |= has_claim(deployment);
+            self.set_deployment(&restarted, true, None);
+        }
+        Some(format!("restart {}", name(deployment)))
+    }
+
+    /// Does what `kubectl delete --cascade=orphan` does.
+    pub(super) fn orphan_children(&mut self, agent: &str) {
+        let Some(parent) = self.store.get(LoomAgent, agent).map(|it| uid(it).to_owned()) else { return };
+        let patch = json!({ "metadata": { "ownerReferences": null } });
+        for kind in [Deployment, CronJob, Job, ConfigMap] {
+            let children = self.store.all(kind).filter(|it| owner(it)["uid"] == parent);
+            for child in children.map(|it| name(it).to_owned()).collect::<Vec<_>>() {
+                self.send(false, kind, Request::Patch(&child, &patch)).expect("a valid patch");
+            }
+        }
+
+        self.delete(LoomAgent, agent);
+        self.log.push(format!("delete {agent}, and leave its children"));
+    }
+
     fn toggle_suspension(&mut self, agent: &str) -> Option<String> {
-        let suspend = !self.store.get(LoomAgent, agent)?["spec"]["schedule"]["suspend"].as_bool()?;
+        let suspend = self.store.get(LoomAgent, agent)?["spec"].get("schedule")?["suspend"] != true;
         let patch = json!({ "spec": { "schedule": { "suspend": suspend } } });
         self.send(false, LoomAgent, Request::Patch(agent, &patch)).expect("a valid agent");
         Some(format!("suspend {agent}: {suspend}"))
@@ -237,13 +285,23 @@ impl World {
         Some(format!("forge the {kind} {}", name(&object)))
     }
 
-    /// Starts a run as the controller of `CronJob`s does.
+    /// Lets a run fall due, and starts it if the controller of `CronJob`s would.
     pub(super) fn tick(&mut self, cron_job: &Value) -> Option<String> {
+        self.store.now += 1;
+        let due = self.store.time();
+        self.store.now += 1;
+        assert!(counts_from(cron_job) < due.as_second(), "{} would skip a future run", name(cron_job));
+
         let is_active = |job: &Value| owner(job)["uid"] == uid(cron_job) && !has_ended(job);
         if is_idle(cron_job) || self.refuses_jobs() || self.store.all(Job).any(is_active) {
-            return None;
+            let is_owed = self.note_late_run(cron_job, due.as_second());
+            return is_owed.then(|| format!("a run of {} falls due, and has to wait", name(cron_job)));
         }
+
+        self.ledger.late_runs.remove(text(&cron_job["metadata"]["labels"][UID]));
+        self.set_status(CronJob, cron_job, &json!({ "lastScheduleTime": due.to_string() }));
         let mut job = cron_job["spec"]["jobTemplate"].clone();
+        job["metadata"]["annotations"][SCHEDULED_FOR] = due.to_string().into();
         job["metadata"]["name"] = format!("{}-run{}", name(cron_job), self.log.len()).into();
         job["metadata"]["ownerReferences"] = owned_by(CronJob, cron_job);
         Some(format!("start the Job {}", name(&self.create(Job, &job))))
@@ -284,6 +342,8 @@ impl World {
             }
         }
         let container = &pod["spec"]["containers"][0];
+        let needs_secret = container["envFrom"].is_array()
+            || items(&pod["spec"]["volumes"]).any(|volume| volume["secret"].is_object());
         let is_running = self.pod_of(workload)?["status"]["containerStatuses"][0]["state"]["running"].is_object();
         let has_failed = self.pod_of(workload)?["status"]["phase"] == "Failed";
         let waiting = |reason: &str| json!({ "waiting": { "reason": reason } });
@@ -294,7 +354,7 @@ impl World {
             Job if is_broken(workload) => return Some(self.fail_to_start(workload, &pod)),
             _ if is_broken(workload) => ("has no program", "Running", waiting("RunContainerError")),
             _ if container["image"] == "agent:missing" => ("has no image", "Pending", waiting("ImagePullBackOff")),
-            _ if container["envFrom"].is_array() && !self.has_secret() => {
+            _ if needs_secret && !self.has_secret() => {
                 ("has no Secret", "Pending", waiting("CreateContainerConfigError"))
             }
             _ => ("runs", "Running", json!({ "running": {} })),
@@ -348,14 +408,12 @@ impl World {
         if succeeds { "succeeds" } else { "fails" }
     }
 
-    /// Removes the pod of a workload that was stopped.
-    fn follow_scale(&mut self, kind: Kind, workload: &Value) {
-        if is_idle(workload) && self.pod_of(workload).is_some() {
-            self.delete(Pod, uid(workload));
+    /// Removes the pod of a Deployment that was stopped.
+    fn follow_scale(&mut self, deployment: &Value) {
+        if is_idle(deployment) && self.pod_of(deployment).is_some() {
+            self.delete(Pod, uid(deployment));
         }
-        if kind == Deployment {
-            self.set_deployment(workload, false, None);
-        }
+        self.set_deployment(deployment, false, None);
     }
 
     fn set_deployment(&mut self, deployment: &Value, serves: bool, refusal: Option<&str>) {
