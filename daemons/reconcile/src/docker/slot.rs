@@ -65,9 +65,13 @@ impl<'a, A: Api> Slot<'a, A> {
         }
         let repair = self.driver.repair_due(&old.container);
         if let Err(error) = self.prepare_roll(order, repair, ending).await {
-            // An outdated successor that was never started is not worth a trial.
+            // An outdated successor that was never started is not worth a trial. It has not failed either, and must not
+            // keep its version from being tried if that is wanted again.
             if old.container.state == ContainerState::Pending && self.needs_predecessor(Some(id)) {
-                return Err(self.fall_back(Some(old), error).await);
+                if let Err(later) = self.remove(id).await {
+                    return Err(error.followed_by(Some(later)));
+                }
+                return Err(self.fall_back(None, error).await);
             }
             // An earlier agent stopped it in favour of another container of the slot.
             if let Some(other) = self.find(Role::Live, |it| it.id() != id).filter(|_| old.is_marked()) {

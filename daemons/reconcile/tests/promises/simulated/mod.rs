@@ -119,6 +119,23 @@ fn a_run_waits_for_an_outdated_container_whose_failure_brings_its_predecessor_ba
     }
 }
 
+#[test]
+fn a_version_that_was_never_started_does_not_count_as_failed() {
+    let version = |revision, kind| file(&[Wish { kind, revision, ..Wish::new("store") }]);
+    for (policy, when) in Policy::ALL.into_iter().flat_map(|policy| (0..20).map(move |when| (policy, when))) {
+        let mut host = Host { policy, engine: Simulated::default() };
+        assert!(host.once(&version(1, Kind::Fine)));
+        host.interrupt(&version(2, Kind::Fine), when);
+        // One round, so that no later one tidies up.
+        let refused = DesiredState::from_json(&version(3, Kind::MissingImage), policy).unwrap();
+        host.engine.connect(None);
+        let mut driven = Driven { driver: Driver::new(Labels::default(), None), api: &host.engine };
+        Agent::new(policy).converge(&refused, &mut driven);
+
+        assert!(host.once(&version(2, Kind::Fine)), "{policy:?}, killed at call {when}");
+    }
+}
+
 /// The histories demand this only after a whole run.
 #[test]
 fn a_reboot_with_an_invalid_file_leaves_no_slot_empty_at_any_step_of_an_update() {
