@@ -2,7 +2,7 @@
 
 use super::judge::Subject;
 use super::knowledge::has_first_rows;
-use super::messages::Messages;
+use super::messages::{Messages, has_own_event};
 use super::standing::{Standing, Standings};
 use super::timeline::{Timeline, Tolerance};
 use super::{TraceOptions, Traced};
@@ -89,6 +89,15 @@ impl<'a> Claims<'a> {
             let entry = self.list.add(format!("the delay of `{}`", command.name));
             self.list.record(entry, finding);
         }
+        if self.system.commands.iter().any(has_own_event) {
+            let finding = match (&messages.misdelivery, &stop) {
+                (Some(words), _) => Finding::Refuted { example: words.clone() },
+                (_, Some(stop)) => Finding::NotExamined { cause: stop.clone() },
+                _ => self.in_order(traced, coverage, messages),
+            };
+            let entry = self.list.add("the order of the messages");
+            self.list.record(entry, finding);
+        }
         if coverage.without_reply > 0 {
             let cause = if coverage.without_reply == coverage.commands {
                 "no command has a `reply`".to_owned()
@@ -115,6 +124,24 @@ impl<'a> Claims<'a> {
             self.list.record(entry, Finding::LeftOut { cause });
         }
         self.list
+    }
+
+    /// The finding for the messages of the outbox, if no delivery was found out of turn.
+    fn in_order(&self, traced: &Traced, coverage: &Coverage, messages: &Messages) -> Finding {
+        if traced.read == 0 {
+            return Finding::Vacuous { cause: "the log has no valid line".to_owned() };
+        }
+        if !self.options.is_complete() || self.options.midway {
+            return left_out("the log may lack steps, or have them in another order");
+        }
+        if coverage.has_steps_without_command {
+            return left_out("`row` lines show no messages");
+        }
+
+        match messages.gap_in_order() {
+            Some(cause) => Finding::LeftOut { cause },
+            None => Finding::Established { scope: "each delivery comes once, in the order of its row".to_owned() },
+        }
     }
 
     /// The finding for a command none of whose timers or messages was found overdue.
@@ -182,7 +209,7 @@ impl<'a> Claims<'a> {
                 left_out(&format!("evaluated only as far as the log shows the rows ({cause})"))
             }
             (Subject::Row(_, body) | Subject::World(body), ..) if body.reads_clock() => {
-                left_out("it reads `now`, and was evaluated only when a line changed or showed its rows")
+                left_out("it reads `now`, and was evaluated only at the instants of lines")
             }
             _ => {
                 let lines =

@@ -5,7 +5,7 @@ use super::index::{IndexPlans, Meter, Reads};
 use super::knowledge::Knowledge;
 use super::standing::{Doubt, Standings};
 use super::symbolic::{Evaluator, RowRef, Term, Window};
-use selvedge_spec::interpret::Input;
+use selvedge_spec::interpret::{Input, Row};
 use selvedge_spec::ir::{Change, CommandId, EntityId, Expr, OutcomeId, Rule, RuleBody, RuleKind, StepBody, System};
 use std::cell::Cell;
 use std::ops::Range;
@@ -54,6 +54,8 @@ pub(super) struct Watched<'a> {
     pub(super) is_hazard: bool,
     /// True if it reads several rows.
     pub(super) relates: bool,
+    /// True if it can become broken while no row changes.
+    reads_clock: bool,
     /// The value of the condition that breaks it.
     bad: bool,
     reads: Reads,
@@ -97,6 +99,7 @@ impl<'a> Judge<'a> {
                 subject,
                 is_hazard: rule.kind == RuleKind::Hazard,
                 relates: matches!(subject, Subject::World(_)) || reads.has_other_rows(),
+                reads_clock: matches!(subject, Subject::Row(_, body) | Subject::World(body) if body.reads_clock()),
                 bad: rule.kind != RuleKind::Always,
                 reads,
                 indexes,
@@ -111,6 +114,10 @@ impl<'a> Judge<'a> {
     /// The rules that read several rows.
     pub(super) fn relating(&self) -> impl Iterator<Item = &Watched<'a>> {
         self.rules.iter().filter(|rule| rule.relates)
+    }
+
+    pub(super) fn reads_clock(&self) -> bool {
+        self.rules.iter().any(|rule| rule.reads_clock)
     }
 
     pub(super) fn has_step_rules(&self, entity: EntityId) -> bool {
@@ -178,6 +185,39 @@ impl<'a> Judge<'a> {
                     self.evaluate(rule, line, &outside.with_bound(row), body, failures);
                 }
                 _ => {}
+            }
+        }
+    }
+
+    /// Evaluates the rules about each row alone that read `now`, on a row that has stayed as it is until an instant.
+    pub(super) fn idle_row(
+        &'a self,
+        (line, instant): (u64, i64),
+        entity: EntityId,
+        row: &Row,
+        failures: &mut Failures<'a>,
+    ) {
+        for rule in self.rules.iter().filter(|rule| rule.reads_clock) {
+            if let Subject::Row(own, body) = rule.subject
+                && own == entity
+            {
+                let outside = Evaluator::new(self.system, None, &[], RowRef::Unknown).during(Window::at(instant));
+                self.evaluate(rule, line, &outside.with_bound(RowRef::Known(row)), body, failures);
+            }
+        }
+    }
+
+    /// The same for the rules over several rows.
+    pub(super) fn idle_world(
+        &'a self,
+        (line, instant): (u64, i64),
+        knowledge: &Knowledge,
+        failures: &mut Failures<'a>,
+    ) {
+        for rule in self.rules.iter().filter(|rule| rule.reads_clock) {
+            if let Subject::World(body) = rule.subject {
+                let world = Evaluator::new(self.system, Some(knowledge), &[], RowRef::Unknown);
+                self.evaluate(rule, line, &world.during(Window::at(instant)), body, failures);
             }
         }
     }

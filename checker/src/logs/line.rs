@@ -14,6 +14,8 @@ pub(super) struct LogLine {
     pub(super) at: Option<jiff::Timestamp>,
     /// The instants of the steps that the line shows.
     pub(super) window: Window,
+    /// An instant until which the rows were certainly as the lines before this one have left them, if no step is hidden.
+    pub(super) waited_until: Option<i64>,
 }
 
 /// The content of a line.

@@ -1,4 +1,5 @@
-//! The messages that wait in the outbox according to a log of commands, and those that are overdue.
+//! The messages that wait in the outbox according to a log of commands: those that are overdue, and deliveries that
+//! come out of order or twice.
 //!
 //! A message is *owed* from the moment at which all earlier messages of its row are accepted. A log shows less than the
 //! outbox knows: it lacks deliveries to other systems, it may lack attempts that were rejected and rolled back, and it
@@ -9,13 +10,11 @@ use super::knowledge::Knowledge;
 use super::line::{Exchange, LogLine, LogRecord};
 use super::timeline::{LineInstant, Tolerance, instant};
 use crate::deliveries::deliveries;
-use selvedge_engine::support::fast_map::Set;
 use selvedge_spec::interpret::wire::{self, Reply};
 use selvedge_spec::interpret::{Input, Value, step_at};
 use selvedge_spec::ir::{Command, CommandId, EntityId, EventId, Outcome, System};
 use selvedge_spec::print::duration;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
-use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 
 /// The greatest number of owed messages of which each line asks whether they would be rejected.
 const MOST_REJECTABLE: usize = 100;
@@ -45,7 +44,9 @@ enum Excuse {
 
 pub(super) struct Messages<'a> {
     system: &'a System,
-    /// The commands whose delay is watched. If there are none, nothing is tracked.
+    /// False if the log cannot show which messages wait.
+    is_tracking: bool,
+    /// The commands whose delay is watched.
     watched: BTreeMap<CommandId, Tolerance>,
     queues: BTreeMap<Origin, VecDeque<Queued>>,
     /// The row of each delivery that a queue shows, and the instant since which it is owed.
@@ -54,43 +55,54 @@ pub(super) struct Messages<'a> {
     by_limit: BTreeSet<(i64, Delivery)>,
     /// Those of them whose command has a rejection.
     rejectable: BTreeSet<Delivery>,
-    /// The hashes of all deliveries so far. A collision only leaves a message unwatched.
-    emitted: Set<u64>,
+    /// The waiting deliveries that no queue shows, each with its number of copies.
+    unplaced: BTreeMap<Delivery, u64>,
+    /// True if there has ever been one. Its order is not checked.
+    had_unplaced: bool,
     excuses: BTreeMap<CommandId, Excuse>,
-    /// The first line whose events or instant are unknown. Nothing is tracked from there on.
+    /// The first line whose events are unknown. Nothing is tracked from there on.
     lost_at: Option<u64>,
+    /// The first line without an instant. No delay is watched from there on.
+    timeless_at: Option<u64>,
+    /// The first delivery that is out of order or has no message, in words.
+    pub(super) misdelivery: Option<String>,
+    is_misdelivery_reported: bool,
     /// The first overdue message of each command, in words.
     pub(super) overdue: BTreeMap<CommandId, String>,
 }
 
 impl<'a> Messages<'a> {
-    /// Delays are watched only if `is_whole`, which says that the log has all steps from the first, in their order.
+    /// Messages are tracked only if `is_whole`, which says that the log has all steps from the first, in their order.
     pub(super) fn new(system: &'a System, is_whole: bool) -> Self {
         let mut watched = BTreeMap::new();
         for (index, command) in system.commands.iter().enumerate() {
-            let has_own_event = command.from.as_ref().is_some_and(|from| from.event.is_some());
-            if is_whole && has_own_event {
+            if is_whole && has_own_event(command) {
                 watched.extend(Tolerance::of(system, CommandId(index)).map(|it| (CommandId(index), it)));
             }
         }
 
         Self {
             system,
+            is_tracking: is_whole && system.commands.iter().any(has_own_event),
             watched,
             queues: BTreeMap::new(),
             waiting: BTreeMap::new(),
             by_limit: BTreeSet::new(),
             rejectable: BTreeSet::new(),
-            emitted: Set::default(),
+            unplaced: BTreeMap::new(),
+            had_unplaced: false,
             excuses: BTreeMap::new(),
             lost_at: None,
+            timeless_at: None,
+            misdelivery: None,
+            is_misdelivery_reported: false,
             overdue: BTreeMap::new(),
         }
     }
 
     /// Says why not all messages of a command were watched, if that is so.
     pub(super) fn gap(&self, command: CommandId) -> Option<String> {
-        if let Some(line) = self.lost_at {
+        if let Some(line) = self.timeless_at.or(self.lost_at) {
             return Some(format!("evaluated only before line {line}, which does not show its events or its instant"));
         }
 
@@ -100,6 +112,24 @@ impl<'a> Messages<'a> {
             Excuse::Rejectable => "that may have been rejected",
         };
         Some(format!("not evaluated for a message {which}"))
+    }
+
+    /// Says why the order of some deliveries was not checked, if that is so.
+    pub(super) fn gap_in_order(&self) -> Option<String> {
+        if let Some(line) = self.lost_at {
+            return Some(format!("evaluated only before line {line}, which does not show its events"));
+        }
+        self.had_unplaced.then(|| {
+            "not evaluated for a message that waits together with an equal one, or also goes to another system"
+                .to_owned()
+        })
+    }
+
+    /// Returns the first misdelivery, once.
+    pub(super) fn take_misdelivery(&mut self) -> Option<String> {
+        let words = self.misdelivery.as_ref().filter(|_| !self.is_misdelivery_reported)?;
+        self.is_misdelivery_reported = true;
+        Some(words.clone())
     }
 
     /// Finds the messages that were not delivered in time before a command.
@@ -120,7 +150,7 @@ impl<'a> Messages<'a> {
 
     /// Takes the message that a line accepts, and those that it emits. `rows` are the rows after the line.
     pub(super) fn after(&mut self, line: &LogLine, rows: Option<&Knowledge>) -> Option<String> {
-        if self.watched.is_empty() {
+        if !self.is_tracking {
             return None;
         }
         let exchange = match &line.record {
@@ -131,16 +161,24 @@ impl<'a> Messages<'a> {
                 return None;
             }
         };
-        let (Some(reply), Some(now)) = (&exchange.reply, LineInstant::of(self.system, line)) else {
+        let Some(reply) = &exchange.reply else {
             self.lose_track(line.number);
             return None;
         };
+        // Where no delay is watched, any instant serves.
+        let now = LineInstant::of(self.system, line).unwrap_or_else(|| {
+            self.stop_watching(line.number);
+            LineInstant::default()
+        });
 
         let mut found = None;
-        if reply.error.is_none() {
+        if reply.error.is_none() && has_own_event(self.system.command(exchange.command)) {
             let delivery = (exchange.command, exchange.input.clone());
             if self.is_late_alone(&delivery, now, rows) {
                 found = self.report(&delivery, line.number, now);
+            }
+            if self.misdelivery.is_none() {
+                self.misdelivery = self.fault(&delivery).map(|fault| format!("at line {} {fault}", line.number));
             }
             self.accept(&delivery, now);
         }
@@ -155,9 +193,53 @@ impl<'a> Messages<'a> {
         found
     }
 
-    fn lose_track(&mut self, line: u64) {
-        let overdue = std::mem::take(&mut self.overdue);
-        *self = Self { lost_at: Some(line), overdue, ..Self::new(self.system, false) };
+    /// Stops tracking at a line that may have emitted or accepted any message.
+    pub(super) fn lose_track(&mut self, line: u64) {
+        if !self.is_tracking {
+            return;
+        }
+
+        *self = Self {
+            lost_at: Some(line),
+            timeless_at: self.timeless_at,
+            misdelivery: self.misdelivery.take(),
+            is_misdelivery_reported: self.is_misdelivery_reported,
+            overdue: std::mem::take(&mut self.overdue),
+            ..Self::new(self.system, false)
+        };
+    }
+
+    fn stop_watching(&mut self, line: u64) {
+        self.timeless_at.get_or_insert(line);
+        self.watched.clear();
+        self.by_limit.clear();
+        self.rejectable.clear();
+    }
+
+    /// Describes why the outbox cannot make this delivery now.
+    fn fault(&self, delivery: &Delivery) -> Option<String> {
+        if self.unplaced.contains_key(delivery) {
+            return None;
+        }
+        let Some((origin, position)) = self.place_of(delivery) else {
+            let name = self.name(delivery)?;
+            return Some(format!("{name} accepts a message that does not wait: it came twice, or was never emitted"));
+        };
+
+        let earlier = self.queues.get(&origin)?.range(..position).find_map(|queued| match queued {
+            Queued::Shown(deliveries) => deliveries.first(),
+            Queued::Hidden => None,
+        });
+        let earlier = self.name(earlier?)?;
+        Some(format!("{} comes before {earlier}, whose message the same row has emitted earlier", self.name(delivery)?))
+    }
+
+    /// The command and the row of a delivery, in words.
+    fn name(&self, (id, input): &Delivery) -> Option<String> {
+        let command = self.system.command(*id);
+        let entity = self.system.entity(command.entity);
+        let key = wire::encode_value(self.system, &entity.key.ty, input.0[command.key_input].as_ref()?);
+        Some(format!("`{}` for {} {key}", command.name, entity.name))
     }
 
     fn emit_all(&mut self, exchange: &Exchange, reply: &Reply, now: LineInstant) {
@@ -180,10 +262,18 @@ impl<'a> Messages<'a> {
         }
 
         for delivery in &deliveries {
-            if !self.emitted.insert(BuildHasherDefault::<DefaultHasher>::new().hash_one(delivery)) {
+            if self.waiting.contains_key(delivery) || self.unplaced.contains_key(delivery) {
                 self.hide(delivery);
                 self.excuse(delivery, Excuse::Equal);
                 is_hidden = true;
+            }
+        }
+
+        if is_hidden {
+            deliveries.iter().for_each(|delivery| self.add_unplaced(delivery.clone()));
+            // Only delays depend on the place of such a message.
+            if self.watched.is_empty() {
+                return;
             }
         }
 
@@ -203,6 +293,11 @@ impl<'a> Messages<'a> {
         }
     }
 
+    fn add_unplaced(&mut self, delivery: Delivery) {
+        *self.unplaced.entry(delivery).or_default() += 1;
+        self.had_unplaced = true;
+    }
+
     /// Stops tracking the waiting message with this delivery, because the next such line may be that of an equal message.
     fn hide(&mut self, delivery: &Delivery) {
         let Some((origin, position)) = self.place_of(delivery) else { return };
@@ -213,13 +308,25 @@ impl<'a> Messages<'a> {
             let Queued::Shown(later) = later else { continue };
             self.excuses.extend(later.iter().map(|(command, _)| (*command, Excuse::HeldBack)));
         }
+        if self.watched.is_empty() {
+            queue.remove(position);
+            if queue.is_empty() {
+                self.queues.remove(&origin);
+            }
+        }
+
         for delivery in deliveries {
             self.excuse(&delivery, Excuse::Equal);
             self.waiting.remove(&delivery);
+            self.add_unplaced(delivery);
         }
     }
 
     fn accept(&mut self, delivery: &Delivery, now: LineInstant) {
+        if let Some(copies) = self.unplaced.remove(delivery).filter(|copies| *copies > 1) {
+            self.unplaced.insert(delivery.clone(), copies - 1);
+        }
+
         let Some((origin, position)) = self.place_of(delivery) else { return };
         self.unwatch(delivery);
         self.waiting.remove(delivery);
@@ -330,6 +437,11 @@ impl<'a> Messages<'a> {
         self.overdue.insert(*id, words.clone());
         Some(words)
     }
+}
+
+/// Returns true if the outbox itself sends a command.
+pub(super) fn has_own_event(command: &Command) -> bool {
+    command.from.as_ref().is_some_and(|from| from.event.is_some())
 }
 
 fn can_reject(command: &Command) -> bool {

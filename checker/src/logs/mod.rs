@@ -122,6 +122,9 @@ pub struct Traced {
     pub overdue: Vec<String>,
     /// True if one of these is a message.
     pub has_overdue_message: bool,
+    /// The first delivery of a message that is out of order or has no message, in words.
+    #[doc(hidden)]
+    pub misdelivery: Option<String>,
     /// True if rules over worlds that relate several rows were not evaluated at each line.
     pub skipped_world_rules: bool,
     /// The deviations from the wire format in valid lines.
@@ -150,6 +153,8 @@ pub(crate) enum LogFinding {
     Broken(Broken),
     /// A timer or a message is later than the bounds assume.
     Overdue(String),
+    /// A message is delivered out of order, or twice.
+    Misdelivered(String),
     /// The rule of this name is not decided, for this reason.
     Doubted(String, String),
     /// Only missing lines explain the line.
@@ -184,6 +189,7 @@ impl Traced {
             LogFinding::Unchecked(..) => self.further_unreadable += 1,
             LogFinding::Broken(broken) => self.broken.push(broken),
             LogFinding::Overdue(words) => self.overdue.push(words),
+            LogFinding::Misdelivered(words) => self.misdelivery = Some(words),
             LogFinding::Doubted(..) => {}
             LogFinding::Gap => self.gaps += 1,
         }

@@ -63,6 +63,10 @@ impl<'a> Histories<'a> {
         self.all.iter().all(|history| history.tracker.is_within_step())
     }
 
+    pub(super) fn judge_idle_rows(&mut self, instant: i64) {
+        self.all.iter_mut().for_each(|history| history.tracker.judge_idle_rows(instant));
+    }
+
     /// Evaluates the rules after the last line. The log passes only if one explanation keeps all of them.
     pub(super) fn finish(&mut self, findings: &mut Vec<LogFinding>) {
         for history in &mut self.all {

@@ -175,7 +175,7 @@ impl<'a> LineParts<'a> {
         let at = self.at.as_ref().map(|at| spelling::instant(at, self.zone));
         let at = at.transpose().map_err(|problem| format!("`at`: {problem}"))?;
         passed_over.add(&self.passed_over);
-        Ok(LogLine { number, record, at, window: super::symbolic::Window::default() })
+        Ok(LogLine { number, record, at, window: super::symbolic::Window::default(), waited_until: None })
     }
 
     fn parse(&mut self, system: &System, text: &'a str, decodes: bool) -> serde_json::Result<()> {

@@ -121,7 +121,7 @@ impl LogReader<'_> {
         };
         self.search.findings.push(LogFinding::Unchecked(number, problem));
         let record = LogRecord::Unreadable(envelope::row_of(system, bytes));
-        self.add(LogLine { number, record, at: None, window: Window::default() });
+        self.add(LogLine { number, record, at: None, window: Window::default(), waited_until: None });
     }
 
     fn read(&mut self, number: u64, bytes: &[u8]) -> Result<Option<LogLine>, String> {
@@ -141,6 +141,9 @@ impl LogReader<'_> {
             self.coverage.without_reply += u64::from(exchange.reply.is_none() && !exchange.is_uncertain);
         } else {
             self.coverage.has_steps_without_command |= self.setup.most_steps(line.number) > 0;
+            if self.coverage.has_steps_without_command {
+                self.messages.lose_track(line.number);
+            }
         }
     }
 
@@ -152,6 +155,7 @@ impl LogReader<'_> {
         overdue.extend(self.messages.after(&line, self.search.certain()));
         overdue.extend(self.timeline.after(&line, self.search.certain()));
         self.search.findings.extend(overdue.into_iter().map(LogFinding::Overdue));
+        self.search.findings.extend(self.messages.take_misdelivery().map(LogFinding::Misdelivered));
         self.for_rules.iter_mut().for_each(|search| search.add(&line));
     }
 
@@ -181,6 +185,9 @@ impl LogReader<'_> {
             self.setup.judge.window.set(self.timeline.until_latest());
         }
         self.coverage.ends_within_step = self.setup.options.reordered == 0 && self.search.is_within_step();
+        if let Some(instant) = self.timeline.last_true_instant() {
+            self.search.judge_idle_rows(instant);
+        }
         self.search.finish();
         if let Some(search) = &mut self.for_rules {
             search.finish();

@@ -30,7 +30,7 @@ pub fn text(traced: &Traced, system: &str, log: &str) -> String {
     for rule in &traced.broken {
         let _ = writeln!(out, "  {}", broken(rule));
     }
-    for words in &traced.overdue {
+    for words in traced.overdue.iter().chain(&traced.misdelivery) {
         let _ = writeln!(out, "  {words}");
     }
 
@@ -71,11 +71,14 @@ fn headline(traced: &Traced) -> String {
     };
     let words = lines.detail();
     let gaps = list.gaps().map_or(String::new(), |gaps| format!("; of {} checks, {gaps}", list.entries().len()));
-    let is_only_late = !traced.overdue.is_empty() && traced.broken.iter().all(|rule| rule.is_hazard);
-    let fault = match (is_only_late, traced.has_overdue_message) {
-        (true, true) => "a message is overdue",
-        (true, false) => "a timer is overdue",
-        (false, _) => "a declared rule is broken",
+    let fault = if traced.broken.iter().any(|rule| !rule.is_hazard) {
+        "a declared rule is broken"
+    } else if traced.has_overdue_message {
+        "a message is overdue"
+    } else if traced.overdue.is_empty() {
+        "a message is delivered out of turn"
+    } else {
+        "a timer is overdue"
     };
     match (lines, list.verdict()) {
         (Finding::Established { .. }, Verdict::Violated) => format!("{words}, and {fault}"),
@@ -117,7 +120,7 @@ pub(crate) fn finding(finding: &LogFinding) -> String {
         }
         LogFinding::Unchecked(number, problem) => format!("line {number}: {problem}\n"),
         LogFinding::Broken(rule) => broken(rule) + "\n",
-        LogFinding::Overdue(words) => format!("{words}\n"),
+        LogFinding::Overdue(words) | LogFinding::Misdelivered(words) => format!("{words}\n"),
         LogFinding::Doubted(rule, cause) => format!("not examined: rule `{rule}`: {cause}\n"),
         LogFinding::Gap => String::new(),
     }

@@ -57,6 +57,11 @@ impl<'a> Search<'a> {
         }
     }
 
+    /// Evaluates the rules that read `now` on each row at the last instant of the log.
+    pub(super) fn judge_idle_rows(&mut self, instant: i64) {
+        self.histories.values_mut().for_each(|histories| histories.judge_idle_rows(instant));
+    }
+
     /// Evaluates the rules after the last line.
     pub(super) fn finish(&mut self) {
         self.histories.values_mut().for_each(|histories| histories.finish(&mut self.findings));

@@ -10,6 +10,7 @@ pub(super) enum Doubt {
     MissingLines,
     UnknownEffect,
     UnfinishedStep,
+    OpenTransaction,
     TooManyOrders,
     UnreadableLine,
     /// Each explanation of the log breaks a rule, but not all break the same.
@@ -23,6 +24,9 @@ impl Doubt {
             Self::MissingLines => "breaks it, unless steps that the log leaves out have changed the rows",
             Self::UnknownEffect => "breaks it if its command of unknown effect was executed",
             Self::UnfinishedStep => "breaks it, unless the log ends before the other lines of that step",
+            Self::OpenTransaction => {
+                "breaks it while only some commands of an event have their line, and nobody may have seen these rows"
+            }
             Self::TooManyOrders => "breaks it or fits none of the orders that were tried, and there are more orders",
             Self::UnreadableLine => "breaks it, unless a line that could not be read has changed the rows",
             Self::OneOfSeveral => "breaks it in one explanation of the log, and every explanation breaks some rule",

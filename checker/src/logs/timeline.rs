@@ -15,7 +15,7 @@ use std::collections::{BTreeMap, BTreeSet};
 type RowTimer = (CommandId, Value);
 
 /// The instant of a line. A command reads the clock of its actor, which the actor's `skew` allows to be wrong.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Default)]
 pub(super) struct LineInstant {
     pub(super) shown: i64,
     /// The limits of the true instant.
@@ -65,6 +65,8 @@ pub(super) struct Timeline<'a> {
     reads_clock: bool,
     /// The greatest instant of a line.
     latest: Option<i64>,
+    /// The greatest skew of any actor.
+    skew: i64,
     /// The instant of the last line of each row that exists.
     seen: BTreeMap<(EntityId, Value), i64>,
     /// The commands whose delay is watched, with its limit.
@@ -87,6 +89,7 @@ impl<'a> Timeline<'a> {
             system,
             reads_clock: system.commands.iter().any(Command::reads_clock) || system.rules.iter().any(Rule::uses_time),
             latest: None,
+            skew: system.bounds.iter().flat_map(|bound| &bound.skew).copied().max().unwrap_or(0),
             seen: BTreeMap::new(),
             watched: commands.filter_map(|id| Some((id, Tolerance::of(system, id)?))).collect(),
             timers: BTreeMap::new(),
@@ -99,6 +102,13 @@ impl<'a> Timeline<'a> {
     /// Gives a line its window. Returns false if it needs an instant and has none.
     pub(super) fn place(&mut self, line: &mut LogLine) -> bool {
         let Some(now) = millis(line).filter(|_| self.reads_clock) else { return !self.reads_clock };
+        if matches!(&line.record, LogRecord::Command(exchange) if !exchange.is_uncertain) {
+            // With clocks that are wrong, an earlier line may have had its step later than it says.
+            let is_after_all = |instant: &i64| self.latest.is_some_and(|latest| latest + self.skew <= *instant);
+            let earliest = LineInstant::of(self.system, line).map(|instant| instant.earliest);
+            line.waited_until = earliest.filter(|earliest| self.skew == 0 || is_after_all(earliest));
+        }
+
         self.latest = self.latest.max(Some(now));
         line.window = match &line.record {
             // It may have been executed at any later instant.
@@ -112,6 +122,11 @@ impl<'a> Timeline<'a> {
             _ => Window { first: now, last: now },
         };
         true
+    }
+
+    /// The instant of the latest line, if no clock can be wrong.
+    pub(super) fn last_true_instant(&self) -> Option<i64> {
+        self.latest.filter(|_| self.skew == 0)
     }
 
     /// All instants up to that of the latest line.

@@ -2,7 +2,7 @@
 
 use selvedge_checker::declaration::Declaration;
 use selvedge_checker::logs::{self, TraceOptions};
-use selvedge_checker::verdict::Verdict::{self, Holds, Violated};
+use selvedge_checker::verdict::Verdict::{self, Holds, Incomplete, Violated};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::interpret::wire;
 use selvedge_spec::ir::Type;
@@ -156,7 +156,7 @@ fn parcels(more: &str) -> String {
 fn a_message_is_overdue_after_its_delay() {
     let text = parcels("");
     let (weigh, pack) = ((0, "Weigh 1 new Weighed"), (1, "Pack 1 packed Packed"));
-    assert_traced(&text, &[weigh, (30, "Print 1 printed"), (900, "Print 1 known")], Holds, "");
+    assert_traced(&text, &[weigh, (30, "Print 1 printed"), (900, "Weigh 2 new Weighed")], Holds, "");
     assert_traced(&text, &[weigh, (31, "Print 1 printed")], Violated, "`Print` is overdue for Label 1");
     assert_traced(&text, &[weigh, (31, "Weigh 2 new Weighed")], Violated, "a message is overdue");
     // The second message of a row is owed only once the first is accepted.
@@ -191,7 +191,85 @@ fn a_rejection_excuses_another_command_only_if_they_share_the_transaction() {
         "command Load(id: Int) on Van[id] from Weighed { early when absent => reject No; loaded otherwise => keep; }",
     );
     let weigh = (0, "Weigh 1 new Weighed");
-    let together = [weigh, (899, "Call 1 called"), (900, "Print 1 printed"), (900, "Load 1 loaded")];
+    let text = text.replace(
+        "command Seal",
+        "command Rent(id: Int) on Van[id] { rented when absent => create; known otherwise => keep; } command Seal",
+    );
+    let together = [weigh, (899, "Rent 1 rented"), (900, "Print 1 printed"), (900, "Load 1 loaded")];
     assert_traced(&text, &together, Holds, "may have been rejected");
     assert_traced(&text, &[weigh, (900, "Print 1 printed")], Violated, "`Print` is overdue");
+}
+
+#[test]
+fn a_rule_that_reads_the_clock_is_evaluated_on_the_rows_that_wait() {
+    let revoke = "command Revoke(id: Int) on Pass[id] { unknown when absent => keep; gone otherwise => delete; }
+        command Sweep(id: Int) on Pass[id] {
+            unknown when absent => keep;
+            swept otherwise => set { gate = 2 }, also each p in Pass: p.id != input.id { delete };
+        }";
+    for rule in [
+        "never old: some p in Pass: now > p.until + 2s;",
+        "always old: all p in Pass: now <= p.until + 2s;",
+        "never old: count(p in Pass: now > p.until + 2s) > 0;",
+    ] {
+        let text = passes("input.id < 0", &format!("{revoke} {rule}"));
+        let issued = [(0, "Issue 1 issued"), (50, "Issue 2 issued")];
+        // The row is changed by its own command, by that of another row, or not at all.
+        for last in ["Revoke 1 gone", "Sweep 2 swept", "Revoke 2 gone"] {
+            let with = |second| [issued[0], issued[1], (second, last)];
+            assert_traced(&text, &with(62), Holds, "it reads `now`");
+            assert_traced(&text, &with(63), Violated, "line 3 breaks the rule `old`");
+        }
+
+        // A missing line may have deleted the row in time.
+        let gaps = TraceOptions { gaps: true, ..TraceOptions::default() };
+        assert_traced_with(&text, gaps, &[issued[0], (63, "Revoke 1 gone")], Holds, "left out");
+    }
+}
+
+#[test]
+fn each_message_is_accepted_once_and_in_the_order_of_its_row() {
+    let text = parcels("");
+    let (weigh, pack) = ((0, "Weigh 1 new Weighed"), (0, "Pack 1 packed Packed"));
+    let (print, call) = ((1, "Print 1 printed"), (1, "Call 1 called"));
+    let (again, known) = ((1, "Weigh 1 again Weighed"), (1, "Print 1 known"));
+
+    assert_traced(&text, &[weigh, pack, print, call], Holds, "");
+    assert_traced(&text, &[weigh, pack, call, print], Violated, "line 3 `Call` for Van 1 comes before `Print`");
+    assert_traced(
+        &text,
+        &[weigh, print, known],
+        Violated,
+        "line 3 `Print` for Label 1 accepts a message that does not",
+    );
+    assert_traced(&text, &[print], Violated, "a message is delivered out of turn");
+
+    // Rows have no order among them, and an equal message may follow one that was accepted.
+    assert_traced(&text, &[weigh, (0, "Weigh 2 new Weighed"), (1, "Print 2 printed"), print], Holds, "");
+    assert_traced(&text, &[weigh, print, again, known], Holds, "");
+
+    // Equal messages that wait together are still counted.
+    assert_traced(&text, &[weigh, again, print, known], Holds, "left out: the order of the messages");
+    assert_traced(&text, &[weigh, again, print, known, known], Violated, "at line 5");
+
+    let midway = TraceOptions { midway: true, ..TraceOptions::default() };
+    assert_traced_with(&text, midway, &[print, known], Holds, "the order of the messages");
+}
+
+#[test]
+fn a_rule_over_several_rows_does_not_see_the_rows_within_a_transaction() {
+    let text = parcels(
+        "command Load(id: Int) on Van[id] from Weighed { loaded when absent => create; known otherwise => keep; }
+        always paired: all l in Label: Van[l.id] is some;
+        never crowded: count(v in Van: v.id > 0) > 1;",
+    );
+    let (weigh, print, load) = ((0, "Weigh 1 new Weighed"), (1, "Print 1 printed"), (1, "Load 1 loaded"));
+    let other = (1, "Weigh 2 new Weighed");
+
+    assert_traced(&text, &[weigh, print, load], Holds, "");
+    assert_traced(&text, &[weigh, print, other, load], Incomplete, "line 2 breaks it while only some commands");
+    assert_traced(&text, &[weigh, print], Incomplete, "not examined: rule `paired`");
+
+    let both = [weigh, print, load, other, (1, "Load 2 loaded"), (1, "Print 2 printed")];
+    assert_traced(&text, &both, Violated, "line 6 breaks the rule `crowded`");
 }

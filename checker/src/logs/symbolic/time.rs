@@ -19,6 +19,10 @@ impl Default for Window {
 }
 
 impl Window {
+    pub(in crate::logs) fn at(instant: i64) -> Self {
+        Self { first: instant, last: instant }
+    }
+
     /// The only instant, if there is no other.
     pub(in crate::logs) fn exact(self) -> Option<i64> {
         (self.first == self.last).then_some(self.last)

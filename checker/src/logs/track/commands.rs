@@ -42,6 +42,8 @@ impl<'a> Tracker<'a> {
             self.store_lines();
             self.judge_observed();
         }
+        self.judge_before(exchange);
+
         let setup = self.setup;
         let system = setup.system;
         // Possibilities of single rows cannot say that several rows depend on one command.
@@ -52,6 +54,9 @@ impl<'a> Tracker<'a> {
         let knows_now =
             setup.explainer.window.get().exact().is_some() || !system.command(exchange.command).reads_clock();
         let is_known = self.knows_all_for(exchange) && knows_now && !is_optional;
+
+        let transactions = self.transactions.clone();
+        self.transactions.add(system, exchange);
 
         // The interpreter has no indexes, so it comes second where they can answer.
         let is_explained = if is_known && !setup.explainer.is_indexed[exchange.command.0] {
@@ -66,6 +71,7 @@ impl<'a> Tracker<'a> {
             }
         };
         if !is_explained {
+            self.transactions = transactions;
             return LineResult::Unexplained;
         }
         without_effect.map_or(LineResult::Explained, LineResult::Ambiguous)
@@ -75,7 +81,7 @@ impl<'a> Tracker<'a> {
     fn interpret(&mut self, exchange: &Exchange) -> bool {
         let Ok(step) = self.setup.explainer.interpret(&self.knowledge, exchange) else {
             // The row contradicts the facts of its state, and an earlier line was reported for it.
-            self.accept_exchange(exchange);
+            self.assume_exchange(exchange);
             return true;
         };
         if exchange.reply.as_ref().is_some_and(|reply| *reply != Reply::from_step(exchange.command, &step)) {
@@ -98,6 +104,12 @@ impl<'a> Tracker<'a> {
     }
 
     pub(super) fn accept_exchange(&mut self, exchange: &Exchange) -> bool {
+        self.transactions.add(self.setup.system, exchange);
+        self.assume_exchange(exchange)
+    }
+
+    /// Takes a command for executed on any row. Returns true if missing lines explain its reply.
+    fn assume_exchange(&mut self, exchange: &Exchange) -> bool {
         let (system, key) = (self.setup.system, exchange.key(self.setup.system));
         let before = anything(system, exchange.entity, key);
         if self.setup.options.gaps && self.execute(exchange, exchange.reply.as_ref(), &before, false) {
@@ -118,6 +130,10 @@ impl<'a> Tracker<'a> {
             self.setup.judge.step((self.line, &self.knowledge), (step.entity, row, row), command, &mut failures);
             return self.record(failures, Evidence::Command);
         }
+        for other in &step.others {
+            self.judge_idle_row(other.entity, &other.key);
+        }
+
         let others = step.others.into_iter().map(|other| (other.entity, other.key, other.change, None));
         let mut changes = Vec::new();
         for (entity, key, change, command) in
@@ -273,6 +289,7 @@ impl<'a> Tracker<'a> {
         let results: Vec<_> = results.collect();
         let mut others = Vec::new();
         for ((entity, key), after) in rows.into_iter().zip(results) {
+            self.judge_idle_row(entity, &key);
             let before = self.knowledge.possibilities(system, entity, &key);
             self.knowledge.put_one_of(system, entity, &key, after);
             others.push(OtherRow { entity, key, before });

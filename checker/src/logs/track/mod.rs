@@ -4,6 +4,7 @@ mod commands;
 mod replies;
 mod rows;
 mod rules;
+mod transactions;
 
 use super::TraceOptions;
 use super::explain::Explainer;
@@ -19,6 +20,7 @@ use selvedge_spec::ir::{EntityId, System};
 use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::ops::Range;
+use transactions::Transactions;
 
 /// The purpose of a search for explanations.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -75,6 +77,11 @@ impl<'a> TraceSetup<'a> {
         self.judge.window.set(line.window);
     }
 
+    /// Returns true if rows change only at the lines of commands, from this line on.
+    fn shows_each_step(&self, line: u64) -> bool {
+        self.options.is_complete() && self.most_steps(line) == 0
+    }
+
     /// The greatest number of steps that may lead to the row of this line.
     pub(super) fn most_steps(&self, line: u64) -> u32 {
         self.options.coalesced.unwrap_or(u32::from(line < self.first_command.get()))
@@ -100,6 +107,9 @@ pub(super) struct Tracker<'a> {
     /// First observations since the last step. They may belong to the next step, so they are unknown before it. Each
     /// comes with the number of its line, or with 0 if the lines are not in order.
     sighted: BTreeMap<(EntityId, Value), (u64, Observation)>,
+    transactions: Transactions,
+    /// An instant until which the rows were as they are before the current line.
+    waited_until: Option<i64>,
     /// The number of the current line.
     pub(super) line: u64,
     /// The rules that this explanation breaks and that are not reported yet.
@@ -117,6 +127,8 @@ impl<'a> Tracker<'a> {
             knowledge: Knowledge::new(setup.system, setup.plans, setup.options.midway),
             shown: Vec::new(),
             sighted: BTreeMap::new(),
+            transactions: Transactions::default(),
+            waited_until: None,
             line: 0,
             breaches: BTreeMap::new(),
             first_breach: None,
@@ -138,6 +150,9 @@ impl<'a> Tracker<'a> {
         self.line = line.number;
         self.setup.set_clock(line);
         self.knowledge.refresh(self.setup.system, self.setup.guard_indexes.clone(), &Meter::new(usize::MAX));
+        self.waited_until = line.waited_until.filter(|_| self.setup.shows_each_step(line.number));
+        self.leave_transaction(&line.record);
+
         match &line.record {
             LogRecord::Row(seen) => self.observe(seen),
             LogRecord::Unreadable(row) => {

@@ -2,10 +2,11 @@
 
 use super::{Searched, Tracker};
 use crate::logs::judge::{Failures, Subject, Watched};
-use crate::logs::line::Observation;
+use crate::logs::line::{Exchange, LogRecord, Observation};
 use crate::logs::standing::Doubt;
 use crate::logs::symbolic::Evaluator;
-use selvedge_spec::ir::{Change, Outcome, Target};
+use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::{Change, EntityId, Outcome, Target};
 
 /// The place at which an explanation breaks a rule.
 #[derive(Clone, Copy)]
@@ -41,6 +42,61 @@ impl<'a> Tracker<'a> {
         self.record(failures, Evidence::Row);
     }
 
+    /// Evaluates the rules that read `now` on the rows as they are before a command, at its instant.
+    pub(super) fn judge_before(&mut self, exchange: &Exchange) {
+        let judge = self.setup.judge;
+        let Some(instant) = self.waited_until.filter(|_| judge.reads_clock()) else { return };
+
+        let mut failures = Vec::new();
+        judge.prepare(&mut self.knowledge, self.line);
+        judge.idle_world((self.line, instant), &self.knowledge, &mut failures);
+        self.record_idle(failures);
+
+        self.judge_idle_row(exchange.entity, exchange.key(self.setup.system));
+    }
+
+    /// The same for one row, which the command is about to change.
+    pub(super) fn judge_idle_row(&mut self, entity: EntityId, key: &Value) {
+        let Some(instant) = self.waited_until else { return };
+        let Some(row) = self.knowledge.world.row(entity, key) else { return };
+
+        let mut failures = Vec::new();
+        self.setup.judge.idle_row((self.line, instant), entity, row, &mut failures);
+        self.record_idle(failures);
+    }
+
+    /// The same for all rows at the end of a log of commands.
+    pub(in crate::logs) fn judge_idle_rows(&mut self, instant: i64) {
+        if !self.setup.shows_each_step(self.line) || !self.setup.judge.reads_clock() {
+            return;
+        }
+
+        let mut failures = Vec::new();
+        for (entity, row) in self.knowledge.world.all_rows() {
+            self.setup.judge.idle_row((self.line, instant), entity, row, &mut failures);
+        }
+        self.record_idle(failures);
+    }
+
+    /// A rule that reads `now` is left out unless it is broken, so an unknown value changes nothing.
+    fn record_idle(&mut self, mut failures: Failures) {
+        failures.retain(|(_, is_broken)| *is_broken);
+        self.record(failures, Evidence::Command);
+    }
+
+    /// Puts in doubt the rules that the rows within a transaction break, if the next line does not continue it.
+    pub(super) fn leave_transaction(&mut self, next: &LogRecord) {
+        let continues = matches!(next, LogRecord::Command(exchange) if self.transactions.lack(exchange.command));
+        if !self.transactions.is_within || continues {
+            return;
+        }
+
+        self.transactions.is_within = false;
+        for (rule, line) in std::mem::take(&mut self.transactions.put_off) {
+            self.breaches.entry(rule).or_insert(Breach { line, doubt: Some(Doubt::OpenTransaction) });
+        }
+    }
+
     pub(super) fn record(&mut self, failures: Failures, evidence: Evidence) {
         for (rule, is_broken) in failures {
             self.record_one(rule, is_broken, self.doubt(rule, evidence));
@@ -51,6 +107,8 @@ impl<'a> Tracker<'a> {
         let options = self.setup.options;
         let may_be_wrong = match (evidence, rule.subject) {
             (Evidence::UncertainCommand, _) => return Some(Doubt::UnknownEffect),
+            // The lines of two transactions can alternate.
+            (_, Subject::World(_)) if self.transactions.is_any_open() => return Some(Doubt::OpenTransaction),
             (Evidence::Row, Subject::Row(..)) => false,
             // A command shows its own step, unless a missing line has changed the row before it.
             (Evidence::Command, _) if !rule.relates => options.gaps,
@@ -65,6 +123,11 @@ impl<'a> Tracker<'a> {
             _ if !is_broken => return self.setup.judge.standings.unknown(rule.id, self.line),
             _ => {}
         }
+        if self.transactions.is_within && matches!(rule.subject, Subject::World(_)) {
+            self.transactions.put_off.entry(rule.id).or_insert(self.line);
+            return;
+        }
+
         let breach = Breach { line: self.line, doubt };
         let first = self.breaches.entry(rule.id).or_insert(breach);
         if first.doubt.is_some() && doubt.is_none() {
@@ -77,6 +140,7 @@ impl<'a> Tracker<'a> {
 
     /// Evaluates the rules on the rows after the last line, including those that waited for the end of a step.
     pub(in crate::logs) fn finish(&mut self) {
+        self.transactions.is_within = false;
         let latest = self.sighted.values().map(|(position, _)| *position).max();
         let sighted = self.sighted.values().filter(|(position, _)| Some(*position) == latest).map(|(_, seen)| seen);
         let missing: Vec<Change> = self.shown.iter().chain(sighted).flat_map(|seen| self.other_changes(seen)).collect();

@@ -80,6 +80,7 @@ fn compare(declarations: &mut dyn Iterator<Item = Drawn>) -> Counts {
                 let context = format!("{options:?}\n{:?}\n{found:?}\n{log}{drawn}", run.broken);
                 assert!(found.unexplained.is_none() && found.read == found.lines, "{context}");
                 assert!(found.broken.iter().all(|broken| run.breaks(&broken.rule)), "{context}");
+                assert_eq!(found.misdelivery, None, "{context}");
                 if !of_rows && kept == Kept::Whole && !run.has_first_rows {
                     assert_same_rules(service, &run, &found, &context);
                     assert_same_delays(service, &run, &found, &context, &mut counts);
@@ -112,8 +113,9 @@ fn compare(declarations: &mut dyn Iterator<Item = Drawn>) -> Counts {
 fn assert_same_rules(system: &System, run: &Run, found: &Traced, context: &str) {
     let lines: BTreeMap<_, _> = found.broken.iter().map(|broken| (&broken.rule, broken.line)).collect();
     // A rule about each row is evaluated only for the rows of a line, while time passes for all.
-    let is_left_out =
-        |rule: &Rule| matches!(&rule.body, RuleBody::World(body) if body.reads_clock() && is_about_one_row(rule));
+    // With a skew, the instant before a line is earlier than the line says.
+    let has_skew = system.bounds[0].skew.iter().any(|skew| *skew > 0);
+    let is_left_out = |rule: &Rule| matches!(&rule.body, RuleBody::World(body) if body.reads_clock() && (has_skew || is_about_one_row(rule)));
 
     for rule in system.rules.iter().filter(|rule| !is_left_out(rule)) {
         assert_eq!(lines.get(&rule.name.text), run.broken.get(&rule.name.text), "{}: {context}", rule.name);

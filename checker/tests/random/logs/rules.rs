@@ -1,6 +1,6 @@
 //! Logs of declarations with many rules, under every combination of options, against the interpreter and brute force.
 
-use super::brute_force::BruteForce;
+use super::brute_force::{BruteForce, is_about_one_row};
 use super::line::{Kept, Line, plant_fault};
 use super::run::Run;
 use super::{traced, wanted};
@@ -9,7 +9,7 @@ use selvedge_checker::declaration::Declaration;
 use selvedge_checker::logs::{TraceOptions, Traced, trace};
 use selvedge_checker::verdict::Verdict;
 use selvedge_engine::checklist::Finding;
-use selvedge_spec::ir::{Rule, System};
+use selvedge_spec::ir::{EventId, Rule, System};
 use selvedge_tests::asked_or;
 use selvedge_tests::generator::{Construct, Generator};
 use std::collections::BTreeMap;
@@ -189,9 +189,13 @@ impl Case<'_, '_> {
     fn compare(&mut self, lines: &[Line]) -> (Traced, String) {
         let (found, log) = traced(self.system, lines, self.options);
         let context = || format!("{}\n{found:?}\n{log}", self.context);
+        let receivers = |event| self.system.commands.iter().filter(|command| command.comes_from(event)).count();
+        let has_transactions = (0..self.system.events.len()).any(|event| receivers(EventId(event)) > 1);
         let mut explains = |kept: &[&Rule]| {
             // Brute force reads a rule at the instant of a line, although the step of a `row` line may be earlier.
-            let kept: Vec<_> = kept.iter().copied().filter(|rule| !rule.uses_time()).collect();
+            // It also sees the rows within a transaction.
+            let is_comparable = |rule: &&Rule| !rule.uses_time() && (is_about_one_row(rule) || !has_transactions);
+            let kept: Vec<_> = kept.iter().copied().filter(is_comparable).collect();
             self.brute_force.explains_keeping(lines, self.options, &kept)
         };
         let answer = if found.unexplained.is_some() {
@@ -203,8 +207,11 @@ impl Case<'_, '_> {
             let refuted = rules_with(self.system, &found, |finding| matches!(finding, Finding::Refuted { .. }));
             // With these options brute force takes each row alone, and reads fewer steps than there are.
             let is_exact = !self.options.midway && !self.options.gaps && self.options.coalesced.is_none();
-            let keeps =
-                refuted.iter().filter(|rule| is_exact && !rule.uses_time()).filter_map(|rule| explains(&[rule])).max();
+            let keeps = refuted
+                .iter()
+                .filter(|rule| is_exact && !rule.uses_time() && (is_about_one_row(rule) || !has_transactions))
+                .filter_map(|rule| explains(&[rule]))
+                .max();
             keeps.inspect(|exists| assert!(!exists, "wrongly broken: {}", context()))
         };
         self.counts.logs += 1;

@@ -1,5 +1,6 @@
 //! Random runs of a service with its clock, its outbox and the systems around it, and what is true of them.
 
+use super::brute_force::is_about_one_row;
 use super::line::{Kept, Line, Record};
 use fastrand::Rng;
 use selvedge_checker::logs::TraceOptions;
@@ -20,8 +21,8 @@ pub(super) struct Run {
     pub(super) has_first_rows: bool,
     /// The rules that the run breaks according to the interpreter, each with the number of its first command.
     pub(super) broken: BTreeMap<String, u64>,
-    /// The rules that the rows break before some command, at its instant.
-    broken_while_waiting: BTreeSet<String>,
+    /// The rules that the rows break at any instant, also between two commands.
+    broken_at_any_time: BTreeSet<String>,
     /// The longest time for which a timer or a message of each command was due at the instant of some line.
     pub(super) lateness: BTreeMap<CommandId, i64>,
 }
@@ -42,6 +43,8 @@ impl Run {
             now: system.clock_start,
             queues: BTreeMap::new(),
             timers: BTreeMap::new(),
+            executed: 0,
+            remaining: 0,
         };
         for _ in 0..length * 4 {
             if service.run.commands.len() >= length {
@@ -82,9 +85,9 @@ impl Run {
         (lines, options)
     }
 
-    /// Returns true if the run breaks a rule at the instant of some line.
+    /// Returns true if the run breaks a rule at any instant.
     pub(super) fn breaks(&self, rule: &str) -> bool {
-        self.broken.contains_key(rule) || self.broken_while_waiting.contains(rule)
+        self.broken_at_any_time.contains(rule)
     }
 }
 
@@ -99,6 +102,9 @@ struct Service<'a> {
     queues: BTreeMap<RowId, (i64, VecDeque<Transaction>)>,
     /// The deadline of each timer, and the instant since which it is due.
     timers: BTreeMap<(CommandId, Value), (i64, i64)>,
+    /// The numbers of the service's commands before and after the current one in its transaction.
+    executed: usize,
+    remaining: usize,
     run: Run,
 }
 
@@ -113,9 +119,14 @@ impl Service<'_> {
             step.error.is_none()
         });
         if is_accepted {
+            let own = self.own.commands.len();
+            self.remaining = transaction.iter().filter(|(id, _)| id.0 < own).count();
             for (id, input) in &transaction {
+                self.remaining -= usize::from(id.0 < own);
                 self.take(*id, input, random);
+                self.executed += usize::from(id.0 < own);
             }
+            self.executed = 0;
         }
 
         let (since, queue) = self.queues.get_mut(origin).expect("it has a message");
@@ -183,6 +194,7 @@ impl Service<'_> {
 
     fn log(&mut self, input: &Input, step: &StepResult, after: &World, random: &mut Rng) {
         let (run, at) = (&mut self.run, self.now);
+        let previous = run.commands.last().map_or(at, |line| line.at);
         let reply = Reply::from_step(step.command, step);
         run.commands.push(Line { at, record: Record::Command(step.command, input.clone(), Some(reply)) });
 
@@ -194,11 +206,18 @@ impl Service<'_> {
         }
 
         for rule in &self.own.rules {
-            if breaks(self.system, rule, (&self.world, after), Some((step, input)), at) {
-                run.broken.entry(rule.name.text.clone()).or_insert(run.commands.len() as u64);
+            let is_broken_before = |at| breaks(self.system, rule, (&self.world, &self.world), None, at);
+            let is_broken_after = breaks(self.system, rule, (&self.world, after), Some((step, input)), at);
+            if is_broken_after || (previous..=at).any(is_broken_before) {
+                run.broken_at_any_time.insert(rule.name.text.clone());
             }
-            if breaks(self.system, rule, (&self.world, &self.world), None, at) {
-                run.broken_while_waiting.insert(rule.name.text.clone());
+
+            // Nobody sees several rows between two commands of a transaction.
+            let is_always_seen = matches!(rule.body, RuleBody::Step(_)) || is_about_one_row(rule);
+            let reads_clock = matches!(&rule.body, RuleBody::World(body) if body.reads_clock());
+            let has_waited = reads_clock && self.executed == 0 && is_broken_before(at);
+            if has_waited || (is_broken_after && (is_always_seen || self.remaining == 0)) {
+                run.broken.entry(rule.name.text.clone()).or_insert(run.commands.len() as u64);
             }
         }
     }

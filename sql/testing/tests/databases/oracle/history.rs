@@ -8,7 +8,7 @@ use selvedge_checker::engine::verdict::Verdict;
 use selvedge_checker::logs::{self, TraceOptions, Traced};
 use selvedge_spec::interpret;
 use selvedge_spec::interpret::wire::{Reply, decode_reply, encode_reply};
-use selvedge_spec::ir::{EntityId, OutcomeId, Rule, RuleBody, System};
+use selvedge_spec::ir::{EntityId, EventId, OutcomeId, Rule, RuleBody, System};
 use serde_json::Value;
 use std::collections::BTreeSet;
 
@@ -21,12 +21,12 @@ pub(super) fn check(run: &Run, report: &Report, counts: &mut Counts) -> Result<(
     let traced = trace(&service, &run.history, has_first_rows);
     let fault = |words| Err(format!("`trace` {words}:\n{traced:#?}"));
 
-    if traced.unexplained.is_some() || !traced.overdue.is_empty() {
+    if traced.unexplained.is_some() || !traced.overdue.is_empty() || traced.misdelivery.is_some() {
         return fault("refuses the history");
     }
     counts.add("lines traced", run.history.len());
 
-    // Unlike a check, `trace` sees the rows between the commands of one transaction.
+    // A rule can be broken between the commands of one transaction, where a check does not look.
     let is_broken = |rule: &Rule| run.service_steps().any(|step| is_broken_by(run, step, rule));
     for rule in service.rules.iter().filter(|rule| holds(report, rule.name.as_str()) && !is_broken(rule)) {
         if traced.broken.iter().any(|broken| !broken.is_hazard && broken.rule == rule.name.text) {
@@ -43,7 +43,7 @@ pub(super) fn check(run: &Run, report: &Report, counts: &mut Counts) -> Result<(
         return fault("leaves a line or a rule undecided");
     }
 
-    let has_broken_rule = service.rules.iter().any(|rule| is_evaluated_at_each_line(rule) && is_broken(rule));
+    let has_broken_rule = service.rules.iter().any(|rule| is_evaluated_at_each_line(&service, rule) && is_broken(rule));
     if has_broken_rule && traced.verdict() != Verdict::Violated {
         return fault("misses a broken rule");
     }
@@ -52,10 +52,14 @@ pub(super) fn check(run: &Run, report: &Report, counts: &mut Counts) -> Result<(
     plant_wrong_replies(run, &service, counts)
 }
 
-/// A log does not show `basis`, and `trace` evaluates a rule that reads `now` only on the rows of a line.
-fn is_evaluated_at_each_line(rule: &Rule) -> bool {
+/// A log does not show `basis`, and `trace` evaluates a rule that reads `now` only on the rows of a line. It may
+/// skip the rows within a transaction.
+fn is_evaluated_at_each_line(service: &System, rule: &Rule) -> bool {
+    let receivers = |event| service.commands.iter().filter(|command| command.comes_from(EventId(event))).count();
+    let has_transactions = (0..service.events.len()).any(|event| receivers(event) > 1);
+
     match &rule.body {
-        RuleBody::World(condition) => !condition.reads_clock(),
+        RuleBody::World(condition) => !condition.reads_clock() && !has_transactions,
         RuleBody::Step(body) => !body.reads_basis(),
         RuleBody::Run(_) | RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState => false,
     }
