@@ -27,7 +27,7 @@ const JOB_SUMMARY: &str = "GITHUB_STEP_SUMMARY";
 
 /// Checks every target and reports on all of them.
 pub(super) fn check(args: &CheckArgs, targets: Targets<'_>, output: &Output) -> Result<Exit, CommandError> {
-    let files = args.report.iter().map(|report| report_file(report)).collect::<Result<Vec<_>, _>>()?;
+    let files = args.report.iter().map(|report| report_file(report, Format::named)).collect::<Result<Vec<_>, _>>()?;
     let ExactArgs { symmetry, no_symmetry, memory, full: _ } = args.exact;
     if args.engine != EngineChoice::Exact && symmetry {
         return Err(CommandError::usage("`--symmetry` needs the exact engine: omit it, or omit `--engine`"));
@@ -189,12 +189,15 @@ pub(super) fn job_summary(text: &str) -> Result<(), CommandError> {
 }
 
 /// Parses `json=report.json`.
-fn report_file(argument: &str) -> Result<(Format, PathBuf), CommandError> {
+pub(super) fn report_file<F>(
+    argument: &str,
+    named: fn(&str) -> Result<F, String>,
+) -> Result<(F, PathBuf), CommandError> {
     let help = "\n  help: write FORMAT=PATH, such as `json=report.json`";
     let Some((format, path)) = argument.split_once('=') else {
         return Err(CommandError::usage(format!("`{argument}` does not name a file{help}")));
     };
-    let format = Format::named(format).map_err(CommandError::usage)?;
+    let format = named(format).map_err(CommandError::usage)?;
     if path.is_empty() || Path::new(path).is_dir() {
         return Err(CommandError::usage(format!("`{path}` is not a file{help}")));
     }

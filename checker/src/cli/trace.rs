@@ -1,11 +1,12 @@
 //! `selvedge trace`.
 
+use super::check::report_file;
 use super::interruptible::{Interruptible, WholeLines};
-use super::output::{self, Output, OutputFormat};
+use super::output::{self, Output};
 use super::target::Targets;
 use crate::controller::reconcile;
-use crate::logs::{self, Follower, LineDefaults, TraceOptions};
-use clap::Args;
+use crate::logs::{self, DateOrder, Follower, Mapping, Pair, TraceOptions, TraceRequest};
+use clap::{Args, ValueEnum};
 use selvedge_engine::declaration::CommandError;
 use selvedge_engine::progress::Watch;
 use selvedge_engine::verdict::Exit;
@@ -13,20 +14,40 @@ use signal_hook::consts::{SIGINT, SIGTERM};
 use signal_hook::flag::{register, register_conditional_default};
 use std::fs::{self, File};
 use std::io::{self, BufReader, Read};
+use std::path::Path;
 use std::sync::Arc;
 
 #[derive(Debug, Args)]
+#[expect(clippy::struct_excessive_bools, reason = "each is a flag of the command line")]
 pub(super) struct TraceArgs {
     /// A system by name, or a file that contains a declaration
     target: String,
-    /// The log: lines with JSON objects, one JSON array, or CSV, also compressed with gzip; `-` reads stdin
+    /// The log: lines with JSON objects or logfmt, one JSON array, or CSV, also compressed with gzip; `-` reads stdin
     log: String,
     /// Entity of the rows whose line names none
     #[arg(long, value_name = "NAME")]
     entity: Option<String>,
+    /// Read a field, an input, `state`, `command`, `at` or another key of a line from this column, such as `state=status`; repeatable
+    #[arg(long, value_name = "NAME=COLUMN", value_parser = Pair::parse)]
+    column: Vec<Pair>,
+    /// Read this text as a state, a variant or a command, such as `Active=in_progress`; repeatable
+    #[arg(long, value_name = "NAME=TEXT", value_parser = Pair::parse)]
+    value: Vec<Pair>,
+    /// Read only the lines with this text in a column, or with `COLUMN!=TEXT` those without it; repeatable
+    #[arg(long = "where", value_name = "COLUMN=TEXT", value_parser = Pair::parse)]
+    conditions: Vec<Pair>,
+    /// Order of day and month in dates such as `01/02/2026`
+    #[arg(long, value_enum, value_name = "ORDER")]
+    date_order: Option<DateOrder>,
     /// Time zone of instants that have none: `UTC`, an offset such as `+01:00`, or a name such as `Europe/Berlin`
     #[arg(long, value_name = "ZONE", value_parser = logs::time_zone, allow_hyphen_values = true)]
     time_zone: Option<jiff::tz::TimeZone>,
+    /// Time by which the `at` of a line may be later than its step, such as `50ms`
+    #[arg(long, value_name = "DURATION", value_parser = milliseconds)]
+    tolerance: Option<i64>,
+    /// Take every command without a reply as not rejected, as in a log of activities
+    #[arg(long)]
+    succeeded: bool,
     /// Greatest number of steps between two observed rows [default: 1, or 0 in a log that contains commands]
     #[arg(long, value_name = "STEPS")]
     coalesced: Option<u32>,
@@ -43,8 +64,38 @@ pub(super) struct TraceArgs {
     #[arg(long)]
     follow: bool,
     /// Output format
-    #[arg(long, value_enum, default_value_t = OutputFormat::Text)]
-    format: OutputFormat,
+    #[arg(long, value_enum, default_value_t = TraceFormat::Text)]
+    format: TraceFormat,
+    /// Also write a report to a file in any of these formats, such as `html=report.html`; repeatable
+    #[arg(long, value_name = "FORMAT=PATH")]
+    report: Vec<String>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+enum TraceFormat {
+    /// Text for people
+    Text,
+    /// One JSON object
+    Json,
+    /// One line for each finding
+    Csv,
+    /// A page with the lifecycles and their counts
+    Html,
+}
+
+impl TraceFormat {
+    fn named(name: &str) -> Result<Self, String> {
+        Self::from_str(name, false)
+            .map_err(|_| format!("no format is called `{name}`: there are text, json, csv and html"))
+    }
+}
+
+/// Reads a duration of at most a day.
+fn milliseconds(text: &str) -> Result<i64, String> {
+    let millis = text.parse::<jiff::SignedDuration>().ok().and_then(|it| i64::try_from(it.as_millis()).ok());
+    millis
+        .filter(|millis| (0..=86_400_000).contains(millis))
+        .ok_or_else(|| "write a duration up to `24h`, such as `50ms` or `2s`".to_owned())
 }
 
 /// The size of the buffer for a log.
@@ -60,22 +111,43 @@ pub(super) fn trace(args: &TraceArgs, targets: Targets<'_>, output: &Output) -> 
         ));
     }
     if target.is_loop() {
+        let render = match (args.format, &args.report[..]) {
+            (TraceFormat::Text, []) => reconcile::AgentTrace::text,
+            (TraceFormat::Json, []) => reconcile::AgentTrace::json,
+            _ => {
+                return Err(CommandError::usage(
+                    "the trace of a controller has only `--format text` and `--format json`",
+                ));
+            }
+        };
         let (log, watch) = open_watched(args).map_err(cannot)?;
         let traced = reconcile::trace(BufReader::new(WholeLines::new(log, &watch)), &[])?;
         let traced = traced.interrupted(watch.is_interrupted());
-        let render = match args.format {
-            OutputFormat::Text => reconcile::AgentTrace::text,
-            OutputFormat::Json => reconcile::AgentTrace::json,
-        };
         output::print(&render(&traced, &args.log))?;
         return Ok(if watch.is_interrupted() { Exit::Interrupted } else { traced.verdict().exit() });
     }
+
     let declaration = target.declaration.service();
-    let entities = || declaration.system.entities.iter().map(|entity| entity.name.as_str());
-    if let Some(name) = args.entity.as_deref().filter(|name| entities().all(|own| own != *name)) {
-        let known = entities().collect::<Vec<_>>().join(", ");
-        return Err(CommandError::usage(format!("no entity is called `{name}`: `--entity` takes one of {known}")));
+    let system = &declaration.system;
+    let files = args.report.iter().map(|report| report_file(report, TraceFormat::named));
+    let files = files.collect::<Result<Vec<_>, _>>()?;
+    if let Some((_, path)) = files.iter().find(|(_, path)| is_same_file(path, &args.log)) {
+        return Err(CommandError::usage(format!("`{}` is the log: write the report to another file", path.display())));
     }
+
+    let mapping = Mapping {
+        entity: args.entity.clone(),
+        zone: args.time_zone.clone(),
+        date_order: args.date_order,
+        columns: args.column.clone(),
+        values: args.value.clone(),
+        conditions: args.conditions.clone(),
+        has_only_successes: args.succeeded,
+        tolerance: args.tolerance,
+    };
+    let mapping = mapping.resolved(system).map_err(CommandError::usage)?;
+    let mut formats = files.iter().map(|(format, _)| *format).chain([args.format]);
+    let keeps_findings = formats.any(|format| matches!(format, TraceFormat::Json | TraceFormat::Csv));
     let options =
         TraceOptions { coalesced: args.coalesced, gaps: args.gaps, midway: args.midway, reordered: args.reordered };
     let (log, watch) = open_watched(args).map_err(cannot)?;
@@ -85,19 +157,30 @@ pub(super) fn trace(args: &TraceArgs, targets: Targets<'_>, output: &Output) -> 
             logs::finding(finding).lines().for_each(output::complain);
         }
     };
-    let defaults = LineDefaults { entity: args.entity.as_deref(), zone: args.time_zone.as_ref() };
-    let traced =
-        logs::trace_live(&declaration.system, &mut log, (options, defaults), &watch, &mut notify).map_err(cannot)?;
-    let name = &declaration.system.name.text;
-    output::print(&match args.format {
-        OutputFormat::Text => output.wrapped(logs::text(&traced, name, &args.log)),
-        OutputFormat::Json => logs::json(&traced, name, &args.log),
-    })?;
+    let request = TraceRequest { options, mapping: &mapping, keeps_findings };
+    let traced = logs::trace_live(system, &mut log, request, &watch, &mut notify).map_err(cannot)?;
+
+    let render = |format| match format {
+        TraceFormat::Text => logs::text(&traced, system.name.as_str(), &args.log),
+        TraceFormat::Json => logs::json(&traced, system.name.as_str(), &args.log),
+        TraceFormat::Csv => logs::csv(&traced),
+        TraceFormat::Html => logs::html(&traced, system, &args.log),
+    };
+    let report = render(args.format);
+    output::print(&if args.format == TraceFormat::Text { output.wrapped(report) } else { report })?;
+    for (format, path) in &files {
+        output::write(path, &render(*format))?;
+    }
+
     Ok(match traced.checklist.exit() {
         _ if watch.is_interrupted() => Exit::Interrupted,
         _ if traced.is_of_another_system() => Exit::Usage,
         exit => exit,
     })
+}
+
+fn is_same_file(report: &Path, log: &str) -> bool {
+    fs::canonicalize(report).is_ok_and(|report| fs::canonicalize(log).is_ok_and(|log| log == report))
 }
 
 fn open(log: &str) -> io::Result<Box<dyn Read + Send>> {

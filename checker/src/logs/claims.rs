@@ -16,6 +16,11 @@ pub(super) struct Coverage {
     pub(super) commands: u64,
     /// The number of commands that lack a reply, without those of unknown effect.
     pub(super) without_reply: u64,
+    /// The number of those that the declaration rejects, and the first.
+    pub(super) rejected: u64,
+    pub(super) first_rejected: Option<u64>,
+    /// The number of lines that `--where` has not selected.
+    pub(super) unselected: u64,
     /// True if a `row` or `deleted` line may stand for a step.
     pub(super) has_steps_without_command: bool,
     pub(super) ends_within_step: bool,
@@ -99,7 +104,7 @@ impl<'a> Claims<'a> {
             self.list.record(entry, finding);
         }
         if coverage.without_reply > 0 {
-            let cause = if coverage.without_reply == coverage.commands {
+            let mut cause = if coverage.without_reply == coverage.commands {
                 "no command has a `reply`".to_owned()
             } else {
                 format!(
@@ -108,6 +113,12 @@ impl<'a> Claims<'a> {
                     plural(coverage.commands, "command")
                 )
             };
+            if let Some(first) = coverage.first_rejected {
+                let count = grouped(coverage.rejected);
+                cause += &format!(
+                    "; the declaration rejects {count}, first in line {first}: if all took place, add `--succeeded`"
+                );
+            }
             let entry = self.list.add("the replies");
             self.list.record(entry, Finding::LeftOut { cause });
         }
@@ -116,10 +127,11 @@ impl<'a> Claims<'a> {
             self.list.record(entry, left_out("it changes further rows, and the log ends before their lines"));
         }
         if let Some(first) = coverage.first_ordinary {
-            let cause = format!(
-                "no record was found in {}, the first of which is line {first}",
-                plural(traced.ordinary, "line")
-            );
+            let lines = plural(traced.ordinary, "line");
+            let mut cause = format!("no record was found in {lines}, the first of which is line {first}");
+            if coverage.unselected > 0 {
+                cause += &format!("; `--where` excludes {} of them", grouped(coverage.unselected));
+            }
             let entry = self.list.add("the other lines");
             self.list.record(entry, Finding::LeftOut { cause });
         }
@@ -228,9 +240,12 @@ fn lines(traced: &Traced, stop: Option<String>) -> Finding {
         (Some((line, _)), ..) => Finding::Refuted { example: format!("line {line} is unexplained") },
         (_, Some(stop), _) => undecided(&stop),
         _ if traced.lines == 0 => Finding::Vacuous { cause: "the log is empty".to_owned() },
-        (.., None) if traced.read == 0 => undecided(
-            "no line has a record: a record is a JSON object, and a CSV file needs a header with `state` in line 1",
-        ),
+        (.., None) if traced.read == 0 => {
+            undecided("no line has a record: a CSV file needs a header, and `--column` says which column is what")
+        }
+        _ if traced.read == 0 && traced.summary.advice.as_ref().is_some_and(|advice| !advice.options.is_empty()) => {
+            undecided("no line is valid with these options")
+        }
         (.., Some((_, problem))) if traced.read == 0 && problem.starts_with("it is not a ") => {
             undecided("no line is valid: is it the log of another system?")
         }

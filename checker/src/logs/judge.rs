@@ -3,6 +3,7 @@
 
 use super::index::{IndexPlans, Meter, Reads};
 use super::knowledge::Knowledge;
+use super::line::RowId;
 use super::standing::{Doubt, Standings};
 use super::symbolic::{Evaluator, RowRef, Term, Window};
 use selvedge_spec::interpret::{Input, Row};
@@ -66,14 +67,39 @@ pub(super) struct Watched<'a> {
 }
 
 impl Watched<'_> {
+    /// Returns true if all rows that break it are sought, and not only the first line.
+    pub(super) fn is_counted(&self) -> bool {
+        !self.relates && !self.is_hazard
+    }
+
     /// Returns true if a declared change of some row can decide whether the rule is broken.
     pub(super) fn may_notice(&self, change: Change) -> bool {
         self.reads.may_notice(change)
     }
 }
 
-/// The rules that an evaluation did not find kept, each with true if it is broken, and false if it is unknown.
-pub(super) type Failures<'a> = Vec<(&'a Watched<'a>, bool)>;
+/// A rule that an evaluation did not find kept.
+#[derive(Clone)]
+pub(super) struct RuleFailure<'a> {
+    pub(super) rule: &'a Watched<'a>,
+    /// False if its value is unknown.
+    pub(super) is_broken: bool,
+    /// The row on which it was evaluated, if it is about one.
+    pub(super) row: Option<RowId>,
+}
+
+impl<'a> RuleFailure<'a> {
+    fn unknown(rule: &'a Watched<'a>) -> Self {
+        Self { rule, is_broken: false, row: None }
+    }
+
+    /// The same failure, of this row.
+    fn of(self, entity: EntityId, row: RowRef) -> Self {
+        Self { row: row.key().map(|key| (entity, key)), ..self }
+    }
+}
+
+pub(super) type Failures<'a> = Vec<RuleFailure<'a>>;
 
 pub(super) struct Judge<'a> {
     system: &'a System,
@@ -160,16 +186,20 @@ impl<'a> Judge<'a> {
         meter.left().map(|_| result)
     }
 
-    fn evaluate(&'a self, rule: &'a Watched, line: u64, on: &Evaluator, condition: &Expr, failures: &mut Failures<'a>) {
-        if self.standings.is_broken(rule.id) {
-            return;
+    fn evaluate(&'a self, rule: &'a Watched, line: u64, on: &Evaluator, condition: &Expr) -> Option<RuleFailure<'a>> {
+        if self.standings.is_broken(rule.id) && !rule.is_counted() {
+            return None;
         }
         let value = if rule.relates {
             self.metered(rule, line, |meter| on.with_meter(meter).holds(condition))
         } else {
             Some(on.holds(condition))
         };
-        failures.extend(value.filter(|value| !value.is(!rule.bad)).map(|value| (rule, value.is(rule.bad))));
+        value.filter(|value| !value.is(!rule.bad)).map(|value| RuleFailure {
+            rule,
+            is_broken: value.is(rule.bad),
+            row: None,
+        })
     }
 
     /// Evaluates the rules about each row alone.
@@ -180,9 +210,12 @@ impl<'a> Judge<'a> {
         let outside = Evaluator::new(self.system, None, &[], RowRef::Unknown).during(self.window.get().end());
         for rule in &self.rules {
             match rule.subject {
-                Subject::Row(own, _) if own == entity && row.state().is_none() => failures.push((rule, false)),
+                Subject::Row(own, _) if own == entity && row.state().is_none() => {
+                    failures.push(RuleFailure::unknown(rule))
+                }
                 Subject::Row(own, body) if own == entity => {
-                    self.evaluate(rule, line, &outside.with_bound(row), body, failures);
+                    let failure = self.evaluate(rule, line, &outside.with_bound(row), body);
+                    failures.extend(failure.map(|failure| failure.of(entity, row)));
                 }
                 _ => {}
             }
@@ -202,7 +235,8 @@ impl<'a> Judge<'a> {
                 && own == entity
             {
                 let outside = Evaluator::new(self.system, None, &[], RowRef::Unknown).during(Window::at(instant));
-                self.evaluate(rule, line, &outside.with_bound(RowRef::Known(row)), body, failures);
+                let failure = self.evaluate(rule, line, &outside.with_bound(RowRef::Known(row)), body);
+                failures.extend(failure.map(|failure| failure.of(entity, RowRef::Known(row))));
             }
         }
     }
@@ -217,7 +251,7 @@ impl<'a> Judge<'a> {
         for rule in self.rules.iter().filter(|rule| rule.reads_clock) {
             if let Subject::World(body) = rule.subject {
                 let world = Evaluator::new(self.system, Some(knowledge), &[], RowRef::Unknown);
-                self.evaluate(rule, line, &world.during(Window::at(instant)), body, failures);
+                failures.extend(self.evaluate(rule, line, &world.during(Window::at(instant)), body));
             }
         }
     }
@@ -247,12 +281,12 @@ impl<'a> Judge<'a> {
                 _ => continue,
             };
             if before.state().is_none() || after.state().is_none() {
-                failures.push((rule, false));
+                failures.push(RuleFailure::unknown(rule));
                 continue;
             }
             let step = Evaluator::new(self.system, Some(knowledge), &input, before).with_after(after);
             let step = step.during(self.window.get());
-            self.evaluate(rule, line, &step, &body.condition, failures);
+            failures.extend(self.evaluate(rule, line, &step, &body.condition).map(|failure| failure.of(entity, after)));
         }
     }
 
@@ -261,7 +295,7 @@ impl<'a> Judge<'a> {
         let world = Evaluator::new(self.system, Some(knowledge), &[], RowRef::Unknown).during(self.window.get().end());
         for rule in &self.rules {
             if let Subject::World(body) = rule.subject {
-                self.evaluate(rule, line, &world, body, failures);
+                failures.extend(self.evaluate(rule, line, &world, body));
             }
         }
     }

@@ -3,7 +3,7 @@
 use super::index::{IndexPlans, Indexes, Meter};
 use super::symbolic::{Evaluator, Possibility, RowRef, Variables};
 use selvedge_spec::interpret::{Row, Value, World};
-use selvedge_spec::ir::{EntityId, System};
+use selvedge_spec::ir::{EntityId, StateId, System};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::rc::Rc;
@@ -14,15 +14,20 @@ const MOST_POSSIBILITIES: usize = 64;
 /// The greatest number of keys of an entity that are remembered as absent where other keys are unknown.
 const MOST_ABSENT: usize = 100_000;
 
+/// The number of changes from one state to another. `None` is the absence of the row.
+pub(super) type Moves = BTreeMap<(EntityId, Option<StateId>, Option<StateId>), u64>;
+
 #[derive(Clone)]
 pub(super) struct Knowledge<'a> {
     /// The rows whose whole content is known.
     pub(super) world: World,
     entities: Vec<EntityKnowledge>,
     pub(super) indexes: Indexes<'a>,
+    /// The changes so far of which both states were known.
+    pub(super) moves: Moves,
 }
 
-/// The indexes follow from the rows.
+/// The indexes follow from the rows, and no later line depends on the moves.
 impl PartialEq for Knowledge<'_> {
     fn eq(&self, other: &Self) -> bool {
         self.world == other.world && self.entities == other.entities
@@ -58,7 +63,12 @@ impl<'a> Knowledge<'a> {
             is_open: midway || has_first_rows(system, EntityId(index)),
             ..EntityKnowledge::default()
         });
-        Self { world: World::empty(system), entities: entities.collect(), indexes: Indexes::new(plans) }
+        Self {
+            world: World::empty(system),
+            entities: entities.collect(),
+            indexes: Indexes::new(plans),
+            moves: Moves::new(),
+        }
     }
 
     /// Returns true if rows of the entity may exist that are listed nowhere.
@@ -97,6 +107,16 @@ impl<'a> Knowledge<'a> {
 
     pub(super) fn row(&self, entity: EntityId, key: &Value) -> RowRef<'_> {
         self.entities[entity.0].row(key, self.world.row(entity, key))
+    }
+
+    /// Returns true if the row is known not to exist.
+    pub(super) fn is_absent(&self, entity: EntityId, key: &Value) -> bool {
+        matches!(self.row(entity, key), RowRef::Absent)
+    }
+
+    /// Returns true if not even the state of the row, or its absence, is known.
+    pub(super) fn is_unknown(&self, entity: EntityId, key: &Value) -> bool {
+        matches!(self.row(entity, key), RowRef::Unknown)
     }
 
     /// The rows of an entity. One unknown row stands for all that are listed nowhere.
@@ -186,8 +206,13 @@ impl<'a> Knowledge<'a> {
     }
 
     fn note_change(&mut self, entity: EntityId, key: &Value, after: RowRef) {
+        let before = self.entities[entity.0].row(key, self.world.row(entity, key));
+        let is_known = !matches!(before, RowRef::Unknown) && !matches!(after, RowRef::Unknown);
+        if is_known && before.state() != after.state() {
+            *self.moves.entry((entity, before.state(), after.state())).or_default() += 1;
+        }
+
         if !self.indexes.is_empty() {
-            let before = self.entities[entity.0].row(key, self.world.row(entity, key));
             self.indexes.change(entity, key, before, after);
         }
     }

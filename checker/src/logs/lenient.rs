@@ -1,9 +1,13 @@
 //! Brings JSON as other languages write it into the strict wire format, and notes what it passes over.
 
+use super::mapping::Mapping;
+use super::members::parsed;
 use super::spelling::{self, is_same_name, is_slip};
-use selvedge_spec::ir::{Entity, Field, Payload, System, Type, TypeKind};
+use jiff::tz::TimeZone;
+use selvedge_spec::ir::{ColumnMapping, Command, Entity, EntityId, Field, Payload, SqlType, System, Type, TypeKind};
 use serde::Serialize;
 use serde_json::{Map, Value as Json};
+use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The greatest number of unknown keys, and of other spellings, that are remembered.
@@ -26,12 +30,75 @@ pub struct PassedOver {
     pub forms: BTreeSet<&'static str>,
 }
 
+static UTC: TimeZone = TimeZone::UTC;
+
 /// The knowledge with which values are read.
 #[derive(Clone, Copy)]
 pub(super) struct Reading<'a> {
     pub(super) system: &'a System,
+    pub(super) mapping: &'a Mapping,
     /// The time zone of instants that have none.
-    pub(super) zone: Option<&'a jiff::tz::TimeZone>,
+    zone: Option<&'a TimeZone>,
+}
+
+impl<'a> Reading<'a> {
+    pub(super) fn new(system: &'a System, mapping: &'a Mapping) -> Self {
+        Self { system, mapping, zone: mapping.zone.as_ref() }
+    }
+
+    pub(super) fn instant(self, json: &Json) -> Result<jiff::Timestamp, String> {
+        spelling::instant(&text_of(json), self.zone, self.mapping.date_order)
+    }
+
+    /// The position of the declared name for which a text stands: by the user's word, exactly, as a table stores it,
+    /// or as the only one that differs just in its spelling.
+    fn position<'n>(
+        self,
+        text: &str,
+        names: &(impl Iterator<Item = &'n str> + Clone),
+        stored: &[String],
+    ) -> Option<usize> {
+        let meant = self.mapping.meaning(text, names.clone()).unwrap_or(text);
+        let exact = names.clone().position(|name| name == meant).or_else(|| stored.iter().position(|own| own == text));
+
+        exact.or_else(|| {
+            let mut fitting = names.clone().enumerate().filter(|(_, name)| is_same_name(text, name));
+            let (position, _) = fitting.next()?;
+            fitting.next().is_none().then_some(position)
+        })
+    }
+
+    pub(super) fn state(self, entity: &Entity, text: &str) -> Option<usize> {
+        self.position(text.trim(), &entity.states.iter().map(|state| state.wire.as_str()), stored_states(entity))
+    }
+
+    pub(super) fn command(self, text: &str) -> Option<&'a Command> {
+        let commands = &self.system.commands;
+        Some(&commands[self.position(text.trim(), &commands.iter().map(|command| command.name.as_str()), &[])?])
+    }
+
+    /// The entity of a row: the one that its line or the user names, or the only one.
+    pub(super) fn entity(self, name: Option<&str>) -> Result<EntityId, String> {
+        let names = self.system.entities.iter().map(|entity| entity.name.as_str());
+        let listed = || names.clone().collect::<Vec<_>>().join(", ");
+
+        match name.filter(|name| !matches!(*name, "" | "null")).or(self.mapping.entity.as_deref()) {
+            None if self.system.entities.len() == 1 => Ok(EntityId(0)),
+            None => Err(format!("`entity` is missing, and `--entity` is not given: one of {}", listed())),
+            Some(name) => self.position(name, &names, &[]).map(EntityId).ok_or_else(|| {
+                format!("no entity is called `{:.60}`: there is {}", name.escape_debug().to_string(), listed())
+            }),
+        }
+    }
+}
+
+fn stored_states(entity: &Entity) -> &[String] {
+    entity.table.as_ref().map_or(&[], |table| &table.state.spellings)
+}
+
+/// The content of a string, or the text of any other value.
+fn text_of(json: &Json) -> Cow<'_, str> {
+    json.as_str().map_or_else(|| json.to_string().into(), Cow::Borrowed)
 }
 
 /// A key that an object may have.
@@ -91,7 +158,8 @@ impl PassedOver {
 
     pub(super) fn row(&mut self, reading: Reading, entity: &Entity, json: &mut Json) -> Converted {
         self.object(reading, &entity.fields.iter().chain([&entity.key]), Some("state"), json)?;
-        self.name(json.get_mut("state"), entity.states.iter().map(|state| state.wire.as_str()));
+        let states = entity.states.iter().map(|state| state.wire.as_str());
+        self.name(reading, json.get_mut("state"), &states, stored_states(entity));
         Ok(())
     }
 
@@ -103,9 +171,11 @@ impl PassedOver {
         let Json::Object(object) = json else { return Ok(()) };
         let optional = ["event", "error"].into_iter().chain(reading.system.has_more_events().then_some("more_events"));
         self.keys(object, &["command", "outcome"].map(Key::required).into_iter().chain(optional.map(Key::optional)))?;
-        self.name(object.get_mut("command"), reading.system.commands.iter().map(|command| command.name.as_str()));
+        let commands = reading.system.commands.iter().map(|command| command.name.as_str());
+        self.name(reading, object.get_mut("command"), &commands, &[]);
         if let Some(command) = reading.system.commands.iter().find(|own| json["command"] == own.name.as_str()) {
-            self.name(json.get_mut("outcome"), command.outcomes.iter().map(|outcome| outcome.wire.as_str()));
+            let outcomes = command.outcomes.iter().map(|outcome| outcome.wire.as_str());
+            self.name(reading, json.get_mut("outcome"), &outcomes, &[]);
         }
         self.payload(reading, &reading.system.events, json.get_mut("event"))?;
         self.payload(reading, &reading.system.errors, json.get_mut("error"))?;
@@ -128,8 +198,43 @@ impl PassedOver {
         json.map_or(Ok(()), |json| self.named(reading, &all, json))
     }
 
-    pub(super) fn value(&mut self, reading: Reading, ty: &Type, json: &mut Json) -> Converted {
+    pub(super) fn field(&mut self, reading: Reading, field: &Field, json: &mut Json) -> Converted {
+        if let Some(column) = &field.column {
+            self.stored(reading, &field.ty, column, json)?;
+        }
+        self.value(reading, &field.ty, json)
+    }
+
+    /// Converts a value that is written as a column of a table stores it.
+    fn stored(&mut self, reading: Reading, ty: &Type, column: &ColumnMapping, json: &mut Json) -> Converted {
+        match reading.system.underlying_kind(ty) {
+            Some(TypeKind::Enum(variants)) => {
+                self.name(reading, Some(json), &variants.iter().map(|(name, _)| name.as_str()), &column.spellings);
+            }
+            Some(TypeKind::Record(fields)) => {
+                for (field, part) in fields.iter().zip(&column.parts) {
+                    json.get_mut(&field.wire).map_or(Ok(()), |json| self.stored(reading, &field.ty, part, json))?;
+                }
+            }
+            _ if matches!(column.sql_type, Some(SqlType::Timestamp(_))) => {
+                self.value(Reading { zone: Some(&UTC), ..reading }, ty, json)?;
+            }
+            _ => {}
+        }
+        Ok(())
+    }
+
+    fn value(&mut self, reading: Reading, ty: &Type, json: &mut Json) -> Converted {
         match ty {
+            Type::Bool if json.is_number() || json.is_string() => {
+                let text = text_of(json);
+                let meant = reading.mapping.meaning(&text, ["true", "false"].into_iter()).unwrap_or(&text);
+                match &*meant.to_ascii_lowercase() {
+                    "t" | "true" | "1" | "1.0" | "yes" => *json = true.into(),
+                    "f" | "false" | "0" | "0.0" | "no" => *json = false.into(),
+                    _ => {}
+                }
+            }
             Type::Int if json.is_f64() || json.is_string() => {
                 let number = spelling::integer(json)
                     .ok_or_else(|| format!("{:.60} is not an exact integer", json.to_string()))?;
@@ -138,18 +243,28 @@ impl PassedOver {
                 *json = number.into();
             }
             Type::Timestamp if !json.is_null() => {
-                let canonical = Json::from(spelling::instant(json, reading.zone)?.to_string());
+                let canonical = Json::from(reading.instant(json)?.to_string());
                 self.forms.extend((canonical != *json).then_some("instants in other forms"));
                 *json = canonical;
             }
             Type::List(ty) | Type::Set(ty) => {
+                if let Json::String(text) = json {
+                    *json = spelling::array(text).map_or_else(|| parsed(reading.system, text), |all| Ok(all.into()))?;
+                }
                 return json.as_array_mut().into_iter().flatten().try_for_each(|item| self.value(reading, ty, item));
             }
             Type::Ref(entity) => return self.value(reading, reading.system.identity(*entity), json),
             Type::Named(id) => match &reading.system.type_def(*id).kind {
                 TypeKind::Newtype(base, _) => return self.value(reading, base, json),
-                TypeKind::Record(fields) => return self.object(reading, &fields.iter(), None, json),
-                TypeKind::Enum(variants) => self.name(Some(json), variants.iter().map(|(name, _)| name.as_str())),
+                TypeKind::Record(fields) => {
+                    if let Json::String(text) = json {
+                        *json = parsed(reading.system, text)?;
+                    }
+                    return self.object(reading, &fields.iter(), None, json);
+                }
+                TypeKind::Enum(variants) => {
+                    self.name(reading, Some(json), &variants.iter().map(|(name, _)| name.as_str()), &[]);
+                }
                 TypeKind::External(_) => {}
             },
             _ => {}
@@ -158,16 +273,25 @@ impl PassedOver {
     }
 
     /// Gives a name its declared spelling, if only one fits. Any other name stays, for the error message.
-    fn name<'a>(&mut self, json: Option<&mut Json>, declared: impl Iterator<Item = &'a str>) {
-        let Some(json) = json else { return };
-        let Json::String(found) = json else { return };
-        let fitting: Vec<&str> = declared.filter(|name| is_same_name(found, name)).collect();
-        if let [name] = fitting[..]
-            && name != found
-        {
-            self.spelling(found, name);
-            name.clone_into(found);
+    fn name<'n>(
+        &mut self,
+        reading: Reading,
+        json: Option<&mut Json>,
+        names: &(impl Iterator<Item = &'n str> + Clone),
+        stored: &[String],
+    ) {
+        let Some(json) = json.filter(|json| json.is_string() || json.is_number()) else { return };
+        let found = text_of(json);
+        let Some(name) = reading.position(&found, names, stored).and_then(|it| names.clone().nth(it)) else { return };
+        if name == found {
+            return;
         }
+
+        // The declaration and the user know their own spellings.
+        if is_same_name(&found, name) && !stored.iter().any(|own| *own == found) {
+            self.spelling(&found, name);
+        }
+        *json = name.into();
     }
 
     /// An object whose key names a command, an event or an error. Without a known name it stays, for the error message.
@@ -178,6 +302,13 @@ impl PassedOver {
         json: &mut Json,
     ) -> Converted {
         let Json::Object(object) = json else { return Ok(()) };
+        let meaning =
+            |key: &String| Some((key.clone(), reading.mapping.meaning(key, items.clone().map(|(name, _)| name))?));
+        if let Some((key, name)) = object.keys().find_map(meaning).filter(|_| object.len() == 1) {
+            let value = object.remove(&key).unwrap_or_default();
+            object.insert(name.to_owned(), value);
+        }
+
         if !items.clone().any(|(name, _)| object.keys().any(|key| is_same_name(key, name))) {
             return Ok(());
         }
@@ -199,7 +330,7 @@ impl PassedOver {
         let Json::Object(object) = json else { return Ok(()) };
         self.keys(object, &fields.clone().map(Key::of).chain(kept.map(Key::required)))?;
         fields.clone().try_for_each(|field| {
-            let converted = object.get_mut(&field.wire).map_or(Ok(()), |value| self.value(reading, &field.ty, value));
+            let converted = object.get_mut(&field.wire).map_or(Ok(()), |value| self.field(reading, field, value));
             converted.map_err(|problem| format!("{}: {problem}", field.wire))
         })
     }

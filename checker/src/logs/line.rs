@@ -7,15 +7,37 @@ use selvedge_spec::interpret::{Input, Row, Value};
 use selvedge_spec::ir::{CommandId, EntityId, System};
 use std::rc::Rc;
 
+/// A row, by its entity and its key.
+pub(super) type RowId = (EntityId, Value);
+
+/// The least time in milliseconds by which `at` may be later than the step, where lines are reordered.
+const LEAST_LAG: i64 = 60_000;
+
 /// The content of a line, with its number and its timestamp.
 pub(super) struct LogLine {
     pub(super) number: u64,
     pub(super) record: LogRecord,
     pub(super) at: Option<jiff::Timestamp>,
+    /// The milliseconds by which `at` may be later than the step.
+    pub(super) lag: i64,
+    /// True if the line is read as a deletion, but its number may be a count.
+    pub(super) may_be_count: bool,
     /// The instants of the steps that the line shows.
     pub(super) window: Window,
     /// An instant until which the rows were certainly as the lines before this one have left them, if no step is hidden.
     pub(super) waited_until: Option<i64>,
+}
+
+impl LogLine {
+    pub(super) fn new(number: u64, record: LogRecord) -> Self {
+        Self { number, record, at: None, lag: 0, may_be_count: false, window: Window::default(), waited_until: None }
+    }
+
+    /// Returns true if the timestamps show that the step of this line came after that of another line of its row.
+    pub(super) fn is_clearly_after(&self, other: &Self, system: &System) -> bool {
+        let gap = self.at.zip(other.at).map(|(own, other)| own.as_millisecond() - other.as_millisecond());
+        gap.is_some_and(|gap| gap > self.lag.max(LEAST_LAG)) && self.record.row(system) == other.record.row(system)
+    }
 }
 
 /// The content of a line.
@@ -23,7 +45,7 @@ pub(super) enum LogRecord {
     Command(Exchange),
     Row(Observation),
     /// A line that could not be read, with the row that it is about, if that much is clear.
-    Unreadable(Option<(EntityId, Value)>),
+    Unreadable(Option<RowId>),
 }
 
 impl LogRecord {
@@ -45,6 +67,8 @@ pub(super) struct Exchange {
     pub(super) reply: Option<Reply>,
     /// True if the command was sent, and may or may not have been executed.
     pub(super) is_uncertain: bool,
+    /// True if it has no reply, and the user says that it was not rejected.
+    pub(super) has_succeeded: bool,
 }
 
 impl Exchange {

@@ -1,16 +1,19 @@
 //! Checks the log of a running system: is there a run of the declaration that explains it?
 //!
 //! ```text
-//! gzip -> records -> csv -> envelope -> parse -> line (a command and its reply, or an observed row)
+//! gzip -> records -> members (keys and values, from JSON, logfmt or csv) -> mapping, table (which column is what)
+//!         -> envelope -> parse -> line (a command and its reply, or an observed row)
 //!         -> search, order (the possible explanations so far) -> track (knowledge of the rows)
 //!                explain, whole_step (steps that lead to a row) -> symbolic
 //!                judge (the declared rules) -> index
-//!         -> timeline, messages (the timers and deliveries that are overdue)
-//!         -> claims (a finding for the lines and for each rule) -> render
+//!         -> chronology, timeline, messages (instants that go back, timers and deliveries)
+//!         -> claims (a finding for the lines and for each rule), summary, advice -> render
 //! ```
 //!
 //! The log is read line by line. Memory holds the current rows, not the lines.
 
+mod advice;
+mod chronology;
 mod claims;
 mod csv;
 mod envelope;
@@ -22,16 +25,21 @@ mod judge;
 mod knowledge;
 mod lenient;
 mod line;
+mod mapping;
+mod members;
 mod messages;
 mod order;
 mod parse;
+mod precision;
 mod reader;
 mod records;
 mod render;
 mod search;
 mod spelling;
 mod standing;
+mod summary;
 mod symbolic;
+mod table;
 mod timeline;
 mod track;
 mod unread;
@@ -41,33 +49,30 @@ mod zone;
 
 pub(crate) use follow::Follower;
 pub use lenient::PassedOver;
-pub(crate) use reader::trace_live;
-pub(crate) use render::finding;
+pub(crate) use mapping::{Mapping, Pair};
+pub(crate) use reader::{TraceRequest, trace_live};
+pub(crate) use render::{csv, finding, html};
 pub use render::{json, text};
+pub(crate) use spelling::DateOrder;
+#[doc(hidden)]
+pub use summary::LogSummary;
 pub use why::{Instead, Why};
 pub(crate) use zone::time_zone;
 
+use line::RowId;
 use selvedge_engine::checklist::Checklist;
 use selvedge_engine::progress::Watch;
 use selvedge_engine::verdict::Verdict;
 use selvedge_spec::ir::System;
 use serde::Serialize;
 use std::io::{self, BufRead};
+use why::Deviation;
 
 /// The number of problems reported in full; further ones are counted.
 const MOST_PROBLEMS: usize = 20;
 
 /// The number of unexplained lines after the first whose reasons are kept.
 const MOST_FURTHER: usize = 100;
-
-/// The values for what the lines of a log leave out.
-#[derive(Clone, Copy, Default)]
-pub(crate) struct LineDefaults<'a> {
-    /// The entity of rows whose line names none.
-    pub(crate) entity: Option<&'a str>,
-    /// The time zone of instants that have none.
-    pub(crate) zone: Option<&'a jiff::tz::TimeZone>,
-}
 
 /// Options that relax the check for incomplete logs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -131,6 +136,9 @@ pub struct Traced {
     pub passed_over: PassedOver,
     /// All that the check had to establish: first the lines, then each rule. The verdict follows from it.
     pub checklist: Checklist,
+    /// The findings by kind, and the totals of the rows.
+    #[doc(hidden)]
+    pub summary: LogSummary,
 }
 
 /// A declared rule that a log violates, or a hazard that occurs in it.
@@ -147,10 +155,17 @@ pub struct Broken {
 
 /// A result for one line, with its number.
 pub(crate) enum LogFinding {
-    Unexplained(u64, Box<Why>),
+    Unexplained(u64, Box<Deviation>),
     /// The line is invalid or could not be decided.
     Unchecked(u64, String),
+    /// The first line that breaks a rule or meets a hazard.
     Broken(Broken),
+    /// Any line at which rows break a rule about each row alone.
+    Breach {
+        line: u64,
+        rule: String,
+        rows: Vec<RowId>,
+    },
     /// A timer or a message is later than the bounds assume.
     Overdue(String),
     /// A message is delivered out of order, or twice.
@@ -176,11 +191,13 @@ impl Traced {
 
     fn add(&mut self, finding: LogFinding) {
         match finding {
-            LogFinding::Unexplained(line, why) if self.unexplained.is_none() => self.unexplained = Some((line, *why)),
-            LogFinding::Unexplained(line, why) => {
+            LogFinding::Unexplained(line, deviation) if self.unexplained.is_none() => {
+                self.unexplained = Some((line, deviation.why))
+            }
+            LogFinding::Unexplained(line, deviation) => {
                 self.further += 1;
                 if self.further_unexplained.len() < MOST_FURTHER {
-                    self.further_unexplained.push((line, *why));
+                    self.further_unexplained.push((line, deviation.why));
                 }
             }
             LogFinding::Unchecked(line, words) if self.unreadable.len() < MOST_PROBLEMS => {
@@ -190,7 +207,7 @@ impl Traced {
             LogFinding::Broken(broken) => self.broken.push(broken),
             LogFinding::Overdue(words) => self.overdue.push(words),
             LogFinding::Misdelivered(words) => self.misdelivery = Some(words),
-            LogFinding::Doubted(..) => {}
+            LogFinding::Breach { .. } | LogFinding::Doubted(..) => {}
             LogFinding::Gap => self.gaps += 1,
         }
     }
@@ -201,5 +218,6 @@ impl Traced {
 /// # Errors
 /// If the log cannot be read.
 pub fn trace(system: &System, mut log: impl BufRead, options: TraceOptions) -> io::Result<Traced> {
-    trace_live(&system.service(), &mut log, (options, LineDefaults::default()), &Watch::default(), &mut |_| {})
+    let request = TraceRequest { options, mapping: &Mapping::default(), keeps_findings: false };
+    trace_live(&system.service(), &mut log, request, &Watch::default(), &mut |_| {})
 }

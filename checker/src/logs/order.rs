@@ -8,6 +8,7 @@ use super::knowledge::Knowledge;
 use super::line::LogLine;
 use super::standing::Doubt;
 use super::track::{LineResult, Searched, TraceSetup, Tracker};
+use selvedge_spec::ir::System;
 use std::rc::Rc;
 
 /// The greatest number of histories that are followed at the same time.
@@ -56,6 +57,11 @@ impl<'a> Histories<'a> {
     /// The rows, if all explanations agree on them.
     pub(super) fn certain(&self) -> Option<&Knowledge<'a>> {
         (self.all.len() == 1 && !self.is_cut).then(|| &self.all[0].tracker.knowledge)
+    }
+
+    /// The explanation that follows the log most closely.
+    pub(super) fn first(&self) -> &Tracker<'a> {
+        &self.all[0].tracker
     }
 
     /// Returns true if every explanation needs further lines for its last step.
@@ -123,7 +129,7 @@ impl<'a> Histories<'a> {
             self.is_cut = true;
             self.all.sort_by_key(|history| history.tracker.first_breach.is_some());
             self.all.truncate(1);
-            self.all[0].explain_as_they_come();
+            self.all[0].explain_as_they_come(self.setup.system);
         } else {
             self.search_orders(is_done);
         }
@@ -151,6 +157,10 @@ impl<'a> Histories<'a> {
                     self.is_cut = true;
                     break;
                 }
+                if !may_come_first(self.setup.system, &self.all[index].waiting, position) {
+                    continue;
+                }
+
                 let mut next = self.all[index].clone();
                 let line = next.waiting.remove(position);
                 match next.tracker.check_line(&line, may_branch) {
@@ -213,7 +223,7 @@ impl<'a> Histories<'a> {
         }
         let judge = self.setup.judge;
         for rule in &judge.rules {
-            let breaches = self.all.iter().map(|history| history.tracker.breaches.get(&rule.id).copied());
+            let breaches = self.all.iter().map(|history| history.tracker.breaches.get(&rule.id).cloned());
             let Some(breaches) = breaches.collect::<Option<Vec<_>>>() else { continue };
             self.all.iter_mut().for_each(|history| _ = history.tracker.breaches.remove(&rule.id));
             let doubt = breaches.iter().find_map(|breach| breach.doubt).or(self.doubt().filter(|_| !rule.is_hazard));
@@ -221,6 +231,16 @@ impl<'a> Histories<'a> {
             match doubt {
                 Some(doubt) => judge.standings.doubt(rule.id, line, doubt),
                 None => judge.standings.broken(rule.id, line),
+            }
+
+            if doubt.is_none() && rule.is_counted() {
+                let is_common = |row: &&_| breaches.iter().all(|breach| breach.rows.contains(*row));
+                let rows = breaches[0].rows.iter().filter(is_common).cloned().collect();
+                findings.push(LogFinding::Breach {
+                    line,
+                    rule: self.setup.system.rules[rule.id].name.text.clone(),
+                    rows,
+                });
             }
         }
     }
@@ -234,12 +254,18 @@ impl History<'_> {
     }
 
     /// Explains the first waiting line that can be explained, as long as there is one.
-    fn explain_as_they_come(&mut self) {
+    fn explain_as_they_come(&mut self, system: &System) {
         let Self { tracker, waiting } = self;
+        let mut is_explained = |line: &LogLine| !matches!(tracker.check_line(line, false), LineResult::Unexplained);
         while let Some(index) =
-            waiting.iter().position(|line| !matches!(tracker.check_line(line, false), LineResult::Unexplained))
+            (0..waiting.len()).find(|index| may_come_first(system, waiting, *index) && is_explained(&waiting[*index]))
         {
             waiting.remove(index);
         }
     }
+}
+
+/// Returns true unless the timestamps forbid a waiting line to come before the earlier ones.
+fn may_come_first(system: &System, waiting: &[Rc<LogLine>], position: usize) -> bool {
+    !waiting[..position].iter().any(|earlier| waiting[position].is_clearly_after(earlier, system))
 }

@@ -1,242 +1,420 @@
-//! Parses a line of a log: a command with its reply, an observed row, or a deletion.
+//! Decodes the members of a line: a command with its reply, an observed row, or a deletion.
 
-use super::LineDefaults;
-use super::envelope::{WRAPPERS, unquoted};
 use super::lenient::{PassedOver, Reading};
-use super::line::{Exchange, LogLine, LogRecord, Observation};
-use super::spelling::{self, is_same_name};
-use super::unread;
+use super::line::{Exchange, LogRecord, Observation, RowId};
+use super::mapping::LINE_KEYS;
+use super::members::{Member, Members, Quotes, parsed};
+use super::spelling::{is_field, is_same_name};
+use super::{table, unread};
 use selvedge_spec::interpret::wire::{self, Reply, WireError};
 use selvedge_spec::interpret::{Input, Row, Value};
-use selvedge_spec::ir::{CommandId, EntityId, Field, System, Type};
+use selvedge_spec::ir::{Command, CommandId, EntityId, Field};
 use selvedge_spec::names::nearest;
-use serde::Deserialize;
-use serde::de::{DeserializeSeed, Deserializer, Error, MapAccess, Visitor};
-use serde_json::Value as Json;
-use serde_json::value::RawValue;
-use std::borrow::Cow;
-use std::collections::BTreeMap;
-use std::fmt;
+use serde_json::{Map, Value as Json};
 use std::rc::Rc;
 
 /// The description of a valid line, for error messages.
 pub(super) const EXPECTED: &str = r#"a line is {"command": ..., "reply": ...}, {"row": ...} or {"deleted": ...}, with "entity" in the last two if there are several"#;
 
-/// A string that borrows from the line unless it has escapes.
-#[derive(Deserialize)]
-struct LineText<'a>(#[serde(borrow)] Cow<'a, str>);
-
-/// The keys of a line whose values the declaration describes.
-#[derive(Clone, Copy)]
-enum LinePart {
-    Command,
-    Reply,
-    Row,
-    Deleted,
+/// The place at which a line has its record.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Shape {
+    /// Under the keys `command` and `reply`, `row` or `deleted`.
+    Keyed,
+    /// The line itself is a row.
+    BareRow,
+    /// `command` is a name, and the inputs are members of the line.
+    Activity,
 }
 
-/// A line while it is parsed.
-#[derive(Default)]
-pub(super) struct LineParts<'a> {
-    at: Option<Json>,
-    uid: Option<LineText<'a>>,
-    entity: Option<LineText<'a>>,
-    effect: Option<LineText<'a>>,
-    command: Option<(CommandId, Input)>,
-    reply: Option<Reply>,
-    row: Option<Row>,
-    deleted: Option<Value>,
-    /// The parts that are not decoded yet.
-    raw: Vec<(LinePart, &'a RawValue)>,
-    /// The values under which a logger may have put the record, with their keys.
-    pub(super) wrapped: Vec<(&'static str, &'a RawValue)>,
-    passed_over: PassedOver,
-    /// The time zone of instants that have none.
-    zone: Option<&'a jiff::tz::TimeZone>,
+/// Decodes one line.
+pub(super) struct Decoder<'a> {
+    reading: Reading<'a>,
+    /// The values under [`LINE_KEYS`], in that order.
+    parts: [Option<Member<'a>>; LINE_KEYS.len()],
+    /// The other members.
+    rest: Members<'a>,
+    pub(super) passed_over: PassedOver,
+    /// The row that the line is about, as soon as that is clear. It outlasts an error.
+    pub(super) row: Option<RowId>,
 }
 
-/// The first member of a line that is an object with an outcome, such as `response`.
-fn misplaced_reply(text: &str) -> Option<(String, &RawValue)> {
-    if !unread::mentions_outcome(text) {
-        return None;
-    }
-    let members: BTreeMap<String, &RawValue> = serde_json::from_str(text).ok()?;
-    let has_outcome = |value: &RawValue| {
-        let keys = serde_json::from_str::<BTreeMap<String, Json>>(&unquoted(value)).unwrap_or_default();
-        keys.keys().any(|key| is_same_name(key, "outcome"))
-    };
-    members.into_iter().find(|(key, value)| !is_same_name(key, "command") && has_outcome(value))
-}
-
-impl<'a> LineParts<'a> {
-    /// Parses an object.
-    pub(super) fn of(system: &System, text: &'a str, defaults: LineDefaults<'a>) -> serde_json::Result<Self> {
-        let mut parts = Self::default();
-        // One pass decodes a line in the wire format. Any other line is split first, and then each part is decoded.
-        if parts.parse(system, text, true).is_err() {
-            parts = Self::default();
-            parts.parse(system, text, false)?;
-        }
-        parts.entity = parts.entity.or(defaults.entity.map(|name| LineText(name.into())));
-        parts.zone = defaults.zone;
-        Ok(parts)
-    }
-
-    pub(super) fn has_row_or_command(&self) -> bool {
-        let is_one =
-            |(part, raw): &(_, &RawValue)| matches!(part, LinePart::Row | LinePart::Command) && raw.get() != "null";
-        self.row.is_some() || self.command.is_some() || self.raw.iter().any(is_one)
-    }
-
-    /// Returns true if the object has any part of a record.
-    pub(super) fn has_record(&self) -> bool {
-        let is_uncertain = self.effect.as_ref().is_some_and(|effect| effect.0 == "unknown");
-        self.has_row_or_command()
-            || self.deleted.is_some()
-            || self.reply.is_some()
-            || !self.raw.is_empty()
-            || is_uncertain
-    }
-
-    /// Returns true if the object itself has a state and a key.
-    pub(super) fn is_bare_row(&self, system: &System) -> bool {
-        let has = |name: &str| self.passed_over.keys.iter().any(|key| is_same_name(key, name));
-        !self.has_row_or_command()
-            && has("state")
-            && system.entities.iter().any(|entity| has(&entity.key.wire) || has(entity.key.name.as_str()))
-    }
-
-    /// Returns true if the object itself has the key of an entity and one of its fields.
-    pub(super) fn has_key_and_field(&self, system: &System) -> bool {
-        let has = |field: &Field| {
-            let is_field = |key: &String| is_same_name(key, &field.wire) || is_same_name(key, field.name.as_str());
-            self.passed_over.keys.iter().any(is_field)
-        };
-        system.entities.iter().any(|entity| has(&entity.key) && entity.fields.iter().any(has))
-    }
-
-    /// Lists the keys of the object that would describe a record. `entity` is the one that [`LineParts::of`] got.
-    pub(super) fn keys_about_record(&self, entity: Option<&str>) -> impl Iterator<Item = &'static str> + use<> {
-        let names_entity = self.entity.as_ref().map(|name| &*name.0) != entity;
-        let keys = [("at", self.at.is_some()), ("uid", self.uid.is_some()), ("entity", names_entity)];
-        keys.into_iter().filter_map(|(key, is_present)| is_present.then_some(key))
-    }
-
-    /// Takes the whole object as the row.
-    pub(super) fn take_as_row(&mut self, system: &System, text: &'a str) -> Result<(), String> {
-        if self.deleted.is_some() || self.raw.iter().any(|(_, raw)| raw.get() != "null") {
-            return Err("it is a bare row with the key `deleted` or `reply`: put the row under `row`".to_owned());
-        }
-        self.passed_over = PassedOver::default();
-        let raw = serde_json::from_str(text).map_err(|error| format!("it is not JSON: {error}"))?;
-        self.decode_leniently(system, LinePart::Row, raw).map_err(|problem| self.with_unknown_keys(&problem))?;
-        // These keys describe the line, unless they are fields of the row.
-        let mut is_of_line = |name| self.passed_over.keys.extract_if(.., |key| is_same_name(key, name)).count() > 0;
-        is_of_line("entity");
-        self.at = self.at.take().filter(|_| is_of_line("at"));
-        self.uid = self.uid.take().filter(|_| is_of_line("uid"));
-        self.effect = None;
-        Ok(())
-    }
-
-    /// Decodes the record of the object `text`, and adds its deviations from the wire format to `passed_over`.
-    pub(super) fn into_line(
-        mut self,
-        system: &System,
-        number: u64,
-        text: &str,
-        passed_over: &mut PassedOver,
-    ) -> Result<LogLine, String> {
-        for (part, raw) in std::mem::take(&mut self.raw) {
-            // `tracing` and CSV have an object as text.
-            let content = unquoted(raw);
-            let is_text = content.starts_with('{') && !matches!(part, LinePart::Deleted);
-            let raw = is_text.then(|| serde_json::from_str(&content).ok()).flatten().unwrap_or(raw);
-            self.decode_leniently(system, part, raw).map_err(|problem| self.with_unknown_keys(&problem))?;
-        }
-        if self.command.is_some()
-            && self.reply.is_none()
-            && let Some((key, reply)) = misplaced_reply(text)
-        {
-            self.passed_over.keys.remove(&key);
-            self.passed_over.spelling(&key, "reply");
-            self.decode_leniently(system, LinePart::Reply, reply).map_err(|problem| format!("`{key}`: {problem}"))?;
-        }
-        if self.command.is_some() && self.reply.is_none() && unread::has_outcome(system, &self.passed_over, text) {
-            return Err("its `outcome` is outside a reply: put the whole reply under `reply`".to_owned());
-        }
-        let record = self.record(system)?;
-        if let LogRecord::Row(Observation { entity, row: Some(row), .. }) = &record
-            && let entity = system.entity(*entity)
-            && let Some(key) = unread::later_state(entity, &entity.states[row.state.0].wire, &self.passed_over, text)
-        {
-            return Err(format!("`{key}` has another state than the row: log the row as it is after the change"));
-        }
-        let at = self.at.as_ref().map(|at| spelling::instant(at, self.zone));
-        let at = at.transpose().map_err(|problem| format!("`at`: {problem}"))?;
-        passed_over.add(&self.passed_over);
-        Ok(LogLine { number, record, at, window: super::symbolic::Window::default(), waited_until: None })
-    }
-
-    fn parse(&mut self, system: &System, text: &'a str, decodes: bool) -> serde_json::Result<()> {
-        let mut json = serde_json::Deserializer::from_str(text);
-        json.deserialize_map(LineVisitor { system, parts: self, decodes })?;
-        json.end()
-    }
-
-    /// The entity of a part. Commands and replies name their own, so any serves for them.
-    fn entity_of(&self, system: &System, part: LinePart) -> Result<EntityId, String> {
-        match part {
-            LinePart::Command | LinePart::Reply => Ok(EntityId(0)),
-            LinePart::Row | LinePart::Deleted => entity(system, self.entity.as_ref().map(|name| &*name.0)),
+impl<'a> Decoder<'a> {
+    pub(super) fn new(reading: Reading<'a>) -> Self {
+        Self {
+            reading,
+            parts: Default::default(),
+            rest: Members::default(),
+            passed_over: PassedOver::default(),
+            row: None,
         }
     }
 
-    fn decode<'de>(
+    /// Returns the record of a line, and its instant.
+    pub(super) fn line(
         &mut self,
-        system: &System,
-        part: LinePart,
-        entity: EntityId,
-        json: impl Deserializer<'de>,
-    ) -> Result<(), WireError> {
-        match part {
-            LinePart::Command => self.command = Some(wire::decode_command(system, json)?),
-            LinePart::Reply => self.reply = Some(wire::decode_reply(system, json)?),
-            LinePart::Row => self.row = Some(wire::decode_row(system, entity, json)?),
-            LinePart::Deleted => self.deleted = Some(wire::decode_value(system, system.identity(entity), json)?),
+        members: Members<'a>,
+        shape: Shape,
+    ) -> Result<(LogRecord, Option<jiff::Timestamp>), String> {
+        self.separate(members, shape)?;
+        let record = match shape {
+            Shape::Keyed => self.keyed(),
+            Shape::BareRow => self.bare_row(),
+            Shape::Activity => self.activity(),
+        }?;
+        if let Some((entity, key)) = record.row(self.reading.system) {
+            self.row = Some((entity, key.clone()));
+        }
+
+        let Some(at) = self.take("at").filter(|at| !at.is_null()) else { return Ok((record, None)) };
+        let at = at.json(self.reading.system, None).and_then(|at| self.reading.instant(&at));
+        Ok((record, Some(at.map_err(|problem| format!("`at`: {problem}"))?)))
+    }
+
+    /// Separates the keys that describe the line from the other members. A field or an input keeps its name.
+    fn separate(&mut self, members: Members<'a>, shape: Shape) -> Result<(), String> {
+        let system = self.reading.system;
+        let fields = match shape {
+            Shape::Keyed => &[][..],
+            Shape::BareRow => {
+                let named = self.reading.entity(members.get("entity").map(Member::text).as_deref());
+                let entity = system.entity(named.or_else(|problem| self.reading.entity(None).map_err(|_| problem))?);
+                return self.separate_from(members, |key| {
+                    is_field(key, &entity.key) || entity.fields.iter().any(|it| is_field(key, it))
+                });
+            }
+            Shape::Activity => members
+                .get("command")
+                .and_then(|name| self.reading.command(&name.text()))
+                .map_or(&[][..], |command| &command.inputs),
+        };
+        self.separate_from(members, |key| fields.iter().any(|field| is_field(key, field)))
+    }
+
+    fn separate_from(&mut self, members: Members<'a>, is_declared: impl Fn(&str) -> bool) -> Result<(), String> {
+        for (key, member) in members.0 {
+            let position = LINE_KEYS.iter().position(|own| *own == key);
+            let position = position.or_else(|| LINE_KEYS.iter().position(|own| is_same_name(own, &key)));
+            let Some(position) = position.filter(|_| !is_declared(&key)) else {
+                self.rest.0.push((key, member));
+                continue;
+            };
+
+            if self.parts[position].replace(member).is_some() {
+                return Err(format!("it is not a line of a log: it has `{}` twice", LINE_KEYS[position]));
+            }
+            if key != LINE_KEYS[position] {
+                self.passed_over.spelling(&key, LINE_KEYS[position]);
+            }
         }
         Ok(())
     }
 
-    fn decode_leniently(&mut self, system: &System, part: LinePart, raw: &RawValue) -> Result<(), String> {
-        if raw.get() == "null" {
-            self.passed_over.nulls = true;
-            return Ok(());
+    fn take(&mut self, key: &str) -> Option<Member<'a>> {
+        self.parts[LINE_KEYS.iter().position(|own| *own == key)?].take()
+    }
+
+    /// Takes a part of the record, unless it is absent.
+    fn take_part(&mut self, key: &str) -> Option<Member<'a>> {
+        let member = self.take(key)?;
+        self.passed_over.nulls |= member.is_null();
+        Some(member).filter(|member| !member.is_null())
+    }
+
+    /// The same for a part that is an object. Any other value is a logger's own.
+    fn take_object(&mut self, key: &str) -> Option<std::borrow::Cow<'a, str>> {
+        let object = self.take_part(key)?.object();
+        if object.is_none() {
+            self.passed_over.key(key);
         }
-        let entity = self.entity_of(system, part)?;
-        // As a value of any type, the part is refused only for a key that occurs twice.
-        let decoded = self.decode(system, part, entity, raw).or_else(|strict| {
-            wire::decode_value(system, &Type::Json, raw).map_err(|error| error.to_string())?;
-            let mut json: Json = serde_json::from_str(raw.get()).map_err(|_| strict.to_string())?;
-            let reading = Reading { system, zone: self.zone };
-            match part {
-                LinePart::Command => self.passed_over.command(reading, &mut json),
-                LinePart::Reply => self.passed_over.reply(reading, &mut json),
-                LinePart::Row => self.passed_over.row(reading, system.entity(entity), &mut json),
-                LinePart::Deleted => self.passed_over.value(reading, system.identity(entity), &mut json),
-            }?;
-            self.decode(system, part, entity, &json).map_err(|error| error.to_string())
-        });
-        decoded.map_err(|error| match part {
-            LinePart::Command => {
-                let near =
-                    similar_command(system, raw).map_or(String::new(), |near| format!(", did you mean `{near}`?"));
-                format!("it is not a command of {}: {error}{near}", system.name)
+        object
+    }
+
+    fn take_text(&mut self, key: &str) -> Result<Option<std::borrow::Cow<'a, str>>, String> {
+        match self.take(key).filter(|member| !member.is_null()) {
+            Some(member) if !member.is_text() => Err(format!("it is not a line of a log: `{key}` is no string")),
+            member => Ok(member.map(|member| member.text())),
+        }
+    }
+
+    fn entity(&mut self) -> Result<EntityId, String> {
+        let name = self.take_text("entity")?;
+        self.reading.entity(name.as_deref())
+    }
+
+    fn keyed(&mut self) -> Result<LogRecord, String> {
+        let system = self.reading.system;
+        let command = self.take_object("command");
+        let row = self.take_object("row");
+        let deleted = self.take_part("deleted");
+        let reply = self.take_part("reply");
+        self.rest.0.iter().for_each(|(key, _)| self.passed_over.key(key));
+
+        match (command, row, deleted, reply) {
+            (Some(command), None, None, reply) => {
+                let command = self.command(&command)?;
+                self.exchange(command, reply)
             }
-            LinePart::Reply => format!("it is not a reply of {}: {error}", system.name),
-            LinePart::Row => format!("it is not a row of {}: {error}", system.entity(entity).name),
-            LinePart::Deleted => format!("it is not an identity of {}: {error}", system.entity(entity).name),
+            (None, Some(text), None, None) => {
+                let entity = self.entity()?;
+                let row = self.row_of_text(entity, &text)?;
+                self.row = Some((entity, row.key.clone()));
+                unread::refuse_later_state(system.entity(entity), row.state, &self.rest)?;
+                self.observation(entity, row.key.clone(), Some(row))
+            }
+            (None, None, Some(key), None) => {
+                let entity = self.entity()?;
+                let declared = system.entity(entity);
+                let key = key.json(system, Some(&declared.key)).and_then(|key| self.value(&declared.key, key));
+                let key = key.map_err(|problem| format!("it is not an identity of {}: {problem}", declared.name))?;
+                self.observation(entity, key, None)
+            }
+            _ => Err(format!("{}: {EXPECTED}", self.with_unknown_keys("it does not contain exactly one record"))),
+        }
+    }
+
+    fn bare_row(&mut self) -> Result<LogRecord, String> {
+        for key in ["deleted", "reply"] {
+            if self.take_part(key).is_some() {
+                return Err(format!(
+                    "it is a bare row with the key `{key}`: put the row under `row`, or pass over the key with `--column {key}=`"
+                ));
+            }
+        }
+        for key in ["command", "row", "effect"] {
+            if self.take(key).is_some() {
+                self.passed_over.key(key);
+            }
+        }
+
+        let entity = self.entity()?;
+        let members = std::mem::take(&mut self.rest);
+        let row = self.row_of_members(entity, members)?;
+        self.observation(entity, row.key.clone(), Some(row))
+    }
+
+    fn activity(&mut self) -> Result<LogRecord, String> {
+        let system = self.reading.system;
+        let name = self.take("command").map(|name| name.text()).unwrap_or_default();
+        let mut members = self.rest.clone();
+
+        let Some(command) = self.reading.command(&name) else {
+            if let [entity] = &system.entities[..] {
+                table::rename(entity, &mut members, |name| self.reading.mapping.column(name).is_some());
+                self.note_row(EntityId(0), &entity.key, &members);
+            }
+            return Err(format!(
+                "it is not a command of {}: {:.60}{}",
+                system.name,
+                Json::from(&*name).to_string(),
+                self.similar(&name)
+            ));
+        };
+
+        table::rename(system.entity(command.entity), &mut members, |name| self.reading.mapping.column(name).is_some());
+        self.note_row(command.entity, &command.inputs[command.key_input], &members);
+
+        let inputs: Vec<_> = command.inputs.iter().collect();
+        let input = self.object(members, &inputs).map_err(|problem| self.not_a_command(&problem))?;
+        let command = self.command_of_json(Json::Object(Map::from_iter([(command.name.text.clone(), input)])))?;
+        let reply = self.take_part("reply");
+        self.exchange(command, reply)
+    }
+
+    fn observation(&mut self, entity: EntityId, key: Value, row: Option<Row>) -> Result<LogRecord, String> {
+        self.row = Some((entity, key.clone()));
+        self.is_uncertain(false)?;
+        let uid = self.take_text("uid")?.map(|uid| Rc::from(&*uid));
+        Ok(LogRecord::Row(Observation { entity, key, row, uid }))
+    }
+
+    fn is_uncertain(&mut self, may_be: bool) -> Result<bool, String> {
+        match self.take_text("effect")?.as_deref() {
+            None => Ok(false),
+            Some("unknown") if may_be => Ok(true),
+            Some(_) => Err("`effect` can only be \"unknown\", for a command without a reply".to_owned()),
+        }
+    }
+
+    fn exchange(&mut self, (id, input): (CommandId, Input), reply: Option<Member>) -> Result<LogRecord, String> {
+        let system = self.reading.system;
+        let command = system.command(id);
+        self.row = input.0[command.key_input].clone().map(|key| (command.entity, key));
+
+        let reply = match reply {
+            Some(reply) => Some(self.reply(&reply.text())?),
+            None => self.misplaced_reply()?,
+        };
+        if let Some(reply) = reply.as_ref().filter(|reply| reply.command != id) {
+            let answered = &system.command(reply.command).name;
+            return Err(format!("the command is `{}`, and the reply belongs to `{answered}`", command.name));
+        }
+
+        let is_uncertain = self.is_uncertain(reply.is_none())?;
+        let has_succeeded = self.reading.mapping.has_only_successes && reply.is_none() && !is_uncertain;
+        Ok(LogRecord::Command(Exchange {
+            command: id,
+            entity: command.entity,
+            input,
+            reply,
+            is_uncertain,
+            has_succeeded,
+        }))
+    }
+
+    /// Reads an object with an outcome under another key than `reply`, such as `response`.
+    fn misplaced_reply(&mut self) -> Result<Option<Reply>, String> {
+        let Some((key, text)) = unread::object_with_outcome(&self.rest) else {
+            return unread::refuse_outcome(self.reading.system, &self.rest).map(|()| None);
+        };
+
+        self.passed_over.keys.remove(&key);
+        self.passed_over.spelling(&key, "reply");
+        self.reply(&text).map(Some).map_err(|problem| format!("`{key}`: {problem}"))
+    }
+
+    /// Decodes a part in the wire format, in one pass.
+    fn strictly<T>(&self, text: &str, decode: impl FnOnce(&mut JsonText) -> Result<T, WireError>) -> Option<T> {
+        if !self.reading.mapping.keeps_wire_format() {
+            return None;
+        }
+        let mut json = serde_json::Deserializer::from_str(text);
+        decode(&mut json).ok().filter(|_| json.end().is_ok())
+    }
+
+    fn command(&mut self, text: &str) -> Result<(CommandId, Input), String> {
+        let system = self.reading.system;
+        if let Some(command) = self.strictly(text, |json| wire::decode_command(system, json)) {
+            return Ok(command);
+        }
+
+        let json = parsed(system, text).map_err(|problem| self.not_a_command(&problem))?;
+        if let Ok((members, _)) = Members::of_json(text)
+            && let [(name, input)] = &members.0[..]
+            && let Some(Command { entity, inputs, key_input, .. }) = self.reading.command(name)
+            && let Ok((input, _)) = Members::of_json(&input.text())
+        {
+            self.note_row(*entity, &inputs[*key_input], &input);
+        }
+        self.command_of_json(json)
+    }
+
+    fn command_of_json(&mut self, mut json: Json) -> Result<(CommandId, Input), String> {
+        let converted = self.passed_over.command(self.reading, &mut json);
+        let command = converted
+            .and_then(|()| wire::decode_command(self.reading.system, &json).map_err(|error| with_value(&error, &json)));
+
+        command.map_err(|problem| {
+            let name = json.as_object().and_then(|object| object.keys().next());
+            self.not_a_command(&(problem + &name.map_or_else(String::new, |name| self.similar(name))))
         })
+    }
+
+    fn not_a_command(&self, problem: &str) -> String {
+        self.with_unknown_keys(&format!("it is not a command of {}: {problem}", self.reading.system.name))
+    }
+
+    /// Proposes a command whose name is similar to an unknown one.
+    fn similar(&self, name: &str) -> String {
+        let near = nearest(name, self.reading.system.commands.iter().map(|command| command.name.as_str()));
+        near.filter(|near| *near != name).map_or_else(String::new, |near| format!(", did you mean `{near}`?"))
+    }
+
+    fn reply(&mut self, text: &str) -> Result<Reply, String> {
+        let system = self.reading.system;
+        if let Some(reply) = self.strictly(text, |json| wire::decode_reply(system, json)) {
+            return Ok(reply);
+        }
+
+        let reply = parsed(system, text).and_then(|mut json| {
+            self.passed_over.reply(self.reading, &mut json)?;
+            wire::decode_reply(system, &json).map_err(|error| with_value(&error, &json))
+        });
+        reply.map_err(|problem| self.with_unknown_keys(&format!("it is not a reply of {}: {problem}", system.name)))
+    }
+
+    fn row_of_text(&mut self, entity: EntityId, text: &str) -> Result<Row, String> {
+        let Reading { system, mapping, .. } = self.reading;
+        if let Some(row) = self.strictly(text, |json| wire::decode_row(system, entity, json)) {
+            return Ok(row);
+        }
+
+        let mut members: Members =
+            serde_json::from_str(text).map_err(|error| format!("its row is not JSON: {error}"))?;
+        mapping.rename(system, &mut members, true);
+        self.row_of_members(entity, members)
+    }
+
+    fn row_of_members<'m>(&mut self, id: EntityId, mut members: Members<'m>) -> Result<Row, String>
+    where
+        'a: 'm,
+    {
+        let Reading { system, mapping, .. } = self.reading;
+        let entity = system.entity(id);
+        table::rename(entity, &mut members, |name| mapping.column(name).is_some());
+
+        // An export that puts a state in quotes does so with every text.
+        if matches!(members.get("state"), Some(Member::Cell(_, Quotes::Own))) {
+            for (_, member) in &mut members.0 {
+                if let Member::Cell(_, quotes @ Quotes::Own) = member {
+                    *quotes = Quotes::Everywhere;
+                }
+            }
+        }
+
+        let fields: Vec<_> = entity.fields.iter().chain([&entity.key]).collect();
+        let row = self.object(members.clone(), &fields).and_then(|mut json| {
+            self.passed_over.row(self.reading, entity, &mut json)?;
+            wire::decode_row(system, id, &json).map_err(|error| with_value(&error, &json))
+        });
+        let row =
+            row.map_err(|problem| self.with_unknown_keys(&format!("it is not a row of {}: {problem}", entity.name)));
+
+        let row = row.and_then(|row| unread::refuse_later_state(entity, row.state, &members).map(|()| row));
+        row.inspect_err(|_| self.note_row(id, &entity.key, &members))
+    }
+
+    /// Makes an object of the members. Of one that is neither a field nor the state, it keeps only whether it is absent.
+    fn object(&self, mut members: Members, fields: &[&Field]) -> Result<Json, String> {
+        let system = self.reading.system;
+        let mut object = Map::new();
+        for field in fields {
+            let record = table::take_record(system, field, &mut members)?;
+            object.extend(record.map(|record| (field.wire.clone(), record)));
+        }
+
+        for (key, member) in members.0 {
+            let field = fields.iter().copied().find(|field| is_field(&key, field));
+            if field.is_none() && !is_same_name(&key, "state") {
+                object.insert(key.into_owned(), if member.is_null() { Json::Null } else { true.into() });
+                continue;
+            }
+
+            if object.contains_key(&*key) {
+                return Err(format!("the key `{key}` occurs twice"));
+            }
+            let value = member.json(system, field).map_err(|problem| format!("{key}: {problem}"))?;
+            object.insert(key.into_owned(), value);
+        }
+        Ok(object.into())
+    }
+
+    fn value(&mut self, field: &Field, mut json: Json) -> Result<Value, String> {
+        self.passed_over.field(self.reading, field, &mut json)?;
+        wire::decode_value(self.reading.system, &field.ty, &json).map_err(|error| error.to_string())
+    }
+
+    /// Notes the row that the line is about, if the members have its key once, and that is valid.
+    fn note_row(&mut self, entity: EntityId, key: &Field, members: &Members) {
+        let system = self.reading.system;
+        let mut candidates = members.0.iter().filter(|(name, _)| is_field(name, key));
+
+        let json = match (table::take_record(system, key, &mut members.clone()), candidates.next(), candidates.next()) {
+            (Ok(Some(record)), ..) => Some(record),
+            (_, Some((_, member)), None) => member.json(system, Some(key)).ok(),
+            _ => None,
+        };
+        self.row = json.and_then(|json| self.value(key, json).ok()).map(|key| (entity, key));
     }
 
     /// Adds the unknown keys to a problem, because one of them may be misspelt.
@@ -246,115 +424,15 @@ impl<'a> LineParts<'a> {
         }
         format!("{problem} ({})", super::render::unknown_keys(&self.passed_over))
     }
-
-    fn record(&mut self, system: &System) -> Result<LogRecord, String> {
-        let is_uncertain = match self.effect.as_ref().map(|effect| &*effect.0) {
-            None => false,
-            Some("unknown") if self.command.is_some() && self.reply.is_none() => true,
-            Some(_) => return Err("`effect` can only be \"unknown\", for a command without a reply".to_owned()),
-        };
-        let (key, row) = match (self.command.take(), self.reply.take(), self.row.take(), self.deleted.take()) {
-            (Some((command, _)), Some(reply), None, None) if reply.command != command => {
-                let (asked, answered) = (&system.command(command).name, &system.command(reply.command).name);
-                return Err(format!("the command is `{asked}`, and the reply belongs to `{answered}`"));
-            }
-            (Some((command, input)), reply, None, None) => {
-                let entity = system.command(command).entity;
-                return Ok(LogRecord::Command(Exchange { command, entity, input, reply, is_uncertain }));
-            }
-            (None, None, Some(row), None) => (row.key.clone(), Some(row)),
-            (None, None, None, Some(key)) => (key, None),
-            _ => {
-                return Err(format!(
-                    "{}: {EXPECTED}",
-                    self.with_unknown_keys("it does not contain exactly one record")
-                ));
-            }
-        };
-        let uid = self.uid.as_ref().map(|uid| Rc::from(&*uid.0));
-        Ok(LogRecord::Row(Observation { entity: self.entity_of(system, LinePart::Row)?, key, row, uid }))
-    }
 }
 
-struct LineVisitor<'v, 'a> {
-    system: &'v System,
-    parts: &'v mut LineParts<'a>,
-    /// True if the parts are decoded at once.
-    decodes: bool,
-}
+type JsonText<'t> = serde_json::Deserializer<serde_json::de::StrRead<'t>>;
 
-impl<'a> Visitor<'a> for LineVisitor<'_, 'a> {
-    type Value = ();
-
-    fn expecting(&self, f: &mut fmt::Formatter) -> fmt::Result {
-        f.write_str("an object")
-    }
-
-    fn visit_map<A: MapAccess<'a>>(self, mut map: A) -> Result<(), A::Error> {
-        const KEYS: [&str; 8] = ["command", "reply", "row", "deleted", "uid", "entity", "effect", "at"];
-        const PARTS: [LinePart; 4] = [LinePart::Command, LinePart::Reply, LinePart::Row, LinePart::Deleted];
-        let (Self { system, parts, decodes }, mut seen) = (self, [false; KEYS.len()]);
-        while let Some(LineText(key)) = map.next_key()? {
-            let exact = KEYS.iter().position(|known| *known == key);
-            let Some(index) = exact.or_else(|| KEYS.iter().position(|known| is_same_name(known, &key))) else {
-                parts.passed_over.key(&key);
-                let value: &RawValue = map.next_value()?;
-                parts.wrapped.extend(WRAPPERS.into_iter().find(|own| *own == key).map(|own| (own, value)));
-                continue;
-            };
-            if std::mem::replace(&mut seen[index], true) {
-                return Err(Error::duplicate_field(KEYS[index]));
-            }
-            if exact.is_none() {
-                parts.passed_over.spelling(&key, KEYS[index]);
-            }
-            match PARTS.get(index) {
-                Some(part) if decodes => map.next_value_seed(PartSeed { system, parts, part: *part })?,
-                Some(part) => parts.raw.push((*part, map.next_value()?)),
-                None if KEYS[index] == "at" => parts.at = map.next_value()?,
-                None => {
-                    let texts = [&mut parts.uid, &mut parts.entity, &mut parts.effect];
-                    *texts[index - PARTS.len()] = map.next_value()?;
-                }
-            }
-        }
-        Ok(())
-    }
-}
-
-struct PartSeed<'v, 'a> {
-    system: &'v System,
-    parts: &'v mut LineParts<'a>,
-    part: LinePart,
-}
-
-impl<'de> DeserializeSeed<'de> for PartSeed<'_, '_> {
-    type Value = ();
-
-    fn deserialize<D: Deserializer<'de>>(self, json: D) -> Result<(), D::Error> {
-        let entity = self.parts.entity_of(self.system, self.part).map_err(Error::custom)?;
-        self.parts.decode(self.system, self.part, entity, json).map_err(Error::custom)
-    }
-}
-
-/// The name of a command that is similar to an unknown one.
-fn similar_command<'a>(system: &'a System, command: &RawValue) -> Option<&'a str> {
-    let command: Json = serde_json::from_str(command.get()).ok()?;
-    let name = command.as_object()?.keys().next()?;
-    nearest(name, system.commands.iter().map(|command| command.name.as_str())).filter(|near| near != name)
-}
-
-/// The entity of a row: the named one, or the only one.
-pub(super) fn entity(system: &System, name: Option<&str>) -> Result<EntityId, String> {
-    let names = || system.entities.iter().map(|entity| entity.name.as_str()).collect::<Vec<_>>().join(", ");
-    match name {
-        None if system.entities.len() == 1 => Ok(EntityId(0)),
-        None => Err(format!("`entity` is missing, and `--entity` is not given: one of {}", names())),
-        Some(name) => system
-            .entities
-            .iter()
-            .position(|entity| entity.name.text == name)
-            .map(EntityId)
-            .ok_or_else(|| format!("no entity is called `{name}`: there is {}", names())),
+/// An error that says what is expected, with the text or the number that was found instead.
+fn with_value(error: &WireError, json: &Json) -> String {
+    let found = error.path.split('.').try_fold(json, |outer, key| outer.get(key));
+    match found.filter(|found| error.words.ends_with("expected") && (found.is_string() || found.is_number())) {
+        Some(found) => format!("{error}, not {:.60}", found.to_string()),
+        None => error.to_string(),
     }
 }

@@ -1,11 +1,16 @@
 //! Splits a log into records: its lines, or the elements of JSON arrays.
 
-use super::csv::Header;
 use super::gzip::Expanded;
 use std::io::{self, BufRead, BufReader, Read};
 
 /// The greatest length of a record in bytes.
 pub(super) const LONGEST: usize = 1 << 20;
+
+/// The greatest number of lines, without empty ones, among which the header of a CSV file is sought.
+pub(super) const MOST_TITLE_LINES: usize = 10;
+
+/// Tells whether a line is the header of a CSV file. Its second argument is true for the first line.
+type IsHeader<'a> = &'a dyn Fn(&[u8], bool) -> bool;
 
 /// The way in which a record ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -19,14 +24,22 @@ pub(super) enum RecordEnd {
 }
 
 /// Calls `each` with every record, including empty ones. An empty record stands for each further line of a record.
-pub(super) fn read(mut log: impl BufRead, each: &mut dyn FnMut(&[u8], RecordEnd)) -> io::Result<()> {
+pub(super) fn read(
+    mut log: impl BufRead,
+    is_header: IsHeader,
+    each: &mut dyn FnMut(&[u8], RecordEnd),
+) -> io::Result<()> {
     let mut magic = Vec::new();
     log.by_ref().take(2).read_to_end(&mut magic)?;
     let mut log = magic.as_slice().chain(log);
-    if magic == [0x1f, 0x8b] { split(&mut BufReader::new(Expanded::new(log)), each) } else { split(&mut log, each) }
+    if magic == [0x1f, 0x8b] {
+        split(&mut BufReader::new(Expanded::new(log)), is_header, each)
+    } else {
+        split(&mut log, is_header, each)
+    }
 }
 
-fn split(mut log: &mut dyn BufRead, each: &mut dyn FnMut(&[u8], RecordEnd)) -> io::Result<()> {
+fn split(mut log: &mut dyn BufRead, is_header: IsHeader, each: &mut dyn FnMut(&[u8], RecordEnd)) -> io::Result<()> {
     let (mut start, mut visible) = beginning(log)?;
     // The first two visible characters tell an array from a line such as `[info] started`.
     while matches!(visible[..], [b'[', b'{' | b']']) {
@@ -35,7 +48,7 @@ fn split(mut log: &mut dyn BufRead, each: &mut dyn FnMut(&[u8], RecordEnd)) -> i
         // The line end after an array is no line of its own.
         start = start.trim_ascii_start().to_vec();
     }
-    lines(start.chain(log), each)
+    lines(start.chain(log), is_header, each)
 }
 
 /// Reads up to the second visible character. Returns all that was read, and the visible characters.
@@ -54,18 +67,29 @@ fn beginning(mut log: &mut dyn BufRead) -> io::Result<(Vec<u8>, Vec<u8>)> {
     Ok((start, visible))
 }
 
-fn lines(mut log: impl BufRead, each: &mut dyn FnMut(&[u8], RecordEnd)) -> io::Result<()> {
+fn lines(mut log: impl BufRead, is_header: IsHeader, each: &mut dyn FnMut(&[u8], RecordEnd)) -> io::Result<()> {
     let mut bytes = Vec::new();
-    // Unknown until the first line that is not empty.
-    let mut is_csv = None;
+    let mut is_csv = false;
+    let mut titles = 0;
+
     loop {
         bytes.clear();
-        let (mut end, further) = next_record(&mut log, &mut bytes, is_csv == Some(true))?;
+        let (mut end, further) = next_record(&mut log, &mut bytes, is_csv)?;
         if bytes.is_empty() {
             return Ok(());
         }
-        if is_csv.is_none() && !bytes.trim_ascii().is_empty() && *is_csv.insert(Header::of(&bytes).is_some()) {
-            end = RecordEnd::Header;
+
+        if !is_csv && titles < MOST_TITLE_LINES && !bytes.trim_ascii().is_empty() {
+            is_csv = is_header(&bytes, titles == 0);
+            let is_whole_file = titles == 0 && end != RecordEnd::Whole && bytes.ends_with(b"\r");
+            if (is_csv || is_whole_file) && bytes.trim_ascii().contains(&b'\r') {
+                return Err(io::Error::other(r"its lines end with CR alone; pipe it through `tr '\r' '\n'`"));
+            }
+
+            titles += 1;
+            if is_csv {
+                end = RecordEnd::Header;
+            }
         }
         each(&bytes, end);
         (0..further).for_each(|_| each(&[], RecordEnd::Whole));
@@ -151,7 +175,7 @@ mod tests {
             ] {
                 let mut found: Vec<Value> = Vec::new();
                 let log = BufReader::with_capacity(random.usize(1..9), log.as_bytes());
-                read(log, &mut |bytes, _| found.extend(serde_json::from_slice(bytes).ok())).unwrap();
+                read(log, &|_, _| false, &mut |bytes, _| found.extend(serde_json::from_slice(bytes).ok())).unwrap();
                 assert_eq!(found, values, "seed {seed}");
             }
         }

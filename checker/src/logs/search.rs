@@ -1,7 +1,7 @@
 //! Feeds the lines of a log to its possible explanations: to those of each row, or to those of all rows together.
 
 use super::LogFinding;
-use super::knowledge::Knowledge;
+use super::knowledge::{Knowledge, Moves};
 use super::line::{LogLine, LogRecord};
 use super::order::Histories;
 use super::track::{Searched, TraceSetup, Tracker};
@@ -18,12 +18,20 @@ pub(super) struct Search<'a> {
     histories: BTreeMap<Partition, Histories<'a>>,
     /// The numbers of the lines that may still be too early.
     waiting: VecDeque<(u64, Partition)>,
+    /// The moves of the rows that no longer have histories.
+    past_moves: Moves,
     pub(super) findings: Vec<LogFinding>,
 }
 
 impl<'a> Search<'a> {
     pub(super) fn new(setup: &'a TraceSetup<'a>) -> Self {
-        Self { setup, histories: BTreeMap::new(), waiting: VecDeque::new(), findings: Vec::new() }
+        Self {
+            setup,
+            histories: BTreeMap::new(),
+            waiting: VecDeque::new(),
+            past_moves: Moves::new(),
+            findings: Vec::new(),
+        }
     }
 
     pub(super) fn add(&mut self, line: &Rc<LogLine>) {
@@ -52,6 +60,7 @@ impl<'a> Search<'a> {
             histories.explain(number, &mut self.findings);
             // With `--midway`, a row without a history would be unknown again instead of absent.
             if partition.is_some() && !self.setup.options.midway && histories.is_empty() {
+                add_moves(&mut self.past_moves, &histories.first().knowledge.moves);
                 self.histories.remove(&partition);
             }
         }
@@ -96,6 +105,19 @@ impl<'a> Search<'a> {
         self.histories.get(&None)?.certain()
     }
 
+    /// The rows in the explanations that follow the log most closely, and their moves.
+    pub(super) fn totals(&self) -> (Vec<&Knowledge<'a>>, Moves) {
+        let parts: Vec<_> = self.histories.values().map(|histories| &histories.first().knowledge).collect();
+        let mut moves = self.past_moves.clone();
+        parts.iter().for_each(|part| add_moves(&mut moves, &part.moves));
+        (parts, moves)
+    }
+
+    /// Returns true if the declaration rejects the command of this line, which was the last and has no reply.
+    pub(super) fn has_rejected(&self, line: u64) -> bool {
+        self.histories.get(&None).is_some_and(|histories| histories.first().rejected_line == Some(line))
+    }
+
     /// Returns true if the last step lacks the lines of some rows that it changed.
     pub(super) fn is_within_step(&self) -> bool {
         self.histories.values().any(Histories::is_within_step)
@@ -104,5 +126,11 @@ impl<'a> Search<'a> {
     /// Returns true if not all orders were tried.
     pub(super) fn is_cut(&self) -> bool {
         self.histories.values().any(Histories::is_cut)
+    }
+}
+
+fn add_moves(sum: &mut Moves, more: &Moves) {
+    for (change, count) in more {
+        *sum.entry(*change).or_default() += count;
     }
 }

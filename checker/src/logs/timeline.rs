@@ -30,7 +30,7 @@ impl LineInstant {
             LogRecord::Command(exchange) => greatest_skew(system, exchange.command),
             LogRecord::Row(_) | LogRecord::Unreadable(_) => 0,
         };
-        Some(Self { shown, earliest: shown - skew, latest: shown + skew })
+        Some(Self { shown, earliest: shown - skew - line.lag, latest: shown + skew })
     }
 }
 
@@ -65,7 +65,7 @@ pub(super) struct Timeline<'a> {
     reads_clock: bool,
     /// The greatest instant of a line.
     latest: Option<i64>,
-    /// The greatest skew of any actor.
+    /// The greatest error of a timestamp: the skew of any actor, and the lag of a line.
     skew: i64,
     /// The instant of the last line of each row that exists.
     seen: BTreeMap<(EntityId, Value), i64>,
@@ -82,14 +82,14 @@ pub(super) struct Timeline<'a> {
 
 impl<'a> Timeline<'a> {
     /// Delays are watched only if `is_complete`, which says that the log has all steps in their order.
-    pub(super) fn new(system: &'a System, is_complete: bool) -> Self {
+    pub(super) fn new(system: &'a System, is_complete: bool, lag: i64) -> Self {
         let commands =
             (0..system.commands.len()).map(CommandId).filter(|id| is_complete && system.command(*id).due.is_some());
         Self {
             system,
             reads_clock: system.commands.iter().any(Command::reads_clock) || system.rules.iter().any(Rule::uses_time),
             latest: None,
-            skew: system.bounds.iter().flat_map(|bound| &bound.skew).copied().max().unwrap_or(0),
+            skew: system.bounds.iter().flat_map(|bound| &bound.skew).copied().max().unwrap_or(0) + lag,
             seen: BTreeMap::new(),
             watched: commands.filter_map(|id| Some((id, Tolerance::of(system, id)?))).collect(),
             timers: BTreeMap::new(),
@@ -97,6 +97,11 @@ impl<'a> Timeline<'a> {
             overdue: BTreeMap::new(),
             unknown: None,
         }
+    }
+
+    /// Returns true if the line of one row can show that the timer of another is overdue.
+    pub(super) fn relates_rows(&self) -> bool {
+        !self.watched.is_empty()
     }
 
     /// Gives a line its window. Returns false if it needs an instant and has none.
@@ -112,14 +117,17 @@ impl<'a> Timeline<'a> {
         self.latest = self.latest.max(Some(now));
         line.window = match &line.record {
             // It may have been executed at any later instant.
-            LogRecord::Command(exchange) if exchange.is_uncertain => Window { first: now, ..Window::default() },
+            LogRecord::Command(exchange) if exchange.is_uncertain => {
+                Window { first: now - line.lag, ..Window::default() }
+            }
             LogRecord::Row(seen) => {
                 let row = (seen.entity, seen.key.clone());
                 let previous = if seen.row.is_some() { self.seen.insert(row, now) } else { self.seen.remove(&row) };
-                let first = previous.filter(|previous| *previous <= now).unwrap_or(Window::default().first);
+                let first =
+                    previous.filter(|previous| *previous <= now).map_or(Window::default().first, |it| it - line.lag);
                 Window { first, last: now }
             }
-            _ => Window { first: now, last: now },
+            _ => Window { first: now - line.lag, last: now },
         };
         true
     }

@@ -1,25 +1,33 @@
 //! Finds parts of a record under keys that are not read. To pass over them could hide a fault.
 
-use super::lenient::PassedOver;
-use super::spelling::is_same_name;
-use selvedge_spec::ir::{Entity, System};
+use super::members::{Member, Members};
+use super::spelling::{is_field, is_same_name};
+use selvedge_spec::ir::{Entity, StateId, System};
 use serde_json::Value as Json;
 
 /// The keys under which a feed of changes or a history table has the result of a change.
 const RESULTS: [&str; 4] = ["after", "new", "new_state", "to_state"];
 
-/// Returns true if a line has a declared outcome under a key `outcome`, at any depth outside its command.
-pub(super) fn has_outcome(system: &System, unknown: &PassedOver, text: &str) -> bool {
-    if unknown.keys.is_empty() || !mentions_outcome(text) {
-        return false;
-    }
-    let Ok(Json::Object(line)) = serde_json::from_str(text) else { return false };
-    line.iter().any(|(key, value)| !is_same_name(key, "command") && leads_to_outcome(system, key, value))
+/// The key and the text of the first member that is an object with an outcome.
+pub(super) fn object_with_outcome(members: &Members) -> Option<(String, String)> {
+    members.0.iter().find_map(|(key, member)| {
+        let text = member.object()?;
+        Members::of_json(&text).ok()?.0.get("outcome")?;
+        Some((key.to_string(), text.to_string()))
+    })
 }
 
-/// Returns true if a text has the word `outcome`. Most lines lack it, and need not be parsed again.
-pub(super) fn mentions_outcome(text: &str) -> bool {
-    text.as_bytes().windows("outcome".len()).any(|word| word.eq_ignore_ascii_case(b"outcome"))
+/// Refuses members that have a declared outcome under a key `outcome`, at any depth.
+pub(super) fn refuse_outcome(system: &System, members: &Members) -> Result<(), String> {
+    let has_outcome = |key: &str, member: &Member| match member {
+        Member::Json(raw) => serde_json::from_str(raw.get()).is_ok_and(|json| leads_to_outcome(system, key, &json)),
+        Member::Cell(text, _) => leads_to_outcome(system, key, &Json::from(&**text)),
+    };
+
+    if members.0.iter().any(|(key, member)| has_outcome(key, member)) {
+        return Err("its `outcome` is outside a reply: put the whole reply under `reply`".to_owned());
+    }
+    Ok(())
 }
 
 fn leads_to_outcome(system: &System, key: &str, value: &Json) -> bool {
@@ -36,16 +44,21 @@ fn leads_to_outcome(system: &System, key: &str, value: &Json) -> bool {
     }
 }
 
-/// The unknown key under which a line has a later state than `state`, that of its row.
-pub(super) fn later_state<'k>(entity: &Entity, state: &str, unknown: &'k PassedOver, text: &str) -> Option<&'k String> {
-    let is_other = |value: &Json| {
-        let name = value.as_str().or_else(|| value["state"].as_str());
-        name.is_some_and(|name| {
-            !is_same_name(name, state) && entity.states.iter().any(|own| is_same_name(name, &own.wire))
-        })
+/// Refuses members that have a later state than that of their row, under a key that is no field.
+pub(super) fn refuse_later_state(entity: &Entity, state: StateId, members: &Members) -> Result<(), String> {
+    let is_result = |key: &str| {
+        RESULTS.iter().any(|result| is_same_name(key, result))
+            && !entity.fields.iter().any(|field| is_field(key, field))
     };
-    unknown.keys.iter().filter(|key| RESULTS.iter().any(|result| is_same_name(key, result))).find(|key| {
-        let line: Json = serde_json::from_str(text).unwrap_or_default();
-        is_other(&line[key]) || is_other(&line["row"][key])
-    })
+
+    for (key, member) in members.0.iter().filter(|(key, _)| is_result(key)) {
+        let name = members.at_path(&format!("{key}.state")).unwrap_or_else(|| member.clone()).text();
+        if entity.state_ids().any(|other| other != state && is_same_name(&name, &entity.state(other).wire)) {
+            let part = if member.object().is_some() { "row" } else { "state" };
+            return Err(format!(
+                "`{key}` has another state than the row: read the row as it is after the change, with `--column {part}={key}`"
+            ));
+        }
+    }
+    Ok(())
 }

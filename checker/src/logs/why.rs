@@ -2,15 +2,21 @@
 
 use super::explain::{Cause, Explainer, own_change};
 use super::knowledge::Knowledge;
-use super::line::{Exchange, Observation};
+use super::line::{Exchange, Observation, RowId};
 use super::symbolic::{Evaluator, Satisfiable, Solver, Variables};
 use super::timeline::instant;
 use selvedge_spec::interpret::wire::{self, Reply};
 use selvedge_spec::interpret::{self, Row, Scope, Value};
-use selvedge_spec::ir::{Change, Command, CommandId, EntityId, Expr, OutcomeId, Root, StateId, System};
+use selvedge_spec::ir::{
+    Change, Command, CommandId, EntityId, Expr, Field, OutcomeId, Presence, Root, StateId, System,
+};
 use selvedge_spec::print::{Printer, duration};
 use serde::Serialize;
 use std::collections::BTreeSet;
+use std::fmt::Write as _;
+
+/// The milliseconds that usually suffice for a service to log a step after it has read its clock.
+const USUAL_LAG: i64 = 1_000;
 
 /// The reason why a line is unexplained.
 #[derive(Clone, Debug, Serialize)]
@@ -37,15 +43,57 @@ pub struct Instead {
     pub by: Vec<String>,
 }
 
+/// An unexplained line, with what a summary needs.
+pub(crate) struct Deviation {
+    pub(super) why: Why,
+    pub(super) row: RowId,
+    /// The words that it shares with the others of its kind.
+    pub(super) kind: String,
+    /// The fields that differ from what the closest outcome leaves.
+    pub(super) fields: Vec<String>,
+    /// The change of state, if no outcome makes it.
+    pub(super) undeclared: Option<(Option<StateId>, Option<StateId>)>,
+    /// True if the row differs from what the commands left only in instants, which are slightly earlier.
+    pub(super) is_slightly_early: bool,
+}
+
+impl Deviation {
+    fn new(system: &System, (entity, key): (EntityId, &Value), kind: String, found: String) -> Self {
+        let declared = system.entity(entity);
+        let why = Why {
+            entity: declared.name.text.clone(),
+            row: wire::encode_value(system, &declared.key.ty, key).to_string(),
+            found,
+            nearest: None,
+            instead: Vec::new(),
+        };
+        Self { why, row: (entity, key.clone()), kind, fields: Vec::new(), undeclared: None, is_slightly_early: false }
+    }
+
+    /// Adds the fields that differ, by their positions.
+    fn with_fields(mut self, system: &System, fields: &[usize]) -> Self {
+        let declared = &system.entity(self.row.0).fields;
+        self.fields = fields.iter().map(|index| declared[*index].name.text.clone()).collect();
+        if !fields.is_empty() {
+            self.kind = format!("{}, with another `{}`", self.kind, self.fields.join("`, `"));
+        }
+        self
+    }
+}
+
 /// The reason for an observed row to which no step leads.
-pub(super) fn no_step(explainer: &Explainer, knowledge: &Knowledge, seen: &Observation, most: u32) -> Why {
+pub(super) fn no_step(explainer: &Explainer, knowledge: &Knowledge, seen: &Observation, most: u32) -> Deviation {
     let (system, entity, key) = (explainer.system, seen.entity, &seen.key);
     let is_known = knowledge.knows_row(entity, key);
+    let state = seen.row.as_ref().map(|row| row.state);
+    let is = state_name(system, entity, state);
     if let Some(words) = seen.contradiction(system).filter(|_| !is_known) {
-        return Why { found: format!("no run produces such a row: {words}"), ..named(system, entity, key) };
+        let found = format!("no run produces such a row: {words}");
+        return Deviation::new(system, (entity, key), format!("{is} as no run leaves it"), found)
+            .with_fields(system, &lacking_fields(system, seen));
     }
+
     let was = possible_states(system, knowledge, entity, key);
-    let is = state_name(system, entity, seen.row.as_ref().map(|row| row.state));
     let is_new = seen.uid.as_ref().zip(knowledge.uid(entity, key)).is_some_and(|(new, old)| new != old);
     let uid = if is_new { ", with another `uid`" } else { "" };
     let steps = match most {
@@ -53,57 +101,130 @@ pub(super) fn no_step(explainer: &Explainer, knowledge: &Knowledge, seen: &Obser
         1 => "no step leads there".to_owned(),
         most => format!("no {most} steps or fewer lead there"),
     };
-    let mut why = Why { found: format!("it was {was} and is now {is}{uid}: {steps}"), ..named(system, entity, key) };
-    if is_known {
-        let before = knowledge.row(entity, key);
-        let each = explainer
-            .leading(before, seen)
-            .filter_map(|cause| Some((cause, mismatch(explainer, knowledge, cause, seen)?)));
-        let nearest = each.min_by_key(|(_, (distance, _))| *distance);
-        why.nearest = nearest.map(|(cause, (_, words))| format!("{}: {words}", outcome_name(cause)));
-        why.instead = instead(explainer, entity, before.state());
+    let found = format!("it was {was} and is now {is}{uid}: {steps}");
+    let mut deviation = Deviation::new(system, (entity, key), format!("{was} -> {is}{uid}"), found);
+    if !is_known {
+        return deviation;
     }
-    why
+
+    let before = knowledge.row(entity, key);
+    deviation.why.instead = instead(explainer, entity, before.state());
+    let has_cause = explainer.leading(before, seen).next().is_some();
+    if !has_cause && before.state() != state {
+        deviation.kind.push_str(", which is not declared");
+        deviation.undeclared = Some((before.state(), state));
+        return deviation;
+    }
+
+    // Where no step is possible, the row has to be as it was.
+    let rows = knowledge.world.row(entity, key).zip(seen.row.as_ref());
+    if let Some((old, new)) = rows.filter(|(old, new)| old.state == new.state && (most == 0 || !has_cause)) {
+        let fields: Vec<_> = (0..new.fields.len()).filter(|index| old.fields[*index] != new.fields[*index]).collect();
+        for index in &fields {
+            let field = &system.entity(entity).fields[*index];
+            let [old, new] = [old, new].map(|row| value_text(system, field, row.fields[*index].as_ref()));
+            let _ = write!(deviation.why.found, "; `{}` was {old} and is now {new}", field.name);
+        }
+
+        let millis = |row: &Row, index: usize| row.fields[index].as_ref()?.millis();
+        let is_early = |index: &usize| {
+            millis(old, *index)
+                .zip(millis(new, *index))
+                .is_some_and(|(old, new)| (1..=USUAL_LAG).contains(&(old - new)))
+        };
+        deviation.is_slightly_early =
+            most == 0 && system.reads_clock() && !fields.is_empty() && fields.iter().all(is_early);
+        return deviation.with_fields(system, &fields);
+    }
+
+    let each = explainer.leading(before, seen);
+    let each = each.filter_map(|cause| Some((cause, mismatch(explainer, knowledge, cause, seen)?)));
+    let Some((cause, (fields, words))) = each.min_by_key(|(_, (fields, _))| fields.len().max(1)) else {
+        deviation.kind.push_str(if most == 0 { " without a command" } else { ", which no outcome allows there" });
+        return deviation;
+    };
+
+    deviation.why.nearest = Some(format!("{}: {words}", outcome_name(cause)));
+    if fields.is_empty() {
+        deviation.kind.push_str(", which no outcome allows there");
+    }
+    deviation.with_fields(system, &fields)
+}
+
+/// The fields that a row lacks, although every row in its state has them.
+fn lacking_fields(system: &System, seen: &Observation) -> Vec<usize> {
+    let Some(row) = &seen.row else { return Vec::new() };
+    let Some(facts) = &system.entity(seen.entity).facts[row.state.0] else { return Vec::new() };
+
+    let is_lacking = |index: &usize| row.fields[*index].is_none() && facts.fields[*index].presence == Presence::Present;
+    (0..row.fields.len()).filter(is_lacking).collect()
+}
+
+fn value_text(system: &System, field: &Field, value: Option<&Value>) -> String {
+    value.map_or("absent".to_owned(), |value| wire::encode_value(system, &field.ty, value).to_string())
 }
 
 /// The reason for a line that interrupts a step which changes several rows. `first` is the first line of that step.
-pub(super) fn unfinished_step(explainer: &Explainer, knowledge: &Knowledge, first: &Observation) -> Why {
+pub(super) fn unfinished_step(explainer: &Explainer, knowledge: &Knowledge, first: &Observation) -> Deviation {
     let causes = explainer.leading(knowledge.row(first.entity, &first.key), first);
     let names: BTreeSet<String> = causes.filter(|cause| !cause.outcome().also.is_empty()).map(outcome_name).collect();
     let names = names.into_iter().collect::<Vec<_>>().join(" or ");
     let found = format!("the step that changed it ({names}) changes further rows, and this line shows no such change");
-    Why { found, ..named(explainer.system, first.entity, &first.key) }
+    Deviation::new(explainer.system, (first.entity, &first.key), format!("only a part of the step {names}"), found)
 }
 
 /// The reason for a reply that differs from the declaration's. `is_known` is true if all rows that it reads are known.
-pub(super) fn other_reply(explainer: &Explainer, knowledge: &Knowledge, exchange: &Exchange, is_known: bool) -> Why {
+pub(super) fn other_reply(
+    explainer: &Explainer,
+    knowledge: &Knowledge,
+    exchange: &Exchange,
+    is_known: bool,
+) -> Deviation {
     let system = explainer.system;
     let (command, key) = (system.command(exchange.command), exchange.key(system));
-    let (name, why) = (&command.name, named(system, command.entity, key));
+    let name = &command.name;
     let was = possible_states(system, knowledge, command.entity, key);
+    let deviation =
+        |kind: &str, found| Deviation::new(system, (command.entity, key), format!("`{name}` on {was}{kind}"), found);
+
     let Some(found) = &exchange.reply else {
-        return Why { found: format!("no outcome of `{name}` answers on a row that was {was}"), ..why };
+        if exchange.has_succeeded {
+            return deviation(
+                ", which the declaration rejects",
+                format!("the declaration rejects `{name}` on a row that was {was}"),
+            );
+        }
+        return deviation(", which has no outcome", format!("no outcome of `{name}` answers on a row that was {was}"));
     };
     let reply = wire::encode_reply(system, found);
+    let logged = &command.outcome(found.outcome).wire;
     let step = is_known.then(|| explainer.interpret(knowledge, exchange));
     let Some(Ok(step)) = step else {
-        let found = format!("it was {was}, and no row that fits the earlier lines gives the reply {reply}");
-        return Why { found, ..why };
+        let words = format!("it was {was}, and no row that fits the earlier lines gives the reply {reply}");
+        return deviation(&format!(" answers `{logged}`"), words);
     };
+
     let outcome = command.outcome(step.outcome);
-    let nearest = false_guard(explainer, knowledge, exchange, found.outcome);
-    let found = if found.outcome == step.outcome {
+    let mut deviation = if found.outcome == step.outcome {
         let declared = wire::encode_reply(system, &Reply::from_step(exchange.command, &step));
-        format!("the reply is {reply}, but the declaration requires {declared}")
+        let words = format!("the reply is {reply}, but the declaration requires {declared}");
+        deviation(&format!(" answers `{logged}` with another event or error"), words)
     } else {
-        let (log, declared) = (&command.outcome(found.outcome).wire, &outcome.wire);
-        format!("the outcome of `{name}` on a row that was {was} is `{log}`, but the declaration requires `{declared}`")
+        let declared = &outcome.wire;
+        let words = format!(
+            "the outcome of `{name}` on a row that was {was} is `{logged}`, but the declaration requires `{declared}`"
+        );
+        deviation(&format!(" answers `{logged}` instead of `{declared}`"), words)
     };
-    let row = knowledge.world.row(command.entity, key);
-    let found = early(explainer, command, row).map_or_else(|| found.clone(), |early| format!("{found}: {early}"));
+
+    let why = &mut deviation.why;
+    if let Some(early) = early(explainer, command, knowledge.world.row(command.entity, key)) {
+        let _ = write!(why.found, ": {early}");
+    }
+    why.nearest = false_guard(explainer, knowledge, exchange, found.outcome);
     let to = left_by(system, own_change(command, outcome), knowledge.row(command.entity, key).state());
-    let instead = to.map(|to| Instead { to, by: vec![format!("{name}.{}", outcome.name)] });
-    Why { found, nearest, instead: instead.into_iter().collect(), ..why }
+    why.instead.extend(to.map(|to| Instead { to, by: vec![format!("{name}.{}", outcome.name)] }));
+    deviation
 }
 
 /// Describes the first false part of an outcome's guard, with the numbers that it compares. `None` if there is none, or
@@ -141,17 +262,6 @@ fn early(explainer: &Explainer, command: &Command, row: Option<&Row>) -> Option<
     Some(format!("it is {} early, because the timer is due at {}", duration(gap), instant(due)))
 }
 
-fn named(system: &System, entity: EntityId, key: &Value) -> Why {
-    let declared = system.entity(entity);
-    Why {
-        entity: declared.name.text.clone(),
-        row: wire::encode_value(system, &declared.key.ty, key).to_string(),
-        found: String::new(),
-        nearest: None,
-        instead: Vec::new(),
-    }
-}
-
 fn outcome_name(cause: &Cause) -> String {
     format!("{}.{}", cause.command.name, cause.outcome().name)
 }
@@ -168,27 +278,26 @@ fn possible_states(system: &System, knowledge: &Knowledge, entity: EntityId, key
     states.into_iter().map(|state| state_name(system, entity, state)).collect::<Vec<_>>().join(" or ")
 }
 
-/// The reason why a cause does not explain an observation, with the number of differences.
+/// The reason why a cause does not explain an observation, with the positions of the fields that differ.
 fn mismatch(
     explainer: &Explainer,
     knowledge: &Knowledge,
     cause: &Cause,
     seen: &Observation,
-) -> Option<(usize, String)> {
+) -> Option<(Vec<usize>, String)> {
     let system = explainer.system;
     let (before, after) = (knowledge.world.row(seen.entity, &seen.key), seen.row.as_ref());
-    let fields = cause.unexplained_fields(before, after).map(|index| {
+    let differing: Vec<_> = cause.unexplained_fields(before, after).collect();
+    let fields = differing.iter().map(|&index| {
         let field = &system.entity(seen.entity).fields[index];
         let is_cleared = cause.change.clears.iter().any(|cleared| cleared.0 == index);
-        let [kept, shown] = [before.filter(|_| !is_cleared), after].map(|row| {
-            let value = row.and_then(|row| row.fields[index].as_ref());
-            value.map_or("absent".to_owned(), |value| wire::encode_value(system, &field.ty, value).to_string())
-        });
+        let values = [before.filter(|_| !is_cleared), after].map(|row| row.and_then(|row| row.fields[index].as_ref()));
+        let [kept, shown] = values.map(|value| value_text(system, field, value));
         format!("it leaves `{}` {kept}, but the log has {shown}", field.name)
     });
     let fields: Vec<String> = fields.collect();
     if !fields.is_empty() || cause.also.is_some() {
-        return (!fields.is_empty()).then(|| (fields.len(), fields.join("; ")));
+        return (!fields.is_empty()).then(|| (differing, fields.join("; ")));
     }
     let input = cause.input(&mut Variables::new(system), (&seen.key).into(), after);
     let step = Evaluator::new(system, Some(knowledge), &input, before.into()).during(explainer.window.get());
@@ -196,13 +305,31 @@ fn mismatch(
     let answers = |id: &_| solver.solve(&writes.clone().and(|| step.answers(cause.command, *id))) != Satisfiable::No;
     let answering: Vec<_> = cause.command.outcome_ids().filter(answers).collect();
     if let Some(early) = early(explainer, cause.command, before) {
-        return Some((1, early));
+        return Some((Vec::new(), early));
     }
+    if answering.contains(&cause.id) {
+        return None;
+    }
+
     // Outcomes are tried in order, so the last one that answers is the closest.
-    let words = answering.last().map_or("no input writes these values".to_owned(), |other| {
-        format!("`{}` answers instead, with every input that writes these values", cause.command.outcome(*other).name)
-    });
-    (!answering.contains(&cause.id)).then_some((1, words))
+    if let Some(other) = answering.last() {
+        let other = &cause.command.outcome(*other).name;
+        return Some((Vec::new(), format!("`{other}` answers instead, with every input that writes these values")));
+    }
+
+    let mut fields = Vec::new();
+    let mut values = Vec::new();
+    for set in cause.change.sets {
+        let alone = Change { sets: std::slice::from_ref(set), ..cause.change };
+        if solver.solve(&step.sets(alone, after)) == Satisfiable::No {
+            let field = system.entity(seen.entity).field(set.field);
+            fields.push(set.field.0);
+            values.push(format!("`{}` {}", field.name, value_text(system, field, after?.fields[set.field.0].as_ref())));
+        }
+    }
+    let values =
+        if values.is_empty() { "writes these values".to_owned() } else { format!("leaves {}", values.join(", ")) };
+    Some((fields, format!("no input {values}")))
 }
 
 /// The possible next states of a row.

@@ -12,6 +12,7 @@ mod fmt;
 mod init;
 mod live_logs;
 mod log_cases;
+mod log_exports;
 mod log_forms;
 mod log_rules;
 mod migrate;

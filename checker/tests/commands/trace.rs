@@ -320,7 +320,7 @@ fn the_check_continues_after_an_unexplained_row() {
     assert_eq!(report["further_unexplained"][0]["row"], "\"b\"");
     let Ran { out, .. } =
         run_with(&["trace", "loom_agent", "-"], &format!("{skipped}{}", skipped.replace("\"a\"", "\"b\"")));
-    assert!(out.ends_with(", 2 unexplained\n") && out.contains(" is unexplained too: LoomAgent \"b\""), "{out}");
+    assert!(out.ends_with(", 2 unexplained\n") && out.contains("2 of 2 rows deviate, in 2 lines, of 1 kind"), "{out}");
     let refused = log("refused_with_exit_code_0.good");
     let refused = refused.lines().last().expect("a row");
     let (_, report) = traced(&[], &format!("{}{refused}\n", log("checked_twice.bad")));
@@ -334,5 +334,5 @@ fn only_the_first_unreadable_lines_are_listed() {
     let listed = report["unreadable"].as_array().expect("a list");
     assert_eq!((exit, listed.len(), &report["further_unreadable"]), (4, 20, &3.into()));
     let Ran { out, .. } = run_with(&["trace", "loom_agent", "-"], &format!("{good}{}", "{x\n".repeat(21)));
-    assert!(out.contains("  and 1 line like these"), "{out}");
+    assert!(out.contains("    and 20 lines like it"), "{out}");
 }

@@ -55,6 +55,10 @@ impl RowRef<'_> {
         }
     }
 
+    pub(in crate::logs) fn key(self) -> Option<Value> {
+        self.slot(Slot::Key).value()
+    }
+
     pub(in crate::logs) fn foreign(self) -> Self {
         if let Self::Symbolic(row) = self { Self::Foreign(row) } else { self }
     }

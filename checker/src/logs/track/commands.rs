@@ -4,7 +4,7 @@ use super::replies::replies;
 use super::rules::Evidence;
 use super::{LineResult, Searched, Tracker};
 use crate::logs::explain::own_change;
-use crate::logs::judge::Failures;
+use crate::logs::judge::{Failures, RuleFailure};
 use crate::logs::knowledge::anything;
 use crate::logs::line::Exchange;
 use crate::logs::symbolic::{Evaluator, Possibility, RowRef, Satisfiable, Solver, Term};
@@ -86,6 +86,12 @@ impl<'a> Tracker<'a> {
         };
         if exchange.reply.as_ref().is_some_and(|reply| *reply != Reply::from_step(exchange.command, &step)) {
             return false;
+        }
+        if step.error.is_some() && exchange.has_succeeded {
+            return false;
+        }
+        if step.error.is_some() && exchange.reply.is_none() && !exchange.is_uncertain {
+            self.rejected_line = Some(self.line);
         }
 
         self.apply(step, exchange);
@@ -192,6 +198,10 @@ impl<'a> Tracker<'a> {
             let step = self.evaluator(&input, before);
             for id in command.outcome_ids().filter(|id| reply.is_none_or(|reply| reply.outcome == *id)) {
                 let outcome = command.outcome(id);
+                if exchange.has_succeeded && outcome.is_rejection() {
+                    continue;
+                }
+
                 let condition = possibility.condition.clone().and(|| step.answers(command, id));
                 let condition =
                     condition.and(|| reply.map_or(Term::Bool(true), |reply| replies(&step, outcome, reply)));
@@ -250,7 +260,7 @@ impl<'a> Tracker<'a> {
                     && matches!(after, RowRef::Known(row) if possibility.constant().is_some_and(|own| own != *row));
                 let mut own = Vec::new();
                 judge.step(now, (*entity, possibility.row(), after), None, &mut own);
-                failures.extend(own.into_iter().map(|(rule, is_broken)| (rule, is_broken && is_step)));
+                failures.extend(own.into_iter().map(|own| RuleFailure { is_broken: own.is_broken && is_step, ..own }));
             }
         }
         let each = executions.iter().map(|Execution { before, id, after, .. }| {
@@ -261,8 +271,10 @@ impl<'a> Tracker<'a> {
             own
         });
         let each: Vec<Failures> = each.collect();
-        let all_break = |id| each.iter().all(|own| own.iter().any(|(rule, is_broken)| rule.id == id && *is_broken));
-        let common = each.iter().flatten().map(|(rule, _)| (*rule, all_break(rule.id))).collect();
+        let all_break =
+            |id| each.iter().all(|own| own.iter().any(|failure| failure.rule.id == id && failure.is_broken));
+        let common =
+            each.iter().flatten().map(|own| RuleFailure { is_broken: all_break(own.rule.id), ..own.clone() }).collect();
         self.record(failures, Evidence::Command);
         self.record(common, if is_optional { Evidence::UncertainCommand } else { Evidence::Command });
     }

@@ -13,7 +13,7 @@ use super::judge::Judge;
 use super::knowledge::Knowledge;
 use super::line::{LogLine, LogRecord, Observation};
 use super::symbolic::Satisfiable;
-use super::why::{self, Why};
+use super::why::{self, Deviation};
 use rules::Breach;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{EntityId, System};
@@ -77,6 +77,11 @@ impl<'a> TraceSetup<'a> {
         self.judge.window.set(line.window);
     }
 
+    /// Returns true if an unreadable line with a readable key cannot have changed other rows.
+    pub(super) fn loses_only_its_row(&self) -> bool {
+        !self.explainer.has_also
+    }
+
     /// Returns true if rows change only at the lines of commands, from this line on.
     fn shows_each_step(&self, line: u64) -> bool {
         self.options.is_complete() && self.most_steps(line) == 0
@@ -110,6 +115,8 @@ pub(super) struct Tracker<'a> {
     transactions: Transactions,
     /// An instant until which the rows were as they are before the current line.
     waited_until: Option<i64>,
+    /// The last line with a command that lacks a reply, and that the declaration rejects.
+    pub(super) rejected_line: Option<u64>,
     /// The number of the current line.
     pub(super) line: u64,
     /// The rules that this explanation breaks and that are not reported yet.
@@ -129,6 +136,7 @@ impl<'a> Tracker<'a> {
             sighted: BTreeMap::new(),
             transactions: Transactions::default(),
             waited_until: None,
+            rejected_line: None,
             line: 0,
             breaches: BTreeMap::new(),
             first_breach: None,
@@ -167,17 +175,19 @@ impl<'a> Tracker<'a> {
     /// Forgets all that an unreadable line may have changed. `row` is the row that it is about, if that could be read.
     fn lose_track(&mut self, row: Option<&(EntityId, Value)>) {
         let setup = self.setup;
-        if let Some((entity, key)) = row.filter(|_| !setup.explainer.has_also) {
+        if let Some((entity, key)) = row.filter(|_| setup.loses_only_its_row()) {
             self.knowledge.forget(setup.system, *entity, key);
         } else {
+            let moves = std::mem::take(&mut self.knowledge.moves);
             self.knowledge = Knowledge::new(setup.system, setup.plans, true);
+            self.knowledge.moves = moves;
             self.shown.clear();
             self.sighted.clear();
         }
     }
 
     /// Describes why a line is unexplained. A line that could not be read accuses nobody.
-    pub(super) fn why(&self, line: &LogLine) -> Option<Why> {
+    pub(super) fn why(&self, line: &LogLine) -> Option<Deviation> {
         self.setup.set_clock(line);
         let (explainer, most) = (self.setup.explainer, self.setup.most_steps(line.number));
         Some(match (self.shown.first(), &line.record) {

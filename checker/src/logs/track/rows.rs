@@ -125,8 +125,9 @@ impl<'a> Tracker<'a> {
     pub(super) fn accept_row(&mut self, seen: &Observation) -> bool {
         self.store(seen.clone());
         let is_gap = self.setup.options.gaps && seen.contradiction(self.setup.system).is_none();
+        // A rule about one row needs no explanation of the step.
+        self.judge_row(seen);
         if is_gap {
-            self.judge_row(seen);
             self.judge_observed();
         }
         is_gap

@@ -1,19 +1,22 @@
 //! Evaluates the rules on the rows of one explanation, and decides how certain a breach is.
 
 use super::{Searched, Tracker};
-use crate::logs::judge::{Failures, Subject, Watched};
-use crate::logs::line::{Exchange, LogRecord, Observation};
+use crate::logs::judge::{Failures, RuleFailure, Subject, Watched};
+use crate::logs::line::{Exchange, LogRecord, Observation, RowId};
 use crate::logs::standing::Doubt;
 use crate::logs::symbolic::Evaluator;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{Change, EntityId, Outcome, Target};
+use std::collections::BTreeSet;
 
 /// The place at which an explanation breaks a rule.
-#[derive(Clone, Copy)]
+#[derive(Clone)]
 pub(in crate::logs) struct Breach {
     pub(in crate::logs) line: u64,
     /// The reason why the system may have kept the rule all the same.
     pub(in crate::logs) doubt: Option<Doubt>,
+    /// The rows that break it beyond doubt, if it is about each row alone.
+    pub(in crate::logs) rows: BTreeSet<RowId>,
 }
 
 /// The kind of line from which rows are known.
@@ -80,7 +83,7 @@ impl<'a> Tracker<'a> {
 
     /// A rule that reads `now` is left out unless it is broken, so an unknown value changes nothing.
     fn record_idle(&mut self, mut failures: Failures) {
-        failures.retain(|(_, is_broken)| *is_broken);
+        failures.retain(|failure| failure.is_broken);
         self.record(failures, Evidence::Command);
     }
 
@@ -93,13 +96,15 @@ impl<'a> Tracker<'a> {
 
         self.transactions.is_within = false;
         for (rule, line) in std::mem::take(&mut self.transactions.put_off) {
-            self.breaches.entry(rule).or_insert(Breach { line, doubt: Some(Doubt::OpenTransaction) });
+            let breach = Breach { line, doubt: Some(Doubt::OpenTransaction), rows: BTreeSet::new() };
+            self.breaches.entry(rule).or_insert(breach);
         }
     }
 
     pub(super) fn record(&mut self, failures: Failures, evidence: Evidence) {
-        for (rule, is_broken) in failures {
-            self.record_one(rule, is_broken, self.doubt(rule, evidence));
+        for failure in failures {
+            let doubt = self.doubt(failure.rule, evidence);
+            self.record_one(failure, doubt);
         }
     }
 
@@ -117,7 +122,7 @@ impl<'a> Tracker<'a> {
         may_be_wrong.then_some(Doubt::MissingLines)
     }
 
-    fn record_one(&mut self, rule: &Watched, is_broken: bool, doubt: Option<Doubt>) {
+    fn record_one(&mut self, RuleFailure { rule, is_broken, row }: RuleFailure, doubt: Option<Doubt>) {
         match (self.setup.searched, rule.relates) {
             (Searched::EachRow, true) | (Searched::ForRules, false) => return,
             _ if !is_broken => return self.setup.judge.standings.unknown(rule.id, self.line),
@@ -128,11 +133,13 @@ impl<'a> Tracker<'a> {
             return;
         }
 
-        let breach = Breach { line: self.line, doubt };
-        let first = self.breaches.entry(rule.id).or_insert(breach);
+        let breach = || Breach { line: self.line, doubt, rows: BTreeSet::new() };
+        let first = self.breaches.entry(rule.id).or_insert_with(breach);
         if first.doubt.is_some() && doubt.is_none() {
-            *first = breach;
+            *first = breach();
         }
+        first.rows.extend(row.filter(|_| doubt.is_none()));
+
         if !rule.is_hazard {
             self.first_breach.get_or_insert((rule.id, self.line));
         }
@@ -144,10 +151,11 @@ impl<'a> Tracker<'a> {
         let latest = self.sighted.values().map(|(position, _)| *position).max();
         let sighted = self.sighted.values().filter(|(position, _)| Some(*position) == latest).map(|(_, seen)| seen);
         let missing: Vec<Change> = self.shown.iter().chain(sighted).flat_map(|seen| self.other_changes(seen)).collect();
-        for (rule, is_broken) in self.finish_step() {
+        for failure in self.finish_step() {
+            let rule = failure.rule;
             let is_early = missing.iter().any(|change| rule.may_notice(*change));
             let doubt = self.doubt(rule, Evidence::Row).or(is_early.then_some(Doubt::UnfinishedStep));
-            self.record_one(rule, is_broken, doubt);
+            self.record_one(failure, doubt);
         }
     }
 
@@ -181,6 +189,7 @@ impl<'a> Tracker<'a> {
             let other = other.breaches.get(rule);
             breach.doubt = breach.doubt.or(other.and_then(|other| other.doubt));
             breach.line = breach.line.max(other.map_or(0, |other| other.line));
+            breach.rows.retain(|row| other.is_some_and(|other| other.rows.contains(row)));
             other.is_some()
         });
         self.first_breach = other.first_breach.and(self.first_breach);

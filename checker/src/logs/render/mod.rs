@@ -1,6 +1,14 @@
-//! The result of checking a log as text and as JSON.
+//! The result of checking a log as text and as JSON, and in the modules as CSV and HTML.
 
+mod csv;
+mod html;
+
+pub(crate) use csv::csv;
+pub(crate) use html::html;
+
+use super::advice::Advice;
 use super::lenient::MOST_KEYS;
+use super::summary::{FindingReport, LogSummary};
 use super::{Broken, LogFinding, PassedOver, Traced, Why};
 use selvedge_engine::checklist::{Checklist, Finding};
 use selvedge_engine::support::numbers::{grouped, plural};
@@ -11,8 +19,12 @@ use std::fmt::Write as _;
 /// Increased when a field changes its meaning or is removed.
 const SCHEMA_VERSION: u32 = 1;
 
-/// The greatest number of keys that a line of the text names, and of further unexplained lines that it lists.
+/// The greatest number of keys or columns that the text names.
 const MOST_NAMED: usize = 20;
+
+/// The greatest numbers of kinds that the text lists: of deviations, and of lines that were not checked.
+const MOST_DEVIATIONS: usize = 10;
+const MOST_UNCHECKED: usize = 5;
 
 /// The result as text for people.
 #[must_use]
@@ -21,11 +33,12 @@ pub fn text(traced: &Traced, system: &str, log: &str) -> String {
     let lines = plural(traced.lines, "line");
     let _ = writeln!(out, "{system}, {log}: {}", headline(traced));
 
-    if let Some((_, why)) = &traced.unexplained {
-        explanation(&mut out, why);
-    }
-    for (number, why) in traced.further_unexplained.iter().take(MOST_NAMED) {
-        let _ = writeln!(out, "  line {number} is unexplained too: {} {}: {}", why.entity, why.row, why.found);
+    let has_table = deviations(&mut out, &traced.summary);
+    if let Some((line, why)) = &traced.unexplained {
+        if has_table {
+            let _ = writeln!(out, "  line {line} in full:");
+        }
+        explanation(&mut out, why, if has_table { "    " } else { "  " });
     }
     for rule in &traced.broken {
         let _ = writeln!(out, "  {}", broken(rule));
@@ -33,26 +46,20 @@ pub fn text(traced: &Traced, system: &str, log: &str) -> String {
     for words in traced.overdue.iter().chain(&traced.misdelivery) {
         let _ = writeln!(out, "  {words}");
     }
+    unchecked(&mut out, traced);
 
-    for same in traced.unreadable.chunk_by(|(_, one), (_, next)| one == next) {
-        let _ = writeln!(out, "  line {}: {}", same[0].0, same[0].1);
-        if same.len() > 1 {
-            let numbers: Vec<_> = same[1..].iter().map(|(number, _)| number.to_string()).collect();
-            let _ = writeln!(out, "    the same in line {}", numbers.join(", "));
-        }
-    }
-    if traced.further_unreadable > 0 {
-        let _ = writeln!(out, "  and {} like these", plural(traced.further_unreadable, "line"));
-    }
     if !traced.passed_over.is_empty() {
         let _ = writeln!(out, "  passed over: {}", passed_over(&traced.passed_over));
     }
-
     open_entries(&mut out, &traced.checklist);
     if traced.skipped_world_rules {
         out.push_str("  rules that relate several rows were not evaluated at every line\n");
     }
+    if let Some(advice) = &traced.summary.advice {
+        proposal(&mut out, advice, traced.read == 0);
+    }
 
+    last_states(&mut out, &traced.summary);
     let _ = write!(out, "  {lines}, {} valid", grouped(traced.read));
     if traced.gaps > 0 {
         let _ = write!(out, ", {}", plural(traced.gaps, "gap"));
@@ -62,6 +69,114 @@ pub fn text(traced: &Traced, system: &str, log: &str) -> String {
     }
     out.push('\n');
     out
+}
+
+/// Says how many rows and lines deviate, if any do.
+fn totals(summary: &LogSummary) -> Option<String> {
+    let kinds = Some(summary.deviations().count()).filter(|kinds| *kinds > 0)?;
+    let lines = format!("{}, of {}", plural(summary.deviating_lines, "line"), plural(kinds, "kind"));
+
+    Some(match (summary.deviating_rows, plural(summary.rows, "row")) {
+        (0, _) => format!("deviations in {lines}"),
+        (1, rows) => format!("1 of {rows} deviates, in {lines}"),
+        (deviating, rows) => format!("{} of {rows} deviate, in {lines}", grouped(deviating)),
+    })
+}
+
+/// Lists the kinds of deviations, if there is more to say than the first line and the broken rules do.
+fn deviations(out: &mut String, summary: &LogSummary) -> bool {
+    let is_plain = summary.deviating_rows <= 1
+        && summary.deviations().filter(|kind| kind.rows > 0).map(|kind| kind.lines).sum::<u64>() <= 1;
+    let Some(totals) = totals(summary).filter(|_| !is_plain) else { return false };
+
+    let mut table = vec![["rows", "lines", "first"].map(str::to_owned)];
+    let mut words = vec!["kind".to_owned()];
+    for kind in summary.deviations().take(MOST_DEVIATIONS) {
+        let FindingReport { line, entity, key, .. } = &kind.example;
+        let row = entity
+            .as_ref()
+            .zip(key.as_ref())
+            .map_or_else(String::new, |(entity, key)| format!(", {entity} {:.40}", key.to_string()));
+        let rows = if kind.rows == 0 { String::new() } else { grouped(kind.rows) };
+        table.push([rows, grouped(kind.lines), format!("line {line}{row}")]);
+        words.push(kind.example.kind.clone());
+    }
+
+    let _ = writeln!(out, "  {totals}:");
+    let [first, second, third] =
+        [0, 1, 2].map(|column| table.iter().map(|row| row[column].chars().count()).max().unwrap_or(0));
+    for ([rows, lines, example], words) in table.iter().zip(words) {
+        let _ = writeln!(out, "    {rows:>first$}  {lines:>second$}  {example:third$}  {words}");
+    }
+    more_kinds(out, summary.deviations().skip(MOST_DEVIATIONS).count());
+    true
+}
+
+/// Lists the first line of each kind that was not checked.
+fn unchecked(out: &mut String, traced: &Traced) {
+    let summary = &traced.summary;
+    let mut kinds: Vec<_> = summary.unchecked().take(MOST_UNCHECKED).collect();
+    kinds.sort_by_key(|kind| kind.example.line);
+
+    for kind in kinds {
+        let _ = writeln!(out, "  line {}: {}", kind.example.line, kind.example.detail);
+        if kind.lines > 1 {
+            let _ = writeln!(out, "    and {} like it", plural(kind.lines - 1, "line"));
+        }
+    }
+    more_kinds(out, summary.unchecked().skip(MOST_UNCHECKED).count());
+
+    if summary.lines_that_hide_all_rows > 0 && traced.read > 0 {
+        let lines = plural(summary.lines_that_hide_all_rows, "unreadable line");
+        let _ = writeln!(out, "  {lines} may have changed any row, so the next line of each row was taken on trust");
+    }
+}
+
+fn more_kinds(out: &mut String, count: usize) {
+    if count > 0 {
+        let _ = writeln!(out, "    and {}; `--format csv` lists every finding", plural(count, "more kind"));
+    }
+}
+
+/// Lists the options that probably fit a log, and perhaps its columns.
+fn proposal(out: &mut String, advice: &Advice, has_columns: bool) {
+    if has_columns && !advice.columns.is_empty() {
+        let shown = |text: &str| format!("{:.40}", text.escape_debug().to_string());
+        let columns = &advice.columns[..advice.columns.len().min(MOST_NAMED)];
+        let width = columns.iter().map(|column| shown(&column.name).chars().count()).max().unwrap_or(0);
+
+        out.push_str("  columns found:\n");
+        for column in columns {
+            let values: Vec<_> = column.values.iter().map(|value| shown(value)).collect();
+            let _ =
+                writeln!(out, "{}", format!("    {:width$}  {}", shown(&column.name), values.join(", ")).trim_end());
+        }
+        if advice.columns.len() > MOST_NAMED {
+            let _ = writeln!(out, "    and {} more", advice.columns.len() - MOST_NAMED);
+        }
+    }
+
+    if !advice.options.is_empty() {
+        let _ = writeln!(out, "  these options probably fit: {}", advice.options.join(" "));
+    }
+}
+
+/// Says how many rows end in each state, if there are several.
+fn last_states(out: &mut String, summary: &LogSummary) {
+    for totals in summary.entities.iter().filter(|_| summary.rows > 1) {
+        let known = totals.states.iter().map(|total| (total.rows, &*total.state));
+        let counts = known.chain([(totals.unknown, "unknown")]).filter(|(rows, _)| *rows > 0);
+        let counts: Vec<_> = counts.map(|(rows, state)| format!("{} {state}", grouped(rows))).collect();
+
+        if totals.states.iter().any(|total| total.rows > 0) {
+            let _ = writeln!(out, "  rows of {} at the end: {}", totals.entity, counts.join(", "));
+        }
+    }
+}
+
+/// A key as people write it: a text has no quotes.
+fn key_text(key: &serde_json::Value) -> String {
+    key.as_str().map_or_else(|| key.to_string(), str::to_owned)
 }
 
 fn headline(traced: &Traced) -> String {
@@ -113,16 +228,16 @@ fn open_entries(out: &mut String, list: &Checklist) {
 /// A single finding as text, for a log that is still growing.
 pub(crate) fn finding(finding: &LogFinding) -> String {
     match finding {
-        LogFinding::Unexplained(number, why) => {
+        LogFinding::Unexplained(number, deviation) => {
             let mut out = format!("line {number} is unexplained\n");
-            explanation(&mut out, why);
+            explanation(&mut out, &deviation.why, "  ");
             out
         }
         LogFinding::Unchecked(number, problem) => format!("line {number}: {problem}\n"),
         LogFinding::Broken(rule) => broken(rule) + "\n",
         LogFinding::Overdue(words) | LogFinding::Misdelivered(words) => format!("{words}\n"),
         LogFinding::Doubted(rule, cause) => format!("not examined: rule `{rule}`: {cause}\n"),
-        LogFinding::Gap => String::new(),
+        LogFinding::Breach { .. } | LogFinding::Gap => String::new(),
     }
 }
 
@@ -161,16 +276,16 @@ fn first_of(items: impl ExactSizeIterator<Item = String>) -> String {
     }
 }
 
-fn explanation(out: &mut String, why: &Why) {
-    let _ = writeln!(out, "  {} {}: {}", why.entity, why.row, why.found);
+fn explanation(out: &mut String, why: &Why, indent: &str) {
+    let _ = writeln!(out, "{indent}{} {}: {}", why.entity, why.row, why.found);
     if let Some(nearest) = &why.nearest {
-        let _ = writeln!(out, "  closest outcome: {nearest}");
+        let _ = writeln!(out, "{indent}closest outcome: {nearest}");
     }
     if !why.instead.is_empty() {
-        let _ = writeln!(out, "  possible instead:");
+        let _ = writeln!(out, "{indent}possible instead:");
         let width = why.instead.iter().map(|way| way.to.chars().count()).max().unwrap_or_default();
         for way in &why.instead {
-            let _ = writeln!(out, "    {:width$}  by {}", way.to, way.by.join(", "));
+            let _ = writeln!(out, "{indent}  {:width$}  by {}", way.to, way.by.join(", "));
         }
     }
 }
@@ -199,6 +314,11 @@ struct TraceDocument<'a> {
     #[serde(skip_serializing_if = "PassedOver::is_empty")]
     passed_over: &'a PassedOver,
     checklist: &'a Checklist,
+    summary: &'a LogSummary,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    advice: Option<&'a Advice>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    findings: Option<&'a [FindingReport]>,
 }
 
 #[derive(Serialize)]
@@ -237,6 +357,9 @@ pub fn json(traced: &Traced, system: &str, log: &str) -> String {
         skipped_world_rules: traced.skipped_world_rules,
         passed_over: &traced.passed_over,
         checklist: &traced.checklist,
+        summary: &traced.summary,
+        advice: traced.summary.advice.as_ref(),
+        findings: traced.summary.findings.as_deref(),
     };
     let mut text = serde_json::to_string_pretty(&report).unwrap_or_default();
     text.push('\n');

@@ -1,0 +1,106 @@
+//! A declaration computes instants in milliseconds, and many services in microseconds. So an instant that only such a
+//! computation can have written is rounded down, as `now` is. One that an input can have set stays exact.
+
+use super::line::LogRecord;
+use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::{Effect, EntityId, Root, Slot, Step, System, Type, ValueExpr};
+use std::collections::BTreeSet;
+
+/// An item with fields.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Owner {
+    Entity(usize),
+    Event(usize),
+    Error(usize),
+}
+
+/// A field, by its owner and its position.
+type OwnedField = (Owner, usize);
+
+/// The fields whose instants are always computed.
+pub(super) struct ComputedInstants(BTreeSet<OwnedField>);
+
+impl ComputedInstants {
+    pub(super) fn new(system: &System) -> Self {
+        let writes = writes(system);
+        let is_instant = |(owner, index): &OwnedField| {
+            let fields = match *owner {
+                Owner::Entity(id) => &system.entities[id].fields,
+                Owner::Event(id) => &system.events[id].fields,
+                Owner::Error(id) => &system.errors[id].fields,
+            };
+            *system.underlying_type(&fields[*index].ty) == Type::Timestamp
+        };
+        let mut computed: BTreeSet<OwnedField> = writes.iter().map(|(place, ..)| *place).filter(is_instant).collect();
+
+        // A field drops out if anything else is written to it, and then so do its copies.
+        loop {
+            let is_computed = |own: EntityId, source: &ValueExpr| match source {
+                ValueExpr::Number(_) | ValueExpr::Absent => true,
+                ValueExpr::Path(path) if path.root == Root::Row => {
+                    matches!(path.steps[..], [Step::Slot(Slot::Field(id))] if computed.contains(&(Owner::Entity(own.0), id.0)))
+                }
+                ValueExpr::Path(_) | ValueExpr::Literal(_) | ValueExpr::Record(..) | ValueExpr::List(..) => false,
+            };
+            let other =
+                writes.iter().find(|(place, own, source)| computed.contains(place) && !is_computed(*own, source));
+            let Some((place, ..)) = other else { return Self(computed) };
+            computed.remove(place);
+        }
+    }
+
+    pub(super) fn round(&self, record: &mut LogRecord) {
+        if self.0.is_empty() {
+            return;
+        }
+
+        match record {
+            LogRecord::Row(seen) => {
+                if let Some(row) = &mut seen.row {
+                    self.round_fields(Owner::Entity(seen.entity.0), &mut row.fields);
+                }
+            }
+            LogRecord::Command(exchange) => {
+                let Some(reply) = &mut exchange.reply else { return };
+                let more = reply.more_events.iter_mut().map(|more| &mut more.event);
+                for (event, values) in reply.event.iter_mut().chain(more) {
+                    self.round_fields(Owner::Event(event.0), values);
+                }
+                if let Some((error, values)) = &mut reply.error {
+                    self.round_fields(Owner::Error(error.0), values);
+                }
+            }
+            LogRecord::Unreadable(_) => {}
+        }
+    }
+
+    fn round_fields(&self, owner: Owner, values: &mut [Option<Value>]) {
+        for (_, index) in self.0.range((owner, 0)..(owner, values.len())) {
+            if let Some(Value::Timestamp(instant)) = &values[*index] {
+                values[*index] = Some(Value::instant(instant.as_nanosecond().div_euclid(1_000_000)));
+            }
+        }
+    }
+}
+
+/// Everything that an outcome writes to a field, with the entity that its command addresses.
+fn writes(system: &System) -> Vec<(OwnedField, EntityId, &ValueExpr)> {
+    let mut writes = Vec::new();
+    for command in &system.commands {
+        for outcome in &command.outcomes {
+            let mut add = |place, source| writes.push((place, command.entity, source));
+
+            for change in outcome.changes(command.entity) {
+                change.sets.iter().for_each(|set| add((Owner::Entity(change.entity.0), set.field.0), &set.value));
+            }
+            for emission in outcome.emissions() {
+                let sources = emission.payload.iter().enumerate();
+                sources.for_each(|(index, source)| add((Owner::Event(emission.event.0), index), source));
+            }
+            if let Effect::Reject { error, payload } = &outcome.effect {
+                payload.iter().enumerate().for_each(|(index, source)| add((Owner::Error(error.0), index), source));
+            }
+        }
+    }
+    writes
+}

@@ -1,0 +1,306 @@
+//! Counts the findings of a log by kind, the rows that they concern, and the moves and last states of all rows.
+
+use super::advice::Advice;
+use super::knowledge::{Knowledge, Moves};
+use super::line::RowId;
+use super::symbolic::RowRef;
+use super::{Broken, LogFinding};
+use selvedge_engine::support::fast_map::Map;
+use selvedge_spec::interpret::wire;
+use selvedge_spec::ir::{EntityId, StateId, System};
+use serde::Serialize;
+use std::collections::BTreeMap;
+
+/// The greatest number of kinds of lines that were not checked. Their words have texts of the log.
+const MOST_UNCHECKED_KINDS: usize = 100;
+
+/// The totals of a log.
+#[derive(Debug, Default, Serialize)]
+pub struct LogSummary {
+    /// The number of rows that lines show or address.
+    pub(super) rows: u64,
+    /// The numbers of rows and lines that are unexplained or break a rule.
+    pub(super) deviating_rows: u64,
+    pub(super) deviating_lines: u64,
+    /// The number of unreadable lines after which every row was unknown.
+    pub(super) lines_that_hide_all_rows: u64,
+    /// The kinds of findings, the most frequent first.
+    pub(super) kinds: Vec<Kind>,
+    pub(super) entities: Vec<EntityTotals>,
+    #[serde(skip)]
+    pub(super) advice: Option<Advice>,
+    /// Every finding, if that was asked for.
+    #[serde(skip)]
+    pub(super) findings: Option<Vec<FindingReport>>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum FindingClass {
+    Unexplained,
+    BrokenRule,
+    /// The line is unreadable, or was not decided.
+    Unchecked,
+}
+
+/// One finding.
+#[derive(Clone, Debug, Serialize)]
+pub(super) struct FindingReport {
+    pub(super) line: u64,
+    pub(super) finding: FindingClass,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) entity: Option<String>,
+    /// The key, as in the wire format.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) key: Option<serde_json::Value>,
+    /// What the findings of its kind have in common.
+    pub(super) kind: String,
+    /// The fields that differ from what the closest outcome leaves.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(super) fields: Vec<String>,
+    pub(super) detail: String,
+}
+
+/// The findings with the same class, entity and words.
+#[derive(Debug, Serialize)]
+pub(super) struct Kind {
+    pub(super) lines: u64,
+    pub(super) rows: u64,
+    /// The first of them.
+    pub(super) example: FindingReport,
+    /// The change of state, if no outcome makes it.
+    #[serde(skip)]
+    pub(super) undeclared: Option<(EntityId, Option<StateId>, Option<StateId>)>,
+    #[serde(skip)]
+    last_line: u64,
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct EntityTotals {
+    pub(super) entity: String,
+    /// The number of rows in each state after the last line, in declared order.
+    pub(super) states: Vec<StateTotal>,
+    /// The number of rows whose last state the log leaves open.
+    pub(super) unknown: u64,
+    pub(super) moves: Vec<MoveTotal>,
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct StateTotal {
+    pub(super) state: String,
+    pub(super) rows: u64,
+}
+
+/// The number of changes from one state to another. `None` is the absence of the row.
+#[derive(Debug, Serialize)]
+pub(super) struct MoveTotal {
+    pub(super) from: Option<String>,
+    pub(super) to: Option<String>,
+    pub(super) count: u64,
+    #[serde(skip)]
+    pub(super) ends: (Option<StateId>, Option<StateId>),
+}
+
+impl LogSummary {
+    /// The kinds that are faults of the system.
+    pub(super) fn deviations(&self) -> impl Iterator<Item = &Kind> + Clone {
+        self.kinds.iter().filter(|kind| kind.example.finding != FindingClass::Unchecked)
+    }
+
+    pub(super) fn unchecked(&self) -> impl Iterator<Item = &Kind> + Clone {
+        self.kinds.iter().filter(|kind| kind.example.finding == FindingClass::Unchecked)
+    }
+}
+
+/// A summary under construction.
+pub(super) struct Counter<'a> {
+    system: &'a System,
+    pub(super) summary: LogSummary,
+    /// The position of each kind.
+    positions: BTreeMap<(FindingClass, Option<EntityId>, String), usize>,
+    unchecked_kinds: usize,
+    /// The rows that exist or have deviated, each with the positions of its kinds.
+    rows: Map<RowId, Vec<usize>>,
+    last_deviating_line: u64,
+}
+
+impl<'a> Counter<'a> {
+    pub(super) fn new(system: &'a System, keeps_findings: bool) -> Self {
+        Self {
+            system,
+            summary: LogSummary { findings: keeps_findings.then(Vec::new), ..LogSummary::default() },
+            positions: BTreeMap::new(),
+            unchecked_kinds: 0,
+            rows: Map::default(),
+            last_deviating_line: 0,
+        }
+    }
+
+    /// Counts a row, unless it is counted already. Returns its kinds.
+    pub(super) fn row(&mut self, row: RowId) -> &mut Vec<usize> {
+        self.rows.entry(row).or_insert_with(|| {
+            self.summary.rows += 1;
+            Vec::new()
+        })
+    }
+
+    /// Forgets a deleted row, so that memory does not grow with the log. Its key counts again if it is created again.
+    pub(super) fn forget(&mut self, row: &RowId) {
+        if self.rows.get(row).is_some_and(Vec::is_empty) {
+            self.rows.remove(row);
+        }
+    }
+
+    pub(super) fn add(&mut self, finding: &LogFinding) {
+        match finding {
+            LogFinding::Unexplained(line, deviation) => {
+                let why = &deviation.why;
+                let detail = why
+                    .nearest
+                    .as_ref()
+                    .map_or_else(|| why.found.clone(), |it| format!("{}; closest outcome: {it}", why.found));
+                let entry = self.entry(
+                    (*line, FindingClass::Unexplained),
+                    Some(&deviation.row),
+                    deviation.kind.clone(),
+                    detail,
+                );
+
+                let kind =
+                    self.count(FindingReport { fields: deviation.fields.clone(), ..entry }, Some(&deviation.row));
+                kind.undeclared = deviation.undeclared.map(|(from, to)| (deviation.row.0, from, to));
+            }
+            LogFinding::Breach { line, rule, rows } => {
+                for row in rows {
+                    let entry = self.entry((*line, FindingClass::BrokenRule), Some(row), breaks(rule), breaks(rule));
+                    self.count(entry, Some(row));
+                }
+            }
+            // A rule over several rows names none, and is not evaluated again.
+            LogFinding::Broken(Broken { line, rule, is_hazard: false }) => {
+                if self.summary.kinds.iter().all(|kind| kind.example.kind != breaks(rule)) {
+                    let words = format!("first line that {}", breaks(rule));
+                    self.count(self.entry((*line, FindingClass::BrokenRule), None, words.clone(), words), None);
+                }
+            }
+            LogFinding::Unchecked(line, problem) => {
+                let mut kind = without_numbers(problem);
+                if !self.positions.contains_key(&(FindingClass::Unchecked, None, kind.clone())) {
+                    self.unchecked_kinds += 1;
+                    if self.unchecked_kinds > MOST_UNCHECKED_KINDS {
+                        "other problems".clone_into(&mut kind);
+                    }
+                }
+                self.count(self.entry((*line, FindingClass::Unchecked), None, kind, problem.clone()), None);
+            }
+            LogFinding::Broken(_)
+            | LogFinding::Overdue(_)
+            | LogFinding::Misdelivered(_)
+            | LogFinding::Doubted(..)
+            | LogFinding::Gap => {}
+        }
+    }
+
+    fn entry(
+        &self,
+        (line, finding): (u64, FindingClass),
+        row: Option<&RowId>,
+        kind: String,
+        detail: String,
+    ) -> FindingReport {
+        let row = row.map(|(entity, key)| (self.system.entity(*entity), key));
+        FindingReport {
+            line,
+            finding,
+            entity: row.map(|(entity, _)| entity.name.text.clone()),
+            key: row.map(|(entity, key)| wire::encode_value(self.system, &entity.key.ty, key)),
+            kind,
+            fields: Vec::new(),
+            detail,
+        }
+    }
+
+    fn count(&mut self, entry: FindingReport, row: Option<&RowId>) -> &mut Kind {
+        let kinds = &mut self.summary.kinds;
+        let name = (entry.finding, row.map(|(entity, _)| *entity), entry.kind.clone());
+        let position = *self.positions.entry(name).or_insert_with(|| {
+            kinds.push(Kind { lines: 0, rows: 0, example: entry.clone(), undeclared: None, last_line: 0 });
+            kinds.len() - 1
+        });
+
+        // The findings of a line come one after another.
+        let kind = &mut kinds[position];
+        kind.lines += u64::from(std::mem::replace(&mut kind.last_line, entry.line) != entry.line);
+        if entry.finding != FindingClass::Unchecked {
+            let previous = std::mem::replace(&mut self.last_deviating_line, entry.line);
+            self.summary.deviating_lines += u64::from(previous != entry.line);
+        }
+
+        if let Some(own) = row.map(|row| self.row(row.clone())).filter(|own| !own.contains(&position)) {
+            own.push(position);
+            let is_first = own.len() == 1;
+            self.summary.deviating_rows += u64::from(is_first);
+            self.summary.kinds[position].rows += 1;
+        }
+
+        if let Some(findings) = &mut self.summary.findings {
+            findings.push(entry);
+        }
+        &mut self.summary.kinds[position]
+    }
+
+    /// Completes the summary. `parts` have the rows after the last line, each row in one of them.
+    pub(super) fn finish(self, parts: &[&Knowledge], moves: &Moves) -> LogSummary {
+        let mut summary = self.summary;
+        summary.kinds.sort_by_key(|kind| (std::cmp::Reverse((kind.rows, kind.lines)), kind.example.line));
+
+        for (index, entity) in self.system.entities.iter().enumerate() {
+            let id = EntityId(index);
+            let name = |state: Option<StateId>| state.map(|state| entity.state(state).name.text.clone());
+
+            let states = entity.states.iter().map(|state| StateTotal { state: state.name.text.clone(), rows: 0 });
+            let mut states: Vec<_> = states.collect();
+            for state in parts.iter().flat_map(|part| part.rows(id)).filter_map(RowRef::state) {
+                states[state.0].rows += 1;
+            }
+
+            let unknown = match parts {
+                [all] => self.rows.keys().filter(|(own, key)| *own == id && all.is_unknown(id, key)).count(),
+                _ => parts.iter().map(|part| part.keys(id).filter(|key| part.is_unknown(id, key)).count()).sum(),
+            };
+
+            let moves = moves.iter().filter(|((own, ..), _)| *own == id);
+            let moves = moves.map(|(&(_, from, to), &count)| MoveTotal {
+                from: name(from),
+                to: name(to),
+                count,
+                ends: (from, to),
+            });
+            let moves = moves.collect();
+            summary.entities.push(EntityTotals {
+                entity: entity.name.text.clone(),
+                states,
+                unknown: unknown as u64,
+                moves,
+            });
+        }
+        summary
+    }
+}
+
+fn breaks(rule: &str) -> String {
+    format!("breaks the rule `{rule}`")
+}
+
+/// Problems that differ only in their numbers, such as those of dates, are of one kind.
+fn without_numbers(problem: &str) -> String {
+    let mut kind = String::new();
+    for own in problem.chars() {
+        if !own.is_ascii_digit() {
+            kind.push(own);
+        } else if !kind.ends_with('#') {
+            kind.push('#');
+        }
+    }
+    kind.replace("#.#", "#").replace("# PM", "#").replace("# AM", "#")
+}
