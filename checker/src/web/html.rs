@@ -1,6 +1,6 @@
 //! Builds HTML: markup is written in the source, and everything else is escaped.
 
-use selvedge_engine::report::code_spans;
+use selvedge_engine::report::{StepReport, code_spans, sequence_diagram};
 use selvedge_spec::document::{Diagram, DiagramMarks};
 
 /// A piece of HTML.
@@ -49,6 +49,12 @@ impl Html {
     /// Adds a drawing, which escapes its own texts.
     pub(super) fn figure(&mut self, diagram: &Diagram, id: &str, marks: &DiagramMarks) -> &mut Self {
         self.0.push_str(&diagram.figure(id, marks));
+        self
+    }
+
+    /// Adds the sequence diagram of a path, which escapes its own texts.
+    pub(super) fn sequence(&mut self, path: &[StepReport], title: &str) -> &mut Self {
+        self.0.push_str(&sequence_diagram(path, title));
         self
     }
 

@@ -219,3 +219,21 @@ fn the_name_of_a_state_is_a_search() {
     has(&explorer.get("/search?q=+failed").body, &["Found after 3 steps", "<span class=\"chip\">Failed</span>"]);
     assert!(!explorer.get(&explorer.first()).body.contains("violation"), "LoomAgent has none");
 }
+
+#[test]
+fn messages_are_one_list_beside_the_diagram_and_no_rows() {
+    let explorer = Explorer::start(&["checker/tests/reports/race.life"]);
+    let offered = explorer.get(&explorer.get(&explorer.first()).step(&["Offer"]));
+    has(
+        &offered.body,
+        &[
+            "class=\"sequence\"",
+            "<li><code>Asked</code> from Bid vase/7 to <code>Approve</code> on Credit vase/7, since step 1</li>",
+        ],
+    );
+
+    let approved = explorer.get(&offered.step(&["Approve", "from Asked"])).body;
+    assert_eq!(approved.matches("<caption>").count(), 2, "{approved}");
+    assert!(!approved.contains("Stray") && !approved.contains("no message"), "{approved}");
+    has(&approved, &["<code>Approved</code> from Credit vase/7"]);
+}

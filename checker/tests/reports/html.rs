@@ -1,5 +1,6 @@
 //! The HTML page is self-contained, says everything in words, and is readable without seeing shapes or colours.
 
+use crate::commands::support::run;
 use crate::reports::examples;
 use roxmltree::{Document, Node, ParsingOptions};
 use selvedge_checker::report::{Report, Seen, html};
@@ -200,7 +201,49 @@ fn each_row_of_a_path_has_a_lifeline() {
     let document = parsed(&page);
     let picture = tagged(&document, "svg").find(|svg| svg.attribute("class") == Some("sequence")).expect("a picture");
     let keys = picture.descendants().filter(|node| node.attribute("class") == Some("q-head q-key")).map(words);
-    assert_eq!(keys.collect::<Vec<_>>(), ["client", "\"a\"", "\"b\""]);
+    assert_eq!(keys.collect::<Vec<_>>(), ["client", "a", "b"]);
+}
+
+#[test]
+fn each_arrow_comes_from_its_sender_and_a_message_from_its_emission() {
+    let page = run(&["check", "reports/race.life", "--format", "html"]).out;
+    let document = parsed(&page);
+    let picture = tagged(&document, "svg").find(|svg| svg.attribute("class") == Some("sequence")).expect("a picture");
+    let of_class = |classes: &'static [&str]| {
+        let is_one = move |class: &str| classes.iter().any(|own| class.starts_with(own));
+        picture.descendants().filter(move |node| node.attribute("class").is_some_and(is_one))
+    };
+    let number = |node: Node, name| node.attribute(name).and_then(|it| it.parse::<usize>().ok()).expect("a number");
+
+    let lane = |x| {
+        let mut lanes = of_class(&["q-lane"]);
+        words(lanes.find(|lane| lane.first_element_child().is_some_and(|text| number(text, "x") == x)).expect("a lane"))
+    };
+    let step = |y| of_class(&["q-ball"]).filter(|ball| number(*ball, "cy") < y).count();
+
+    // An arrow is `M x y H x`, and that of a message `M x y H x V y H x`.
+    let arrows = of_class(&["q-call", "q-message"]).map(|arrow| {
+        let numbers = arrow.attribute("d").expect("a path").split(['M', ' ', 'H', 'V']);
+        let numbers: Vec<usize> = numbers.filter_map(|number| number.parse().ok()).collect();
+        let arrival = step(*numbers.get(3).unwrap_or(&numbers[1]));
+        let late = if arrow.attribute("class") == Some("q-message q-late") { ", late" } else { "" };
+        format!(
+            "{} at {} -> {} at {arrival}{late}",
+            lane(numbers[0]),
+            step(numbers[1]),
+            lane(numbers[numbers.len() - 1])
+        )
+    });
+    let expected = [
+        "bidder at 1 -> Bid vase/7 at 1",
+        "Bid vase/7 at 1 -> outside Credit vase/7 at 2",
+        "timers at 4 -> Bid vase/7 at 4",
+        "outside Credit vase/7 at 2 -> Bid vase/7 at 5, late",
+    ];
+    assert_eq!(arrows.collect::<Vec<_>>(), expected);
+
+    let bands = of_class(&["q-time"]).map(|band| step(number(band, "y") + number(band, "height")));
+    assert_eq!(bands.collect::<Vec<_>>(), [3]);
 }
 
 #[test]

@@ -5,6 +5,7 @@ mod cells;
 mod checklist;
 mod coverage;
 mod first_row;
+mod flow;
 mod format;
 mod github;
 mod html;
@@ -29,8 +30,12 @@ pub use cells::{CellReport, CellStatus};
 pub use coverage::coverage;
 pub(crate) use coverage::is_exempt_from_coverage;
 pub use first_row::{FirstRowReport, first_rows_text};
+#[doc(hidden)]
+pub use flow::{StepFlow, messages_in_flight};
 pub use format::Format;
 pub use github::github;
+#[doc(hidden)]
+pub use html::sequence_diagram;
 pub use html::{THEME, html};
 pub use json::json;
 pub use junit::junit;

@@ -1,7 +1,7 @@
 //! The steps of a path as reports show them: command, outcome, every changed row, and the outcome's text.
 
 use crate::declaration::Declaration;
-use crate::report::{FirstRowReport, first_rows_text, time};
+use crate::report::{FirstRowReport, StepFlow, first_rows_text, time};
 use crate::state_graph::Delivery;
 use crate::state_graph::PathStep;
 use selvedge_spec::interpret::{self, Input, Row, RowEvent, Value, World, wire};
@@ -63,6 +63,10 @@ pub struct StepReport {
     /// The milliseconds by which the clock of the command's actor is ahead, if it is not right.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub skew_ms: Option<i64>,
+    /// The sender and the emitted messages, for the sequence diagram.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub flow: StepFlow,
 }
 
 impl StepReport {
@@ -120,6 +124,7 @@ impl StepReport {
             source: String::new(),
             passes_ms: None,
             skew_ms: None,
+            flow: StepFlow::default(),
         }
     }
 }
@@ -247,6 +252,7 @@ fn issue(declaration: &Declaration, before: &World, id: CommandId, input: &Input
         source: source.split_whitespace().collect::<Vec<_>>().join(" "),
         passes_ms: None,
         skew_ms: None,
+        flow: StepFlow::of(system, id, input, &interpret::declared_input(command, before, input), None),
     }
 }
 
@@ -298,6 +304,7 @@ fn execution(
         source: declaration.statement(outcome.name.at),
         passes_ms: None,
         skew_ms: None,
+        flow: StepFlow::of(system, id, input, &declared, Some(&expected)),
     }
 }
 

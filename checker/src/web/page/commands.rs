@@ -85,6 +85,10 @@ fn grouped<'a>(session: &WebSession, position: &'a PathPosition, wanted: impl Fn
     for (report, preview) in position.offered.iter().filter(|(_, preview)| wanted(preview.act.way)) {
         let id = session.input.commands[preview.act.command as usize].0;
         let reply = preview.answered.as_ref().ok().and_then(|(reply, _)| reply.as_ref());
+        // Such an input chooses no message, and no real command corresponds to it.
+        if reply.is_some_and(|reply| session.system().command(id).lacks_message(reply.outcome)) {
+            continue;
+        }
         groups.entry((id, reply.map(|reply| reply.outcome))).or_default().push(Offer { report, preview });
     }
     groups

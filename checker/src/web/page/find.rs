@@ -11,7 +11,7 @@ pub(super) fn section(session: &WebSession) -> Html {
     if !violated.is_empty() {
         html.add(&links("Violations", "rule", violated.iter().map(|rule| (rule.name.as_str(), rule.name.clone()))));
     }
-    for entity in &system.entities {
+    for entity in &system.as_declared().entities {
         let search = |state| format!("some row in {}: row in {state}", entity.name);
         let states = entity.states.iter().map(|state| (state.name.as_str(), search(&state.name)));
         html.add(&links(&format!("States of {}", entity.name), "q", states));

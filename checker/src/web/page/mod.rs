@@ -22,6 +22,7 @@ pub(super) fn world(session: &WebSession, position: &PathPosition, sought: &str,
     let mut main = Html::default();
     main.raw("<main class=\"world\">");
     main.add(&overview::section(session, position, &title, notice));
+    main.add(&path::sequence(position));
     main.add(&rows::section(session, position));
     main.add(&commands::section(session, position));
     main.add(&path::section(session, position));

@@ -47,9 +47,9 @@ fn drawings(session: &WebSession, position: &PathPosition, world: &World) -> Htm
 /// The diagram of each entity. An edge links to the first offered step that takes it.
 fn marked_diagrams(session: &WebSession, position: &PathPosition, world: &World) -> Vec<(Diagram, DiagramMarks)> {
     let system = session.system();
-    let unlinked = (0..system.entities.len()).map(EntityId).map(|id| {
+    let unlinked = (0..system.as_declared().entities.len()).map(EntityId).map(|id| {
         let current = world.rows(id).map(|row| row.state.0).collect();
-        (Diagram::new(system, id, AnyState::Once), DiagramMarks { current, ..DiagramMarks::default() })
+        (Diagram::new(system.as_declared(), id, AnyState::Once), DiagramMarks { current, ..DiagramMarks::default() })
     });
     let mut all: Vec<_> = unlinked.collect();
     let now = position.here().map_or(system.clock_start, |here| here.now);
@@ -59,7 +59,8 @@ fn marked_diagrams(session: &WebSession, position: &PathPosition, world: &World)
         let own = (step.entity, &step.key, &step.change, system.command(*command).outcome(step.outcome).taken_move());
         let others = step.others.iter().map(|other| (other.entity, &other.key, &other.change, other.taken));
         for (entity, key, change, taken) in std::iter::once(own).chain(others) {
-            let (diagram, marks) = &mut all[entity.0];
+            // The rows that hold messages have no diagram.
+            let Some((diagram, marks)) = all.get_mut(entity.0) else { continue };
             let (state, name) =
                 (world.row(entity, key).map(|row| row.state.0), taken.map(|id| &system.entity(entity).move_(id).wire));
             let is_taken = |edge: &Edge| match (diagram.nodes[edge.from].kind, diagram.nodes[edge.to].kind) {

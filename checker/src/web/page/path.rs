@@ -1,9 +1,29 @@
-//! The section with the path to this world.
+//! The sections with the path to this world: as a diagram, and as a list.
 
 use super::super::html::Html;
 use super::super::session::{PathPosition, WebSession};
 use super::rows::side;
-use selvedge_engine::report::{Change, Late, StepReport, skew_text};
+use selvedge_engine::report::{Change, Late, StepReport, messages_in_flight, skew_text};
+
+/// The sequence diagram and the messages that wait; empty in the initial world.
+pub(super) fn sequence(position: &PathPosition) -> Html {
+    let mut section = Html::default();
+    if position.steps.is_empty() {
+        return section;
+    }
+    section.raw("<section id=\"sequence\"><h2>Sequence</h2>").sequence(&position.steps, "The path so far");
+
+    let messages = messages_in_flight(&position.steps);
+    if !messages.is_empty() {
+        section.raw("<h3>Messages in flight</h3><ul>");
+        for message in &messages {
+            section.raw("<li>").prose(message).raw("</li>");
+        }
+        section.raw("</ul>");
+    }
+    section.raw("</section>");
+    section
+}
 
 pub(super) fn section(session: &WebSession, position: &PathPosition) -> Html {
     let mut section = Html::default();

@@ -53,7 +53,7 @@ enum Before<'a> {
 
 fn tables(system: &System, before: Option<&World>, now: &World) -> Html {
     let mut tables = Html::default();
-    for (index, entity) in system.entities.iter().enumerate() {
+    for (index, entity) in system.as_declared().entities.iter().enumerate() {
         let id = EntityId(index);
         for row in now.rows(id) {
             let was = match before.map(|before| before.row(id, &row.key)) {
@@ -68,7 +68,7 @@ fn tables(system: &System, before: Option<&World>, now: &World) -> Html {
             tables.raw("<p><mark>Deleted</mark> by the last step: ").add(&name(system, entity, row)).raw("</p>");
         }
     }
-    if now.all_rows().next().is_none() {
+    if now.all_rows().all(|(entity, _)| system.is_hidden(entity)) {
         tables.raw("<p class=\"faint\">There are no rows.</p>");
     }
     tables

@@ -13,6 +13,8 @@ mod sequence;
 mod stamp;
 mod summary;
 
+pub use sequence::sequence_diagram;
+
 use crate::report::Report;
 use crate::support::numbers::plural;
 use crate::verdict::Verdict;

@@ -22,7 +22,7 @@ pub(super) struct PathEnd {
 /// The sequence diagram of a path, and the list of its steps.
 pub(super) fn path_section(path: &[StepReport], title: &str, ending: &PathEnd) -> String {
     let mut out = String::from("<div class=\"story\">\n");
-    out.push_str(&sequence::diagram(path, title, ending));
+    out.push_str(&sequence::diagram(path, title, Some(ending)));
     out.push_str("<ol class=\"steps\">\n");
     for (index, reported) in path.iter().enumerate() {
         if ending.again == Some(index) {

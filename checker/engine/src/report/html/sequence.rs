@@ -1,258 +1,450 @@
-//! A path as a sequence diagram: a lifeline for the client and one for each row, with commands and outcomes as arrows
-//! between them.
+//! A path as a sequence diagram. Each actor, the timers and each row have a lane. A command is an arrow from its sender,
+//! a message an arrow from its emission to its delivery, and passing time a band across all lanes.
 //!
-//! The diagram is narrow enough for a phone at full size. Its text uses a monospaced font, so that widths are known
-//! without font metrics.
+//! With up to four lanes the diagram fits a phone. Its text uses a monospaced font, so that widths are known without
+//! font metrics.
 
 use crate::report::StepReport;
+use crate::report::flow::{Flight, RowName, Sender, flights};
 use crate::report::html::markup::text;
 use crate::report::html::path::{CYCLE, PathEnd};
 use crate::report::phrases::field_change;
 use std::fmt::Write as _;
 
-/// The x position of the client's lifeline.
-const CLIENT: u32 = 34;
-/// The x position of the first row's lifeline.
-const FIRST_ROW: u32 = 322;
-/// The distance between the lifelines of rows.
-const ROW_GAP: u32 = 140;
-/// The space to the right of the last lifeline.
-const RIGHT: u32 = 68;
+/// The space for the numbers of the steps, left of the lanes.
+const GUTTER: usize = 24;
+/// The width that up to `FEW_LANES` lanes share, and the width of each if there are more.
+const NARROW: usize = 368;
+const FEW_LANES: usize = 4;
+const LANE: usize = 124;
 /// The height of a line of text.
-const LINE: u32 = 16;
-/// The number of characters that fit between the client and the first row.
-const CHARS: usize = 36;
+const LINE: usize = 16;
+/// The least and the greatest number of characters in a line beside an arrow.
+const FEWEST_CHARS: usize = 32;
+const MOST_CHARS: usize = 52;
+/// The greatest number of lines of a key above its lane.
+const KEY_LINES: usize = 3;
 /// The greatest width of a state's box.
-const STATE_WIDTH: u32 = 128;
+const STATE_WIDTH: usize = 128;
 
-/// A diagram under construction; `y` is the position of the next element.
-struct SequenceDrawing<'a> {
-    /// The rows, by entity and identity, in the order in which the path first addresses them.
-    rows: Vec<(&'a str, &'a str)>,
-    y: u32,
-    body: String,
+/// A vertical line of the diagram.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Lane<'a> {
+    Actor(&'a str),
+    Timers,
+    Row(&'a RowName),
 }
 
-/// The diagram of a path.
-pub(super) fn diagram(path: &[StepReport], title: &str, ending: &PathEnd) -> String {
-    let mut rows: Vec<(&str, &str)> = Vec::new();
-    for step in path.iter().filter(|step| !step.entity.is_empty()) {
-        let row = (step.entity.as_str(), step.row.as_str());
-        if !rows.contains(&row) {
-            rows.push(row);
+impl<'a> Lane<'a> {
+    /// The lane from which the command of a step comes, unless it is a message whose emission the path has.
+    fn sender(step: &'a StepReport) -> Self {
+        let is_outside = step.flow.row.as_ref().is_some_and(|row| row.is_outside);
+        match step.flow.sender {
+            Sender::Client if is_outside && step.by.is_none() => Self::Actor("elsewhere"),
+            Sender::Client => Self::Actor(step.by.as_deref().unwrap_or("client")),
+            Sender::Timer => Self::Timers,
+            Sender::Message { .. } => Self::Actor("elsewhere"),
         }
     }
-    let mut drawing = SequenceDrawing { rows, y: 56, body: String::new() };
-    drawing.initial_states(path);
-    for (index, step) in path.iter().enumerate() {
-        if ending.again == Some(index) {
+
+    fn rank(&self) -> usize {
+        match self {
+            Self::Actor(_) => 0,
+            Self::Timers => 1,
+            Self::Row(row) => 2 + usize::from(row.is_outside),
+        }
+    }
+}
+
+/// A diagram under construction.
+struct SequenceDrawing<'a> {
+    path: &'a [StepReport],
+    flights: &'a [Flight<'a>],
+    lanes: Vec<Lane<'a>>,
+    lane_width: usize,
+    /// The position of the emission of each step that is drawn.
+    emitted_at: Vec<usize>,
+    /// The position of the next element.
+    y: usize,
+    /// The layers, from back to front. The lanes lie between the first two.
+    bands: String,
+    arrows: String,
+    labels: String,
+}
+
+/// The diagram of a path that has no verdict at its end.
+#[must_use]
+pub fn sequence_diagram(path: &[StepReport], title: &str) -> String {
+    diagram(path, title, None)
+}
+
+/// The diagram of a path, in an element that scrolls if there are many lanes.
+pub(super) fn diagram(path: &[StepReport], title: &str, ending: Option<&PathEnd>) -> String {
+    let flights = &flights(path);
+    let lanes = lanes(path, flights);
+    let lane_width = if lanes.len() <= FEW_LANES { NARROW / lanes.len().max(1) } else { LANE };
+    let mut drawing = SequenceDrawing {
+        path,
+        flights,
+        lanes,
+        lane_width,
+        emitted_at: Vec::new(),
+        y: 0,
+        bands: String::new(),
+        arrows: String::new(),
+        labels: String::new(),
+    };
+
+    let top = drawing.headings();
+    drawing.initial_states();
+    for index in 0..path.len() {
+        if ending.is_some_and(|ending| ending.again == Some(index)) {
             drawing.cycle();
         }
-        drawing.step(index + 1, step);
+        drawing.step(index);
     }
-    drawing.ending(ending);
-    drawing.finish(title)
+    drawing.still_in_flight();
+    if let Some(ending) = ending {
+        drawing.ending(ending);
+    }
+    drawing.finish(title, top)
+}
+
+fn lanes<'a>(path: &'a [StepReport], flights: &'a [Flight]) -> Vec<Lane<'a>> {
+    let mut all = Vec::new();
+    for (index, step) in path.iter().enumerate() {
+        let Some(row) = &step.flow.row else { continue };
+        if flights.iter().all(|flight| !flight.deliveries.contains(&index)) {
+            all.push(Lane::sender(step));
+        }
+        all.push(Lane::Row(row));
+        all.extend(step.flow.sent.iter().map(|message| Lane::Row(&message.origin)));
+    }
+
+    let mut lanes = Vec::new();
+    for lane in all {
+        if !lanes.contains(&lane) {
+            lanes.push(lane);
+        }
+    }
+    lanes.sort_by_key(Lane::rank);
+    lanes
 }
 
 impl SequenceDrawing<'_> {
-    /// The x position of the row's lifeline.
-    fn x(&self, step: &StepReport) -> u32 {
-        let row = (step.entity.as_str(), step.row.as_str());
-        let index = self.rows.iter().position(|other| *other == row).unwrap_or_default();
-        FIRST_ROW + ROW_GAP * u32::try_from(index).unwrap_or_default()
+    fn width(&self) -> usize {
+        GUTTER + (self.lane_width * self.lanes.len()).max(NARROW) + 4
     }
 
-    fn last_x(&self) -> u32 {
-        FIRST_ROW + ROW_GAP * u32::try_from(self.rows.len().saturating_sub(1)).unwrap_or_default()
+    /// The position of a lane. One that the diagram lacks lies to the right of all others.
+    fn x(&self, lane: Lane) -> usize {
+        let index = self.lanes.iter().position(|other| *other == lane).unwrap_or(self.lanes.len());
+        GUTTER + self.lane_width * index + self.lane_width / 2
+    }
+
+    /// Writes the name above each lane. Returns the position at which the lanes begin.
+    fn headings(&mut self) -> usize {
+        let most = chars_in(self.lane_width - 4);
+        let mut bottom = 0;
+
+        for lane in &self.lanes {
+            let x = self.x(*lane);
+            let mut lines = Vec::new();
+            match lane {
+                Lane::Actor(name) => lines.push(("q-head q-key", shortened(name, most))),
+                Lane::Timers => lines.push(("q-head q-key", "timers".to_owned())),
+                Lane::Row(row) => {
+                    lines.extend(row.is_outside.then(|| ("q-head q-outside", "outside".to_owned())));
+                    lines.push(("q-head", shortened(&row.entity, most)));
+                    let key = wrapped(&shortened(&row.key, most * KEY_LINES), most);
+                    lines.extend(key.into_iter().map(|line| ("q-head q-key", line)));
+                }
+            }
+
+            self.labels.push_str("<g class=\"q-lane\">");
+            for (index, (class, line)) in lines.iter().enumerate() {
+                let y = LINE * (index + 1);
+                let _ = write!(self.labels, "<text class=\"{class}\" x=\"{x}\" y=\"{y}\">{}</text> ", text(line));
+                bottom = y.max(bottom);
+            }
+            self.labels.push_str("</g>\n");
+        }
+
+        self.y = bottom + 8;
+        self.y
     }
 
     /// The state of each row before the path addresses it.
-    fn initial_states(&mut self, path: &[StepReport]) {
-        let rows = self.rows.clone();
-        for row in rows {
-            let first = path.iter().find(|step| (step.entity.as_str(), step.row.as_str()) == row);
-            if let Some(first) = first {
-                let x = self.x(first);
-                self.state(x, &first.from);
+    fn initial_states(&mut self) {
+        self.y += 4;
+        for lane in self.lanes.clone() {
+            if let Some(first) = self.path.iter().find(|step| step.flow.row.as_ref().map(Lane::Row) == Some(lane)) {
+                self.state(self.x(lane), &first.from, self.lane_width - 4);
             }
         }
-        self.y += 22;
+        self.y += 20;
     }
 
-    fn step(&mut self, number: usize, step: &StepReport) {
-        let x = self.x(step);
-        self.y += 30;
-        self.number(number);
-        if step.passes_ms.is_some() {
-            self.text("q-name", &step.command);
-            return;
+    fn step(&mut self, index: usize) {
+        let step = &self.path[index];
+        self.y += 28;
+        let _ = writeln!(
+            self.labels,
+            "<circle class=\"q-ball\" cx=\"12\" cy=\"{}\" r=\"10\"/><text class=\"q-number\" x=\"12\" y=\"{}\">{}</text>",
+            self.y - 4,
+            self.y,
+            index + 1
+        );
+
+        if let Some(row) = &step.flow.row {
+            self.command(index, row);
+        } else {
+            let top = self.y - 18;
+            self.lines("q-name", GUTTER + 4, &step.command);
+            self.lines("q-input", GUTTER + 4, &step.outcome);
+            self.y -= 8;
+            if step.passes_ms.is_some() {
+                let (width, height) = (self.width(), self.y - top);
+                let _ = writeln!(
+                    self.bands,
+                    "<rect class=\"q-time\" x=\"0\" y=\"{top}\" width=\"{width}\" height=\"{height}\"/>"
+                );
+            }
         }
-        let (name, inputs) = step.command.split_once('(').unwrap_or((&step.command, ")"));
-        self.text("q-name", name);
-        for line in wrapped(inputs.strip_suffix(')').unwrap_or(inputs), CHARS) {
-            self.text("q-input", &line);
+        self.emitted_at.push(self.y);
+    }
+
+    fn command(&mut self, index: usize, row: &RowName) {
+        let (path, flights) = (self.path, self.flights);
+        let step = &path[index];
+        let flight = flights.iter().position(|flight| flight.deliveries.contains(&index));
+        let from = self.x(flight.map_or_else(|| Lane::sender(step), |it| Lane::Row(&flights[it].message.origin)));
+        let to = self.x(Lane::Row(row));
+        let left = from.min(to) + 6;
+
+        self.lines("q-name", left, &step.flow.call);
+        if let Some(position) = flight {
+            self.delivery(position, index, (left, to));
+        } else {
+            self.y -= 8;
+            let _ = write!(self.arrows, "<path class=\"q-call\" d=\"M{from} {}H{to}\"/>", self.y);
+            self.tip("q-tip", from, to);
         }
-        self.arrow("q-call", CLIENT, x);
+
+        self.y += LINE;
+        let taken = step.taken.as_ref().map_or_else(String::new, |taken| format!(", move {taken}"));
+        self.lines("q-outcome", left, &format!("{}{taken}", step.outcome_text()));
+        self.y -= 10;
         if step.from != step.to || step.taken.is_some() {
-            self.y += 8;
-            self.move_name(x, step);
-            self.state(x, &step.to);
+            self.state(to, &step.to, STATE_WIDTH);
             self.y += 26;
         }
-        self.changes(step);
-        self.y += 18;
-        self.text("q-outcome", step.outcome_text());
+
+        self.changes(step, left);
         for (word, message) in step.messages() {
-            self.text("q-input", &format!("{word} {}", message.split('(').next().unwrap_or_default()));
+            self.y += 14;
+            self.lines("q-input", left, &format!("{word} {}", message.split('(').next().unwrap_or_default()));
+            self.y -= 10;
         }
-        self.arrow("q-reply", x, CLIENT);
+        self.y += 4;
     }
 
-    /// The number of a step, on the client's lifeline.
-    fn number(&mut self, number: usize) {
+    /// The arrow of a message that a step delivers, and its label.
+    fn delivery(&mut self, position: usize, index: usize, (left, to): (usize, usize)) {
+        let flight = &self.flights[position];
+        let is_first = flight.deliveries.first() == Some(&index);
+        let overtaking = flight.overtaken_by(self.path, index).filter(|_| is_first);
+        let late = if overtaking.is_some() { " q-late" } else { "" };
+
+        let again = if is_first { "" } else { ", again" };
+        let after = overtaking.map_or_else(String::new, |step| format!(", overtaken by step {}", step + 1));
+        let label = format!("{} of step {}{again}{after}", flight.message.event, flight.sent + 1);
+        self.lines(&format!("q-event{late}"), left, &label);
+
+        self.y -= 8;
+        let channel = self.departure(position, late, &format!("H{to}"));
+        self.tip(&format!("q-tip q-event{late}"), channel, to);
+    }
+
+    /// Draws a message from its emission down to the current position, and on with `rest`. Returns the position of
+    /// the vertical part, which lies beside the lane of its origin.
+    fn departure(&mut self, position: usize, class: &str, rest: &str) -> usize {
+        let Flight { message, sent, .. } = &self.flights[position];
+        let from = self.x(Lane::Row(&message.origin));
+        let earlier = self.flights[..position].iter().filter(|other| other.message.origin == message.origin);
+        let distance = (self.lane_width / 2).min(STATE_WIDTH / 2 + 8) - 2 - 4 * (earlier.count() % 4);
+        let channel = if self.x(Lane::Row(&message.target)) < from { from - distance } else { from + distance };
+
+        let (start, end) = (self.emitted_at[*sent], self.y);
+        let _ = writeln!(
+            self.arrows,
+            "<circle class=\"q-event{class}\" cx=\"{from}\" cy=\"{start}\" r=\"3.5\"/>\
+             <path class=\"q-message{class}\" d=\"M{from} {start}H{channel}V{end}{rest}\"/>"
+        );
+        channel
+    }
+
+    /// The messages that no step has accepted. Their lines end in the air.
+    fn still_in_flight(&mut self) {
+        let flights = self.flights;
+        for (position, flight) in flights.iter().enumerate().filter(|(_, flight)| !flight.is_accepted) {
+            let overtaking = flight.overtaken_by(self.path, self.path.len());
+            let late = if overtaking.is_some() { " q-late" } else { "" };
+            let after = overtaking.map_or_else(String::new, |step| format!(", overtaken by step {}", step + 1));
+
+            self.y += 14;
+            let channel = self.departure(position, &format!(" q-waiting{late}"), "");
+            self.y += LINE;
+            let (event, target) = (&flight.message.event, flight.message.target.text());
+            let label = format!("{event} of step {} is still on its way to {target}{after}", flight.sent + 1);
+            self.lines(&format!("q-event{late}"), channel.saturating_sub(80), &label);
+            self.y -= 10;
+        }
+    }
+
+    fn tip(&mut self, class: &str, from: usize, to: usize) {
+        let back = if to > from { to - 9 } else { to + 9 };
         let y = self.y;
-        let _ = writeln!(
-            self.body,
-            "<circle class=\"q-ball\" cx=\"{CLIENT}\" cy=\"{}\" r=\"10\"/>\
-             <text class=\"q-number\" x=\"{CLIENT}\" y=\"{y}\">{number}</text>",
-            y - 4
-        );
+        let _ = writeln!(self.arrows, "<path class=\"{class}\" d=\"M{to} {y}L{back} {}V{}z\"/>", y - 4, y + 4);
     }
 
-    /// A line of text to the right of the client's lifeline.
-    fn text(&mut self, class: &str, line: &str) {
-        let (x, y) = (CLIENT + 16, self.y);
-        let _ = writeln!(self.body, "<text class=\"{class}\" x=\"{x}\" y=\"{y}\">{}</text>", text(line));
-        self.y += LINE;
+    /// The position and the length of lines that begin at `left`, or further left if `wanted` characters would get
+    /// too little room.
+    fn room(&self, left: usize, wanted: usize) -> (usize, usize) {
+        let right = self.width() - 8;
+        let left = left.clamp(GUTTER + 4, right - width_of(wanted.clamp(1, FEWEST_CHARS)));
+        (left, chars_in(right - left).min(MOST_CHARS))
     }
 
-    fn arrow(&mut self, class: &str, from: u32, to: u32) {
-        let y = self.y - 8;
-        let (tip, back) = if to > from { (to - 1, to - 9) } else { (to + 1, to + 9) };
-        let _ = writeln!(
-            self.body,
-            "<path class=\"{class}\" d=\"M{from} {y}H{tip}\"/><path class=\"q-tip\" d=\"M{tip} {y}L{back} {}V{}z\"/>",
-            y - 4,
-            y + 4
-        );
-        self.y = y;
+    /// Writes the keys that are records as the headings of their lanes do.
+    fn with_plain_keys(&self, content: &str) -> String {
+        self.lanes.iter().fold(content.to_owned(), |content, lane| match lane {
+            Lane::Row(row) if row.wire.starts_with('{') => content.replace(&row.wire, &row.key),
+            _ => content,
+        })
     }
 
-    /// The name of the move, to the left of the state it leads to.
-    fn move_name(&mut self, x: u32, step: &StepReport) {
-        let Some(taken) = &step.taken else { return };
-        let (x, y) = (x - state_width(&step.to) / 2 - 8, self.y + 16);
-        let _ = writeln!(self.body, "<text class=\"q-move\" x=\"{x}\" y=\"{y}\">{}</text>", text(taken));
+    fn lines(&mut self, class: &str, left: usize, content: &str) {
+        let content = self.with_plain_keys(content);
+        let (x, most) = self.room(left, content.chars().count());
+        for line in wrapped(&content, most) {
+            let _ = writeln!(self.labels, "<text class=\"{class}\" x=\"{x}\" y=\"{}\">{}</text>", self.y, text(&line));
+            self.y += LINE;
+        }
     }
 
-    /// A box on a lifeline with the row's new state.
-    fn state(&mut self, x: u32, name: &str) {
-        let (y, width) = (self.y, state_width(name));
+    /// A box on a lane with the row's new state.
+    fn state(&mut self, x: usize, name: &str, most: usize) {
+        let natural = width_of(name.chars().count()) + 16;
+        let width = natural.min(most);
+        let x = x.min(self.width() - 2 - width / 2);
         let class = if name == "absent" { "q-state q-absent" } else { "q-state" };
-        let squeezed = if natural_width(name) > STATE_WIDTH {
-            format!(" textLength=\"{}\" lengthAdjust=\"spacingAndGlyphs\"", STATE_WIDTH - 12)
+        let squeezed = if natural > most {
+            format!(" textLength=\"{}\" lengthAdjust=\"spacingAndGlyphs\"", most - 12)
         } else {
             String::new()
         };
+
         let _ = writeln!(
-            self.body,
-            "<g class=\"{class}\"><rect x=\"{}\" y=\"{y}\" width=\"{width}\" height=\"24\" rx=\"6\"/>\
+            self.labels,
+            "<g class=\"{class}\"><rect x=\"{}\" y=\"{}\" width=\"{width}\" height=\"24\" rx=\"6\"/>\
              <text x=\"{x}\" y=\"{}\"{squeezed}>{}</text></g>",
             x - width / 2,
-            y + 16,
+            self.y,
+            self.y + 16,
             text(name)
         );
     }
 
     /// A note with the fields that changed.
-    fn changes(&mut self, step: &StepReport) {
+    fn changes(&mut self, step: &StepReport, left: usize) {
+        let (x, most) = self.room(left, FEWEST_CHARS);
+        let changes = step.all_changes();
         let lines: Vec<String> =
-            step.all_changes().iter().flat_map(|change| wrapped(&field_change(change), CHARS)).collect();
-        if lines.is_empty() {
-            return;
-        }
-        let (x, y, width) = (CLIENT + 10, self.y + 6, FIRST_ROW - CLIENT - 20);
-        let height = LINE * u32::try_from(lines.len()).unwrap_or_default() + 10;
+            changes.iter().flat_map(|change| wrapped(&self.with_plain_keys(&field_change(change)), most)).collect();
+        let Some(longest) = lines.iter().map(|line| line.chars().count()).max() else { return };
+
+        let (y, width, height) = (self.y + 4, width_of(longest) + 10, LINE * lines.len() + 8);
         let _ = writeln!(
-            self.body,
-            "<rect class=\"q-note\" x=\"{x}\" y=\"{y}\" width=\"{width}\" height=\"{height}\" rx=\"4\"/>"
+            self.labels,
+            "<rect class=\"q-note\" x=\"{}\" y=\"{y}\" width=\"{width}\" height=\"{height}\" rx=\"4\"/>",
+            x - 4
         );
-        self.y = y + LINE;
-        for line in &lines {
-            self.text("q-change", line);
+        for (index, line) in lines.iter().enumerate() {
+            let y = y + LINE * (index + 1);
+            let _ = writeln!(self.labels, "<text class=\"q-change\" x=\"{x}\" y=\"{y}\">{}</text>", text(line));
         }
         self.y = y + height;
     }
 
-    /// A line across all lifelines at the start of a cycle.
+    /// A line across all lanes at the start of a cycle.
     fn cycle(&mut self) {
         self.y += 14;
-        let (y, end) = (self.y, self.last_x() + RIGHT - 4);
-        let _ = writeln!(self.body, "<path class=\"q-again\" d=\"M4 {y}H{end}\"/>");
-        self.y += 16;
-        self.text("q-input", CYCLE);
+        let (y, end) = (self.y, self.width() - 4);
+        let _ = writeln!(self.arrows, "<path class=\"q-again\" d=\"M4 {y}H{end}\"/>");
+        self.y += LINE;
+        self.lines("q-input", GUTTER, CYCLE);
+        self.y -= LINE;
     }
 
-    /// A box across all lifelines with the result of the path.
+    /// A box across all lanes with the result of the path.
     fn ending(&mut self, ending: &PathEnd) {
-        self.y += 16;
-        let width = self.last_x() + RIGHT - 8;
-        let lines = wrapped(&ending.text, usize::try_from(width / 8).unwrap_or(CHARS));
-        let height = LINE * u32::try_from(lines.len()).unwrap_or_default() + 12;
+        self.y += LINE;
+        let width = self.width() - 8;
+        let lines = wrapped(&ending.text, chars_in(width - 16));
+        let height = LINE * lines.len() + 12;
         let _ = writeln!(
-            self.body,
+            self.labels,
             "<rect class=\"q-end q-{}\" x=\"4\" y=\"{}\" width=\"{width}\" height=\"{height}\" rx=\"4\"/>",
             ending.class, self.y
         );
+
         for (index, line) in lines.iter().enumerate() {
-            let y = self.y + 18 + LINE * u32::try_from(index).unwrap_or_default();
-            let x = width / 2 + 4;
-            let _ = writeln!(self.body, "<text class=\"q-said\" x=\"{x}\" y=\"{y}\">{}</text>", text(line));
+            let (x, y) = (width / 2 + 4, self.y + 18 + LINE * index);
+            let _ = writeln!(self.labels, "<text class=\"q-said\" x=\"{x}\" y=\"{y}\">{}</text>", text(line));
         }
         self.y += height;
     }
 
-    fn finish(self, title: &str) -> String {
-        let (width, height, end) = (self.last_x() + RIGHT, self.y + 4, self.y);
+    fn finish(self, title: &str, top: usize) -> String {
+        let (width, height) = (self.width(), self.y + 4);
+        // A narrow diagram is enlarged where there is room, and shrinks on a phone.
+        let (class, scale) = if self.lanes.len() <= FEW_LANES { ("diagram", 115) } else { ("diagram wide", 100) };
         let title = text(title);
+        let scrolls =
+            if scale == 100 { format!(" role=\"group\" tabindex=\"0\" aria-label=\"{title}\"") } else { String::new() };
         let mut out = format!(
-            "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"sequence\" viewBox=\"0 0 {width} {height}\" \
-             width=\"{width}\" height=\"{height}\" role=\"img\" aria-label=\"{title}; the list after it describes the same \
-             steps\">\n"
+            "<div class=\"{class}\"{scrolls}><svg xmlns=\"http://www.w3.org/2000/svg\" class=\"sequence\" viewBox=\"0 0 {width} {height}\" \
+             width=\"{}\" height=\"{}\" role=\"img\" aria-label=\"{title}; the list of steps says the same in words\">\n",
+            width * scale / 100,
+            height * scale / 100
         );
-        head(&mut out, CLIENT, end, "", "client");
-        for (index, (entity, row)) in self.rows.iter().enumerate() {
-            head(&mut out, FIRST_ROW + ROW_GAP * u32::try_from(index).unwrap_or_default(), end, entity, row);
+
+        for lane in self.lanes.iter().filter(|lane| matches!(lane, Lane::Row(row) if row.is_outside)) {
+            let (x, width) = (self.x(*lane) - self.lane_width / 2, self.lane_width);
+            let _ =
+                writeln!(out, "<rect class=\"q-beyond\" x=\"{x}\" y=\"0\" width=\"{width}\" height=\"{}\"/>", self.y);
         }
-        out.push_str(&self.body);
-        out.push_str("</svg>\n");
-        out
+        out.push_str(&self.bands);
+        for lane in &self.lanes {
+            let _ = writeln!(out, "<path class=\"q-life\" d=\"M{} {top}V{}\"/>", self.x(*lane), self.y);
+        }
+        out + &self.arrows + &self.labels + "</svg></div>\n"
     }
 }
 
-/// A lifeline with its heading.
-fn head(out: &mut String, x: u32, end: u32, entity: &str, name: &str) {
-    let _ = writeln!(
-        out,
-        "<path class=\"q-life\" d=\"M{x} 46V{end}\"/><text class=\"q-head\" x=\"{x}\" y=\"20\">{}</text>\
-         <text class=\"q-head q-key\" x=\"{x}\" y=\"38\">{}</text>",
-        text(&shortened(entity)),
-        text(&shortened(name))
-    );
+/// The width of this many characters.
+fn width_of(chars: usize) -> usize {
+    (chars * 74).div_ceil(10)
 }
 
-/// A name, shortened to fit above its lifeline.
-fn shortened(name: &str) -> String {
-    const MOST: usize = 17;
-    if name.chars().count() <= MOST { name.to_owned() } else { name.chars().take(MOST - 1).chain(['…']).collect() }
+/// The number of characters that fit into a width.
+fn chars_in(width: usize) -> usize {
+    width * 10 / 74
 }
 
-fn natural_width(name: &str) -> u32 {
-    u32::try_from(name.chars().count()).unwrap_or(u32::MAX / 16).saturating_mul(8) + 20
-}
-
-fn state_width(name: &str) -> u32 {
-    natural_width(name).min(STATE_WIDTH)
+fn shortened(name: &str, most: usize) -> String {
+    if name.chars().count() <= most { name.to_owned() } else { name.chars().take(most - 1).chain(['…']).collect() }
 }
 
 /// Wraps a text between words, and inside a word that is longer than a line.
