@@ -163,6 +163,7 @@ pub(crate) struct PayloadDecl {
     pub(crate) attributes: Attributes,
     pub(crate) name: Name,
     pub(crate) is_internal: bool,
+    pub(crate) is_unordered: bool,
     pub(crate) fields: Vec<FieldDecl>,
 }
 

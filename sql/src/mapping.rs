@@ -5,6 +5,9 @@ use selvedge::storage::{Column, ColumnType, Mapping, SqlType, Table};
 use serde_json::Value;
 use std::borrow::Cow;
 
+/// `SQLite` stores a `numeric` in floating point, which keeps so many digits.
+const FLOAT_DIGITS: u32 = 15;
+
 /// The columns that the database has for a key, a state or a field.
 pub(crate) fn leaves(column: &Column) -> &[Column] {
     if let Mapping::Parts(parts) = column.mapping { parts } else { std::slice::from_ref(column) }
@@ -48,6 +51,7 @@ pub(crate) fn type_name(dialect: Dialect, column: &Column) -> Cow<'static, str> 
         _ => format!("timestamp({digits}) {zone} time zone"),
     };
     Cow::Borrowed(match (dialect, sql_type(column), column.ty) {
+        (Dialect::Sqlite, Some(SqlType::Numeric(..)), _) => "real",
         (Dialect::Sqlite, Some(SqlType::Integer(_)), _) | (Dialect::Sqlite, _, ColumnType::Bool | ColumnType::Int) => {
             "integer"
         }
@@ -62,6 +66,8 @@ pub(crate) fn type_name(dialect: Dialect, column: &Column) -> Cow<'static, str> 
         (_, None, ColumnType::Int) | (_, Some(SqlType::Integer(_)), _) => "bigint",
         (_, Some(SqlType::Varchar(0)), _) => "character varying",
         (_, Some(SqlType::Varchar(length)), _) => return format!("character varying({length})").into(),
+        (_, Some(SqlType::Numeric(precision, scale)), _) => return format!("numeric({precision},{scale})").into(),
+        (_, Some(SqlType::Date), _) => "date",
         (_, Some(SqlType::Uuid), _) => "uuid",
         (_, Some(SqlType::Enum(name)), _) => name,
         (_, Some(SqlType::Timestamp(digits)), _) => return instant(digits, "without").into(),
@@ -83,6 +89,17 @@ pub(crate) fn narrow(dialect: Dialect, column: &Column, text: String) -> Result<
     }
     match ty {
         SqlType::Integer(bits) if !fits(&text, bits) => Err("the number is too wide for the SQL type of the column"),
+        SqlType::Numeric(precision, scale) => {
+            let most_digits = if dialect == Dialect::Sqlite { precision.min(FLOAT_DIGITS) } else { precision };
+            if text.trim_start_matches('-').len() > most_digits as usize {
+                return Err("the number has more digits than the `numeric` of the column keeps");
+            }
+            Ok(format!("{text}e-{scale}"))
+        }
+        SqlType::Date => {
+            let day = text.strip_suffix("T00:00:00.000000000Z");
+            day.map(str::to_owned).ok_or("the column takes only the instant at which a day begins in UTC")
+        }
         // PostgreSQL would cut spaces at the end without an error.
         SqlType::Varchar(length @ 1..) if u32::try_from(text.chars().count()).map_or(true, |count| count > length) => {
             Err("the text has more characters than the `varchar` of the column allows")
@@ -112,8 +129,23 @@ pub(crate) fn widen(column: &Column, text: String) -> Result<String, String> {
         Mapping::Typed(SqlType::Timestamp(_) | SqlType::Timestamptz(_), _) if !text.ends_with('Z') => {
             Ok(text.replacen(' ', "T", 1) + "Z")
         }
+        Mapping::Typed(SqlType::Date, _) => Ok(format!("{}T00:00:00Z", text.trim_end_matches('Z'))),
+        Mapping::Typed(SqlType::Numeric(_, scale), _) => units(&text, scale as usize).ok_or(text),
         _ => Ok(text),
     }
+}
+
+/// A decimal number as an integer that counts units of its last digit. `None` if it has more digits after the point.
+fn units(number: &str, scale: usize) -> Option<String> {
+    let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
+    if fraction.len() <= scale && !number.contains('e') {
+        return Some(format!("{whole}{fraction:0<scale$}"));
+    }
+
+    // `SQLite` prints a number in floating point, which can have an exponent or further digits.
+    let float: f64 = number.parse().ok()?;
+    let rounded = format!("{float:.scale$}");
+    (rounded.parse() == Ok(float)).then(|| rounded.replace('.', ""))
 }
 
 /// Returns true if an integer needs no more than this number of bits, with its sign.

@@ -4,6 +4,8 @@
 //! numbers. A message stays in `selvedge_outbox` until it is accepted or discarded, and every sender starts with the
 //! earliest message of a row. So the order holds for any mix of senders, those of earlier releases included. Nobody
 //! keeps a cursor, which would skip an event that commits late.
+//!
+//! A message of an `unordered` event counts as the only one of a row of its own.
 
 mod batch;
 mod claim;
@@ -58,6 +60,7 @@ struct StoredMessage {
     /// A positive hash that stands for the row. Two rows with one hash only wait for each other. It is stored, so it
     /// never changes.
     row: i64,
+    is_unordered: bool,
     entity: String,
     key: String,
     event: String,
@@ -67,13 +70,22 @@ impl StoredMessage {
     /// The columns that [`new`](Self::new) takes, of the outbox `o`.
     const COLUMNS: &str = "CAST(o.seq AS text), o.entity, o.key, o.event";
 
-    fn new(system: &str, mut cells: Cells) -> Self {
+    /// `unordered` has the names of the events of that kind.
+    fn new(system: &str, unordered: &[&str], mut cells: Cells) -> Self {
         let seq = integer(&cells, 0);
         let [entity, key, event] = [1, 2, 3].map(|index| cells[index].take().unwrap_or_default());
+
+        // An event is an object with its name as the only key.
+        let name = event.strip_prefix("{\"").and_then(|rest| rest.split_once("\":"));
+        if name.is_some_and(|(name, _)| unordered.contains(&name)) {
+            let row = lock_number(&[system, &seq.to_string()]).max(1);
+            return Self { seq, row, is_unordered: true, entity, key, event };
+        }
+
         // The order of a record's fields depends on the features of `serde_json` in the program that wrote it.
         let sorted = key.contains('{').then(|| key.parse().ok()).flatten().map(|key| cell::canonical(&key));
         let row = lock_number(&[system, &entity, sorted.as_ref().unwrap_or(&key)]).max(1);
-        Self { seq, row, entity, key, event }
+        Self { seq, row, is_unordered: false, entity, key, event }
     }
 
     fn decode(&self) -> Result<Message, Error> {

@@ -100,7 +100,7 @@ pub(crate) fn select_cell(sql: &mut Statement, column: &Column) {
 pub(crate) fn cell_of<'s>(sql: &'s mut Statement, row: &str, column: &Column) -> &'s mut Statement {
     // Names are qualified, because SQLite takes an unknown name in quotes for a string.
     if sql.dialect == Dialect::Postgres && column.ty == ColumnType::Timestamp {
-        let has_zone = !matches!(mapping::sql_type(column), Some(SqlType::Timestamp(_)));
+        let has_zone = !matches!(mapping::sql_type(column), Some(SqlType::Timestamp(_) | SqlType::Date));
         sql.push("(to_json(").push(row).push(".").name(column.name);
         sql.push(if has_zone { " AT TIME ZONE 'UTC'" } else { "" }).push(") #>> '{}') || 'Z'")
     } else {

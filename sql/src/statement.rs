@@ -56,6 +56,7 @@ impl Statement {
     /// Appends a parameter with the type of a column, from the text that the column stores.
     pub(crate) fn cell(&mut self, column: &Column, text: Option<String>) -> &mut Self {
         self.parameter(match column.ty {
+            _ if matches!(mapping::sql_type(column), Some(SqlType::Numeric(..))) => Parameter::Text(text),
             // Only the key of `get` can be another number than an `i64`, and no row has it.
             ColumnType::Int => Parameter::Integer(text.and_then(|text| text.parse().ok())),
             _ => Parameter::Text(text),

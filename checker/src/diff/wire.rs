@@ -58,7 +58,7 @@ pub(super) fn messages(Versions { old, new }: Versions<'_>, command: &Paired<'_,
 }
 
 pub(super) fn payload(Versions { old, new }: Versions<'_>, noun: &str, item: &Paired<'_, Payload>, notes: &mut Notes) {
-    let Payload { name, fields, is_internal, docs: _ } = item.item();
+    let Payload { name, fields, is_internal, is_unordered, docs: _ } = item.item();
     let subject = format!("the {noun} `{name}`");
     match item {
         Paired::Removed(_) => notes.fits(format!("{subject} is removed"), None),
@@ -68,6 +68,11 @@ pub(super) fn payload(Versions { old, new }: Versions<'_>, noun: &str, item: &Pa
                 notes.breaks(format!("{subject} is now internal, so responses lack it"), None);
             } else if *is_internal && !after.is_internal {
                 notes.breaks(format!("{subject} is no longer internal, and clients do not know it"), None);
+            }
+            if after.is_unordered && !is_unordered {
+                notes.breaks(format!("{subject} is now unordered, and its readers may rely on its order"), None);
+            } else if *is_unordered && !after.is_unordered {
+                notes.breaks(format!("{subject} is no longer unordered, so it can hold other messages back"), None);
             }
             read(notes, &subject, (new, &after.fields), (old, fields));
             wider(notes, &format!("{subject} has fewer"), (new, &after.fields), (old, fields));

@@ -22,8 +22,14 @@ const MOST_REJECTABLE: usize = 100;
 /// A command that a message sends.
 type Delivery = (CommandId, Input);
 
-/// The row that has emitted a message.
-type Origin = (EntityId, Value);
+/// The queue of a message.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+enum Origin {
+    /// That of the row which has emitted it.
+    Row(EntityId, Value),
+    /// One for the messages of an `unordered` event that send these commands.
+    Unordered(Vec<Delivery>),
+}
 
 /// A place in the queue of a row.
 #[derive(PartialEq, Eq)]
@@ -243,12 +249,13 @@ impl<'a> Messages<'a> {
     }
 
     fn emit_all(&mut self, exchange: &Exchange, reply: &Reply, now: LineInstant) {
-        let addressed = (exchange.entity, exchange.key(self.system).clone());
+        let addressed = Origin::Row(exchange.entity, exchange.key(self.system).clone());
         if let Some((event, values)) = &reply.event {
             self.emit(&addressed, *event, values, now);
         }
         for more in &reply.more_events {
-            self.emit(more.row.as_ref().unwrap_or(&addressed), more.event.0, &more.event.1, now);
+            let other = more.row.clone().map(|(entity, key)| Origin::Row(entity, key));
+            self.emit(other.as_ref().unwrap_or(&addressed), more.event.0, &more.event.1, now);
         }
     }
 
@@ -276,6 +283,15 @@ impl<'a> Messages<'a> {
                 return;
             }
         }
+
+        let is_unordered = self.system.as_declared().events[event.0].is_unordered;
+        if is_unordered && is_hidden {
+            for (command, _) in &deliveries {
+                self.excuses.entry(*command).or_insert(Excuse::HeldBack);
+            }
+            return;
+        }
+        let origin = if is_unordered { &Origin::Unordered(deliveries.clone()) } else { origin };
 
         let queue = self.queues.entry(origin.clone()).or_default();
         if is_hidden && queue.back() != Some(&Queued::Hidden) {

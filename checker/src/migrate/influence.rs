@@ -265,7 +265,8 @@ impl<'a> Cone<'a> {
         let taken: BTreeSet<_> = receivers.flat_map(|it| &it.from).flat_map(|from| &from.fields).collect();
 
         let fields = taken.into_iter().map(|it| (&event.fields[*it].wire, self.value(&emission.payload[*it], scope)));
-        format!("emit {} {:?}", event.name, fields.collect::<BTreeSet<_>>())
+        let order = if event.is_unordered { " unordered" } else { "" };
+        format!("emit {}{order} {:?}", event.name, fields.collect::<BTreeSet<_>>())
     }
 
     fn is_relevant(&self, change: Change<'_>) -> bool {

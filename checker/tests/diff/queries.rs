@@ -69,7 +69,12 @@ fn an_event_that_leaves_or_enters_the_responses_breaks_clients() {
     let emitting = SOURCE.replace("set { owner, size };", "set { owner, size }, emit Filled;");
     let with =
         |word| parse(&emitting.replace("actor till;", &format!("actor till; event Filled {word} {{}}"))).unwrap();
-    for (old, new, words) in [("", "internal", "is now internal"), ("internal", "", "is no longer internal")] {
+    for (old, new, words) in [
+        ("", "internal", "is now internal"),
+        ("internal", "", "is no longer internal"),
+        ("internal", "unordered internal", "is now unordered"),
+        ("unordered", "", "is no longer unordered"),
+    ] {
         let compared = compare(&with(old), &with(new), false, 2_000);
         let text = selvedge_checker::diff::text(&compared, "old", "new");
         assert!(compared.exit() == Exit::Violated && text.contains(words), "{text}");

@@ -65,6 +65,22 @@ fn the_events_of_a_row_take_effect_once_and_in_one_order() {
 }
 
 #[test]
+fn an_unordered_message_neither_waits_for_others_nor_holds_them_back() {
+    let blocked =
+        edited(&edited(SCHOOL, "sit, emit Marked", "sit, emit Seated"), "create, emit Seated", "create, emit Marked");
+    for event in ["event Marked", "event Seated"] {
+        let text = edited(&blocked, event, &format!("{event} unordered"));
+        expect(&text, &[("seated", Holds), ("marked", Holds)]);
+
+        // This design relies on the order.
+        let trusting = edited(SCHOOL, "early when Seat[input.id] is none => reject NoSeat;", "");
+        let trusting = edited(&trusting, "error NoSeat {}", "");
+        expect(&trusting, &[("seated", Holds)]);
+        expect(&edited(&trusting, event, &format!("{event} unordered")), &[("seated", Violated)]);
+    }
+}
+
+#[test]
 fn the_event_of_an_also_is_in_the_queue_of_its_own_row() {
     let text = edited(SCHOOL, "create, emit Seated", "create, emit Marked");
     let text = edited(

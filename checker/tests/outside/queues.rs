@@ -38,7 +38,14 @@ impl Reached {
 }
 
 type Call = (CommandId, Input);
-type RowKey = (EntityId, Value);
+
+/// The name of a queue.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+enum RowKey {
+    Row(EntityId, Value),
+    /// An unordered message has a queue of its own. The number tells equal messages apart.
+    Alone(Vec<Call>, usize),
+}
 
 /// An event in the outbox.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -275,8 +282,14 @@ impl QueueWorld {
             let (calls, routed): (Vec<_>, Vec<_>) =
                 all.partition(|(id, _)| system.is_outside(system.command(*id).entity));
             if !calls.is_empty() || !routed.is_empty() {
+                let mut queue = RowKey::Row(row.0, row.1);
+                if system.events[event.0].is_unordered {
+                    let mut names = (0..).map(|number| RowKey::Alone([&calls[..], &routed].concat(), number));
+                    queue = names.find(|name| !self.outbox.contains_key(name)).expect("the numbers do not end");
+                }
+
                 let message = Message { calls, routed, answered: BTreeSet::new(), deadlines: BTreeMap::new() };
-                self.outbox.entry(row).or_default().push(message);
+                self.outbox.entry(queue).or_default().push(message);
             }
         }
     }

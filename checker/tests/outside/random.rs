@@ -18,12 +18,19 @@ fn check(declaration: &Declaration, engine: EngineChoice) -> Report {
     checked(declaration, &Options { engine, limits, threads: Some(1), ..Options::default() })
 }
 
-/// The small declarations, with their reports. Several commands for one event, several events and delays take turns.
+/// The small declarations, with their reports. Several commands for one event, several events, delays and unordered
+/// events take turns.
 fn declarations() -> impl Iterator<Item = (Drawn, Report)> {
     let all = Generator::all()
         .without(Construct::TimerDelays, "the explicit queues limit only the delays of messages")
         .without(Construct::Skew, "the explicit queues have one clock");
-    let kinds = [Construct::SeveralReceivers, Construct::SeveralMessages, Construct::MessageDelays, Construct::Outside];
+    let kinds = [
+        Construct::SeveralReceivers,
+        Construct::SeveralMessages,
+        Construct::MessageDelays,
+        Construct::Outside,
+        Construct::UnorderedMessages,
+    ];
 
     let mut small = kinds.map(|kind| {
         all.clone().with(kind).declarations().filter_map(|drawn| {

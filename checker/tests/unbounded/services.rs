@@ -114,6 +114,11 @@ fn a_path_keeps_to_the_order_and_the_transactions_of_the_outbox() {
 
     let swapped = run(&edited(ACCOUNTS, &[("emit Opened, emit Welcomed", "emit Welcomed, emit Opened")]));
     assert_eq!(rule(&swapped, "in_order").verdict, Verdict::Violated, "{}", shown(&swapped));
+
+    for event in ["event Opened", "event Welcomed"] {
+        let overtaken = run(&edited(ACCOUNTS, &[(event, &format!("{event} unordered"))]));
+        assert_eq!(rule(&overtaken, "in_order").verdict, Verdict::Violated, "{}", shown(&overtaken));
+    }
 }
 
 const OFFERS: &str = "context shop.offers {

@@ -32,6 +32,13 @@ pub trait Persistent: Store {
         Self::TIMERS
     }
 
+    /// The names of the events that are `unordered`.
+    #[doc(hidden)]
+    #[must_use]
+    fn unordered_events() -> &'static [&'static str] {
+        &[]
+    }
+
     /// The commands that come `from` an event of the service and have a `delay`, each with the greatest in milliseconds.
     #[doc(hidden)]
     const MESSAGE_DELAYS: &'static [(&'static str, u64)] = &[];
@@ -131,6 +138,10 @@ pub enum SqlType {
     Timestamp(u32),
     /// `timestamptz`, with this number of digits after the second.
     Timestamptz(u32),
+    /// `numeric`, with its number of digits and that of those after the point. An `Int` counts units of the last digit.
+    Numeric(u32, u32),
+    /// `date`, for the instant at which the day begins in UTC.
+    Date,
 }
 
 /// The type of a column.

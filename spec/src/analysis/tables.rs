@@ -171,10 +171,14 @@ impl<'a> Mapper<'a> {
                 "write `text`, `varchar` or `enum`, or spell each value as a number: `{ Open = 0, Shut = 1 }`",
             ),
             StoredType::Text => (is_text || *ty == SqlType::Uuid, "write `text`, `varchar` or `uuid`"),
-            StoredType::Int => (ty.range().is_some(), "write `smallint`, `integer` or `bigint`"),
-            StoredType::Timestamp => {
-                (matches!(ty, SqlType::Timestamp(_) | SqlType::Timestamptz(_)), "write `timestamp` or `timestamptz`")
-            }
+            StoredType::Int => (
+                ty.range().is_some() || matches!(ty, SqlType::Numeric(..)),
+                "write `smallint`, `integer`, `bigint` or `numeric`",
+            ),
+            StoredType::Timestamp => (
+                matches!(ty, SqlType::Timestamp(_) | SqlType::Timestamptz(_) | SqlType::Date),
+                "write `timestamp`, `timestamptz` or `date`",
+            ),
             StoredType::Bool | StoredType::Json => (false, "leave the type out"),
         };
         if !fits {

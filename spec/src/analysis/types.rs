@@ -141,6 +141,7 @@ pub(super) fn payloads(decls: &[PayloadDecl], scope: &GlobalScope<'_>, style: Wi
             docs: decl.attributes.docs.clone(),
             fields: fields(&decl.fields, scope, style),
             is_internal: decl.is_internal,
+            is_unordered: decl.is_unordered,
         })
         .collect()
 }

@@ -41,6 +41,10 @@ pub enum SqlType {
     Timestamp(u32),
     /// `timestamptz`, with this number of digits after the second.
     Timestamptz(u32),
+    /// `numeric`, with its number of digits and that of those after the point. An `Int` counts units of the last digit.
+    Numeric(u32, u32),
+    /// `date`, for the instant at which the day begins in UTC.
+    Date,
 }
 
 impl SqlType {
@@ -59,6 +63,8 @@ impl SqlType {
             Self::Integer(_) => {
                 self.range().zip(value.parse().ok()).is_some_and(|((low, high), it)| (low..=high).contains(&it))
             }
+            Self::Numeric(precision, _) => is_within(value.trim_start_matches('-').len(), *precision),
+            Self::Date => value.split_once('T').is_some_and(|(_, time)| time.chars().all(|c| "0:.Z".contains(c))),
             Self::Text | Self::Varchar(None) => true,
             Self::Varchar(Some(length)) => is_within(value.chars().count(), *length),
             Self::Uuid => {
@@ -80,6 +86,8 @@ impl fmt::Display for SqlType {
             Self::Integer(16) => f.write_str("smallint"),
             Self::Integer(32) => f.write_str("integer"),
             Self::Integer(_) => f.write_str("bigint"),
+            Self::Numeric(precision, scale) => write!(f, "numeric({precision}, {scale})"),
+            Self::Date => f.write_str("date"),
             Self::Text => f.write_str("text"),
             Self::Varchar(None) => f.write_str("varchar"),
             Self::Varchar(Some(length)) => write!(f, "varchar({length})"),

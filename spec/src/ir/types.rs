@@ -108,4 +108,6 @@ pub struct Payload {
     pub fields: Vec<Field>,
     /// True for an event that a service leaves out of its responses.
     pub is_internal: bool,
+    /// True for an event whose messages neither wait for others of their row nor hold them back.
+    pub is_unordered: bool,
 }

@@ -9,11 +9,25 @@ use crate::ir::{Name, SqlType};
 use proc_macro2::Delimiter;
 use std::ops::RangeInclusive;
 
-const TYPES: [&str; 10] =
-    ["smallint", "integer", "bigint", "text", "varchar", "uuid", "enum", "timestamp", "timestamptz", "columns"];
+const TYPES: [&str; 12] = [
+    "smallint",
+    "integer",
+    "bigint",
+    "numeric",
+    "text",
+    "varchar",
+    "uuid",
+    "enum",
+    "date",
+    "timestamp",
+    "timestamptz",
+    "columns",
+];
 /// The limits of `PostgreSQL`.
 const MOST_CHARACTERS: u32 = 10_485_760;
 const MOST_DIGITS: u32 = 6;
+/// An `Int` has room for every number with so many digits.
+const MOST_PRECISION: u32 = 18;
 
 /// `table Order as "orders" { column; ... }`
 pub(super) fn table(cursor: &mut Cursor<'_>) -> Parsed<TableDecl> {
@@ -47,10 +61,12 @@ fn sql_type(cursor: &mut Cursor<'_>) -> Parsed<ColumnTypeDecl> {
         "smallint" => SqlType::Integer(16),
         "integer" => SqlType::Integer(32),
         "bigint" => SqlType::Integer(64),
+        "numeric" => numeric(cursor)?,
         "text" => SqlType::Text,
         "varchar" => SqlType::Varchar(size(cursor, 1..=MOST_CHARACTERS)?),
         "uuid" => SqlType::Uuid,
         "enum" => SqlType::Enum(plain_text(cursor, "the name of the enum in quotes")?.text),
+        "date" => SqlType::Date,
         "timestamp" => SqlType::Timestamp(size(cursor, 0..=MOST_DIGITS)?.unwrap_or(MOST_DIGITS)),
         "timestamptz" => SqlType::Timestamptz(size(cursor, 0..=MOST_DIGITS)?.unwrap_or(MOST_DIGITS)),
         "columns" => return Ok(ColumnTypeDecl::Columns),
@@ -65,11 +81,26 @@ fn sql_type(cursor: &mut Cursor<'_>) -> Parsed<ColumnTypeDecl> {
 fn size(cursor: &mut Cursor<'_>, allowed: RangeInclusive<u32>) -> Parsed<Option<u32>> {
     let Some(group) = cursor.take_group(Delimiter::Parenthesis) else { return Ok(None) };
     let mut inside = Cursor::inside(cursor.parser(), &group);
-    let (at, number) = literal::integer(&mut inside)?.ok_or_else(|| inside.expected("a number"))?;
+    let size = number_in(&mut inside, allowed)?;
     inside.end("`)`")?;
+    Ok(Some(size))
+}
+
+/// `(10, 2)` or `(10)`
+fn numeric(cursor: &mut Cursor<'_>) -> Parsed<SqlType> {
+    let group = cursor.group(Delimiter::Parenthesis, "the numbers of digits, as in `numeric(10, 2)`")?;
+    let mut inside = Cursor::inside(cursor.parser(), &group);
+    let precision = number_in(&mut inside, 1..=MOST_PRECISION)?;
+    let scale = if inside.take_punct(",").is_some() { number_in(&mut inside, 0..=precision)? } else { 0 };
+    inside.end("`)`")?;
+    Ok(SqlType::Numeric(precision, scale))
+}
+
+fn number_in(cursor: &mut Cursor<'_>, allowed: RangeInclusive<u32>) -> Parsed<u32> {
+    let (at, number) = literal::integer(cursor)?.ok_or_else(|| cursor.expected("a number"))?;
     let size = u32::try_from(number).ok().filter(|size| allowed.contains(size));
     let message = format!("expected a number from {} to {}", allowed.start(), allowed.end());
-    size.map(Some).ok_or_else(|| Diagnostic::new(Code::Syntax, at, message).into())
+    size.ok_or_else(|| Diagnostic::new(Code::Syntax, at, message).into())
 }
 
 /// `Open = "open"` or `Open = 0`

@@ -229,19 +229,24 @@ pub(super) fn external(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parse
     Ok(TypeDecl { attributes, name, kind: TypeDeclKind::External(home) })
 }
 
-/// `event Name { field: Type, ... }` or `event Name internal { field: Type, ... }`
+/// `event Name { field: Type, ... }` or `event Name internal unordered { field: Type, ... }`
 pub(super) fn event(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<PayloadDecl> {
     let name = cursor.name("an event")?;
+
+    // The two words can come in either order.
     let is_internal = cursor.take_word("internal").is_some();
+    let is_unordered = cursor.take_word("unordered").is_some();
+    let is_internal = is_internal || cursor.take_word("internal").is_some();
+
     let fields = payload_fields(cursor, &name)?;
-    Ok(PayloadDecl { attributes, name, is_internal, fields })
+    Ok(PayloadDecl { attributes, name, is_internal, is_unordered, fields })
 }
 
 /// `error Name { field: Type, ... }`
 pub(super) fn error(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<PayloadDecl> {
     let name = cursor.name("an error")?;
     let fields = payload_fields(cursor, &name)?;
-    Ok(PayloadDecl { attributes, name, is_internal: false, fields })
+    Ok(PayloadDecl { attributes, name, is_internal: false, is_unordered: false, fields })
 }
 
 /// The fields of an event or an error. Their braces are required even if there are none.

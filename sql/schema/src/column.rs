@@ -6,6 +6,9 @@ use selvedge_spec::ir::SqlType;
 use selvedge_spec::storage::{StoredColumn, StoredType};
 use serde_json::Value;
 
+/// `SQLite` stores a `numeric` in floating point, which keeps so many digits.
+const FLOAT_DIGITS: u32 = 15;
+
 /// The value that a column stores for a state or a variant, as text.
 pub(crate) fn spelled<'a>(column: &'a StoredColumn, declared: &'a str) -> &'a str {
     column.spellings.iter().find(|it| it.declared == declared).map_or(declared, |it| &it.stored)
@@ -38,6 +41,7 @@ impl Dialect {
         let precision = |digits: u32| if digits == 6 { String::new() } else { format!("({digits})") };
         match (self, &column.sql_type, column.ty) {
             (Self::Sqlite, ..) if has_numbers(column) => "integer".to_owned(),
+            (Self::Sqlite, Some(SqlType::Numeric(..)), _) => "real".to_owned(),
             (Self::Sqlite, _, ty) => self.column_type(ty).to_owned(),
             (_, None, StoredType::Text) => "text".to_owned(),
             (_, None, StoredType::Timestamp) => "timestamp with time zone".to_owned(),
@@ -45,6 +49,7 @@ impl Dialect {
             (_, Some(SqlType::Enum(name)), _) => name.clone(),
             (_, Some(SqlType::Timestamp(digits)), _) => format!("timestamp{} without time zone", precision(*digits)),
             (_, Some(SqlType::Timestamptz(digits)), _) => format!("timestamp{} with time zone", precision(*digits)),
+            (_, Some(SqlType::Numeric(precision, scale)), _) => format!("numeric({precision},{scale})"),
             (_, Some(ty), _) => ty.to_string().replace("varchar", "character varying"),
         }
     }
@@ -62,6 +67,15 @@ impl Dialect {
             (Self::Sqlite, Some(SqlType::Timestamp(_) | SqlType::Timestamptz(_))) => format!(
                 "(replace(substr({stored}, 1, 19), ' ', 'T') || '.' || substr(substr({stored}, 21) || '000000000', 1, 9) || 'Z')"
             ),
+            // The casts would fail for the illegal values that these conditions leave out.
+            (Self::Postgres, Some(SqlType::Numeric(_, scale))) => {
+                format!("CASE WHEN {stored} != 'NaN' THEN CAST({stored} * 1e{scale} AS bigint) END")
+            }
+            (Self::Postgres, Some(SqlType::Date)) => {
+                format!("CASE WHEN {stored} <= '9999-12-30' THEN CAST({stored} AS timestamp) AT TIME ZONE 'UTC' END")
+            }
+            (Self::Sqlite, Some(SqlType::Numeric(_, scale))) => format!("CAST(round({stored} * 1e{scale}) AS integer)"),
+            (Self::Sqlite, Some(SqlType::Date)) => format!("({stored} || 'T00:00:00.000000000Z')"),
             _ => stored.to_owned(),
         }
     }
@@ -91,6 +105,8 @@ impl Dialect {
                 let instant = instant.trim_end_matches('Z').replace('T', " ");
                 text(&instant.split_once('.').map_or(instant.clone(), |(time, digits)| format!("{time}.{digits:0<6}")))
             }
+            (_, Some(SqlType::Date), Some(instant)) => text(instant.split('T').next().unwrap_or_default()),
+            (_, Some(SqlType::Numeric(_, scale)), _) if value.is_number() => format!("{value}e-{scale}"),
             _ => self.constant(column.ty, value),
         }
     }
@@ -98,6 +114,14 @@ impl Dialect {
     /// The condition that a present value has the form of its column's type, unless the database guarantees that.
     /// `is_strict` is true for a table that `SQLite` keeps from storing values of other types.
     pub(crate) fn column_form(self, column: &StoredColumn, stored: &str, is_strict: bool) -> Option<String> {
+        if let Some(SqlType::Numeric(precision, scale)) = column.sql_type {
+            let limit = format!("1e{}", i64::from(precision.min(FLOAT_DIGITS)) - i64::from(scale));
+            let on_sqlite = format!(
+                "typeof({stored}) IN ('integer', 'real') AND {stored} > -{limit} AND {stored} < {limit} \
+                 AND {stored} = round({stored}, {scale})"
+            );
+            return Some(self.choose(format!("{stored} != 'NaN'"), on_sqlite));
+        }
         if self == Self::Postgres {
             let is_instant = column.ty == StoredType::Timestamp;
             return is_instant.then(|| format!("{stored} BETWEEN '0001-01-01Z' AND '9999-12-30 22:00:00.999999Z'"));
@@ -111,6 +135,9 @@ impl Dialect {
                  AND {stored} < '9999-12-30 22:00:01'",
                 seconds(' ')
             )),
+            (Some(SqlType::Date), _) => {
+                Some(format!("{stored} = date(julianday({stored})) AND {stored} <= '9999-12-30'"))
+            }
             (Some(SqlType::Varchar(Some(length))), _) => Some(format!("length({stored}) <= {length}")),
             (Some(SqlType::Uuid), _) => {
                 let groups = [8, 4, 4, 4, 12].map(|count| "?".repeat(count)).join("-");

@@ -14,12 +14,16 @@ pub(crate) fn check(table: &Table<'_>) -> Result<(), Unexportable> {
     for command in &table.system.commands {
         let changes = command.outcomes.iter().flat_map(|outcome| outcome.changes(command.entity));
         for set in changes.filter(|change| change.entity == table.id).flat_map(|change| change.sets) {
-            if let Some(StoredColumn { name, .. }) = too_coarse(&table.columns[set.field.0 + 2], &set.value) {
+            if let Some(StoredColumn { name, sql_type, .. }) = too_coarse(&table.columns[set.field.0 + 2], &set.value) {
+                let problem = if *sql_type == Some(SqlType::Date) {
+                    "has only days: take the day from an input, or compute it with `next`".to_owned()
+                } else {
+                    format!("has fewer digits after the second: give it at least {CLOCK_DIGITS}")
+                };
                 return Err(Unexportable {
                     place: table.describe(table.entity.field(set.field)),
                     words: format!(
-                        "`{}` computes it from `now`, which has milliseconds, and the column `{name}` has fewer digits \
-                         after the second: give it at least {CLOCK_DIGITS}",
+                        "`{}` computes it from `now`, which has milliseconds, and the column `{name}` {problem}",
                         command.name
                     ),
                 });
@@ -39,6 +43,13 @@ fn too_coarse<'c>(column: &'c StoredColumn, value: &ValueExpr) -> Option<&'c Sto
             let divides = instant.contains(|it| matches!(it, Expr::Arithmetic(Arithmetic::Div | Arithmetic::Rem, ..)));
             let has_now = instant.contains(|it| matches!(it, Expr::Time(Time::Now)));
             (*digits < CLOCK_DIGITS && has_now && !divides).then_some(column)
+        }
+        (ValueExpr::Number(instant), Some(SqlType::Date)) => {
+            let rounds = |it: &Expr| {
+                matches!(it, Expr::Arithmetic(Arithmetic::Div | Arithmetic::Rem, ..) | Expr::Time(Time::Next(..)))
+            };
+            let has_now = instant.contains(|it| matches!(it, Expr::Time(Time::Now)));
+            (has_now && !instant.contains(rounds)).then_some(column)
         }
         _ => None,
     }

@@ -80,7 +80,7 @@ impl<B: Backend> Queue<'_, B> {
 
     /// Takes the first messages of the backlogs that are due, or one suspect among them. Removes those that are empty.
     async fn due_backlogs(&mut self, size: usize, until: i64) -> Result<FromBacklogs, Error> {
-        let Self { system, now, .. } = *self;
+        let Self { system, unordered, now, .. } = *self;
         let select = format!(
             "SELECT {} FROM selvedge_backlogs b WHERE system = '{system}' AND due <= {now} ORDER BY b.due, b.seq LIMIT {}",
             Backlog::COLUMNS,
@@ -94,7 +94,7 @@ impl<B: Backend> Queue<'_, B> {
         let share = size / entries.len();
         let selects: Vec<_> = entries.iter().map(|it| select_messages(system, it.row, "", share)).collect();
         let found = self.run(selects.join("; ")).await?;
-        let mut found = found.into_iter().map(|it| (integer(&it, 4), StoredMessage::new(system, it))).peekable();
+        let mut found = found.into_iter().map(|it| (integer(&it, 4), StoredMessage::new(system, unordered, it))).peekable();
 
         let mut taken = FromBacklogs { is_any_due: true, ..FromBacklogs::default() };
         let mut empty = Vec::new();
@@ -128,13 +128,13 @@ impl<B: Backend> Queue<'_, B> {
     /// Takes the oldest fresh messages, and holds back those whose row has a backlog or is in a lease. The flag is true if
     /// there were any.
     async fn fresh(&mut self, size: usize, leased: &[Waiting]) -> Result<(Vec<RowBatch>, bool), Error> {
-        let system = self.system;
+        let Self { system, unordered, .. } = *self;
         let mut filter = String::new();
         if !leased.is_empty() {
             filter = format!("AND o.seq NOT IN ({})", list(leased.iter().map(|it| it.seq)));
         }
         let window = self.run(select_messages(system, 0, &filter, WINDOW)).await?;
-        let window: Vec<_> = window.into_iter().map(|cells| StoredMessage::new(system, cells)).collect();
+        let window: Vec<_> = window.into_iter().map(|cells| StoredMessage::new(system, unordered, cells)).collect();
         if window.is_empty() {
             return Ok((Vec::new(), false));
         }

@@ -15,7 +15,8 @@ use std::sync::PoisonError;
 /// The greatest number of failed rows that one call leaves to the next.
 const MOST_FAILED_ROWS: usize = 10_000;
 
-/// Rows whose first message has failed. Each hash has the stored spellings of its entity and key.
+/// Rows whose first message has failed. Each hash has the stored spellings of its entity and key, or the
+/// `seq` of an unordered message.
 pub(crate) type FailedRows = BTreeMap<i64, BTreeSet<String>>;
 
 /// The progress of a call.
@@ -59,14 +60,14 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
         let mut delivery = Delivery { skipped, ..Delivery::default() };
         'pages: while delivery.attempts() < limit {
             let wanted = limit - delivery.attempts();
-            let select = delivery.select(B::DIALECT, S::SYSTEM, wanted);
+            let select = delivery.select::<S>(B::DIALECT, wanted);
             let page = match &mut transaction {
                 Some(transaction) => fetch::<B>(transaction, select).await?,
                 None => fetch::<B>(&mut *self.pool().acquire().await?, select).await?,
             };
             let is_last = page.len() < wanted;
             for cells in page {
-                let stored = StoredMessage::new(S::SYSTEM, cells);
+                let stored = StoredMessage::new(S::SYSTEM, S::unordered_events(), cells);
                 if delivery.skipped.contains_key(&stored.row) {
                     delivery.skip(&stored);
                     continue;
@@ -134,12 +135,23 @@ impl Delivery {
     }
 
     /// The query for the next messages. Each starts at the oldest, because an earlier one may have committed meanwhile.
-    fn select(&self, dialect: Dialect, system: &str, limit: usize) -> Statement {
+    fn select<S: Persistent>(&self, dialect: Dialect, limit: usize) -> Statement {
+        // This is the text that `skip` records. A declared name contains no quotes.
+        let mut row = "(o.entity || ' ' || o.key)".to_owned();
+        for name in S::unordered_events() {
+            let start = format!("{{\"{name}\":");
+            let is_unordered = format!("substr(o.event, 1, {}) = '{start}'", start.chars().count());
+            row = format!("CASE WHEN {is_unordered} THEN CAST(o.seq AS text) ELSE {row} END");
+        }
+
         let mut sql = Statement::new(dialect);
-        sql.push("SELECT ").push(StoredMessage::COLUMNS).push(" FROM selvedge_outbox o WHERE system = ").bind(system);
+        sql.push("SELECT ")
+            .push(StoredMessage::COLUMNS)
+            .push(" FROM selvedge_outbox o WHERE system = ")
+            .bind(S::SYSTEM);
         for (value, excluded) in [
             ("CAST(o.seq AS text)", self.accepted.iter().map(i64::to_string).collect::<Vec<_>>()),
-            ("(o.entity || ' ' || o.key)", self.skipped.values().flatten().cloned().collect()),
+            (&row, self.skipped.values().flatten().cloned().collect()),
         ] {
             if !excluded.is_empty() {
                 let (open, close) = match dialect {
@@ -154,7 +166,9 @@ impl Delivery {
     }
 
     fn skip(&mut self, message: &StoredMessage) {
-        self.skipped.entry(message.row).or_default().insert(format!("{} {}", message.entity, message.key));
+        let row =
+            if message.is_unordered { message.seq.to_string() } else { format!("{} {}", message.entity, message.key) };
+        self.skipped.entry(message.row).or_default().insert(row);
     }
 
     fn record(&mut self, message: &StoredMessage, result: Result<(), Error>) {

@@ -31,6 +31,8 @@ pub(super) struct Queue<'c, B: Backend> {
     guard: Guard<'c, B>,
     /// A declared name, which contains no quotes.
     pub(super) system: &'static str,
+    /// The names of its `unordered` events.
+    pub(super) unordered: &'static [&'static str],
     /// In milliseconds, as all instants here.
     pub(super) now: i64,
 }
@@ -61,7 +63,7 @@ impl<'c, B: Backend> Queue<'c, B> {
         };
         let mut guard = Guard::<B>::begin(connection, Owner::Call, &first).await?;
         let now = database.clock.read::<S, B>(guard.connection()).await?.millis();
-        Ok(Self { guard, system: S::SYSTEM, now })
+        Ok(Self { guard, system: S::SYSTEM, unordered: S::unordered_events(), now })
     }
 
     /// Executes statements without parameters, and returns the rows of all.

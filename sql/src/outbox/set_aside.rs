@@ -10,7 +10,7 @@ use selvedge::wire::Decode;
 /// The number of such messages that one round looks for.
 const CHECKED: usize = 64;
 
-/// A message that no worker sends any more. It holds back the later messages of its row.
+/// A message that no worker sends any more. Unless it is `unordered`, it holds back the later messages of its row.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct SetAsideMessage {
@@ -49,7 +49,8 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Outbox<S, B> {
         let messages = found.into_iter().map(|mut cells| {
             let attempts = integer(&cells, 4).try_into().unwrap_or_default();
             let cause = cells[5].take().unwrap_or_default();
-            let StoredMessage { seq, entity, key, event, .. } = StoredMessage::new(S::SYSTEM, cells);
+            let StoredMessage { seq, entity, key, event, .. } =
+                StoredMessage::new(S::SYSTEM, S::unordered_events(), cells);
             SetAsideMessage { seq, entity, key, event, attempts, cause }
         });
         Ok(messages.collect())

@@ -95,8 +95,9 @@ fn has_type(dialect: Dialect, column: &Column, found: &str) -> bool {
         return found.replace('"', "").replace("timestamp(6)", "timestamp") == expected;
     }
     // Numeric affinity converts the texts that look like numbers, and only these types have none.
-    let survives =
-        expected == "integer" || column.ty == ColumnType::Timestamp || mapping::sql_type(column) == Some(SqlType::Uuid);
+    let survives = matches!(&*expected, "integer" | "real")
+        || column.ty == ColumnType::Timestamp
+        || mapping::sql_type(column) == Some(SqlType::Uuid);
     affinity(found) == expected || (survives && affinity(found) == "numeric")
 }
 

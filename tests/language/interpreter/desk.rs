@@ -200,7 +200,7 @@ fn number() -> Field {
 }
 
 pub(crate) fn payload(text: &str, fields: Vec<Field>) -> Payload {
-    Payload { name: name(text), docs: String::new(), fields, is_internal: false }
+    Payload { name: name(text), docs: String::new(), fields, is_internal: false, is_unordered: false }
 }
 
 pub(crate) fn move_(text: &str, from: StateId, to: StateId) -> Move {

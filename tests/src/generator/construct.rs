@@ -104,9 +104,16 @@ constructs! {
     Liveness;
     /// Any other than `all x in E: P leads to Q` under weak fairness of whole commands.
     AdvancedLiveness needs Liveness;
+    /// An `internal` event.
+    InternalEvents needs Events;
+    /// An `unordered` event of the service from which a command comes.
+    UnorderedMessages needs Messages;
 }
 
 impl Construct {
+    /// The words after the name of an event. They add no worlds and no other part depends on them, so they are chosen last.
+    pub(super) const MARKS: [Self; 2] = [Self::InternalEvents, Self::UnorderedMessages];
+
     /// The construct with all that it needs, directly or not.
     pub(super) fn with_needs(self) -> BTreeSet<Self> {
         self.needs().iter().flat_map(|need| need.with_needs()).chain([self]).collect()

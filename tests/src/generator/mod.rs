@@ -129,14 +129,22 @@ impl Generator {
 
         let mut draft = Draft::new(random, chosen, self.time_unit);
         parts::write(&mut draft);
-        draft.finish()
+        let mut outline = draft.finish();
+
+        let mut random = Rng::with_seed(!seed);
+        for mark in Construct::MARKS {
+            if self.required.contains(&mark) || (self.allows(&mark.with_needs()) && random.u8(..3) == 0) {
+                parts::mark_events(&mut outline, mark, &mut random);
+            }
+        }
+        outline
     }
 
     /// Chooses the constructs of one declaration. All at once would have too many worlds, so it takes any two and a
     /// few more, or the required ones and fewer more.
     fn choose(&self, random: &mut Rng) -> BTreeSet<Construct> {
-        let allowed: Vec<Construct> =
-            Construct::ALL.iter().copied().filter(|it| self.allows(&it.with_needs())).collect();
+        let is_allowed = |it: &Construct| !Construct::MARKS.contains(it) && self.allows(&it.with_needs());
+        let allowed: Vec<Construct> = Construct::ALL.iter().copied().filter(is_allowed).collect();
 
         let is_free = self.required.is_empty();
         let first = random.choose_multiple(allowed.iter().copied(), if is_free { 2 } else { 1 });

@@ -105,6 +105,8 @@ impl<'a> Survey<'a> {
             Construct::SeveralMessages => (0..system.entities.len()).any(|id| self.messages_of(EntityId(id)) > 1),
             Construct::RejectedMessages => self.receivers.iter().flat_map(|it| &it.outcomes).any(Outcome::is_rejection),
             Construct::MessageDelays => self.limits_delay(|command| command.from.is_some()),
+            Construct::InternalEvents => system.events.iter().any(|event| event.is_internal),
+            Construct::UnorderedMessages => self.messages().iter().any(|event| system.events[*event].is_unordered),
             Construct::Outside => system.boundary.is_some(),
             Construct::Liveness => self.liveness_rules().next().is_some(),
             Construct::AdvancedLiveness => self.liveness_rules().any(is_advanced),

@@ -62,6 +62,8 @@ pub struct Event {
     pub name: String,
     /// True if it is in the `outside` block.
     pub is_outside: bool,
+    /// The words after the name, such as `internal`.
+    pub marks: Vec<&'static str>,
     /// The fields.
     pub fields: Vec<Field>,
 }
@@ -136,7 +138,8 @@ impl Outline {
             write!(f, "{entity}")?;
         }
         for event in self.events.iter().filter(|event| event.is_outside == is_outside) {
-            writeln!(f, "    event {} {{ {} }}", event.name, listed(&event.fields))?;
+            let head = [&[event.name.as_str()], event.marks.as_slice()].concat().join(" ");
+            writeln!(f, "    event {head} {{ {} }}", listed(&event.fields))?;
         }
         for command in self.commands.iter().filter(|command| self.entity(&command.entity).is_outside == is_outside) {
             write!(f, "{command}")?;

@@ -247,7 +247,8 @@ pub(super) fn assumptions(system: &System, bound: &Bound) -> Vec<String> {
         let others: Vec<_> = siblings(system, command).map(|it| it.name.as_str()).collect();
 
         let times = if inbox.is_routed() { "once" } else { "at least once" };
-        let order = if inbox.is_ordered() { ", in the order of its row" } else { "" };
+        let is_unordered = from.event.is_some_and(|event| system.events[event.0].is_unordered);
+        let order = if inbox.is_ordered() && !is_unordered { ", in the order of its row" } else { "" };
         let joint = if others.is_empty() { String::new() } else { format!(", together with {}", others.join(" and ")) };
         let delay = delay.map_or("with any delay".to_owned(), |delay| format!("at most {} late", duration(delay)));
         assumptions.push(format!(

@@ -177,7 +177,9 @@ impl<'a> Simulation<'a> {
             return !self.is_routed(message, id);
         }
 
-        let is_held_back = self.messages[..index].iter().any(|it| it.row == message.row && !it.owed.is_empty());
+        let is_in_queue = |it: &Message| it.row == message.row && !self.system.events[it.event.0].is_unordered;
+        let is_held_back =
+            is_in_queue(message) && self.messages[..index].iter().any(|it| is_in_queue(it) && !it.owed.is_empty());
         // The worker routes a message after the outside systems have accepted it.
         let is_sent = message.owed.iter().all(|owed| self.is_routed(message, *owed));
         !is_held_back && (is_sent || !self.is_routed(message, id))

@@ -91,6 +91,9 @@ impl Run {
     }
 }
 
+/// The row of a queue, and a number that is 0 unless the queue is that of one unordered message.
+type QueueId = (RowId, usize);
+
 /// A run in progress.
 struct Service<'a> {
     system: &'a System,
@@ -99,7 +102,7 @@ struct Service<'a> {
     world: World,
     now: i64,
     /// The waiting messages of each row, and the instant since which the first is due.
-    queues: BTreeMap<RowId, (i64, VecDeque<Transaction>)>,
+    queues: BTreeMap<QueueId, (i64, VecDeque<Transaction>)>,
     /// The deadline of each timer, and the instant since which it is due.
     timers: BTreeMap<(CommandId, Value), (i64, i64)>,
     /// The numbers of the service's commands before and after the current one in its transaction.
@@ -110,7 +113,7 @@ struct Service<'a> {
 
 impl Service<'_> {
     /// Attempts the first message of a row. If a command rejects it, nothing happens and nothing is logged.
-    fn deliver(&mut self, origin: &RowId, random: &mut Rng) {
+    fn deliver(&mut self, origin: &QueueId, random: &mut Rng) {
         let transaction = self.queues[origin].1[0].clone();
         let mut world = self.world.clone();
         let is_accepted = transaction.iter().all(|(id, input)| {
@@ -167,7 +170,11 @@ impl Service<'_> {
         }
 
         if !transaction.is_empty() {
-            self.queues.entry(origin.clone()).or_insert((self.now, VecDeque::new())).1.push_back(transaction);
+            let mut queue = (origin.clone(), usize::from(self.system.events[event.0].is_unordered));
+            while queue.1 > 0 && self.queues.contains_key(&queue) {
+                queue.1 += 1;
+            }
+            self.queues.entry(queue).or_insert((self.now, VecDeque::new())).1.push_back(transaction);
         }
     }
 

@@ -14,6 +14,7 @@ pub(super) fn expand_layout(store: &Ident, scope: &Scope<'_>) -> TokenStream {
     let commands = system.commands.iter().map(|command| expand_footprint(command, system));
     let timers = expand_timers(scope);
     let delays = expand_message_delays(system);
+    let unordered = expand_unordered_events(system);
     quote! {
         #[automatically_derived]
         impl #krate::storage::Persistent for #store {
@@ -23,8 +24,21 @@ pub(super) fn expand_layout(store: &Ident, scope: &Scope<'_>) -> TokenStream {
             };
             #timers
             #delays
+            #unordered
         }
     }
+}
+
+/// `fn unordered_events`, if there are any.
+fn expand_unordered_events(system: &System) -> Option<TokenStream> {
+    let names: Vec<_> = system.events.iter().filter(|it| it.is_unordered).map(|it| it.name.as_str()).collect();
+    (!names.is_empty()).then(|| {
+        quote! {
+            fn unordered_events() -> &'static [&'static ::core::primitive::str] {
+                &[#(#names),*]
+            }
+        }
+    })
 }
 
 /// `const MESSAGE_DELAYS`, if a bound limits the delay of a message that the outbox sends.
@@ -107,6 +121,8 @@ fn expand_sql_type(ty: &SqlType) -> TokenStream {
         SqlType::Enum(name) => quote!(Enum(#name)),
         SqlType::Timestamp(digits) => quote!(Timestamp(#digits)),
         SqlType::Timestamptz(digits) => quote!(Timestamptz(#digits)),
+        SqlType::Numeric(precision, scale) => quote!(Numeric(#precision, #scale)),
+        SqlType::Date => quote!(Date),
     }
 }
 

@@ -28,8 +28,14 @@ fn section(
     let mut table = Table::new([what, "Carries", by, "Meaning"]);
     for (index, payload) in payloads.iter().enumerate() {
         let outcomes = outcomes_where(system, |_, outcome| has_payload(outcome, index));
+        let marks = match (payload.is_internal, payload.is_unordered) {
+            (true, true) => " (internal, unordered)",
+            (true, false) => " (internal)",
+            (false, true) => " (unordered)",
+            (false, false) => "",
+        };
         table.row([
-            code(payload.name.as_str()) + if payload.is_internal { " (internal)" } else { "" },
+            code(payload.name.as_str()) + marks,
             carried(system, payload),
             if outcomes.is_empty() { "nothing".to_owned() } else { outcomes },
             payload.docs.clone(),

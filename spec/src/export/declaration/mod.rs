@@ -80,6 +80,7 @@ impl DeclarationWriter<'_> {
         JsonObject::named(&payload.name, &payload.docs)
             .with("fields", self.fields(&payload.fields))
             .with_some("internal", payload.is_internal.then_some(true))
+            .with_some("unordered", payload.is_unordered.then_some(true))
     }
 
     fn entity(&self, id: EntityId) -> JsonObject {

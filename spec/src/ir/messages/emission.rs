@@ -9,7 +9,7 @@ use super::expressions::{
     CHANGED, all, any, change_each, column, compare, compute, constant, count, equals, input, is_in, key, none, not,
     number, read,
 };
-use super::hidden::{DONE, FREE, GO_ASTRAY, INTACT, MERGE, OVERFLOW, SEND, SEND_AGAIN};
+use super::hidden::{AGAIN, DONE, FREE, GO_ASTRAY, INTACT, MERGE, OVERFLOW, SEND, SEND_AGAIN, WAITING};
 use super::mailbox::{Mailbox, Outbox, Receiver};
 use crate::ir::{
     Arithmetic, Command, Comparison, Effect, Emission, EntityId, EventId, Expr, Literal, Outcome, RelatedChange, Root,
@@ -82,7 +82,7 @@ fn changes(outbox: &Outbox, delivery: Option<Delivery<'_>>, rows: &[RowEvents<'_
         let sent = row.events.iter().flat_map(|emission| mailboxes(emission.event).map(move |it| (*emission, it)));
         let start = messages.len();
         for (emission, mailbox) in sent {
-            let is_first = messages.len() == start;
+            let is_first = messages[start..].iter().all(|it| it.mailbox.is_unordered);
             let message = SentMessage { outbox, mailbox, delivery, row, emission, is_first, at };
             changes.extend(message.changes(&messages[start..]));
             messages.push(message);
@@ -118,7 +118,7 @@ struct SentMessage<'a> {
     delivery: Option<Delivery<'a>>,
     row: &'a RowEvents<'a>,
     emission: &'a Emission,
-    /// True unless the step has emitted another message for the same row before this one.
+    /// True unless the step has added another message to the queue of the same row before this one.
     is_first: bool,
     at: SpanId,
 }
@@ -163,7 +163,8 @@ impl SentMessage<'_> {
     }
 
     /// The condition that the message becomes one more copy in a slot. In a queue that is the last one, so no order
-    /// changes. Without a queue, an equal message can be repeated anyway.
+    /// changes. Without a queue, an equal message can be repeated anyway. Unordered messages share no slot, because copies
+    /// take turns.
     fn joins(&self, depth: usize) -> Expr {
         let slot = Root::Bound(depth);
         let is_equal = self.has_inputs(self.mailbox.receivers.iter(), depth);
@@ -187,10 +188,13 @@ impl SentMessage<'_> {
 
     /// The condition that the message can be merged with that of a slot, which the outbox delivers before it.
     fn merges(&self, depth: usize) -> Expr {
-        let Some(is_of_row) = self.is_of_row(self.mailbox, depth).filter(|_| self.mailbox.can_merge()) else {
-            return constant(false);
+        let is_waiting = if self.mailbox.is_unordered {
+            Some(is_in(&Root::Bound(depth), &[WAITING, AGAIN]))
+        } else {
+            self.is_of_row(self.mailbox, depth)
         };
-        all([is_of_row, not(self.is_being_delivered(depth)), self.has_inputs(self.mailbox.receivers.iter(), depth)])
+        let Some(is_waiting) = is_waiting.filter(|_| self.mailbox.can_merge()) else { return constant(false) };
+        all([is_waiting, not(self.is_being_delivered(depth)), self.has_inputs(self.mailbox.receivers.iter(), depth)])
     }
 
     /// The condition that the emitting step delivers the message of a slot.
@@ -232,12 +236,15 @@ impl SentMessage<'_> {
     /// The values of the slot that the message takes, after the step's `earlier` messages for the same row.
     fn values(&self, earlier: &[Self]) -> Vec<(usize, ValueExpr)> {
         let mut values: Vec<_> = self.mailbox.receivers.iter().flat_map(|receiver| self.inputs(receiver, 0)).collect();
-        let Some((queue, origin)) = self.mailbox.queue.as_ref().zip(self.mailbox.origin_field(self.row.entity)) else {
+        let Some(queue) = &self.mailbox.queue else { return values };
+        let Some(origin) = self.mailbox.origin_field(self.row.entity) else {
+            values.push((queue.place, ValueExpr::Literal(Literal::Int(0))));
+            values.push((queue.copies, ValueExpr::Literal(Literal::Int(1))));
             return values;
         };
 
         let mut place = self.moved_up(self.queue_length(1), 1);
-        for message in earlier {
+        for message in earlier.iter().filter(|message| !message.mailbox.is_unordered) {
             let taken = count(message.mailbox.slots, any([message.takes_free(1), message.takes_equal(1)]));
             place = compute(Arithmetic::Add, place, taken);
         }

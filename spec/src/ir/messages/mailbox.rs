@@ -9,6 +9,8 @@
 //! on each accepted message can be repeated. So every real order of steps remains possible, but nothing waits for the
 //! merged message: such a search proves no rule about runs, and none that may need a `delay` of messages.
 //!
+//! A message of an `unordered` event is a queue by itself: its slot has the key of no row, and always the place 0.
+//!
 //! The events of outside systems have no queue, and each of their commands has slots of its own.
 
 use super::expressions::{all, any, column, compare, compute, count, has, input, is_in, number, read, same};
@@ -36,6 +38,7 @@ pub(super) struct Mailbox {
     /// The commands, in declared order.
     pub(super) receivers: Vec<Receiver>,
     pub(super) queue: Option<QueueFields>,
+    pub(super) is_unordered: bool,
     /// The field with the position of the routed command that has accepted last, while the transaction is open.
     pub(super) last_accepted: Option<usize>,
 }
@@ -43,7 +46,7 @@ pub(super) struct Mailbox {
 /// The fields of a slot that are present while its message waits in the outbox.
 #[derive(Clone, Debug)]
 pub(crate) struct QueueFields {
-    /// The entities whose rows emit the event, each with the field for the key of that row.
+    /// The entities whose rows emit the event, each with the field for the key of that row. An `unordered` event has none.
     pub(crate) origins: Vec<(EntityId, usize)>,
     pub(crate) place: usize,
     pub(crate) copies: usize,
@@ -140,8 +143,9 @@ impl Mailbox {
             inputs.push(own[0]..own[0] + own.len());
         }
 
+        let is_unordered = is_queued && system.events[event.0].is_unordered;
         let queue = is_queued.then(|| {
-            let origins = emission::origins(system, event).into_iter();
+            let origins = emission::origins(system, event).into_iter().filter(|_| !is_unordered);
             let origins =
                 origins.map(|id| (id, add_field(format!("from {}", system.entity(id).name), system.identity(id))));
             QueueFields {
@@ -172,7 +176,7 @@ impl Mailbox {
                 accepted,
             }
         });
-        Self { event, slots, receivers: receivers.collect(), queue, last_accepted }
+        Self { event, slots, receivers: receivers.collect(), queue, is_unordered, last_accepted }
     }
 
     pub(super) fn routed(&self) -> impl Iterator<Item = &Receiver> {

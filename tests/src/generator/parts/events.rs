@@ -2,7 +2,8 @@
 
 use crate::generator::Construct;
 use crate::generator::draft::Draft;
-use crate::generator::outline::{Event, Field};
+use crate::generator::outline::{Event, Field, Outline};
+use fastrand::Rng;
 
 pub(super) fn add(draft: &mut Draft) {
     let has_several = draft.has(Construct::SeveralEvents);
@@ -13,11 +14,11 @@ pub(super) fn add(draft: &mut Draft) {
     let lamp = draft.outline.entity("Lamp").clone();
     let id = Field::new("id", &lamp.key_type);
     let fields = [id.clone()].into_iter().chain(lamp.fields).collect();
-    draft.outline.events.push(Event { name: "Changed".to_owned(), is_outside: false, fields });
+    draft.outline.events.push(Event { name: "Changed".to_owned(), is_outside: false, marks: Vec::new(), fields });
 
     if has_several {
         let fields = vec![id, Field::new("size", "Int")];
-        draft.outline.events.push(Event { name: "Noted".to_owned(), is_outside: false, fields });
+        draft.outline.events.push(Event { name: "Noted".to_owned(), is_outside: false, marks: Vec::new(), fields });
 
         let grammar = &mut draft.grammar;
         grammar.add("size", &["0", "Int(self.level)", "len(self.items)", "len(self.tags)"]);
@@ -29,5 +30,18 @@ pub(super) fn add(draft: &mut Draft) {
             draft.grammar.add("distinct", &[""]);
         }
         draft.outcome_mut("Go", "quenched").effects.push("emit Noted { size = <size> }".to_owned());
+    }
+}
+
+/// Writes one of [`Construct::MARKS`] after the names of some events of the service, at least one.
+pub(in crate::generator) fn mark_events(outline: &mut Outline, mark: Construct, random: &mut Rng) {
+    let word = if mark == Construct::InternalEvents { "internal" } else { "unordered" };
+    let mut events: Vec<_> = outline.events.iter_mut().filter(|event| !event.is_outside).collect();
+    random.shuffle(&mut events);
+
+    for (index, event) in events.into_iter().enumerate() {
+        if index == 0 || random.bool() {
+            event.marks.push(word);
+        }
     }
 }

@@ -81,7 +81,7 @@ fn add_message(
 fn declare(draft: &mut Draft, name: &str, is_outside: bool) {
     let level = draft.expand("<level_type>");
     let fields = vec![Field::new("id", &draft.outline.entities[0].key_type), Field::new("n", &level)];
-    draft.outline.events.push(Event { name: name.to_owned(), is_outside, fields });
+    draft.outline.events.push(Event { name: name.to_owned(), is_outside, marks: Vec::new(), fields });
 }
 
 /// Adds a command on a lamp that comes from an event, with one outcome that does something.

@@ -36,6 +36,7 @@ mod totals;
 mod values;
 mod views;
 
+pub(super) use events::mark_events;
 pub use time::TimeUnit;
 
 use super::draft::Draft;

@@ -3,6 +3,7 @@
 mod adoption;
 mod audit;
 mod changes;
+mod decimals;
 mod parts;
 mod stale;
 mod surprises;
