@@ -34,6 +34,7 @@ pub mod conformance;
 pub mod controller;
 mod deliveries;
 pub mod diff;
+mod disclosures;
 mod inputs;
 pub mod logs;
 pub mod lsp;

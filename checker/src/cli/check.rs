@@ -145,7 +145,10 @@ fn publish(
         let mut declarations: Vec<_> = reports.iter().map(|report| &report.declaration).collect();
         // A controller has one report for each policy.
         declarations.dedup_by(|one, other| Arc::ptr_eq(&one.system, &other.system));
-        let notes = declarations.iter().flat_map(|declaration| whole_table_notes(&declaration.system.service()));
+        let notes = declarations.iter().flat_map(|declaration| {
+            let service = declaration.system.service();
+            [whole_table_notes(&service), crate::disclosures::notes(&service, None)].concat()
+        });
         output::print(&notes.map(|note| format!("note: {note}\n")).collect::<String>())?;
     }
     if let Some(path) = &args.certificate {

@@ -110,10 +110,7 @@ pub(super) fn export(args: &ExportArgs, targets: Targets<'_>) -> Result<Exit, Co
         ExportFormat::Sql => sql(args, system)?,
         ExportFormat::Adoption => return script(args, &adoption(system, &args.create, dialect(args)?)?),
         ExportFormat::Audit => return script(args, &audit(system, dialect(args)?)?),
-        ExportFormat::Openapi => document(&match &args.actor {
-            Some(actor) => export::openapi_for_actor(system, actor)?,
-            None => export::openapi(system)?,
-        }),
+        ExportFormat::Openapi => openapi(args, system)?,
         ExportFormat::Crd => document(&crd(args, &target)?),
     };
     output::print_or_write(args.output.as_deref(), &text)?;
@@ -158,6 +155,17 @@ fn sql(args: &ExportArgs, system: &System) -> Result<String, CommandError> {
         output::complain(&format!("note: {note}"));
     }
     Ok(schema)
+}
+
+fn openapi(args: &ExportArgs, system: &System) -> Result<String, CommandError> {
+    let description = match &args.actor {
+        Some(actor) => export::openapi_for_actor(system, actor)?,
+        None => export::openapi(system)?,
+    };
+    for note in crate::disclosures::notes(system, args.actor.as_deref()) {
+        output::complain(&format!("note: {note}"));
+    }
+    Ok(document(&description))
 }
 
 fn dialect(args: &ExportArgs) -> Result<Dialect, CommandError> {

@@ -4,6 +4,7 @@ mod advice;
 mod answer_first;
 mod conform;
 mod diff;
+mod disclosures;
 mod drawn;
 mod every;
 mod examples;

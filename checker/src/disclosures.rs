@@ -1,0 +1,119 @@
+//! Finds the events through which a reply shows a caller a stored field that none of its views shows.
+//!
+//! Only a copy of a stored field counts. The caller has sent the inputs itself, and a computed number is no field.
+
+use selvedge_spec::interface::{Action, operations};
+use selvedge_spec::ir::{
+    ActorId, Command, Emission, EntityId, EventId, Expr, FieldId, Path, Root, Slot, Step, System, ValueExpr,
+};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// One sentence for each such event and actor of a [service](System::service), with the remedy.
+///
+/// There are none without views, because such a declaration does not say what callers may read.
+pub(crate) fn notes(system: &System, only_actor: Option<&str>) -> Vec<String> {
+    if system.views.is_empty() {
+        return Vec::new();
+    }
+
+    let mut hidden_fields: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
+    for operation in operations(system) {
+        let Action::Command(command) = operation.action else { continue };
+        let Some(actor) = least_actor(system, command, only_actor) else { continue };
+
+        for (emission, each) in emissions(command).filter(|(it, _)| !system.events[it.event.0].is_internal) {
+            let mut copied = Vec::new();
+            emission.payload.iter().for_each(|value| add_copied_paths(value, &mut copied));
+
+            let fields = copied.into_iter().filter_map(|path| stored_field(path, command.entity, each));
+            for field in fields.filter(|field| !is_shown(system, actor, *field)) {
+                hidden_fields.entry((emission.event, actor)).or_default().insert(field);
+            }
+        }
+    }
+
+    let note = |((event, actor), fields): (&(_, _), _)| describe(system, *event, *actor, fields);
+    hidden_fields.iter().map(note).collect()
+}
+
+/// Those who can send a command.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Sender {
+    /// A caller without a role, which can read only the views without `by`.
+    Anybody,
+    Actor(ActorId),
+}
+
+/// The sender of a command that has the fewest views; `None` if the actor that is asked for cannot send it.
+fn least_actor(system: &System, command: &Command, only_actor: Option<&str>) -> Option<Sender> {
+    let Some(name) = only_actor else { return Some(command.actor.map_or(Sender::Anybody, Sender::Actor)) };
+
+    let asked = ActorId(system.actors.iter().position(|actor| actor.name.text == name)?);
+    command.actor.is_none_or(|actor| actor == asked).then_some(Sender::Actor(asked))
+}
+
+/// The events of all outcomes, each with the entity of its `also` if it is in one.
+fn emissions(command: &Command) -> impl Iterator<Item = (&Emission, Option<EntityId>)> {
+    command.outcomes.iter().flat_map(|outcome| {
+        let own = outcome.own_emissions().map(|emission| (emission, None));
+        let others = outcome.also.iter().flat_map(|also| also.emits.iter().map(|it| (it, Some(also.entity()))));
+        own.chain(others)
+    })
+}
+
+fn add_copied_paths<'a>(value: &'a ValueExpr, paths: &mut Vec<&'a Path>) {
+    match value {
+        ValueExpr::Path(path) => paths.push(path),
+        ValueExpr::Number(number) => {
+            let mut number = &**number;
+            while let Expr::Convert(_, inner) = number {
+                number = inner;
+            }
+            if let Expr::Path(path) = number {
+                paths.push(path);
+            }
+        }
+        ValueExpr::Record(_, fields) => fields.iter().for_each(|field| add_copied_paths(field, paths)),
+        ValueExpr::List(list, edits) => {
+            add_copied_paths(list, paths);
+            edits.iter().for_each(|(_, item)| add_copied_paths(item, paths));
+        }
+        ValueExpr::Literal(_) | ValueExpr::Absent => {}
+    }
+}
+
+/// The field that a path reads. A reply names the rows of its events anyway, so keys do not count.
+fn stored_field(path: &Path, addressed: EntityId, each: Option<EntityId>) -> Option<(EntityId, FieldId)> {
+    let Step::Slot(Slot::Field(field)) = path.steps[0] else { return None };
+    let entity = match &path.root {
+        Root::Row => addressed,
+        Root::Other(lookup) => lookup.entity,
+        Root::Bound(_) => each?,
+        Root::Input | Root::Before | Root::After | Root::Basis | Root::Key(..) | Root::Element(_) => return None,
+    };
+    Some((entity, field))
+}
+
+fn is_shown(system: &System, sender: Sender, (entity, field): (EntityId, FieldId)) -> bool {
+    let readable = system.views.iter().filter(|view| view.actor.is_none_or(|actor| sender == Sender::Actor(actor)));
+    let mut columns = readable.filter(|view| view.entity == entity).flat_map(|view| &view.fields);
+    columns.any(|column| column.slot == Slot::Field(field))
+}
+
+fn describe(system: &System, event: EventId, sender: Sender, fields: &BTreeSet<(EntityId, FieldId)>) -> String {
+    let name = |(entity, field): &(EntityId, FieldId)| {
+        let entity = system.entity(*entity);
+        format!("`{}.{}`", entity.name, entity.field(*field).name)
+    };
+    let fields = fields.iter().map(name).collect::<Vec<_>>().join(", ");
+
+    let (reader, views) = match sender {
+        Sender::Anybody => ("every caller".to_owned(), "no view without `by`"),
+        Sender::Actor(actor) => (format!("`{}`", system.actors[actor.0].name), "none of its views"),
+    };
+    format!(
+        "a reply with the event `{}` shows {reader} {fields}, which {views} shows; to leave the event out, declare it \
+         `internal`",
+        system.events[event.0].name
+    )
+}
