@@ -147,6 +147,18 @@ impl ViewSchema {
         OnlineViews { before: self.create_with(at_once), indexes: (!later.is_empty()).then_some(script), guard }
     }
 
+    /// The quoted names of each view of `old`, and of the view here for the same command or query.
+    pub(crate) fn successors<'a>(&'a self, old: &'a Self) -> impl Iterator<Item = (&'a str, &'a str)> {
+        // A name ends with a hash of the version and the definition.
+        let stem = |view: &'a str| view.rsplit_once('_').map(|(stem, _)| stem);
+        let only = move |schema: &'a Self, view: &'a str| {
+            // Long names are cut, and then two views can have one stem.
+            let alike: Vec<_> = schema.views.keys().filter(|other| stem(other) == stem(view)).collect();
+            (alike.len() == 1).then(|| alike[0].as_str())
+        };
+        self.views.keys().filter_map(move |view| Some((only(old, view)?, only(self, view)?)))
+    }
+
     /// The statements that drop what `kept` lacks.
     pub(crate) fn drop(&self, kept: &Self) -> String {
         let indexes = self.indexes.keys().filter(|index| !kept.indexes.contains_key(*index));

@@ -7,6 +7,7 @@ mod mapping;
 mod messages;
 mod option_values;
 mod premises;
+mod privileges;
 mod proof;
 mod rows;
 mod steps;

@@ -7,6 +7,7 @@ use super::backfill::{self, Trigger};
 use super::data::{convert_rows, save_results};
 use super::mapping::{Mapping, TableMapping};
 use super::premises::{DataTests, test};
+use super::privileges;
 use crate::ddl::{self, version};
 use crate::dialect::{Dialect, dollar_quoted, name, text, texts};
 use crate::table::Table;
@@ -50,6 +51,8 @@ pub(super) fn scripts(
     before.extend([&test(&tests.before_lock, dialect), &lock, &test(&tests.under_lock, dialect)].map(String::as_str));
     let old_views = ViewSchema::new(old, dialect)?;
     let new_views = ViewSchema::new(new, dialect)?;
+    let [remember_readers, grant_readers] = privileges::keep(&old_views, &new_views, dialect);
+    before += &remember_readers;
     if offline {
         before += &old_views.drop(&ViewSchema::default());
     }
@@ -77,7 +80,7 @@ pub(super) fn scripts(
     contraction += &(drop_tables(&mapping.removed, dialect) + &refuse_version(old));
     let end = dialect.choose("", "RELEASE selvedge_step;\n");
     if offline {
-        contraction += &(test(&tests.after_conversion, dialect) + &new_views.create());
+        contraction += &(test(&tests.after_conversion, dialect) + &new_views.create() + &grant_readers);
         return Ok(Scripts {
             before: before + &contraction + end,
             backfill: None,
@@ -87,7 +90,7 @@ pub(super) fn scripts(
         });
     }
     let views = new_views.create_online(&old_views, &mapping.added, dialect);
-    before += &views.before;
+    before += &(views.before + &grant_readers);
     contraction.insert_str(0, &old_views.drop(&new_views));
     let mut after = header(new, &[from, to], marker.as_deref(), "after the old code has stopped", dialect);
     after += &views.guard;

@@ -70,3 +70,39 @@ async fn pages_go_on_through_migrations<B: Backend>(pool: Pool<B>) {
     sql(&pool, &(steps.before + &steps.after.unwrap())).await;
     assert_eq!(database.read_page(&mine).await.unwrap().rows.len(), 1);
 }
+
+#[tokio::test]
+async fn the_views_of_a_new_version_have_the_readers_of_the_old_ones_and_no_others() {
+    let Some(server) = selvedge_sql_testing::Server::start() else { return };
+    let pool = sqlx::PgPool::connect(&server.url()).await.unwrap();
+    let timed = |name| {
+        let timer = "command Look(id: TicketId) on Ticket[id] due self.at when in Open { seen otherwise => delete; }";
+        version(name).replacen("    view ", &format!("{timer}\n    view "), 1)
+    };
+    let view = |pattern: &str| format!("(SELECT min(viewname::text) FROM pg_views WHERE viewname LIKE '{pattern}%')");
+    let (timer, waiting, mine) = (view("selvedge_due_look"), view("selvedge_view_waiting"), view("selvedge_view_mine"));
+
+    sql(&pool, &schema(&timed("1"), Dialect::Postgres)).await;
+    let grants = format!(
+        r#"CREATE ROLE "the 'app'"; CREATE ROLE former; DO $$ BEGIN
+        EXECUTE 'GRANT SELECT ON ' || {timer} || ' TO "the ''app''" WITH GRANT OPTION';
+        EXECUTE 'GRANT SELECT ON ' || {waiting} || ' TO PUBLIC';
+        EXECUTE 'ALTER VIEW ' || {mine} || ' OWNER TO former'; END $$"#
+    );
+    sql(&pool, &grants).await;
+
+    for (old, new, offline) in [("1", "2", false), ("2", "3", true)] {
+        let steps = migration::<sqlx::Postgres>(&timed(old), &timed(new), offline);
+        sql(&pool, &(steps.before + &steps.after.unwrap_or_default())).await;
+
+        for (role, view, privilege, has_it) in [
+            ("the ''app''", &timer, "SELECT WITH GRANT OPTION", true),
+            ("the ''app''", &waiting, "SELECT", true),
+            ("the ''app''", &mine, "SELECT", false),
+            ("former", &mine, "SELECT", true),
+            ("former", &timer, "SELECT", false),
+        ] {
+            holds(&pool, &format!("has_table_privilege('{role}', {view}, '{privilege}') = {has_it}")).await;
+        }
+    }
+}
