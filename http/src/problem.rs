@@ -112,6 +112,8 @@ impl From<Error> for Problem {
             }
             // During a deployment, a process of the other version can answer.
             Error::Version { .. } => Self::unavailable(&error),
+            // A step of `migrate --hold-back` has given the constraint this name, and the next step drops it.
+            Error::Row { problem, .. } if problem.contains("until after.sql: ") => Self::unavailable(&error),
             _ if error.is_transient() => Self::unavailable(&error),
             _ => Self::internal(&error),
         }

@@ -4,7 +4,7 @@ use crate::database::with_database;
 use crate::start_error::{StartError, variable};
 use crate::threads::Threads;
 use crate::workers::{self, SendError};
-use crate::{AnyDatabase, connections, health, metrics, run_outbox, run_timers, subcommands};
+use crate::{AnyDatabase, connections, health, metrics, run_timers, subcommands};
 use axum::Router;
 use futures_util::FutureExt;
 use futures_util::future::BoxFuture;
@@ -56,7 +56,7 @@ impl<S: Persistent<Reply: Decode> + 'static> Service<S> {
     /// Adds a worker for the outbox. It passes each message to `send` with its event as the generated enum `Event`, and
     /// executes the commands that come `from` the event. See [`selvedge_sql::Outbox::send_due`].
     ///
-    /// Each call of `send` has a thread to itself, so it may block.
+    /// Each call of `send` has a thread to itself, so it may block. While calls hang, up to seven further workers step in.
     #[must_use]
     pub fn on_event<Event, Sent, E>(self, send: impl Fn(Message, Event) -> Sent + Send + Sync + 'static) -> Self
     where
@@ -74,11 +74,11 @@ impl<S: Persistent<Reply: Decode> + 'static> Service<S> {
             };
 
             with_database!(database, database => {
-                let mut outbox = database.outbox();
-                if let Some(pause) = longest_pause {
-                    outbox = outbox.with_longest_pause(pause);
-                }
-                run_outbox(outbox, send_apart, stop).boxed()
+                let new_worker = move || match longest_pause {
+                    Some(pause) => database.outbox().with_longest_pause(pause),
+                    None => database.outbox(),
+                };
+                workers::run_outbox_with_spares(new_worker, send_apart, stop).boxed()
             })
         };
         Self { outbox: Some(Box::new(worker)), ..self }
@@ -98,7 +98,7 @@ impl<S: Persistent<Reply: Decode> + 'static> Service<S> {
     }
 
     /// [Runs](Self::run) the service if the program has no arguments. Otherwise it executes a subcommand for operators:
-    /// `status`, `messages`, `send-again SEQ`, `discard SEQ`, `history ENTITY KEY` or `help`.
+    /// `status`, `messages`, `send-again SEQ`, `discard SEQ`, `history ENTITY KEY`, `index-history` or `help`.
     ///
     /// # Errors
     /// As [`run`](Self::run), and if the subcommand is unknown or fails.

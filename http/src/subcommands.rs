@@ -13,7 +13,8 @@ const USAGE: &str = "Without arguments, the program serves. Its subcommands use 
   messages            lists the messages that are set aside
   send-again SEQ      makes such a message due, with all its attempts
   discard SEQ         deletes such a message, so that its row goes on
-  history ENTITY KEY  lists the recorded commands of a row; KEY is JSON";
+  history ENTITY KEY  lists the recorded commands of a row; KEY is JSON
+  index-history       gives the history an index for that, and adds the commands that are not in it";
 
 /// The number of messages that one query returns.
 const PAGE: u32 = 100;
@@ -32,6 +33,7 @@ pub(crate) async fn run<S: Persistent<Reply: Decode>>(
         ["send-again", seq] => resume(seq, |seq| database.send_again(seq)).await,
         ["discard", seq] => resume(seq, |seq| database.discard(seq)).await,
         ["history", entity, key] => history(database, entity, key).await,
+        ["index-history"] => index_history(database).await,
         ["help" | "--help" | "-h"] => print(&USAGE),
         _ => Err(format!("no subcommand has this form\n\n{USAGE}").into()),
     };
@@ -117,11 +119,21 @@ async fn history<S: Persistent<Reply: Decode>>(
     let search = with_database!(database, database => database.search_history(entity, &key, &mut found).await)?;
     printed?;
 
-    if search.recorded == 0 {
+    if search.unlisted > search.undecoded {
+        let note = format!("note: {} commands were read one by one: `index-history` lists them", search.unlisted);
+        // A closed stderr is no reason to fail.
+        let _ = writeln!(io::stderr(), "{note}");
+    }
+    if search.is_empty {
         return Err("the history is empty: a database records it after `with_history`".into());
     }
     if search.undecoded > 0 {
         return Err(format!("the list may be incomplete: {} commands are of another version", search.undecoded).into());
     }
     Ok(())
+}
+
+async fn index_history<S: Persistent<Reply: Decode>>(database: &AnyDatabase<S>) -> Result<(), Failure> {
+    let added = with_database!(database, database => database.index_history().await)?;
+    print(&json!({ "added": added }))
 }

@@ -2,16 +2,22 @@
 
 use crate::AnyDatabase;
 use futures_util::FutureExt;
+use futures_util::future::{BoxFuture, join_all};
 use selvedge::storage::Persistent;
 use selvedge::wire::Decode;
-use selvedge_sql::{Backend, Error, Message, Outbox, Timers};
+use selvedge_sql::{Backend, Error, Message, Outbox, OutboxRound, Timers};
 use std::panic::AssertUnwindSafe;
 use std::pin::{Pin, pin};
-use std::time::Duration;
+use std::sync::{Mutex, PoisonError};
+use std::time::{Duration, Instant};
 use tracing::{error, warn};
 
 /// The pause after a round that has failed as a whole.
 const PAUSE_AFTER_ERROR: Duration = Duration::from_secs(1);
+/// The time after which the round of a worker for the outbox counts as slow.
+const SLOW_ROUND: Duration = Duration::from_secs(1);
+/// The number of those workers in a service. All but one are spares.
+const OUTBOX_WORKERS: usize = 8;
 /// The time between two searches for old idempotency keys, unless they expire sooner.
 const LONGEST_EXPIRY_PAUSE: Duration = Duration::from_hours(1);
 
@@ -44,7 +50,7 @@ pub async fn run_timers<S: Persistent<Reply: Decode>, B: Backend>(
 ///
 /// It first logs a warning for each `delay` of the declaration that its pauses can exceed.
 pub async fn run_outbox<S, B, Event, Sent, E>(
-    mut outbox: Outbox<S, B>,
+    outbox: Outbox<S, B>,
     send: impl Fn(Message, Event) -> Sent,
     stop: impl Future<Output = ()>,
 ) where
@@ -54,31 +60,93 @@ pub async fn run_outbox<S, B, Event, Sent, E>(
     Sent: Future<Output = Result<(), E>>,
     E: Into<Box<dyn std::error::Error + Send + Sync>>,
 {
+    warn_of_delays(&outbox);
+    run_rounds(outbox, &send, &[], &RoundStart::default(), stop).await;
+}
+
+/// Like [`run_outbox`], with several workers. A round ends with its slowest message, so each further worker steps in
+/// while all before it are in slow rounds.
+pub(crate) async fn run_outbox_with_spares<S: Persistent<Reply: Decode>, B: Backend, Event: Decode>(
+    new_worker: impl Fn() -> Outbox<S, B>,
+    send: impl Fn(Message, Event) -> BoxFuture<'static, Result<(), SendError>>,
+    stop: impl Future<Output = ()> + Clone,
+) {
+    warn_of_delays(&new_worker());
+
+    let starts: [RoundStart; OUTBOX_WORKERS] = Default::default();
+    let mut workers = Vec::new();
+    for (index, own) in starts.iter().enumerate() {
+        let worker = if index == 0 { new_worker() } else { new_worker().into_spare() };
+        workers.push(run_rounds(worker, &send, &starts[..index], own, stop.clone()));
+    }
+    join_all(workers).await;
+}
+
+fn warn_of_delays<S: Persistent<Reply: Decode>, B: Backend>(outbox: &Outbox<S, B>) {
     for problem in outbox.exceeded_delays() {
         warn!("{problem}");
     }
+}
 
+/// The instant at which a worker has begun its round, while it is in one.
+#[derive(Default)]
+struct RoundStart(Mutex<Option<Instant>>);
+
+impl RoundStart {
+    fn set(&self, start: Option<Instant>) {
+        *self.0.lock().unwrap_or_else(PoisonError::into_inner) = start;
+    }
+
+    fn is_slow(&self) -> bool {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner).is_some_and(|start| start.elapsed() >= SLOW_ROUND)
+    }
+}
+
+/// Runs the rounds of one worker, while those of the `earlier` workers are all slow.
+async fn run_rounds<S, B, Event, Sent, E>(
+    mut outbox: Outbox<S, B>,
+    send: &impl Fn(Message, Event) -> Sent,
+    earlier: &[RoundStart],
+    own: &RoundStart,
+    stop: impl Future<Output = ()>,
+) where
+    S: Persistent<Reply: Decode>,
+    B: Backend,
+    Event: Decode,
+    Sent: Future<Output = Result<(), E>>,
+    E: Into<Box<dyn std::error::Error + Send + Sync>>,
+{
     // Otherwise one message would end the program several times before it is set aside.
-    let send = &send;
     let send = |message, event| {
         let sent = AssertUnwindSafe(async move { send(message, event).await.map_err(Into::into) });
         sent.catch_unwind().map(|result| result.unwrap_or_else(|_| Err(SendError::from(PANICKED))))
     };
+
     let mut stop = pin!(stop);
+    // After a round that has failed, only this worker can store its results.
+    let mut has_failed = false;
     loop {
-        let pause = outbox.send_due(&send).await.map(|round| {
-            for failure in &round.failures {
-                let (seq, attempts, error) = (failure.seq, failure.attempts, failure.error.to_string());
-                if failure.is_set_aside {
-                    error!(seq, attempts, ?error, "a message is set aside");
-                } else {
-                    warn!(seq, attempts, ?error, "a message has failed");
-                }
-            }
-            round.pause
-        });
+        let mut pause = Ok(SLOW_ROUND / 4);
+        if has_failed || earlier.iter().all(RoundStart::is_slow) {
+            own.set(Some(Instant::now()));
+            pause = outbox.send_due(&send).await.inspect(log_failures).map(|round| round.pause);
+            own.set(None);
+        }
+
+        has_failed = pause.is_err();
         if is_stopped("outbox", pause, stop.as_mut()).await {
             return;
+        }
+    }
+}
+
+fn log_failures(round: &OutboxRound) {
+    for failure in &round.failures {
+        let (seq, attempts, error) = (failure.seq, failure.attempts, failure.error.to_string());
+        if failure.is_set_aside {
+            error!(seq, attempts, ?error, "a message is set aside");
+        } else {
+            warn!(seq, attempts, ?error, "a message has failed");
         }
     }
 }

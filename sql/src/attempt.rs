@@ -10,7 +10,8 @@ use crate::statement::MOST_PARTS;
 use crate::timers;
 use crate::transaction::{Guard, Owner};
 use crate::write::Writes;
-use crate::{Error, cell, error, pool, read_back, schema};
+use crate::write_faults::{Access, Privilege, WriteFaults};
+use crate::{Error, cell, error, history, pool, read_back, schema};
 use selvedge::storage::{Execution, Footprint, Isolation, Persistent, RowChange, Selection, Table};
 use selvedge::wire::{self, Decode};
 use serde_json::Value;
@@ -48,6 +49,8 @@ pub(crate) struct Request<'a, S: Persistent> {
     /// The idempotency key.
     pub(crate) key: Option<&'a str>,
     pub(crate) history: History,
+    pub(crate) has_history_index: bool,
+    pub(crate) faults: &'a WriteFaults,
     pub(crate) owner: Owner,
     /// True if the written rows are to be read again and compared.
     pub(crate) reads_back: bool,
@@ -98,7 +101,12 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
             let mut guard = Guard::<B>::begin(connection, self.owner, &first).await?;
             match self.attempt::<B>(guard.connection(), &mut locks, execution, selections).await {
                 Ok(executed) => return guard.commit().await.map(|()| executed),
-                Err(Stop::Failed(error)) => return Err(error),
+                Err(Stop::Failed(error)) => {
+                    if error.is_forbidden() {
+                        self.faults.note_refused(self.accesses_for_options());
+                    }
+                    return Err(error);
+                }
                 // A hand-written statement has inserted the row meanwhile. If the next attempt does not see it either,
                 // the primary key is narrower than the declared one, or a policy hides the row.
                 Err(Stop::KeyTaken(error)) if was_key_taken => return Err(Error::Refused(error)),
@@ -180,12 +188,46 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
             take::<B>(connection, &std::mem::take(&mut last_locks)).await?;
         }
         let written = writes.execute::<B>(connection, &last_locks).await;
-        written.map_err(|error| Self::explain(error, &addressed, &changes, has_snapshot))?;
+        if let Err(error) = written {
+            let stop = Self::explain(error, &addressed, &changes, has_snapshot);
+            if matches!(&stop, Stop::Failed(error) if error.is_forbidden()) {
+                self.faults.note_refused(Self::accesses_for_result(&reply, &changes));
+            }
+            return Err(stop);
+        }
         // The triggers of a backfill change rows on purpose.
         if self.reads_back && !is_converting {
             read_back::check::<B>(connection, S::layout(), &changes).await?;
         }
         Ok(Executed { reply, changes })
+    }
+
+    fn accesses_for_options(&self) -> Vec<Access> {
+        let mut accesses = Vec::new();
+        if self.key.is_some() {
+            accesses.extend([("selvedge_requests", Privilege::Select), ("selvedge_requests", Privilege::Insert)]);
+        }
+        if self.history == History::Recorded {
+            accesses.push(("selvedge_history", Privilege::Insert));
+        }
+        accesses
+    }
+
+    fn accesses_for_result(reply: &S::Reply, changes: &[RowChange]) -> Vec<Access> {
+        let access = |change: &RowChange| {
+            let privilege = match (&change.before, &change.after) {
+                (None, _) => Privilege::Insert,
+                (_, None) => Privilege::Delete,
+                _ => Privilege::Update,
+            };
+            (S::layout().tables[change.table].name, privilege)
+        };
+        let mut accesses: Vec<_> = changes.iter().map(access).collect();
+
+        if events(&wire::to_value(reply).expect(ENCODES)).next().is_some() {
+            accesses.push(("selvedge_outbox", Privilege::Insert));
+        }
+        accesses
     }
 
     fn select(mut query: Query, selections: &[Selection]) -> Result<Query, Error> {
@@ -267,11 +309,22 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
         }
         cell::check_readable("reply", &reply)?;
         let command = self.command_text();
+        let row_hashes = (self.history == History::Recorded && self.has_history_index).then(|| {
+            let changed = changes.iter().map(|change| (S::layout().tables[change.table].entity, &change.key));
+            let emitting = events(&reply).filter_map(|(row, _)| row);
+            history::row_hashes(&changed.chain(emitting).chain([(table.entity, key)]).map(history::row_hash).collect())
+        });
         let reply = reply.to_string();
         if self.history == History::Recorded {
             cell::check_readable("command", &wire::to_value(&self.command).expect(ENCODES))?;
-            let values = [S::SYSTEM, &command, &reply];
-            writes.record_with_time("selvedge_history (system, command, reply, created_at)", &values)?;
+            if let Some(row_hashes) = &row_hashes {
+                let values = [S::SYSTEM, &command, &reply, row_hashes];
+                writes
+                    .record_with_time("selvedge_history (system, command, reply, row_hashes, created_at)", &values)?;
+            } else {
+                let values = [S::SYSTEM, &command, &reply];
+                writes.record_with_time("selvedge_history (system, command, reply, created_at)", &values)?;
+            }
         }
         if let Some(key) = self.key {
             let values = [self.keys, key, &command, &reply];

@@ -7,6 +7,7 @@ use crate::clock::Clock;
 use crate::read::all_rows;
 use crate::transaction::Owner;
 use crate::write::Writes;
+use crate::write_faults::WriteFaults;
 use selvedge::__private::time;
 use selvedge::query::{Page, PageRequest, QueryLayout};
 use selvedge::storage::Persistent;
@@ -80,6 +81,8 @@ impl<T: Schema> InSqlite<T> {
         let now = if Self::READS_CLOCK { self.1.read() } else { Timestamp::from_millis(0) };
         let clock = &Clock::new(Some(Box::new(move || now)));
         let request = Request::<T::Store> {
+            has_history_index: false,
+            faults: &WriteFaults::default(),
             command,
             clock,
             is_timer: false,

@@ -6,7 +6,7 @@ use crate::clock::Clock;
 use crate::outbox::FailedRows;
 use crate::pool::LimitedPool;
 use crate::transaction::{Guard, Owner};
-use crate::{Error, cell, read, read_back, schema, search_path};
+use crate::{Error, cell, history, read, read_back, schema, search_path};
 use selvedge::Timestamp;
 use selvedge::storage::Persistent;
 use selvedge::wire::{self, Decode};
@@ -39,6 +39,7 @@ pub struct Database<S, B: Backend> {
     pub(crate) failed_rows: Arc<Mutex<FailedRows>>,
     pub(crate) pool: LimitedPool<B>,
     history: History,
+    pub(crate) has_history_index: bool,
     /// True if triggers of the user could change what a command writes.
     reads_back: bool,
     store: PhantomData<fn() -> S>,
@@ -56,17 +57,19 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
     /// # Errors
     /// If the schema is missing, has another version, or lacks a declared column.
     pub async fn open(pool: Pool<B>) -> Result<Self, Error> {
-        let reads_back = {
+        let (reads_back, has_history_index) = {
             let mut connection = pool.acquire().await?;
             let mut guard = Guard::<B>::for_reading(&mut connection).await?;
             schema::verify::<S, B>(guard.connection()).await?;
-            read_back::is_needed::<B>(guard.connection(), S::layout()).await?
+            let reads_back = read_back::is_needed::<B>(guard.connection(), S::layout()).await?;
+            (reads_back, history::has_index::<B>(guard.connection()).await?)
         };
         Ok(Self {
             clock: Arc::new(Clock::new(None)),
             failed_rows: Arc::default(),
             pool: LimitedPool::new(pool),
             history: History::Off,
+            has_history_index,
             reads_back,
             store: PhantomData,
         })
@@ -233,6 +236,8 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
             keys: S::SYSTEM,
             key,
             history: self.history,
+            has_history_index: self.has_history_index,
+            faults: &self.pool.faults,
             owner,
             reads_back: self.reads_back,
         }
@@ -249,7 +254,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
             request.lock_wait = waits.limit();
             let mut connection = self.pool.writer().await?;
             let result = Self::run_on(&mut connection, &request).await;
-            self.pool.leave_standby(&mut connection, &result);
+            self.pool.react_to_failure(&mut connection, &result);
             drop(connection);
 
             let Err(error) = result else { return result };

@@ -111,6 +111,19 @@ impl Error {
         matches!(self, Self::Database(error) if code(error).as_deref() == Some("25006"))
     }
 
+    /// Returns true if the role lacks a privilege, or a policy refuses a row. An operator can mend both from outside.
+    pub(crate) fn is_forbidden(&self) -> bool {
+        matches!(self, Self::Refused(error) if code(error).as_deref() == Some("42501"))
+    }
+
+    /// Returns true if the database could not write to its files.
+    pub(crate) fn may_be_full_disk(&self) -> bool {
+        let (Self::Database(error) | Self::CommitUnknown(error)) = self else { return false };
+        // `disk_full` and `io_error`; then the failures of `SQLite` to write, to sync, and to extend its shared memory,
+        // as which it reports a quota.
+        matches!(code(error).as_deref(), Some("53100" | "58030" | SQLITE_FULL | "778" | "1034" | "4874"))
+    }
+
     /// Classifies the failure of a `COMMIT`. Only some answers of the database prove that it has rolled back.
     pub(crate) fn of_commit(error: sqlx::Error) -> Self {
         let is_rolled_back = code(&error).is_some_and(|code| class(&code) != Class::Transient || code == SQLITE_FULL);

@@ -1,29 +1,106 @@
-//! Finds the commands of one row in the history. No index knows their rows, so this reads all of them, in pages.
+//! Finds the commands of one row in the history.
+//!
+//! With an index, each entry lists the hashes of its rows in the column `row_hashes`. A program that does not know this
+//! column leaves its default, [`UNLISTED`], and a search decodes all such entries. So any mix of programs loses none.
 
 use crate::attempt::events;
+use crate::backend::driver::Dialect;
 use crate::backend::{Backend, Cells, integer};
-use crate::transaction::Guard;
-use crate::{Database, Error};
+use crate::locks::lock_number;
+use crate::transaction::{Guard, Owner};
+use crate::{Database, Error, cell, schema};
 use selvedge::storage::{Execution, Persistent};
 use selvedge::wire::{self, Decode};
 use serde_json::{Value, json};
+use std::collections::BTreeSet;
 
 /// The number of commands that one query returns.
 const PAGE: usize = 1000;
+/// The `row_hashes` of an entry whose rows are not listed.
+const UNLISTED: &str = "0";
 
-/// The numbers of commands that a search of the history has met.
+const ADD_COLUMN: &str = "ALTER TABLE selvedge_history ADD COLUMN row_hashes text NOT NULL DEFAULT '0';";
+/// `SQLite` has no index for the items of a list, so triggers keep them in a table.
+const SQLITE_INDEX: &str = "
+    CREATE TABLE selvedge_history_rows (seq integer NOT NULL, hash integer NOT NULL, PRIMARY KEY (hash, seq)) WITHOUT ROWID;
+    CREATE INDEX selvedge_history_rows_by_seq ON selvedge_history_rows (seq);
+    INSERT INTO selvedge_history_rows SELECT seq, 0 FROM selvedge_history;
+    CREATE TRIGGER selvedge_history_inserted AFTER INSERT ON selvedge_history BEGIN
+        INSERT INTO selvedge_history_rows SELECT NEW.seq, value FROM json_each('[' || NEW.row_hashes || ']');
+    END;
+    CREATE TRIGGER selvedge_history_updated AFTER UPDATE OF row_hashes ON selvedge_history BEGIN
+        DELETE FROM selvedge_history_rows WHERE seq = OLD.seq;
+        INSERT INTO selvedge_history_rows SELECT NEW.seq, value FROM json_each('[' || NEW.row_hashes || ']');
+    END;
+    CREATE TRIGGER selvedge_history_deleted AFTER DELETE ON selvedge_history BEGIN
+        DELETE FROM selvedge_history_rows WHERE seq = OLD.seq;
+    END;";
+/// A build that has failed leaves an invalid index.
+const POSTGRES_INDEX: &str = "DROP INDEX CONCURRENTLY IF EXISTS selvedge_history_by_row;
+    CREATE INDEX CONCURRENTLY selvedge_history_by_row ON selvedge_history USING gin (string_to_array(row_hashes, ','));
+    ANALYZE selvedge_history;";
+
+/// What a search of the history has met.
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug, Default)]
 pub struct HistorySearch {
-    /// All of this system.
-    pub recorded: usize,
-    /// Those that this version cannot decode, so that their rows are unknown.
+    /// True if the history has no command of this system.
+    pub is_empty: bool,
+    /// The number of commands that no index lists, so that the search had to read them.
+    pub unlisted: usize,
+    /// Those of them that this version cannot decode, so that their rows are unknown.
     pub undecoded: usize,
 }
 
+/// A recorded command.
+struct Entry {
+    seq: i64,
+    at: Option<String>,
+    command: Value,
+    reply: Value,
+    is_listed: bool,
+}
+
+impl Entry {
+    fn new(mut cells: Cells) -> Self {
+        let json = |index: usize| cells[index].as_deref().and_then(|text| text.parse().ok()).unwrap_or_default();
+        let [command, reply] = [2, 3].map(json);
+        let is_listed = cells[4].as_deref() != Some(UNLISTED);
+        Self { seq: integer(&cells, 0), at: cells[1].take(), command, reply, is_listed }
+    }
+
+    /// The hashes of the addressed row and of those with an event; `None` if the command does not decode.
+    fn rows<S: Persistent>(&self) -> Option<BTreeSet<i64>> {
+        let selections = Execution::<S>::new(wire::from_value(&self.command).ok()?).next_selections()?;
+        let addressed = selections.first()?;
+        let (_, key) = addressed.equal.as_ref()?;
+
+        let own = (S::layout().tables[addressed.read.table].entity, key);
+        Some(self.emitting_rows().chain([own]).map(row_hash).collect())
+    }
+
+    fn emitting_rows(&self) -> impl Iterator<Item = (&str, &Value)> {
+        events(&self.reply).filter_map(|(row, _)| row)
+    }
+}
+
+/// The number that stands for the row with an entity and a key. It is stored, so it never changes.
+pub(crate) fn row_hash((entity, key): (&str, &Value)) -> i64 {
+    lock_number(&[entity, &cell::canonical(key)]).max(1)
+}
+
+/// The value of the column `row_hashes`.
+pub(crate) fn row_hashes(rows: &BTreeSet<i64>) -> String {
+    rows.iter().map(i64::to_string).collect::<Vec<_>>().join(",")
+}
+
+pub(crate) async fn has_index<B: Backend>(connection: &mut B::Connection) -> sqlx::Result<bool> {
+    let columns = schema::columns::<B>(connection, "selvedge_history").await?;
+    Ok(columns.iter().any(|column| column[0].as_deref() == Some("row_hashes")))
+}
+
 impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
-    /// Passes each recorded command that addresses a row, or emits an event of it, to `found`: as an object with `seq`,
-    /// `at`, `command` and `reply`.
+    /// Passes each recorded command of a row to `found`: as an object with `seq`, `at`, `command` and `reply`.
     ///
     /// # Errors
     /// If the entity is unknown, or the database fails.
@@ -38,44 +115,112 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
             return Err(Error::UnknownEntity(entity.to_owned()));
         }
 
-        let mut search = HistorySearch::default();
+        let hash = row_hash((entity, key));
+        let (hashes, candidates) = match B::DIALECT {
+            _ if !self.has_history_index => ("'0'", String::new()),
+            // `OFFSET` keeps the planner from reading the whole table in the order of `seq` instead.
+            Dialect::Postgres => (
+                "h.row_hashes",
+                format!(
+                    "AND h.seq IN (SELECT seq FROM selvedge_history
+                     WHERE string_to_array(row_hashes, ',') && ARRAY['{hash}', '{UNLISTED}'] OFFSET 0)"
+                ),
+            ),
+            Dialect::Sqlite => (
+                "h.row_hashes",
+                format!("AND h.seq IN (SELECT seq FROM selvedge_history_rows WHERE hash IN ({hash}, {UNLISTED}))"),
+            ),
+        };
+
+        let any = format!("SELECT system FROM selvedge_history WHERE system = '{}' LIMIT 1", S::SYSTEM);
+        let mut search =
+            HistorySearch { is_empty: self.read_history(any).await?.is_empty(), unlisted: 0, undecoded: 0 };
         let mut after = 0;
         loop {
-            let page = self.pool.in_time(Error::Database, self.history_page(after)).await?;
-            for cells in &page {
-                after = integer(cells, 0);
-                search.recorded += 1;
+            let page = self.history_page(hashes, &candidates, after).await?;
+            let Some(last) = page.last() else { return Ok(search) };
+            after = last.seq;
 
-                let [command, reply] = [2, 3].map(|index| cells[index].as_deref()?.parse::<Value>().ok());
-                let (command, reply) = (command.unwrap_or_default(), reply.unwrap_or_default());
-                let is_addressed = addresses::<S>(&command, entity, key);
-                search.undecoded += usize::from(is_addressed.is_none());
-                if is_addressed == Some(true) || events(&reply).any(|(row, _)| row == Some((entity, key))) {
-                    found(json!({ "seq": after, "at": cells[1], "command": command, "reply": reply }));
+            for entry in page {
+                let mut is_of_row = entry.is_listed;
+                if !entry.is_listed {
+                    let rows = entry.rows::<S>();
+                    search.unlisted += 1;
+                    search.undecoded += usize::from(rows.is_none());
+                    is_of_row = rows.unwrap_or_else(|| entry.emitting_rows().map(row_hash).collect()).contains(&hash);
                 }
-            }
-            if page.len() < PAGE {
-                return Ok(search);
+                if is_of_row {
+                    found(json!({ "seq": entry.seq, "at": entry.at, "command": entry.command, "reply": entry.reply }));
+                }
             }
         }
     }
 
-    async fn history_page(&self, after: i64) -> Result<Vec<Cells>, Error> {
+    /// Gives the history an index, and adds the commands that are not in it yet. Returns their number. Commands go on
+    /// meanwhile, and those of a database that is opened afterwards enter the index by themselves.
+    ///
+    /// # Errors
+    /// If the role does not own the history, or the database fails. Call it again then.
+    #[doc(hidden)]
+    pub async fn index_history(&self) -> Result<usize, Error> {
+        let mut transaction = schema::begin_change(self.pool()).await?;
+        if !has_index::<B>(&mut transaction).await? {
+            let script = match B::DIALECT {
+                // Commands queue behind an `ALTER TABLE` that waits.
+                Dialect::Postgres => format!("SET LOCAL lock_timeout = '1s'; {ADD_COLUMN}"),
+                Dialect::Sqlite => [ADD_COLUMN, SQLITE_INDEX].concat(),
+            };
+            B::fetch(&mut transaction, script, Vec::new()).await?;
+        }
+        transaction.commit().await?;
+
+        let unlisted = format!("AND h.row_hashes = '{UNLISTED}'");
+        let mut count = 0;
+        let mut after = 0;
+        loop {
+            let page = self.history_page("h.row_hashes", &unlisted, after).await?;
+            let Some(last) = page.last() else { break };
+            after = last.seq;
+            count += self.pool.in_time(Error::Database, self.list_rows(&page)).await?;
+        }
+
+        if B::DIALECT == Dialect::Postgres {
+            schema::build_indexes(self.pool(), POSTGRES_INDEX).await?;
+        }
+        Ok(count)
+    }
+
+    /// Stores the rows of the entries that decode, and returns their number.
+    async fn list_rows(&self, entries: &[Entry]) -> Result<usize, Error> {
+        let update = |entry: &Entry| {
+            let hashes = row_hashes(&entry.rows::<S>()?);
+            Some(format!("UPDATE selvedge_history SET row_hashes = '{hashes}' WHERE seq = {}; ", entry.seq))
+        };
+        let updates: Vec<_> = entries.iter().filter_map(update).collect();
+
+        let mut connection = self.pool.writer().await?;
+        let mut guard = Guard::<B>::begin(&mut connection, Owner::Call, &self.pool.patient_settings()).await?;
+        B::fetch(guard.connection(), updates.concat(), Vec::new()).await?;
+        guard.commit().await?;
+        Ok(updates.len())
+    }
+
+    /// The next entries that satisfy a condition. `hashes` is the expression for their `row_hashes`.
+    async fn history_page(&self, hashes: &str, condition: &str, after: i64) -> Result<Vec<Entry>, Error> {
         let select = format!(
-            "SELECT CAST(h.seq AS text), CAST(h.created_at AS text), h.command, h.reply FROM selvedge_history h
-             WHERE h.system = '{}' AND h.seq > {after} ORDER BY h.seq LIMIT {PAGE}",
+            "SELECT CAST(h.seq AS text), CAST(h.created_at AS text), h.command, h.reply, {hashes} FROM selvedge_history h
+             WHERE h.system = '{}' AND h.seq > {after} {condition} ORDER BY h.seq LIMIT {PAGE}",
             S::SYSTEM
         );
-        let mut connection = self.pool.reader().await?;
-        let mut guard = Guard::<B>::for_reading_within(&mut connection, &self.pool).await?;
-        Ok(B::fetch(guard.connection(), select, Vec::new()).await?)
+        Ok(self.read_history(select).await?.into_iter().map(Entry::new).collect())
     }
-}
 
-/// Returns true if a command addresses the row, and `None` if it does not decode.
-fn addresses<S: Persistent>(command: &Value, entity: &str, key: &Value) -> Option<bool> {
-    let selections = Execution::<S>::new(wire::from_value(command).ok()?).next_selections()?;
-    let addressed = selections.first()?;
-    let has_key = addressed.equal.as_ref().is_some_and(|(_, value)| value == key);
-    Some(has_key && S::layout().tables[addressed.read.table].entity == entity)
+    async fn read_history(&self, select: String) -> Result<Vec<Cells>, Error> {
+        let call = async {
+            let mut connection = self.pool.reader().await?;
+            let mut guard = Guard::<B>::for_reading_within(&mut connection, &self.pool).await?;
+            Ok(B::fetch(guard.connection(), select, Vec::new()).await?)
+        };
+        self.pool.in_time(Error::Database, call).await
+    }
 }

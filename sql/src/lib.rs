@@ -40,6 +40,7 @@ mod status;
 mod timers;
 mod transaction;
 mod write;
+mod write_faults;
 
 pub use backend::Backend;
 pub use cell::now;

@@ -13,6 +13,7 @@
 
 use crate::backend::Backend;
 use crate::backend::driver::Dialect;
+use crate::write_faults::WriteFaults;
 use crate::{Error, pause};
 use sqlx::Pool;
 use sqlx::pool::PoolConnection;
@@ -44,6 +45,7 @@ pub(crate) struct LimitedPool<B: Backend> {
     pub(crate) timeout: Option<Duration>,
     /// The permits for [`LONG_WAIT`].
     long_waits: Arc<Semaphore>,
+    pub(crate) faults: Arc<WriteFaults>,
 }
 
 impl<B: Backend> Clone for LimitedPool<B> {
@@ -53,6 +55,7 @@ impl<B: Backend> Clone for LimitedPool<B> {
             readers: self.readers.clone(),
             timeout: self.timeout,
             long_waits: self.long_waits.clone(),
+            faults: self.faults.clone(),
         }
     }
 }
@@ -60,7 +63,8 @@ impl<B: Backend> Clone for LimitedPool<B> {
 impl<B: Backend> LimitedPool<B> {
     pub(crate) fn new(pool: Pool<B>) -> Self {
         let permits = (pool.options().get_max_connections() as usize / CONNECTIONS_PER_LONG_WAIT).max(1);
-        Self { writers: pool, readers: None, timeout: None, long_waits: Arc::new(Semaphore::new(permits)) }
+        let long_waits = Arc::new(Semaphore::new(permits));
+        Self { writers: pool, readers: None, timeout: None, long_waits, faults: Arc::default() }
     }
 
     pub(crate) async fn writer(&self) -> sqlx::Result<Borrowed<B>> {
@@ -117,10 +121,14 @@ impl<B: Backend> LimitedPool<B> {
         }
     }
 
-    /// Closes a connection that cannot write, and the idle ones with it. They lead to a standby, and after a failover
-    /// only new connections reach the primary.
-    pub(crate) fn leave_standby<T>(&self, connection: &mut Borrowed<B>, result: &Result<T, Error>) {
-        if !result.as_ref().is_err_and(Error::is_read_only) {
+    /// Remembers a full disk. Closes a connection that may not write, and the idle ones with it: they lead to a standby,
+    /// and after a failover only new connections reach the primary.
+    pub(crate) fn react_to_failure<T>(&self, connection: &mut Borrowed<B>, result: &Result<T, Error>) {
+        let Err(error) = result else { return };
+        if error.may_be_full_disk() {
+            self.faults.note_full_disk();
+        }
+        if !error.is_read_only() {
             return;
         }
 

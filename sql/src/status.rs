@@ -27,15 +27,19 @@ pub struct Status {
 
 impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
     /// Succeeds if the schema has this version, the role may read its tables and SQL views and lock the rows that commands
-    /// address, and the database is no standby. It writes nothing, so it does not notice a full disk.
+    /// address, and the database is no standby. After a call has met a full disk or lacked another privilege, this fails
+    /// too, until the cause has gone.
     ///
     /// # Errors
     /// The first of these that fails, and if the database does.
     pub async fn check_ready(&self) -> Result<(), Error> {
         let call = async {
             let mut connection = self.pool.writer().await?;
-            let result = self.probe(&mut connection).await;
-            self.pool.leave_standby(&mut connection, &result);
+            let mut result = self.probe(&mut connection).await;
+            if result.is_ok() {
+                result = self.pool.faults.test_room(&self.pool, &mut connection).await;
+            }
+            self.pool.react_to_failure(&mut connection, &result);
             result
         };
         self.pool.in_time(Error::Database, call).await
@@ -58,7 +62,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
         let script = relations.map(|(name, lock)| format!("SELECT 1 FROM \"{name}\" LIMIT 0{lock}; ")).collect();
 
         B::fetch(guard.connection(), script, Vec::new()).await?;
-        Ok(())
+        self.pool.faults.test_privileges::<B>(guard.connection()).await
     }
 
     /// Counts the messages of the outbox, and looks for the earliest timers. It takes no lock.

@@ -16,7 +16,7 @@ mod postponed;
 use crate::attempt::{Executed, Request};
 use crate::backend::{Backend, Cells, fetch};
 use crate::filter::key_column;
-use crate::pool::{Borrowed, LONG_WAIT};
+use crate::pool::{self, BRIEF_WAIT, Borrowed};
 use crate::read::select_cell;
 use crate::statement::Statement;
 use crate::transaction::{Guard, Owner};
@@ -33,6 +33,9 @@ const PAGE: usize = 64;
 const MOST_REPEATED_FAILURES: usize = 8;
 /// The time after which a turn starts no further timer.
 const SLICE: Duration = Duration::from_millis(100);
+/// The limit on the wait for a lock, during which all later timers wait. It applies to each lock, so a timer can spend
+/// it behind the clients of a locked row, and then again on the row itself.
+const LONG_WAIT: Duration = Duration::from_millis(500);
 /// The limit on the wait for a lock after a long wait was in vain: the transaction that holds one row often holds many.
 const SHORT_WAIT: Duration = Duration::from_millis(10);
 /// The time for which the short limit applies.
@@ -66,7 +69,7 @@ pub struct TimerRound {
 pub struct TimerFailure {
     /// The name of the command.
     pub command: &'static str,
-    /// The key of its row; its parts are separated by commas.
+    /// The key of its row; its parts are separated by commas. It is empty if the timers could not be listed.
     pub key: String,
     /// The reason.
     pub error: Error,
@@ -129,11 +132,12 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Timers<S, B> {
     /// Call it in a loop, and wait for [`TimerRound::pause`] in between. The call may be dropped.
     ///
     /// # Errors
-    /// If the timers cannot be listed, and [`Error::Version`] once a migration has removed this version. A command that
+    /// If the timers of no command can be listed, and [`Error::Version`] once a migration has removed this version. A command that
     /// fails is in [`TimerRound::failures`].
     pub async fn run_due(&mut self) -> Result<TimerRound, Error> {
         let Self { database, sweeps, short_waits_until } = self;
         let mut round = TimerRound { pause: pause::IDLE, ..TimerRound::default() };
+        let mut unlisted = 0;
         for (view, sweep) in S::timer_views().iter().zip(sweeps) {
             let list = async {
                 let mut connection = database.pool.writer().await?;
@@ -142,7 +146,18 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Timers<S, B> {
                     Err(error) => Err(Database::<S, B>::cause(&mut connection, error).await),
                 }
             };
-            let (connection, now, page) = database.pool.in_time(Error::Database, list).await?;
+            let (connection, now, page) = match database.pool.in_time(Error::Database, list).await {
+                Ok(listed) => listed,
+                Err(error) => {
+                    unlisted += 1;
+                    let concerns_one_table = error.is_lock_timeout() || matches!(error, Error::Refused(_));
+                    if !concerns_one_table || unlisted == S::timer_views().len() {
+                        return Err(error);
+                    }
+                    round.failures.push(TimerFailure { command: view.command, key: String::new(), error });
+                    continue;
+                }
+            };
 
             let started = Instant::now();
             let mut turn = Turn {
@@ -221,10 +236,10 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Turn<'_, S, B> {
     async fn send(&mut self, timer: &Cells, failures: u32) -> Sent {
         let wait = if self.now < *self.short_waits_until { SHORT_WAIT } else { LONG_WAIT };
         let result = self.database.pool.in_time(Error::CommitUnknown, self.execute(timer, wait)).await;
-        self.database.pool.leave_standby(&mut self.connection, &result);
+        self.database.pool.react_to_failure(&mut self.connection, &result);
         self.is_lost = matches!(result, Err(Error::CommitUnknown(_)));
 
-        let can_pass = result.as_ref().is_err_and(Error::is_transient);
+        let can_pass = result.as_ref().is_err_and(|error| error.is_transient() || error.is_forbidden());
         let sent = result.unwrap_or_else(|error| {
             if wait == LONG_WAIT && error.is_lock_timeout() {
                 *self.short_waits_until = self.now + pause::millis(SHORT_WAITS_LAST);
@@ -290,7 +305,11 @@ async fn next_page<S: Persistent<Reply: Decode>, B: Backend>(
     view: &TimerView,
     sweep: &Sweep,
 ) -> Result<(i64, Vec<Cells>), Error> {
-    let mut guard = Guard::<B>::for_reading_within(connection, &database.pool).await?;
+    // The timers of all other commands wait while this does.
+    let timeout = database.pool.timeout;
+    let settings = pool::settings(B::DIALECT, timeout, timeout.map(|_| BRIEF_WAIT));
+    let mut guard = Guard::<B>::for_reading_with(connection, &settings).await?;
+
     let start = match &sweep.position {
         Some((start, _)) => *start,
         None => database.clock.read::<S, B>(guard.connection()).await?.millis(),

@@ -72,11 +72,15 @@ impl<'c, B: Backend> Guard<'c, B> {
         connection: &'c mut B::Connection,
         pool: &LimitedPool<B>,
     ) -> Result<Self, Error> {
-        let settings = pool.patient_settings();
+        Self::for_reading_with(connection, &pool.patient_settings()).await
+    }
+
+    /// Like [`for_reading`](Self::for_reading), with some [settings](crate::pool::settings).
+    pub(crate) async fn for_reading_with(connection: &'c mut B::Connection, settings: &str) -> Result<Self, Error> {
         if settings.is_empty() {
             Self::for_reading(connection).await
         } else {
-            Self::transaction(connection, &settings).await
+            Self::transaction(connection, settings).await
         }
     }
 

@@ -72,7 +72,7 @@ fn an_expired_hold_goes_to_the_waiting_list_and_its_late_charge_is_voided() {
         assert_eq!([ann.outcome("Book", &one_seat("first")), ann.outcome("Pay", &id("first"))], ["held", "started"]);
         assert_eq!(program.event("SeatsHeld")["id"], key("first"));
         assert_eq!(ben.outcome("Book", &one_seat("second")), "sold_out");
-        assert_eq!(ben.outcome("JoinWaitingList", &one_seat("second")), "joined");
+        assert_eq!(ben.outcome("JoinWaitingList", &one_seat("second")), "first");
         assert_eq!(ben.get("/rows/MyBookings?key.name=second").status, 404);
 
         // Timers are computed from the rows, so this stands for the passing of time.

@@ -25,18 +25,21 @@ const END_LEASES: &str = "UPDATE selvedge_backlogs SET due = 0 WHERE due IN (SEL
 /// A fault with its assertions. It has ended when the function returns.
 type Fault = (&'static str, fn(&mut World));
 
-const ON_BOTH: [Fault; 4] = [
+const ON_BOTH: [Fault; 5] = [
+    ("full disk", World::full_disk),
     ("blocking function", World::blocking_function),
     ("deadly message", World::deadly_message),
     ("flood of timers", World::flood_of_timers),
     ("other version", World::other_version),
 ];
-const ON_POSTGRES: [Fault; 5] = [
+const ON_POSTGRES: [Fault; 7] = [
     ("locked rows", World::locked_rows),
     ("locked table", World::locked_table),
     ("silent connections", World::silent_connections),
     ("standby", World::standby),
     ("lost privilege", World::lost_privilege),
+    ("lost privilege to insert", World::lost_privilege_to_insert),
+    ("timers that cannot be listed", World::unlisted_timers),
 ];
 
 #[test]
@@ -357,6 +360,76 @@ impl World {
         execute("REVOKE", "FROM");
         self.assert_is_alive_and_not_ready();
         execute("GRANT", "TO");
+    }
+
+    /// Only a command shows that it needs such a privilege.
+    fn lost_privilege_to_insert(&mut self) {
+        for table in ["booking", "selvedge_outbox", "selvedge_requests"] {
+            self.program.sql(&format!("REVOKE INSERT ON {table} FROM {ROLE}"));
+            eventually("a command is refused", || self.try_to_book(VICTIM, &self.new_name()).status == 500);
+            self.assert_is_alive_and_not_ready();
+
+            self.program.sql(&format!("GRANT INSERT ON {table} TO {ROLE}"));
+            self.await_health(204);
+        }
+    }
+
+    /// The timers of `Expire` come first in a round, and those of `Promote` must not wait for them.
+    fn unlisted_timers(&mut self) {
+        let view = "(SELECT viewname FROM pg_views WHERE viewname LIKE 'selvedge_due_expire%')";
+        let mut holder = self.program.session();
+        if self.random.bool() {
+            holder
+                .run(&format!("BEGIN; DO $$ BEGIN EXECUTE 'ALTER VIEW ' || {view} || ' RESET (check_option)'; END $$"));
+        } else {
+            holder.run(&format!("DO $$ BEGIN EXECUTE 'REVOKE SELECT ON ' || {view} || ' FROM {ROLE}'; END $$"));
+        }
+        self.assert_is_alive_and_not_ready();
+
+        let name = self.new_name();
+        self.answered(|| {
+            self.program.client(BYSTANDER, &name, "customer").post("/commands/JoinWaitingList", &one_seat(&name))
+        });
+        self.await_event("SeatsHeld", &name);
+        self.bookings.fetch_add(1, Ordering::Relaxed);
+
+        drop(holder);
+        self.program.sql(&format!("DO $$ BEGIN EXECUTE 'GRANT SELECT ON ' || {view} || ' TO {ROLE}'; END $$"));
+    }
+
+    /// Nothing can be added. On `PostgreSQL` triggers raise the server's own error, because a limit on its files would
+    /// stop it.
+    fn full_disk(&mut self) {
+        let no_room = |body| {
+            format!("CREATE OR REPLACE FUNCTION no_room() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN {body}; END'")
+        };
+        let name = self.new_name();
+        self.book(BYSTANDER, &name);
+        self.await_event("SeatsHeld", &name);
+
+        if self.program.is_on_postgres() {
+            self.program.sql(&no_room("RAISE disk_full"));
+            for table in ["booking", "selvedge_outbox", "selvedge_requests", "selvedge_leases"] {
+                self.program.sql(&format!(
+                    "CREATE OR REPLACE TRIGGER no_room BEFORE INSERT ON {table} EXECUTE FUNCTION no_room()"
+                ));
+            }
+        } else {
+            self.program.limit_files(Some(0));
+        }
+
+        let refused = self.new_name();
+        self.try_to_book(VICTIM, &refused).assert_problem(503, "repeat");
+        self.assert_is_alive_and_not_ready();
+        assert_eq!(self.state(BYSTANDER, &name), "Held");
+
+        if self.program.is_on_postgres() {
+            self.program.sql(&no_room("RETURN NULL"));
+        }
+        self.program.limit_files(None);
+        // A process that is not ready gets no request, so it must notice this by itself.
+        self.await_health(204);
+        self.book(VICTIM, &refused);
     }
 
     fn other_version(&mut self) {

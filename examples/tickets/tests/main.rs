@@ -10,3 +10,4 @@ mod operator;
 mod program;
 mod relay;
 mod tenants;
+mod workers;

@@ -34,6 +34,20 @@ fn metrics_count_requests_by_declared_names_and_show_a_late_timer() {
     eventually("no timer is late", || program.metric(overdue) == Some(0.0));
 }
 
+#[test]
+fn a_row_that_a_migration_holds_back_is_worth_repeating_and_an_illegal_one_is_not() {
+    on_both(|program| {
+        program.sql(
+            r#"ALTER TABLE show ADD COLUMN one integer CONSTRAINT "until after.sql: type_of_capacity" CHECK (capacity != 7);
+               ALTER TABLE show ADD COLUMN two integer CONSTRAINT "own" CHECK (capacity != 8)"#,
+        );
+        for (capacity, status, words) in [(7, 503, "repeat"), (8, 500, "its log")] {
+            let show = json!({ "id": { "name": "gala" }, "capacity": capacity, "price": 500 });
+            program.client("a", "boss", "staff").post("/commands/OpenShow", &show).assert_problem(status, words);
+        }
+    });
+}
+
 #[track_caller]
 fn assert_refused(program: &Program, arguments: &[&str], words: &str) {
     let output = program.subcommand(arguments);
@@ -83,6 +97,9 @@ fn subcommands_list_and_resume_messages_and_print_the_history_of_a_row() {
         let history = program.listed(&["history", "Booking", &booking]);
         assert_eq!(history.iter().map(|entry| &entry["reply"]["outcome"]).collect::<Vec<_>>(), ["held", "started"]);
         assert!(program.listed(&["history", "Show", &booking]).is_empty());
+
+        assert_eq!(program.listed(&["index-history"]), [json!({ "added": 3 })]);
+        assert_eq!(program.listed(&["history", "Booking", &booking]), history);
 
         program.sql(&format!("{record} VALUES ('acme.tickets', '{{\"Gone\":{{}}}}', '{{}}')"));
         assert_refused(program, &["history", "Booking", &booking], "may be incomplete");

@@ -130,7 +130,9 @@ pub(crate) fn on_both(test: impl Fn(&Program)) {
 
 /// The command that starts the program in a folder.
 pub(crate) fn command(folder: &Path) -> Command {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_selvedge-example-tickets"));
+    // Otherwise the limit of `limit_files` would end the program instead of failing its writes.
+    let mut command = Command::new("/bin/sh");
+    command.args(["-c", r#"trap '' XFSZ; exec "$0" "$@""#, env!("CARGO_BIN_EXE_selvedge-example-tickets")]);
     command.env_clear().env("ADDRESS", "127.0.0.1:0").current_dir(folder);
     command
 }
@@ -260,6 +262,15 @@ impl Program {
     /// Runs statements beside the program, as [`Session::run`] does.
     pub(crate) fn sql(&self, statements: &str) -> Vec<i64> {
         self.session().run(statements)
+    }
+
+    /// Lets each write of the program fail that goes beyond so many bytes of a file, as on a full disk.
+    pub(crate) fn limit_files(&self, bytes: Option<u64>) {
+        use rustix::process::{Pid, Resource, Rlimit, getrlimit, prlimit};
+
+        let maximum = getrlimit(Resource::Fsize).maximum;
+        let limit = Rlimit { current: bytes.or(maximum), maximum };
+        prlimit(Some(Pid::from_child(&self.process)), Resource::Fsize, limit).unwrap();
     }
 
     /// Sends `SIGTERM`.

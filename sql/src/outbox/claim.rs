@@ -31,9 +31,9 @@ struct FromBacklogs {
 impl<B: Backend> Queue<'_, B> {
     /// Takes a lease on up to `size` fresh messages, and as many from backlogs that are due. Returns `None` if there was
     /// nothing to do. The batch is empty if the claim has only moved messages to backlogs, or removed empty ones.
-    pub(super) async fn claim(&mut self, size: usize, until: i64) -> Result<Option<Batch>, Error> {
+    pub(super) async fn claim(&mut self, size: usize, until: i64, is_spare: bool) -> Result<Option<Batch>, Error> {
         let leased = self.leased().await?;
-        let FromBacklogs { rows: backlogs, is_any_due, is_suspect } = self.due_backlogs(size, until).await?;
+        let FromBacklogs { rows: backlogs, is_any_due, is_suspect } = self.due_backlogs(size, until, is_spare).await?;
         let (fresh, is_any_fresh) = if is_suspect { (Vec::new(), false) } else { self.fresh(size, &leased).await? };
         let id = RandomState::new().hash_one(until).cast_signed();
         if !(backlogs.is_empty() && fresh.is_empty()) {
@@ -79,10 +79,12 @@ impl<B: Backend> Queue<'_, B> {
     }
 
     /// Takes the first messages of the backlogs that are due, or one suspect among them. Removes those that are empty.
-    async fn due_backlogs(&mut self, size: usize, until: i64) -> Result<FromBacklogs, Error> {
+    async fn due_backlogs(&mut self, size: usize, until: i64, is_spare: bool) -> Result<FromBacklogs, Error> {
         let Self { system, unordered, now, .. } = *self;
+        let filter = if is_spare { format!("AND {}", Backlog::has_seen_no_death()) } else { String::new() };
         let select = format!(
-            "SELECT {} FROM selvedge_backlogs b WHERE system = '{system}' AND due <= {now} ORDER BY b.due, b.seq LIMIT {}",
+            "SELECT {} FROM selvedge_backlogs b WHERE system = '{system}' AND due <= {now} {filter}
+             ORDER BY b.due, b.seq LIMIT {}",
             Backlog::COLUMNS,
             size.min(MOST_BACKLOGS)
         );
@@ -94,7 +96,8 @@ impl<B: Backend> Queue<'_, B> {
         let share = size / entries.len();
         let selects: Vec<_> = entries.iter().map(|it| select_messages(system, it.row, "", share)).collect();
         let found = self.run(selects.join("; ")).await?;
-        let mut found = found.into_iter().map(|it| (integer(&it, 4), StoredMessage::new(system, unordered, it))).peekable();
+        let mut found =
+            found.into_iter().map(|it| (integer(&it, 4), StoredMessage::new(system, unordered, it))).peekable();
 
         let mut taken = FromBacklogs { is_any_due: true, ..FromBacklogs::default() };
         let mut empty = Vec::new();

@@ -40,6 +40,11 @@ impl Backlog {
         }
     }
 
+    /// The condition on the backlogs `b` that leaves out all with suspects.
+    pub(super) fn has_seen_no_death() -> String {
+        format!("coalesce(b.cause, '') NOT IN ('{}')", CAUSES.join("', '"))
+    }
+
     /// The number of times that a message of this row has failed.
     pub(super) fn attempts_of(&self, seq: i64) -> u32 {
         if seq == self.seq { self.attempts } else { 0 }

@@ -24,6 +24,7 @@ pub struct Outbox<S, B: Backend> {
     pub(super) database: Database<S, B>,
     policy: Policy,
     is_upgraded: bool,
+    is_spare: bool,
     /// The number of fresh messages to claim.
     size: usize,
     /// The last message that was set aside and has been looked for.
@@ -78,7 +79,7 @@ impl Policy {
     pub(super) fn pause(&self, attempts: u32, error: &Error) -> Option<i64> {
         let pause = pause::growing(self.first_pause, self.longest_pause, attempts);
         // After a migration, a worker of the new version can execute the commands.
-        let can_pass = error.is_transient() || matches!(error, Error::Version { .. });
+        let can_pass = error.is_transient() || error.is_forbidden() || matches!(error, Error::Version { .. });
         (attempts < self.attempts && can_pass).then(|| millis(pause))
     }
 }
@@ -94,7 +95,15 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
             first_pause: Duration::from_secs(1),
             longest_pause: Duration::from_hours(1),
         };
-        Outbox { database: self.clone(), policy, is_upgraded: false, size: 0, last_checked: 0, batch: None }
+        Outbox {
+            database: self.clone(),
+            policy,
+            is_upgraded: false,
+            is_spare: false,
+            size: 0,
+            last_checked: 0,
+            batch: None,
+        }
     }
 }
 
@@ -119,6 +128,14 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Outbox<S, B> {
     pub fn with_longest_pause(mut self, pause: Duration) -> Self {
         self.policy.longest_pause = pause;
         self
+    }
+
+    /// Makes this a further worker in the process of another. It leaves the suspects of a death to that one: if a
+    /// process sent two of them at once, its death would count against both.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn into_spare(self) -> Self {
+        Self { is_spare: true, ..self }
     }
 
     /// Describes each `delay` of the declaration that the pauses of this worker can exceed.
@@ -208,7 +225,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Outbox<S, B> {
 
         let mut connection = self.database.pool.writer().await?;
         let result = self.database.pool.clone().in_time(Error::Database, self.claim_on(&mut connection)).await;
-        self.database.pool.leave_standby(&mut connection, &result);
+        self.database.pool.react_to_failure(&mut connection, &result);
         result
     }
 
@@ -222,7 +239,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Outbox<S, B> {
         self.size = self.size.clamp(self.policy.concurrency, WINDOW);
         let until = queue.now.saturating_add(millis(self.policy.timeout.saturating_add(SLICE + LEASE_MARGIN)));
         // If the result of the commit stays unknown, the next call ends the lease.
-        self.batch = queue.claim(self.size, until).await?;
+        self.batch = queue.claim(self.size, until, self.is_spare).await?;
         queue.commit().await
     }
 
@@ -236,7 +253,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Outbox<S, B> {
                 queue.commit().await.map(|()| is_counted)
             };
             let result = self.database.pool.in_time(Error::Database, call).await;
-            self.database.pool.leave_standby(&mut connection, &result);
+            self.database.pool.react_to_failure(&mut connection, &result);
 
             is_counted = result?;
             self.size = batch.next_size(self.size);

@@ -331,7 +331,7 @@ async fn an_idle_poll_reads_no_row_and_locked_rows_block_no_other() {
     holder.commit().await.unwrap();
     set_clock("2028-01-01T00:00:10Z");
     assert_eq!(until_idle(&mut timers).await.fired, 20);
-    holds(&pool, "(SELECT count(*) FROM selvedge_outbox WHERE waited = '1s') = 20").await;
+    holds(&pool, "(SELECT count(*) FROM selvedge_outbox WHERE waited = '500ms') = 20").await;
 }
 
 #[tokio::test]

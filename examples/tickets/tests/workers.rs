@@ -1,0 +1,252 @@
+//! The store of the tickets in the process of the test, which can choose the clock and what becomes of each message.
+
+use crate::program::{PATIENCE, key};
+use selvedge::{Timestamp, wire};
+use selvedge_example_tickets::{Command, Event, TicketsStore};
+use selvedge_http::Service;
+use selvedge_http::selvedge_sql::{Backend, Database, Message, Outbox};
+use selvedge_sql_testing::Server;
+use selvedge_tests::asked_or;
+use serde_json::{Value, json};
+use sqlx::sqlite::SqlitePoolOptions;
+use sqlx::{PgPool, Sqlite};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, AtomicI64, Ordering};
+use std::time::Duration;
+
+const HOUR: i64 = 3_600_000;
+
+async fn in_memory() -> Database<TicketsStore, Sqlite> {
+    let pool = SqlitePoolOptions::new().max_connections(1).connect("sqlite::memory:").await.unwrap();
+    Database::open_or_create(pool, include_str!("../schema/sqlite.sql")).await.unwrap()
+}
+
+/// Defines a test that passes a new database of each kind to a function.
+macro_rules! on_both {
+    ($test:ident, $function:ident) => {
+        #[tokio::test]
+        async fn $test() {
+            Box::pin($function(in_memory().await)).await;
+
+            let Some(server) = Server::start() else { return };
+            let pool = PgPool::connect(&server.url()).await.unwrap();
+            let database = Database::open_or_create(pool, include_str!("../schema/postgres.sql")).await.unwrap();
+            Box::pin($function(database)).await;
+        }
+    };
+}
+
+fn command(name: &str, inputs: &Value) -> Command {
+    wire::from_value(&json!({ name: inputs })).unwrap()
+}
+
+fn open_show(show: &str, capacity: u32) -> Command {
+    command("OpenShow", &json!({ "id": key(show), "capacity": capacity, "price": 5 }))
+}
+
+/// `Book` or `JoinWaitingList`.
+fn one_seat(name: &str, booking: &str, show: &str) -> Command {
+    command(name, &json!({ "id": key(booking), "show": key(show), "seats": 1, "user": "ann" }))
+}
+
+fn pay(booking: &str) -> Command {
+    command("Pay", &json!({ "id": key(booking), "user": "ann" }))
+}
+
+async fn run_all<B: Backend>(database: &Database<TicketsStore, B>, commands: Vec<Command>) {
+    for command in commands {
+        let reply = wire::to_value(&database.run(command).await.unwrap()).unwrap();
+        assert!(reply.get("error").is_none(), "{reply}");
+    }
+}
+
+async fn count<B: Backend>(database: &Database<TicketsStore, B>, rows: &str) -> usize {
+    let select = format!("SELECT CAST(count(*) AS text) FROM {rows}");
+    let found = B::fetch(&mut database.pool().acquire().await.unwrap(), select, Vec::new()).await.unwrap();
+    found[0][0].as_ref().unwrap().parse().unwrap()
+}
+
+/// Runs a worker until it is idle, and returns the numbers of the accepted messages.
+async fn drain<B: Backend>(worker: &mut Outbox<TicketsStore, B>, fails: &dyn Fn(i64) -> bool) -> Vec<i64> {
+    let mut accepted = Vec::new();
+    loop {
+        let send = |message: Message, _: Event| {
+            accepted.extend((!fails(message.seq)).then_some(message.seq));
+            std::future::ready(if fails(message.seq) { Err("the receiver is down") } else { Ok(()) })
+        };
+        if !Box::pin(worker.send_due(send)).await.unwrap().pause.is_zero() {
+            accepted.sort_unstable();
+            return accepted;
+        }
+    }
+}
+
+on_both!(an_unordered_message_neither_waits_nor_holds_others_back, unordered_messages);
+
+async fn unordered_messages<B: Backend>(database: Database<TicketsStore, B>) {
+    // One booking gets the messages 1 and 4, which are unordered, and 2 and 3, which are not.
+    let declined = command("ChargeFailed", &json!({ "booking": key("b") }));
+    let charged = command("ChargeSucceeded", &json!({ "charge": key("c"), "booking": key("b") }));
+    let commands = vec![open_show("s", 1), one_seat("Book", "b", "s"), pay("b"), declined, pay("b"), charged];
+    run_all(&database, commands).await;
+
+    let mut offered = Vec::new();
+    let refuse = |message: Message| {
+        offered.push(message.seq);
+        std::future::ready(Err::<(), _>("the receiver is down"))
+    };
+    database.deliver(2, refuse).await.unwrap_err();
+    let refuse = |message: Message| {
+        offered.push(message.seq);
+        std::future::ready(Err::<(), _>("the receiver is down"))
+    };
+    database.deliver(1, refuse).await.unwrap_err();
+    assert_eq!(offered, [1, 2, 4], "the second call starts with what has not failed");
+
+    let mut worker = database.outbox().with_attempts(1);
+    assert_eq!(drain(&mut worker, &|seq| seq <= 2).await, [4]);
+    assert!(worker.send_again(2).await.unwrap());
+    assert_eq!(drain(&mut worker, &|_| false).await, [2, 3]);
+    assert!(worker.send_again(1).await.unwrap());
+    assert_eq!(drain(&mut worker, &|_| false).await, [1]);
+}
+
+#[tokio::test]
+async fn a_message_that_hangs_keeps_no_later_one_of_another_row_waiting() {
+    /// Records that the call which owns it has been given up.
+    struct Call(Arc<AtomicBool>);
+
+    impl Drop for Call {
+        fn drop(&mut self) {
+            self.0.store(true, Ordering::Relaxed);
+        }
+    }
+
+    let database = in_memory().await;
+    let is_given_up = Arc::new(AtomicBool::new(false));
+    let (started, mut starts) = tokio::sync::mpsc::unbounded_channel();
+    let flag = is_given_up.clone();
+    let hang = move |message: Message, _: Event| {
+        let call = Call(flag.clone());
+        started.send(message.key).unwrap();
+        async move {
+            let _call = call;
+            std::future::pending::<Result<(), String>>().await
+        }
+    };
+
+    let service = Service::new(database.clone(), axum::Router::new()).on_event(hang);
+    let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let running = tokio::spawn(service.run_until(listener, std::future::pending()));
+
+    run_all(&database, vec![open_show("s", 9)]).await;
+    for name in ["first", "second", "third"] {
+        run_all(&database, vec![one_seat("Book", name, "s")]).await;
+        assert_eq!(tokio::time::timeout(PATIENCE, starts.recv()).await, Ok(Some(key(name))));
+    }
+    assert!(!is_given_up.load(Ordering::Relaxed), "a message has waited for the timeout of another");
+    running.abort();
+}
+
+/// A database with a clock of the test, in milliseconds.
+fn with_clock<B: Backend>(database: Database<TicketsStore, B>) -> (Database<TicketsStore, B>, Arc<AtomicI64>) {
+    let clock = Arc::new(AtomicI64::new(500_000 * HOUR));
+    let shared = clock.clone();
+    (database.with_clock(move || Timestamp::from_millis(shared.load(Ordering::Relaxed))), clock)
+}
+
+/// Fires timers until none is due, and returns their number.
+async fn fire<B: Backend>(database: &Database<TicketsStore, B>) -> usize {
+    let mut timers = database.timers();
+    let mut fired = 0;
+    loop {
+        let round = Box::pin(timers.run_due()).await.unwrap();
+        assert!(round.failures.is_empty(), "{round:?}");
+        if round.fired == 0 {
+            return fired;
+        }
+        fired += round.fired;
+    }
+}
+
+on_both!(a_waiting_list_has_one_timer_and_is_served_in_its_order, waiting_list);
+
+async fn waiting_list<B: Backend>(database: Database<TicketsStore, B>) {
+    let (database, clock) = with_clock(database);
+    let waiters = ["z", "holder", "m", "a"];
+    run_all(&database, vec![open_show("s", 1), one_seat("Book", "holder", "s")]).await;
+    run_all(&database, waiters.map(|name| one_seat("JoinWaitingList", name, "s")).into()).await;
+    assert_eq!(fire(&database).await, 1);
+
+    // The second place is dropped, because its key has a booking. After the last, a new list begins.
+    for name in ["z", "m", "a", "late"] {
+        if name == "late" {
+            run_all(&database, vec![one_seat("JoinWaitingList", name, "s")]).await;
+        }
+        clock.fetch_add(HOUR, Ordering::Relaxed);
+        fire(&database).await;
+
+        let booking: Option<selvedge::Json> = database.get("Booking", key(name)).await.unwrap();
+        assert_eq!(booking.unwrap().0["state"], "Held");
+    }
+    assert_eq!(count(&database, "wait").await, 0);
+}
+
+on_both!(no_table_of_the_service_grows_from_day_to_day, days);
+
+/// `SELVEDGE_BOOKINGS` sets the number of bookings in an hour.
+async fn days<B: Backend>(database: Database<TicketsStore, B>) {
+    let bookings: usize = asked_or("SELVEDGE_BOOKINGS", 1);
+    let (database, clock) = with_clock(database);
+    let mut worker = database.outbox();
+
+    let mut sizes = Vec::new();
+    for hour in 0..48 {
+        for number in 0..bookings {
+            let name = format!("{hour}-{number}");
+            let show = format!("{hour}-{}", number / 20);
+            if number % 20 == 0 {
+                run_all(&database, vec![open_show(&show, 20)]).await;
+            }
+            let _ = database.run_once_as(&name, "book", one_seat("Book", &name, &show)).await.unwrap();
+            let _ = database.run_once_as(&name, "pay", pay(&name)).await.unwrap();
+        }
+
+        // A third of the messages fail until the next hour.
+        drain(&mut worker, &|seq| seq % 3 == 0).await;
+        clock.fetch_add(HOUR, Ordering::Relaxed);
+        assert_eq!(fire(&database).await, bookings);
+        drain(&mut worker, &|_| false).await;
+        database.expire_keys(Duration::from_hours(24)).await.unwrap();
+
+        for table in ["outbox", "backlogs", "leases", "history"] {
+            assert_eq!(count(&database, &format!("selvedge_{table}")).await, 0, "{table} in hour {hour}");
+        }
+        sizes.push(count(&database, "selvedge_requests").await);
+    }
+
+    assert!(sizes[23..].iter().all(|size| *size == 24 * 2 * bookings), "{sizes:?}");
+    println!("days: {} bookings in each of two, and never more than {} idempotency keys", 24 * bookings, sizes[47]);
+}
+
+on_both!(the_index_of_the_history_has_each_changed_row_whichever_program_writes, indexed_history);
+
+async fn indexed_history<B: Backend>(database: Database<TicketsStore, B>) {
+    let join = |name| one_seat("JoinWaitingList", name, "s");
+    let unaware = database.with_history();
+    run_all(&unaware, vec![open_show("s", 1), join("a")]).await;
+    assert_eq!(unaware.index_history().await.unwrap(), 2);
+
+    // The second command changes the place `a` without an event.
+    let aware = Database::<TicketsStore, B>::open(unaware.pool().clone()).await.unwrap().with_history();
+    run_all(&aware, vec![open_show("a", 1), join("b"), join("c")]).await;
+    run_all(&unaware, vec![join("a"), join("c")]).await;
+
+    for unlisted in [2, 0] {
+        let mut found = Vec::new();
+        let search = aware.search_history("Wait", &key("a"), &mut |entry| found.push(entry["seq"].clone())).await;
+        assert_eq!(found, [2, 4, 6]);
+        assert_eq!(search.unwrap().unlisted, unlisted, "it reads no other entry that the index has");
+        assert_eq!(aware.index_history().await.unwrap(), unlisted);
+    }
+}
