@@ -180,9 +180,9 @@ impl<'a> UnboundedCheck<'a> {
         self.run_while(4 * RUNS, &mut self.random_inputs(), is_needed);
     }
 
-    /// Adds still more runs, for a caller that has no other method.
-    pub(super) fn run_longest(&mut self) {
-        self.run_while(10 * RUNS, &mut self.random_inputs(), &|_| true);
+    /// Adds still more runs, when no other method is left.
+    pub(super) fn run_longest(&mut self, is_needed: &dyn Fn(&Self) -> bool) {
+        self.run_while(10 * RUNS, &mut self.random_inputs(), is_needed);
     }
 
     fn run_while(&mut self, most: usize, inputs: &mut RandomInputs<'_>, is_needed: &dyn Fn(&Self) -> bool) {

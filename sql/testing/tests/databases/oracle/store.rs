@@ -22,6 +22,7 @@ struct Installed {
     service: Arc<System>,
     layout: &'static StorageLayout,
     timer_views: &'static [TimerView],
+    unordered_events: &'static [&'static str],
 }
 
 thread_local! {
@@ -46,11 +47,15 @@ impl Interpreted {
         // Or else the schema would be that of the whole declaration, with its name and all its rules.
         service.declared = None;
 
+        let unordered = service.events.iter().filter(|event| event.is_unordered);
+        let unordered: Vec<_> = unordered.map(|event| &*event.name.text.clone().leak()).collect();
+
         let service = Arc::new(service);
         INSTALLED.set(Some(Installed {
             service: Arc::clone(&service),
             layout: Box::leak(Box::new(layout(&service))),
             timer_views: timer_views(&service).leak(),
+            unordered_events: unordered.leak(),
         }));
         service
     }
@@ -141,6 +146,10 @@ impl Persistent for Interpreted {
 
     fn timer_views() -> &'static [TimerView] {
         installed().timer_views
+    }
+
+    fn unordered_events() -> &'static [&'static str] {
+        installed().unordered_events
     }
 }
 
