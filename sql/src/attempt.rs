@@ -290,11 +290,13 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
             }
             writes.change(table, change)?;
         }
+
         let reply = wire::to_value(reply).expect(ENCODES);
         let is_reply_stored = self.history == History::Recorded || self.key.is_some();
         if is_reply_stored || events(&reply).next().is_some() {
             cell::check_nulls("reply", &reply, wire::from_value::<S::Reply>)?;
         }
+
         for (index, (row, event)) in events(&reply).enumerate() {
             if index > 0 || row.is_some() {
                 writes.end_statement();
@@ -304,9 +306,11 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
             let values = [S::SYSTEM, entity, &key.to_string(), &event.to_string()];
             writes.record("selvedge_outbox (system, entity, key, event)", &values);
         }
+
         if !is_reply_stored {
             return Ok(writes);
         }
+
         cell::check_readable("reply", &reply)?;
         let command = self.command_text();
         let row_hashes = (self.history == History::Recorded && self.has_history_index).then(|| {
@@ -315,6 +319,7 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
             history::row_hashes(&changed.chain(emitting).chain([(table.entity, key)]).map(history::row_hash).collect())
         });
         let reply = reply.to_string();
+
         if self.history == History::Recorded {
             cell::check_readable("command", &wire::to_value(&self.command).expect(ENCODES))?;
             if let Some(row_hashes) = &row_hashes {
@@ -326,10 +331,12 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
                 writes.record_with_time("selvedge_history (system, command, reply, created_at)", &values)?;
             }
         }
+
         if let Some(key) = self.key {
             let values = [self.keys, key, &command, &reply];
             writes.record_with_time("selvedge_requests (system, key, command, reply, created_at)", &values)?;
         }
+
         Ok(writes)
     }
 

@@ -78,6 +78,7 @@ impl<T: Schema> InSqlite<T> {
         let mut connection = Self::connect().await?;
         let mut transaction = connection.begin().await?;
         self.fill(&mut transaction).await?;
+
         let now = if Self::READS_CLOCK { self.1.read() } else { Timestamp::from_millis(0) };
         let clock = &Clock::new(Some(Box::new(move || now)));
         let request = Request::<T::Store> {
@@ -95,13 +96,16 @@ impl<T: Schema> InSqlite<T> {
             reads_back: false,
         };
         let reply = request.execute::<Sqlite>(&mut transaction).await?.reply;
+
         self.0 = all_rows::<T::Store, Sqlite>(&mut transaction).await?;
         self.0.set_clock(now);
+
         let outbox: Vec<String> =
             sqlx::query_scalar("SELECT event FROM selvedge_outbox ORDER BY seq").fetch_all(&mut *transaction).await?;
         let encoded = wire::to_value(&reply).unwrap_or_default();
         let events: Vec<String> = events(&encoded).map(|(_, event)| event.to_string()).collect();
         assert_eq!(outbox, events, "the outbox differs from the reply");
+
         drop(transaction);
         CONNECTIONS.with_borrow_mut(|all| all.insert(TypeId::of::<T>(), connection));
         Ok(reply)

@@ -32,6 +32,7 @@ pub(super) fn check(args: &CheckArgs, targets: Targets<'_>, output: &Output) -> 
     if args.engine != EngineChoice::Exact && symmetry {
         return Err(CommandError::usage("`--symmetry` needs the exact engine: omit it, or omit `--engine`"));
     }
+
     let signals = CaughtSignals::new()?;
     let options = CheckOptions {
         bound: args.bound.clone(),
@@ -55,18 +56,21 @@ pub(super) fn check(args: &CheckArgs, targets: Targets<'_>, output: &Output) -> 
             certificate: args.certificate.is_some(),
         },
     };
+
     let mut refused = Vec::new();
     let found = targets.all(&args.targets).into_iter();
     let mut targets: Vec<Target> = found.filter_map(|target| target.map_err(|own| refused.push(own)).ok()).collect();
     if !refused.is_empty() {
         return publish_errors(args.format, &files, refused);
     }
+
     if options.unbounded.enabled && args.targets.is_empty() {
         targets.retain(|target| !target.is_loop());
     }
     if args.policy.is_some() && !targets.iter().any(Target::is_loop) {
         output::complain("warning: `--policy` has no effect, because only the target `reconcile` has policies");
     }
+
     let checks = targets.iter().flat_map(|target| policies(args, target).iter().map(move |policy| (target, *policy)));
     let checks: Vec<(&Target, Policy)> = checks.collect();
     let publish = |reports: &[Report]| publish(args, &files, output, reports, &options.watch);
@@ -85,6 +89,7 @@ pub(super) fn check(args: &CheckArgs, targets: Targets<'_>, output: &Output) -> 
         let report = guarded(options.limits, &options.watch, check, give_up)?;
         reports.push(report);
     }
+
     drop(signals);
     publish(&reports)
 }

@@ -177,15 +177,18 @@ pub(crate) fn exchanged_meaning(
             return Some(names.map(|name| format!("`ref {name}`")).into());
         }
     }
+
     if let (Type::List(first) | Type::Set(first), Type::List(second) | Type::Set(second)) =
         (one.underlying_type(first), other.underlying_type(second))
     {
         return exchanged_meaning((one, first), (other, second));
     }
+
     let units = [one.is_duration(first), other.is_duration(second)];
     if units[0] != units[1] && [one.underlying_type(first), other.underlying_type(second)] == [&Type::Int; 2] {
         return Some(units.map(|is_duration| if is_duration { "milliseconds" } else { "a number" }.to_owned()).into());
     }
+
     match (one.underlying_kind(first)?, other.underlying_kind(second)?) {
         (TypeKind::External(first), TypeKind::External(second)) if first != second => {
             Some((format!("`{first}`"), format!("`{second}`")))

@@ -210,6 +210,7 @@ impl<'a> Claims<'a> {
         let has_first_rows = (0..self.system.entities.len()).any(|index| has_first_rows(self.system, EntityId(index)));
         let midway = self.options.midway.then_some("`--midway`");
         let unknown_rows = hiding.or(midway).or(has_first_rows.then_some("rows that no command creates"));
+
         match (subject, hiding, standing.unknown, unknown_rows) {
             (_, _, Some(line), None) => {
                 Finding::NotExamined { cause: format!("at line {line} it depends on rows that the log leaves unknown") }

@@ -268,6 +268,7 @@ impl<'a> Judge<'a> {
         if matches!(before, RowRef::Absent) || matches!(after, RowRef::Absent) {
             return;
         }
+
         for rule in &self.rules {
             let Subject::Step(body) = rule.subject else { continue };
             let input: Vec<Term> = match (body.command, command) {
@@ -280,10 +281,12 @@ impl<'a> Judge<'a> {
                 }
                 _ => continue,
             };
+
             if before.state().is_none() || after.state().is_none() {
                 failures.push(RuleFailure::unknown(rule));
                 continue;
             }
+
             let step = Evaluator::new(self.system, Some(knowledge), &input, before).with_after(after);
             let step = step.during(self.window.get());
             failures.extend(self.evaluate(rule, line, &step, &body.condition).map(|failure| failure.of(entity, after)));

@@ -269,6 +269,7 @@ impl PassedOver {
             },
             _ => {}
         }
+
         Ok(())
     }
 

@@ -292,11 +292,13 @@ impl<'a> Cone<'a> {
             }
             Some(Target::Each { entity, condition }) => (own.bind(*entity), self.text(condition, &own.bind(*entity))),
         };
+
         let effect = match change.effect {
             Effect::Move(id) => format!("{:?}", self.union.system.entity(change.entity).move_(*id).to),
             Effect::Update | Effect::Reject { .. } => "Keep".to_owned(),
             other => format!("{other:?}"),
         };
+
         let cleared = change.clears.iter().map(|field| (*field, &ValueExpr::Absent));
         let mut written = BTreeSet::new();
         for (field, value) in change.sets.iter().map(|set| (set.field, &set.value)).chain(cleared) {
@@ -304,6 +306,7 @@ impl<'a> Cone<'a> {
                 written.insert((field, self.value(value, &scope)));
             }
         }
+
         let emitted: Vec<_> = emissions.iter().map(|emission| self.emission(emission, &scope)).collect();
         format!("{rows} {effect} {written:?} {emitted:?}")
     }

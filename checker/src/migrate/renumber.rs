@@ -239,10 +239,12 @@ impl<'a> Renumber<'a> {
         if let Some(due) = &mut own.due {
             (due.instant, due.condition) = (scope.expr(&due.instant), scope.expr(&due.condition));
         }
+
         for outcome in &mut own.outcomes {
             outcome.guard = outcome.guard.as_ref().map(|guard| scope.expr(guard));
             scope.change(command.entity, &mut outcome.effect, &mut outcome.sets, &mut outcome.clears);
             outcome.emits.iter_mut().chain(&mut outcome.more_emits).for_each(|it| scope.emission(it));
+
             for also in &mut outcome.also {
                 let entity = also.entity();
                 let (inner, target) = match &also.target {
@@ -258,6 +260,7 @@ impl<'a> Renumber<'a> {
                 also.target = target;
             }
         }
+
         own
     }
 

@@ -68,12 +68,14 @@ impl<'a> GlobalScope<'a> {
             incomplete: RefCell::default(),
             references: RefCell::default(),
         };
+
         scope.actors = scope.declarations("actor", &mut context.actors.iter().map(|decl| &decl.name), ActorId);
         let type_id = |index| TypeId(index + usize::from(index >= context.service_types()));
         scope.types = scope.declarations("type", &mut context.types.iter().map(|decl| &decl.name), type_id);
         scope.entities = scope.declarations("entity", &mut context.entities.iter().map(|decl| &decl.name), EntityId);
         scope.errors = scope.declarations("error", &mut context.errors.iter().map(|decl| &decl.name), ErrorId);
         scope.events = scope.declarations("event", &mut context.events.iter().map(|decl| &decl.name), EventId);
+
         for decl in &context.types {
             let is_word = ["List", "ref"].contains(&decl.name.as_str());
             if is_word || BASES.iter().any(|(base, _)| *base == decl.name.text) {
@@ -83,6 +85,7 @@ impl<'a> GlobalScope<'a> {
                 );
             }
         }
+
         scope
     }
 

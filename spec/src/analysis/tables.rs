@@ -163,6 +163,7 @@ impl<'a> Mapper<'a> {
     /// Reports a SQL type that cannot hold the values.
     fn check_type(&self, decl: &ColumnDecl, content: &ColumnContent<'a>, mapping: &ColumnMapping, has_numbers: bool) {
         let (Some((at, _)), Some(ty)) = (&decl.ty, &mapping.sql_type) else { return };
+
         let is_text = matches!(ty, SqlType::Text | SqlType::Varchar(_));
         let (fits, help) = match content.ty {
             _ if has_numbers => (ty.range().is_some(), "numbers need `smallint`, `integer` or `bigint`"),
@@ -184,9 +185,11 @@ impl<'a> Mapper<'a> {
         if !fits {
             return self.refuse(*at, format!("`{ty}` cannot store `{}`", subject(decl)), help);
         }
+
         if let SqlType::Enum(name) = ty {
             self.check_length(name, *at);
         }
+
         let spelled = content.choices.iter().enumerate();
         let mut stored = spelled.map(|(index, (_, wire))| mapping.spellings.get(index).map_or(*wire, String::as_str));
         if let Some(wide) = stored.find(|text| !ty.holds(text)) {

@@ -194,6 +194,7 @@ pub(super) fn check_sets(system: &System, scope: &GlobalScope<'_>) {
         }
     };
     let check_all = |fields: &[Field]| fields.iter().for_each(|field| check(&field.name, &field.ty));
+
     for def in &system.types {
         match &def.kind {
             TypeKind::Newtype(base, _) => check(&def.name, base),

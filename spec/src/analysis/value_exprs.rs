@@ -200,6 +200,7 @@ impl ValueResolver<'_, '_> {
             self.report(Diagnostic::new(Code::TypeMismatch, at, message));
             return None;
         };
+
         self.local.scope.check_distinct("field", &mut assigns.iter().map(|assign| &assign.field));
         let mut values: Vec<Option<ValueExpr>> = vec![None; fields.len()];
         let mut clean = true;
@@ -220,12 +221,14 @@ impl ValueResolver<'_, '_> {
         if !clean {
             return None;
         }
+
         let missing = fields.iter().zip(&values).find(|(field, value)| value.is_none() && !field.optional);
         if let Some((field, _)) = missing {
             let message = format!("`{}` lacks its field `{}`", self.local.type_name(target.ty), field.name);
             self.report(Diagnostic::new(Code::MissingPayload, at, message).help(format!("add `{} = ...`", field.name)));
             return None;
         }
+
         Some(ValueExpr::Record(id, values.into_iter().map(|value| value.unwrap_or(ValueExpr::Absent)).collect()))
     }
 
@@ -306,12 +309,14 @@ impl ValueResolver<'_, '_> {
             };
             return vec![(key, self.local.system.identity(id).clone(), false)];
         }
+
         let mut found = Vec::new();
         if let Some((inputs, index)) = self.local.inputs.and_then(|inputs| Some((inputs, inputs.position(name)?))) {
             let input = &inputs.fields[index];
             let path = Path { root: Root::Input, steps: vec![Step::Input(index)] };
             found.push((path, input.ty.clone(), input.optional));
         }
+
         let addressed = self.local.row.filter(|_| !self.creates).map(|id| (&Root::Row, id));
         for (root, id) in
             self.related.into_iter().chain(addressed).filter(|(root, _)| self.local.known.is_present(root))
@@ -325,6 +330,7 @@ impl ValueResolver<'_, '_> {
                 found.push((row(Slot::Field(*field)), declared.ty.clone(), declared.optional));
             }
         }
+
         found
     }
 }

@@ -32,6 +32,7 @@ impl Expr {
         let mut children = |children: &[Option<&'a Self>], role| {
             children.iter().flatten().for_each(|child| visit(child, role));
         };
+
         match self {
             Self::Literal(_) | Self::Gone => {}
             Self::Path(Path { root, .. })

@@ -20,6 +20,7 @@ pub(super) fn command(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed
     let before = cursor.parser().problems();
     let name = cursor.name("a command")?;
     let inputs = types::fields(cursor, Delimiter::Parenthesis)?;
+
     cursor.word("on")?;
     let entity = cursor.name("the entity it addresses")?;
     let key = cursor.group(Delimiter::Bracket, "`[` and the input that names the row")?;
@@ -32,6 +33,7 @@ pub(super) fn command(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed
     }
     let key_input = inside.name("the input that names the row")?;
     inside.end("`]`")?;
+
     let actor = match cursor.take_word("by") {
         Some(_) => Some(cursor.name("the actor that issues it")?),
         None => None,
@@ -40,6 +42,7 @@ pub(super) fn command(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed
     let due = due(cursor)?;
     let from = trigger(cursor)?;
     let reads = reads(cursor)?;
+
     let body = cursor.group(Delimiter::Brace, "`{` and the outcomes")?;
     let parser = cursor.parser();
     let outcomes = parser.parse_each(Cursor::inside(parser, &body).split(';'), outcome);

@@ -73,11 +73,13 @@ pub(super) fn item(cursor: &mut Cursor<'_>, context: &mut Context) -> Parsed<()>
     let Some(word) = cursor.peek_any_word() else {
         return Err(cursor.expected("an item such as `entity` or `command`").into());
     };
+
     let at = cursor.location();
     let meant = synonym(&word).filter(|meant| cursor.take_foreign_word(&[&word], meant).is_some());
     if meant.is_none() {
         cursor.next();
     }
+
     match meant.unwrap_or(&word) {
         "wire" => context.wire.extend(wire::wire(cursor)?),
         "const" => context.constants.push(literal::const_(cursor, attributes)?),
@@ -109,6 +111,7 @@ pub(super) fn item(cursor: &mut Cursor<'_>, context: &mut Context) -> Parsed<()>
             return Err(Diagnostic::new(Code::Syntax, at, message).help(help).into());
         }
     }
+
     Ok(())
 }
 

@@ -19,6 +19,7 @@ pub(super) fn view(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<Vi
     let entity = cursor.name("the entity it reads")?;
     let actor = cursor.take_word("by").map(|_| cursor.name("the actor that reads it")).transpose()?;
     let body = cursor.group(Delimiter::Brace, "`{` and the view's clauses")?;
+
     let mut view = ViewDecl {
         attributes,
         name,
@@ -31,6 +32,7 @@ pub(super) fn view(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<Vi
         freshness: None,
         whole: true,
     };
+
     let mut first_uses = NameMap::default();
     let parser = cursor.parser();
     for mut piece in Cursor::inside(parser, &body).split(';') {
@@ -39,6 +41,7 @@ pub(super) fn view(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<Vi
             .and_then(|()| piece.finish());
         parser.recover(&piece, parsed);
     }
+
     view.whole = parser.problems() == before;
     Ok(view)
 }

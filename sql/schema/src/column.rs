@@ -122,10 +122,12 @@ impl Dialect {
             );
             return Some(self.choose(format!("{stored} != 'NaN'"), on_sqlite));
         }
+
         if self == Self::Postgres {
             let is_instant = column.ty == StoredType::Timestamp;
             return is_instant.then(|| format!("{stored} BETWEEN '0001-01-01Z' AND '9999-12-30 22:00:00.999999Z'"));
         }
+
         let digits = |count| "[0-9]".repeat(count);
         let seconds = |between| format!("strftime('%Y-%m-%d{between}%H:%M:%S', julianday(substr({stored}, 1, 19)))");
         let form = match (&column.sql_type, column.ty) {
@@ -156,6 +158,7 @@ impl Dialect {
             (None, StoredType::Json) => Some(format!("json_valid({stored})")),
             (None, StoredType::Int | StoredType::Text) => None,
         };
+
         let class = (!is_strict).then(|| format!("typeof({stored}) = '{}'", self.catalog_type(column)));
         class.into_iter().chain(form).reduce(|class, form| format!("{class} AND {form}"))
     }

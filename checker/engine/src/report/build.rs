@@ -45,6 +45,7 @@ impl CheckRun<'_> {
         let overflow = overflow_reason(system, self.bound, explored);
         let real = overflow.as_ref().map(|_| without_lost_messages(system, explored));
         let explored = real.as_ref().unwrap_or(explored);
+
         let verdicts = RuleVerdicts {
             run: self,
             has_overflow: overflow.is_some(),
@@ -57,6 +58,7 @@ impl CheckRun<'_> {
                 &explored.states,
             ),
         };
+
         let (mut rules, mut findings, mut not_applicable) = (Vec::new(), Vec::new(), Vec::new());
         for (index, info) in rules_of(system).iter().enumerate() {
             let rule = verdicts.rule(index, info);
@@ -69,6 +71,7 @@ impl CheckRun<'_> {
             }
             rules.push(rule);
         }
+
         let incomplete = explored.stop.map(|stop| match verdicts.zones() {
             Some(zones) if stop == Stop::Undecided => zones.reasons().join("; "),
             _ => incomplete_reason(system, stop, &explored.contents),
@@ -78,6 +81,7 @@ impl CheckRun<'_> {
             unreal.filter(|reason| overflow.as_ref().is_none_or(|it| !it.contains(reason))).collect();
         let incomplete =
             incomplete.into_iter().chain(overflow).chain(unreal).reduce(|one, other| format!("{one}; {other}"));
+
         let report = Report {
             declaration: self.declaration.clone(),
             system: system.name.text.clone(),
@@ -134,6 +138,7 @@ impl CheckRun<'_> {
 fn method(method: &Method) -> String {
     let product = |sizes: &[usize]| sizes.iter().map(ToString::to_string).collect::<Vec<_>>().join(" × ");
     let assumption = "this assumes that a command reads and writes only the row that it addresses";
+
     match method {
         Method::OneByOne => "executed every command in every world".to_owned(),
         Method::Zones(zones) if zones.separate_rows > 1 => {
@@ -200,12 +205,14 @@ impl RuleVerdicts<'_> {
             None => zones.open.get(&RuleId(index)),
         });
         let open = open.cloned().or_else(|| self.inexact_messages(index));
+
         let verdict = match missing {
             _ if open.is_some() => Verdict::Incomplete,
             Some([]) => Verdict::Holds,
             Some(_) => self.unmet(info.kind),
             None => self.verdict(info.kind, ruling),
         };
+
         let shows_path = verdict == Verdict::Violated || (info.kind.is_search() && verdict == Verdict::Holds);
         let decided = ruling.meaningless.as_ref().or(ruling.decided.as_ref());
         RuleReport {

@@ -245,6 +245,7 @@ impl Report {
             start: Vec::new(),
             loop_from: None,
         });
+
         let report = Self {
             declaration: declaration.clone(),
             system: declaration.system.name.text.clone(),

@@ -232,6 +232,7 @@ fn issue(declaration: &Declaration, before: &World, id: CommandId, input: &Input
     let key = input.0[command.key_input].as_ref();
     let state = state_name(entity, key.and_then(|key| before.row(command.entity, key)));
     let (line, source) = declaration.line(command.name.at);
+
     StepReport {
         command: command_text(system, id, input),
         wire: wire::encode_command(system, id, input),
@@ -270,20 +271,24 @@ fn execution(
     let from = system.command(id).from.as_ref().map_or(String::new(), |from| format!(" from {}{again}", from.name));
     let command = command_text(system, id, &declared) + &from;
     let on_wire = wire::encode_command(system.as_declared(), id, &declared);
+
     let expected = match interpret::step_at(system, before, id, input, now) {
         Ok(expected) => expected,
         Err(error) => return without_outcome(command, on_wire, &error.to_string()),
     };
+
     let outcome = system.command(id).outcome(expected.outcome);
     let mut applied = before.clone();
     interpret::apply(&mut applied, &expected);
     let after = after.unwrap_or(&applied);
+
     let entity = system.entity(expected.entity);
     let old = before.row(expected.entity, &expected.key);
     let new = after.row(expected.entity, &expected.key);
     let (line, _) = declaration.line(outcome.name.at);
     let event = expected.event.as_ref().map(|(id, values)| payload_text(system, &system.events[id.0], values));
     let error = expected.error.as_ref().map(|(id, values)| payload_text(system, &system.errors[id.0], values));
+
     StepReport {
         command,
         wire: on_wire,

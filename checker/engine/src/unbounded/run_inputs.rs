@@ -245,6 +245,7 @@ impl<'a> RandomInputs<'a> {
         if let Type::Ref(entity) = ty {
             return self.key(*entity, world);
         }
+
         let (sort, (low, high)) = sort_of(system, ty);
         match (system.underlying_type(ty), system.underlying_kind(ty)) {
             (_, Some(TypeKind::Record(fields))) => {

@@ -297,6 +297,8 @@ impl<'a> Tracker<'a> {
                 }
             }
         }
+
+        // All results are computed before any is stored, because effects read the rows from before the step.
         let results = rows.iter().map(|(entity, key)| self.other_row(input, executions, (*entity, key), is_optional));
         let results: Vec<_> = results.collect();
         let mut others = Vec::new();
@@ -306,12 +308,14 @@ impl<'a> Tracker<'a> {
             self.knowledge.put_one_of(system, entity, &key, after);
             others.push(OtherRow { entity, key, before });
         }
+
         for entity in opened {
             self.knowledge.open(entity);
             let mut failures = Vec::new();
             self.setup.judge.row(self.line, entity, RowRef::Unknown, &mut failures);
             self.record(failures, Evidence::Command);
         }
+
         others
     }
 

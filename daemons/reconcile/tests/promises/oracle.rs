@@ -84,6 +84,7 @@ impl Oracle {
         for (volume, text) in &self.written {
             promise!(machine.read(volume).as_ref() == Some(text), "promise 1: the data in {volume} is gone");
         }
+
         let mut in_use = BTreeSet::new();
         for (seen, slot) in self.running(&after) {
             let Some(volume) = &seen.volume else { continue };
@@ -93,6 +94,7 @@ impl Oracle {
             let is_own = self.written.get(volume).is_none_or(|text| *text == text_of(slot));
             promise!(is_own, "promise 4: {} has the data of another slot", seen.name);
         }
+
         for (seen, slot) in self.running(before).filter(|(seen, _)| works(seen) && !seen.name.ends_with("-stopping")) {
             let is_alone = self.in_slot(before, slot).count() == 1;
             let Some(wish) = successor_of(wishes, seen).filter(|_| is_alone) else { continue };
@@ -110,9 +112,11 @@ impl Oracle {
                 promise!(after.contains(seen), "promise 2: {} was touched for a refused update", seen.name);
             }
         }
+
         for foreign in &self.foreign {
             promise!(after.contains(foreign), "promise 4: the foreign container {} was touched", foreign.name);
         }
+
         Ok(after)
     }
 

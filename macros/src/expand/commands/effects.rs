@@ -115,6 +115,7 @@ impl<'a, 's> OutcomeExpander<'a, 's> {
         let emits = outcome.emits.is_some();
         let now = self.scope.now(outcome.values_read_clock()).parameter;
         let (event_type, event) = self.expand_payload(outcome);
+
         Some(match &outcome.effect {
             Effect::Keep | Effect::Delete if !emits => return None,
             Effect::Reject { .. } | Effect::Keep | Effect::Delete => {

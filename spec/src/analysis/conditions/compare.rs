@@ -27,6 +27,7 @@ impl LocalScope<'_> {
         if is_computed(left) || is_computed(right) {
             return self.compare_numbers(op, at, left, right);
         }
+
         let mut optional = Vec::new();
         let (left, right, ty) = match (self.side(op, left, &mut optional), self.side(op, right, &mut optional)) {
             (Side::Wrong, _) | (_, Side::Wrong) => return None,
@@ -56,6 +57,7 @@ impl LocalScope<'_> {
             (Side::Constant, Side::Value(value, ty)) => (Expr::Literal(self.literal(left, &ty)?), value, ty),
             (Side::Constant, Side::Constant) => return self.two_constants(at, left, right),
         };
+
         let comparison = self.compare_values(op, at, [left, right], &ty, &mut 0)?;
         Some(with_absence(op, comparison, &optional))
     }
@@ -76,6 +78,7 @@ impl LocalScope<'_> {
             let [left, right] = sides.map(Box::new);
             return Some(Expr::Compare(op, left, right));
         };
+
         let mut parts = Vec::new();
         for (index, field) in fields.iter().enumerate() {
             *count += 1;
@@ -94,9 +97,11 @@ impl LocalScope<'_> {
                 parts.push(self.compare_values(op, at, [left, right].map(inner).map(Expr::Path), &field.ty, count)?);
                 continue;
             };
+
             let message = format!("`{}` cannot be compared, because {obstacle}", self.type_name(ty));
             return self.wrong_place(at, &message, "compare its fields one by one");
         }
+
         Some(Expr::of_field_comparisons(op, parts))
     }
 

@@ -172,6 +172,7 @@ impl Narrowing {
         {
             self.differ.push((records.left, records.right));
         }
+
         match (condition, truth) {
             (Expr::Is(path, some), _) if *some == truth => {
                 self.some.insert(path.clone());

@@ -23,6 +23,7 @@ impl<'a> LocalScope<'a> {
         if let Some(key) = &path.key {
             return self.lookup(name, key);
         }
+
         let found = match name.text.as_str() {
             "self" => self.row.map(|entity| (Root::Row, entity)),
             "before" => self.step.map(|entity| (Root::Before, entity)),
@@ -34,6 +35,7 @@ impl<'a> LocalScope<'a> {
                 (Root::Bound(depth), *entity)
             }),
         };
+
         match name.text.as_str() {
             _ if found.is_some() => {}
             _ if self.element_depth(path).is_some() => {
@@ -66,6 +68,7 @@ impl<'a> LocalScope<'a> {
             }
             _ => self.scope.report_unknown("row", name, &mut self.roots().iter().map(String::as_str)),
         }
+
         found
     }
 
@@ -235,11 +238,13 @@ impl<'a> LocalScope<'a> {
             self.scope.add_reference(second, inputs.fields[index].name.at);
             return Some((Root::Input, Step::Input(index), &inputs.fields[index]));
         }
+
         let (root, id) = self.root(decl)?;
         if !self.known.is_present(&root) {
             self.row_may_be_absent(&root, decl);
             return None;
         }
+
         let entity = self.system.entity(id);
         if entity.key.name.text == second.text {
             self.scope.add_reference(second, entity.key.name.at);
@@ -249,6 +254,7 @@ impl<'a> LocalScope<'a> {
             self.scope.add_reference(second, entity.field(*field).name.at);
             return Some((root, Step::Slot(Slot::Field(*field)), entity.field(*field)));
         }
+
         if second.text == "state" {
             let problem = Diagnostic::new(Code::UnknownName, second.at, "the state is no field");
             self.report(problem.help(format!("ask `{first} in {{...}}`")));

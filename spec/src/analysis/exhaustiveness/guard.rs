@@ -27,6 +27,7 @@ impl CaseAnalysis<'_, '_> {
     pub(super) fn guard<'e>(&self, expr: &'e Expr) -> CaseGuard<'e> {
         let not = |guard| CaseGuard::Not(Box::new(guard));
         let each = |parts: &'e [Expr]| parts.iter().map(|part| self.guard(part)).collect();
+
         match expr {
             Expr::Literal(_) | Expr::Path(_) | Expr::Quantified { .. } | Expr::Unique(..) | Expr::Elements(_) => {
                 CaseGuard::Compare(Comparison::Eq, self.operand(expr), CaseOperand::Literal(&Literal::Bool(true)))

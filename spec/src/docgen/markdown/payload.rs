@@ -25,6 +25,7 @@ fn section(
     if payloads.is_empty() {
         return;
     }
+
     let mut table = Table::new([what, "Carries", by, "Meaning"]);
     for (index, payload) in payloads.iter().enumerate() {
         let outcomes = outcomes_where(system, |_, outcome| has_payload(outcome, index));
@@ -41,6 +42,7 @@ fn section(
             payload.docs.clone(),
         ]);
     }
+
     let _ = writeln!(out, "## {what}s\n");
     table.write(out);
 }

@@ -99,6 +99,7 @@ impl RelatedChange {
 pub(super) fn equals(stored: Path, value: &ValueExpr) -> Expr {
     let is_present = Expr::Is(stored.clone(), true);
     let is_equal = |left, right| Expr::Compare(Comparison::Eq, Box::new(left), Box::new(right));
+
     match value {
         ValueExpr::Absent => Expr::Is(stored, false),
         ValueExpr::List(..) | ValueExpr::Literal(Literal::List(_)) => Expr::Any(Vec::new()),

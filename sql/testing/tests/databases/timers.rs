@@ -103,6 +103,7 @@ async fn the_views_agree_with_generated_code<B: Backend>(pool: Pool<B>) {
         "9999-11-15T00:00:00Z",
         "9999-12-30T22:00:00.999001Z",
     ];
+
     let plans = anchors.iter().flat_map(|anchor| [0, 1, 2, 12, 48, 1200].map(|periods| (anchor, periods)));
     for (id, (anchor, periods)) in plans.enumerate() {
         let _ = database.run(subscribe(id, anchor, periods)).await.unwrap();
@@ -112,6 +113,7 @@ async fn the_views_agree_with_generated_code<B: Backend>(pool: Pool<B>) {
             outcome(&database, json!({"Switch": {"name": id.to_string(), "mode": 0}})).await;
         }
     }
+
     let timers = database.snapshot().await.unwrap().timers();
     assert_eq!(timers.len(), 96);
     for timer in timers {

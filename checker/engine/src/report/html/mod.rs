@@ -86,12 +86,14 @@ fn system(out: &mut String, id: &str, report: &Report, is_alone: bool) {
     let title = text(&format!("{}, {}{policy}", report.system, report.bound_text(str::to_owned)));
     let _ = writeln!(out, "<section class=\"system\" id=\"{id}\">\n<h2>{title}</h2>");
     summary::banner(out, report);
+
     let failures = rules::failures(report);
     if !failures.is_empty() {
         let _ =
             writeln!(out, "<section id=\"{id}-counterexamples\"><h3>Rules that do not hold</h3>\n{failures}</section>");
     }
     out.push_str(&summary::figures(report));
+
     let (system, cells) = (report.declaration.system.as_declared(), &report.coverage.cells);
     let entities: Vec<&str> = system.entities.iter().map(|entity| entity.name.as_str()).collect();
     let holding = report.claims().filter(|rule| rule.verdict == Verdict::Holds).count();
@@ -105,6 +107,7 @@ fn system(out: &mut String, id: &str, report: &Report, is_alone: bool) {
         ("illegal", "Illegal pairs", String::new(), illegal::matrices(report)),
         ("facts", "Facts in each state", String::new(), decisions::facts(report)),
     ];
+
     for (name, title, count, body) in parts.into_iter().filter(|(.., body)| !body.is_empty()) {
         let open = if name == "lifecycle" && is_alone && entities.len() <= 2 { " open=\"\"" } else { "" };
         let _ = writeln!(
@@ -114,5 +117,6 @@ fn system(out: &mut String, id: &str, report: &Report, is_alone: bool) {
             text(&count)
         );
     }
+
     out.push_str("<p class=\"top\"><a href=\"#top\">Back to the top</a></p>\n</section>\n");
 }

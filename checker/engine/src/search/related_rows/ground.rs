@@ -82,6 +82,7 @@ impl<'a> Grounder<'a> {
             Expr::Sum(path, rows) => (Operator::Sum, self.selected(rows, |this| this.present(path))),
             Expr::Unique(path, rows) => (Operator::Unique, self.selected(rows, |this| this.present(path))),
         };
+
         self.terms.apply(operator, &operands)
     }
 

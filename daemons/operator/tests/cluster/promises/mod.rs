@@ -230,6 +230,7 @@ impl Connection<'_> {
                 unanswered()
             })
         };
+
         let number = self.requests.replace(self.requests.get() + 1);
         let fault = self.fault.filter(|&(fault, at)| number == at || (fault == Fault::Killed && number > at));
         let fault = fault.map(|(fault, _)| fault);
@@ -251,14 +252,17 @@ impl Connection<'_> {
             }
             _ => {}
         }
+
         let world = &mut *self.world.borrow_mut();
         if let Request::Create(object) | Request::Validate(object) = request
             && let Some(denial) = world.denial(kind, object)
         {
             return Err(denial);
         }
+
         judge(world.judge_request(&self.agent.borrow(), kind, request))?;
         let answer = world.send(true, kind, request)?;
+
         match request {
             Request::Get(_) if kind == Kind::LoomAgent => drop(self.agent.replace(answer.clone())),
             Request::Create(event) if kind == Kind::Event => world.log.push(format!("  event {}", event["reason"])),
@@ -270,6 +274,7 @@ impl Connection<'_> {
         if matches!(request, Request::Create(_) | Request::Patch(..)) && kind != Kind::Event {
             world.note_facts();
         }
+
         if fault == Some(Fault::AnswerLost) { Err(unanswered()) } else { Ok(answer) }
     }
 }

@@ -244,6 +244,7 @@ impl World {
             Request::Patch(name, patch) => (name, Some(patch)),
             Request::Delete(name, _) => (name, None),
         };
+
         promise!(4, target.starts_with(name(agent)), "a pass for {} changes {target}", name(agent));
         let Some(object) = self.store.get(kind, target).cloned() else { return Ok(()) };
         let expected = match request {
@@ -253,8 +254,10 @@ impl World {
         if expected.is_some_and(|version| object["metadata"]["resourceVersion"] != version) {
             return Ok(());
         }
+
         let is_orphan = kind != LoomAgent && owner(&object).is_null();
         promise!(4, !is_foreign(&object) && !is_orphan, "the operator changes somebody else's {kind} {target}");
+
         match patch {
             None if kind == ConfigMap => {
                 let is_used = WORKLOADS.iter().any(|kind| {
@@ -284,6 +287,7 @@ impl World {
             }
             Some(_) => {}
         }
+
         Ok(())
     }
 
@@ -450,6 +454,7 @@ impl World {
         let (kind, ready) = (kind_of(spec), condition(status, "Ready"));
         promise!(3, observed(agent) == current(agent), "the status is out of date: {status}");
         promise!(3, status["state"] != "Refused" || is_invalid(spec), "a spec that can run is refused: {ready}");
+
         let runs = || self.store.all(Job).filter(|job| workload.is_some_and(|it| owner(job)["uid"] == uid(it)));
         let lacks_secret = needs_secret(spec) && !self.has_secret() && spec["schedule"]["suspend"] != true;
         let (may_be_ready, must_be_ready) = match (kind, workload) {
@@ -470,12 +475,14 @@ impl World {
             if ready["status"] == "True" { may_be_ready } else { !must_be_ready },
             "`Ready` is untrue: {ready}"
         );
+
         let needs_new_spec = ready["reason"] == "RolledBack" || status["state"] == "Refused";
         promise!(
             3,
             !needs_new_spec || (holds(agent, "Stalled") && !holds(agent, "Reconciling")),
             "not stalled: {ready}"
         );
+
         let starting = workload.map(|it| (kind, it)).into_iter().chain(runs().map(|job| (Job, job)));
         for (kind, it) in starting.filter(|(_, it)| has_waited && !is_idle(it) && self.store.age(it) >= LONG_SECONDS) {
             if let Some(cause) = self.cause(kind, it) {
@@ -485,6 +492,7 @@ impl World {
                 promise!(3, self.store.all(Event).any(is_warning), "no event says {ready}");
             }
         }
+
         Ok(())
     }
 }

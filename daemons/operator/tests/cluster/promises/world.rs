@@ -154,6 +154,7 @@ impl World {
                 break operation;
             }
         };
+
         self.log.push(operation);
         self.note_facts();
     }
@@ -328,6 +329,7 @@ impl World {
                 (kind == Deployment).then(|| self.set_deployment(workload, false, Some(&denial.message)))?;
                 return Some("is refused");
             }
+
             pod["metadata"]["ownerReferences"] = owned_by(kind, workload);
             if kind == Job {
                 pod["metadata"]["labels"]["batch.kubernetes.io/controller-uid"] = uid(workload).into();
@@ -341,6 +343,7 @@ impl World {
                 return Some("is slow");
             }
         }
+
         let container = &pod["spec"]["containers"][0];
         let needs_secret = container["envFrom"].is_array()
             || items(&pod["spec"]["volumes"]).any(|volume| volume["secret"].is_object());
@@ -359,6 +362,7 @@ impl World {
             }
             _ => ("runs", "Running", json!({ "running": {} })),
         };
+
         self.set_container(&pod, phase, &state);
         match kind {
             Deployment if is_running || stage == "runs" => self.set_deployment(workload, !is_running, None),
@@ -367,6 +371,7 @@ impl World {
             }
             _ => {}
         }
+
         Some(stage)
     }
 

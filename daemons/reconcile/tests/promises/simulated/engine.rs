@@ -163,6 +163,7 @@ impl Simulated {
         for path in volumes_of(&spec.image) {
             mounts.entry(path).or_insert_with(|| format!("anonymous{id}"));
         }
+
         let has_image_volumes = !volumes_of(&spec.image).is_empty();
         let env: Vec<_> = spec.env.iter().filter(|it| it.contains('=')).map(ToString::to_string).collect();
         let kind = Kind::of(&env);
@@ -185,6 +186,7 @@ impl Simulated {
             evidence: Evidence::None,
             is_inherited: false,
         };
+
         let added = Instance {
             inspected,
             has_labels: true,

@@ -274,6 +274,7 @@ impl<'a> ValueUses<'a> {
                 self.equate(&value, &COMPUTED, &text);
             }
         };
+
         match expr {
             Expr::Literal(literal) => return UsedValue::Constant(literal.into()),
             Expr::Path(path) => return UsedValue::At(self.path(path, scope)),
@@ -306,6 +307,7 @@ impl<'a> ValueUses<'a> {
             }
             Expr::Time(_) | Expr::Record(..) => self.unknown = Some(text()),
         }
+
         COMPUTED
     }
 

@@ -192,6 +192,7 @@ impl Viewpoint {
                 (left, None) => left,
             };
         }
+
         let mut is_complete = true;
         let mut result = expr.map_children(|child, _| {
             self.expr(child, depth).unwrap_or_else(|| {
@@ -199,6 +200,7 @@ impl Viewpoint {
                 child.clone()
             })
         });
+
         match &mut result {
             Expr::Path(path) | Expr::Is(path, _) | Expr::Sum(path, _) | Expr::Unique(path, _) => {
                 *path = self.path(path, depth)?;
@@ -212,6 +214,7 @@ impl Viewpoint {
             Expr::Gone => return None,
             _ => {}
         }
+
         is_complete.then_some(result)
     }
 
