@@ -254,7 +254,8 @@ impl<'a> Cone<'a> {
             version.commands.iter().filter(|it| it.from.iter().any(|it| it.name.text == from.name.text));
         let rank = receivers.position(|it| it.name.text == command.name.text);
         let field = from.event.map(|event| &version.events[event.0].fields[from.fields[input]].wire);
-        format!("from {} {field:?} {rank:?}", from.name)
+        let is_unordered = from.event.is_some_and(|event| version.events[event.0].is_unordered);
+        format!("from {} {field:?} {rank:?} {is_unordered}", from.name)
     }
 
     /// Describes an event with the fields that some command takes from it.
@@ -265,8 +266,7 @@ impl<'a> Cone<'a> {
         let taken: BTreeSet<_> = receivers.flat_map(|it| &it.from).flat_map(|from| &from.fields).collect();
 
         let fields = taken.into_iter().map(|it| (&event.fields[*it].wire, self.value(&emission.payload[*it], scope)));
-        let order = if event.is_unordered { " unordered" } else { "" };
-        format!("emit {}{order} {:?}", event.name, fields.collect::<BTreeSet<_>>())
+        format!("emit {} {:?}", event.name, fields.collect::<BTreeSet<_>>())
     }
 
     fn is_relevant(&self, change: Change<'_>) -> bool {
