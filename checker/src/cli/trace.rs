@@ -12,6 +12,7 @@ use selvedge_engine::progress::Watch;
 use selvedge_engine::verdict::Exit;
 use signal_hook::consts::{SIGINT, SIGTERM};
 use signal_hook::flag::{register, register_conditional_default};
+use std::cell::RefCell;
 use std::fs::{self, File};
 use std::io::{self, BufReader, Read};
 use std::path::Path;
@@ -139,6 +140,7 @@ pub(super) fn trace(args: &TraceArgs, targets: Targets<'_>, output: &Output) -> 
         entity: args.entity.clone(),
         zone: args.time_zone.clone(),
         date_order: args.date_order,
+        found: RefCell::default(),
         columns: args.column.clone(),
         values: args.value.clone(),
         conditions: args.conditions.clone(),

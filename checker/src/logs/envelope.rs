@@ -3,6 +3,7 @@
 
 use super::lenient::{PassedOver, Reading};
 use super::line::{LogLine, LogRecord, RowId};
+use super::mapping::Mapping;
 use super::members::{Member, Members};
 use super::parse::{Decoder, EXPECTED, Shape};
 use super::precision::ComputedInstants;
@@ -43,13 +44,15 @@ enum Form {
     Csv,
 }
 
-/// The columns of an entity in which a log of bare rows may be misread.
+/// The columns of an entity in which a log of bare rows or of activities may be misread.
 #[derive(Default)]
 pub(super) struct Doubts {
     /// A column such as `order_id` that differs from `id`. In a history table, it is the key.
     pub(super) other_key: Option<String>,
     /// The optional fields for which a CSV file has no column.
     pub(super) lacking: Vec<String>,
+    /// An optional input for which it has none, of a command that it shows.
+    pub(super) lacking_input: Option<String>,
 }
 
 /// Reads the lines of one log.
@@ -111,8 +114,8 @@ impl<'a> LineReader<'a> {
         'a: 'm,
     {
         let Reading { system, mapping, .. } = self.reading;
-        let split = if wrappers <= MOST_WRAPPERS { split(system, text, wrappers)? } else { None };
-        let Some((mut members, form)) = split else { return ordinary(system, text) };
+        let split = if wrappers <= MOST_WRAPPERS { split(self.reading, text, wrappers)? } else { None };
+        let Some((mut members, form)) = split else { return ordinary(self.reading, text) };
         if wrappers == 0 && !self.selects(&members) {
             return Ok(None);
         }
@@ -140,10 +143,11 @@ impl<'a> LineReader<'a> {
 
         // A number under `deleted`, for one, is harmless once the user has said what that key is.
         let is_settled = |key: &str| mapping.column(key) == Some("");
-        if is_settled("deleted") && !shows_row(system, text) && !is_suspect(system, &text.replace("deleted", "")) {
+        if is_settled("deleted") && !shows_row(self.reading, text) && !is_suspect(system, &text.replace("deleted", ""))
+        {
             return Ok(None);
         }
-        ordinary(system, text)
+        ordinary(self.reading, text)
     }
 
     /// The place of the record, if the line itself has one.
@@ -165,7 +169,7 @@ impl<'a> LineReader<'a> {
                 || inputs.any(|input| table::has(system, input, members))
         };
         if let Some(name) = command.filter(|name| name.is_text() && !name.is_null())
-            && (self.reading.command(&name.text()).is_some() || form == Form::Csv || (form == Form::Json && has_key()))
+            && (self.reading.command(&name.text()).is_some() || form == Form::Csv || has_key())
         {
             return Some(Shape::Activity);
         }
@@ -199,6 +203,9 @@ impl<'a> LineReader<'a> {
         }
         if is_bare {
             self.note_doubts(&members, form);
+        }
+        if shape == Shape::Activity && form == Form::Csv {
+            self.note_lacking_input(&members);
         }
 
         let has_row_or_command =
@@ -234,7 +241,7 @@ impl<'a> LineReader<'a> {
         let doubts = self.doubts.entry(id).or_insert_with(|| {
             let fields = entity.fields.iter().filter(|field| field.optional && form == Form::Csv);
             let lacking = fields.filter(|field| !table::has(system, field, members) && !mapping.names_column_of(field));
-            Doubts { other_key: None, lacking: lacking.map(|field| field.name.text.clone()).collect() }
+            Doubts { lacking: lacking.map(|field| field.name.text.clone()).collect(), ..Doubts::default() }
         });
 
         let is_settled = mapping.names_column_of(&entity.key) || table::column(&entity.key).is_some();
@@ -245,6 +252,17 @@ impl<'a> LineReader<'a> {
                 members.0.iter().find(|(column, member)| is_same_name(column, &name) && Some(member.text()) != key);
             let other = other.filter(|_| entity.fields.iter().all(|field| !is_same_name(&field.wire, &name)));
             doubts.other_key = other.map(|(column, _)| column.to_string());
+        }
+    }
+
+    fn note_lacking_input(&mut self, members: &Members) {
+        let Reading { system, mapping, .. } = self.reading;
+        let Some(command) = members.get("command").and_then(|name| self.reading.command(&name.text())) else { return };
+
+        let mut optional = command.inputs.iter().filter(|input| input.optional);
+        if let Some(input) = optional.find(|it| !table::has(system, it, members) && !mapping.names_column_of(it)) {
+            let doubts = self.doubts.entry(command.entity).or_default();
+            doubts.lacking_input.get_or_insert_with(|| input.name.text.clone());
         }
     }
 
@@ -274,11 +292,12 @@ impl<'a> LineReader<'a> {
 
 /// The members of a line in JSON or logfmt, for a look at its columns.
 pub(super) fn members_of<'t>(system: &System, text: &'t str) -> Option<Members<'t>> {
-    split(system, text, 0).ok().flatten().map(|(members, _)| members)
+    split(Reading::new(system, &Mapping::default()), text, 0).ok().flatten().map(|(members, _)| members)
 }
 
 /// Splits a text that has a JSON object, or is in logfmt.
-fn split<'t>(system: &System, text: &'t str, wrappers: usize) -> Result<Option<(Members<'t>, Form)>, String> {
+fn split<'t>(reading: Reading, text: &'t str, wrappers: usize) -> Result<Option<(Members<'t>, Form)>, String> {
+    let system = reading.system;
     let Some(start) = start_of_object(text) else {
         return Ok(Members::of_logfmt(text).filter(|_| !text.contains('\0')).map(|members| (members, Form::Logfmt)));
     };
@@ -291,7 +310,7 @@ fn split<'t>(system: &System, text: &'t str, wrappers: usize) -> Result<Option<(
     let is_record = || start + wrappers == 0 || is_suspect(system, text);
     // Without its line end, an object that is cut inside a string is recognised as cut.
     match Members::of_json(object.trim_ascii_end()) {
-        Ok((members, rest)) if !rest.contains(['{', '}', '"', '\0']) && !shows_row(system, rest) => {
+        Ok((members, rest)) if !rest.contains(['{', '}', '"', '\0']) && !shows_row(reading, rest) => {
             Ok(Some((members, Form::Json)))
         }
         Ok(_) if is_record() => Err("it is not JSON: the object is followed by the remains of another".to_owned()),
@@ -319,8 +338,8 @@ fn start_of_object(text: &str) -> Option<usize> {
 }
 
 /// Accepts a line in which no record was found, unless it seems to have one.
-fn ordinary(system: &System, text: &str) -> LineRecord {
-    if is_suspect(system, text) || shows_row(system, text) {
+fn ordinary(reading: Reading, text: &str) -> LineRecord {
+    if is_suspect(reading.system, text) || shows_row(reading, text) {
         Err(format!("it seems to have a record in another form: {EXPECTED}").into())
     } else {
         Ok(None)
@@ -337,7 +356,10 @@ fn is_letter(character: char) -> bool {
 
 /// Returns true if a text gives both the key and a state of one entity, as in `id=1 state=Paid`, in any notation.
 /// One of them alone is common in other messages.
-fn shows_row(system: &System, text: &str) -> bool {
+fn shows_row(reading: Reading, text: &str) -> bool {
+    let Reading { system, mapping, .. } = reading;
+    let named = |name: &str| mapping.column(name).and_then(|path| path.rsplit('.').next()).filter(|it| !it.is_empty());
+
     let pairs = text.match_indices([':', '=']).map(|(position, _)| {
         let name = text[..position].trim_end().trim_end_matches(is_quote).rsplit(|own| !is_letter(own)).next();
         let rest = text[position + 1..].trim_start_matches(|own| is_quote(own) || own == ' ');
@@ -346,11 +368,15 @@ fn shows_row(system: &System, text: &str) -> bool {
     });
     system.entities.iter().any(|entity| {
         let is_state = |(name, word): (&str, &str)| {
-            (is_same_name(name, "state") || is_same_name(name, "status"))
-                && entity.states.iter().any(|state| is_same_name(word, &state.wire))
+            let columns = [Some("state"), Some("status"), named("state"), table::state_column(entity)];
+            columns.into_iter().flatten().any(|it| is_same_name(name, it)) && reading.state(entity, word).is_some()
         };
         let is_key = |(name, _): (&str, &str)| {
-            is_same_name(name, &entity.key.wire) || is_same_name(name, entity.key.name.as_str())
+            let key = &entity.key;
+            let declared = [key.wire.as_str(), key.name.as_str()];
+            let mut columns =
+                declared.into_iter().chain(declared.into_iter().filter_map(named)).chain(table::column(key));
+            columns.any(|it| is_same_name(name, it))
         };
         pairs.clone().any(is_state) && pairs.clone().any(is_key)
     })

@@ -6,6 +6,8 @@ use jiff::tz::TimeZone;
 use selvedge_spec::ir::{Field, System, TypeKind};
 use selvedge_spec::names::nearest;
 use std::borrow::Cow;
+use std::cell::RefCell;
+use std::collections::BTreeSet;
 
 /// The keys that describe a line, and are no part of a row.
 pub(super) const LINE_KEYS: [&str; 8] = ["command", "reply", "row", "deleted", "uid", "entity", "effect", "at"];
@@ -28,6 +30,8 @@ pub(crate) struct Mapping {
     pub(crate) has_only_successes: bool,
     /// The milliseconds by which `at` may be later than the step.
     pub(crate) tolerance: Option<i64>,
+    /// The declared names whose column some line has had so far.
+    pub(crate) found: RefCell<BTreeSet<String>>,
 }
 
 /// The two sides of an argument `NAME=TEXT`.
@@ -106,6 +110,18 @@ impl Mapping {
         })
     }
 
+    /// Describes each named column that no line has had. A slip in its name would hide the values of the right one.
+    pub(super) fn missing_columns(&self) -> Vec<String> {
+        let found = self.found.borrow();
+        let missing = self.columns.iter().filter(|pair| !pair.text.is_empty() && !found.contains(&pair.name));
+        let describe = |Pair { name, text }: &Pair| {
+            format!(
+                "no line has the column `{text}`: correct `--column {name}={text}`, or say with `--column {name}=` that there is none"
+            )
+        };
+        missing.map(describe).collect()
+    }
+
     /// Gives the columns of a line their declared names. Within a row, the keys of a line mean nothing.
     pub(super) fn rename<'a>(&'a self, system: &System, members: &mut Members<'a>, is_within_row: bool) {
         if self.columns.is_empty() {
@@ -116,6 +132,12 @@ impl Mapping {
         let found = pairs().filter(|pair| !pair.text.is_empty());
         let found = found.filter_map(|pair| Some((Cow::Borrowed(&*pair.name), members.at_path(&pair.text)?)));
         let found: Vec<(Cow<str>, Member)> = found.collect();
+        let mut known = self.found.borrow_mut();
+        for (name, _) in &found {
+            if !known.contains(&**name) {
+                known.insert(name.to_string());
+            }
+        }
 
         // A column that is a field too keeps that meaning.
         let is_replaced = |key: &str| {

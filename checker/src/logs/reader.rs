@@ -282,7 +282,8 @@ impl LogReader<'_> {
             ));
         }
 
-        let lacking = deviation.fields.iter().find(|field| doubts.lacking.contains(field))?;
+        let lacking = deviation.fields.iter().find(|field| doubts.lacking.contains(field));
+        let lacking = lacking.or(doubts.lacking_input.as_ref())?;
         Some(format!(
             "it needs `{lacking}`, and the log has no such column: export it, name it with `--column {lacking}=COLUMN`, \
              or say with `--column {lacking}=` that it is absent"
@@ -320,6 +321,11 @@ impl LogReader<'_> {
 
     fn finish(&mut self, last: u64, notify: &mut dyn FnMut(&LogFinding)) {
         self.settle(last, notify);
+        if self.traced.read > 0 {
+            let missing = self.mapping.missing_columns().into_iter();
+            self.search.findings.extend(missing.map(|words| LogFinding::Unchecked(last, words)));
+        }
+
         self.setup.judge.grant_last_budget();
         // The last rows are those at the latest instant, whichever line was tried last.
         if self.setup.options.reordered > 0 {

@@ -188,6 +188,10 @@ pub(super) fn other_reply(
         |kind: &str, found| Deviation::new(system, (command.entity, key), format!("`{name}` on {was}{kind}"), found);
 
     let Some(found) = &exchange.reply else {
+        if exchange.has_succeeded && command.due.is_some() {
+            let found = format!("`{name}` is not due, or is rejected, on a row that was {was}");
+            return deviation(", which is not due or is rejected", found);
+        }
         if exchange.has_succeeded {
             return deviation(
                 ", which the declaration rejects",

@@ -61,6 +61,50 @@ fn the_options_of_the_first_message_make_an_export_readable() {
 }
 
 #[test]
+fn a_damaged_line_is_noticed_under_the_names_of_the_log() {
+    let options = ["--column", "claim_no=case", "--column", "state=phase", "--value", "Settled=closed"];
+    for ending in ["error=two words", r#"context={"a":1}"#, r#"note="open"#] {
+        let log = format!("case=c urgent=true phase=Filed\ncase=c urgent=true phase=closed {ending}");
+        assert_exit(CLAIMS, &[&log], &options, 4);
+    }
+    assert_exit(CLAIMS, &["command=File claim_no=c urgent=true\ncommand=Reopen claim_no=c"], &["--succeeded"], 4);
+}
+
+#[test]
+fn no_slip_in_the_mapping_hides_a_fault() {
+    let log = "claim_no,urgent,state,agent\nc,t,Filed,\nc,t,Checked,ann";
+    assert_exit(CLAIMS, &[log], &[], 1);
+    assert!(assert_exit(CLAIMS, &[log], &["--column", "agent=agnet"], 4).contains("no line has the column `agnet`"));
+
+    let history = "claim_no,urgent,status,to_status\nc,t,Filed,Checked\nc,t,Checked,Filed";
+    assert!(assert_exit(CLAIMS, &[history], &["--column", "state=status"], 2).contains("--column state=to_status"));
+}
+
+#[test]
+fn an_event_log_is_not_blamed_for_an_input_that_may_have_another_name() {
+    let declaration = CLAIMS.replace("when in Checked =>", "when in Checked && input.agent is some =>");
+    let log = "claim_no,command,urgent,user\nc,File,t,\nc,Check,,\nc,Settle,,ann";
+    let with = |more: &[&str], exit| assert_exit(&declaration, &[log], &[&["--succeeded"], more].concat(), exit);
+
+    assert!(with(&[], 4).contains("--column agent=COLUMN"));
+    with(&["--column", "agent=user"], 0);
+    with(&["--column", "agent="], 1);
+}
+
+#[test]
+fn a_timer_that_has_succeeded_was_due() {
+    let declaration = "context min.holds {
+        entity Hold { key id: Int; ends: Timestamp; states initial Kept, final Lapsed; move lapse: Kept -> Lapsed; }
+        command Keep(id: Int) on Hold[id] { kept when absent => create, set { ends = now + 1h }; known otherwise => keep; }
+        command Lapse(id: Int) on Hold[id] due self.ends when in Kept { lapsed otherwise => move lapse; }
+    }";
+    for (hour, exit) in [("10:59", 1), ("11:00", 0)] {
+        let log = format!("id,command,at\n1,Keep,2026-05-01T10:00:00Z\n1,Lapse,2026-05-01T{hour}:00Z");
+        assert_exit(declaration, &[&log], &["--succeeded"], exit);
+    }
+}
+
+#[test]
 fn the_user_says_what_values_mean_and_which_lines_count() {
     let log = "claim_no,urgent,state,source\nc,J,10,web\nc,J,30,test\nc,J,20,app";
     let values = ["--value", "Filed=10", "--value", "Checked=20", "--value", "Settled=30", "--value", "true=J"];

@@ -10,7 +10,7 @@ use crate::logs::line::Exchange;
 use crate::logs::symbolic::{Evaluator, Possibility, RowRef, Satisfiable, Solver, Term};
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{RowChange, StepResult, Value};
-use selvedge_spec::ir::{Effect, EntityId, Outcome, OutcomeId, Target};
+use selvedge_spec::ir::{Command, Due, Effect, EntityId, Outcome, OutcomeId, Target};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -87,7 +87,7 @@ impl<'a> Tracker<'a> {
         if exchange.reply.as_ref().is_some_and(|reply| *reply != Reply::from_step(exchange.command, &step)) {
             return false;
         }
-        if step.error.is_some() && exchange.has_succeeded {
+        if exchange.has_succeeded && is_refusal(self.setup.system.command(exchange.command), step.outcome) {
             return false;
         }
         if step.error.is_some() && exchange.reply.is_none() && !exchange.is_uncertain {
@@ -198,7 +198,7 @@ impl<'a> Tracker<'a> {
             let step = self.evaluator(&input, before);
             for id in command.outcome_ids().filter(|id| reply.is_none_or(|reply| reply.outcome == *id)) {
                 let outcome = command.outcome(id);
-                if exchange.has_succeeded && outcome.is_rejection() {
+                if exchange.has_succeeded && is_refusal(command, id) {
                     continue;
                 }
 
@@ -344,4 +344,9 @@ impl<'a> Tracker<'a> {
         after.retain(|after| solver.solve(&after.condition) != Satisfiable::No);
         after
     }
+}
+
+/// Returns true for an outcome that no event log would list as an activity: a rejection, or a timer that is not due.
+fn is_refusal(command: &Command, outcome: OutcomeId) -> bool {
+    command.outcome(outcome).is_rejection() || (command.due.is_some() && outcome == Due::NOT_DUE)
 }
