@@ -48,6 +48,7 @@ impl<'a> Subject<'a> {
 }
 
 /// A rule or a hazard that a log can break or meet.
+#[expect(clippy::struct_excessive_bools, reason = "they are independent facts about a rule")]
 pub(super) struct Watched<'a> {
     /// The position in the declaration.
     pub(super) id: usize,
@@ -211,7 +212,7 @@ impl<'a> Judge<'a> {
         for rule in &self.rules {
             match rule.subject {
                 Subject::Row(own, _) if own == entity && row.state().is_none() => {
-                    failures.push(RuleFailure::unknown(rule))
+                    failures.push(RuleFailure::unknown(rule));
                 }
                 Subject::Row(own, body) if own == entity => {
                     let failure = self.evaluate(rule, line, &outside.with_bound(row), body);

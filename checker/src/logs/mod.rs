@@ -192,7 +192,7 @@ impl Traced {
     fn add(&mut self, finding: LogFinding) {
         match finding {
             LogFinding::Unexplained(line, deviation) if self.unexplained.is_none() => {
-                self.unexplained = Some((line, deviation.why))
+                self.unexplained = Some((line, deviation.why));
             }
             LogFinding::Unexplained(line, deviation) => {
                 self.further += 1;

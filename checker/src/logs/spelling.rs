@@ -34,7 +34,7 @@ pub(super) fn is_same_name(one: &str, other: &str) -> bool {
             (_, [b'_' | b'-' | b' ', rest @ ..]) => right = rest,
             ([0x80..=0xff, ..], _) | (_, [0x80..=0xff, ..]) => return folded(one).eq(folded(other)),
             ([first, own @ ..], [second, rest @ ..]) if first.eq_ignore_ascii_case(second) => {
-                (left, right) = (own, rest)
+                (left, right) = (own, rest);
             }
             _ => return left.is_empty() && right.is_empty(),
         }
