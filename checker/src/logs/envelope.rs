@@ -9,7 +9,7 @@ use super::parse::{Decoder, EXPECTED, Shape};
 use super::precision::ComputedInstants;
 use super::spelling::is_same_name;
 use super::table;
-use selvedge_spec::ir::{Entity, EntityId, System};
+use selvedge_spec::ir::{Entity, EntityId, Expr, Step, System};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
@@ -51,7 +51,7 @@ pub(super) struct Doubts {
     pub(super) other_key: Option<String>,
     /// The optional fields for which a CSV file has no column.
     pub(super) lacking: Vec<String>,
-    /// An optional input for which it has none, of a command that it shows.
+    /// An optional input for which it has none, and which a guard of a command in it tests.
     pub(super) lacking_input: Option<String>,
 }
 
@@ -259,7 +259,12 @@ impl<'a> LineReader<'a> {
         let Reading { system, mapping, .. } = self.reading;
         let Some(command) = members.get("command").and_then(|name| self.reading.command(&name.text())) else { return };
 
-        let mut optional = command.inputs.iter().filter(|input| input.optional);
+        let is_tested = |index: usize| {
+            let tests = |part: &Expr| matches!(part, Expr::Is(path, _) if path.steps == [Step::Input(index)]);
+            command.outcomes.iter().flat_map(|outcome| &outcome.guard).any(|guard| guard.contains(tests))
+        };
+        let tested = command.inputs.iter().enumerate().filter(|(index, input)| input.optional && is_tested(*index));
+        let mut optional = tested.map(|(_, input)| input);
         if let Some(input) = optional.find(|it| !table::has(system, it, members) && !mapping.names_column_of(it)) {
             let doubts = self.doubts.entry(command.entity).or_default();
             doubts.lacking_input.get_or_insert_with(|| input.name.text.clone());
