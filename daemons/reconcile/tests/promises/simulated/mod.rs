@@ -8,9 +8,10 @@ use engine::{Fault, Simulated};
 use futures_util::FutureExt;
 use selvedge_reconcile::docker::{Api, DockerError, Driver, Labels};
 use selvedge_reconcile::{
-    Agent, Call, Container, ContainerId, DesiredState, Engine, ImageRef, Order, Policy, WorkloadSpec,
+    Agent, Call, Container, ContainerId, DesiredState, Engine, ImageRef, Order, Others, Policy, WorkloadSpec,
 };
 use selvedge_tests::asked_or;
+use serde_json::{Value, json};
 
 #[test]
 fn random_histories_keep_the_promises() {
@@ -184,6 +185,60 @@ fn a_volume_changes_its_kind_only_while_its_workload_has_no_container() {
         assert_eq!(host.look(), before, "{policy:?}");
 
         assert!(host.once(&version(0, !at_first)) && host.once(&version(2, !at_first)));
+    }
+}
+
+/// A file with one workload that has these names and targets of volumes. The image `db` has the volume `/data`.
+fn with_volumes(replicas: i32, image: &str, volumes: &[(&str, &str)]) -> String {
+    let volumes: Value = volumes.iter().map(|(name, target)| json!({ "name": name, "target": target })).collect();
+    let workload = json!({ "id": "db", "image": image, "replicas": replicas, "env": ["KIND=1"], "volumes": volumes });
+    json!({ "host": "here", "version": "1", "workloads": [workload] }).to_string()
+}
+
+#[test]
+fn an_update_is_refused_exactly_if_a_path_changes_from_one_volume_to_another() {
+    type Layout<'a> = (&'a str, &'a [(&'a str, &'a str)]);
+    let cases: [(Layout<'_>, Layout<'_>, bool); 11] = [
+        (("app:1", &[("a", "/v")]), ("app:1", &[("b", "/v")]), true),
+        (("app:1", &[("a", "/v"), ("b", "/w")]), ("app:1", &[("a", "/w"), ("b", "/v")]), true),
+        (("app:1", &[("a", "/v")]), ("app:1", &[("a", "/v"), ("b", "/v/x/y")]), true),
+        (("app:1", &[("a", "/v/x")]), ("app:1", &[("b", "/v")]), true),
+        (("db:1", &[]), ("db:1", &[("a", "/data/x")]), true),
+        (("app:1", &[("a", "/data/x")]), ("db:1", &[]), true),
+        (("db:1", &[]), ("db:1", &[("a", "/database")]), false),
+        (("app:1", &[("a", "/data/x")]), ("db:1", &[("a", "/data/x")]), false),
+        (("app:1", &[("a", "/v")]), ("app:1", &[("a", "/v/x")]), false),
+        (("app:1", &[("a", "/v")]), ("app:1", &[("a", "/w")]), false),
+        (("app:1", &[("a", "/v")]), ("app:1", &[]), false),
+    ];
+    for (policy, (one, other, is_refused)) in Policy::ALL.into_iter().flat_map(|it| cases.map(|case| (it, case))) {
+        for (from, to) in [(one, other), (other, one)] {
+            let mut host = Host { policy, engine: Simulated::default() };
+            assert!(host.once(&with_volumes(2, from.0, from.1)));
+            let before = host.look();
+
+            let changed = with_volumes(2, to.0, to.1);
+            assert_eq!(host.once(&changed), !is_refused, "{policy:?}, {from:?} to {to:?}");
+            assert_eq!(host.look() == before, is_refused, "{policy:?}, {from:?} to {to:?}");
+
+            assert!(host.once(&with_volumes(0, to.0, to.1)) && host.once(&changed));
+        }
+    }
+}
+
+#[test]
+fn a_refusal_names_the_volumes_of_every_replica_and_its_own_first() {
+    let mut host = Host { policy: Policy::Steady, engine: Simulated::default() };
+    assert!(host.once(&with_volumes(2, "app:1", &[("a", "/v")])));
+
+    let desired = DesiredState::from_json(&with_volumes(2, "app:1", &[("b", "/v")]), host.policy).unwrap();
+    let spec = &desired.workloads[0];
+    for (own, other) in [(0, 1), (1, 0)] {
+        let order = Order { spec, version: spec.version(), replica: own, others: Others::Replace };
+        let refusal = now(Driver::new(Labels::default(), None).create(&host.engine, &order)).unwrap_err().to_string();
+
+        let named: Vec<_> = refusal.split('`').filter_map(|it| it.strip_prefix("dev.selvedge-db-")).collect();
+        assert_eq!(named, [format!("{own}-a"), format!("{own}-b"), format!("{other}-a"), format!("{other}-b")]);
     }
 }
 
