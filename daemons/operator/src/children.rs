@@ -20,8 +20,13 @@ pub const RECORDED: &str = "loom.beyond10x.dev/recorded";
 
 /// The annotation on a workload that an operator has stopped.
 pub(crate) const STOPPED: &str = "loom.beyond10x.dev/stopped";
-/// The annotation with the time at which an operator stopped a workload.
-pub(crate) const STOPPED_AT: &str = "loom.beyond10x.dev/stopped-at";
+/// The annotation on an idle `CronJob` with the times that a later spec asks for; empty if that asks for no runs.
+#[doc(hidden)]
+pub const WANTED_TIMES: &str = "loom.beyond10x.dev/wanted-times";
+/// The annotation with the time at which an operator first saw a spec ask for those times.
+pub(crate) const WANTED_SINCE: &str = "loom.beyond10x.dev/wanted-since";
+/// The annotation on a `CronJob` with the time of a run that an operator has deleted because it could not start.
+pub(crate) const UNSTARTED: &str = "loom.beyond10x.dev/unstarted";
 /// The annotation on a `CronJob` that replaces another: the runs that fall due after this time are its own.
 pub(crate) const DUE_AFTER: &str = "loom.beyond10x.dev/due-after";
 /// The annotation with the reason why an operator has given up a workload.

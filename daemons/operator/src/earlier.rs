@@ -1,7 +1,7 @@
 //! Executes the steps that [`plan`] returns for the children of earlier generations.
 
 use crate::api::{ApiError, Kind, Request, Server};
-use crate::children::{self, CAUSE, GENERATION, STOPPED, STOPPED_AT, is_controlled_by};
+use crate::children::{self, CAUSE, GENERATION, STOPPED, WANTED_SINCE, WANTED_TIMES, is_controlled_by};
 use crate::observe::has_ended;
 use crate::reconcile::Pass;
 use crate::reservation::Reservation;
@@ -36,6 +36,8 @@ impl<S: Server> Pass<'_, S> {
             }
             survey = self.survey(Some(spec)).await?;
         }
+        self.note_times(spec, &mut survey).await?;
+
         let all = || survey.workloads.iter().zip(&survey.objects);
         if let Some((_, (kind, object))) = all().filter(|(it, _)| it.blocks()).max_by_key(|(it, _)| it.is_run()) {
             let message = format!("the {kind} `{}` has to end first: wait, or delete it", children::name_of(object));
@@ -144,6 +146,9 @@ impl<S: Server> Pass<'_, S> {
                 self.namespace.patch::<IgnoredAny>(Kind::Job, children::name_of(job), &patch).await?;
             }
         }
+        if kind == Kind::Job && !has_ended(object) {
+            self.note_unstarted(object).await?;
+        }
         let version = object["metadata"]["resourceVersion"].as_str();
         self.namespace.send::<IgnoredAny>(kind, Request::Delete(name, version)).await?;
         if kind == Kind::Job && !has_ended(object) {
@@ -164,9 +169,11 @@ impl<S: Server> Pass<'_, S> {
     ) -> Result<(), ApiError> {
         let name = children::name_of(object);
         let mut annotations = json!({ STOPPED: stop.map(children::stop_text), CAUSE: cause });
-        // A paused workload that is retired keeps the time of its pause.
-        if stop.is_none() || children::stop_of(object).is_none() {
-            annotations[STOPPED_AT] = stop.map(|_| format!("{:.0}", self.context.now)).into();
+        if kind == Kind::CronJob && stop.is_none() {
+            annotations[WANTED_TIMES] = Value::Null;
+            annotations[WANTED_SINCE] = Value::Null;
+        } else if kind == Kind::CronJob && matches!(self.progress.workload, Some(Kind::Deployment | Kind::Job)) {
+            annotations[WANTED_TIMES] = "".into();
         }
 
         let patch = json!({

@@ -124,7 +124,7 @@ impl<S: Server> Pass<'_, S> {
         if kind == Kind::CronJob
             && !self.progress.is_provisioned
             && !children::is_suspended(spec)
-            && let Some(time) = due_after(&workload, &earlier)
+            && let Some(time) = due_after(&earlier)
         {
             workload["metadata"]["annotations"][DUE_AFTER] = format!("{time:.0}").into();
         }

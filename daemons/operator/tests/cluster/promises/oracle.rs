@@ -195,7 +195,14 @@ impl World {
         let is_replaced = has_later(&self.ledger.worked, &version(cron_job).expect("a child"));
         let is_suspended = is_idle(cron_job) && !self.ledger.stopped.contains(uid(cron_job));
 
-        let is_owed = is_wanted && !is_replaced && !is_suspended && self.ledger.proven.contains(uid(cron_job));
+        // The manual's limit: times count from the moment at which an operator sees that they are wanted again.
+        let times = serde_json::json!([cron_job["spec"]["schedule"], cron_job["spec"]["timeZone"]]).to_string();
+        let is_unseen = self.workloads().any(|(_, it, own)| {
+            own.0 == agent && it["metadata"]["annotations"].get(children::WANTED_TIMES).is_some_and(|it| *it != times)
+        });
+
+        let is_owed =
+            is_wanted && !is_unseen && !is_replaced && !is_suspended && self.ledger.proven.contains(uid(cron_job));
         if is_owed {
             self.ledger.late_runs.insert(agent, (second, cron_job.clone()));
         }

@@ -217,12 +217,19 @@ fn a_server_that_is_being_restarted_outlasts_a_successor_that_cannot_start() {
 
 #[test]
 fn a_new_schedule_owes_the_runs_of_its_times_since_they_were_asked_for_wherever_the_operator_is_killed() {
-    // The last run began at second 1, the spec changes at 100, and the run ends at 200.
+    // The last run began at second 1, the spec changes at 100, 110 and so on, and the run ends at 200.
+    let deadline = |seconds: u32| json!({ "startingDeadlineSeconds": seconds });
+    let cron = |cron: &str| json!({ "cron": cron });
+    let suspend = |suspend: bool| json!({ "suspend": suspend });
     let cases = [
-        (vec![json!({ "startingDeadlineSeconds": 500 })], 1),
-        (vec![json!({ "cron": "@hourly" })], 100),
+        (vec![deadline(500), deadline(600)], 1),
+        (vec![cron("@hourly"), deadline(500)], 100),
         (vec![json!({ "timeZone": "Etc/UTC" })], 100),
-        (vec![json!({ "cron": "@hourly" }), json!({ "cron": "@daily" })], 1),
+        (vec![deadline(500), cron("@hourly")], 110),
+        (vec![cron("@hourly"), cron("@daily")], 110),
+        (vec![suspend(true), suspend(false), deadline(500)], 110),
+        (vec![deadline(500), suspend(true), deadline(600), suspend(false)], 130),
+        (vec![Value::Null, cron("@daily")], 110),
     ];
     for (edits, expected) in cases {
         for request in 0..24 {
@@ -240,8 +247,8 @@ fn a_new_schedule_owes_the_runs_of_its_times_since_they_were_asked_for_wherever_
             };
             run_until(&["runs"]);
 
-            world.borrow_mut().store.now = 100;
-            for schedule in &edits {
+            for (schedule, now) in edits.iter().zip((100..).step_by(10)) {
+                world.borrow_mut().store.now = now;
                 let patch = json!({ "spec": { "schedule": schedule } });
                 world.borrow_mut().send(false, LoomAgent, Request::Patch("a", &patch)).expect("a valid agent");
                 operator.come_to_rest(&world, false).expect("no promise is broken");
@@ -259,6 +266,34 @@ fn a_new_schedule_owes_the_runs_of_its_times_since_they_were_asked_for_wherever_
             let live: Vec<_> = world.store.all(CronJob).filter(|it| !is_idle(it)).map(counts_from).collect();
             assert_eq!(live, [expected], "{edits:?}, killed at request {request}");
         }
+    }
+}
+
+#[test]
+fn a_run_that_could_not_start_is_owed_by_the_corrected_schedule_wherever_the_operator_is_killed() {
+    for (has_incumbent, request) in [false, true].into_iter().flat_map(|it| (0..36).map(move |request| (it, request))) {
+        let (world, mut operator) = if has_incumbent {
+            with_incumbent(CronJob)
+        } else {
+            (RefCell::new(World::new(Store::default(), Rng::with_seed(1))), Operator::default())
+        };
+        apply(&world, CronJob, "missing");
+        operator.come_to_rest(&world, false).expect("no promise is broken");
+        advance(&world, &mut operator, CronJob, if has_incumbent { "2" } else { "1" });
+        let counted =
+            || world.borrow().store.all(CronJob).filter(|it| !is_idle(it)).map(counts_from).collect::<Vec<_>>();
+        let [due] = counted().try_into().expect("one schedule is in force");
+
+        world.borrow_mut().store.now += 30;
+        apply(&world, CronJob, "1");
+        world.borrow_mut().begin_pass();
+        operator.pass(&world, "a", Some((Fault::Killed, request)), false).expect("no promise is broken");
+        world.borrow_mut().ledger.has_lost_request = true;
+        operator.restart(&world);
+        operator.come_to_rest(&world, false).expect("no promise is broken");
+        operator.come_to_rest(&world, true).expect("no promise is broken");
+
+        assert!(matches!(counted()[..], [from] if from < due), "{has_incumbent}, killed at request {request}");
     }
 }
 
