@@ -176,13 +176,14 @@ impl<'a> UnboundedCheck<'a> {
     }
 
     /// Adds more runs while they are needed.
+    #[cfg(feature = "solver")]
     pub(super) fn run_longer(&mut self, is_needed: &dyn Fn(&Self) -> bool) {
         self.run_while(4 * RUNS, &mut self.random_inputs(), is_needed);
     }
 
-    /// Adds still more runs, when no other method is left.
-    pub(super) fn run_longest(&mut self, is_needed: &dyn Fn(&Self) -> bool) {
-        self.run_while(10 * RUNS, &mut self.random_inputs(), is_needed);
+    /// Adds still more runs, for a caller that has no other method.
+    pub(super) fn run_longest(&mut self) {
+        self.run_while(10 * RUNS, &mut self.random_inputs(), &|_| true);
     }
 
     fn run_while(&mut self, most: usize, inputs: &mut RandomInputs<'_>, is_needed: &dyn Fn(&Self) -> bool) {

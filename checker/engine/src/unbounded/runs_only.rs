@@ -22,7 +22,7 @@ pub fn seek_violation(
         check.runs.sought = Some(check.safety_rules(is_sought));
 
         check.run_randomly();
-        check.run_longest(&|_| true);
+        check.run_longest();
         check.into_report("the mutant")
     })?
 }

@@ -60,10 +60,7 @@ pub(crate) fn expand_stored_number<'a>(number: &Expr, ty: &Type, roots: &Roots<'
 /// Expands a constant or computed key. The flag is false if the value is an `Option`: a number beyond 64 bits is no
 /// key.
 pub(super) fn expand_key<'a>(key: &Expr, ty: &'a Type, roots: &Roots<'a>, scope: &Scope<'a>) -> (TokenStream, bool) {
-    if let Expr::Literal(literal) = key {
-        return (expand_constant(literal, scope), true);
-    }
-    if matches!(key, Expr::Record(..)) {
+    if matches!(key, Expr::Literal(_) | Expr::Record(..)) {
         return (expand_key_part(key, ty, roots, scope), true);
     }
     let number = expand_number(&simplify_operand(key, KnownState::Any), roots, scope);
@@ -71,9 +68,11 @@ pub(super) fn expand_key<'a>(key: &Expr, ty: &'a Type, roots: &Roots<'a>, scope:
     (quote!(::core::primitive::i64::try_from(#number).ok().map(|key| #wrapped)), false)
 }
 
-/// Expands a key that is built of its fields, or one of them. The declaration proves that all it reads is present.
+/// Expands a key that is constant or built of its fields, or one of these. The declaration proves that all it reads is present.
 fn expand_key_part<'a>(part: &Expr, ty: &'a Type, roots: &Roots<'a>, scope: &Scope<'a>) -> TokenStream {
     match part {
+        // A computation with a constant result has no newtype.
+        Expr::Literal(number @ Literal::Int(_)) => wrap(expand_constant(number, scope), ty, scope),
         Expr::Literal(literal) => expand_constant(literal, scope),
         Expr::Path(path) => expand_path(path, roots, scope).owned(false, false, scope),
         Expr::Record(id, values) => {

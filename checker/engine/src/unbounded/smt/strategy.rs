@@ -72,9 +72,6 @@ impl<'a> UnboundedCheck<'a> {
         // The worlds of these paths refute the guesses that hold only because no run got there.
         self.find_paths(Self::coverage_goals)?;
         let has_room = self.infer_invariants(Breadth::Plain, solver, failures, &mut proved)?;
-        if !self.has_searches {
-            self.run_longest(&Self::has_open_rule);
-        }
         self.find_paths(Self::rule_goals)?;
         let goals = self.rule_goals();
         // The wide guesses include the plain ones, so they would reach the budget too.
