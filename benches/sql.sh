@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Compares the throughput of `selvedge-sql` with hand-written statements on a temporary PostgreSQL server. Prints the result and publishes it
-# in docs/performance.md.
+# in docs/internals/performance.md.
 #
 #   benches/sql.sh [ROUNDS]                                                                                    (Debian: postgresql)
 set -euo pipefail

@@ -1,4 +1,4 @@
-//! Serves the commands and views of a lifecycle over HTTP, with `axum`. `docs/services.md` in the repository is the
+//! Serves the commands and views of a lifecycle over HTTP, with `axum`. `docs/reference/services.md` in the repository is the
 //! manual.
 //!
 //! | item | purpose |

@@ -37,7 +37,7 @@
 //! }
 //! ```
 //!
-//! `docs/generated-api.md` in the repository describes everything that [`lifecycle!`] generates, and `docs/language.md`
+//! `docs/reference/generated-api.md` in the repository describes everything that [`lifecycle!`] generates, and `docs/reference/language.md`
 //! the language of declarations. This crate contains what generated code uses:
 //!
 //! | item | purpose |

@@ -38,7 +38,7 @@ macro_rules! codes {
 
 codes! {
     Syntax = "syntax", false,
-        "The text does not follow the grammar. The message names the expected and the found token. docs/language.md contains the grammar.";
+        "The text does not follow the grammar. The message names the expected and the found token. docs/reference/language.md contains the grammar.";
     NestingTooDeep = "nesting_too_deep", false,
         "Brackets are nested more than 128 deep. The limit prevents a stack overflow in the compiler.";
     UnknownName = "unknown_name", false,

@@ -2,7 +2,7 @@
 //!
 //! [`Database`] locks and reads the rows that a command needs, calls the generated dispatcher, and writes the changed
 //! rows together with the event. Concurrent commands have the results of some serial order, so the verdicts of the
-//! model checker apply to the database. `docs/databases.md` in the repository is the manual.
+//! model checker apply to the database. `docs/reference/databases.md` in the repository is the manual.
 //!
 //! | feature | adds |
 //! |---|---|

@@ -1,4 +1,4 @@
-//! The examples of `docs/generated-api.md`. Each block of Rust on the page is the body of a test here.
+//! The examples of `docs/reference/generated-api.md`. Each block of Rust on the page is the body of a test here.
 
 #![allow(clippy::wildcard_imports, clippy::items_after_statements, reason = "examples are written to be read")]
 
@@ -7,7 +7,7 @@ use selvedge::{Hold, Rejected, Shared, Slot, Store, Timestamp};
 use selvedge_tests::systems::parcels::*;
 use serde_json::json;
 
-const PAGE: &str = include_str!("../../docs/generated-api.md");
+const PAGE: &str = include_str!("../../docs/reference/generated-api.md");
 
 /// The blocks of the page in this language, each with the number of its first line.
 fn blocks(language: &str) -> Vec<(usize, Vec<&'static str>)> {

@@ -1,4 +1,4 @@
-//! Runs the declarations in `docs/language.md` and `docs/rules.md`.
+//! Runs the declarations in `docs/reference/language.md` and `docs/reference/rules.md`.
 //!
 //! A block that opens with ` ```selvedge ` must be a valid declaration. With `refused CODE`, analysing it must give exactly
 //! one problem, with that code. A `fragment` only has to consist of Rust tokens.
@@ -7,8 +7,8 @@ use selvedge_spec::{Code, declare, source};
 use std::collections::BTreeSet;
 use std::fs;
 
-const LANGUAGE: &str = include_str!("../../docs/language.md");
-const RULES: &str = include_str!("../../docs/rules.md");
+const LANGUAGE: &str = include_str!("../../docs/reference/language.md");
+const RULES: &str = include_str!("../../docs/reference/rules.md");
 
 /// A declaration on a page.
 struct Block {
@@ -55,9 +55,9 @@ fn every_declaration_gives_the_marked_result() {
     let mut failures = Vec::new();
     for (name, page, least) in [("language.md", LANGUAGE, 39), ("rules.md", RULES, 4)] {
         let blocks = blocks(page);
-        assert!(blocks.len() >= least, "docs/{name} has only {} declarations", blocks.len());
+        assert!(blocks.len() >= least, "docs/reference/{name} has only {} declarations", blocks.len());
         for block in &blocks {
-            failures.extend(run(block).err().map(|why| format!("docs/{name}:{}: {why}", block.line)));
+            failures.extend(run(block).err().map(|why| format!("docs/reference/{name}:{}: {why}", block.line)));
         }
     }
     assert!(failures.is_empty(), "{}", failures.join("\n"));
@@ -71,7 +71,7 @@ fn every_code_has_a_refused_block() {
     // An example with more than 128 brackets would not be readable. The test below covers it.
     let missing = Code::ALL.iter().filter(|code| **code != Code::NestingTooDeep && !shown.contains(code.name()));
     let missing: Vec<_> = missing.map(|code| code.name()).collect();
-    assert!(missing.is_empty(), "docs/language.md has no refused block for: {}", missing.join(", "));
+    assert!(missing.is_empty(), "docs/reference/language.md has no refused block for: {}", missing.join(", "));
 }
 
 #[test]

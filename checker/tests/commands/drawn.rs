@@ -35,7 +35,7 @@ const COMMANDS: [&str; 21] = [
 
 /// The rows of the manual's table of refusals: some commands, and words of their message.
 fn allowed_refusals() -> Vec<(Vec<String>, String)> {
-    let page = std::fs::read_to_string(format!("{ROOT}/docs/limits.md")).expect("the page exists");
+    let page = std::fs::read_to_string(format!("{ROOT}/docs/reference/limits.md")).expect("the page exists");
     let section = page.split("\n## ").find(|it| it.starts_with("Refusals")).expect("the page lists the refusals");
     let quoted = |cell: &str| cell.split('`').skip(1).step_by(2).map(str::to_owned).collect::<Vec<_>>();
 

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """A hand-written implementation of LoomAgent, as an example for `selvedge conform`.
 
-It answers each line with one line, as docs/conformance.md describes. `--fault NAME` enables one of the faults below, each of
+It answers each line with one line, as docs/reference/conformance.md describes. `--fault NAME` enables one of the faults below, each of
 which some vector detects. The other options simulate an implementation that is incomplete or does not answer.
 """
 

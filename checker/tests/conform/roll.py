@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """A hand-written implementation of checker/tests/engine/roll.life, whose commands read and change several rows.
 
-Like `loom_agent.py`, it answers each line with one line, as docs/conformance.md describes. `--fault NAME` enables one of the faults
+Like `loom_agent.py`, it answers each line with one line, as docs/reference/conformance.md describes. `--fault NAME` enables one of the faults
 below. Each affects rows that the command does not address, so the vectors have to contain those rows.
 """
 

@@ -57,7 +57,7 @@ fn links_lead_somewhere() {
 #[test]
 fn the_readme_lists_every_page() {
     let readme = Page::read("README.md");
-    for page in Page::all().iter().filter(|page| page.name.starts_with("docs/")) {
+    for page in Page::all().iter().filter(|page| page.is_topic()) {
         assert!(readme.text.contains(&format!("]({})", page.name)), "README.md does not link {}", page.name);
     }
 }

@@ -23,11 +23,17 @@ impl Page {
         Self { name: name.to_owned(), text }
     }
 
-    /// The README, CONTRIBUTING and the pages in `docs/`.
+    /// The README, CONTRIBUTING, the pages in `docs/` and those of the daemons.
     pub(crate) fn manual() -> Vec<Self> {
-        let of_manual =
-            |page: &Self| page.name.starts_with("docs/") || page.name == "README.md" || page.name == "CONTRIBUTING.md";
+        let of_manual = |page: &Self| page.is_topic() || page.name == "README.md" || page.name == "CONTRIBUTING.md";
         Self::all().into_iter().filter(of_manual).collect()
+    }
+
+    /// Returns true for a page in `docs/`, and for the page of a daemon, which is named after its folder.
+    pub(crate) fn is_topic(&self) -> bool {
+        let path = Path::new(&self.name);
+        let folder = path.parent().and_then(Path::file_name);
+        path.starts_with("docs") || (path.starts_with("daemons") && path.file_stem() == folder)
     }
 
     /// Every Markdown file except test results.
@@ -43,7 +49,8 @@ impl Page {
 
     /// Returns true if a test of another crate runs the examples of this page, which it includes as text.
     pub(crate) fn has_own_test(&self, tests: &str) -> bool {
-        self.name.starts_with("docs/") && tests.contains(&format!("/{}\")", self.name))
+        let file = self.name.rsplit('/').next().unwrap_or_default();
+        self.is_topic() && tests.contains(&format!("/{file}\")"))
     }
 
     pub(crate) fn write(&self, text: &str) {

@@ -1,4 +1,4 @@
-//! `docs/cli.md` lists every command and option, as the program itself defines them.
+//! `docs/reference/cli.md` lists every command and option, as the program itself defines them.
 
 use crate::manual::page::Page;
 use clap::{Arg, Command};
@@ -11,7 +11,7 @@ const MARKS: [&str; 2] = ["<!-- commands: SELVEDGE_BLESS=1 renews them -->\n", "
 
 #[test]
 fn every_command_is_listed() {
-    let page = Page::read("docs/cli.md");
+    let page = Page::read("docs/reference/cli.md");
     let (before, rest) = page.text.split_once(MARKS[0]).expect("the page marks where the commands begin");
     let (listed, after) = rest.split_once(MARKS[1]).expect("the page marks where the commands end");
     let current = reference();
@@ -23,10 +23,10 @@ fn every_command_is_listed() {
     }
 }
 
-/// `docs/rules.md` lists the built-in rules as the program describes them.
+/// `docs/reference/rules.md` lists the built-in rules as the program describes them.
 #[test]
 fn every_builtin_rule_is_listed() {
-    let page = Page::read("docs/rules.md");
+    let page = Page::read("docs/reference/rules.md");
     let (_, section) = page.text.split_once("## Built-in rules\n").expect("the page has a section for them");
     let rows: Vec<&str> = section.lines().filter(|line| line.starts_with("| `")).collect();
     let rule = |rule: &Builtin| format!("| `{}` | {} |", rule.name(), rule.says());

@@ -1,4 +1,4 @@
-//! The assumptions of `selvedge migrate`, as `docs/soundness.md` lists them. `pairs.txt` describes its own format.
+//! The assumptions of `selvedge migrate`, as `docs/internals/soundness.md` lists them. `pairs.txt` describes its own format.
 
 use super::{judge, options, printed};
 use crate::unbounded::support::pairs;

@@ -168,7 +168,8 @@ fn the_manual_gives_the_scope_of_each_safety_rule_of_worker_deployment() {
         return;
     }
     let report = generated("worker_deployment", "", "", &unbounded());
-    let page = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/unbounded.md")).expect("the page");
+    let page = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/reference/unbounded.md"))
+        .expect("the page");
     let (_, table) = page.split_once("| rule | holds | why no further |").expect("the table");
     let mut listed = BTreeSet::new();
     for row in table.lines().skip(2).take_while(|line| line.starts_with('|')) {

@@ -1,4 +1,4 @@
-//! Compares the table in `docs/other-checkers.md` with the current results of the other checkers.
+//! Compares the table in `docs/reference/other-checkers.md` with the current results of the other checkers.
 //!
 //! `SELVEDGE_BLESS=1 cargo test --workspace --test checker witnesses:: -- --include-ignored` updates the table.
 
@@ -6,7 +6,7 @@ use super::systems::{Line, lines};
 use super::tools::{Found, Witnesses};
 use std::fmt::Write as _;
 
-const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/other-checkers.md");
+const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/reference/other-checkers.md");
 
 /// The marks around the table.
 const MARKS: [&str; 2] = ["<!-- the witnesses' table -->\n", "<!-- its end -->\n"];

@@ -4,7 +4,7 @@ use crate::support::own_address;
 use std::fs;
 use std::process::Command;
 
-const MANUAL: &str = include_str!("../../../docs/host.md");
+const MANUAL: &str = include_str!("../host.md");
 
 /// Between the answers of two blocks.
 const MARK: &str = "----- next -----";

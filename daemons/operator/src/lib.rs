@@ -1,4 +1,4 @@
-//! The Kubernetes operator of `LoomAgent`. `docs/operator.md` describes how to use it.
+//! The Kubernetes operator of `LoomAgent`. `daemons/operator/operator.md` describes how to use it.
 //!
 //! ```text
 //! watch -> reconcile: agent (read) -> observe -> decide -> provision (check, children) -> status (write) -> events

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 /// The prefix of the annotations.
 pub(crate) const PREFIX: &str = "pod.loom.beyond10x.dev/";
 
-/// The options of an agent's pods. `docs/operator.md` describes each.
+/// The options of an agent's pods. `daemons/operator/operator.md` describes each.
 #[derive(Default)]
 pub(crate) struct PodOptions {
     pub(crate) user: Option<u32>,

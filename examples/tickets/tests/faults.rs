@@ -1,4 +1,4 @@
-//! The four promises of `docs/services.md`, under faults in a random order.
+//! The four promises of `docs/reference/services.md`, under faults in a random order.
 //!
 //! A busy machine can make any request time out. So the test asserts what must happen in the end, some of it while the
 //! fault still lasts. It only prints the errors of bystanders and the time to recover, for the long run.

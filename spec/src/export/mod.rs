@@ -8,7 +8,7 @@
 //! ```
 //!
 //! The other exports describe the declaration: JSON Schema, `OpenAPI`, custom resource definitions and JSON.
-//! `docs/exports.md` and `docs/other-checkers.md` document all of them. An export fails if the format cannot express
+//! `docs/reference/exports.md` and `docs/reference/other-checkers.md` document all of them. An export fails if the format cannot express
 //! something; nothing is omitted silently.
 
 mod amounts;

@@ -1,4 +1,4 @@
-//! JSON Schema of the wire format. It is as strict as the decoders, except for the points listed in `docs/exports.md`.
+//! JSON Schema of the wire format. It is as strict as the decoders, except for the points listed in `docs/reference/exports.md`.
 
 use crate::ir::{
     Command, Entity, Fact, Facts, Field, IntRange, IntSet, Known, Payload, Presence, Slot, StateId, System, Type,

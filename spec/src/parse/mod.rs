@@ -2,7 +2,7 @@
 //!
 //! # Conventions
 //!
-//! - Each production of the grammar in `docs/language.md` has a function of the same name, with a trailing `_` where the
+//! - Each production of the grammar in `docs/reference/language.md` has a function of the same name, with a trailing `_` where the
 //!   name is a Rust keyword (`type_`, `move_`, `enum_`). A test compares the two lists.
 //! - The comment above a function shows the syntax that it accepts.
 //! - Whoever calls the function of an item has consumed the item's keyword. All other functions consume their first token.

@@ -76,7 +76,7 @@ fn schema_and_decoders_agree() {
     }
 }
 
-/// Documents that only the decoder rejects, as `docs/exports.md` lists them.
+/// Documents that only the decoder rejects, as `docs/reference/exports.md` lists them.
 #[test]
 fn values_that_only_the_decoder_rejects() {
     let validator = validator(&export::schema(&system()), "command");

@@ -7,7 +7,7 @@ use proc_macro2::{Delimiter, TokenStream, TokenTree};
 use selvedge_spec::source;
 use std::ops::Range;
 
-const REFERENCE: &str = include_str!("../../../docs/language.md");
+const REFERENCE: &str = include_str!("../../../docs/reference/language.md");
 
 /// The declarations of the language reference.
 fn shown() -> impl Iterator<Item = &'static str> {

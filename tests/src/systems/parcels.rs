@@ -1,4 +1,4 @@
-//! The declaration of `docs/generated-api.md`.
+//! The declaration of `docs/reference/generated-api.md`.
 
 selvedge::lifecycle! {
     context shop.parcels {

@@ -21,7 +21,7 @@
 //! | `runs_only` | the runs without the rest, for `selvedge mutants` |
 //! | `fixed_rows`, `verdicts` | the scope of each verdict, and the report |
 //!
-//! `docs/soundness.md` lists the assumptions of these proofs.
+//! `docs/internals/soundness.md` lists the assumptions of these proofs.
 
 mod arrangement;
 mod classes;

@@ -15,7 +15,7 @@
 //! | `schedule`, `replay` | choose real instants for a finding, and execute them |
 //! | `run_graph`, `fair_runs`, `periodic`, `liveness` | the same for endless runs |
 //!
-//! `docs/soundness.md` lists the assumptions.
+//! `docs/internals/soundness.md` lists the assumptions.
 
 mod branch;
 mod cases;

@@ -1,6 +1,6 @@
 //! The Host API v2 over HTTP, as far as Deployments need it, and the endpoints for new work of Workers.
 //!
-//! [`OPENAPI`] describes all endpoints, and `docs/host.md` shows them with examples. All except `/healthz` need
+//! [`OPENAPI`] describes all endpoints, and `daemons/host/host.md` shows them with examples. All except `/healthz` need
 //! `Authorization: Bearer`. The response to an accepted request is its Operation: with status 202 while it is
 //! unfinished, and with 200 after it is settled. A rejected request gets Problem Details, whose `code` is a
 //! [`Code`](super::Code).

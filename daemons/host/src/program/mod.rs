@@ -2,7 +2,7 @@
 //!
 //! The host stores each accepted command in one file before it answers. Versions run as child processes, which outlive
 //! the host. The host can be killed at any time: the next one with the same file continues from the stored state.
-//! `docs/host.md` is the manual.
+//! `daemons/host/host.md` is the manual.
 
 mod apply;
 mod check;

@@ -79,7 +79,7 @@ fn every_agent_settles_and_the_declaration_explains_the_watch() {
 
 /// The manual's commands for checking a watch.
 fn recipe() -> String {
-    let page = fs::read_to_string(Path::new(ROOT).join("docs/logs.md")).expect("the page exists");
+    let page = fs::read_to_string(Path::new(ROOT).join("docs/reference/logs.md")).expect("the page exists");
     let block = crate::manual::blocks(&page).find(|(_, content)| content.starts_with("kubectl get loomagents"));
     block.expect("the page has the recipe").1.to_owned()
 }

@@ -3,7 +3,7 @@
 use crate::cluster::{Cluster, PROGRAM, await_text, eventually};
 use std::process::Command;
 
-const PAGE: &str = include_str!("../../../../docs/operator.md");
+const PAGE: &str = include_str!("../../operator.md");
 
 /// Lists the first line and the content of each block of a page.
 pub(crate) fn blocks(page: &str) -> impl Iterator<Item = (&str, &str)> {

@@ -22,7 +22,7 @@ const FILE: &str = r#"The file:
         "volumes": [{ "name": "data", "target": "/var/lib/postgresql/data" }] }
     ]
   }
-docs/reconcile.md describes every field."#;
+daemons/reconcile/reconcile.md describes every field."#;
 
 /// Runs the containers that a file describes.
 #[derive(Debug, Parser)]

@@ -6,7 +6,7 @@ use std::fs;
 use std::os::unix::fs::PermissionsExt;
 use std::process::Command;
 
-const MANUAL: &str = include_str!("../../../../docs/reconcile.md");
+const MANUAL: &str = include_str!("../../reconcile.md");
 const UNIT: &str = include_str!("../../selvedge-reconcile.service");
 
 /// The code blocks in this language.

@@ -1,6 +1,6 @@
 //! Kubernetes `CustomResourceDefinition`s. The status of a resource is a row of the entity.
 //!
-//! `docs/exports.md` describes the mapping and the requirements.
+//! `docs/reference/exports.md` describes the mapping and the requirements.
 
 mod cel;
 mod claims;

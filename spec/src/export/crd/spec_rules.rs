@@ -1,4 +1,4 @@
-//! Adds rules to the schema of a spec that the types of a declaration cannot express. `docs/exports.md` has the format.
+//! Adds rules to the schema of a spec that the types of a declaration cannot express. `docs/reference/exports.md` has the format.
 
 use super::super::Unexportable;
 use serde_json::{Map, Value, json};

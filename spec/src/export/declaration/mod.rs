@@ -1,6 +1,6 @@
 //! The checked declaration as JSON, for programs without a parser for the language.
 //!
-//! `spec/schema/declaration.schema.json` defines the format, and `docs/exports.md` describes it.
+//! `spec/schema/declaration.schema.json` defines the format, and `docs/reference/exports.md` describes it.
 
 mod command;
 mod json_object;

@@ -1,5 +1,5 @@
 //! `OpenAPI` 3.1 description of the [operations](crate::interface) that `selvedge-http` serves.
-//! `docs/services.md` describes them.
+//! `docs/reference/services.md` describes them.
 
 mod components;
 mod problems;

@@ -1,4 +1,4 @@
-//! The four promises of `docs/operator.md`. They are judged by what the world knows, not by the operator's own marks.
+//! The four promises of `daemons/operator/operator.md`. They are judged by what the world knows, not by the operator's own marks.
 
 use super::objects::{
     SCHEDULED_FOR, counts_from, has_claim, has_ended, has_times_of, holds, is_broken, is_idle, is_live, owner,
