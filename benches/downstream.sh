@@ -82,7 +82,7 @@ instructions() {
             'BEGIN { printf "| %s | %.2f | %.2f | %.2f | %s |\n", name, built, built / agent, checked, counted }'
     done
     printf '\nLoomAgent: %s lines declared, %s expanded; the pump: %s declared.\n' \
-        "$(declaration model/src/loom_agent.rs | wc -l)" "$(wc -l <model/src/loom_agent.expanded.rs)" \
+        "$(declaration model/src/loom_agent.rs | wc -l)" "$(wc -l <macros/tests/expanded/loom_agent.expanded.rs)" \
         "$(declaration benches/src/pump.rs | wc -l)"
 } >"$place/published"
 benches/publish.sh downstream "benches/downstream.sh $rounds" <"$place/published"

@@ -28,24 +28,40 @@
 //! | [`web`] | `selvedge explore`: interactive exploration in a browser |
 
 mod aliases;
-pub mod check;
 pub mod cli;
 pub mod conformance;
-pub mod controller;
-mod deliveries;
 pub mod diff;
 mod disclosures;
 mod inputs;
-pub mod logs;
 pub mod lsp;
 pub mod migrate;
-pub mod replay;
 pub mod scaffold;
 pub mod seeded_faults;
 mod sync;
-pub mod systems;
 pub mod web;
 
 #[doc(hidden)]
 pub use aliases::*;
 pub use selvedge_engine as engine;
+#[doc(inline)]
+pub use selvedge_systems::{check, controller, replay, systems};
+#[doc(inline)]
+pub use selvedge_trace::logs;
+
+/// Creates a [`NamedSystem`](crate::systems::NamedSystem) for [`cli::run`](crate::cli::run) in the crate that declares
+/// it, from a name for the command line, the store that `lifecycle!` generated, and the declaring file relative to the
+/// crate's root.
+///
+/// ```
+/// use selvedge_checker::{system, systems::NamedSystem};
+///
+/// const AGENTS: NamedSystem = system!("agents", selvedge_model::loom_agent::LoomAgents, "../model/src/loom_agent.rs");
+/// AGENTS.assert_holds("s");
+/// ```
+#[macro_export]
+macro_rules! system {
+    ($name:literal, $store:path, $file:literal) => {
+        $crate::systems::NamedSystem::new($crate::engine::system!($name, $store, $file))
+    };
+}
+

@@ -1,5 +1,4 @@
-//! Tests of the model checker and of the command `selvedge`. Those of the controller are a binary of their own, which CI
-//! also runs optimised.
+//! Tests of the model checker and of the command `selvedge`.
 
 mod commands;
 mod diff;

@@ -7,14 +7,19 @@ use std::process::Command;
 
 /// The crates that `package` links or needs for its build, without development dependencies.
 fn tree(package: &str, edges: &str) -> BTreeSet<String> {
+    let text = tree_with_features(package, edges);
+    text.lines().filter_map(|line| line.split(' ').next()).map(str::to_owned).filter(|name| name != package).collect()
+}
+
+/// A line for each crate, which begins with its name and ends with its features.
+fn tree_with_features(package: &str, edges: &str) -> String {
     let output = Command::new(env!("CARGO"))
-        .args(["tree", "--offline", "--package", package, "--edges", edges, "--prefix", "none", "--format", "{p}"])
+        .args(["tree", "--offline", "--package", package, "--edges", edges, "--prefix", "none", "--format", "{p} {f}"])
         .current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/.."))
         .output()
         .expect("cargo runs");
     assert!(output.status.success(), "cargo tree: {}", String::from_utf8_lossy(&output.stderr));
-    let text = String::from_utf8(output.stdout).expect("cargo prints UTF-8");
-    text.lines().filter_map(|line| line.split(' ').next()).map(str::to_owned).filter(|name| name != package).collect()
+    String::from_utf8(output.stdout).expect("cargo prints UTF-8")
 }
 
 fn must_not_know(package: &str, edges: &str, forbidden: &[&str]) {
@@ -58,7 +63,7 @@ fn servers_of_the_example_systems_are_optional() {
 #[test]
 fn a_database_needs_no_http_and_the_router_no_parser() {
     must_not_know("selvedge-sql", "normal", &["axum", "hyper", "selvedge-http"]);
-    must_not_know("selvedge-http", "normal,no-proc-macro", &["selvedge-spec", "selvedge-engine"]);
+    must_not_know("selvedge-http", "normal,no-proc-macro", &["selvedge-core", "selvedge-spec", "selvedge-engine"]);
 }
 
 /// A user's test of a lifecycle compiles the engine without a command line, a server, an example system or stateright.
@@ -78,6 +83,16 @@ fn the_engine_needs_no_command_line_no_server_no_system() {
 }
 
 #[test]
+fn the_test_of_a_user_compiles_no_exports_and_no_formatter() {
+    for package in ["selvedge-engine", "selvedge-sql-schema"] {
+        let tree = tree_with_features(package, "normal");
+        let lines = tree.lines().filter(|line| line.starts_with("selvedge-spec "));
+        let words: Vec<&str> = lines.flat_map(|line| line.split([' ', ','])).collect();
+        assert!(words.contains(&"checks") && !words.contains(&"tools"), "{package}: {words:?}");
+    }
+}
+
+#[test]
 fn model_reaches_spec_only_through_the_macro() {
     let manifest = include_str!("../../model/Cargo.toml");
     let (normal, _) = manifest.split_once("[dev-dependencies]").unwrap_or((manifest, ""));
@@ -87,7 +102,8 @@ fn model_reaches_spec_only_through_the_macro() {
 #[test]
 fn a_downstream_crate_links_few_crates() {
     let linked = tree("selvedge", "normal");
-    assert!(linked.len() <= 16, "{} crates: {linked:?}", linked.len());
+    let (ours, others): (Vec<_>, Vec<_>) = linked.iter().partition(|name| name.starts_with("selvedge"));
+    assert!(ours.len() <= 5 && others.len() <= 12, "{ours:?} and {others:?}");
 }
 
 /// The directories of all workspaces in this repository.
@@ -259,8 +275,9 @@ fn shared_state_uses_replaceable_types() {
         "checker/src/web/session.rs",
     ];
     let root = Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/..")).canonicalize().expect("it is there");
-    let sources =
-        ["checker/engine/src", "checker/src", "runtime/src"].map(|folder| sources(&root.join(folder))).concat();
+    let sources = ["checker/engine/src", "checker/src", "checker/systems/src", "checker/trace/src", "runtime/src"]
+        .map(|folder| sources(&root.join(folder)))
+        .concat();
     assert!(sources.len() > 200, "all of them are looked at");
     let shared = sources.iter().filter(|path| shares(&std::fs::read_to_string(path).expect("it is text")));
     let shared: BTreeSet<&Path> = shared.map(|path| path.strip_prefix(&root).expect("below it")).collect();
@@ -290,6 +307,7 @@ fn type_names_are_unique_within_a_crate() {
     let mut twice = Vec::new();
     for krate in [
         "spec",
+        "spec/core",
         "macros",
         "runtime",
         "runtime/instant",
@@ -298,15 +316,14 @@ fn type_names_are_unique_within_a_crate() {
         "daemons/reconcile",
         "checker",
         "checker/engine",
+        "checker/systems",
+        "checker/trace",
         "sql",
         "sql/schema",
         "http",
     ] {
         let mut seen: BTreeSet<String> = BTreeSet::new();
-        // Expansions repeat the declared types.
-        let is_written =
-            |path: &PathBuf| !path.ends_with("tests.rs") && !path.to_string_lossy().ends_with(".expanded.rs");
-        for path in sources(&root.join(krate).join("src")).into_iter().filter(is_written) {
+        for path in sources(&root.join(krate).join("src")) {
             let text = std::fs::read_to_string(&path).expect("it is text");
             for name in declared_types(&text) {
                 if !seen.insert(name.to_owned()) {

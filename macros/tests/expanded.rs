@@ -1,4 +1,4 @@
-//! The expansions of the example systems, committed next to their declarations for review. Nothing compiles them.
+//! The expansions of the example systems, committed in the folder `expanded` for review. Nothing compiles them.
 //!
 //! `SELVEDGE_BLESS=1 cargo test -p selvedge-macros` refreshes them.
 
@@ -90,7 +90,7 @@ fn expansion_is_repeatable() {
 #[track_caller]
 fn compare(system: &str) {
     let (_, name) = system.rsplit_once('/').expect("a file in a folder");
-    compare_text(system, &format!("{name}.rs"), &expanded(&declaration(system)));
+    compare_text(name, &format!("{name}.rs"), &expanded(&declaration(system)));
 }
 
 /// Compares only the store's methods for commands.
@@ -105,12 +105,12 @@ fn compare_execute_methods(system: &str) {
         !it.items.is_empty()
     });
     let (_, name) = system.rsplit_once('/').expect("a file in a folder");
-    compare_text(system, &format!("the commands of {name}.life"), &prettyplease::unparse(&file));
+    compare_text(name, &format!("the commands of {name}.life"), &prettyplease::unparse(&file));
 }
 
 #[track_caller]
-fn compare_text(system: &str, what: &str, expanded: &str) {
-    let path = workspace().join(format!("{system}.expanded.rs"));
+fn compare_text(name: &str, what: &str, expanded: &str) {
+    let path = workspace().join(format!("macros/tests/expanded/{name}.expanded.rs"));
     let code = format!(
         "// The expansion of {what} by `selvedge::lifecycle!`. Refreshed by `SELVEDGE_BLESS=1 cargo test -p selvedge-macros`.\n\n{expanded}"
     );
@@ -122,7 +122,7 @@ fn compare_text(system: &str, what: &str, expanded: &str) {
     let differs = committed.lines().zip(code.lines()).position(|(old, new)| old != new);
     assert!(
         committed == code,
-        "{system}.expanded.rs is out of date from line {} on; run with SELVEDGE_BLESS=1 and look at the difference",
+        "{name}.expanded.rs is out of date from line {} on; run with SELVEDGE_BLESS=1 and look at the difference",
         differs.map_or_else(|| committed.lines().count().min(code.lines().count()), |line| line + 1)
     );
 }

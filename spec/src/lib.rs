@@ -26,7 +26,7 @@ mod analysis;
 mod ast;
 pub mod code;
 pub mod diagnostics;
-#[cfg(feature = "tools")]
+#[cfg(feature = "checks")]
 pub mod docgen;
 mod earlier_names;
 #[cfg(feature = "tools")]
@@ -35,19 +35,22 @@ mod foreign_words;
 #[cfg(feature = "tools")]
 pub mod format;
 pub mod interface;
-#[cfg(feature = "tools")]
-pub mod interpret;
-pub mod ir;
 mod name_map;
 mod parse;
 pub mod print;
 mod references;
-#[cfg(feature = "tools")]
+#[cfg(feature = "checks")]
 mod search_condition;
-mod sort;
 pub mod source;
 pub mod spelling;
 pub mod storage;
+mod unexportable;
+
+/// The error of exports. The exports themselves need the feature `tools`.
+#[cfg(not(feature = "tools"))]
+pub mod export {
+    pub use crate::unexportable::Unexportable;
+}
 
 #[cfg(feature = "tools")]
 pub use analysis::guard_may_hold;
@@ -60,8 +63,13 @@ pub use earlier_names::*;
 #[doc(hidden)]
 pub use name_map::NameSet;
 pub use references::References;
-#[cfg(feature = "tools")]
+#[cfg(feature = "checks")]
 pub use search_condition::{parse_row_condition, parse_search_condition};
+#[cfg(feature = "checks")]
+#[doc(inline)]
+pub use selvedge_core::interpret;
+#[doc(inline)]
+pub use selvedge_core::ir;
 
 use proc_macro2::TokenStream;
 

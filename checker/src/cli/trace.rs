@@ -5,7 +5,8 @@ use super::interruptible::{Interruptible, WholeLines};
 use super::output::{self, Output};
 use super::target::Targets;
 use crate::controller::reconcile;
-use crate::logs::{self, DateOrder, Follower, Mapping, Pair, TraceOptions, TraceRequest};
+use crate::logs::{self, TraceOptions};
+use selvedge_trace::internal::{DateOrder, Follower, Mapping, Pair, TraceRequest, csv, html, time_zone, trace_stream};
 use clap::{Args, ValueEnum};
 use selvedge_engine::declaration::CommandError;
 use selvedge_engine::progress::Watch;
@@ -41,7 +42,7 @@ pub(super) struct TraceArgs {
     #[arg(long, value_enum, value_name = "ORDER")]
     date_order: Option<DateOrder>,
     /// Time zone of instants that have none: `UTC`, an offset such as `+01:00`, or a name such as `Europe/Berlin`
-    #[arg(long, value_name = "ZONE", value_parser = logs::time_zone, allow_hyphen_values = true)]
+    #[arg(long, value_name = "ZONE", value_parser = time_zone, allow_hyphen_values = true)]
     time_zone: Option<jiff::tz::TimeZone>,
     /// Time by which the `at` of a line may be later than its step, such as `50ms`
     #[arg(long, value_name = "DURATION", value_parser = milliseconds)]
@@ -99,9 +100,6 @@ fn milliseconds(text: &str) -> Result<i64, String> {
         .ok_or_else(|| "write a duration up to `24h`, such as `50ms` or `2s`".to_owned())
 }
 
-/// The size of the buffer for a log.
-const BUFFER: usize = 1 << 16;
-
 /// Checks a log against a declaration.
 pub(super) fn trace(args: &TraceArgs, targets: Targets<'_>, output: &Output) -> Result<Exit, CommandError> {
     let target = targets.find(&args.target)?;
@@ -153,20 +151,15 @@ pub(super) fn trace(args: &TraceArgs, targets: Targets<'_>, output: &Output) -> 
     let options =
         TraceOptions { coalesced: args.coalesced, gaps: args.gaps, midway: args.midway, reordered: args.reordered };
     let (log, watch) = open_watched(args).map_err(cannot)?;
-    let mut log = BufReader::with_capacity(BUFFER, log);
-    let mut notify = |finding: &_| {
-        if args.follow {
-            logs::finding(finding).lines().for_each(output::complain);
-        }
-    };
+    let print = args.follow.then_some(output::complain as fn(&str));
     let request = TraceRequest { options, mapping: &mapping, keeps_findings };
-    let traced = logs::trace_live(system, &mut log, request, &watch, &mut notify).map_err(cannot)?;
+    let traced = trace_stream(system, log, request, &watch, print).map_err(cannot)?;
 
     let render = |format| match format {
         TraceFormat::Text => logs::text(&traced, system.name.as_str(), &args.log),
         TraceFormat::Json => logs::json(&traced, system.name.as_str(), &args.log),
-        TraceFormat::Csv => logs::csv(&traced),
-        TraceFormat::Html => logs::html(&traced, system, &args.log),
+        TraceFormat::Csv => csv(&traced),
+        TraceFormat::Html => html(&traced, system, &args.log),
     };
     let report = render(args.format);
     output::print(&if args.format == TraceFormat::Text { output.wrapped(report) } else { report })?;

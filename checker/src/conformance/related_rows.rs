@@ -2,7 +2,7 @@
 
 use super::instants::{TimedStep, shape, steps};
 use super::vectors::VectorSet;
-use crate::deliveries::deliveries;
+use selvedge_core::internal::deliveries;
 use selvedge_spec::interpret::{self, EvalError, Input, RowChange, Scope, World};
 use selvedge_spec::ir::{Bound, Command, CommandId, Comparison, Expr, Literal, Outcome, System, Target, Type};
 use std::cmp::Ordering;

@@ -79,7 +79,17 @@ fn the_page_names_code_and_pairs_that_exist() {
         let [_, code, tests] = row.trim_matches('|').split(" | ").collect::<Vec<_>>()[..] else { panic!("{row}") };
         for place in code.split("; ").chain(tests.split("; ").filter(|test| test.contains(".rs`"))) {
             let words: Vec<&str> = place.split('`').skip(1).step_by(2).collect();
-            let folders = ["checker/engine/src", "spec/src", "checker", "checker/src", "sql/schema/src", "sql"];
+            let folders = [
+                "checker/engine/src",
+                "spec/src",
+                "spec/core/src",
+                "checker",
+                "checker/src",
+                "checker/trace/src",
+                "checker/systems/src",
+                "sql/schema/src",
+                "sql",
+            ];
             let text = folders.iter().find_map(|folder| std::fs::read_to_string(root.join(folder).join(words[0])).ok());
             let text = text.unwrap_or_else(|| panic!("no file {place}"));
             assert!(words[1..].iter().all(|name| text.contains(&format!("fn {name}"))), "no function {place}");

@@ -35,6 +35,7 @@ mod symbolic;
 mod target_language;
 mod tla;
 
+pub use crate::unexportable::Unexportable;
 pub use crd::{crd, crd_with_spec_rules};
 pub use declaration::declaration;
 pub use machine::Machine;
@@ -42,30 +43,6 @@ pub use openapi::{openapi, openapi_for_actor};
 pub use schema::schema;
 
 use crate::ir::System;
-use std::fmt;
-
-/// The reason why an export failed.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Unexportable {
-    /// The place in the declaration, such as `LoomAgent.conditions` or `bound late`.
-    pub place: String,
-    /// The construct that cannot be exported, and the remedy.
-    pub words: String,
-}
-
-impl Unexportable {
-    fn new(place: impl Into<String>, words: impl Into<String>) -> Self {
-        Self { place: place.into(), words: words.into() }
-    }
-}
-
-impl fmt::Display for Unexportable {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}: {}", self.place, self.words)
-    }
-}
-
-impl std::error::Error for Unexportable {}
 
 /// Exports a bounded system to Promela, for SPIN.
 ///

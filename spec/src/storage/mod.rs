@@ -16,7 +16,7 @@ use crate::spelling::snake;
 use std::collections::BTreeSet;
 
 /// The length at which `PostgreSQL` cuts names.
-pub const MOST_NAME_BYTES: usize = 63;
+pub const MOST_NAME_BYTES: usize = selvedge_core::internal::MOST_NAME_BYTES;
 
 /// The type of a column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -3,7 +3,7 @@
 use super::BoundResolver;
 use crate::ast::{ConstantDecl, LiteralDecl, Operand};
 use crate::ir::{Literal, Name, SpanId, Type, TypeId, TypeKind};
-use crate::sort::sort_by;
+use selvedge_core::internal::sort_by;
 use std::fmt::Write as _;
 
 impl BoundResolver<'_> {

@@ -4,7 +4,8 @@ use super::LocalScope;
 use crate::ast::{Aggregate, AggregateDecl, ConditionDecl, Operand, PathDecl, Quantifier};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
-use crate::ir::{Binder, Comparison, Elements, Expr, Field, ListQuery, Name, Path, SpanId, Type};
+use crate::ir::{Comparison, Elements, Expr, Field, ListQuery, Name, Path, SpanId, Type};
+use selvedge_core::internal::Binder;
 
 impl LocalScope<'_> {
     /// Returns the depth of the bound element at which a path starts.

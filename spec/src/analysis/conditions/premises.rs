@@ -1,7 +1,8 @@
 //! Conclusions from several conditions together: if `a && b` is false and `a` is true, then `b` is false.
 
 use crate::analysis::overflow::integer;
-use crate::ir::{Binder, Comparison, Expr};
+use crate::ir::{Comparison, Expr};
+use selvedge_core::internal::Binder;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

@@ -5,7 +5,8 @@ use super::paths::TypedPath;
 use crate::ast::{Aggregate, AggregateDecl, ConditionDecl, Quantifier};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
-use crate::ir::{Binder, EntityId, Expr, ListQuery, Name, Rows, SpanId};
+use crate::ir::{EntityId, Expr, ListQuery, Name, Rows, SpanId};
+use selvedge_core::internal::Binder;
 
 impl LocalScope<'_> {
     pub(super) fn quantified(&self, quantifier: &Quantifier, body: &ConditionDecl) -> Option<Expr> {

@@ -19,12 +19,12 @@ mod split;
 mod values;
 mod witness;
 
-use crate::sort::sort_by;
 use guard::CaseGuard;
 #[cfg(feature = "tools")]
 pub use question::guard_may_hold;
 pub(super) use reads::GuardReads;
 use reads::{ComparisonGroup, Read};
+use selvedge_core::internal::sort_by;
 use values::Boundaries;
 pub(super) use witness::Witness;
 

@@ -4,8 +4,8 @@ use super::Place;
 use super::linear::{Linear, integer};
 use crate::analysis::facts::path_field;
 use crate::analysis::ranges::Range;
-use crate::ir::{Arithmetic, Binder, Command, Comparison, EntityId, Expr, Literal, OutcomeId, Root, System};
-use crate::sort::sort;
+use crate::ir::{Arithmetic, Command, Comparison, EntityId, Expr, Literal, OutcomeId, Root, System};
+use selvedge_core::internal::{Binder, sort};
 
 /// The number of relations that a proof combines at most.
 const MAX_STEPS: usize = 2;

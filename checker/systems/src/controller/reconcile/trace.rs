@@ -1,0 +1,100 @@
+//! Checks logs of `selvedge-reconcile --trace` against the rules for the agent's plans.
+
+use selvedge_engine::declaration::CommandError;
+use selvedge_engine::verdict::Verdict;
+use selvedge_model::reconcile::DesiredState;
+use selvedge_model::reconcile::trace::{Judged, judge};
+use serde_json::json;
+use std::fmt::Write;
+use std::io::BufRead;
+
+/// The result of checking a log.
+#[derive(Clone, Debug)]
+pub struct AgentTrace {
+    judged: Judged,
+    /// True if a signal came before the end of the log.
+    is_interrupted: bool,
+}
+
+/// Checks the log of an agent of any release. Logs of release 0.1.0 do not contain the desired states; `desired`
+/// supplies them.
+///
+/// # Errors
+/// If a line does not belong to such a log.
+pub fn trace(mut log: impl BufRead, desired: &[DesiredState]) -> Result<AgentTrace, CommandError> {
+    trace_any(&mut log, desired)
+}
+
+/// Not generic, so that it is compiled in this crate, which is optimised.
+fn trace_any(log: &mut dyn BufRead, desired: &[DesiredState]) -> Result<AgentTrace, CommandError> {
+    let judged = judge(log, desired).map_err(|error| CommandError::usage(error.to_string()))?;
+    Ok(AgentTrace { judged, is_interrupted: false })
+}
+
+impl AgentTrace {
+    /// Records whether a signal came before the end of the log.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn interrupted(self, is_interrupted: bool) -> Self {
+        Self { is_interrupted, ..self }
+    }
+
+    /// *Violated* if a rule is broken, *vacuous* if the log has no round, *incomplete* if the desired state of some
+    /// round is unknown or the reading was interrupted.
+    #[must_use]
+    pub fn verdict(&self) -> Verdict {
+        match &self.judged {
+            judged if !judged.broken.is_empty() => Verdict::Violated,
+            _ if self.is_interrupted => Verdict::Incomplete,
+            judged if judged.rounds == 0 => Verdict::Vacuous,
+            judged if judged.undecided > 0 => Verdict::Incomplete,
+            _ => Verdict::Holds,
+        }
+    }
+
+    /// The result as text.
+    #[must_use]
+    pub fn text(&self, log: &str) -> String {
+        let Judged { agents, rounds, calls, failed, undecided, broken, .. } = &self.judged;
+        let mut text = format!(
+            "{log}: {}\n  agents started: {agents}, rounds: {rounds}, calls: {calls}, of which failed: {failed}\n",
+            self.verdict().word()
+        );
+        if *undecided > 0 {
+            let _ = writeln!(
+                text,
+                "  In {undecided} rounds the log does not say what was desired: rules about availability were not decided."
+            );
+        }
+        if self.is_interrupted {
+            text.push_str("  Interrupted: the rest of the log was not read.\n");
+        }
+        for (line, broken) in broken {
+            let _ = writeln!(text, "  line {line}: {broken}");
+        }
+        text
+    }
+
+    /// The result as JSON.
+    #[must_use]
+    pub fn json(&self, log: &str) -> String {
+        let Judged { agents, rounds, calls, failed, undecided, broken, .. } = &self.judged;
+        let broken: Vec<_> = broken
+            .iter()
+            .map(|(line, broken)| json!({ "line": line, "rule": format!("{:?}", broken.rule), "at": broken.at }))
+            .collect();
+        let report = json!({
+            "schema_version": 1,
+            "log": log,
+            "verdict": self.verdict().word(),
+            "agents": agents,
+            "rounds": rounds,
+            "calls": calls,
+            "failed": failed,
+            "undecided": undecided,
+            "interrupted": self.is_interrupted,
+            "broken": broken,
+        });
+        format!("{report:#}\n")
+    }
+}

@@ -1,0 +1,8 @@
+//! The systems that are compiled into the command `selvedge`, their checks, and the replay of their paths.
+//!
+//! Use these modules through `selvedge-checker`. Only its paths are stable.
+
+pub mod check;
+pub mod controller;
+pub mod replay;
+pub mod systems;

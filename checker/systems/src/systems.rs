@@ -1,0 +1,143 @@
+//! The systems that the command knows by name: the examples of this repository, or those of a crate that runs the
+//! command itself.
+
+use crate::check::CheckOptions;
+use crate::controller;
+use selvedge::Store;
+use selvedge_engine::GeneratedSystem;
+use selvedge_engine::declaration::{CommandError, Declaration};
+use selvedge_engine::interactive::{DynSession, Session, SessionInput};
+use selvedge_engine::report::Report;
+use selvedge_engine::subject::Interpreted;
+use selvedge_model::{container, loom_agent, worker_deployment};
+use std::ops::Deref;
+use std::path::Path;
+use std::sync::Arc;
+
+/// A system that the command knows by name.
+#[derive(Clone, Copy, Debug)]
+pub struct NamedSystem {
+    system: GeneratedSystem,
+    /// True if the system is checked in the loop with its controller.
+    pub is_loop: bool,
+    /// The API group of the system's custom resources, if its rows are the status of any.
+    pub group: Option<&'static str>,
+    /// True if the system is one of [`SYSTEMS`], which are declared in the repository of Selvedge.
+    is_example: bool,
+}
+
+#[doc(hidden)]
+pub use {NamedSystem as Compiled, start_interpreted_session as steer_interpreted};
+
+/// The systems that come with the checker, in the order in which they are checked.
+pub const SYSTEMS: &[NamedSystem] = &EXAMPLES;
+
+/// A static, so that the checks are compiled once, and here. Those of a constant are compiled in each crate that uses it.
+static EXAMPLES: [NamedSystem; 4] = [
+    NamedSystem {
+        group: Some(loom_agent::GROUP),
+        ..example::<loom_agent::LoomAgents>(
+            "loom_agent",
+            "model/src/loom_agent.rs",
+            loom_agent::SOURCE,
+            "selvedge_model::loom_agent::LoomAgents",
+        )
+    },
+    container("container"),
+    NamedSystem { is_loop: true, ..container("reconcile") },
+    example::<worker_deployment::WorkerDeploymentStore>(
+        "worker_deployment",
+        "daemons/host/src/worker_deployment.rs",
+        worker_deployment::SOURCE,
+        "selvedge_model::worker_deployment::WorkerDeploymentStore",
+    ),
+];
+
+const fn container(name: &'static str) -> NamedSystem {
+    let (path, store) = ("model/src/container.rs", "selvedge_model::container::Containers");
+    example::<container::Containers>(name, path, container::SOURCE, store)
+}
+
+const fn example<S: Store + 'static>(
+    name: &'static str,
+    path: &'static str,
+    text: &'static str,
+    store: &'static str,
+) -> NamedSystem {
+    NamedSystem { is_example: true, ..NamedSystem::of::<S>(name, path, text, store) }
+}
+
+impl NamedSystem {
+    /// The system with this generated code, without a controller or an API group.
+    #[must_use]
+    pub const fn new(system: GeneratedSystem) -> Self {
+        Self { system, is_loop: false, group: None, is_example: false }
+    }
+
+    /// The system of a generated store; `system!` fills in the arguments.
+    #[must_use]
+    pub const fn of<S: Store + 'static>(
+        name: &'static str,
+        path: &'static str,
+        text: &'static str,
+        store: &'static str,
+    ) -> Self {
+        Self::new(GeneratedSystem::new::<S>(name, path, text, store))
+    }
+
+    /// The same system, with its path relative to this directory.
+    #[must_use]
+    pub const fn within(self, root: &'static str) -> Self {
+        Self { system: self.system.within(root), ..self }
+    }
+
+    /// Returns true if commands without a target use the system. An example is used only inside the repository that
+    /// declares it, so that elsewhere nobody takes its report for that of their own system.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_default(&self) -> bool {
+        let is_declared_below = |directory: &Path| directory.join(self.path()).is_file();
+        !self.is_example || std::env::current_dir().is_ok_and(|here| here.ancestors().any(is_declared_below))
+    }
+
+    /// The example system of this name.
+    #[must_use]
+    pub fn named(name: &str) -> Option<&'static Self> {
+        SYSTEMS.iter().find(|system| system.name == name)
+    }
+
+    /// Checks the generated code, in the loop with its controller if it has one.
+    ///
+    /// # Errors
+    /// If the bound is unknown.
+    pub fn check(&self, declaration: &Declaration, options: &CheckOptions) -> Result<Report, CommandError> {
+        if self.is_loop && options.unbounded.enabled {
+            Err(CommandError::usage(format!("the loop of `{}` needs a bound: omit `--unbounded`", self.name)))
+        } else if self.is_loop {
+            controller::reconcile::check(declaration, options.policy, options)
+        } else {
+            self.system.check(declaration, &options.for_engine())
+        }
+    }
+}
+
+impl From<GeneratedSystem> for NamedSystem {
+    fn from(system: GeneratedSystem) -> Self {
+        Self::new(system)
+    }
+}
+
+impl Deref for NamedSystem {
+    type Target = GeneratedSystem;
+
+    fn deref(&self) -> &GeneratedSystem {
+        &self.system
+    }
+}
+
+/// Starts a session in which the caller chooses the steps, with the declaration alone.
+#[must_use]
+pub fn start_interpreted_session(input: &SessionInput) -> Box<dyn DynSession> {
+    let subject = Interpreted::new(Arc::clone(&input.system), Arc::clone(&input.commands));
+    Box::new(Session::new(input, subject))
+}

@@ -1,0 +1,35 @@
+//! Loops that do not fit their declaration. The check rejects each with a reason.
+
+use super::declaration;
+use selvedge_model::container::{Command, ContainerId, StopContainer};
+use selvedge_systems::check::Options;
+use selvedge_systems::controller::Loop;
+use selvedge_systems::controller::reconcile::{Agent, Planner, Policy, reconcile_loop};
+
+/// Makes a loop invalid.
+type Spoil = fn(&mut Loop<Agent>);
+
+/// Each invalid loop with a part of the error message.
+const UNFIT: [(Spoil, &str); 7] = [
+    (|it| it.agent = "agnet", "the declaration has no actor `agnet`"),
+    (|it| it.carries_on = &["motor"], "the declaration has no actor `motor`"),
+    (|it| it.others.push(stop()), "is the controller's, and happens only where it decides so"),
+    (|it| it.wanted.clear(), "nothing may be wanted"),
+    (|it| it.wanted = vec![it.wanted[0].clone(); 257], "257 states may be wanted, and 256 is the most"),
+    (|it| drop(it.wanted.pop()), "the wanted states do not belong to the parts, equally many to each"),
+    (|it| it.parts.as_mut().expect("it has parts").count = 0, "the wanted states do not belong to the parts"),
+];
+
+fn stop() -> Command {
+    Command::StopContainer(StopContainer { id: ContainerId::new("a") })
+}
+
+#[test]
+fn an_unfit_loop_is_refused() {
+    for (spoil, words) in UNFIT {
+        let mut it = reconcile_loop(Planner::of(Policy::Published.model()), Policy::Published, "full");
+        spoil(&mut it);
+        let refused = it.check(&declaration(), &Options::default()).expect_err(words);
+        assert!(refused.message.contains(words), "{words:?} is not in {}", refused.message);
+    }
+}

@@ -1,0 +1,70 @@
+//! Reads a file that is still growing, across its rotations.
+
+use selvedge_engine::progress::Watch;
+use std::fs::{self, File, Metadata};
+use std::io::{self, Read, Seek};
+use std::path::PathBuf;
+use std::time::Duration;
+
+/// The time between two looks at a file that has no new lines.
+const PAUSE: Duration = Duration::from_millis(100);
+
+/// A reader that waits at the end of its file. It ends when it is interrupted and has read everything.
+pub struct Follower {
+    /// The name of the newest file.
+    pub path: PathBuf,
+    /// The file that is being read.
+    pub file: File,
+    /// The request to end.
+    pub watch: Watch,
+}
+
+impl Follower {
+    /// The file with the lines after those of the open one, if that was rotated: `PATH.1` after `PATH.2`, else `PATH`.
+    fn successor(&self) -> io::Result<Option<File>> {
+        let own = identity(&self.file.metadata()?);
+        let name =
+            |age: usize| if age == 0 { self.path.clone() } else { self.path.with_added_extension(age.to_string()) };
+        let at = |age| fs::metadata(name(age)).ok().map(|metadata| identity(&metadata));
+        // A rotation renames one file after the other, so one name can be missing.
+        let list = || (0..usize::MAX).take_while(|age| at(*age).or(at(age + 1)).is_some()).map(at).collect::<Vec<_>>();
+        let files = list();
+        let age = match files.iter().position(|file| *file == Some(own)) {
+            Some(0) => return Ok(None),
+            position => position.map_or(0, |age| age - 1),
+        };
+        match File::open(name(age)) {
+            Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
+            next => Ok(Some(next?).filter(|_| list() == files)),
+        }
+    }
+}
+
+impl Read for Follower {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        loop {
+            // Both come before the read, so that no line that was written before them is lost.
+            let (is_last, successor) = (self.watch.is_interrupted(), self.successor()?);
+            let count = self.file.read(buffer)?;
+            if count > 0 || buffer.is_empty() {
+                return Ok(count);
+            }
+            match successor {
+                Some(next) => self.file = next,
+                None if self.file.metadata()?.len() < self.file.stream_position()? => self.file.rewind()?,
+                None if is_last => return Ok(0),
+                None => std::thread::sleep(PAUSE),
+            }
+        }
+    }
+}
+
+#[cfg(unix)]
+fn identity(file: &Metadata) -> u64 {
+    std::os::unix::fs::MetadataExt::ino(file)
+}
+
+#[cfg(not(unix))]
+fn identity(file: &Metadata) -> Option<std::time::SystemTime> {
+    file.created().ok()
+}

@@ -1,0 +1,68 @@
+//! Comparisons of records, and keys that are built of their fields.
+//!
+//! The analysis expands `a == b` to the comparisons of the fields, so every consumer of conditions can evaluate it without
+//! knowing of it. It wraps their chain in a chain of one part, which no text parses to. By that mark the printer and the
+//! storage find the whole comparison again.
+
+use super::{Comparison, Expr, Path, Root, Step};
+
+/// `left == right` or `left != right`, for two records that are present.
+#[derive(Debug, PartialEq, Eq)]
+#[doc(hidden)]
+pub struct RecordComparison {
+    pub comparison: Comparison,
+    pub left: Path,
+    pub right: Path,
+}
+
+impl Expr {
+    /// The comparison of two records, given those of all their fields in declared order.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn of_field_comparisons(comparison: Comparison, fields: Vec<Self>) -> Self {
+        let chain = if comparison == Comparison::Eq { Self::All } else { Self::Any };
+        chain(vec![chain(fields)])
+    }
+
+    /// Reverses [`of_field_comparisons`](Self::of_field_comparisons). Returns `None` for any other condition, also for
+    /// a seeded fault that has changed the comparison of one field.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn as_record_comparison(&self) -> Option<RecordComparison> {
+        let (comparison, fields) = match self {
+            Self::All(outer) if let [Self::All(fields)] = &outer[..] => (Comparison::Eq, fields),
+            Self::Any(outer) if let [Self::Any(fields)] = &outer[..] => (Comparison::Ne, fields),
+            _ => return None,
+        };
+        let mut wholes = fields.iter().enumerate().map(|(index, field)| field.records_of_field(index));
+        let first = wholes.next()??;
+        (first.comparison == comparison && wholes.all(|whole| whole.as_ref() == Some(&first))).then_some(first)
+    }
+
+    /// The operator and the operands of a comparison as it was written, of scalars or of records.
+    #[must_use]
+    pub fn as_comparison(&self) -> Option<(Comparison, [Self; 2])> {
+        if let Self::Compare(comparison, left, right) = self {
+            return Some((*comparison, [(**left).clone(), (**right).clone()]));
+        }
+        self.as_record_comparison().map(|it| (it.comparison, [it.left, it.right].map(Self::Path)))
+    }
+
+    /// The two records whose fields with this index the condition compares.
+    fn records_of_field(&self, index: usize) -> Option<RecordComparison> {
+        let (comparison, [Self::Path(mut left), Self::Path(mut right)]) = self.as_comparison()? else { return None };
+        let last_steps = [left.steps.pop(), right.steps.pop()];
+        (last_steps == [Some(Step::Field(index)); 2]).then_some(RecordComparison { comparison, left, right })
+    }
+}
+
+impl Path {
+    /// The fields of the key, if the path stands for an [`Expr::Record`].
+    #[must_use]
+    pub fn built_key(&self) -> Option<&[Option<Expr>]> {
+        match &self.root {
+            Root::Key(_, key) if let Expr::Record(_, fields) = &**key => Some(fields),
+            _ => None,
+        }
+    }
+}

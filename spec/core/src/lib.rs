@@ -1,0 +1,24 @@
+//! The checked declaration and its interpreter: the parts of `selvedge-spec` that run in every step of a search.
+//!
+//! Use them through that crate. Only its paths are stable.
+
+#[cfg(feature = "interpreter")]
+mod deliveries;
+mod earlier_names;
+#[cfg(feature = "interpreter")]
+pub mod interpret;
+pub mod ir;
+mod sort;
+
+/// Items for the other crates of Selvedge. They may change in any release.
+#[doc(hidden)]
+pub mod internal {
+    #[cfg(feature = "interpreter")]
+    pub use crate::deliveries::deliveries;
+    pub use crate::ir::binders::Binder;
+    pub use crate::ir::records::RecordComparison;
+    pub use crate::sort::{sort, sort_by};
+
+    /// The length at which `PostgreSQL` cuts names.
+    pub const MOST_NAME_BYTES: usize = 63;
+}
