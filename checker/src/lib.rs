@@ -64,4 +64,3 @@ macro_rules! system {
         $crate::systems::NamedSystem::new($crate::engine::system!($name, $store, $file))
     };
 }
-

@@ -29,7 +29,7 @@ const JOB_SUMMARY: &str = "GITHUB_STEP_SUMMARY";
 pub(super) fn check(args: &CheckArgs, targets: Targets<'_>, output: &Output) -> Result<Exit, CommandError> {
     let files = args.report.iter().map(|report| report_file(report, Format::named)).collect::<Result<Vec<_>, _>>()?;
     let ExactArgs { symmetry, no_symmetry, memory, full: _ } = args.exact;
-    if args.engine != EngineChoice::Exact && symmetry {
+    if args.engine.unwrap_or_default() != EngineChoice::Exact && symmetry {
         return Err(CommandError::usage("`--symmetry` needs the exact engine: omit it, or omit `--engine`"));
     }
 
@@ -37,7 +37,7 @@ pub(super) fn check(args: &CheckArgs, targets: Targets<'_>, output: &Output) -> 
     let options = CheckOptions {
         bound: args.bound.clone(),
         policy: args.policy.unwrap_or_default(),
-        engine: args.engine,
+        engine: args.engine.unwrap_or_default(),
         limits: Limits {
             depth: args.max_depth,
             worlds: args.max_worlds,
@@ -71,13 +71,14 @@ pub(super) fn check(args: &CheckArgs, targets: Targets<'_>, output: &Output) -> 
         output::complain("warning: `--policy` has no effect, because only the target `reconcile` has policies");
     }
 
-    let checks = targets.iter().flat_map(|target| policies(args, target).iter().map(move |policy| (target, *policy)));
-    let checks: Vec<(&Target, Policy)> = checks.collect();
+    let checks =
+        targets.iter().flat_map(|target| checks_of(args, target, &options).into_iter().map(move |own| (target, own)));
+    let checks: Vec<(&Target, CheckOptions)> = checks.collect();
     let publish = |reports: &[Report]| publish(args, &files, output, reports, &options.watch);
     let mut reports = Vec::new();
-    for (index, &(target, policy)) in checks.iter().enumerate() {
+    for (index, (target, options)) in checks.iter().enumerate() {
         let give_up = |stop: Stop| {
-            let lost = checks[index..].iter().map(|(target, _)| given_up(target, &options, stop));
+            let lost = checks[index..].iter().map(|(target, options)| given_up(target, options, stop));
             let exit = publish(&reports.iter().cloned().chain(lost).collect::<Vec<_>>()).unwrap_or_else(|error| {
                 output::complain(&error.message);
                 error.exit
@@ -85,7 +86,7 @@ pub(super) fn check(args: &CheckArgs, targets: Targets<'_>, output: &Output) -> 
             std::process::exit(exit as i32);
         };
         let _progress = ProgressReporter::start(&target.declaration.system.name.text, &options.watch, &args.progress);
-        let check = || target.check(&CheckOptions { policy, ..options.clone() });
+        let check = || target.check(options);
         let report = guarded(options.limits, &options.watch, check, give_up)?;
         reports.push(report);
     }
@@ -148,7 +149,7 @@ fn publish(
     written.fold(Ok(()), Result::and).and(printed)?;
     if args.format == Format::Text && !is_overview {
         let mut declarations: Vec<_> = reports.iter().map(|report| &report.declaration).collect();
-        // A controller has one report for each policy.
+        // A controller has one report for each policy, and a system one for each bound.
         declarations.dedup_by(|one, other| Arc::ptr_eq(&one.system, &other.system));
         let notes = declarations.iter().flat_map(|declaration| {
             let service = declaration.system.service();
@@ -173,6 +174,20 @@ fn write_certificate(path: &Path, reports: &[Report]) -> Result<(), CommandError
         output::complain(&format!("warning: `{}` is empty, because no proof has a certificate", path.display()));
     }
     output::write(path, &text)
+}
+
+/// The options of each check of a target.
+fn checks_of(args: &CheckArgs, target: &Target, options: &CheckOptions) -> Vec<CheckOptions> {
+    let is_main_job = args.targets.is_empty() && args.bound.is_none() && !options.unbounded.enabled;
+    let bounds = target.main_bounds();
+    if !is_main_job || bounds.is_empty() {
+        return policies(args, target).iter().map(|&policy| CheckOptions { policy, ..options.clone() }).collect();
+    }
+
+    // An option of the exact engine asks for that engine.
+    let usual = if args.exact == ExactArgs::default() { EngineChoice::Stateright } else { EngineChoice::Exact };
+    let engine = args.engine.unwrap_or(usual);
+    bounds.iter().map(|&bound| CheckOptions { bound: Some(bound.to_owned()), engine, ..options.clone() }).collect()
 }
 
 /// The policies under which a target is checked.

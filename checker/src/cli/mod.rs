@@ -148,9 +148,9 @@ struct CheckArgs {
     /// Write the proofs as an SMT-LIB script that a solver can confirm; implies `--unbounded`
     #[arg(long, value_name = "PATH")]
     certificate: Option<PathBuf>,
-    /// The search that explores the worlds
-    #[arg(long, value_enum, default_value_t = EngineChoice::Exact)]
-    engine: EngineChoice,
+    /// The search that explores the worlds [default: `exact`; without a target, `stateright` for `loom_agent`]
+    #[arg(long, value_enum)]
+    engine: Option<EngineChoice>,
     #[command(flatten)]
     exact: ExactArgs,
     /// Explore only worlds that are at most this many steps from the initial one

@@ -7,6 +7,7 @@ use selvedge_engine::interactive::{DynSession, SessionInput};
 use selvedge_engine::report::Report;
 use selvedge_spec::ir::EntityId;
 use selvedge_spec::names::nearest;
+use selvedge_systems::internal::{is_default, main_bounds};
 use std::fmt::Write as _;
 
 /// Finds targets among the compiled systems and the files.
@@ -60,7 +61,7 @@ impl Targets<'_> {
 
     /// The systems for a command without a target: at least one.
     fn defaults(&self) -> Result<Vec<&NamedSystem>, CommandError> {
-        let defaults: Vec<&NamedSystem> = self.systems.iter().filter(|system| system.is_default()).collect();
+        let defaults: Vec<&NamedSystem> = self.systems.iter().filter(|system| is_default(system)).collect();
         if !defaults.is_empty() {
             return Ok(defaults);
         }
@@ -134,6 +135,11 @@ impl Target {
     /// Returns true if the target is a controller in the loop with its system.
     pub(super) fn is_loop(&self) -> bool {
         self.compiled.is_some_and(|system| system.is_loop)
+    }
+
+    /// The bounds in which stateright checks the system if no target is named; none for most systems.
+    pub(super) fn main_bounds(&self) -> &'static [&'static str] {
+        self.compiled.as_ref().map_or(&[], main_bounds)
     }
 
     /// The entity of this name, or the only one.

@@ -4,5 +4,7 @@
 
 pub mod check;
 pub mod controller;
+#[doc(hidden)]
+pub mod internal;
 pub mod replay;
 pub mod systems;

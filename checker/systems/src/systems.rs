@@ -11,7 +11,6 @@ use selvedge_engine::report::Report;
 use selvedge_engine::subject::Interpreted;
 use selvedge_model::{container, loom_agent, worker_deployment};
 use std::ops::Deref;
-use std::path::Path;
 use std::sync::Arc;
 
 /// A system that the command knows by name.
@@ -23,7 +22,9 @@ pub struct NamedSystem {
     /// The API group of the system's custom resources, if its rows are the status of any.
     pub group: Option<&'static str>,
     /// True if the system is one of [`SYSTEMS`], which are declared in the repository of Selvedge.
-    is_example: bool,
+    pub(crate) is_example: bool,
+    /// Bounds that together leave out none of the rules.
+    pub(crate) main_bounds: &'static [&'static str],
 }
 
 #[doc(hidden)]
@@ -36,6 +37,7 @@ pub const SYSTEMS: &[NamedSystem] = &EXAMPLES;
 static EXAMPLES: [NamedSystem; 4] = [
     NamedSystem {
         group: Some(loom_agent::GROUP),
+        main_bounds: &["s", "t", "late", "times"],
         ..example::<loom_agent::LoomAgents>(
             "loom_agent",
             "model/src/loom_agent.rs",
@@ -71,7 +73,7 @@ impl NamedSystem {
     /// The system with this generated code, without a controller or an API group.
     #[must_use]
     pub const fn new(system: GeneratedSystem) -> Self {
-        Self { system, is_loop: false, group: None, is_example: false }
+        Self { system, is_loop: false, group: None, is_example: false, main_bounds: &[] }
     }
 
     /// The system of a generated store; `system!` fills in the arguments.
@@ -89,15 +91,6 @@ impl NamedSystem {
     #[must_use]
     pub const fn within(self, root: &'static str) -> Self {
         Self { system: self.system.within(root), ..self }
-    }
-
-    /// Returns true if commands without a target use the system. An example is used only inside the repository that
-    /// declares it, so that elsewhere nobody takes its report for that of their own system.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn is_default(&self) -> bool {
-        let is_declared_below = |directory: &Path| directory.join(self.path()).is_file();
-        !self.is_example || std::env::current_dir().is_ok_and(|here| here.ancestors().any(is_declared_below))
     }
 
     /// The example system of this name.

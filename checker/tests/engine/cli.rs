@@ -41,9 +41,9 @@ static WHOLE_CHECK: LazyLock<(Ran, String)> = LazyLock::new(|| {
 fn without_arguments_every_system_is_checked() {
     let (Ran { exit, out, err }, _) = &*WHOLE_CHECK;
     assert_eq!((*exit, err.as_str()), (0, ""));
-    assert!(out.starts_with("loom.resource, bound s: holds (3 left out)\n"), "{out}");
-    assert!(out.contains("227 worlds · 5,675 steps · depth 5 · complete"), "{out}");
-    assert!(out.contains("the generated code, the interpreter in lock-step"), "{out}");
+    assert!(out.starts_with("loom.resource, bounds s, t, late, times: holds (none left out)\n"), "{out}");
+    assert!(out.contains("s: 227 worlds · 5,675 steps · depth 5 · complete"), "{out}");
+    assert!(out.contains("engine stateright, on the generated code, the interpreter in lock-step"), "{out}");
     assert!(out.lines().count() <= 50, "it fits two screens: {out}");
     for system in [
         "reconcile.container, bound s",
@@ -57,6 +57,38 @@ fn without_arguments_every_system_is_checked() {
     let alone = run(&["loom_agent"]).out;
     assert!(alone.contains("outcomes 28/28 · moves 9/9 · states 6/6 · cells 67/67"), "{alone}");
     assert_eq!(run(&["check", "loom_agent", "--bound", "s"]).out, alone);
+}
+
+#[test]
+fn stateright_decides_every_declared_rule_of_loom_agent() {
+    let report: Value = serde_json::from_str(&WHOLE_CHECK.1).expect("one object");
+    let systems = report["systems"].as_array().expect("the systems").iter();
+    let checks = systems.filter(|system| system["name"] == "loom.resource" && system["engine"] == "stateright");
+    let rules: Vec<&Value> = checks.flat_map(|check| check["rules"].as_array().expect("the rules")).collect();
+
+    let declaration = super::support::loom_agent(LOOM_AGENT);
+    for name in declaration.system.rules.iter().map(|rule| rule.name.as_str()).chain(["others_untouched"]) {
+        assert!(rules.iter().any(|rule| rule["name"] == name && rule["verdict"] == "holds"), "{name}");
+    }
+}
+
+#[test]
+fn a_hazard_is_replayed_however_many_bounds_show_it() {
+    let scratch = Scratch::new("bounds");
+    let report = scratch.file("report.json", &WHOLE_CHECK.1);
+    for hazard in ["job_of_a_server", "crossed_generation"] {
+        let Ran { exit, out, err } = run(&["replay", &report, "--rule", hazard]);
+        assert!(exit == 0 && out.contains(hazard), "{out}{err}");
+    }
+}
+
+#[test]
+fn options_choose_the_engine_also_without_a_target() {
+    for (option, engine) in [("--engine=exact", "exact"), ("--engine=walk", "walk"), ("--no-symmetry", "exact")] {
+        let ran = run(&[option, "--max-depth=1", "--format=json"]);
+        let report: Value = serde_json::from_str(&ran.out).expect("one object");
+        assert_eq!(report["systems"][0]["engine"], engine, "{option}");
+    }
 }
 
 #[test]
@@ -85,12 +117,12 @@ fn every_command_answers() {
 fn json_keeps_its_promises() {
     let report: Value = serde_json::from_str(&WHOLE_CHECK.1).expect("one object");
     assert_eq!((&report["schema_version"], &report["verdict"]), (&Value::from(1), &Value::from("holds")));
-    assert_eq!(report["systems"].as_array().map(Vec::len), Some(5), "`check` is what is done without a command");
+    assert_eq!(report["systems"].as_array().map(Vec::len), Some(8), "`check` is what is done without a command");
     let system = &report["systems"][0];
     let numbers = ["commands", "worlds", "steps", "depth", "cells"].map(|key| system[key].as_u64());
     assert_eq!(numbers, [25, 227, 5_675, 5, 67].map(Some));
     let words = ["name", "bound", "engine", "verdict"].map(|key| system[key].as_str());
-    assert_eq!(words, ["loom.resource", "s", "exact", "holds"].map(Some));
+    assert_eq!(words, ["loom.resource", "s", "stateright", "holds"].map(Some));
     for (key, count) in [("outcomes", 28), ("moves", 9), ("states", 6)] {
         let part = ["declared", "reached"].map(|part| system[key][part].as_u64());
         assert_eq!(part, [Some(count); 2], "{key}");

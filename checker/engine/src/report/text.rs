@@ -1,5 +1,6 @@
 //! The report as text for people. The answer comes first: the verdict, and the rules that do not hold.
 
+mod brief;
 mod rules;
 
 use crate::report::phrases::{describe_start, field_change, short_step, step_result};
@@ -44,8 +45,9 @@ pub fn overview(verdict: Verdict, reports: &[Report], style: Style) -> String {
 
 fn pages(verdict: Verdict, reports: &[Report], style: Style, is_brief: fn(&Report) -> bool) -> String {
     let page = || Page { style, out: String::new(), grounds: NumberedGrounds::default() };
-    let part = |report| if is_brief(report) { page().brief(report) } else { page().report(report) };
-    let mut parts: Vec<String> = reports.iter().map(part).collect();
+    let groups = reports.chunk_by(|one, next| is_brief(one) && is_brief(next) && brief::differ_in_bound(one, next));
+    let part = |group: &[Report]| if is_brief(&group[0]) { page().brief(group) } else { page().report(&group[0]) };
+    let mut parts: Vec<String> = groups.map(part).collect();
     if reports.len() > 1 {
         parts.push(page().summary(verdict, reports));
     }
@@ -102,22 +104,6 @@ impl Page {
         self.out
     }
 
-    /// The report on a system that holds, with numbers and names in place of lists.
-    fn brief(mut self, report: &Report) -> String {
-        self.headline(report);
-        self.sizes(report);
-        let built_in = report.claims().filter(|rule| rule.kind == Kind::Builtin).count();
-        let declared = report.claims().count() - built_in;
-        self.line(2, &format!("rules that hold: {declared} declared, {built_in} built in"));
-        if !report.findings.is_empty() {
-            let names: Vec<&str> = report.findings.iter().map(|finding| finding.name.as_str()).collect();
-            self.line(2, &format!("{} {}", self.inked(Ink::Warn, "hazards:"), names.join(", ")));
-        }
-        self.line(2, &format!("on {}", report.subject));
-        self.assumptions(report);
-        self.out
-    }
-
     /// Writes the title of a section after an empty line.
     fn title(&mut self, title: &str) {
         self.out.push('\n');
@@ -161,21 +147,20 @@ impl Page {
             let says = self.inked(Ink::Faint, &report.bound_says.replace('\n', " "));
             self.line(2, &says);
         }
-        self.sizes(report);
+        self.line(2, &self.sizes(report));
     }
 
-    fn sizes(&mut self, report: &Report) {
+    fn sizes(&self, report: &Report) -> String {
         let complete = match &report.incomplete {
             None => "complete".to_owned(),
             Some(reason) => self.inked(Ink::Warn, &format!("not complete: {reason}")),
         };
-        let sizes = format!(
+        format!(
             "{} · {} · depth {} · {complete}",
             report.worlds_text(),
             report.qualified(plural(report.steps, "step")),
             report.depth
-        );
-        self.line(2, &sizes);
+        )
     }
 
     /// Writes how far the check went, and on what its verdict rests.

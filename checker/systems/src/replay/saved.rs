@@ -215,14 +215,14 @@ impl RulePaths {
         for system in systems {
             let policy = system.policy.as_deref().and_then(|policy| Policy::from_str(policy, false).ok());
             let in_loop = policy.map(|policy| (policy, system.bound));
-            // A found hazard is listed among the rules and among the findings; its path counts once.
-            let first = paths.names.len();
             for RulePath { name, path, start, loop_from } in system.rules.into_iter().chain(system.findings) {
                 let Some(steps) = path else {
                     paths.without.push(name);
                     continue;
                 };
-                if !paths.names[first..].contains(&name) {
+                // A hazard is listed among the rules and among the findings, and in each bound. Its first path counts.
+                let is_of_system = |path: &SavedPath| path.declaration == system.declaration && path.in_loop == in_loop;
+                if !paths.names.iter().zip(&paths.with).any(|(known, path)| *known == name && is_of_system(path)) {
                     let what = if loop_from.is_some() { "the run that violates" } else { "the path to" };
                     let (declaration, leads_to) = (system.declaration.clone(), format!("{what} `{name}`"));
                     let in_loop = in_loop.clone();
