@@ -1,0 +1,52 @@
+//! The public items of each published crate, in the files of this folder. A released item stays for ever, so each new
+//! line is a decision. What only our own crates need belongs in a hidden module `internal`, which is not listed.
+
+mod items;
+
+use items::public_items;
+use selvedge_tests::{Scratch, assert_expected};
+use serde_json::Value;
+use std::path::Path;
+use std::process::Command;
+
+#[test]
+fn the_public_items_are_the_listed_ones() {
+    let mut cargo = Command::new(env!("CARGO"));
+    let output = cargo.args(["metadata", "--no-deps", "--format-version", "1"]).output().expect("cargo runs");
+    let metadata: Value = serde_json::from_slice(&output.stdout).expect("it prints JSON");
+    let packages = metadata["packages"].as_array().expect("packages").iter();
+    let published = packages.filter(|package| package["publish"].is_null());
+    let targets = published.flat_map(|package| package["targets"].as_array().expect("targets"));
+    let libraries: Vec<&Value> =
+        targets.filter(|target| target["kind"][0] == "lib" || target["kind"][0] == "proc-macro").collect();
+    assert!(libraries.len() > 15, "all of them are looked at");
+
+    for library in libraries {
+        let name = library["name"].as_str().expect("a name");
+        let items = public_items(Path::new(library["src_path"].as_str().expect("a path")));
+        let list: String = items.iter().map(|item| format!("{item}\n")).collect();
+        assert_expected(format!("{}/interface/{name}.txt", env!("CARGO_MANIFEST_DIR")), &list);
+    }
+}
+
+#[test]
+fn every_kind_of_item_is_listed_unless_it_is_private_or_internal() {
+    let scratch = Scratch::new("interface");
+    let parts = "
+        pub struct Door { pub width: u8, secret: u8 }
+        impl Door { #[doc(hidden)] pub fn open() {} pub(crate) fn oil() {} pub const WIDE: u8 = 2; }
+        pub struct Tool(pub u8);
+        #[macro_export] macro_rules! door { () => {} }";
+    scratch.file("parts.rs", parts);
+    let root = "
+        mod parts;
+        mod old { pub type Gate = u8; }
+        pub use {old::*, parts::Door as Entry};
+        pub mod shown { pub enum Side { In { depth: u8 } } pub trait Lock { fn turn(); } pub fn knock() {} fn wait() {} }
+        pub mod internal { pub use crate::parts::Tool; pub struct Key(pub u8); pub fn pick() {} }";
+
+    let found = public_items(scratch.file("lib.rs", root).as_ref());
+    let expected = "Door.width Door::WIDE Door::open Lock::turn Side::In Side::In.depth crate::Entry crate::Gate \
+        crate::door! crate::shown crate::shown::Lock crate::shown::Side crate::shown::knock crate::{old::*}";
+    assert_eq!(Vec::from_iter(found).join(" "), expected);
+}
