@@ -1,4 +1,4 @@
-//! The words of reports, for `selvedge explain`.
+//! The glossary, for `selvedge explain`. A test writes `docs/reference/glossary.md` from it.
 
 /// Each term with its definition. A term can have several names; the first is its title.
 pub(super) const TERMS: &[(&[&str], &str)] = &[
@@ -8,7 +8,10 @@ pub(super) const TERMS: &[(&[&str], &str)] = &[
          row. `holds ... in 4 worlds` counts the worlds that exercised the rule: for `p implies q`, those in which `p` \
          holds. So it can be fewer than all worlds.",
     ),
-    (&["initial world", "first world"], "A world in which paths start. It has no rows, unless the bound has `start`."),
+    (
+        &["initial world", "first world"],
+        "A first world, in which paths start. It has no rows, unless the bound has `start`.",
+    ),
     (&["entity"], "A declared kind of thing with a key, fields and a lifecycle, like a table in a database."),
     (&["row"], "The stored data of one thing of an entity: its key, its state and its fields."),
     (&["identity", "key"], "The value that names a row. A bound gives each entity a number of identities."),
@@ -22,6 +25,11 @@ pub(super) const TERMS: &[(&[&str], &str)] = &[
     ),
     (&["outcome"], "One declared answer to a command. The first outcome whose guard holds answers."),
     (&["guard"], "The condition under which an outcome answers."),
+    (&["effect"], "A change that an outcome makes. With `also`, it changes another row than the addressed one."),
+    (&["fact"], "What the static analysis proves for every row in a state, such as \"`payer` is present in `Paid`\"."),
+    (&["view", "query"], "The rows and fields of an entity that clients can read. A query is a view with pages."),
+    (&["tenant"], "A value in every key, which the server supplies to keep the rows of its customers apart."),
+    (&["message", "outbox"], "An emitted event that waits for delivery. The outbox is the table of messages."),
     (&["cell"], "An outcome together with a state (or the absence of the row) in which it can answer."),
     (
         &["reached", "coverage"],
@@ -89,10 +97,9 @@ pub(super) const TERMS: &[(&[&str], &str)] = &[
     (&["never"], "A rule whose condition must hold in no world, and at no step."),
     (&["reach"], "A rule whose condition must hold in some world, or at some step."),
     (&["eventually"], "A rule that every fair run must satisfy at some point (liveness)."),
-    (
-        &["fair", "run"],
-        "A run is an endless sequence of steps. A fair one does not forever ignore a command declared `fair`.",
-    ),
+    (&["run"], "A sequence of steps from an initial world. It may be endless."),
+    (&["fair"], "A fair run is endless, and does not forever ignore a command declared `fair`."),
+    (&["safety rule", "safety"], "An `always` or `never` rule."),
     (
         &["hazard"],
         "A danger that the declaration knowingly permits. The report shows a path to it; the verdict is not affected.",

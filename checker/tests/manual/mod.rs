@@ -17,9 +17,7 @@ use run::Folder;
 /// Runs the blocks of every page, each page in a folder of its own.
 #[test]
 fn every_example_works() {
-    let tests = page::files("rs").into_iter().filter(|name| name.contains("tests/")).map(|name| Page::read(&name).text);
-    let tests: String = tests.collect();
-    let pages: Vec<Page> = Page::manual().into_iter().filter(|page| !page.has_own_test(&tests)).collect();
+    let pages: Vec<Page> = Page::manual().into_iter().filter(|page| !page.has_own_test()).collect();
     assert!(pages.len() > 5, "the manual has pages");
     let failures: Vec<String> = std::thread::scope(|scope| {
         // The name appears where a block is skipped.
@@ -34,6 +32,10 @@ fn every_example_works() {
 /// Runs the blocks of a page from top to bottom. Returns their errors, or writes the page with current outputs.
 fn examples(page: &Page) -> Vec<String> {
     let mut folder = Folder::new(&page.name);
+    if let Err(message) = write_previous_files(page, &mut folder) {
+        return vec![format!("{} continues {message}", page.name)];
+    }
+
     let mut failures = Vec::new();
     let mut renewed = String::new();
     let mut copied = 0;
@@ -59,6 +61,33 @@ fn examples(page: &Page) -> Vec<String> {
         return Vec::new();
     }
     failures
+}
+
+/// Writes and edits the files of the pages that this one continues, without running their commands again.
+fn write_previous_files(page: &Page, folder: &mut Folder) -> Result<(), String> {
+    let Some(previous) = page.previous() else { return Ok(()) };
+    write_previous_files(&previous, folder)?;
+    for block in previous.blocks().iter().filter(|block| block.value("file").is_some()) {
+        folder.run(block).map_err(|message| format!("{}:{}: {message}", previous.name, block.line))?;
+    }
+    Ok(())
+}
+
+/// A new user reads these pages whole; details belong to the reference.
+#[test]
+fn the_start_and_the_guide_are_short() {
+    let mut total = 0;
+    for page in Page::manual() {
+        let words = page.text.split_whitespace().count();
+        if page.name.starts_with("docs/guide/") {
+            assert!(words <= 1_500, "{} has {words} words", page.name);
+            assert!(page.text.contains("\n## Limit\n"), "{} names no limit", page.name);
+        }
+        if ["README.md", "docs/start/", "docs/guide/"].iter().any(|part| page.name.starts_with(part)) {
+            total += words;
+        }
+    }
+    assert!(total <= 17_000, "{total} words");
 }
 
 /// The README has to stay short; details belong to `docs/`.

@@ -47,10 +47,16 @@ impl Page {
         block::blocks(&self.text)
     }
 
-    /// Returns true if a test of another crate runs the examples of this page, which it includes as text.
-    pub(crate) fn has_own_test(&self, tests: &str) -> bool {
-        let file = self.name.rsplit('/').next().unwrap_or_default();
-        self.is_topic() && tests.contains(&format!("/{file}\")"))
+    /// Returns true if a test of another crate runs all examples of this page.
+    pub(crate) fn has_own_test(&self) -> bool {
+        let others = ["daemons/", "docs/reference/generated-api.md", "docs/reference/language.md"];
+        others.iter().any(|path| self.name.starts_with(path))
+    }
+
+    /// The page with whose files this one starts.
+    pub(crate) fn previous(&self) -> Option<Self> {
+        let name = self.text.lines().find_map(|line| line.strip_prefix("<!-- continues ")?.strip_suffix(" -->"));
+        name.map(Self::read)
     }
 
     pub(crate) fn write(&self, text: &str) {

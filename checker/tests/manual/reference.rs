@@ -1,6 +1,7 @@
-//! `docs/reference/cli.md` lists every command and option, as the program itself defines them.
+//! The reference lists commands, options, built-in rules and terms as the program itself defines them.
 
-use crate::manual::page::Page;
+use crate::commands::support::SELVEDGE;
+use crate::manual::page::{Page, root};
 use clap::{Arg, Command};
 use selvedge_checker::cli;
 use selvedge_checker::rules::Builtin;
@@ -31,6 +32,26 @@ fn every_builtin_rule_is_listed() {
     let rows: Vec<&str> = section.lines().filter(|line| line.starts_with("| `")).collect();
     let rule = |rule: &Builtin| format!("| `{}` | {} |", rule.name(), rule.says());
     assert_eq!(rows, Builtin::ALL.iter().map(rule).collect::<Vec<_>>());
+}
+
+#[test]
+fn the_glossary_is_that_of_the_program() {
+    let explain = |term: Option<&str>| {
+        let output = selvedge_tests::command(SELVEDGE).arg("explain").args(term).output().expect("the program runs");
+        String::from_utf8(output.stdout).expect("UTF-8")
+    };
+    let list = explain(None);
+    let mut terms: Vec<_> =
+        list.lines().filter_map(|line| line.strip_suffix("word of reports")).map(str::trim).collect();
+    terms.sort_unstable();
+
+    let mut page = String::from("# Glossary\n\n`selvedge explain WORD` prints the same definitions.\n\n");
+    for term in terms {
+        let text = explain(Some(term));
+        let (_, definition) = text.split_once("\n\n").expect("a title and a definition");
+        let _ = write!(page, "- **{term}**: {definition}");
+    }
+    selvedge_tests::assert_expected(root().join("docs/reference/glossary.md"), &page);
 }
 
 fn reference() -> String {
