@@ -1,5 +1,8 @@
 //! The operations of a service over HTTP. The `OpenAPI` description and the table from which the router is built both
 //! come from this list, so they have the same paths, actors and parameters.
+//!
+//! One row is read through a view, so a caller sees by key only what its pages show. The key stands in the query of the
+//! URL, because a path cannot contain the texts `""` and `".."`.
 
 use crate::ir::{ActorId, Command, Field, Name, Slot, System, Type, TypeKind, View};
 

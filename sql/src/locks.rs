@@ -18,6 +18,9 @@
 //! that it holds, so waits form no cycle. It only tries any other lock; if that fails, it starts again.
 //!
 //! Both arguments cover all processes that give a lock the same number, so numbers and modes never change.
+//!
+//! Row locks could not protect an absent row or a set without a parent row, and `SERIALIZABLE` aborts often under
+//! contention.
 
 use crate::backend::driver::Dialect;
 use crate::cell::canonical;

@@ -10,6 +10,9 @@
 //!
 //! A limit alone would still let the clients of one locked row take all connections, again and again. So only a few
 //! calls at a time may wait long for a lock; see [`LockWaits`].
+//!
+//! The limits of the server are set in each transaction, because those of a session would pass through a pooler to
+//! other programs.
 
 use crate::backend::Backend;
 use crate::backend::driver::Dialect;

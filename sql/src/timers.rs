@@ -10,6 +10,9 @@
 //!
 //! A round gives each command a *turn*, which holds one connection. In a database with a timeout, a turn also ends after
 //! a slice of time, so that slow timers delay neither those of other commands nor the calls that wait for the connection.
+//!
+//! Reserving rows with `SKIP LOCKED` would take a row lock before the advisory locks, and that order can deadlock.
+//! Pauses are only in memory, because losing one costs just another attempt.
 
 mod postponed;
 

@@ -3,6 +3,8 @@
 //! No read shows a full disk, and only a command shows which privileges it needs. So a failure is remembered, and each
 //! check for readiness tests its cause until that has gone. The test needs no request, which a process that is not ready
 //! would not get, and a failure that only one caller has passes it.
+//!
+//! A write in each probe would burden every healthy database, and a failure that merely expired would make health flap.
 
 use crate::Error;
 use crate::backend::Backend;

@@ -2,6 +2,9 @@
 //!
 //! A condition may hold where the results are equal, and is then only harder to refute. It never fails where they
 //! differ. Fields that only one declaration stores are left out: `wire` reports them as breaking.
+//!
+//! These conditions are guards, so the analysis and Z3 decide them like any other. Only a run counts as an example,
+//! because the world of a solver may be unreachable.
 
 use super::Versions;
 use super::logic::{FALSE, TRUE, all, any, compare, constant, differ, not, some_row};

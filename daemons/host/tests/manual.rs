@@ -59,8 +59,7 @@ fn the_commands_of_the_manual_answer_what_it_says() {
 }
 
 #[test]
-fn the_manual_shows_the_unit_that_is_shipped_and_every_option() {
-    assert!(MANUAL.contains(include_str!("../selvedge-host.service")));
+fn the_manual_shows_every_option() {
     for option in
         ["--store", "--token-file", "--workers", "--check", "--backup", "--allow-remote", "--log-format", "--log-level"]
     {

@@ -3,6 +3,8 @@
 //!
 //! `Serialize` and `From` need an implementation for each type. `macro_rules!` emits them faster than the procedural
 //! macro, which users compile without optimisation.
+//!
+//! Generated code implements `Eq` without the derive, whose hidden method takes time to compile.
 
 mod data;
 mod replies;

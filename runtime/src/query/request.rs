@@ -1,4 +1,7 @@
 //! The request for one page: what it selects, in memory and as ranges of an index.
+//!
+//! A page is the union of one range for each sorted column. For `order by a, b desc` after the row `(x, y)`, they are
+//! `a = x AND b < y`, then `a > x`. A comparison of tuples could not mix directions.
 
 use super::{Comparison, MOST_ROWS, Page, QueryLayout, RequestError, SortValue, cursor};
 use crate::Store;

@@ -1,4 +1,6 @@
 //! The rows of one entity in a store.
+//!
+//! A hash table maps keys to slots. The order of the slots depends only on the executed commands, and not on hashes.
 
 mod queries;
 mod slot;

@@ -8,6 +8,9 @@
 //! - So a key that the command looks up contains the caller's tenant, and so does every value in that row.
 //! - A row that a quantifier, an aggregate or `also each` binds counts only if one of its tenants equals a known one.
 //! - A row without a tenant in its key contains none.
+//!
+//! So nothing is tested at run time. The tenant is in the key because with shared keys, "already exists" would tell one
+//! tenant of the rows of another.
 
 use super::scope::GlobalScope;
 use crate::ast::Context;

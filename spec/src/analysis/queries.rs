@@ -1,6 +1,9 @@
 //! Queries: splits the condition of a view by its use of parameters, and completes the order.
 //!
 //! Everything that is accepted here can be answered by reading one range of an index, so a page costs the same anywhere.
+//!
+//! Searches and proofs see only the part without parameters, as for any view. The interpreter evaluates the whole
+//! condition, and the checker compares the pages with that.
 
 use super::conditions::LocalScope;
 use super::wire_names::check_distinct_fields;

@@ -10,6 +10,9 @@
 //! The other exports describe the declaration: JSON Schema, `OpenAPI`, custom resource definitions and JSON.
 //! `docs/reference/exports.md` and `docs/reference/other-checkers.md` document all of them. An export fails if the format cannot express
 //! something; nothing is omitted silently.
+//!
+//! Effects read the values from before the step, but SPIN and rumur assign one variable after another. So a step of
+//! their models saves the old values that it needs, writes the new ones, and then checks the rules.
 
 mod amounts;
 mod build;

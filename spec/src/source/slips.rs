@@ -1,6 +1,8 @@
 //! Typing slips that Rust's tokenizer accepts although they change the meaning, and the causes of its errors.
 //!
 //! Each test is narrow: it must not refuse a text that means what its author meant.
+//!
+//! Tokens have lost their comments and spaces, so these tests need the text, which the macro has only for a file.
 
 use super::{LexError, opaque_length};
 use std::ops::Range;

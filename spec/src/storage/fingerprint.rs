@@ -1,4 +1,6 @@
 //! The fingerprint of a table, by which a program notices a schema that was made from another declaration.
+//!
+//! It is stored with the revision of the method that computed it, and `open` ignores those of another revision.
 
 use super::{columns, moves, record_fields};
 use crate::ir::{Entity, EntityId, Expr, Fact, Field, Known, Presence, Slot, Step, System, Type, TypeKind};

@@ -1,4 +1,7 @@
 //! Steps of asynchronous systems: issuing commands that execute later, and updating views that lag.
+//!
+//! A bound limits the commands in flight for each row. With one limit for all rows, a command to one row could block
+//! those to another, and rows could not be explored separately.
 
 use crate::rules::Builtin;
 use crate::search::lockstep::{Lockstep, Successor, record_fault};

@@ -1,4 +1,6 @@
 //! The system under check: code that executes commands.
+//!
+//! Its type is erased, so the searches are compiled once and not for each store.
 
 mod generated;
 mod interpreted;

@@ -3,6 +3,9 @@
 //! The search moves values apart after each step, which a real run cannot do. Each symbolic value of the path becomes a
 //! variable, and each step orders the variables that it sees. The longest chain in a gap is the number of integers that
 //! the path needs there.
+//!
+//! The search assumes that another integer fits between any two. That only adds runs, so a proof stays valid, but a
+//! path may need more integers between two constants than exist.
 
 use super::arrangement::RenamedValue;
 use super::classes::{ValueClasses, ValueGap};

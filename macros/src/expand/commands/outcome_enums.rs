@@ -1,4 +1,7 @@
 //! The enums that typed methods return: the accepting outcomes of a command in a state, and the rejecting ones.
+//!
+//! They are named after the command (`RecordCheckOutcome`), because a macro cannot form the past participle of every
+//! verb. States in which a command has the same outcomes share one generic type.
 
 use super::command_in_state::{CommandInState, error_struct};
 use super::effects::event_type;

@@ -1,4 +1,7 @@
 //! Bare moves, and the trait `MayBecome` for generic code.
+//!
+//! The model check does not cover a move without a command, so its method tests the facts of the target state. The
+//! prefix `take_` avoids a clash with the getter of a field of the same name.
 
 use crate::expand::scope::{Scope, docs};
 use proc_macro2::{Ident, TokenStream};

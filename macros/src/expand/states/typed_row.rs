@@ -1,4 +1,6 @@
 //! The typed row: a row whose state is part of its type.
+//!
+//! The borrowed form is an alias of the same type with another holder, so both share one implementation.
 
 use super::getters::expand_common_getters;
 use crate::expand::scope::{Scope, docs};

@@ -2,6 +2,9 @@
 //!
 //! Where the command is legal, the method calls the same typed method that programs call. Where it is illegal, there is
 //! no typed method, and the rejecting outcomes are expanded in place.
+//!
+//! A typed method tests that the command has the key of its row. The store has just found the row by that key, so it
+//! passes a marker type that skips the test.
 
 use super::state_match::{execute_method, expand_state_match};
 use crate::expand::commands::command_in_state::{CommandInState, error_struct};

@@ -3,6 +3,8 @@
 //! The analysis expands `a == b` to the comparisons of the fields, so every consumer of conditions can evaluate it without
 //! knowing of it. It wraps their chain in a chain of one part, which no text parses to. By that mark the printer and the
 //! storage find the whole comparison again.
+//!
+//! Only a built key has a form of its own: as a search over rows, it could not give a value or create a row.
 
 use super::{Comparison, Expr, Path, Root, Step};
 

@@ -6,6 +6,9 @@
 //! - If a partial case decides which outcome answers, the other variables need no sample.
 //! - If two partial cases leave the same question open, one of them is searched. After `input.length` has passed its
 //!   guard, its value is irrelevant, so the cases of independent guards add up and do not multiply.
+//!
+//! Few cases are still listed: that cannot run out of room, accepts all that any release accepts, and gives tests an
+//! answer to compare this search with.
 
 use super::guard::{CaseGuard, CaseOperand};
 use super::{Answering, CaseAnalysis};

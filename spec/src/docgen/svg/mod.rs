@@ -2,6 +2,9 @@
 //!
 //! The layout is layered (Sugiyama): ranks by breadth-first distance, few crossings, and positions that keep edges
 //! straight. A diagram that is too large for that becomes a list.
+//!
+//! A layout crate would replace only the ranks, their order and the positions, and everyone who tests with the engine
+//! would compile it. The list is needed because a drawing can grow with the square of the number of states.
 
 mod draw;
 mod figure;

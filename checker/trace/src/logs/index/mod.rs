@@ -3,6 +3,8 @@
 //! They are maintained incrementally. Each row has a [`Place`] in each index of its entity, and the index remembers the
 //! [`IndexSource`]s from which that place was computed. A change marks the row itself and the rows that have read it as
 //! *stale*. Only those are computed again, and an index with a stale row answers nothing.
+//!
+//! Without an answer, or if a part of it is unknown, the evaluator reads all rows. So an index changes only the speed.
 
 mod plan;
 mod reads;

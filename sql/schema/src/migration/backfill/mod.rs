@@ -3,6 +3,9 @@
 //! From the first step to the last, triggers convert each row that anyone writes, and each row whose conversion reads a
 //! written one. The *backfill* converts the rows that nobody writes. `selvedge migrate` judges a system in which all rows
 //! are converted after each old command. This module makes that true of the database, or names an obstacle.
+//!
+//! A trigger that reads other rows would have to lock them, and cannot do so in the order that excludes deadlocks. Such
+//! a migration sets a marker in `selvedge_schema`, under which commands run one at a time.
 
 mod dependencies;
 mod lost_writes;

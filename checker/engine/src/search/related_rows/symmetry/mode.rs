@@ -1,4 +1,7 @@
 //! Decides whether a search uses symmetry reduction.
+//!
+//! By default a search starts without it, and starts again once it is large. So small checks keep the paths of the
+//! plain search.
 
 use super::renamings::Renamings;
 use crate::search::related_rows::identities::Unfit;

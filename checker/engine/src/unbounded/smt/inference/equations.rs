@@ -2,6 +2,8 @@
 //!
 //! Each observation is a vector of these numbers, and the equations are the null space of the vectors. So no template
 //! limits their factors or the number of their terms.
+//!
+//! Spacer, the invariant finder of Z3, cannot express a sum over rows, which most counters need.
 
 use super::templates::{Guesses, MAX_FACTOR, Vocabulary, times};
 use super::terms::{Aggregate, RowValue, add_new, compare, compute, flags_of, int, is_aggregate, terms_of};
