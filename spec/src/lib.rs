@@ -45,6 +45,8 @@ pub mod source;
 pub mod spelling;
 pub mod storage;
 mod unexportable;
+#[cfg(feature = "checks")]
+mod without_clocks;
 
 /// The error of exports. The exports themselves need the feature `tools`.
 #[cfg(not(feature = "tools"))]
@@ -70,6 +72,13 @@ pub use search_condition::{parse_row_condition, parse_search_condition};
 pub use selvedge_core::interpret;
 #[doc(inline)]
 pub use selvedge_core::ir;
+
+/// Items for the other crates of Selvedge. They may change in any release.
+#[doc(hidden)]
+pub mod internal {
+    #[cfg(feature = "checks")]
+    pub use crate::without_clocks::{NeedsClocks, WithoutClocks};
+}
 
 use proc_macro2::TokenStream;
 

@@ -22,8 +22,6 @@ pub(crate) fn check_within_bound(
     options: &Options,
     make: MakeSubjectOnce<'_>,
 ) -> Result<Report, CommandError> {
-    let system = &declaration.system;
-    let (bound_index, bound) = declaration.bound(options.bound.as_deref())?;
     let engine: &dyn Engine = match options.engine {
         EngineChoice::Exact => &Exact,
         EngineChoice::Walk => &BreadthFirst,
@@ -36,6 +34,17 @@ pub(crate) fn check_within_bound(
             ));
         }
     };
+    check_with_engine(engine, declaration, options, make)
+}
+
+pub(crate) fn check_with_engine(
+    engine: &dyn Engine,
+    declaration: &Declaration,
+    options: &Options,
+    make: MakeSubjectOnce<'_>,
+) -> Result<Report, CommandError> {
+    let system = &declaration.system;
+    let (bound_index, bound) = declaration.bound(options.bound.as_deref())?;
 
     let count = interpret::command_count(system, bound);
     if count > MAX_COMMANDS {

@@ -32,6 +32,8 @@ pub mod checklist;
 pub mod declaration;
 mod generated_system;
 pub mod interactive;
+#[doc(hidden)]
+pub mod internal;
 pub mod limits;
 mod liveness;
 pub mod memory;

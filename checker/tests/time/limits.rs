@@ -67,11 +67,11 @@ fn liveness_counts_only_runs_in_which_time_passes() {
 
 #[test]
 fn what_zones_cannot_decide_is_incomplete_and_named() {
-    let odd = "never r: some a in Alarm: Int(now - a.at) % 2 == 1;";
+    let odd = "never r: some a in Alarm: Int(now - a.at) % 2 == 1 && now - a.at == 2h;";
+    let stale = "always r: step of Alarm: basis.at <= after.at + 2h;";
     let cases = [
         (alarm("now + 1s", "", odd), "% 2"),
-        (alarm("now + (now - self.at) / 2", "", ""), "/ 2"),
-        (alarm("now + 1s", "Alarm.late: 1;", ""), "`late`"),
+        (alarm("now + 1s", "Alarm.late: 1;", stale), "`basis`"),
         // True, because no two months in a row have 28 days. Zones allow that.
         (
             edited(&example("month"), "s in Ended && now < s.anchor + 360d", "s.periods > 2 && now < s.anchor + 58d"),
@@ -83,6 +83,34 @@ fn what_zones_cannot_decide_is_incomplete_and_named() {
         let is_named = report.incomplete.as_ref().is_some_and(|reason| reason.contains(name));
         assert!(report.verdict == Verdict::Incomplete && is_named, "{}", shown(&report));
     }
+}
+
+#[test]
+fn a_quotient_leaves_open_only_the_rules_that_depend_on_it() {
+    let halved = |rule| alarm("now + (now - self.at) / 2", "", rule);
+    assert_verdict(&halved("never r: some a in Alarm: a in Off && now < a.at;"), "r", Verdict::Holds);
+    assert_verdict(&halved("never r: some a in Alarm: a.at > now + 29min;"), "r", Verdict::Violated);
+    assert_verdict(&halved("always r: step of Alarm by Rearm.armed: after.at >= now;"), "r", Verdict::Incomplete);
+}
+
+#[test]
+fn a_cycle_of_calendar_months_violates_liveness_unless_it_ends() {
+    let plan = |guard: &str| {
+        format!(
+            "context small.plan {{
+    entity Plan {{ key id: Int; since: Timestamp; until: Timestamp; states initial On, final Off; move end: On -> Off; }}
+    command Buy(id: Int) on Plan[id] {{ made when absent => create, set {{ since = now, until = now }}; again otherwise => keep; }}
+    command Renew(id: Int) on Plan[id] due self.until when in On {{
+        renewed when {guard} => set {{ until = months(now, 1) }};
+        ended otherwise => move end;
+    }}
+    bound one {{ Plan: 1; Renew.delay: 1h; }}
+    eventually r: all p in Plan: p in On leads to p in Off;
+}}"
+        )
+    };
+    assert_verdict(&plan("now >= self.since"), "r", Verdict::Violated);
+    assert_verdict(&plan("Int(now - self.since) / 86400000 < 400"), "r", Verdict::Incomplete);
 }
 
 #[test]

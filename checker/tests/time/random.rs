@@ -22,9 +22,9 @@ const MOST_ZONES: usize = 100;
 fn generator() -> Generator {
     Generator::all()
         .with(Construct::Time)
-        .without(Construct::CommandsInFlight, "zones leave every rule incomplete")
+        .without(Construct::CommandsInFlight, "ticks have none; `in_flight` compares with the walk")
         .without(Construct::Resettable, "zones do not decide it")
-        .without(Construct::Reads, "zones do not examine it")
+        .without(Construct::Reads, "ticks have none; `in_flight` compares with the walk")
         .without(Construct::AdvancedLiveness, "the brute force decides only `leads to` under weak fairness")
         .without_both(Construct::PastDates, Construct::FirstRows, "ticks cannot age a first row by years")
 }

@@ -19,6 +19,11 @@ pub mod internal {
     pub use crate::ir::records::RecordComparison;
     pub use crate::sort::{sort, sort_by};
 
+    /// Gives a command a last outcome that [stands for no step](crate::ir::Command::lacks_message).
+    pub fn add_idle_outcome(command: &mut crate::ir::Command) {
+        command.restrict_to(&crate::ir::Expr::All(Vec::new()));
+    }
+
     /// The length at which `PostgreSQL` cuts names.
     pub const MOST_NAME_BYTES: usize = 63;
 }

@@ -6,7 +6,7 @@ use crate::rules::RuleId;
 use crate::search::Lockstep;
 use crate::state_graph::{Action, Delivery, SystemState, world_id};
 use crate::task::Task;
-use crate::zones;
+use crate::zones::{self, Shortcuts};
 use selvedge_spec::ir::{Rule, RuleBody, RuleKind, System};
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -54,7 +54,7 @@ impl Session {
             ..self.task.clone()
         };
         let mut found = SearchResult { path: None, looked_at: 0, is_complete: false, meaningless: None, unread: 0 };
-        let Ok(explored) = zones::explore(&task, false) else { return found };
+        let Ok(explored) = zones::explore(&task, Shortcuts::None) else { return found };
         let ruling = &explored.rulings[RuleId::declared(0).0];
         found.looked_at = usize::try_from(explored.worlds).unwrap_or(usize::MAX);
         found.is_complete = explored.stop.is_none();

@@ -40,6 +40,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// The results of all liveness rules.
+#[derive(Default)]
 pub(crate) struct LivenessResult {
     pub(crate) rulings: BTreeMap<RuleId, Ruling>,
     /// The reason why some rules have no result, if any lacks one.
@@ -58,7 +59,7 @@ pub(crate) fn check(task: &Task, parts: &[&dyn WorldGraph]) -> Result<LivenessRe
     let reason_to_end = || task.over();
     let budget = SearchBudget::new(&reason_to_end, budget::USUAL_INTERVAL);
 
-    let mut result = LivenessResult { rulings: BTreeMap::new(), stop: None };
+    let mut result = LivenessResult::default();
     for (index, rule) in task.system.rules.iter().enumerate() {
         let RuleBody::Run(body) = &rule.body else { continue };
         if !rule.is_decided_within(task.bound) {

@@ -95,7 +95,7 @@ impl CheckRun<'_> {
             incomplete,
             method: method(&explored.method) + &self.missed_symmetry(explored),
             sliced: None,
-            orbits: match explored.method {
+            orbits: match *explored.method.of_counts() {
                 Method::Symmetry { orbits, .. } | Method::Classes { classes: orbits, .. } => Some(orbits),
                 _ => None,
             },
@@ -119,14 +119,17 @@ impl CheckRun<'_> {
     /// The reason why symmetry reduction had no effect or less than it might, if it was asked for or tried.
     fn missed_symmetry(&self, explored: &Explored) -> String {
         let obstacles = explored.symmetry_obstacles.join("; ");
-        let reason = match explored.method {
+        let reason = match explored.method.of_counts() {
             Method::Classes { .. } if !obstacles.is_empty() => {
                 return format!("; not all keys were swapped: {obstacles}");
             }
             Method::Classes { .. } | Method::Symmetry { .. } => return String::new(),
             _ if !obstacles.is_empty() => &obstacles,
             _ if !self.symmetry => return String::new(),
-            Method::Zones(_) => return "; symmetry reduction does not apply to zones".to_owned(),
+            Method::Zones(zones) if zones.has_symmetry => {
+                return "; this assumes that worlds which differ only by swapped keys or values behave alike (symmetry reduction)".to_owned();
+            }
+            Method::Zones(_) => "zones use it only for related rows, in the engine `exact`",
             Method::OneByOne => "this system is searched as by the engine `walk`",
             _ => "a rule or the bound distinguishes the identities, or a limit is set",
         };
@@ -141,6 +144,16 @@ fn method(method: &Method) -> String {
 
     match method {
         Method::OneByOne => "executed every command in every world".to_owned(),
+        Method::Zones(zones) if let Some(inner) = &zones.method_without_clocks => format!(
+            "let timers fire at any moment and comparisons of instants go either way, which only adds runs, and executed \
+             each path at real instants; {}",
+            self::method(inner)
+        ),
+        Method::Zones(zones) if let Some(worlds) = zones.worlds_without_clocks => format!(
+            "visited all {} worlds without clocks, and for what that left open explored every command at every instant up \
+             to the year 4000: each world is a zone",
+            grouped(worlds)
+        ),
         Method::Zones(zones) if zones.separate_rows > 1 => {
             format!(
                 "explored each identity alone, for every instant up to the year 4000: each world is a zone; {assumption}"
@@ -209,8 +222,8 @@ impl RuleVerdicts<'_> {
         let verdict = match missing {
             _ if open.is_some() => Verdict::Incomplete,
             Some([]) => Verdict::Holds,
-            Some(_) => self.unmet(info.kind),
-            None => self.verdict(info.kind, ruling),
+            Some(_) => self.unmet(index, info.kind),
+            None => self.verdict(index, info.kind, ruling),
         };
 
         let shows_path = verdict == Verdict::Violated || (info.kind.is_search() && verdict == Verdict::Holds);
@@ -267,8 +280,12 @@ impl RuleVerdicts<'_> {
         if let Method::Zones(zones) = &self.explored.method { Some(zones) } else { None }
     }
 
-    /// Returns true if some steps were not explored. A rule that zones leave open does not affect the others.
-    fn is_partial(&self) -> bool {
+    /// Returns true if some steps were not explored for a rule. A rule that zones leave open does not affect the others.
+    fn is_partial(&self, index: usize) -> bool {
+        if self.zones().is_some_and(|zones| zones.settled.contains(&RuleId(index))) {
+            return self.has_overflow;
+        }
+
         let is_complete = self.zones().is_some_and(|zones| zones.declined.is_none());
         self.has_overflow || self.explored.stop.is_some_and(|stop| stop != Stop::Undecided || !is_complete)
     }
@@ -294,14 +311,14 @@ impl RuleVerdicts<'_> {
         }
     }
 
-    fn verdict(&self, kind: Kind, ruling: &Ruling) -> Verdict {
+    fn verdict(&self, index: usize, kind: Kind, ruling: &Ruling) -> Verdict {
         let is_found = ruling.decided.is_some();
         match kind {
             _ if ruling.meaningless.is_some() => Verdict::Violated,
             kind if kind.is_search() && is_found => Verdict::Holds,
-            kind if kind.is_search() => self.unmet(kind),
+            kind if kind.is_search() => self.unmet(index, kind),
             _ if is_found => Verdict::Violated,
-            _ if self.is_partial() => Verdict::Incomplete,
+            _ if self.is_partial(index) => Verdict::Incomplete,
             Kind::Builtin => Verdict::Holds,
             _ if ruling.exercised == 0 => Verdict::Vacuous,
             _ => Verdict::Holds,
@@ -326,9 +343,9 @@ impl RuleVerdicts<'_> {
     }
 
     /// The verdict on a rule that requires something to be reached which was not reached.
-    fn unmet(&self, kind: Kind) -> Verdict {
+    fn unmet(&self, index: usize, kind: Kind) -> Verdict {
         match kind {
-            _ if self.is_partial() => Verdict::Incomplete,
+            _ if self.is_partial(index) => Verdict::Incomplete,
             Kind::Builtin => Verdict::Vacuous,
             _ => Verdict::Violated,
         }

@@ -7,6 +7,7 @@ use crate::progress::Stage;
 use crate::search::{Engine, Explored, Lockstep, Method};
 use crate::state_graph::{SystemState, WorldId, world_id};
 use crate::task::Task;
+use crate::zones::{self, Shortcuts};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -58,7 +59,7 @@ impl BreadthFirst {
 impl Engine for BreadthFirst {
     fn explore(&self, task: &Task) -> Result<Explored, String> {
         if task.system.uses_time() {
-            return crate::zones::explore(task, false);
+            return zones::explore(task, Shortcuts::None);
         }
         task.watch.begin(Stage::Worlds, None);
         let lockstep = Lockstep::new(task);

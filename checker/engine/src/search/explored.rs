@@ -76,6 +76,13 @@ pub enum Method {
     Zones(Box<ZoneSummary>),
 }
 
+impl Method {
+    /// Returns the method of the search whose worlds a report counts.
+    pub(crate) fn of_counts(&self) -> &Self {
+        if let Self::Zones(zones) = self { zones.method_without_clocks.as_ref().unwrap_or(self) } else { self }
+    }
+}
+
 impl Explored {
     /// Derives the result from a state graph that contains all worlds, and checks the liveness rules on it.
     ///

@@ -9,11 +9,11 @@ use crate::progress::Watch;
 use crate::rules::Builtin;
 use crate::rules::compiled::CompiledRules;
 use crate::rules::evaluate::Evaluator;
-use crate::state_graph::{Action, Delivery, Edge, StateGraph, SystemState, Witness, WorldId};
+use crate::state_graph::{Action, Delivery, Edge, InFlightCommand, StateGraph, SystemState, Witness, WorldId};
 use crate::subject::{Fault, Opaque, eventual_views};
 use crate::support::sync::Mutex;
 use crate::task::Task;
-use selvedge_spec::interpret::{self, Input, Value};
+use selvedge_spec::interpret::{self, Input, Value, World};
 use selvedge_spec::ir::{CommandId, EntityId, OutcomeId, System};
 use std::sync::{Arc, PoisonError};
 use std::time::Instant;
@@ -112,20 +112,33 @@ impl Lockstep {
     /// row. Commands in flight can be executed, and views that lag can be updated.
     #[must_use]
     pub fn actions(&self, world: &SystemState, commands: &[usize]) -> Vec<Action> {
-        let action = |command: &usize, way| Action { command: command_index(*command), way };
-
         let has_reads = self.system.commands.iter().any(|command| !command.reads.is_empty());
-        let rows = has_reads.then(|| self.subject.observe_at(&world.store, world.now()).ok()).flatten();
+        let observed = if has_reads { self.subject.observe_at(&world.store, world.now()).ok() } else { None };
+        let mut actions = self.command_actions(observed.as_ref().map(|it| &it.rows), &world.flights, commands);
+
+        if self.subject.lags() {
+            let at_once = actions.partition_point(|action| action.way == Delivery::AtOnce);
+            let update = |view| Action { command: command_index(view), way: Delivery::Projected };
+            actions.splice(at_once..at_once, eventual_views(&self.system).map(update));
+        }
+        actions
+    }
+
+    /// Lists those of the [`Lockstep::actions`] that issue or execute a command. The rows matter only for `reads`.
+    pub(crate) fn command_actions(
+        &self,
+        rows: Option<&World>,
+        flights: &[InFlightCommand],
+        commands: &[usize],
+    ) -> Vec<Action> {
+        let action = |command: &usize, way| Action { command: command_index(*command), way };
         let can_be_sent = |command: &&usize| {
             let (id, input) = &self.commands[**command];
-            rows.as_ref().is_none_or(|observed| interpret::can_be_sent(self.system.command(*id), &observed.rows, input))
+            let command = self.system.command(*id);
+            command.reads.is_empty() || rows.is_none_or(|rows| interpret::can_be_sent(command, rows, input))
         };
         let mut actions: Vec<Action> =
             commands.iter().filter(can_be_sent).map(|command| action(command, Delivery::AtOnce)).collect();
-
-        if self.subject.lags() {
-            actions.extend(eventual_views(&self.system).map(|view| action(&view, Delivery::Projected)));
-        }
 
         if self.max_in_flight.iter().all(|max| *max == 0) {
             return actions;
@@ -134,13 +147,13 @@ impl Lockstep {
         let may_issue = |command: &&usize| {
             let (entity, key) = self.addressed_row(**command);
             let to_same_row =
-                world.flights.iter().filter(|other| self.addressed_row(other.command as usize) == (entity, key));
+                flights.iter().filter(|other| self.addressed_row(other.command as usize) == (entity, key));
             let is_delivery = self.system.command(self.commands[**command].0).inbox.is_some();
             !is_delivery && can_be_sent(command) && to_same_row.count() < self.max_in_flight[entity.0]
         };
         actions.extend(commands.iter().filter(may_issue).map(|command| action(command, Delivery::Issued)));
 
-        for (index, in_flight) in world.flights.iter().enumerate() {
+        for (index, in_flight) in flights.iter().enumerate() {
             if commands.binary_search(&(in_flight.command as usize)).is_ok() {
                 actions.push(Action { command: in_flight.command, way: Delivery::Late(index) });
             }

@@ -29,7 +29,7 @@ pub use explored::{Explored, Method};
 pub(crate) use independent_rows::is_decided_by_single_rows;
 pub use independent_rows::{Exact, product};
 pub use lockstep::{Lockstep, Successor};
-pub(crate) use related_rows::{Goal, nearest};
+pub(crate) use related_rows::{ExampleSearch, ExampleWorld, Examples, Goal, RowSorter, nearest};
 pub use related_rows::{ReachableRows, StepAt};
 #[cfg(feature = "stateright")]
 pub use stateright::Stateright;

@@ -8,6 +8,7 @@ use crate::progress::Stage;
 use crate::search::{Engine, Explored, Lockstep, Method};
 use crate::state_graph::{Action, SystemState};
 use crate::task::Task;
+use crate::zones::{self, Shortcuts};
 use stateright::{Checker, Model, Property};
 use std::sync::Arc;
 
@@ -51,7 +52,7 @@ impl Model for Adapter {
 impl Engine for Stateright {
     fn explore(&self, task: &Task) -> Result<Explored, String> {
         if task.system.uses_time() {
-            return crate::zones::explore(task, false);
+            return zones::explore(task, Shortcuts::None);
         }
         task.watch.begin(Stage::Worlds, None);
         let lockstep = Arc::new(Lockstep::new(task));

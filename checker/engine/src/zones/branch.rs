@@ -4,16 +4,17 @@ use super::cases::{Guard, NoValue};
 use super::shape::ShapeId;
 use super::symbolic::{Surroundings, Symbolic};
 use super::zone::Offset;
+use crate::report::{is_merged, is_overflow};
 use crate::rules::RuleId;
-use crate::state_graph::Cell;
-use selvedge_spec::ir::{Expr, MoveId, OutcomeId, RuleKind, StateId};
+use crate::state_graph::{Cell, Delivery, StateGraph};
+use selvedge_spec::ir::{Expr, MoveId, OutcomeId, RuleKind, StateId, System};
 
 /// Something that a run can show, and on which a verdict depends.
 ///
 /// Zones have more runs than the system. So an observation that they lack is impossible, but one that they have counts
 /// only after a real run has shown it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Observation {
+pub(crate) enum Observation {
     /// A rule is violated, or its example is found.
     Decides(RuleId),
     /// A rule cannot be evaluated.
@@ -26,6 +27,18 @@ pub(super) enum Observation {
 }
 
 impl Observation {
+    /// Iterates over the cells, moves and states that a graph covers.
+    pub(crate) fn coverage_of(graph: &StateGraph) -> impl Iterator<Item = Self> {
+        let moves = graph.moves.iter().map(|(entity, taken)| Self::Move(*entity, *taken));
+        let states = graph.states.iter().map(|(entity, state)| Self::State(*entity, *state));
+        graph.cells.iter().copied().map(Self::Cell).chain(moves).chain(states)
+    }
+
+    /// Returns true if it records that a message has found no slot of its own.
+    pub(super) fn is_beyond_bound(self, system: &System) -> bool {
+        matches!(self, Self::State(entity, state) if is_overflow(system, entity, state) || is_merged(system, entity, state))
+    }
+
     /// Returns the rule that it is about; `None` if it is about coverage.
     pub(super) fn rule(self) -> Option<RuleId> {
         match self {
@@ -46,8 +59,10 @@ pub(super) struct Arrival {
     pub(super) shape: ShapeId,
     /// The value of each variable of that shape.
     pub(super) values: Vec<Offset>,
-    /// False if only a timer's delay starts again.
+    /// False if only a timer's delay starts again, or the commands in flight change.
     pub(super) changes_row: bool,
+    /// If symmetry reduction has renamed keys: for each command of the bound, the index that it had before.
+    pub(super) former_commands: Option<Box<[usize]>>,
 }
 
 /// The results of a branch.
@@ -84,8 +99,17 @@ pub(super) struct Branch {
     /// A number that no other branch of the search has.
     pub(super) id: usize,
     pub(super) of: BranchOf,
+    /// The delivery of a command: at once, or in two steps.
+    pub(super) way: Delivery,
     pub(super) guard: Guard,
     pub(super) result: BranchResult,
+}
+
+impl Branch {
+    /// Returns true if both are courses of the same step.
+    pub(super) fn is_alternative_to(&self, other: &Self) -> bool {
+        (self.of, self.way) == (other.of, other.way)
+    }
 }
 
 /// A declared rule over worlds or steps.

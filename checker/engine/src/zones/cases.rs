@@ -6,6 +6,7 @@
 use super::linear::Linear;
 use super::zone::{Constraint, NOW, Offset, UNLIMITED, Variable, ZERO, Zone};
 use selvedge_spec::interpret::EvalError;
+use selvedge_spec::ir::Arithmetic;
 use std::borrow::Cow;
 
 /// The most cases of one computation.
@@ -51,6 +52,8 @@ pub(super) enum Unknown {
     Next { from: Offset, period: i64, clock: Variable },
     /// A sum that is no variable plus a constant.
     Sum(Linear),
+    /// A product, a quotient or a remainder that is no sum. Zones allow it any value.
+    Nonlinear(Arithmetic, Linear, Linear),
 }
 
 impl Unknown {
@@ -72,6 +75,7 @@ impl Unknown {
                 between(from.variable, from.by + least, from.by + most)
             }
             Self::Next { period, clock, .. } => between(*clock, 1, *period),
+            Self::Nonlinear(..) => Vec::new(),
             Self::Sum(sum) => {
                 let limits = (0..own).flat_map(|other| {
                     let difference = sum.clone().minus(&Linear::variable(other));

@@ -75,7 +75,7 @@ impl RunGraph {
     pub(super) fn knows_enabled(&self, model: &TimedModel<'_>, rule: &RunBody, node: usize) -> bool {
         let node = &self.nodes[node];
         let is_vague = |duty: &Duty<'_>| {
-            let mut commands = node.possible.chunk_by(|one, next| one.of == next.of);
+            let mut commands = node.possible.chunk_by(|one, next| one.is_alternative_to(next));
             commands
                 .any(|all| all.iter().any(|it| duty.is_done_by(model, it)) && all.iter().any(|it| !it.guard.is_exact()))
         };
@@ -115,7 +115,7 @@ impl Duty<'_> {
     /// Returns true if some command does the duty at every point of a node, whatever a skewed clock shows. Demanding
     /// less only adds runs.
     fn is_enabled(&self, model: &TimedModel<'_>, node: &RunNode) -> bool {
-        let mut commands = node.possible.chunk_by(|one, next| one.of == next.of);
+        let mut commands = node.possible.chunk_by(|one, next| one.is_alternative_to(next));
         commands.any(|branches| branches.iter().all(|branch| self.is_done_by(model, branch)))
     }
 }

@@ -7,6 +7,7 @@ use super::replay::RealRun;
 use super::run_graph::{GraphPrecision, RunGraph};
 use super::schedule::Route;
 use super::{ZoneCheck, refinement_budget};
+use crate::limits::Stop;
 use crate::liveness::{RunFindings, find_runs};
 use crate::rules::{RuleId, Ruling};
 use crate::state_graph::WorldId;
@@ -33,7 +34,7 @@ impl ZoneCheck<'_> {
         let mut budget = usize::MAX;
 
         for (level, precision) in PRECISIONS.into_iter().enumerate() {
-            if open.is_empty() {
+            if open.is_empty() || matches!(self.stop, Some(Stop::Memory | Stop::Time | Stop::Interrupted)) {
                 break;
             }
 

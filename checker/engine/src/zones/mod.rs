@@ -14,6 +14,8 @@
 //! | `probe` | execute each branch at concrete instants, for the built-in rules |
 //! | `schedule`, `replay` | choose real instants for a finding, and execute them |
 //! | `run_graph`, `fair_runs`, `periodic`, `liveness` | the same for endless runs |
+//! | `symmetry` | visit few of the shapes that differ only by swapped keys |
+//! | `without_clocks` | decide as much as possible of a large system without zones |
 //!
 //! `docs/internals/soundness.md` lists the assumptions.
 
@@ -35,9 +37,12 @@ mod standstill;
 mod step;
 mod summary;
 mod symbolic;
+mod symmetry;
 mod widening;
+mod without_clocks;
 mod zone;
 
+pub(crate) use branch::Observation;
 pub(crate) use drift::LAST_CLOCK;
 pub(crate) use model::turning_points;
 pub use summary::ZoneSummary;
@@ -48,12 +53,12 @@ use crate::rules::compiled::CompiledRules;
 use crate::rules::{Builtin, RuleId, TimerRule};
 use crate::search::{Explored, is_decided_by_single_rows};
 use crate::task::Task;
-use branch::Observation;
 use drift::{Drifts, drifts};
 use model::{ModelInput, TimedModel};
 use probe::Prober;
 use replay::{Confirmed, RealRun};
 use search::{Precision, ZoneSearch};
+use selvedge_spec::internal::WithoutClocks;
 use selvedge_spec::interpret::{Row, World, due_at};
 use selvedge_spec::ir::{CommandId, Effect, EntityId, RuleBody, RunBody};
 use std::collections::{BTreeMap, BTreeSet};
@@ -80,54 +85,58 @@ struct ZoneCheck<'a> {
     steps: u64,
     depth: u32,
     stop: Option<Stop>,
+    /// True if the search for finite runs is to use symmetry reduction.
+    wants_symmetry: bool,
+    symmetry_obstacle: Option<String>,
 }
 
-/// Explores a system with time. If `may_separate`, rows that are independent are explored one at a time.
+/// The means by which a check may save work.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Shortcuts {
+    /// Only zones of the whole system.
+    None,
+    /// Independent rows one at a time, symmetry if it is asked for, and a search without clocks if zones are many.
+    Usual,
+    /// A search without clocks, however small the system is.
+    ClocksLast,
+}
+
+/// Explores a system with time.
 ///
 /// # Errors
 /// If the search contradicts itself or the interpreter.
-pub(crate) fn explore(task: &Task, may_separate: bool) -> Result<Explored, String> {
+pub(crate) fn explore(task: &Task, shortcuts: Shortcuts) -> Result<Explored, String> {
     let rules = Arc::new(CompiledRules::compile(&task.system, task.bound));
-    let mut check = ZoneCheck {
-        task,
-        confirmed: Confirmed::new(rules.count),
-        doubts: BTreeMap::new(),
-        exercised: vec![0; rules.count],
-        summary: ZoneSummary::default(),
-        zones: 0,
-        steps: 0,
-        depth: 0,
-        stop: None,
-    };
+    let mut check = ZoneCheck::new(task, rules.count);
     let all: Vec<usize> = (0..task.commands.len()).collect();
     let whole = ModelInput::new(task, &rules, &all);
     let Some(first) = check.first_rows(&whole) else { return Ok(check.finish()) };
-    let rows = if may_separate { independent_rows(task, &rules) } else { Vec::new() };
-    let groups = if rows.len() > 1 { &rows[..] } else { std::slice::from_ref(&all) };
-    check.summary.separate_rows = groups.len();
-    let about_runs = task.system.rules.iter().enumerate().filter_map(|(index, rule)| match &rule.body {
+
+    let rows = if shortcuts == Shortcuts::Usual { independent_rows(task, &rules) } else { Vec::new() };
+    if rows.len() > 1 {
+        check.search_each_row(&whole, &first, &rows)?;
+        return Ok(check.finish());
+    }
+
+    check.wants_symmetry = task.symmetry && shortcuts != Shortcuts::None;
+    if shortcuts != Shortcuts::None
+        && let Ok(untimed) = WithoutClocks::new(&task.system)
+    {
+        let work = if shortcuts == Shortcuts::Usual { without_clocks::SMALL_CHECK } else { 0 };
+        return without_clocks::explore(check, &whole, &first, &untimed, work);
+    }
+
+    check.search(&whole, &first, usize::MAX, None)?;
+    Ok(check.finish())
+}
+
+/// Lists the liveness rules of a task, each with its index.
+fn rules_about_runs(task: &Task) -> Vec<(usize, &RunBody)> {
+    let rules = task.system.rules.iter().enumerate().filter_map(|(index, rule)| match &rule.body {
         RuleBody::Run(body) if rule.is_decided_within(task.bound) => Some((index, body)),
         _ => None,
     });
-    let about_runs: Vec<(usize, &RunBody)> = about_runs.collect();
-    let mut bystander = None;
-    let mut all_drifts = Drifts::new();
-    for commands in groups {
-        let input = ModelInput::new(task, &rules, commands);
-        let mut model = TimedModel::new(&input, &first);
-        bystander = check.check_finite_runs(&mut model, bystander)?;
-        check.check_runs(&mut model, &about_runs)?;
-        all_drifts.append(&mut model.drifts);
-    }
-    // A run of one row is one of the system, in which no other row is created. But it is not fair if one has to be.
-    let mut unfair = about_runs;
-    unfair.retain(|(index, body)| {
-        groups.len() > 1 && creates_rows(task, body) && check.withdraw(RuleId::declared(*index))
-    });
-    let mut model = TimedModel::new(&whole, &first);
-    model.add_drifts(&all_drifts);
-    check.check_runs(&mut model, &unfair)?;
-    Ok(check.finish())
+    rules.collect()
 }
 
 /// Returns the commands of each row, if one row at a time decides every rule; else nothing.
@@ -158,11 +167,11 @@ fn creates_rows(task: &Task, rule: &RunBody) -> bool {
     commands.flat_map(|(id, _)| &task.system.command(id).outcomes).any(|it| matches!(it.effect, Effect::Create))
 }
 
-impl ZoneCheck<'_> {
-    /// Returns the rows of the first worlds, and notes what zones do not cover. Returns `None` if that is everything.
-    fn first_rows(&mut self, input: &ModelInput<'_>) -> Option<Vec<World>> {
-        let task = self.task;
-        let mut decline = |rule: Builtin, reason: &str| self.summary.open.insert(rule.into(), reason.to_owned());
+impl<'a> ZoneCheck<'a> {
+    /// Starts a check of this number of rules, and notes those that zones do not cover.
+    fn new(task: &'a Task, rules: usize) -> Self {
+        let mut summary = ZoneSummary { separate_rows: 1, ..ZoneSummary::default() };
+        let mut decline = |rule: Builtin, reason: &str| summary.open.insert(rule.into(), reason.to_owned());
         if task.system.entities.iter().any(|entity| entity.is_resettable) {
             decline(Builtin::RowsComeBack, "zones do not decide whether a `resettable` row can come back");
         }
@@ -172,17 +181,80 @@ impl ZoneCheck<'_> {
             }
         }
 
-        if task.late.iter().any(|late| *late > 0) {
-            let reason =
-                "zones do not cover commands in flight: check a declaration with time in a bound without `late`";
-            self.summary.declined = Some(reason.to_owned());
-            return None;
+        Self {
+            task,
+            confirmed: Confirmed::new(rules),
+            doubts: BTreeMap::new(),
+            exercised: vec![0; rules],
+            summary,
+            zones: 0,
+            steps: 0,
+            depth: 0,
+            stop: None,
+            wants_symmetry: false,
+            symmetry_obstacle: None,
         }
-        if let Some(command) = task.system.commands.iter().find(|command| !command.reads.is_empty()) {
-            self.summary.declined = Some(format!("zones do not cover the `reads` of `{}`", command.name));
-            return None;
+    }
+
+    /// Forgets the results of all searches, except the real runs.
+    fn forget_zones(&mut self) {
+        let old = std::mem::replace(self, Self::new(self.task, self.exercised.len()));
+        self.confirmed = old.confirmed;
+        self.wants_symmetry = old.wants_symmetry;
+    }
+
+    /// Searches the zones of all rows together, from the start. Returns false if that takes more than `most_work`.
+    /// See [`TimedModel::followed`] for the last argument.
+    fn search(
+        &mut self,
+        input: &ModelInput<'_>,
+        first: &[World],
+        most_work: usize,
+        followed: Option<&BTreeSet<usize>>,
+    ) -> Result<bool, String> {
+        self.forget_zones();
+        let mut model = TimedModel::new(input, first);
+        model.most_work = most_work;
+        model.followed = followed;
+        if self.wants_symmetry {
+            model.sorter = symmetry::sorter(input).map_err(|reason| self.symmetry_obstacle = Some(reason)).ok();
+            self.summary.has_symmetry = model.sorter.is_some();
+        }
+        self.check_finite_runs(&mut model, None)?;
+
+        // Fairness and obligations belong to single rows, so a cycle must not rename them.
+        model.stop_sorting();
+        self.check_runs(&mut model, &rules_about_runs(self.task))?;
+        Ok(!model.is_exhausted)
+    }
+
+    /// Searches the zones of each independent row alone, given its commands.
+    fn search_each_row(&mut self, whole: &ModelInput<'_>, first: &[World], rows: &[Vec<usize>]) -> Result<(), String> {
+        let task = self.task;
+        let about_runs = rules_about_runs(task);
+        self.summary.separate_rows = rows.len();
+
+        let mut bystander = None;
+        let mut all_drifts = Drifts::new();
+        for commands in rows {
+            let input = ModelInput::new(task, whole.rules, commands);
+            let mut model = TimedModel::new(&input, first);
+            bystander = self.check_finite_runs(&mut model, bystander)?;
+            self.check_runs(&mut model, &about_runs)?;
+            all_drifts.append(&mut model.drifts);
         }
 
+        // A run of one row is one of the system, in which no other row is created. But it is not fair if one has to be.
+        let mut unfair = about_runs;
+        unfair.retain(|(index, body)| creates_rows(task, body) && self.withdraw(RuleId::declared(*index)));
+        let mut model = TimedModel::new(whole, first);
+        model.add_drifts(&all_drifts);
+        self.check_runs(&mut model, &unfair)
+    }
+
+    /// Returns the rows of the first worlds; `None` after noting why zones cannot start from them.
+    fn first_rows(&mut self, input: &ModelInput<'_>) -> Option<Vec<World>> {
+        let task = self.task;
         let mut first = Vec::new();
         for (index, store) in task.first.iter().enumerate() {
             let Ok(observed) = task.subject.observe_at(store, task.system.clock_start) else {

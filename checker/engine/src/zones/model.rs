@@ -1,20 +1,22 @@
 //! The timed automaton of a bound. Its locations are shapes, and it is built as far as a search asks for it.
 
 use super::branch::{Arrival, Branch, BranchOf, BranchResult, Observation, RuleParts};
-use super::cases::{Guard, NoValue, all_cases};
+use super::cases::{Guard, NoValue, TimeCase, all_cases};
 use super::drift::Drifts;
-use super::shape::{Shape, ShapeId, Shapes, TimeSlot, instant};
+use super::shape::{Placeholder, Shape, ShapeId, Shapes, TimeSlot, instant};
 use super::step::SymbolicStep;
 use super::symbolic::{Surroundings, Symbolic};
+use super::symmetry;
 use super::zone::{Constraint, FIRST_SLOT, NOW, Offset, ZERO};
 use crate::rules::compiled::CompiledRules;
 use crate::rules::{Builtin, RuleId};
-use crate::search::Lockstep;
 use crate::search::clock::{TimeAssumptions, first_due_since};
+use crate::search::{Lockstep, RowSorter};
+use crate::state_graph::{Action, Delivery};
 use crate::support::fast_map::Map;
 use crate::task::Task;
 use selvedge_spec::interpret::{Scope, Value, World, is_repeat, wire};
-use selvedge_spec::ir::{CLOCK_START, CommandId, EntityId, Expr, RuleBody, StateId};
+use selvedge_spec::ir::{CLOCK_START, Command, CommandId, EntityId, Expr, OutcomeId, RuleBody, StateId};
 use selvedge_spec::print::Printer;
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -81,6 +83,16 @@ impl<'a> ModelInput<'a> {
             step_rules,
             world_rules,
         }
+    }
+
+    /// Returns the declaration of the command with this index in the bound.
+    pub(super) fn command(&self, index: usize) -> &'a Command {
+        self.task.system.command(self.task.commands[index].0)
+    }
+
+    /// Returns true if the bound assumes that some timer fires without delay.
+    pub(super) fn has_prompt_timer(&self) -> bool {
+        self.timers.iter().any(|timer| timer.limit == 0)
     }
 
     /// Lists the timers of an entity that the bound never sends to the row with this key.
@@ -174,10 +186,19 @@ pub(super) struct TimedModel<'a> {
     pub(super) first: Rc<[Arrival]>,
     /// The commands whose steps have a case for an end of the range of `Timestamp`.
     pub(super) drifts: Drifts,
+    /// With symmetry reduction, steps lead to sorted shapes.
+    pub(super) sorter: Option<RowSorter>,
+    /// If it is given, a search follows only the commands with these indices. It can then find runs, but proves nothing.
+    pub(super) followed: Option<&'a BTreeSet<usize>>,
+    /// The most work of a search: the branches of the model, and a few units for each zone.
+    pub(super) most_work: usize,
+    /// True if that has ended a search.
+    pub(super) is_exhausted: bool,
+    lockstep: Lockstep,
     locations: Map<ShapeId, Rc<Location>>,
     branches: Map<ShapeId, Rc<[Rc<Branch>]>>,
     places: Map<PlaceKey, TimePlace>,
-    branch_count: usize,
+    pub(super) branch_count: usize,
 }
 
 impl<'a> TimedModel<'a> {
@@ -186,7 +207,7 @@ impl<'a> TimedModel<'a> {
         let slots: Vec<_> =
             (0..input.timers.len()).map(|timer| shapes.number_slot(TimeSlot::DueSince(timer))).collect();
         let first = first.iter().map(|rows| {
-            let mut shape = Shape { rows: rows.clone(), slots: Vec::new() };
+            let mut shape = Shape::new(rows.clone(), Vec::new());
             let mut values: Vec<Offset> =
                 vec![ZERO.into(), Offset { variable: NOW, by: input.task.system.clock_start - CLOCK_START }];
             for (timer, slot) in input.timers.iter().zip(&slots) {
@@ -195,7 +216,7 @@ impl<'a> TimedModel<'a> {
                     values.push(Offset { variable: NOW, by: since - CLOCK_START });
                 }
             }
-            Arrival { shape: shapes.number_shape(shape), values, changes_row: false }
+            Arrival { shape: shapes.number_shape(shape), values, changes_row: false, former_commands: None }
         });
         let first = first.collect();
         Self {
@@ -203,6 +224,11 @@ impl<'a> TimedModel<'a> {
             shapes,
             first,
             drifts: Drifts::new(),
+            sorter: None,
+            followed: None,
+            most_work: usize::MAX,
+            is_exhausted: false,
+            lockstep: input.lockstep(),
             locations: Map::default(),
             branches: Map::default(),
             places: Map::default(),
@@ -218,6 +244,18 @@ impl<'a> TimedModel<'a> {
             self.branches.clear();
         }
         is_new
+    }
+
+    /// Ends the symmetry reduction.
+    pub(super) fn stop_sorting(&mut self) {
+        if self.sorter.take().is_some() {
+            self.branches.clear();
+        }
+    }
+
+    /// Returns true if a search goes on after this branch.
+    pub(super) fn follows(&self, branch: &Branch) -> bool {
+        self.followed.is_none_or(|commands| matches!(branch.of, BranchOf::Command(index) if commands.contains(&index)))
     }
 
     pub(super) fn location(&mut self, id: ShapeId) -> Rc<Location> {
@@ -254,11 +292,7 @@ impl<'a> TimedModel<'a> {
         let input = self.input;
         let system = &*input.task.system;
         let shape = &*Rc::clone(self.shapes.get(id));
-        let mut branches = Vec::new();
-
-        let cases =
-            all_cases(shape.size(), |case| rows_and_views(input, shape, &mut Symbolic::new(system, shape, case)));
-        self.add(&mut branches, BranchOf::Rows, cases);
+        let mut branches = self.view_branches(id);
 
         let at = Surroundings { scope: Scope::world(system, &shape.rows), rows: &shape.rows };
         for rule in &input.world_rules {
@@ -270,40 +304,91 @@ impl<'a> TimedModel<'a> {
                 }
                 result
             });
-            self.add(&mut branches, item, cases);
+            branches.extend(self.numbered(item, Delivery::AtOnce, cases));
         }
 
-        for &index in input.commands {
-            let cases = all_cases(shape.size(), |case| {
-                let mut symbolic = Symbolic::new(system, shape, case);
-                let own = self.drifts.iter().filter(|(command, _)| *command == input.task.commands[index].0);
-                symbolic.ends = own.map(|(_, end)| *end).collect();
-                let shapes = &mut self.shapes;
-                SymbolicStep { input, shapes, symbolic, from: (id, shape), index, result: BranchResult::default() }
-                    .run()
-            });
-            self.add(&mut branches, BranchOf::Command(index), cases);
+        for index in input.commands.iter().filter(|index| reads_placeholder(input, shape, **index)) {
+            let reason = NoValue::Undecidable("it `reads` a value that depends on the clock");
+            branches.extend(self.numbered(BranchOf::Command(*index), Delivery::Issued, Err(reason)));
+        }
+        for action in self.lockstep.command_actions(Some(&shape.rows), &shape.flights, input.commands) {
+            branches.extend(self.step_branches(id, action));
         }
 
         Rc::clone(self.branches.entry(id).or_insert(branches.into()))
     }
 
-    fn add(
+    /// Returns new branches for the rows and the views of a shape.
+    pub(super) fn view_branches(&mut self, id: ShapeId) -> Vec<Rc<Branch>> {
+        let input = self.input;
+        let shape = self.shapes.get(id);
+        let cases = all_cases(shape.size(), |case| {
+            rows_and_views(input, shape, &mut Symbolic::new(&input.task.system, shape, case))
+        });
+        self.numbered(BranchOf::Rows, Delivery::AtOnce, cases)
+    }
+
+    /// Returns new branches for one step from a shape.
+    pub(super) fn step_branches(&mut self, id: ShapeId, Action { command, way }: Action) -> Vec<Rc<Branch>> {
+        let index = command as usize;
+        let shape = &*Rc::clone(self.shapes.get(id));
+        let mut cases = all_cases(shape.size(), |case| self.step((id, shape), index, way, case).run());
+
+        if let Some(sorter) = &self.sorter {
+            let arrivals = cases.iter_mut().flatten().filter_map(|(_, result)| result.arrival.as_mut());
+            arrivals.for_each(|arrival| symmetry::sort(sorter, self.input, &mut self.shapes, arrival));
+        }
+        self.numbered(BranchOf::Command(index), way, cases)
+    }
+
+    /// Returns false if this outcome of a timer ends or postpones its `due`, whatever values the slots of a shape have.
+    pub(super) fn may_stay_due(&mut self, id: ShapeId, index: usize, outcome: OutcomeId) -> bool {
+        let shape = &*Rc::clone(self.shapes.get(id));
+        let cases =
+            all_cases(shape.size(), |case| self.step((id, shape), index, Delivery::AtOnce, case).stays_due(outcome));
+        !cases.is_ok_and(|cases| cases.iter().all(|(_, stays_due)| *stays_due == Ok(false)))
+    }
+
+    fn step<'s, 'c>(
+        &'s mut self,
+        from: (ShapeId, &'s Shape),
+        index: usize,
+        way: Delivery,
+        case: &'s mut TimeCase<'c>,
+    ) -> SymbolicStep<'s, 's, 'c> {
+        let input = self.input;
+        let mut symbolic = Symbolic::new(&input.task.system, from.1, case);
+        let own = self.drifts.iter().filter(|(command, _)| *command == input.task.commands[index].0);
+        symbolic.ends = own.map(|(_, end)| *end).collect();
+        SymbolicStep { input, shapes: &mut self.shapes, symbolic, from, index, way, result: BranchResult::default() }
+    }
+
+    fn numbered(
         &mut self,
-        branches: &mut Vec<Rc<Branch>>,
         of: BranchOf,
+        way: Delivery,
         cases: Result<Vec<(Guard, BranchResult)>, NoValue>,
-    ) {
+    ) -> Vec<Rc<Branch>> {
         let cases = cases.unwrap_or_else(|error| {
             let rule = if let BranchOf::Rule(index) = of { Some(RuleId::declared(index)) } else { None };
             let declined = vec![(rule, self.input.cannot_decide(of, error.reason()))];
             vec![(Guard::default(), BranchResult { declined, ..BranchResult::default() })]
         });
-        for (guard, result) in cases {
-            branches.push(Rc::new(Branch { id: self.branch_count, of, guard, result }));
-            self.branch_count += 1;
-        }
+
+        let ids = self.branch_count..;
+        self.branch_count += cases.len();
+        ids.zip(cases).map(|(id, (guard, result))| Rc::new(Branch { id, of, way, guard, result })).collect()
     }
+}
+
+/// Returns true if the sender of a command would copy a value of a slot. No input of the bound stands for that.
+fn reads_placeholder(input: &ModelInput<'_>, shape: &Shape, index: usize) -> bool {
+    let command = input.command(index);
+    command.reads.iter().any(|(_, field)| {
+        let key = input.task.commands[index].1.0[command.key_input].as_ref();
+        key.and_then(|key| shape.rows.row(command.entity, key)?.fields[field.0].as_ref())
+            .is_some_and(Placeholder::is_in)
+    })
 }
 
 /// Observes the states of the rows, and separates the cases in which the views show different rows.

@@ -3,7 +3,10 @@
 //! A round maps the stored values to new ones by sums. If they move by the same amounts in two successive rounds, they
 //! do so in all later ones. Each condition then changes by a constant from round to round, and holds forever if that
 //! change does not work against it.
+//!
+//! Rounds of calendar months differ in length. They are followed one by one, up to the last clock of a verdict.
 
+use super::drift::LAST_CLOCK;
 use super::linear::Linear;
 use super::model::TimedModel;
 use super::replay::RealRun;
@@ -18,6 +21,9 @@ const ROUNDS: usize = 3;
 
 /// The most rounds before them, in which the run may settle.
 const MAX_SETTLING_ROUNDS: usize = 2;
+
+/// The least time between the ends of two rounds of calendar months: a week.
+const SHORTEST_CALENDAR_ROUND: i128 = 7 * 86_400_000;
 
 /// The parts of a schedule that belong to one round.
 struct Round {
@@ -57,12 +63,21 @@ fn settled_run(model: &TimedModel<'_>, stem: &Route, cycle: &[Leg], must_change:
             jumps: start.3..schedule.jumps.len(),
         });
     }
-    let point =
-        periods(&schedule, &rounds).into_iter().find_map(|period| repeating_point(&schedule, &rounds, period))?;
+
+    let repeating =
+        periods(&schedule, &rounds).into_iter().find_map(|period| repeating_point(&schedule, &rounds, period));
+    let is_uneven = repeating.is_none();
+    let has_months = schedule.jumps[rounds[0].jumps.clone()].contains(&None);
+    let point = match repeating {
+        None if has_months && !must_change => lasting_point(model, stem.first, &schedule, cycle)?,
+        point => point?,
+    };
+
     let (actions, ends) = schedule.actions(&point)?;
     let run = RealRun::execute(model.input, stem.first, &actions);
     let branches = || legs().filter_map(|leg| if let Leg::Take(branch) = leg { Some(branch) } else { None });
-    let is_as_planned = run.outcomes.iter().copied().map(Some).eq(branches().map(|branch| branch.result.outcome));
+    let executed = branches().filter(|branch| branch.way != Delivery::Issued);
+    let is_as_planned = run.outcomes.iter().copied().map(Some).eq(executed.map(|branch| branch.result.outcome));
     let path = run.path(actions.len());
     let commands = path.iter().enumerate().filter(|(_, step)| !matches!(step.act.way, Delivery::Wait(_)));
     let is_idle = commands.zip(branches()).any(|((index, step), branch)| {
@@ -72,10 +87,42 @@ fn settled_run(model: &TimedModel<'_>, stem: &Route, cycle: &[Leg], must_change:
     if path.len() < actions.len() || !is_as_planned || (must_change && is_idle) {
         return None;
     }
+
     // A cycle in which only time passes is shown as a run that stops changing.
     let has_steps = cycle.iter().any(|leg| matches!(leg, Leg::Take(_)));
     let decided = Some(run.path(ends[usize::from(has_steps)]));
-    Some(Ruling { decided, again: Some(ends[0]), first: run.first_rows(), ..Ruling::default() })
+    let detail =
+        if is_uneven { "the pauses vary from round to round; the run was followed to the year 4000" } else { "" };
+    Some(Ruling {
+        decided,
+        again: Some(ends[0]),
+        first: run.first_rows(),
+        detail: detail.to_owned(),
+        ..Ruling::default()
+    })
+}
+
+/// Returns the earliest point of a schedule, if further rounds lead from there beyond [`LAST_CLOCK`].
+fn lasting_point(model: &TimedModel<'_>, first: usize, schedule: &Schedule<'_>, cycle: &[Leg]) -> Option<Vec<i64>> {
+    let earliest = |schedule: &Schedule<'_>| schedule.zone.point(|low, high| Chooser::new(0).choose(low, high));
+    let last_values = |schedule: &Schedule<'_>| -> Vec<i128> {
+        let point = earliest(schedule);
+        schedule.values.iter().map(|value| value.at(&point)).collect()
+    };
+
+    let mut values = last_values(schedule);
+    while values[NOW] <= LAST_CLOCK.into() {
+        let mut round = Schedule::new(model, first, cycle, 0)?;
+        round.values = values.iter().copied().map(Linear::from).collect();
+        round.follow(cycle)?;
+
+        let next = last_values(&round);
+        if next[NOW] - values[NOW] < SHORTEST_CALENDAR_ROUND {
+            return None;
+        }
+        values = next;
+    }
+    Some(earliest(schedule))
 }
 
 /// Lists lengths of a round that are worth trying: those by which a round moves a value, and some that all rounds allow.

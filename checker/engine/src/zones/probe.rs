@@ -14,7 +14,7 @@ use crate::rules::{Builtin, RuleId, TimerRule};
 use crate::search::Lockstep;
 use crate::state_graph::{Action, Delivery, SystemState, world_id};
 use selvedge_spec::interpret::{Row, World};
-use selvedge_spec::ir::{EntityId, Known, System, Type, TypeKind};
+use selvedge_spec::ir::{EntityId, ExemptPart, Exemption, Known, System, Type, TypeKind};
 use std::borrow::Cow;
 use std::rc::Rc;
 
@@ -48,13 +48,23 @@ impl<'a> Prober<'a> {
             input,
             lockstep: input.lockstep(),
             is_clean: Vec::new(),
-            repeats: !system.events.is_empty() && !system.views.is_empty(),
+            repeats: rebuilds_rows(system),
             chooser: Chooser::new(0),
             exercised: vec![0; input.rules.count],
             was_refused: false,
             bystander,
             example: None,
         }
+    }
+
+    /// Creates a prober that also executes each branch between its edges, where stored instants differ.
+    pub(super) fn thorough(input: &'a ModelInput<'a>) -> Self {
+        Self { repeats: true, ..Self::new(input, None) }
+    }
+
+    /// Prepares for the branches of another model.
+    pub(super) fn forget_branches(&mut self) {
+        self.is_clean.clear();
     }
 
     /// Executes the branches of a node that need it. Each comes with its part of the node's zone.
@@ -70,7 +80,11 @@ impl<'a> Prober<'a> {
         let mut faults = Vec::new();
         // The branches without a guard share one point.
         let mut unguarded: (Vec<&Rc<Branch>>, Option<&Zone>) = (Vec::new(), None);
-        for (branch, part) in parts.iter().filter(|(branch, _)| !matches!(branch.of, BranchOf::Rule(_))) {
+        for (branch, part) in parts {
+            if matches!(branch.of, BranchOf::Rule(_)) || branch.way == Delivery::Issued {
+                continue;
+            }
+
             self.is_clean.resize(self.is_clean.len().max(branch.id + 1), false);
             let was_clean = std::mem::replace(&mut self.is_clean[branch.id], true);
             if was_clean && !self.repeats {
@@ -144,7 +158,8 @@ impl<'a> Prober<'a> {
                 let values: Vec<i64> = arrival.values.iter().map(|value| point[value.variable] + value.by).collect();
                 std::sync::Arc::new(self.with_bystander(model.shapes.get(arrival.shape).rows_at(&values)))
             });
-            let has_rows = graph.rows(after.number) == expected.or_else(|| graph.rows(0));
+            let is_renamed = branch.result.arrival.as_ref().is_some_and(|arrival| arrival.former_commands.is_some());
+            let has_rows = is_renamed || graph.rows(after.number) == expected.or_else(|| graph.rows(0));
             if !has_rows || after.answer.map(|(_, outcome)| outcome) != branch.result.outcome {
                 return Err(format!("zones and the interpreter disagree about {}", self.input.quote(branch.of)));
             }
@@ -169,6 +184,12 @@ impl<'a> Prober<'a> {
         self.bystander.iter().for_each(|(entity, row)| rows.put(*entity, row.clone()));
         rows
     }
+}
+
+/// Returns true if the rule `events_rebuild_rows` may apply to some step.
+pub(super) fn rebuilds_rows(system: &System) -> bool {
+    let is_exempt = |it: &Exemption| it.rule == Builtin::EventsRebuildRows.name() && it.part == ExemptPart::System;
+    !system.events.is_empty() && !system.views.is_empty() && !system.exemptions.iter().any(is_exempt)
 }
 
 /// Lists the constraints that types and facts put on the numbers in the slots of a location.

@@ -34,7 +34,14 @@ impl RealRun {
         let mut actions = Vec::new();
         let mut outcomes = Vec::new();
         for action in steps {
-            if !lockstep.assumptions_allow(&world, *action) {
+            let is_offered =
+                |way| lockstep.actions(&world, &[action.command as usize]).contains(&Action { way, ..*action });
+            let is_possible = match action.way {
+                Delivery::Wait(_) => true,
+                Delivery::Skewed(_) => is_offered(Delivery::AtOnce),
+                way => is_offered(way),
+            };
+            if !is_possible || !lockstep.assumptions_allow(&world, *action) {
                 break;
             }
             let Some(after) = lockstep.step_from(worlds[actions.len()], &world, *action) else { break };
@@ -111,6 +118,11 @@ impl Route {
     }
 }
 
+/// Returns the length by which paths are compared: the number of steps in which no time passes.
+pub(super) fn command_count(path: &[PathStep]) -> usize {
+    path.iter().filter(|step| !matches!(step.act.way, Delivery::Wait(_))).count()
+}
+
 /// Everything that real runs have shown.
 pub(super) struct Confirmed {
     pub(super) observations: BTreeSet<Observation>,
@@ -136,9 +148,7 @@ impl Confirmed {
     /// Adds the observations of a run, and returns them.
     pub(super) fn add(&mut self, input: &ModelInput<'_>, run: &RealRun) -> BTreeSet<Observation> {
         let graph = &run.graph;
-        let mut shown: BTreeSet<Observation> = graph.cells.iter().copied().map(Observation::Cell).collect();
-        shown.extend(graph.moves.iter().map(|(entity, taken)| Observation::Move(*entity, *taken)));
-        shown.extend(graph.states.iter().map(|(entity, state)| Observation::State(*entity, *state)));
+        let mut shown: BTreeSet<Observation> = Observation::coverage_of(graph).collect();
         for rule in (0..graph.rules()).map(RuleId) {
             let record = graph.record(rule);
             shown.extend((record.exercised > 0).then_some(Observation::Exercises(rule)));
@@ -186,9 +196,7 @@ impl Confirmed {
     pub(super) fn offer(&mut self, rule: RuleId, ruling: Ruling) {
         let rank = |ruling: &Ruling| {
             let path = ruling.meaningless.as_ref().or(ruling.decided.as_ref());
-            let commands =
-                |path: &Vec<PathStep>| path.iter().filter(|it| !matches!(it.act.way, Delivery::Wait(_))).count();
-            (ruling.meaningless.is_none(), path.map_or(usize::MAX, commands))
+            (ruling.meaningless.is_none(), path.map_or(usize::MAX, |path| command_count(path)))
         };
         if rank(&ruling) < rank(&self.rulings[rule.0]) {
             self.rulings[rule.0] = ruling;

@@ -170,6 +170,10 @@ impl GraphBuilder<'_, '_> {
             let Some(part) = branch.guard.part_of(&zone) else { continue };
             self.graph.nodes[node].possible.push(Rc::clone(branch));
             self.graph.declined.extend(branch.result.declined.iter().filter(|(rule, _)| rule.is_none()).cloned());
+            if !self.model.follows(branch) {
+                continue;
+            }
+
             if let Some(arrival) = &branch.result.arrival {
                 let to = self.model.location(arrival.shape);
                 self.widening.learn_branch(&location, branch, Some(&to));

@@ -89,8 +89,8 @@ impl Chooser {
     }
 }
 
-/// An instant of a schedule, and the command that is executed then: its index, and the reading of its clock.
-type Appointment = (Linear, Option<(usize, Linear)>);
+/// An instant of a schedule, and the command that is executed then, with the reading of its clock.
+type Appointment = (Linear, Option<(Action, Linear)>);
 
 /// The instants of a way, as far as it was followed.
 #[derive(Clone)]
@@ -103,9 +103,11 @@ pub(super) struct Schedule<'a> {
     /// The value of each variable of the current shape.
     pub(super) values: Vec<Linear>,
     appointments: Vec<Appointment>,
+    /// The real index of each command of the current shape, once symmetry reduction has renamed keys.
+    commands: Option<Vec<usize>>,
     /// Every condition so far, as a sum that must not be positive.
     pub(super) conditions: Vec<Linear>,
-    /// For each `next` so far the number of its periods, and `None` for each `months`.
+    /// For each `next` so far the number of its periods, and `None` for each `months` and each nonlinear value.
     pub(super) jumps: Vec<Option<i128>>,
 }
 
@@ -130,6 +132,7 @@ impl<'a> Schedule<'a> {
             used: 1,
             values: model.first[first].values.iter().map(|value| value.by.into()).collect(),
             appointments: Vec::new(),
+            commands: None,
             conditions: Vec::new(),
             jumps: Vec::new(),
         })
@@ -172,6 +175,8 @@ impl<'a> Schedule<'a> {
         for unknown in &branch.guard.unknowns {
             let value = match unknown {
                 Unknown::Reading(skew) => {
+                    // A path has no step that is both late and skewed.
+                    let skew = if branch.way == Delivery::AtOnce { *skew } else { 0 };
                     reading = self.variable();
                     self.require(reading.clone().minus(&now).shifted(-skew))?;
                     self.require(now.clone().minus(&reading).shifted(-skew))?;
@@ -182,15 +187,25 @@ impl<'a> Schedule<'a> {
                     months(self.system, self.fix(self.value(*from))?, *count)?.into()
                 }
                 Unknown::Next { from, period, clock } => self.next(self.value(*from), *period, *clock)?,
+                Unknown::Nonlinear(operator, left, right) => {
+                    self.jumps.push(None);
+                    let [left, right] = [left, right].map(|sum| sum.substituted(|own| self.values[own].clone()));
+                    operator.apply(self.fix(left)?, self.fix(right)?)?.into()
+                }
                 Unknown::Sum(sum) => sum.substituted(|variable| self.values[variable].clone()),
             };
             self.values.push(value);
             self.require_all(&branch.guard.constraints, self.values.len() - 1)?;
         }
 
+        let real = |index: usize| self.commands.as_ref().map_or(index, |commands| commands[index]);
         if let BranchOf::Command(index) = branch.of {
-            self.appointments.push((now, Some((index, reading))));
+            self.appointments.push((now, Some((Action { command: world_id(real(index)), way: branch.way }, reading))));
         }
+        if let Some(former) = branch.result.arrival.as_ref().and_then(|arrival| arrival.former_commands.as_ref()) {
+            self.commands = Some(former.iter().copied().map(real).collect());
+        }
+
         match &branch.result.arrival {
             Some(arrival) => self.values = arrival.values.iter().map(|value| self.value(*value)).collect(),
             None => self.values.truncate(size),
@@ -266,9 +281,10 @@ impl<'a> Schedule<'a> {
                 actions.push(Action::wait(now - std::mem::replace(&mut last, now)));
             }
             match command {
-                Some((index, reading)) => {
-                    actions.push(Action { command: world_id(*index), way: Delivery::with_skew(value(reading)? - now) });
+                Some((action, reading)) if action.way == Delivery::AtOnce => {
+                    actions.push(Action { way: Delivery::with_skew(value(reading)? - now), ..*action });
                 }
+                Some((action, _)) => actions.push(*action),
                 None => ends.push(actions.len()),
             }
         }

@@ -22,6 +22,9 @@ use std::rc::Rc;
 /// The most sites that are kept for one observation.
 const MAX_SITES: usize = 8;
 
+/// A node takes about as long as computing this number of branches.
+const WORK_PER_NODE: usize = 4;
+
 /// The way by which the search came to a node.
 enum NodeOrigin {
     /// The first world with this index.
@@ -71,13 +74,20 @@ impl SearchControl {
     }
 
     /// Returns the limit, if any, that forbids to expand a node of this shape.
-    pub(super) fn stop(&mut self, model: &TimedModel<'_>, shape: ShapeId, depth: u32, nodes: usize) -> Option<Stop> {
+    pub(super) fn stop(
+        &mut self,
+        model: &mut TimedModel<'_>,
+        shape: ShapeId,
+        depth: u32,
+        nodes: usize,
+    ) -> Option<Stop> {
         let task: &Task = model.input.task;
         if nodes as u64 > self.memory.worlds() {
             self.memory.add(nodes as u64, &model.shapes.get(shape).rows);
         }
         let stop = task.over().or_else(|| task.limits.reached(depth, nodes as u64));
-        let stop = stop.or_else(|| (nodes > self.budget).then_some(Stop::Worlds));
+        model.is_exhausted |= stop.is_none() && model.branch_count + nodes * WORK_PER_NODE > model.most_work;
+        let stop = stop.or_else(|| (model.is_exhausted || nodes > self.budget).then_some(Stop::Worlds));
         stop.or_else(|| self.memory.exceeds(task.limits.max_bytes()).then_some(Stop::Memory))
     }
 
@@ -206,7 +216,9 @@ impl ZoneSearch {
             for (rule, text) in &result.declined {
                 self.declined.entry(*rule).or_insert_with(|| text.clone());
             }
-            if let Some(arrival) = &result.arrival {
+            if let Some(arrival) = &result.arrival
+                && model.follows(branch)
+            {
                 self.arrive(model, widening, &part, arrival, NodeOrigin::Step(node, Rc::clone(branch)));
             }
             parts.push((branch, part));

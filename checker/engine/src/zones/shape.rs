@@ -4,6 +4,7 @@
 //! only copied from constants stay in the rows.
 
 use super::zone::{FIRST_SLOT, Variable};
+use crate::state_graph::InFlightCommand;
 use crate::support::fast_map::Map;
 use selvedge_spec::interpret::{Row, Value, World};
 use selvedge_spec::ir::{CLOCK_START, EntityId};
@@ -38,6 +39,14 @@ pub(super) struct Placeholder {
 const FIRST_PLACEHOLDER: usize = 1 << 30;
 
 impl Placeholder {
+    /// The index of a value for which zones have no variable.
+    const FORGOTTEN: usize = 1 << 26;
+
+    /// Returns a row whose placeholders stand for no variable.
+    pub(super) fn forget_all(row: &Row) -> Row {
+        replaced(row, &mut |placeholder, _| Self { index: Self::FORGOTTEN, ..placeholder }.value())
+    }
+
     pub(super) fn read(value: &Value) -> Option<Self> {
         let Value::Variant(variant) = value else { return None };
         let bits = variant.checked_sub(FIRST_PLACEHOLDER)?;
@@ -91,9 +100,16 @@ pub(super) struct Shape {
     pub(super) rows: World,
     /// The slots in ascending order, which is that of their variables.
     pub(super) slots: Vec<SlotId>,
+    /// The commands in flight, sorted. The placeholders of their bases are [forgotten](Placeholder::forget_all).
+    pub(super) flights: Vec<InFlightCommand>,
 }
 
 impl Shape {
+    /// Creates a shape without commands in flight.
+    pub(super) fn new(rows: World, slots: Vec<SlotId>) -> Self {
+        Self { rows, slots, flights: Vec::new() }
+    }
+
     /// Returns the number of variables of the shape's zones.
     pub(super) fn size(&self) -> usize {
         FIRST_SLOT + self.slots.len()
@@ -159,6 +175,10 @@ impl Shapes {
             self.all.push(Rc::clone(shape));
             self.all.len() - 1
         })
+    }
+
+    pub(super) fn number_stored(&mut self, entity: EntityId, key: &Value, position: &[usize]) -> SlotId {
+        self.number_slot(TimeSlot::Stored { entity, key: key.clone(), position: position.to_vec() })
     }
 
     pub(super) fn number_slot(&mut self, slot: TimeSlot) -> SlotId {

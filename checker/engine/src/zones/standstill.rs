@@ -26,7 +26,7 @@ impl Standstills {
     /// Returns steps from a zone that may go on forever. They take a cycle twice: its first round may overwrite values.
     pub(super) fn find(&mut self, model: &mut TimedModel<'_>, shape: ShapeId, zone: &Zone) -> Option<Vec<Rc<Branch>>> {
         let timers = &model.input.timers;
-        if timers.iter().all(|timer| timer.limit > 0) {
+        if !model.input.has_prompt_timer() {
             return None;
         }
 

@@ -8,8 +8,10 @@ use super::shape::{Placeholder, Shape, ShapeId, Shapes, SlotId, TimeSlot, replac
 use super::symbolic::{Surroundings, Symbolic};
 use super::zone::{FIRST_SLOT, NOW, Offset, ZERO};
 use crate::rules::{Builtin, RuleId, TimerRule};
+use crate::state_graph::{Delivery, InFlightCommand, world_id};
 use selvedge_spec::interpret::{Row, Scope, Value, World, is_owed, restarts_delay};
-use selvedge_spec::ir::{Change, Command, Effect, EntityId, Outcome, OutcomeId, RuleBody, Target};
+use selvedge_spec::ir::{Change, Command, Effect, EntityId, Expr, Outcome, OutcomeId, RuleBody, Target, Time};
+use std::sync::Arc;
 
 /// A step in progress.
 pub(super) struct SymbolicStep<'a, 'b, 'c> {
@@ -19,6 +21,7 @@ pub(super) struct SymbolicStep<'a, 'b, 'c> {
     pub(super) from: (ShapeId, &'a Shape),
     /// The index of the command in the bound.
     pub(super) index: usize,
+    pub(super) way: Delivery,
     pub(super) result: BranchResult,
 }
 
@@ -47,17 +50,24 @@ impl SymbolicStep<'_, '_, '_> {
         let key = input.0[command.key_input].as_ref().ok_or(NoValue::Meaningless)?;
         let before = &self.from.1.rows;
         let row = before.row(command.entity, key);
+        if self.way == Delivery::Issued {
+            self.issue(row);
+            return Ok(());
+        }
+
         let at = Surroundings { scope: Scope::guard(system, before, command, input, row), rows: before };
         self.symbolic.skew = self.input.time.skews[id.0];
         let answer = self.answer(command, &at)?;
         let outcome = command.outcome(answer);
         self.result.outcome = Some(answer);
         self.result.observations.push(Observation::Cell((*id, row.map(|row| row.state), answer)));
+
         let mut touched = vec![(command.entity, key.clone())];
         let changed = self.change_rows(outcome, &at, &mut touched)?;
         let after = changed.as_ref().unwrap_or(before);
         self.result.shifted = std::mem::take(&mut self.symbolic.shifted);
         self.result.is_clamped = self.symbolic.is_clamped;
+
         // Rules and assumptions read the true time.
         self.symbolic.skew = 0;
         if !command.lacks_message(answer) {
@@ -67,12 +77,65 @@ impl SymbolicStep<'_, '_, '_> {
         if has_fired {
             self.timer_rule(command, key, after)?;
         }
+
         if let Some(reason) = self.unsent_timer(after, &touched)? {
             self.result.declined.push((None, reason));
-        } else if changed.is_some() || has_fired {
+        } else if changed.is_some() || has_fired || self.way != Delivery::AtOnce {
             self.result.arrival = self.arrive(after, &touched, has_fired)?;
         }
         Ok(())
+    }
+
+    /// Puts the command in flight.
+    fn issue(&mut self, basis: Option<&Row>) {
+        let Shape { rows, slots, flights } = self.from.1;
+        let basis = basis.map(|row| Arc::new(Placeholder::forget_all(row)));
+        let mut flights = flights.clone();
+        flights.push(InFlightCommand { command: world_id(self.index), basis, is_gone: false });
+        flights.sort();
+
+        let shape = self.shapes.number_shape(Shape { rows: rows.clone(), slots: slots.clone(), flights });
+        let values = (0..self.from.1.size()).map(Offset::from).collect();
+        self.result.arrival = Some(Arrival { shape, values, changes_row: false, former_commands: None });
+    }
+
+    /// Returns the commands in flight after this one was executed.
+    fn flights_after(&self, after: &World) -> Vec<InFlightCommand> {
+        let mut flights = self.from.1.flights.clone();
+        if let Delivery::Late(index) = self.way {
+            flights.remove(index);
+        }
+
+        for flight in &mut flights {
+            let entity = self.input.command(flight.command as usize).entity;
+            flight.is_gone |= flight.basis.as_ref().is_some_and(|basis| after.row(entity, &basis.key).is_none());
+        }
+        flights.sort();
+        flights
+    }
+
+    /// Returns true if a timer that is due and answers with this outcome is then due no later. It reads no guard.
+    pub(super) fn stays_due(mut self, outcome: OutcomeId) -> Result<bool, NoValue> {
+        let (id, input) = &self.input.task.commands[self.index];
+        let command = self.input.command(self.index);
+        let key = input.0[command.key_input].as_ref().ok_or(NoValue::Meaningless)?;
+        let rows = &self.from.1.rows;
+        let scope = Scope::guard(&self.input.task.system, rows, command, input, rows.row(command.entity, key));
+        let at = Surroundings { scope, rows };
+
+        self.symbolic.skew = self.input.time.skews[id.0];
+        let clock = self.symbolic.number(&Expr::Time(Time::Now), &at)?;
+        let Some(due) = self.due(command, key, rows)? else { return Ok(false) };
+        if !self.symbolic.case.is_at_most(&due, &clock)? {
+            return Ok(false);
+        }
+
+        let mut after = rows.clone();
+        for own in command.outcome(outcome).changes(command.entity).take(1) {
+            self.change_row(own, key, &at, &mut after)?;
+        }
+        self.timer_rule(command, key, &after)?;
+        Ok(self.result.observations.iter().any(|observation| observation.has_path()))
     }
 
     fn answer(&mut self, command: &Command, at: &Surroundings<'_>) -> Result<OutcomeId, NoValue> {
@@ -168,6 +231,9 @@ impl SymbolicStep<'_, '_, '_> {
     fn step_rules(&mut self, answer: OutcomeId, touched: &TouchedRows, after: &World) {
         let system = &*self.input.task.system;
         let (id, input) = &self.input.task.commands[self.index];
+        let flight = if let Delivery::Late(index) = self.way { Some(&self.from.1.flights[index]) } else { None };
+        self.symbolic.is_late = flight.is_some();
+
         for rule in &self.input.step_rules {
             let RuleBody::Step(body) = &system.rules[rule.index].body else { continue };
             for (position, (entity, key)) in touched.iter().enumerate().filter(|(_, row)| row.0 == body.entity) {
@@ -175,8 +241,11 @@ impl SymbolicStep<'_, '_, '_> {
                 let new = after.row(*entity, key);
                 let mut scope = Scope::step(system, after, *entity, old, new);
                 let applies = if position == 0 {
-                    scope = scope.with_command(system.command(*id), input).with_basis(old, false);
-                    body.command.is_none_or(|own| own == *id) && body.outcome.is_none_or(|own| own == answer)
+                    let (basis, is_gone) = flight.map_or((old, false), |it| (it.basis.as_deref(), it.is_gone));
+                    scope = scope.with_command(system.command(*id), input).with_basis(basis, is_gone);
+                    (basis.is_some() || !body.reads_basis())
+                        && body.command.is_none_or(|own| own == *id)
+                        && body.outcome.is_none_or(|own| own == answer)
                 } else {
                     body.command.is_none() && !body.reads_basis()
                 };
@@ -262,8 +331,7 @@ impl SymbolicStep<'_, '_, '_> {
         for (entity, key) in touched {
             let Some(row) = after.row(*entity, key) else { continue };
             let row = replaced(row, &mut |placeholder, position| {
-                let slot = TimeSlot::Stored { entity: *entity, key: key.clone(), position: position.to_vec() };
-                let index = self.shapes.number_slot(slot);
+                let index = self.shapes.number_stored(*entity, key, position);
                 written.push((index, self.symbolic.value_of(placeholder)));
                 Placeholder { index, is_computed: false, ..placeholder }.value()
             });
@@ -299,8 +367,9 @@ impl SymbolicStep<'_, '_, '_> {
 
         let values: Vec<Offset> =
             [ZERO.into(), NOW.into()].into_iter().chain(slots.iter().map(|slot| slot.1)).collect();
-        let shape = self.shapes.number_shape(Shape { rows, slots: slots.iter().map(|slot| slot.0).collect() });
+        let flights = self.flights_after(after);
+        let shape = self.shapes.number_shape(Shape { rows, slots: slots.iter().map(|slot| slot.0).collect(), flights });
         let is_same = shape == from_id && values.iter().enumerate().all(|(own, value)| *value == own.into());
-        Ok((!is_same).then_some(Arrival { shape, values, changes_row }))
+        Ok((!is_same).then_some(Arrival { shape, values, changes_row, former_commands: None }))
     }
 }

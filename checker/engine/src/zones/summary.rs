@@ -3,11 +3,11 @@
 use super::ZoneCheck;
 use super::branch::Observation;
 use crate::limits::Stop;
-use crate::report::{coverage, is_merged, is_overflow};
+use crate::report::coverage;
 use crate::rules::{RuleId, RuleRef, TimerRule};
 use crate::search::{Explored, Method};
 use crate::state_graph::Cell;
-use selvedge_spec::ir::{MoveId, StateId};
+use selvedge_spec::ir::{MoveId, StateId, System};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The details of [`Method::Zones`], with everything that the method did not decide.
@@ -21,6 +21,14 @@ pub struct ZoneSummary {
     pub open: BTreeMap<RuleId, String>,
     /// The reason why an outcome, a move or a state that was not reached may be reachable, if one may be.
     pub open_coverage: Option<String>,
+    /// The method of a search without clocks, if the counts are those of that search.
+    pub method_without_clocks: Option<Method>,
+    /// The number of worlds without clocks, if that search was complete but left something to zones.
+    pub worlds_without_clocks: Option<u64>,
+    /// The rules that it has decided. Their verdicts do not need complete zones.
+    pub settled: BTreeSet<RuleId>,
+    /// True if zones have used symmetry reduction.
+    pub has_symmetry: bool,
 }
 
 impl ZoneSummary {
@@ -41,10 +49,10 @@ struct ReachedItems {
     states: BTreeSet<(usize, StateId)>,
 }
 
-impl ZoneCheck<'_> {
-    fn reached(&self) -> ReachedItems {
-        let mut reached = ReachedItems::default();
-        for observation in &self.confirmed.observations {
+impl ReachedItems {
+    fn of<'o>(observations: impl IntoIterator<Item = &'o Observation>) -> Self {
+        let mut reached = Self::default();
+        for observation in observations {
             match *observation {
                 Observation::Cell(cell) => reached.cells.insert(cell),
                 Observation::Move(entity, taken) => reached.moves.insert((entity, taken)),
@@ -55,11 +63,38 @@ impl ZoneCheck<'_> {
         reached
     }
 
+    /// Counts the items that the rules about coverage ask for in vain.
+    fn missing(&self, system: &System) -> usize {
+        let all = coverage(system, &self.cells, &self.moves, &self.states);
+        [all.outcomes, all.moves, all.states, all.cells].iter().map(|share| share.missing.len()).sum()
+    }
+}
+
+impl ZoneCheck<'_> {
+    fn reached(&self) -> ReachedItems {
+        ReachedItems::of(&self.confirmed.observations)
+    }
+
     /// Returns true if real runs have reached everything that the rules about coverage ask for.
     pub(super) fn is_covered(&self) -> bool {
-        let ReachedItems { cells, moves, states } = self.reached();
-        let all = coverage(&self.task.system, &cells, &moves, &states);
-        [all.outcomes, all.moves, all.states, all.cells].iter().all(|share| share.missing.is_empty())
+        self.reached().missing(&self.task.system) == 0
+    }
+
+    /// Returns true if a real run has shown an observation.
+    pub(super) fn has_shown(&self, observation: Observation) -> bool {
+        self.confirmed.observations.contains(&observation)
+    }
+
+    /// Returns true if real runs for these observations could change a verdict.
+    pub(super) fn lacks(&self, observations: &BTreeSet<Observation>) -> bool {
+        let system = &self.task.system;
+        let real = &self.confirmed.observations;
+        if observations.is_subset(real) {
+            return false;
+        }
+
+        observations.difference(real).any(|it| it.rule().is_some() || it.is_beyond_bound(system))
+            || ReachedItems::of(real.union(observations)).missing(system) < self.reached().missing(system)
     }
 
     /// Returns the result. A rule stays open if zones showed something about it that no real run did.
@@ -68,11 +103,10 @@ impl ZoneCheck<'_> {
         let is_covered = self.is_covered();
         let ReachedItems { cells, moves, states } = self.reached();
         let real = &self.confirmed.observations;
-        let is_beyond_bound = |entity, state| is_overflow(system, entity, state) || is_merged(system, entity, state);
         for (observation, reason) in self.doubts.into_iter().filter(|(observation, _)| !real.contains(observation)) {
             match observation.rule() {
                 // Unless zones exclude that a message is lost, they prove nothing.
-                None if matches!(observation, Observation::State(entity, state) if is_beyond_bound(entity, state)) => {
+                None if observation.is_beyond_bound(system) => {
                     self.summary.declined.get_or_insert(reason);
                 }
                 Some(rule) => drop(self.summary.open.entry(rule).or_insert(reason)),
@@ -108,7 +142,7 @@ impl ZoneCheck<'_> {
             stop: self.stop.or_else(|| (!self.summary.reasons().is_empty()).then_some(Stop::Undecided)),
             method: Method::Zones(Box::new(self.summary)),
             contents: Vec::new(),
-            symmetry_obstacles: Vec::new(),
+            symmetry_obstacles: Vec::from_iter(self.symmetry_obstacle),
             sliced: None,
         }
     }

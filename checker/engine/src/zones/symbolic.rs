@@ -24,6 +24,8 @@ pub(super) struct Symbolic<'a, 'c> {
     pub(super) case: &'a mut TimeCase<'c>,
     /// The skew of the clock that `now` reads.
     pub(super) skew: i64,
+    /// True if the command was in flight, so that its basis is not the current row.
+    pub(super) is_late: bool,
     /// The ends of the range of `Timestamp` at which a stored instant gets a case of its own.
     pub(super) ends: Vec<RangeEnd>,
     /// True if an instant was stored as such an end.
@@ -58,6 +60,7 @@ impl<'a, 'c> Symbolic<'a, 'c> {
             shape,
             case,
             skew: 0,
+            is_late: false,
             ends: Vec::new(),
             is_clamped: false,
             shifted: Vec::new(),
@@ -254,7 +257,12 @@ impl<'a, 'c> Symbolic<'a, 'c> {
     fn find(&mut self, path: &Path, at: &Surroundings<'_>) -> Result<Option<Value>, NoValue> {
         self.check_root(&path.root, at)?;
         let value = at.scope.find(path)?.map(std::borrow::Cow::into_owned);
-        self.reads += usize::from(value.as_ref().is_some_and(Placeholder::is_in));
+        if value.as_ref().is_some_and(Placeholder::is_in) {
+            if self.is_late && path.root == Root::Basis {
+                return Err(NoValue::Undecidable("it reads a value of `basis` that depends on the clock"));
+            }
+            self.reads += 1;
+        }
         Ok(value)
     }
 
@@ -340,9 +348,8 @@ impl<'a, 'c> Symbolic<'a, 'c> {
             (Arithmetic::Mul, _, Some(factor)) => Ok(left.times(factor)),
             (Arithmetic::Min, ..) => Ok(if self.case.is_at_most(&left, &right)? { left } else { right }),
             (Arithmetic::Max, ..) => Ok(if self.case.is_at_most(&right, &left)? { left } else { right }),
-            (Arithmetic::Mul, ..) => Err(NoValue::Undecidable("it multiplies two numbers that depend on the clock")),
-            (Arithmetic::Div | Arithmetic::Rem, ..) => {
-                Err(NoValue::Undecidable("it divides a number that depends on the clock"))
+            (Arithmetic::Mul | Arithmetic::Div | Arithmetic::Rem, ..) => {
+                Ok(Linear::variable(self.case.unknown(Unknown::Nonlinear(operator, left, right))))
             }
         }
     }

@@ -105,7 +105,7 @@ impl Widening {
                     // The limits of a stored duration are those of its difference to 0.
                     self.relate(at, ZERO);
                 }
-                Unknown::Reading(_) | Unknown::Months { .. } | Unknown::Next { .. } => {}
+                Unknown::Reading(_) | Unknown::Months { .. } | Unknown::Next { .. } | Unknown::Nonlinear(..) => {}
             }
         }
         let Some((arrival, to)) = branch.result.arrival.as_ref().zip(to) else { return };

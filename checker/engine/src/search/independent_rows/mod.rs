@@ -17,6 +17,7 @@ use crate::liveness;
 use crate::rules::compiled::CompiledRules;
 use crate::search::{BreadthFirst, Engine, Explored, Method, related_rows};
 use crate::task::Task;
+use crate::zones::{self, Shortcuts};
 use cross_row_rule::CrossRowRule;
 use product::{Component, Product, SweepLimits, SweepResult};
 use row_state_space::{RowStateSpace, explore_rows};
@@ -35,7 +36,7 @@ const MAX_ENUMERATED: u128 = 1 << 29;
 impl Engine for Exact {
     fn explore(&self, task: &Task) -> Result<Explored, String> {
         if task.system.uses_time() {
-            return crate::zones::explore(task, true);
+            return zones::explore(task, Shortcuts::Usual);
         }
         // Only the walk asks each world which commands can be sent in it.
         if task.system.commands.iter().any(|command| !command.reads.is_empty()) {

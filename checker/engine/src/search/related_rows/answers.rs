@@ -134,6 +134,7 @@ impl<'a> CachedAnswers<'a> {
             Query::View(..) => {
                 let store = self.executor.store(world)?;
                 self.executor.check_world(store)?;
+                self.executor.examples.iter_mut().for_each(|examples| examples.execute(world, None));
                 Tally::new(&self.executor.rules)
             }
             Query::Command(command) => {
@@ -182,6 +183,7 @@ impl<'a> CachedAnswers<'a> {
             Some(flipped) => executor.restore(&executor.identities.unpack(world.packed().xor(flipped).words()))?,
         };
         self.executed += 1;
+        executor.examples.iter_mut().for_each(|examples| examples.execute(world, Some(expected.command)));
         self.tested[expected.outcome].add(&executor.identities.content_set(world));
         match executor.task.subject.step(&before, expected.command) {
             Ok((store, reply)) if store == after && reply == expected.reply => Ok(()),

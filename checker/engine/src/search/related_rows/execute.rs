@@ -3,11 +3,13 @@
 use crate::limits::Limits;
 use crate::rules::compiled::CompiledRules;
 use crate::rules::{Builtin, Evaluation, RuleId, RuleSet, evaluate};
+use crate::search::Examples;
 use crate::search::Lockstep;
 use crate::search::related_rows::identities::{Identities, Identity, IdentitySet, Packed, Unfit, Unpacked};
 use crate::state_graph::{Action, Delivery, InFlightCommand, StateGraph, SystemState, WorldId};
 use crate::subject::OpaqueWorld;
 use crate::task::Task;
+use crate::zones::Observation;
 use selvedge_spec::interpret::{self, Scope, World};
 use selvedge_spec::ir::{CommandId, Expr, OutcomeId};
 use std::collections::BTreeMap;
@@ -103,6 +105,8 @@ pub(super) struct Executor<'a> {
     pub(super) coverage: StateGraph,
     /// The steps of all answers that change the world.
     pub(super) transitions: Vec<Transition>,
+    /// `None` unless the caller needs them.
+    pub(super) examples: Option<Examples>,
     /// The last world that was restored, with its store.
     restored: Option<(Packed, OpaqueWorld)>,
 }
@@ -121,6 +125,7 @@ impl<'a> Executor<'a> {
             findings: BTreeMap::new(),
             coverage: StateGraph::new(0),
             transitions: Vec::new(),
+            examples: None,
             restored: None,
         }
     }
@@ -180,6 +185,9 @@ impl<'a> Executor<'a> {
         let mut tally = Tally::new(&self.rules);
         if is_exercised {
             tally.exercised.insert(RuleId::declared(index));
+            if let Some(examples) = &mut self.examples {
+                examples.observe(world, Observation::Exercises(RuleId::declared(index)));
+            }
         }
         tally
     }
@@ -225,6 +233,12 @@ impl<'a> Executor<'a> {
                 self.record(rule, is_error, RuleFinding { world: id, action, after, detail: record.detail.clone() });
             }
         }
+
+        if let Some(examples) = &mut self.examples {
+            examples.execute(world, Some(command));
+            examples.observe_steps(world, &graph);
+        }
+
         let mut exercised = graph.exercised_in(0).clone();
         // The other rows of a world decide whether it exercises these rules.
         exercised.remove(Builtin::FactsHold);

@@ -17,6 +17,7 @@
 //! | `symmetry` | visit only one of the worlds that differ by swapped keys; then the order is another |
 //! | `nearest` | search only for the nearest world with some property |
 //! | `reachable` | keep the worlds, to compare changed declarations in them |
+//! | `examples` | keep the executed steps, to repeat them with clocks |
 //! | `graph`, `result` | provide paths, the graph for liveness checking, and the result |
 //!
 //! Terms only decide which worlds share an answer; each answer comes from the interpreter and the code under check. The
@@ -28,6 +29,7 @@ mod batch;
 mod bits;
 mod cache;
 mod diagram;
+mod examples;
 mod execute;
 mod expand;
 mod graph;
@@ -45,8 +47,10 @@ mod symmetry;
 mod terms;
 mod worlds;
 
+pub(crate) use examples::{ExampleSearch, ExampleWorld, Examples};
 pub(crate) use nearest::{Goal, nearest};
 pub use reachable::{ReachableRows, StepAt};
+pub(crate) use symmetry::RowSorter;
 
 use crate::limits::Stop;
 use crate::progress::Stage;
@@ -72,7 +76,8 @@ const MAX_WORLDS: WorldId = WorldId::MAX / 2;
 /// Explores a system with related rows. Returns `None` if it does not fit this search.
 pub(super) fn explore(task: &Task) -> Option<Result<Explored, String>> {
     let mut mode = SymmetryMode::Undecided;
-    with_all_identities(task, |keys| RelatedRows::search(task, keys, &mut mode)).map(|search| search.result(mode))
+    with_all_identities(task, |keys| RelatedRows::search(task, keys, &mut mode, false))
+        .map(|mut search| search.result(mode))
 }
 
 /// Repeats a search until it knows all identities. Returns `None` if the system does not fit this search.

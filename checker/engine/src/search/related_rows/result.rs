@@ -1,20 +1,25 @@
 //! Derives the result for the whole system from the visited worlds and the findings of the queries.
 
-use crate::liveness;
+use crate::limits::Stop;
+use crate::liveness::{self, LivenessResult};
 use crate::rules::{Builtin, RuleId, Ruling};
 use crate::search::related_rows::RelatedRows;
 use crate::search::related_rows::execute::{LocalAction, RuleFinding};
 use crate::search::related_rows::identities::Packed;
 use crate::search::related_rows::symmetry::SymmetryMode;
 use crate::search::{Explored, Method};
-use crate::state_graph::{PathStep, WorldId};
+use crate::state_graph::{PathStep, StateGraph, WorldId};
 use std::sync::Arc;
 
 impl RelatedRows<'_> {
     /// Checks the liveness rules, and returns the result of the search.
-    pub(super) fn result(mut self, mode: SymmetryMode) -> Result<Explored, String> {
-        let mut liveness = liveness::check(self.task, &[&self])?;
-        liveness.rulings.insert(Builtin::RowsComeBack.into(), liveness::check_resettable(&self.task.system, &self));
+    pub(super) fn result(&mut self, mode: SymmetryMode) -> Result<Explored, String> {
+        let mut liveness = if self.stop == Some(Stop::Memory) {
+            LivenessResult::default()
+        } else {
+            liveness::check(self.task, &[&*self])?
+        };
+        liveness.rulings.insert(Builtin::RowsComeBack.into(), liveness::check_resettable(&self.task.system, self));
         let rules = (0..self.cache.answers.executor.rules.count).map(RuleId);
         let rulings = rules.map(|rule| liveness.rulings.remove(&rule).map_or_else(|| self.ruling(rule), Ok));
         let rulings = rulings.collect::<Result<_, _>>()?;
@@ -30,7 +35,7 @@ impl RelatedRows<'_> {
             (None, _) => (Method::Joined(executed), Vec::new()),
         };
 
-        let coverage = self.cache.answers.executor.coverage;
+        let coverage = std::mem::replace(&mut self.cache.answers.executor.coverage, StateGraph::new(0));
         Ok(Explored {
             worlds: saturated(self.counts.worlds),
             steps: self.counts.steps,
@@ -70,12 +75,17 @@ impl RelatedRows<'_> {
             Some(after) => (self.worlds.find(after.words())?, None),
             None => (finding.world, finding.action),
         };
+        let mut path = self.shortest_path(last)?;
+        path.extend(action.map(|action| self.path_step(last, action, None)));
+        Some(path)
+    }
+
+    pub(super) fn shortest_path(&mut self, last: WorldId) -> Option<Vec<PathStep>> {
         let mut path = Vec::new();
         for (from, to) in self.steps_to(last) {
             let action = self.first_action(from, to)?;
             path.push(self.path_step(from, action, Some(to)));
         }
-        path.extend(action.map(|action| self.path_step(last, action, None)));
         Some(path)
     }
 

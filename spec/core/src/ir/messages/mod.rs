@@ -94,7 +94,7 @@ impl Command {
     }
 
     /// Lets the outcomes answer only under a condition, and adds one that stands for no step.
-    fn restrict_to(&mut self, condition: &Expr) {
+    pub(crate) fn restrict_to(&mut self, condition: &Expr) {
         for outcome in &mut self.outcomes {
             outcome.guard = Some(expressions::all(std::iter::once(condition.clone()).chain(outcome.guard.take())));
         }

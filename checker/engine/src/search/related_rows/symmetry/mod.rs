@@ -12,6 +12,7 @@
 //! | `mode`, `search` | decide whether to use the reduction, and join it to the search |
 //! | `code` | test that the code under check is symmetric too |
 //! | `paths` | turn a path through classes into a real one |
+//! | `sorting` | a cheaper choice of representatives, for zones |
 
 mod code;
 mod images;
@@ -21,9 +22,11 @@ mod paths;
 mod renamings;
 mod search;
 mod shapes;
+mod sorting;
 mod uses;
 
 pub(super) use mode::SymmetryMode;
+pub(crate) use sorting::RowSorter;
 
 use crate::rules::RuleId;
 use crate::search::related_rows::execute::Transition;

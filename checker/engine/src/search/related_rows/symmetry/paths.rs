@@ -22,6 +22,19 @@ impl Reduction<'_> {
         representatives: &[Vec<u32>],
         finding: (RuleId, bool),
     ) -> Result<Vec<PathStep>, Unfit> {
+        let (mut path, world) = self.real_steps(cache, representatives)?;
+        let executor = &mut cache.answers.executor;
+        let action = repeat_finding(executor, &world, finding)?;
+        path.extend(action.map(|action| path_step(executor, &world, action, None)));
+        Ok(path)
+    }
+
+    /// Returns a real path through the classes of these representatives, and its last world.
+    pub(super) fn real_steps(
+        &mut self,
+        cache: &mut AnswerCache<'_>,
+        representatives: &[Vec<u32>],
+    ) -> Result<(Vec<PathStep>, Unpacked), Unfit> {
         let mut world = cache.identities().with_contents(&representatives[0]);
         let mut path = Vec::new();
         for next in &representatives[1..] {
@@ -29,10 +42,7 @@ impl Reduction<'_> {
             path.push(path_step(&cache.answers.executor, &world, action, Some(&after)));
             world = after;
         }
-        let executor = &mut cache.answers.executor;
-        let action = repeat_finding(executor, &world, finding)?;
-        path.extend(action.map(|action| path_step(executor, &world, action, None)));
-        Ok(path)
+        Ok((path, world))
     }
 
     /// Returns the first step from a world into the class of a representative, and the world after it.

@@ -131,7 +131,7 @@ fn items_of(task: &Task) -> Option<Vec<(usize, Value)>> {
     let system = &task.system;
     let commands = task.commands.iter().map(|(id, input)| Some((id.0, Value::Record(input.0.as_slice().into()))));
     let worlds = task.first.iter().map(|world| {
-        let world = task.subject.observe(world).ok()?.rows;
+        let world = task.subject.observe_at(world, system.clock_start).ok()?.rows;
         let rows = |entity| Some(Value::List(world.rows(EntityId(entity)).map(row_to_record).collect()));
         Some((system.commands.len(), Value::Record((0..system.entities.len()).map(rows).collect())))
     });

@@ -2,11 +2,11 @@
 
 use super::images::ContentImages;
 use super::{Reduction, SymmetryMode};
-use crate::search::related_rows::RelatedRows;
 use crate::search::related_rows::execute::Executor;
-use crate::search::related_rows::identities::{RowKey, Unfit};
+use crate::search::related_rows::identities::{Packed, RowKey, Unfit};
 use crate::search::related_rows::worlds::VisitedWorlds;
-use crate::state_graph::WorldId;
+use crate::search::related_rows::{Examples, RelatedRows};
+use crate::state_graph::{PathStep, WorldId};
 use crate::task::Task;
 use std::collections::BTreeSet;
 
@@ -16,9 +16,15 @@ impl<'a> RelatedRows<'a> {
         task: &'a Task,
         keys: &BTreeSet<RowKey>,
         mode: &mut SymmetryMode,
+        keeps_examples: bool,
     ) -> Result<Self, Unfit> {
         loop {
-            match mode.decide(task, 0).and_then(|()| Self::start(task, keys, mode)?.run(mode)) {
+            let attempt = mode.decide(task, 0).and_then(|()| {
+                let mut search = Self::start(task, keys, mode)?;
+                search.cache.answers.executor.examples = keeps_examples.then(Examples::default);
+                search.run(mode)
+            });
+            match attempt {
                 Err(Unfit::Symmetry(other)) => *mode = other,
                 result => return result,
             }
@@ -60,13 +66,28 @@ impl<'a> RelatedRows<'a> {
         let Some(mut reduction) = self.reduction.take() else { return Ok(()) };
         let findings = self.cache.answers.executor.findings.iter();
         for (key, last) in findings.map(|(key, finding)| (*key, finding.world)).collect::<Vec<_>>() {
-            let classes = self.steps_to(last).into_iter().map(|(from, _)| from).chain([last]);
-            let representatives: Vec<_> = classes.map(|id| self.unpacked(id).contents().to_vec()).collect();
+            let representatives = self.representatives_to(last);
             let path = reduction.real_path(&mut self.cache, &representatives, key)?;
             reduction.paths.insert(key, path);
         }
         self.reduction = Some(reduction);
         Ok(())
+    }
+
+    /// Finds a real path to some world of the same class as this one.
+    pub(in crate::search::related_rows) fn real_path_to_class(&mut self, world: &Packed) -> Option<Vec<PathStep>> {
+        let identities = &mut self.cache.answers.executor.identities;
+        let world = identities.unpack(world.words());
+        let representative = self.reduction.as_mut()?.learn_representative(identities, world.contents()).ok()?;
+        let last = self.worlds.find(identities.with_contents(&representative).packed().words())?;
+
+        let representatives = self.representatives_to(last);
+        Some(self.reduction.as_mut()?.real_steps(&mut self.cache, &representatives).ok()?.0)
+    }
+
+    fn representatives_to(&self, last: WorldId) -> Vec<Vec<u32>> {
+        let classes = self.steps_to(last).into_iter().map(|(from, _)| from).chain([last]);
+        classes.map(|id| self.unpacked(id).contents().to_vec()).collect()
     }
 }
 
@@ -85,7 +106,7 @@ mod tests {
         on_many(1, || {
             let task = seats(3).interpreted_task(1, &Arc::default());
             let explore = |mut mode: SymmetryMode| {
-                let search = with_all_identities(&task, |keys| RelatedRows::search(&task, keys, &mut mode));
+                let search = with_all_identities(&task, |keys| RelatedRows::search(&task, keys, &mut mode, false));
                 let found = search.expect("the system fits").result(mode).expect("no contradiction");
                 let rulings: Vec<_> =
                     found.rulings.iter().map(|it| (it.exercised, it.decided.as_ref().map(Vec::len))).collect();

@@ -110,12 +110,12 @@ impl<'a> ValueUses<'a> {
     }
 
     fn command(&mut self, id: CommandId, command: &'a Command) {
-        // The guards and the changes of a lowered system say all about its messages.
+        // The guards and the changes of a lowered system say all about its messages and timers.
         let Command {
             name,
             entity,
             key_input,
-            due,
+            due: _,
             reads,
             outcomes,
             docs: _,
@@ -126,8 +126,8 @@ impl<'a> ValueUses<'a> {
             answers: _,
         } = command;
         let scope = self.scope(name.as_str(), Some(*entity), Some(id));
-        if due.is_some() || !reads.is_empty() {
-            self.unknown = Some(scope.quote(if due.is_some() { "due" } else { "reads" }));
+        if !reads.is_empty() {
+            self.unknown = Some(scope.quote("reads"));
         }
         self.sorts.join(&self.key(*entity), self.inputs[id.0].field(*key_input), &|| scope.quote("on"));
         for outcome in outcomes {
@@ -305,7 +305,8 @@ impl<'a> ValueUses<'a> {
                     UseScope { enclosing: scope.enclosing.or(Some((expr, scope.bound.len()))), ..scope.clone() };
                 self.elements(elements, inner, &text);
             }
-            Expr::Time(_) | Expr::Record(..) => self.unknown = Some(text()),
+            Expr::Time(time) => fix(&time.operands().collect::<Vec<_>>()),
+            Expr::Record(..) => self.unknown = Some(text()),
         }
 
         COMPUTED

@@ -1,0 +1,35 @@
+//! Items for the other crates of Selvedge. They may change in any release.
+
+use crate::bounded::check_with_engine;
+use crate::declaration::{CommandError, Declaration};
+use crate::options::Options;
+use crate::report::Report;
+use crate::search::{Engine, Explored};
+use crate::subject::{Interpreted, Opaque};
+use crate::task::Task;
+use crate::zones::{self, Shortcuts};
+use selvedge_spec::ir::System;
+use std::sync::Arc;
+
+/// Checks a declaration with time as if it had many zones, so that tests can compare the search without clocks with
+/// slower methods. The system under check is the interpreter of `executed`.
+///
+/// # Errors
+/// If the bound is unknown or too large, or the search contradicts itself.
+pub fn check_with_clocks_last(
+    declaration: &Declaration,
+    executed: &Arc<System>,
+    options: &Options,
+) -> Result<Report, CommandError> {
+    struct ClocksLast;
+
+    impl Engine for ClocksLast {
+        fn explore(&self, task: &Task) -> Result<Explored, String> {
+            zones::explore(task, Shortcuts::ClocksLast)
+        }
+    }
+
+    let make =
+        |_: &Arc<System>, commands: &[_]| Ok(Opaque::new(Interpreted::new(Arc::clone(executed), commands.into())));
+    check_with_engine(&ClocksLast, declaration, options, Box::new(make))
+}

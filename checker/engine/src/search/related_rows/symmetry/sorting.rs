@@ -1,0 +1,91 @@
+//! Renames a world so that its atoms are sorted by the rows in which they occur.
+//!
+//! Most worlds of a class get the same image, but not all. That suffices for zones, which do not count the worlds of a
+//! class: any renaming keeps the verdicts.
+
+use super::labelling::{Atom, Labels, MAX_ATOMS};
+use super::renamings::Renamings;
+use super::shapes::{record_to_row, row_to_record};
+use crate::support::fast_map::{Map, hash};
+use crate::task::Task;
+use selvedge_spec::interpret::{Row, Value};
+use selvedge_spec::ir::{CommandId, EntityId};
+
+/// The symmetries of a bound.
+pub(crate) struct RowSorter {
+    renamings: Renamings,
+    /// Gives all atoms of a block the same label.
+    blurring: Labels,
+    /// The index of each command of the bound.
+    commands: Map<(CommandId, Value), usize>,
+}
+
+/// One symmetry of a bound.
+pub(crate) struct Renaming<'a> {
+    sorter: &'a RowSorter,
+    labels: Labels,
+}
+
+impl RowSorter {
+    /// Finds the symmetries of a task. The error says why it has none.
+    pub(crate) fn new(task: &Task) -> Result<Self, String> {
+        let renamings = Renamings::new(task)?;
+        if renamings.count() == 1 {
+            return Err(renamings.obstacles.first().map_or("the bound has no keys to swap", String::as_str).to_owned());
+        }
+
+        let mut blurring = Labels::same();
+        for block in blocks(&renamings) {
+            block.iter().for_each(|atom| blurring[*atom] = block[0]);
+        }
+
+        let commands = task.commands.iter().map(|(id, input)| (*id, Value::Record(input.0.as_slice().into())));
+        Ok(Self { renamings, blurring, commands: commands.zip(0..).collect() })
+    }
+
+    /// Returns the renaming that sorts these rows; `None` if they are sorted.
+    pub(crate) fn sort(&self, rows: impl Iterator<Item = (EntityId, Row)>) -> Option<Renaming<'_>> {
+        let mut ranks = [0_u64; MAX_ATOMS + 1];
+        for (entity, row) in rows {
+            let shape = &self.renamings.rows[entity.0];
+            let row = row_to_record(&row);
+            let content = hash((entity, self.renamings.renamed(shape, &row, &self.blurring)));
+            shape.visit(&row, content, &mut |sort, value, role| {
+                if let Some(atom) = self.renamings.atom(sort, value) {
+                    ranks[usize::from(atom)] = ranks[usize::from(atom)].wrapping_add(role);
+                }
+            });
+        }
+
+        let mut labels = Labels::same();
+        let mut is_sorted = true;
+        for block in blocks(&self.renamings) {
+            let mut sorted = block.clone();
+            sorted.sort_by_key(|atom| ranks[usize::from(*atom)]);
+            is_sorted &= sorted == block;
+            sorted.into_iter().zip(block).for_each(|(atom, label)| labels[atom] = label);
+        }
+        if is_sorted { None } else { Some(Renaming { sorter: self, labels }) }
+    }
+}
+
+fn blocks(renamings: &Renamings) -> impl Iterator<Item = Vec<Atom>> {
+    renamings.blocks.iter().map(|block| (0..=Atom::MAX).take(block.end).skip(block.start).collect())
+}
+
+impl Renaming<'_> {
+    pub(crate) fn row(&self, entity: EntityId, row: &Row) -> Row {
+        let renamings = &self.sorter.renamings;
+        record_to_row(&renamings.renamed(&renamings.rows[entity.0], &row_to_record(row), &self.labels))
+    }
+
+    /// Returns, for each command of the bound, the index of the one that is renamed to it.
+    pub(crate) fn former_commands(&self) -> Vec<usize> {
+        let RowSorter { renamings, commands, .. } = self.sorter;
+        let mut former = vec![0; commands.len()];
+        for ((id, input), index) in commands {
+            former[commands[&(*id, renamings.renamed(&renamings.inputs[id.0], input, &self.labels))]] = *index;
+        }
+        former
+    }
+}

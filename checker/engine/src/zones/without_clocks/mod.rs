@@ -1,0 +1,75 @@
+//! Checks a large system with time by a search without clocks, and leaves only the rest to zones.
+//!
+//! The [system without clocks](WithoutClocks) has every real run, and fits the search for related rows. So what it does
+//! not show is impossible. What it shows is only *possible*, and counts once a real run has shown it too. A rule is
+//! *settled* when that has happened for everything possible about it.
+//!
+//! | module | job |
+//! |---|---|
+//! | `task` | prepares the search |
+//! | `outline` | runs it, and keeps what is possible |
+//! | `paths` | finds real instants for its paths |
+//! | `steps` | repeats its steps with clocks, for the built-in rules |
+
+mod outline;
+mod paths;
+mod steps;
+mod task;
+
+use super::ZoneCheck;
+use super::model::ModelInput;
+use crate::limits::Stop;
+use crate::search::Explored;
+use outline::Outline;
+use selvedge_spec::internal::WithoutClocks;
+use selvedge_spec::interpret::World;
+
+/// The work of zones before the first search without clocks. Within it they end a small check, which then assumes less.
+pub(super) const SMALL_CHECK: usize = 20_000;
+
+/// The factor by which the work of zones grows from one turn to the next.
+const GROWTH: usize = 16;
+
+/// The first search without clocks may take this fraction of the memory.
+const FIRST_SHARE: u64 = 4;
+
+/// Lets zones and the search without clocks take turns. Either can be far larger than the other: deadlines may be all
+/// that keeps a counter small.
+///
+/// # Errors
+/// If a search contradicts itself or the interpreter.
+pub(super) fn explore(
+    mut check: ZoneCheck<'_>,
+    input: &ModelInput<'_>,
+    first: &[World],
+    system: &WithoutClocks,
+    mut work: usize,
+) -> Result<Explored, String> {
+    let bytes = input.task.limits.max_bytes();
+    let mut outline = None;
+    for share in [bytes / FIRST_SHARE, bytes] {
+        if check.search(input, first, work, None)? {
+            return Ok(check.finish());
+        }
+        work = work.max(1) * GROWTH;
+
+        outline = Outline::search(&mut check, input, first, system, share)?;
+        if outline.as_ref().is_none_or(|outline| outline.explored.stop != Some(Stop::Memory)) {
+            break;
+        }
+    }
+
+    let Some(outline) = outline else {
+        check.search(input, first, usize::MAX, None)?;
+        return Ok(check.finish());
+    };
+
+    // Zones may find the missing runs long before they are complete.
+    while outline.explored.stop.is_none() && !outline.settles_all(&check) {
+        if check.search(input, first, work, None)? {
+            return Ok(outline.complement(check));
+        }
+        work = work.saturating_mul(GROWTH);
+    }
+    Ok(outline.replace(check))
+}

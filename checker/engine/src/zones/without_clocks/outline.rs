@@ -1,0 +1,240 @@
+//! Searches without clocks, and decides which rules that settles.
+
+use super::paths::PathFinder;
+use super::steps::repeat_with_clocks;
+use super::task::UntimedTask;
+use crate::limits::Stop;
+use crate::rules::{Builtin, Kind, RuleId, RuleRef, Ruling, TimerRule};
+use crate::search::{ExampleSearch, Examples, Explored};
+use crate::zones::ZoneCheck;
+use crate::zones::branch::Observation;
+use crate::zones::model::ModelInput;
+use crate::zones::replay::command_count;
+use selvedge_spec::internal::WithoutClocks;
+use selvedge_spec::interpret::World;
+use selvedge_spec::ir::{RuleBody, System};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The result of a search without clocks.
+pub(super) struct Outline {
+    pub(super) explored: Explored,
+    /// Includes all that a real run can show, if the search is complete. A rule that it has not examined may be decided.
+    pub(super) possible: BTreeSet<Observation>,
+    /// For some rules, a number of commands below which no path decides them.
+    shortest: BTreeMap<RuleId, usize>,
+    /// For each rule, the number of worlds that exercised it.
+    pub(super) exercised: Vec<u64>,
+}
+
+impl Outline {
+    /// Searches with this memory, and adds the real runs to a check. Returns `None` if zones have to do everything.
+    ///
+    /// # Errors
+    /// If a search contradicts itself or the interpreter.
+    pub(super) fn search(
+        check: &mut ZoneCheck<'_>,
+        input: &ModelInput<'_>,
+        first: &[World],
+        untimed: &WithoutClocks,
+        bytes: u64,
+    ) -> Result<Option<Self>, String> {
+        let system = &*input.task.system;
+        let applies =
+            |index: &usize| input.rules.kinds[*index].is_some() && !is_coverage(system, RuleId::declared(*index));
+        let needs_zones = |index: &usize| {
+            untimed.timed_rules.contains(index)
+                || matches!(&system.rules[*index].body, RuleBody::Run(body) if !body.nested.is_empty())
+        };
+        let (mut left_out, mut rules): (BTreeSet<_>, _) =
+            (0..system.rules.len()).filter(applies).partition(needs_zones);
+        let mut shortest = BTreeMap::new();
+
+        // Each round ends at a violation, and the next leaves that rule out. So a design that rests on its durations
+        // goes to zones before the added runs have cost much.
+        loop {
+            let is_open = |index: &usize| !check.has_shown(Observation::Decides(RuleId::declared(*index)));
+            let leaves_work = left_out.iter().any(is_open);
+            if leaves_work && rules.is_empty() {
+                return Ok(None);
+            }
+
+            let task = UntimedTask::new(input.task, first, untimed, &rules, bytes)?;
+            let Some((mut search, explored, examples)) = ExampleSearch::run(&task.task)? else { return Ok(None) };
+            let has_fault = Builtin::ALL.iter().any(|rule| finding(&explored, (*rule).into()).is_some());
+            let lacks_timer = search.keys().any(|(entity, key)| !input.unsent_timers(*entity, key).is_empty());
+            if has_fault || lacks_timer || explored.stop == Some(Stop::Worlds) {
+                return Ok(None);
+            }
+
+            let mut paths = PathFinder::new(check, input, first, &task);
+            let count = rules.len();
+            for index in rules.clone() {
+                let rule = RuleId::declared(index);
+                let Some((observation, ruling)) = finding(&explored, rule) else { continue };
+                if ruling.meaningless.is_none() {
+                    shortest.extend(ruling.decided.as_ref().map(|path| (rule, path.len())));
+                }
+
+                paths.confirm_finding(observation, ruling)?;
+                if input.rules.is_violation(rule, ruling.meaningless.is_some()) {
+                    rules.remove(&index);
+                    left_out.insert(index);
+                }
+            }
+
+            match explored.stop {
+                Some(Stop::Violation) if rules.len() < count => continue,
+                Some(Stop::Violation) => return Ok(None),
+                Some(Stop::Depth) if leaves_work => return Ok(None),
+                _ => {}
+            }
+
+            let decided = left_out.iter().map(|index| RuleId::declared(*index)).chain(shortest.keys().copied());
+            let possible = decided.map(Observation::Decides).collect();
+            let mut outline = Self { explored, possible, shortest, exercised: vec![0; input.rules.count] };
+            outline.count_exercised(input, &rules, &mut paths)?;
+            outline.confirm_examples(&mut paths, &mut search, &examples)?;
+
+            let is_tested = repeat_with_clocks(&mut outline, &mut paths, &mut search, &examples, untimed)?;
+            return Ok(if is_tested { Some(outline) } else { None });
+        }
+    }
+
+    /// Takes over the counts of the built-in rules and of these declared ones, and confirms those of liveness rules.
+    fn count_exercised(
+        &mut self,
+        input: &ModelInput<'_>,
+        rules: &BTreeSet<usize>,
+        paths: &mut PathFinder<'_, '_>,
+    ) -> Result<(), String> {
+        for rule in Builtin::ALL.iter().map(|rule| RuleId::from(*rule)) {
+            self.exercised[rule.0] = self.explored.rulings[rule.0].exercised;
+        }
+
+        for index in rules {
+            let rule = RuleId::declared(*index);
+            self.exercised[rule.0] = self.explored.rulings[rule.0].exercised;
+            if self.exercised[rule.0] > 0 {
+                self.possible.insert(Observation::Exercises(rule));
+                if let Some(start) = paths.task.starts.get(index) {
+                    paths.confirm_obligation(rule, &self.explored.rulings[start.0])?;
+                }
+            }
+        }
+
+        // Only a timer without delay can stop time.
+        let time_passes = TimerRule::TimePasses.id(&input.task.system);
+        if !input.timers.is_empty() {
+            self.exercised[time_passes.0] = self.explored.worlds;
+        }
+        if input.has_prompt_timer() {
+            self.possible.insert(Observation::Decides(time_passes));
+        }
+        Ok(())
+    }
+
+    /// Seeks real runs for the coverage, and for the premises of safety rules.
+    fn confirm_examples(
+        &mut self,
+        paths: &mut PathFinder<'_, '_>,
+        search: &mut ExampleSearch<'_>,
+        examples: &Examples,
+    ) -> Result<(), String> {
+        self.possible.extend(examples.observed.keys().filter(|observation| observation.rule().is_none()));
+
+        let mut missed = Vec::new();
+        for (observation, worlds) in examples.observed.iter().filter(|(it, _)| self.possible.contains(it)) {
+            if !worlds.iter().any(|world| paths.confirm_example(search, world, *observation)) {
+                missed.push((*observation, &worlds[0]));
+            }
+        }
+
+        for (observation, world) in missed {
+            if self.explored.stop.is_none() && paths.check.lacks(&BTreeSet::from([observation])) {
+                paths.search_near_example(search, world, observation)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns the rules whose verdict and path no further search can change.
+    fn settled(&self, check: &ZoneCheck<'_>) -> BTreeSet<RuleId> {
+        let system = &check.task.system;
+        if self.possible.iter().any(|it| it.is_beyond_bound(system) && !check.has_shown(*it)) {
+            return BTreeSet::new();
+        }
+
+        let about = |rule| self.possible.iter().copied().filter(|it| it.rule() == rule).collect();
+        let is_covered = !check.lacks(&about(None));
+        let is_settled = |rule: &RuleId| {
+            let ruling = &check.confirmed.rulings[rule.0];
+            let is_safety = matches!(rule.rule(), RuleRef::Declared(index)
+                if system.rules.get(index).is_some_and(|it| !Kind::from(it.kind).is_search()) && ruling.again.is_none());
+            let least = self.shortest.get(rule).copied().unwrap_or(0).max(check.depth as usize);
+
+            match &ruling.decided {
+                _ if is_coverage(system, *rule) => is_covered,
+                _ if ruling.meaningless.is_some() => true,
+                Some(path) => !is_safety || command_count(path) <= least,
+                None => !check.lacks(&about(Some(*rule))),
+            }
+        };
+        (0..self.exercised.len()).map(RuleId).filter(is_settled).collect()
+    }
+
+    pub(super) fn settles_all(&self, check: &ZoneCheck<'_>) -> bool {
+        self.settled(check).len() == self.exercised.len()
+    }
+
+    /// Returns the result of zones that have ended. The settled rules keep their verdicts even if that was at a limit.
+    pub(super) fn complement(self, mut check: ZoneCheck<'_>) -> Explored {
+        if self.settles_all(&check) {
+            return self.replace(check);
+        }
+
+        let settled = self.settled(&check);
+        check.doubts.retain(|doubt, _| doubt.rule().is_none_or(|rule| !settled.contains(&rule)));
+        for rule in &settled {
+            check.exercised[rule.0] = check.exercised[rule.0].max(self.exercised[rule.0]);
+        }
+
+        check.summary.settled = settled;
+        check.summary.worlds_without_clocks = Some(self.explored.worlds);
+        check.finish()
+    }
+
+    /// Returns the result of this search, with the real runs of a check.
+    pub(super) fn replace(self, mut check: ZoneCheck<'_>) -> Explored {
+        let Explored { worlds, steps, depth, stop, method, contents, symmetry_obstacles, .. } = self.explored;
+        check.forget_zones();
+        check.zones = worlds;
+        check.stop = stop;
+        check.exercised = self.exercised;
+        check.summary.method_without_clocks = Some(method);
+        Explored { steps, depth, contents, symmetry_obstacles, ..check.finish() }
+    }
+}
+
+/// Returns what a search has found about a rule, if it has a path for it.
+fn finding(explored: &Explored, rule: RuleId) -> Option<(Observation, &Ruling)> {
+    let ruling = &explored.rulings[rule.0];
+    match (&ruling.meaningless, &ruling.decided) {
+        (Some(_), _) => Some((Observation::Fails(rule), ruling)),
+        (None, Some(_)) => Some((Observation::Decides(rule), ruling)),
+        (None, None) => None,
+    }
+}
+
+fn is_coverage(system: &System, rule: RuleId) -> bool {
+    use Builtin::{EveryCellReached, EveryMoveReached, EveryOutcomeReached, EveryStateReached};
+
+    match rule.rule() {
+        RuleRef::Builtin(it) => {
+            matches!(it, EveryOutcomeReached | EveryMoveReached | EveryStateReached | EveryCellReached)
+        }
+        RuleRef::Declared(index) => {
+            let body = system.rules.get(index).map(|rule| &rule.body);
+            matches!(body, Some(RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState))
+        }
+    }
+}

@@ -1,0 +1,203 @@
+//! Finds real instants for the paths of a search without clocks. Only their execution counts, so nothing here has to be
+//! complete.
+
+use super::task::{UntimedPath, UntimedTask};
+use crate::rules::{RuleId, RuleRef, Ruling};
+use crate::search::{ExampleSearch, ExampleWorld};
+use crate::zones::ZoneCheck;
+use crate::zones::branch::{Branch, Observation};
+use crate::zones::model::{ModelInput, TimedModel};
+use crate::zones::probe::Prober;
+use crate::zones::replay::RealRun;
+use crate::zones::schedule::{Leg, Route};
+use crate::zones::shape::ShapeId;
+use crate::zones::zone::Zone;
+use selvedge_spec::interpret::World;
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+/// The most ways along one path that are followed at once. They differ in the results of comparisons.
+const MAX_WAYS: usize = 8;
+
+/// The work of the searches near one path.
+const WORK_NEAR_PATH: [usize; 2] = [20_000, 300_000];
+
+/// The most paths near which a search may fail.
+const MAX_FAILURES: usize = 4;
+
+/// A way along a path, with the instants that are possible at its end.
+struct Way {
+    route: Route,
+    shape: ShapeId,
+    zone: Zone,
+}
+
+impl Way {
+    fn route_through(&self, branch: &Rc<Branch>) -> Route {
+        let mut route = self.route.clone();
+        route.legs.push(Leg::Take(Rc::clone(branch)));
+        route
+    }
+
+    /// Lets time pass, as far as the assumptions allow.
+    fn wait(mut self, model: &mut TimedModel<'_>) -> Option<Self> {
+        let limits = &model.location(self.shape).limits;
+        self.route.legs.extend([Leg::Wait, Leg::Require(limits.clone())]);
+        self.zone.pass_time();
+        Some(Self { zone: self.zone.within(limits)?, ..self })
+    }
+
+    fn take(&self, branch: &Rc<Branch>) -> Option<Self> {
+        let part = branch.guard.part_of(&self.zone)?;
+        let (shape, zone) = match &branch.result.arrival {
+            Some(arrival) => (arrival.shape, part.image(&arrival.values)),
+            None => (self.shape, part.without_unknowns(self.zone.size())),
+        };
+        Some(Self { route: self.route_through(branch), shape, zone })
+    }
+}
+
+/// Adds real runs to a check.
+pub(super) struct PathFinder<'a, 'c> {
+    pub(super) check: &'a mut ZoneCheck<'c>,
+    pub(super) task: &'a UntimedTask,
+    pub(super) model: TimedModel<'a>,
+    first: &'a [World],
+    failures: usize,
+}
+
+impl<'a, 'c> PathFinder<'a, 'c> {
+    pub(super) fn new(
+        check: &'a mut ZoneCheck<'c>,
+        input: &'a ModelInput<'a>,
+        first: &'a [World],
+        task: &'a UntimedTask,
+    ) -> Self {
+        Self { check, task, model: TimedModel::new(input, first), first, failures: 0 }
+    }
+
+    /// Seeks a real run for the path or the lasso of a ruling.
+    pub(super) fn confirm_finding(&mut self, observation: Observation, ruling: &Ruling) -> Result<(), String> {
+        let Some(path) = self.path_of(ruling) else { return Ok(()) };
+        if ruling.again.is_none() {
+            self.ways(&path).iter().any(|way| self.check.confirmed.confirm(&self.model, &way.route, observation));
+        }
+        self.search_near(&path, observation)
+    }
+
+    /// Seeks a real run for a path to a world in which a liveness rule has an obligation.
+    pub(super) fn confirm_obligation(&mut self, rule: RuleId, start: &Ruling) -> Result<(), String> {
+        let Some(path) = self.path_of(start) else { return Ok(()) };
+
+        // The same outcomes lead to the same rows, apart from the values that the rule does not read.
+        let outcomes: Vec<_> = path.steps.iter().filter_map(|(_, outcome)| *outcome).collect();
+        let is_real = self.ways(&path).iter().any(|Way { route, .. }| {
+            let mut runs =
+                (0..route.attempts()).filter_map(|attempt| RealRun::along(&self.model, route, attempt, false));
+            runs.any(|run| run.outcomes == outcomes)
+        });
+        if is_real {
+            self.check.confirmed.observations.insert(Observation::Exercises(rule));
+        }
+        self.search_near(&path, Observation::Exercises(rule))
+    }
+
+    /// Seeks a real run that shows an observation in a world or by a step from it. Returns true if the check has one.
+    pub(super) fn confirm_example(
+        &mut self,
+        search: &mut ExampleSearch<'_>,
+        world: &ExampleWorld,
+        observation: Observation,
+    ) -> bool {
+        if self.check.has_shown(observation) {
+            return true;
+        }
+
+        let Some(path) = self.path_to(search, world) else { return false };
+        self.ways(&path).iter().any(|way| {
+            let mut routes = self.branches_showing(way, observation).into_iter().map(|it| way.route_through(&it));
+            routes.any(|route| self.check.confirmed.confirm(&self.model, &route, observation))
+        })
+    }
+
+    pub(super) fn search_near_example(
+        &mut self,
+        search: &mut ExampleSearch<'_>,
+        world: &ExampleWorld,
+        observation: Observation,
+    ) -> Result<(), String> {
+        self.path_to(search, world).map_or(Ok(()), |path| self.search_near(&path, observation))
+    }
+
+    /// Searches over zones with the commands of a path and those that have to fire. That finds runs which need another
+    /// order, or a timer in between, and it judges the fairness of a lasso.
+    fn search_near(&mut self, path: &UntimedPath, observation: Observation) -> Result<(), String> {
+        let input = self.model.input;
+        let mut commands: BTreeSet<usize> = path.steps.iter().map(|(action, _)| action.command as usize).collect();
+        commands.extend(input.commands.iter().filter(|index| input.command(**index).due.is_some()));
+        commands.extend(input.timers.iter().map(|timer| timer.index));
+
+        let mut near = ZoneCheck::new(input.task, input.rules.count);
+        std::mem::swap(&mut near.confirmed, &mut self.check.confirmed);
+        for work in WORK_NEAR_PATH {
+            let is_over = near.has_shown(observation) || self.failures >= MAX_FAILURES;
+            if is_over || near.search(input, self.first, work, Some(&commands))? {
+                break;
+            }
+        }
+
+        self.failures += usize::from(!near.has_shown(observation));
+        self.check.confirmed = near.confirmed;
+        Ok(())
+    }
+
+    fn path_of(&self, ruling: &Ruling) -> Option<UntimedPath> {
+        self.task.path(ruling.first.as_ref()?, ruling.meaningless.as_ref().or(ruling.decided.as_ref())?)
+    }
+
+    fn path_to(&self, search: &mut ExampleSearch<'_>, world: &ExampleWorld) -> Option<UntimedPath> {
+        let (start, steps) = search.path_to(world)?;
+        self.task.path(&start, &steps)
+    }
+
+    /// Lists ways on which each step of a path has its outcome.
+    fn ways(&mut self, path: &UntimedPath) -> Vec<Way> {
+        let model = &mut self.model;
+        let start = &model.first[path.first];
+        let route = Route { first: path.first, legs: Vec::new() };
+        let start = Way { route, shape: start.shape, zone: Zone::start().image(&start.values) };
+
+        let mut ways = Vec::from_iter(start.wait(model));
+        for (action, outcome) in &path.steps {
+            for way in std::mem::take(&mut ways) {
+                let branches = model.step_branches(way.shape, *action);
+                let fitting = branches.iter().filter(|branch| branch.result.outcome == *outcome);
+                ways.extend(fitting.filter_map(|branch| way.take(branch)?.wait(model)));
+            }
+            ways.truncate(MAX_WAYS);
+        }
+        ways
+    }
+
+    /// Lists the branches at the end of a way that may show an observation.
+    fn branches_showing(&mut self, way: &Way, observation: Observation) -> Vec<Rc<Branch>> {
+        let branches = self.model.branches(way.shape);
+        let parts: Vec<_> = branches.iter().filter_map(|it| Some((it, it.guard.part_of(&way.zone)?))).collect();
+
+        // A fault of the code shows only when a branch is executed.
+        if let Observation::Decides(rule) = observation
+            && matches!(rule.rule(), RuleRef::Builtin(_))
+        {
+            let location = self.model.location(way.shape);
+            let faults = Prober::thorough(self.model.input).probe(&self.model, &location, &parts).unwrap_or_default();
+            return faults.into_iter().map(|(_, branch)| Rc::clone(branch)).collect();
+        }
+
+        let shows = |branch: &&Rc<Branch>| {
+            let mut rows = branch.result.arrival.iter().flat_map(|it| self.model.shapes.get(it.shape).rows.all_rows());
+            branch.result.observations.contains(&observation)
+                || rows.any(|(entity, row)| observation == Observation::State(entity.0, row.state))
+        };
+        parts.iter().map(|(branch, _)| *branch).filter(shows).cloned().collect()
+    }
+}

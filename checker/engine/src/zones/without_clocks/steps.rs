@@ -1,0 +1,148 @@
+//! Repeats the steps that a search without clocks has executed, with any value in place of each stand-in.
+//!
+//! That tests the code under check on both sides of each comparison, and decides whether timers advance. The values
+//! include all real ones, so a fault is only possible until a real run shows it.
+
+use super::outline::Outline;
+use super::paths::PathFinder;
+use super::task::UntimedTask;
+use crate::rules::{RuleId, TimerRule};
+use crate::search::{ExampleSearch, Examples};
+use crate::state_graph::{Action, Delivery, world_id};
+use crate::zones::branch::Observation;
+use crate::zones::model::TimedModel;
+use crate::zones::probe::{Prober, rebuilds_rows};
+use crate::zones::shape::{Placeholder, Shape, ShapeId, Shapes, replaced};
+use crate::zones::zone::{Constraint, NOW, ZERO, Zone};
+use selvedge_spec::internal::WithoutClocks;
+use selvedge_spec::interpret::{Value, World};
+use selvedge_spec::ir::{CLOCK_START, Command, Expr, FieldId, OutcomeId, Slot, Step};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The most worlds in which a real run is sought for the faults of one rule.
+const MAX_ATTEMPTS: usize = 16;
+
+/// Adds the built-in rules to an outline. Returns false if the system under check does not load all rows.
+///
+/// # Errors
+/// If a branch contradicts the interpreter.
+pub(super) fn repeat_with_clocks(
+    outline: &mut Outline,
+    paths: &mut PathFinder<'_, '_>,
+    search: &mut ExampleSearch<'_>,
+    examples: &Examples,
+    untimed: &WithoutClocks,
+) -> Result<bool, String> {
+    let input = paths.model.input;
+    let system = &*input.task.system;
+    let task = paths.task;
+    let executes = !input.task.subject.interprets(system) || rebuilds_rows(system);
+    let timers_advance = TimerRule::TimersAdvance.id(system);
+    let mut attempts: BTreeMap<RuleId, usize> = BTreeMap::new();
+    let mut prober = Prober::thorough(input);
+
+    for (world, commands) in &examples.executed {
+        let is_timer = |command: &&usize| input.command(task.real_commands[**command]).due.is_some();
+        if !executes && !commands.iter().any(|command| is_timer(&command)) {
+            continue;
+        }
+        if let Some(stop) = input.task.over() {
+            outline.explored.stop = Some(stop);
+            break;
+        }
+
+        // Worlds share no shapes, so a model of its own frees the memory of each.
+        let rows = search.rows(world);
+        let mut model = TimedModel::new(input, &[]);
+        let shape = with_any_values(&mut model.shapes, untimed, &rows);
+        let mut faults = if executes { execute(&mut model, &mut prober, task, shape, commands)? } else { Vec::new() };
+
+        for command in commands.iter().filter(is_timer) {
+            let index = task.real_commands[*command];
+            let timer = input.command(index);
+            let Some(outcome) = task.outcome(&rows, *command).filter(|outcome| timer.fires(*outcome)) else { continue };
+            outline.exercised[timers_advance.0] += 1;
+            if deadline_reads_other_rows(timer, outcome) || model.may_stay_due(shape, index, outcome) {
+                faults.push(timers_advance);
+            }
+        }
+
+        for rule in faults {
+            outline.possible.insert(Observation::Decides(rule));
+            if *attempts.entry(rule).and_modify(|count| *count += 1).or_default() < MAX_ATTEMPTS {
+                paths.confirm_example(search, world, Observation::Decides(rule));
+            }
+        }
+    }
+
+    outline.exercised.iter_mut().zip(&prober.exercised).for_each(|(count, more)| *count = (*count).max(*more));
+    Ok(!prober.was_refused)
+}
+
+/// Reads the views of a shape, and executes each branch of these commands. Returns the violated rules.
+fn execute(
+    model: &mut TimedModel<'_>,
+    prober: &mut Prober<'_>,
+    task: &UntimedTask,
+    shape: ShapeId,
+    commands: &[usize],
+) -> Result<Vec<RuleId>, String> {
+    let mut branches = model.view_branches(shape);
+    for command in commands.iter().map(|command| task.real_commands[*command]).collect::<BTreeSet<_>>() {
+        branches.extend(model.step_branches(shape, Action { command: world_id(command), way: Delivery::AtOnce }));
+    }
+
+    let location = model.location(shape);
+    let has_started = Constraint { left: ZERO, right: NOW, most: CLOCK_START - model.input.task.system.clock_start };
+    let zone = Zone::all(location.shape.size()).within(&[has_started]).expect("one constraint leaves points");
+    let parts: Vec<_> = branches.iter().filter_map(|branch| Some((branch, branch.guard.part_of(&zone)?))).collect();
+
+    prober.forget_branches();
+    Ok(prober.probe(model, &location, &parts)?.into_iter().map(|(rule, _)| rule).collect())
+}
+
+/// Returns true if a timer computes its next deadline from other rows. A stand-in reads none, so the search has not
+/// executed the step for each of their values.
+fn deadline_reads_other_rows(timer: &Command, outcome: OutcomeId) -> bool {
+    let mut read = Vec::new();
+    for part in timer.due.iter().flat_map(|due| [&due.instant, &due.condition]) {
+        part.visit_paths(&mut |path| read.push(path.steps[0]));
+    }
+
+    let mut sets = timer.outcome(outcome).sets.iter();
+    sets.any(|set| read.contains(&Step::Slot(Slot::Field(set.field))) && set.value.has_number(Expr::relates_rows))
+}
+
+/// Returns the shape that has a slot for each number and each instant in a timed field of these rows.
+fn with_any_values(shapes: &mut Shapes, untimed: &WithoutClocks, rows: &World) -> ShapeId {
+    let mut shape = Shape::new(rows.clone(), Vec::new());
+    for (entity, row) in rows.all_rows() {
+        let mut row = row.clone();
+        for (field, value) in row.fields.iter_mut().enumerate() {
+            if untimed.timed_fields.contains(&(entity, FieldId(field))) {
+                *value = value.as_ref().map(with_placeholders);
+            }
+        }
+
+        let row = replaced(&row, &mut |placeholder, position| {
+            let index = shapes.number_stored(entity, &row.key, position);
+            shape.slots.push(index);
+            Placeholder { index, ..placeholder }.value()
+        });
+        shape.rows.put(entity, row);
+    }
+
+    shape.slots.sort_unstable();
+    shapes.number_shape(shape)
+}
+
+fn with_placeholders(value: &Value) -> Value {
+    let placeholder = |is_instant| Placeholder { index: 0, is_computed: false, is_instant }.value();
+    match value {
+        Value::Int(_) => placeholder(false),
+        Value::Timestamp(_) => placeholder(true),
+        Value::Record(fields) => Value::Record(fields.iter().map(|it| it.as_ref().map(with_placeholders)).collect()),
+        Value::List(items) => Value::List(items.iter().map(with_placeholders).collect()),
+        Value::Bool(_) | Value::Text(_) | Value::Json(_) | Value::Variant(_) => value.clone(),
+    }
+}

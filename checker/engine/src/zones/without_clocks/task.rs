@@ -1,0 +1,108 @@
+//! The task of a search without clocks.
+
+use crate::limits::Limits;
+use crate::rules::{Builtin, RuleId};
+use crate::state_graph::{Action, Delivery, PathStep, world_id};
+use crate::subject::{Interpreted, Opaque};
+use crate::task::Task;
+use selvedge_spec::internal::WithoutClocks;
+use selvedge_spec::interpret::{self, Input, Value, World};
+use selvedge_spec::ir::{ExemptPart, Exemption, Expr, OutcomeId, Rule, RuleBody, RuleKind, RunBody};
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+/// A task without clocks, and its relation to the real one.
+pub(super) struct UntimedTask {
+    pub(super) task: Task,
+    /// For each command, the index of the real one, which has no choice.
+    pub(super) real_commands: Vec<usize>,
+    /// For the index of each liveness rule, an added rule that seeks a world in which an obligation starts.
+    pub(super) starts: BTreeMap<usize, RuleId>,
+}
+
+/// A path with real commands, but without instants.
+pub(super) struct UntimedPath {
+    /// The index of its first world.
+    pub(super) first: usize,
+    /// Each step, with its outcome if it has one.
+    pub(super) steps: Vec<(Action, Option<OutcomeId>)>,
+}
+
+impl UntimedTask {
+    /// Creates the task that checks the declared rules with these indices, up to the first violation.
+    pub(super) fn new(
+        real: &Task,
+        first: &[World],
+        untimed: &WithoutClocks,
+        rules: &BTreeSet<usize>,
+        bytes: u64,
+    ) -> Result<Self, String> {
+        let mut system = untimed.system.clone();
+        let mut starts = BTreeMap::new();
+        for (index, rule) in untimed.system.rules.iter().enumerate() {
+            if !rules.contains(&index) {
+                WithoutClocks::silence(&mut system.rules[index]);
+            } else if let RuleBody::Run(body) = &rule.body {
+                starts.insert(index, RuleId::declared(system.rules.len()));
+                system.rules.push(Rule { kind: RuleKind::Reach, body: RuleBody::World(start(body)), ..rule.clone() });
+            }
+        }
+
+        // Stand-ins are all equal and the added runs lead anywhere, so these two rules would hold too easily.
+        let rule = Builtin::EventsRebuildRows.name();
+        system.exemptions.push(Exemption { rule, part: ExemptPart::System, reason: String::new() });
+        system.entities.iter_mut().for_each(|entity| entity.is_resettable = false);
+
+        let mut commands = Vec::new();
+        let mut real_commands = Vec::new();
+        for (index, (id, input)) in real.commands.iter().enumerate() {
+            if untimed.choices[id.0].is_empty() {
+                commands.push((*id, input.clone()));
+            }
+            for choice in &untimed.choices[id.0] {
+                commands.push((*id, Input([&input.0[..], &[Some(Value::from(choice))]].concat())));
+            }
+            real_commands.resize(commands.len(), index);
+        }
+
+        // The interpreter of a copy counts as code under check. So the search also executes the steps by which it would
+        // test what such code reads, and `steps` repeats them on the real code.
+        let system = Arc::new(system);
+        let is_interpreted = real.subject.interprets(&real.system);
+        let executed = if is_interpreted { Arc::clone(&system) } else { Arc::new((*system).clone()) };
+        let commands: Arc<[_]> = commands.into();
+        let subject = Opaque::new(Interpreted::new(executed, Arc::clone(&commands)));
+
+        let limits = Limits { bytes: Some(bytes), fail_fast: true, ..real.limits };
+        let task = Task { system, commands, first: subject.start_all(first)?, subject, limits, ..real.clone() };
+        Ok(Self { task, real_commands, starts })
+    }
+
+    pub(super) fn outcome(&self, rows: &World, command: usize) -> Option<OutcomeId> {
+        let (id, input) = &self.task.commands[command];
+        Some(interpret::step(&self.task.system, rows, *id, input).ok()?.outcome)
+    }
+
+    /// Converts a path that starts with these rows.
+    pub(super) fn path(&self, start: &World, steps: &[PathStep]) -> Option<UntimedPath> {
+        let start = self.task.subject.restore(start)?;
+        let first = self.task.first.iter().position(|world| *world == start)?;
+
+        let steps = steps.iter().map(|PathStep { before, act, .. }| {
+            let command = act.command as usize;
+            let outcome = if act.way == Delivery::Issued { None } else { self.outcome(before, command) };
+            (Action { command: world_id(self.real_commands[command]), way: act.way }, outcome)
+        });
+        Some(UntimedPath { first, steps: steps.collect() })
+    }
+}
+
+/// Returns a condition on a world that keeps a liveness rule without nested premises from being vacuous.
+fn start(rule: &RunBody) -> Expr {
+    let is_pending = Expr::Not(Box::new(rule.goal.clone()));
+    let body = Expr::All([is_pending].into_iter().chain(rule.premise.clone()).collect());
+    match rule.entity {
+        Some(entity) => Expr::Quantified { all: false, entity, body: Box::new(body) },
+        None => body,
+    }
+}

@@ -1,0 +1,58 @@
+//! Commands in flight and `reads`, together with time. `SELVEDGE_DECLARATIONS` sets the number of random declarations.
+
+use super::paths::replay_all;
+use super::{assert_same_verdicts, edited, plain_zones, report};
+use crate::random::parsed;
+use crate::unbounded::support::{rule, shown};
+use selvedge_engine::verdict::Verdict;
+use selvedge_tests::asked_or;
+use selvedge_tests::generator::{Construct, Generator};
+
+#[test]
+fn a_token_keeps_out_the_holder_of_an_expired_lease() {
+    let lease = "context small.lease {
+    newtype Token(Int in 0..=1);
+    entity Job { key id: Int; token: Token; until: Timestamp; states initial Leased, final Saved; move save: Leased -> Saved; }
+    command Start(id: Int) on Job[id] { made when absent => create, set { token = 0, until = now + 1min }; again otherwise => keep; }
+    command PassOn(id: Int) on Job[id] due self.until when in Leased && self.token == 0 { passed otherwise => set { token = 1 }; }
+    command Save(id: Int, token: Token) on Job[id] reads token {
+        saved when in Leased && input.token == self.token => move save;
+        stale when absent || present => keep;
+    }
+    bound one { Job: 1; Job.late: 1; token: 0..=1; }
+    always fenced: step of Job by Save.saved: basis.token == before.token;
+}";
+
+    for (guard, verdict) in [
+        ("input.token == self.token", Verdict::Holds),
+        ("input.token <= self.token && now < self.until", Verdict::Holds),
+        ("input.token <= self.token && now <= self.until", Verdict::Violated),
+    ] {
+        let report = report(&edited(lease, "input.token == self.token", guard));
+        assert_eq!(rule(&report, "fenced").verdict, verdict, "{}", shown(&report));
+        assert_eq!(replay_all(&report), usize::from(verdict == Verdict::Violated));
+    }
+}
+
+/// A rule that reads the clock sends a declaration to zones, and changes none of its worlds.
+#[test]
+fn zones_find_the_worlds_and_verdicts_of_the_walk() {
+    let generator = Generator::all()
+        .without(Construct::Time, "the walk has no clock")
+        .without(Construct::Resettable, "zones do not decide it");
+    let declarations = generator.declarations_with_each(&[&[Construct::CommandsInFlight], &[Construct::Reads]]);
+    let small = declarations.filter_map(|drawn| Some((plain_zones(&parsed(&drawn))?, drawn)));
+
+    for (expected, drawn) in small.take(asked_or("SELVEDGE_DECLARATIONS", 6)) {
+        let timed = drawn.edited(|outline| {
+            outline.rules.push("always ticks: now + 1s > now;".to_owned());
+            outline.bounds[0].entries.retain(|(name, _)| !name.ends_with("delay"));
+        });
+        let timed = timed.expect("the rule is valid");
+        let report = plain_zones(&parsed(&timed)).unwrap_or_else(|| panic!("zones are incomplete: {timed}"));
+
+        assert_eq!(report.worlds, expected.worlds, "{timed}");
+        assert_same_verdicts(&expected, &report, &timed);
+        replay_all(&report);
+    }
+}

@@ -1,0 +1,121 @@
+//! The search without clocks gives the verdicts of zones. `SELVEDGE_DECLARATIONS` sets the number of random declarations.
+
+use super::paths::replay_all;
+use super::{assert_same_verdicts, edited, parsed, plain_zones};
+use crate::unbounded::support::{checked, expanded, pairs, rule, shown};
+use selvedge_engine::check::Options;
+use selvedge_engine::declaration::Declaration;
+use selvedge_engine::internal::check_with_clocks_last;
+use selvedge_engine::limits::Limits;
+use selvedge_engine::report::Report;
+use selvedge_engine::verdict::Verdict;
+use selvedge_tests::asked_or;
+use selvedge_tests::generator::{Construct, Generator};
+
+const DESKS: &str = "context small.desks {
+    entity Hold { key id: Int; until: Timestamp; since: Timestamp; states initial Held, Paid, Lapsed;
+        move pay: Held -> Paid; move lapse: Held -> Lapsed; }
+    command Take(id: Int) on Hold[id] {
+        again when present => delete;
+        full when count(h in Hold: h in {Held, Paid}) >= 4 => keep;
+        held otherwise => create, set { until = now + 15min, since = now };
+    }
+    command Pay(id: Int) on Hold[id] { paid when in Held && now < self.until => move pay; late when absent || present => keep; }
+    command Lapse(id: Int) on Hold[id] due self.until when in Held { lapsed otherwise => move lapse; }
+    bound desks { Hold: 7; }
+    never overfull: count(h in Hold: h in Paid) > 4;
+    eventually ends: all h in Hold: h in Held leads to h in {Paid, Lapsed};
+}";
+
+fn clocks_last(declaration: &Declaration) -> Report {
+    let report = check_with_clocks_last(declaration, &declaration.system, &Options::default());
+    report.unwrap_or_else(|error| panic!("{}", error.message))
+}
+
+fn has_no_zones(report: &Report) -> bool {
+    report.method.starts_with("let timers fire at any moment")
+}
+
+#[test]
+fn each_assumption_separates_a_proof_from_a_violation() {
+    for (title, sides) in pairs(include_str!("without_clocks.pairs")) {
+        let name = title.split_once(':').map_or("r", |(name, _)| name);
+        let [true_one, false_one] = sides.map(|items| {
+            let keys = if items.contains("entity P") { "E: 1; P: 1;" } else { "E: 1;" };
+            let start = "fields n: Int; at: Timestamp; other: Timestamp?;\nmake() => set { n = 0, at = now }";
+            clocks_last(&parsed(&expanded(&format!("{start}\n{items}bound one {{ {keys} }}"))))
+        });
+
+        let is_proved = rule(&true_one, name).verdict == Verdict::Holds && has_no_zones(&true_one);
+        assert!(is_proved, "{title}: {}", shown(&true_one));
+        assert_eq!(rule(&false_one, name).verdict, Verdict::Violated, "{title}: {}", shown(&false_one));
+        replay_all(&false_one);
+    }
+}
+
+#[test]
+fn a_large_system_needs_no_zones_for_proofs_and_paths() {
+    let check = |text: &str| checked(&parsed(text), &Options::default());
+    let proved = check(DESKS);
+    assert!(proved.verdict == Verdict::Holds && has_no_zones(&proved), "{}", shown(&proved));
+
+    let faulty = check(&edited(&edited(DESKS, ">= 4", ">= 5"), "{Paid, Lapsed}", "Paid"));
+    assert!(has_no_zones(&faulty) && replay_all(&faulty) == 2, "{}", shown(&faulty));
+    assert_eq!(rule(&faulty, "overfull").path.as_ref().map(Vec::len), Some(10));
+}
+
+#[test]
+fn a_limit_of_the_zones_keeps_the_verdicts_without_clocks() {
+    let timed =
+        "never early: some h in Hold: h in Lapsed && now < h.until; bound desks { Hold: 3; Lapse.delay: 1min; }";
+    let declaration = parsed(&edited(DESKS, "bound desks { Hold: 7; }", timed));
+    let options = Options { limits: Limits { worlds: Some(65), ..Limits::default() }, ..Options::default() };
+    let report = check_with_clocks_last(&declaration, &declaration.system, &options).expect("a report");
+
+    let verdicts = ["overfull", "ends", "early"].map(|name| rule(&report, name).verdict);
+    assert_eq!(verdicts, [Verdict::Holds, Verdict::Holds, Verdict::Incomplete], "{}", shown(&report));
+    assert_eq!(report.verdict, Verdict::Incomplete);
+}
+
+#[test]
+fn code_that_is_wrong_about_time_is_found() {
+    let text = edited(DESKS, "Hold: 7", "Hold: 2");
+    for (right, wrong) in [
+        ("now < self.until", "now <= self.until"),
+        ("now < self.until", "now + 1ms < self.until"),
+        ("due self.until", "due self.until - 1ms"),
+        ("move lapse;", "move lapse, set { until = now };"),
+    ] {
+        let executed = parsed(&edited(&text, right, wrong)).system;
+        let report = check_with_clocks_last(&parsed(&text), &executed, &Options::default()).expect("a report");
+        assert_eq!(report.verdict, Verdict::Violated, "{wrong}: {}", shown(&report));
+    }
+}
+
+#[test]
+fn random_declarations_get_the_verdicts_of_plain_zones() {
+    use Construct::{Liveness, Messages, Time, TimerDelays, Timers};
+
+    let count = asked_or("SELVEDGE_DECLARATIONS", 12);
+    let kinds: &[&[Construct]] = &[&[], &[Timers, Liveness], &[TimerDelays], &[Timers, Messages, Liveness]];
+    let declarations = Generator::all().with(Time).declarations_with_each(kinds);
+    let small = declarations.filter_map(|drawn| Some((plain_zones(&crate::random::parsed(&drawn))?, drawn)));
+
+    let [mut rules, mut without_zones, mut paths] = [0; 3];
+    for (expected, drawn) in small.take(count) {
+        // One rule that needs zones would let them decide all others too.
+        for name in expected.declaration.system.rules.iter().map(|rule| rule.name.as_str()) {
+            let is_kept = |rule: &String| rule.split([' ', ':']).any(|word| word == name);
+            let Some(alone) = drawn.edited(|outline| outline.rules.retain(is_kept)) else { continue };
+            let report = clocks_last(&crate::random::parsed(&alone));
+            assert_same_verdicts(&expected, &report, &alone);
+
+            rules += 1;
+            without_zones += usize::from(has_no_zones(&report));
+            paths += replay_all(&report);
+        }
+    }
+
+    println!("without clocks: {rules} rules, {without_zones} without zones, {paths} paths");
+    assert!(without_zones >= count && paths > 0);
+}
