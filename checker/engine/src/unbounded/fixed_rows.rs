@@ -32,10 +32,10 @@ pub(super) fn fixed_entity(system: &System, rule: Option<&Rule>) -> Option<Entit
 
 /// The entities that expressions read by key or through a quantifier.
 #[derive(Default)]
-pub(super) struct EntityReads(pub(super) BTreeSet<EntityId>);
+pub(crate) struct EntityReads(pub(crate) BTreeSet<EntityId>);
 
 impl EntityReads {
-    pub(super) fn outcome(&mut self, outcome: &Outcome) {
+    pub(crate) fn outcome(&mut self, outcome: &Outcome) {
         outcome.guard.iter().for_each(|guard| self.expr(guard));
         outcome.sources().for_each(|value| self.value(value));
         for also in &outcome.also {
@@ -54,7 +54,7 @@ impl EntityReads {
         }
     }
 
-    pub(super) fn expr(&mut self, expr: &Expr) {
+    pub(crate) fn expr(&mut self, expr: &Expr) {
         expr.visit(&mut |part| match part {
             Expr::Quantified { entity, .. } => _ = self.0.insert(*entity),
             Expr::Count(rows) => _ = self.0.insert(rows.entity),

@@ -30,7 +30,7 @@ mod cutoff;
 mod derived_bound;
 mod evidence;
 mod executed_path;
-mod fixed_rows;
+pub(crate) mod fixed_rows;
 mod goals;
 mod groups;
 #[cfg(feature = "solver")]

@@ -98,6 +98,8 @@ pub(super) enum BranchOf {
 pub(super) struct Branch {
     /// A number that no other branch of the search has.
     pub(super) id: usize,
+    /// The number of the cached branch that this one repeats in another shape, or else its own.
+    pub(super) source: usize,
     pub(super) of: BranchOf,
     /// The delivery of a command: at once, or in two steps.
     pub(super) way: Delivery,

@@ -9,6 +9,7 @@
 //! |---|---|
 //! | `zone`, `linear`, `shape` | the data of a world |
 //! | `cases`, `symbolic`, `step`, `branch`, `model` | split each step and each rule by its comparisons |
+//! | `step_cache` | reuse a step in all shapes that agree in what it reads |
 //! | `search`, `widening`, `standstill` | find everything that a finite run may show |
 //! | `drift` | find the commands that may reach an end of the range of `Timestamp` |
 //! | `probe` | execute each branch at concrete instants, for the built-in rules |
@@ -35,6 +36,7 @@ mod search;
 mod shape;
 mod standstill;
 mod step;
+mod step_cache;
 mod summary;
 mod symbolic;
 mod symmetry;
@@ -67,6 +69,9 @@ use std::sync::Arc;
 /// The reach of widening in each search, until every finding is confirmed.
 const REACHES: [i64; 4] = [2, 2, 8, 64];
 
+/// The branches that are computed in whole shapes, and executed there, before steps come from the cache.
+const UNCACHED_BRANCHES: usize = 2_000;
+
 /// Returns the most nodes of a more precise search, given those of the first.
 fn refinement_budget(nodes: usize) -> usize {
     nodes.saturating_mul(10).max(20_000)
@@ -85,8 +90,7 @@ struct ZoneCheck<'a> {
     steps: u64,
     depth: u32,
     stop: Option<Stop>,
-    /// True if the search for finite runs is to use symmetry reduction.
-    wants_symmetry: bool,
+    shortcuts: Shortcuts,
     symmetry_obstacle: Option<String>,
 }
 
@@ -95,9 +99,10 @@ struct ZoneCheck<'a> {
 pub(crate) enum Shortcuts {
     /// Only zones of the whole system.
     None,
-    /// Independent rows one at a time, symmetry if it is asked for, and a search without clocks if zones are many.
+    /// Independent rows one at a time, symmetry if it is asked for, and, if zones are many, the cache of steps and a
+    /// search without clocks.
     Usual,
-    /// A search without clocks, however small the system is.
+    /// The last two, however small the system is.
     ClocksLast,
 }
 
@@ -118,7 +123,7 @@ pub(crate) fn explore(task: &Task, shortcuts: Shortcuts) -> Result<Explored, Str
         return Ok(check.finish());
     }
 
-    check.wants_symmetry = task.symmetry && shortcuts != Shortcuts::None;
+    check.shortcuts = shortcuts;
     if shortcuts != Shortcuts::None
         && let Ok(untimed) = WithoutClocks::new(&task.system)
     {
@@ -191,7 +196,7 @@ impl<'a> ZoneCheck<'a> {
             steps: 0,
             depth: 0,
             stop: None,
-            wants_symmetry: false,
+            shortcuts: Shortcuts::None,
             symmetry_obstacle: None,
         }
     }
@@ -200,7 +205,7 @@ impl<'a> ZoneCheck<'a> {
     fn forget_zones(&mut self) {
         let old = std::mem::replace(self, Self::new(self.task, self.exercised.len()));
         self.confirmed = old.confirmed;
-        self.wants_symmetry = old.wants_symmetry;
+        self.shortcuts = old.shortcuts;
     }
 
     /// Searches the zones of all rows together, from the start. Returns false if that takes more than `most_work`.
@@ -216,7 +221,13 @@ impl<'a> ZoneCheck<'a> {
         let mut model = TimedModel::new(input, first);
         model.most_work = most_work;
         model.followed = followed;
-        if self.wants_symmetry {
+        model.uncached = match self.shortcuts {
+            Shortcuts::None => usize::MAX,
+            Shortcuts::Usual => UNCACHED_BRANCHES,
+            Shortcuts::ClocksLast => 0,
+        };
+
+        if self.task.symmetry && self.shortcuts != Shortcuts::None {
             model.sorter = symmetry::sorter(input).map_err(|reason| self.symmetry_obstacle = Some(reason)).ok();
             self.summary.has_symmetry = model.sorter.is_some();
         }

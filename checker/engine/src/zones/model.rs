@@ -7,6 +7,7 @@ use super::shape::{Placeholder, Shape, ShapeId, Shapes, TimeSlot, instant};
 use super::step::SymbolicStep;
 use super::symbolic::{Surroundings, Symbolic};
 use super::symmetry;
+use super::step_cache::StepCache;
 use super::zone::{Constraint, FIRST_SLOT, NOW, Offset, ZERO};
 use crate::rules::compiled::CompiledRules;
 use crate::rules::{Builtin, RuleId};
@@ -172,6 +173,8 @@ enum PlaceKey {
 /// A shape, with what follows from it.
 pub(super) struct Location {
     pub(super) shape: Rc<Shape>,
+    /// True if runs can start here.
+    pub(super) is_first: bool,
     /// The place of each variable.
     pub(super) places: Vec<TimePlace>,
     /// The constraints by which the assumed delays keep time from passing.
@@ -194,6 +197,9 @@ pub(super) struct TimedModel<'a> {
     pub(super) most_work: usize,
     /// True if that has ended a search.
     pub(super) is_exhausted: bool,
+    /// The number of branches after which steps come from the cache.
+    pub(super) uncached: usize,
+    cache: Option<StepCache>,
     lockstep: Lockstep,
     locations: Map<ShapeId, Rc<Location>>,
     branches: Map<ShapeId, Rc<[Rc<Branch>]>>,
@@ -228,6 +234,8 @@ impl<'a> TimedModel<'a> {
             followed: None,
             most_work: usize::MAX,
             is_exhausted: false,
+            uncached: usize::MAX,
+            cache: None,
             lockstep: input.lockstep(),
             locations: Map::default(),
             branches: Map::default(),
@@ -241,6 +249,7 @@ impl<'a> TimedModel<'a> {
         let is_new = !drifts.is_subset(&self.drifts);
         if is_new {
             self.drifts.extend(drifts);
+            self.cache = None;
             self.branches.clear();
         }
         is_new
@@ -278,7 +287,8 @@ impl<'a> TimedModel<'a> {
                 let next = self.places.len() + 1;
                 places.push(*self.places.entry(key).or_insert(next));
             }
-            Rc::new(Location { shape, places, limits })
+            // The shapes of the first worlds were numbered first.
+            Rc::new(Location { shape, is_first: id < self.first.len(), places, limits })
         });
         Rc::clone(location)
     }
@@ -312,10 +322,33 @@ impl<'a> TimedModel<'a> {
             branches.extend(self.numbered(BranchOf::Command(*index), Delivery::Issued, Err(reason)));
         }
         for action in self.lockstep.command_actions(Some(&shape.rows), &shape.flights, input.commands) {
-            branches.extend(self.step_branches(id, action));
+            if self.branch_count >= self.uncached && action.way == Delivery::AtOnce && shape.flights.is_empty() {
+                self.add_cached_branches(&mut branches, id, action);
+            } else {
+                branches.extend(self.step_branches(id, action));
+            }
         }
 
         Rc::clone(self.branches.entry(id).or_insert(branches.into()))
+    }
+
+    /// Adds the branches of a command that is executed at once, in a shape without commands in flight.
+    fn add_cached_branches(&mut self, branches: &mut Vec<Rc<Branch>>, id: ShapeId, Action { command, way }: Action) {
+        let index = command as usize;
+        let mut cache = self.cache.take().unwrap_or_else(|| StepCache::new(self.input));
+        let footprint = cache.footprint(self.input, &mut self.shapes, id, index);
+        let cached = Rc::clone(cache.branches.entry((index, footprint)).or_insert_with(|| {
+            let cases = self.step_cases(footprint, index, way);
+            self.numbered(BranchOf::Command(index), way, cases).into()
+        }));
+
+        for source in cached.iter() {
+            let (guard, mut result) = cache.lift(&self.input.task.system, &mut self.shapes, [footprint, id], source);
+            self.sort(&mut result);
+            branches.push(Rc::new(Branch { id: self.branch_count, guard, result, ..**source }));
+            self.branch_count += 1;
+        }
+        self.cache = Some(cache);
     }
 
     /// Returns new branches for the rows and the views of a shape.
@@ -331,14 +364,20 @@ impl<'a> TimedModel<'a> {
     /// Returns new branches for one step from a shape.
     pub(super) fn step_branches(&mut self, id: ShapeId, Action { command, way }: Action) -> Vec<Rc<Branch>> {
         let index = command as usize;
-        let shape = &*Rc::clone(self.shapes.get(id));
-        let mut cases = all_cases(shape.size(), |case| self.step((id, shape), index, way, case).run());
-
-        if let Some(sorter) = &self.sorter {
-            let arrivals = cases.iter_mut().flatten().filter_map(|(_, result)| result.arrival.as_mut());
-            arrivals.for_each(|arrival| symmetry::sort(sorter, self.input, &mut self.shapes, arrival));
-        }
+        let mut cases = self.step_cases(id, index, way);
+        cases.iter_mut().flatten().for_each(|(_, result)| self.sort(result));
         self.numbered(BranchOf::Command(index), way, cases)
+    }
+
+    fn step_cases(&mut self, id: ShapeId, index: usize, way: Delivery) -> Result<Vec<(Guard, BranchResult)>, NoValue> {
+        let shape = &*Rc::clone(self.shapes.get(id));
+        all_cases(shape.size(), |case| self.step((id, shape), index, way, case).run())
+    }
+
+    fn sort(&mut self, result: &mut BranchResult) {
+        if let Some((sorter, arrival)) = self.sorter.as_ref().zip(result.arrival.as_mut()) {
+            symmetry::sort(sorter, self.input, &mut self.shapes, arrival);
+        }
     }
 
     /// Returns false if this outcome of a timer ends or postpones its `due`, whatever values the slots of a shape have.
@@ -377,7 +416,7 @@ impl<'a> TimedModel<'a> {
 
         let ids = self.branch_count..;
         self.branch_count += cases.len();
-        ids.zip(cases).map(|(id, (guard, result))| Rc::new(Branch { id, of, way, guard, result })).collect()
+        ids.zip(cases).map(|(id, (guard, result))| Rc::new(Branch { id, source: id, of, way, guard, result })).collect()
     }
 }
 

@@ -30,6 +30,8 @@ pub(super) struct Prober<'a> {
     /// True if each branch is executed in each zone. Whether events rebuild a row can depend on which instants happen
     /// to be equal.
     repeats: bool,
+    /// True if the system under check is the interpreter, which reads no more than a footprint.
+    is_interpreted: bool,
     chooser: Chooser,
     /// For each rule, the number of executions that exercised it.
     pub(super) exercised: Vec<u64>,
@@ -49,6 +51,7 @@ impl<'a> Prober<'a> {
             lockstep: input.lockstep(),
             is_clean: Vec::new(),
             repeats: rebuilds_rows(system),
+            is_interpreted: input.task.subject.interprets(system),
             chooser: Chooser::new(0),
             exercised: vec![0; input.rules.count],
             was_refused: false,
@@ -81,12 +84,19 @@ impl<'a> Prober<'a> {
         // The branches without a guard share one point.
         let mut unguarded: (Vec<&Rc<Branch>>, Option<&Zone>) = (Vec::new(), None);
         for (branch, part) in parts {
-            if matches!(branch.of, BranchOf::Rule(_)) || branch.way == Delivery::Issued {
+            let is_needless = match branch.of {
+                BranchOf::Rule(_) => true,
+                BranchOf::Command(_) => branch.way == Delivery::Issued,
+                // Each row was checked after the step that wrote it, and the interpreter's views are the expected ones.
+                BranchOf::Rows => self.is_interpreted && branch.id > model.uncached && !at.is_first,
+            };
+            if is_needless {
                 continue;
             }
 
-            self.is_clean.resize(self.is_clean.len().max(branch.id + 1), false);
-            let was_clean = std::mem::replace(&mut self.is_clean[branch.id], true);
+            let number = self.number_of(branch);
+            self.is_clean.resize(self.is_clean.len().max(number + 1), false);
+            let was_clean = std::mem::replace(&mut self.is_clean[number], true);
             if was_clean && !self.repeats {
                 continue;
             }
@@ -106,6 +116,18 @@ impl<'a> Prober<'a> {
         Ok(faults)
     }
 
+    /// Returns a number that branches share if it is enough to execute one of them.
+    fn number_of(&self, branch: &Branch) -> usize {
+        if self.is_interpreted { branch.source } else { branch.id }
+    }
+
+    fn repeat_later(&mut self, branches: &[&Rc<Branch>]) {
+        for branch in branches {
+            let number = self.number_of(branch);
+            self.is_clean[number] = false;
+        }
+    }
+
     /// Executes branches at one point of a zone.
     fn execute<'b>(
         &mut self,
@@ -118,7 +140,7 @@ impl<'a> Prober<'a> {
         let task = self.input.task;
         // No real run has a number outside its type.
         let Some(zone) = zone.clone().within(&ranges(&task.system, &model.shapes, at)) else {
-            branches.iter().for_each(|branch| self.is_clean[branch.id] = false);
+            self.repeat_later(branches);
             return Ok(Vec::new());
         };
         let point = zone.point(|low, high| self.chooser.prefer(preference, low, high));
@@ -145,7 +167,7 @@ impl<'a> Prober<'a> {
             }
         }
         if !faults.is_empty() {
-            branches.iter().for_each(|branch| self.is_clean[branch.id] = false);
+            self.repeat_later(branches);
             return Ok(faults);
         }
         // Near the ends of their range the interpreter clamps instants.

@@ -7,7 +7,8 @@ use super::zone::{FIRST_SLOT, Variable};
 use crate::state_graph::InFlightCommand;
 use crate::support::fast_map::Map;
 use selvedge_spec::interpret::{Row, Value, World};
-use selvedge_spec::ir::{CLOCK_START, EntityId};
+use selvedge_spec::ir::{CLOCK_START, EntityId, System};
+use std::sync::Arc;
 use std::rc::Rc;
 
 /// An index into [`Shapes`], in the order of discovery.
@@ -95,7 +96,7 @@ pub(super) fn replaced(row: &Row, replace: &mut Replace<'_>) -> Row {
 }
 
 /// The part of a world that does not change while time passes, without the values of its slots.
-#[derive(Debug, PartialEq, Eq, Hash)]
+#[derive(Debug)]
 pub(super) struct Shape {
     pub(super) rows: World,
     /// The slots in ascending order, which is that of their variables.
@@ -152,18 +153,43 @@ pub(super) fn instant(value: i64) -> i64 {
     value.saturating_add(CLOCK_START)
 }
 
-/// The shapes and slots that a search has met.
+/// The number of a [`ShapePart`].
+pub(super) type PartId = u32;
+
+/// A part of a shape. The sorted numbers of its parts identify a shape.
+#[derive(Clone, PartialEq, Eq, Hash)]
+pub(super) enum ShapePart {
+    Row(EntityId, Arc<Row>),
+    /// The slot [`TimeSlot::DueSince`] of this timer.
+    DueSince(usize),
+    /// The commands in flight, if there are any.
+    Flights(Vec<InFlightCommand>),
+}
+
+/// The shapes, parts and slots that a search has met.
 #[derive(Default)]
 pub(super) struct Shapes {
-    all: Vec<Rc<Shape>>,
-    ids: Map<Rc<Shape>, ShapeId>,
+    all: Vec<(Rc<Shape>, Rc<[PartId]>)>,
+    ids: Map<Rc<[PartId]>, ShapeId>,
+    parts: Vec<ShapePart>,
+    part_ids: Map<ShapePart, PartId>,
+    /// The slots of each part.
+    part_slots: Vec<Vec<SlotId>>,
     slots: Vec<TimeSlot>,
     slot_ids: Map<TimeSlot, SlotId>,
 }
 
 impl Shapes {
     pub(super) fn get(&self, id: ShapeId) -> &Rc<Shape> {
-        &self.all[id]
+        &self.all[id].0
+    }
+
+    pub(super) fn parts_of(&self, id: ShapeId) -> &[PartId] {
+        &self.all[id].1
+    }
+
+    pub(super) fn parts(&self) -> &[ShapePart] {
+        &self.parts
     }
 
     pub(super) fn slot(&self, id: SlotId) -> &TimeSlot {
@@ -171,10 +197,70 @@ impl Shapes {
     }
 
     pub(super) fn number_shape(&mut self, shape: Shape) -> ShapeId {
-        *self.ids.entry(Rc::new(shape)).or_insert_with_key(|shape| {
-            self.all.push(Rc::clone(shape));
-            self.all.len() - 1
-        })
+        let rows = shape.rows.shared_rows().map(|(entity, row)| ShapePart::Row(entity, Arc::clone(row)));
+        let mut parts: Vec<PartId> = rows.map(|row| self.number_part(row)).collect();
+        for slot in &shape.slots {
+            if let TimeSlot::DueSince(timer) = self.slots[*slot] {
+                parts.push(self.number_part(ShapePart::DueSince(timer)));
+            }
+        }
+        if !shape.flights.is_empty() {
+            parts.push(self.number_part(ShapePart::Flights(shape.flights.clone())));
+        }
+
+        parts.sort_unstable();
+        self.ids.get(&*parts).copied().unwrap_or_else(|| self.insert(shape, &parts))
+    }
+
+    /// Returns the shape that consists of these parts, which are sorted.
+    pub(super) fn number_parts(&mut self, system: &System, parts: &[PartId]) -> ShapeId {
+        if let Some(known) = self.ids.get(parts) {
+            return *known;
+        }
+
+        let mut shape = Shape::new(World::empty(system), Vec::new());
+        for part in parts {
+            shape.slots.extend(&self.part_slots[*part as usize]);
+            match &self.parts[*part as usize] {
+                ShapePart::Row(entity, row) => shape.rows.put_shared(*entity, Arc::clone(row)),
+                ShapePart::DueSince(_) => {}
+                ShapePart::Flights(flights) => shape.flights.clone_from(flights),
+            }
+        }
+
+        shape.slots.sort_unstable();
+        self.insert(shape, parts)
+    }
+
+    fn insert(&mut self, shape: Shape, parts: &[PartId]) -> ShapeId {
+        let parts: Rc<[PartId]> = parts.into();
+        self.ids.insert(Rc::clone(&parts), self.all.len());
+        self.all.push((Rc::new(shape), parts));
+        self.all.len() - 1
+    }
+
+    fn number_part(&mut self, part: ShapePart) -> PartId {
+        if let Some(known) = self.part_ids.get(&part) {
+            return *known;
+        }
+
+        let mut slots = Vec::new();
+        match &part {
+            ShapePart::Row(_, row) => {
+                replaced(row, &mut |placeholder, _| {
+                    slots.push(placeholder.index);
+                    placeholder.value()
+                });
+            }
+            ShapePart::DueSince(timer) => slots.push(self.number_slot(TimeSlot::DueSince(*timer))),
+            ShapePart::Flights(_) => {}
+        }
+
+        let id = PartId::try_from(self.parts.len()).expect("fewer than 2^32 parts");
+        self.part_slots.push(slots);
+        self.parts.push(part.clone());
+        self.part_ids.insert(part, id);
+        id
     }
 
     pub(super) fn number_stored(&mut self, entity: EntityId, key: &Value, position: &[usize]) -> SlotId {
