@@ -2,10 +2,10 @@
 # Long versions of tests that run briefly after every change. Prints rows for the table in docs/internals/testing.md: subject, number of runs,
 # result, name, seed, date, commit. A run that finds a fault fails and prints it.
 #
-#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|timed-logs|diff|clients|values|outbox|tables|rollout|kills|charges|operator|operator-histories|agent|host|unbounded|trades|migrations|keys|classes|zones|timed-proofs|messages|running|pages|faults|service]...     (all of them, if none is named)
+#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|timed-logs|diff|clients|values|outbox|tables|rollout|kills|charges|operator|operator-histories|agent|host|unbounded|trades|migrations|keys|classes|zones|without-clocks|timed-proofs|messages|running|pages|faults|service]...     (all of them, if none is named)
 set -euo pipefail
 cd "$(dirname "$0")/.."
-known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs timed-logs diff clients values outbox tables rollout kills charges operator operator-histories agent host unbounded trades migrations keys classes zones timed-proofs messages running pages faults service)
+known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs timed-logs diff clients values outbox tables rollout kills charges operator operator-histories agent host unbounded trades migrations keys classes zones without-clocks timed-proofs messages running pages faults service)
 asked=("${@:-${known[@]}}")
 for name in "${asked[@]}"; do
     [[ " ${known[*]} " == *" $name "* ]] || { echo "error: no long run is called \`$name\`; known are ${known[*]}" >&2; exit 2; }
@@ -109,6 +109,13 @@ for name in "${asked[@]}"; do
         variable=SELVEDGE_COMPILED
         found=$(tried "${SELVEDGE_COMPILED:-10000}" selvedge-checker checker time::random::timed_paths) || { echo "$found"; exit 1; }
         row "the same, compiled: generated code, interpreter" "${SELVEDGE_COMPILED:-10000}" "0 differences ($(sed -n 's/.*replayed: //p' <<<"$found"))" "from 0"
+        ;;
+    without-clocks)
+        variable=SELVEDGE_DECLARATIONS count=${SELVEDGE_DECLARATIONS:-4000}
+        found=$(tried "$count" selvedge-checker checker time::without_clocks::random) || { echo "$found"; exit 1; }
+        row "random declarations with time: search without clocks, plain zones" "$count" "0 differences ($(sed -n 's/.*without clocks: //p' <<<"$found"))" "from 0"
+        found=$(tried "$((count / 20))" selvedge-checker checker "time::symmetry::random time::in_flight::zones") || { echo "$found"; exit 1; }
+        row "zones with symmetry against plain zones; with commands in flight against the walk" "$((count / 20)) each" "0 differences" "from 0"
         ;;
     timed-proofs)
         variable=SELVEDGE_TIMED_PROOFS

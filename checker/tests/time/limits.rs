@@ -99,7 +99,7 @@ fn a_cycle_of_calendar_months_violates_liveness_unless_it_ends() {
         format!(
             "context small.plan {{
     entity Plan {{ key id: Int; since: Timestamp; until: Timestamp; states initial On, final Off; move end: On -> Off; }}
-    command Buy(id: Int) on Plan[id] {{ made when absent => create, set {{ since = now, until = now }}; again otherwise => keep; }}
+    command Buy(id: Int) on Plan[id] {{ made when absent => create, set {{ since = now, until = now + 1d }}; again otherwise => keep; }}
     command Renew(id: Int) on Plan[id] due self.until when in On {{
         renewed when {guard} => set {{ until = months(now, 1) }};
         ended otherwise => move end;

@@ -69,7 +69,7 @@ fn settled_run(model: &TimedModel<'_>, stem: &Route, cycle: &[Leg], must_change:
     let is_uneven = repeating.is_none();
     let has_months = schedule.jumps[rounds[0].jumps.clone()].contains(&None);
     let point = match repeating {
-        None if has_months && !must_change => lasting_point(model, stem.first, &schedule, cycle)?,
+        None if has_months && !must_change => lasting_point(model, stem.first, &schedule, &rounds[1], cycle)?,
         point => point?,
     };
 
@@ -102,27 +102,34 @@ fn settled_run(model: &TimedModel<'_>, stem: &Route, cycle: &[Leg], must_change:
     })
 }
 
-/// Returns the earliest point of a schedule, if further rounds lead from there beyond [`LAST_CLOCK`].
-fn lasting_point(model: &TimedModel<'_>, first: usize, schedule: &Schedule<'_>, cycle: &[Leg]) -> Option<Vec<i64>> {
+/// Returns the earliest point of a schedule, if further rounds lead from the start of one beyond [`LAST_CLOCK`].
+fn lasting_point(
+    model: &TimedModel<'_>,
+    first: usize,
+    schedule: &Schedule<'_>,
+    from: &Round,
+    cycle: &[Leg],
+) -> Option<Vec<i64>> {
     let earliest = |schedule: &Schedule<'_>| schedule.zone.point(|low, high| Chooser::new(0).choose(low, high));
-    let last_values = |schedule: &Schedule<'_>| -> Vec<i128> {
-        let point = earliest(schedule);
-        schedule.values.iter().map(|value| value.at(&point)).collect()
-    };
+    let at = |values: &[Linear], point: &[i64]| values.iter().map(|value| value.at(point)).collect::<Vec<_>>();
 
-    let mut values = last_values(schedule);
+    let point = earliest(schedule);
+    let mut values = at(&from.values[0], &point);
     while values[NOW] <= LAST_CLOCK.into() {
-        let mut round = Schedule::new(model, first, cycle, 0)?;
-        round.values = values.iter().copied().map(Linear::from).collect();
-        round.follow(cycle)?;
+        // A round ends with a pause, whose length must suit the next one.
+        let mut two = Schedule::new(model, first, cycle.iter().chain(cycle), 0)?;
+        two.values = values.iter().copied().map(Linear::from).collect();
+        two.follow(cycle)?;
+        let between = two.values.clone();
+        two.follow(cycle)?;
 
-        let next = last_values(&round);
+        let next = at(&between, &earliest(&two));
         if next[NOW] - values[NOW] < SHORTEST_CALENDAR_ROUND {
             return None;
         }
         values = next;
     }
-    Some(earliest(schedule))
+    Some(point)
 }
 
 /// Lists lengths of a round that are worth trying: those by which a round moves a value, and some that all rounds allow.

@@ -8,8 +8,8 @@ use crate::state_graph::InFlightCommand;
 use crate::support::fast_map::Map;
 use selvedge_spec::interpret::{Row, Value, World};
 use selvedge_spec::ir::{CLOCK_START, EntityId, System};
-use std::sync::Arc;
 use std::rc::Rc;
+use std::sync::Arc;
 
 /// An index into [`Shapes`], in the order of discovery.
 pub(super) type ShapeId = usize;

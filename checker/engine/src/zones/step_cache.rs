@@ -40,11 +40,18 @@ impl StepCache {
     }
 
     /// Returns the footprint of the command with this index, in a shape without commands in flight.
-    pub(super) fn footprint(&mut self, input: &ModelInput<'_>, shapes: &mut Shapes, whole: ShapeId, index: usize) -> ShapeId {
+    pub(super) fn footprint(
+        &mut self,
+        input: &ModelInput<'_>,
+        shapes: &mut Shapes,
+        whole: ShapeId,
+        index: usize,
+    ) -> ShapeId {
         let (id, values) = &input.task.commands[index];
         let command = input.command(index);
         let has_row = |entity: EntityId, key| {
-            self.entities[id.0].contains(&entity) || (entity, Some(key)) == (command.entity, values.0[command.key_input].as_ref())
+            self.entities[id.0].contains(&entity)
+                || (entity, Some(key)) == (command.entity, values.0[command.key_input].as_ref())
         };
 
         let is_inside = &mut self.is_inside[index];
@@ -116,11 +123,14 @@ fn renumbered(guard: &Guard, variable: &dyn Fn(Variable) -> Variable) -> Guard {
     let unknowns = guard.unknowns.iter().map(|unknown| match unknown {
         Unknown::Reading(skew) => Unknown::Reading(*skew),
         Unknown::Months { from, count } => Unknown::Months { from: offset(from), count: *count },
-        Unknown::Next { from, period, clock } => Unknown::Next { from: offset(from), period: *period, clock: variable(*clock) },
+        Unknown::Next { from, period, clock } => {
+            Unknown::Next { from: offset(from), period: *period, clock: variable(*clock) }
+        }
         Unknown::Sum(own) => Unknown::Sum(sum(own)),
         Unknown::Nonlinear(operator, left, right) => Unknown::Nonlinear(*operator, sum(left), sum(right)),
     });
-    let constraints = guard.constraints.iter().map(|own| Constraint { left: variable(own.left), right: variable(own.right), ..*own });
+    let constraints =
+        guard.constraints.iter().map(|own| Constraint { left: variable(own.left), right: variable(own.right), ..*own });
     Guard { unknowns: unknowns.collect(), constraints: constraints.collect() }
 }
 

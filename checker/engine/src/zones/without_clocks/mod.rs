@@ -67,6 +67,7 @@ pub(super) fn explore(
     // Zones may find the missing runs long before they are complete.
     while outline.explored.stop.is_none() && !outline.settles_all(&check) {
         if check.search(input, first, work, None)? {
+            outline.verify(&check, input)?;
             return Ok(outline.complement(check));
         }
         work = work.saturating_mul(GROWTH);

@@ -186,6 +186,27 @@ impl Outline {
         self.settled(check).len() == self.exercised.len()
     }
 
+    /// Tests that the search has foreseen each path and all coverage that zones have found.
+    ///
+    /// # Errors
+    /// If it has not, although the system under check follows the declaration.
+    pub(super) fn verify(&self, check: &ZoneCheck<'_>, input: &ModelInput<'_>) -> Result<(), String> {
+        let is_examined = |observation: &&Observation| match observation {
+            Observation::Decides(rule) => {
+                matches!(rule.rule(), RuleRef::Declared(index) if input.rules.kinds.get(index) != Some(&None))
+            }
+            Observation::Fails(_) | Observation::Exercises(_) => false,
+            Observation::Cell(_) | Observation::Move(..) | Observation::State(..) => true,
+        };
+
+        match check.confirmed.observations.difference(&self.possible).find(is_examined) {
+            Some(missed) if input.task.subject.interprets(&input.task.system) => {
+                Err(format!("the search without clocks lacks a real run: {missed:?}"))
+            }
+            _ => Ok(()),
+        }
+    }
+
     /// Returns the result of zones that have ended. The settled rules keep their verdicts even if that was at a limit.
     pub(super) fn complement(self, mut check: ZoneCheck<'_>) -> Explored {
         if self.settles_all(&check) {
