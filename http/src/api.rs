@@ -1,15 +1,18 @@
 //! The routes of a declaration.
 
+use crate::metrics::Observation;
 use crate::parameters::Parameters;
 use crate::session::Session;
-use crate::{AnyDatabase, Identity, Problem, metrics, request};
+use crate::{AnyDatabase, Identity, Problem, request};
 use axum::Router;
+use axum::body::Body;
 use axum::extract::{FromRequestParts, RawPathParams, Request};
 use axum::http::header::{CACHE_CONTROL, CONTENT_TYPE};
 use axum::http::request::Parts;
 use axum::http::{HeaderValue, StatusCode};
 use axum::response::{IntoResponse, Response};
 use axum::routing::{MethodFilter, MethodRouter, any, on};
+use futures_util::FutureExt;
 use futures_util::future::BoxFuture;
 use percent_encoding::{CONTROLS, utf8_percent_encode};
 use selvedge::Json;
@@ -17,8 +20,9 @@ use selvedge::serve::{self, Action, Operation, Served};
 use selvedge::wire::{self, Decode};
 use serde_json::Value;
 use std::fmt;
+use std::panic::AssertUnwindSafe;
 use std::sync::Arc;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use tracing::{Instrument, Span, field, info_span};
 
 /// Finds the sender of a request, and gives its calls to the database this timeout.
@@ -42,14 +46,6 @@ enum Target {
     AnyCommand,
     /// The last parameter of the path is the key of a row.
     KeyInPath(&'static Operation),
-}
-
-/// What the metrics know of a request, as far as it has come.
-#[derive(Default)]
-struct Labels {
-    /// The path of its operation in the description.
-    route: &'static str,
-    outcome: String,
 }
 
 impl fmt::Debug for Api {
@@ -90,6 +86,9 @@ impl Api {
     /// these routes it replaces the [timeout of the database](selvedge_sql::Database::with_timeout).
     #[must_use]
     pub fn with_timeout(self, timeout: Duration) -> Self {
+        if timeout.is_zero() {
+            tracing::error!("with a timeout of zero each request fails: give `Api::with_timeout` some seconds");
+        }
         Self { timeout, ..self }
     }
 
@@ -144,13 +143,12 @@ impl Api {
     }
 
     async fn respond(&self, target: Target, request: Request) -> Response {
-        let started = Instant::now();
-        let mut labels = Labels::default();
+        let mut observation = Observation::start();
         let (span, answer);
         match target {
             Target::Described(operation) | Target::KeyInPath(operation) if operation.action != Action::Command => {
                 span = info_span!("view", view = operation.name, actor = field::Empty, status = field::Empty);
-                labels.route = operation.path;
+                observation.route = operation.path;
                 let has_key_in_path = matches!(target, Target::KeyInPath(_));
                 answer = self.read(operation, has_key_in_path, request, &span).instrument(span.clone()).await;
             }
@@ -158,7 +156,7 @@ impl Api {
                 let empty = || field::Empty;
                 span = info_span!("command", command = empty(), actor = empty(), outcome = empty(), status = empty());
                 let operation = if let Target::Described(operation) = target { Some(operation) } else { None };
-                answer = self.execute(operation, request, &span, &mut labels).instrument(span.clone()).await;
+                answer = self.execute(operation, request, &span, &mut observation).instrument(span.clone()).await;
             }
         }
         let mut response = answer.unwrap_or_else(IntoResponse::into_response);
@@ -166,7 +164,7 @@ impl Api {
         response.headers_mut().insert(CACHE_CONTROL, HeaderValue::from_static("no-store"));
         span.record("status", response.status().as_u16());
         span.in_scope(|| tracing::debug!("answered"));
-        metrics::count_request(labels.route, labels.outcome, response.status(), started.elapsed());
+        observation.finish(response.status());
         response
     }
 
@@ -176,13 +174,13 @@ impl Api {
         operation: Option<&Operation>,
         request: Request,
         span: &Span,
-        labels: &mut Labels,
+        observation: &mut Observation,
     ) -> Result<Response, Problem> {
-        labels.route = operation.map_or("", |operation| operation.path);
+        observation.route = operation.map_or("", |operation| operation.path);
         span.record("command", operation.map(|operation| operation.name));
         let (head, body) = request.into_parts();
         let key = request::require_json(&head.headers).and_then(|()| request::idempotency_key(&head.headers));
-        let session = (self.identify)(head, self.timeout).await?;
+        let session = self.session(head).await?;
         if let Some(operation) = operation {
             permit(&*session, operation, span)?;
         }
@@ -193,15 +191,21 @@ impl Api {
         } else {
             let (operation, inputs) = self.named_command(body)?;
             span.record("command", operation.name);
-            labels.route = operation.path;
+            observation.route = operation.path;
             permit(&*session, operation, span)?;
             (operation, inputs)
         };
 
         let reply = session.command(operation, inputs, key.as_deref()).await?;
-        labels.outcome.push_str(reply["outcome"].as_str().unwrap_or_default());
-        span.record("outcome", labels.outcome.as_str());
+        observation.outcome.push_str(reply["outcome"].as_str().unwrap_or_default());
+        span.record("outcome", observation.outcome.as_str());
         Ok(with_status(&reply))
+    }
+
+    /// Calls the user's `identify`. A panic would close the connection without a response.
+    async fn session(&self, head: Parts) -> Result<Box<dyn Session>, Problem> {
+        let identified = AssertUnwindSafe(async { (self.identify)(head, self.timeout).await }).catch_unwind().await;
+        identified.unwrap_or_else(|_| Err(Problem::internal(&"`identify` has panicked")))
     }
 
     fn named_command(&self, body: Value) -> Result<(&'static Operation, Value), Problem> {
@@ -230,7 +234,7 @@ impl Api {
             request::query_pairs(head.uri.query().unwrap_or_default())
         };
 
-        let session = (self.identify)(head, self.timeout).await?;
+        let session = self.session(head).await?;
         permit(&*session, operation, span)?;
         // A mistake in the URL is reported only now, to a caller who may use the operation.
         let mut parameters = Parameters::read(operation, pairs?)?;
@@ -272,5 +276,6 @@ fn permit(session: &dyn Session, operation: &Operation, span: &Span) -> Result<(
 }
 
 fn json(status: StatusCode, value: &Value) -> Response {
-    (status, [(CONTENT_TYPE, HeaderValue::from_static("application/json"))], value.to_string()).into_response()
+    let body = serde_json::to_vec(value).expect("a value is JSON");
+    (status, [(CONTENT_TYPE, HeaderValue::from_static("application/json"))], Body::from(body)).into_response()
 }

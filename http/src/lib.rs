@@ -19,6 +19,7 @@ mod connections;
 mod database;
 mod health;
 mod identity;
+mod log_limit;
 mod metrics;
 mod parameters;
 mod pools;

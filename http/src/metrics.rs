@@ -24,6 +24,8 @@ use std::time::{Duration, Instant};
 const MEDIA_TYPE: &str = "application/openmetrics-text; version=1.0.0; charset=utf-8";
 /// The limits of the buckets for durations, in seconds.
 const BUCKETS: [f64; 8] = [0.001, 0.005, 0.025, 0.1, 0.25, 1.0, 2.5, 5.0];
+/// The status of a request without a response, as in the logs of `nginx`.
+const HUNG_UP: u16 = 499;
 /// The greatest number of scrapes that [`Sightings`] remembers.
 const MOST_SIGHTINGS: usize = 10_000;
 
@@ -31,10 +33,33 @@ const MOST_SIGHTINGS: usize = 10_000;
 static REQUESTS: LazyLock<Family<[(&str, String); 3], Histogram>> =
     LazyLock::new(|| Family::new_with_constructor((|| Histogram::new(BUCKETS)) as fn() -> Histogram));
 
-/// Counts a response. The outcome is empty unless it is the reply to a command.
-pub(crate) fn count_request(route: &str, outcome: String, status: StatusCode, duration: Duration) {
-    let labels = [("route", route.to_owned()), ("outcome", outcome), ("status", status.as_str().to_owned())];
-    REQUESTS.get_or_create(&labels).observe(duration.as_secs_f64());
+/// What is known of a request so far. It is counted when it is dropped, so the slow requests whose clients have hung up
+/// are counted too.
+pub(crate) struct Observation {
+    /// The path of its operation in the description.
+    pub(crate) route: &'static str,
+    /// Empty unless the response is the reply to a command.
+    pub(crate) outcome: String,
+    status: u16,
+    started: Instant,
+}
+
+impl Observation {
+    pub(crate) fn start() -> Self {
+        Self { route: "", outcome: String::new(), status: HUNG_UP, started: Instant::now() }
+    }
+
+    pub(crate) fn finish(mut self, status: StatusCode) {
+        self.status = status.as_u16();
+    }
+}
+
+impl Drop for Observation {
+    fn drop(&mut self) {
+        let outcome = std::mem::take(&mut self.outcome);
+        let labels = [("route", self.route.to_owned()), ("outcome", outcome), ("status", self.status.to_string())];
+        REQUESTS.get_or_create(&labels).observe(self.started.elapsed().as_secs_f64());
+    }
 }
 
 /// A route for `GET` with the metrics of the requests, the outbox, the timers and the pool. They cover all tenants, so

@@ -42,6 +42,10 @@ pub(crate) async fn sqlite(url: &str) -> sqlx::Result<(sqlx::SqlitePool, Option<
     let select = "SELECT journal_mode, sqlite_version() FROM pragma_journal_mode";
     let (mode, version): (String, String) = sqlx::query_as(select).fetch_one(&writer).await?;
     if mode != "wal" {
+        // This is what an empty variable leaves of `sqlite:$FILE`.
+        if file.get_filename().as_os_str().is_empty() {
+            tracing::warn!("the URL of the database names no file, so all rows are lost when the program ends");
+        }
         return Ok((writer, None));
     }
 

@@ -18,10 +18,13 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::net::TcpListener;
 use tokio::task::JoinSet;
-use tracing::{info, warn};
+use tracing::{error, info, warn};
 
 /// The time for open requests and rounds after the signal to stop. Kubernetes kills a process after 30 seconds.
 const GRACE: Duration = Duration::from_secs(25);
+
+/// The pause after the first failure of a message, and the `Retry-After` of a client.
+const FIRST_RETRY: Duration = Duration::from_secs(1);
 
 /// A future that completes when the service is to stop.
 type Stop = futures_util::future::Shared<BoxFuture<'static, ()>>;
@@ -75,7 +78,7 @@ impl<S: Persistent<Reply: Decode> + 'static> Service<S> {
 
             with_database!(database, database => {
                 let new_worker = move || match longest_pause {
-                    Some(pause) => database.outbox().with_longest_pause(pause),
+                    Some(pause) => database.outbox().with_longest_pause(pause).with_attempts(attempts_for(pause)),
                     None => database.outbox(),
                 };
                 workers::run_outbox_with_spares(new_worker, send_apart, stop).boxed()
@@ -84,7 +87,8 @@ impl<S: Persistent<Reply: Decode> + 'static> Service<S> {
         Self { outbox: Some(Box::new(worker)), ..self }
     }
 
-    /// Sets the pause at which those between the attempts of a message stop growing. The default is an hour.
+    /// Sets the pause at which those between the attempts of a message stop growing. The default is an hour. With a
+    /// shorter one a message gets more attempts, so that it is still tried for about eight hours.
     #[must_use]
     pub fn with_longest_pause(self, pause: Duration) -> Self {
         Self { longest_pause: Some(pause), ..self }
@@ -122,11 +126,13 @@ impl<S: Persistent<Reply: Decode> + 'static> Service<S> {
     /// `SIGTERM`. If `METRICS_ADDRESS` is set, it serves `GET /metrics` there. It prints the addresses to stdout.
     ///
     /// # Errors
-    /// If an address is wrong or in use.
+    /// If an address is wrong or in use, or a setting cannot work.
     ///
     /// # Panics
     /// As [`run_until`](Self::run_until).
     pub async fn run(self) -> Result<(), StartError> {
+        self.check_settings()?;
+
         let signal = stop_signal().map_err(|error| StartError::new("wait for signals", error))?;
         let (listener, address) = listen("ADDRESS", &variable("ADDRESS", "127.0.0.1:3000")?).await?;
         let mut lines = format!("listening on http://{address}\n");
@@ -153,6 +159,13 @@ impl<S: Persistent<Reply: Decode> + 'static> Service<S> {
     /// # Panics
     /// If your routes have `GET /health` too.
     pub async fn run_until(self, listener: TcpListener, stop: impl Future<Output = ()> + Send + 'static) {
+        if let Err(error) = self.check_settings() {
+            error!("{error}");
+        }
+        if self.outbox.is_none() {
+            warn!("without `on_event`, events stay in the outbox unless another worker sends them");
+        }
+
         let Self { database, routes, outbox, longest_pause, key_age } = self;
         let stop = stop.boxed().shared();
         let routes = routes.route("/health", health(database.clone()));
@@ -184,6 +197,30 @@ impl<S: Persistent<Reply: Decode> + 'static> Service<S> {
             () = deadline => warn!("some requests or messages were not finished"),
         }
     }
+
+    fn check_settings(&self) -> Result<(), StartError> {
+        let timeout = with_database!(&self.database, database => database.timeout());
+        let problem = if timeout.is_some_and(|timeout| timeout.is_zero()) {
+            "with a timeout of zero each call of the database fails: give `with_timeout` some seconds"
+        } else if self.key_age.is_some_and(|age| age < FIRST_RETRY) {
+            "a key would expire before a client repeats its command: give `expire_keys_after` at least a second"
+        } else if self.longest_pause.is_some_and(|pause| pause < FIRST_RETRY) {
+            "the first pause of a message is a second: give `with_longest_pause` at least that"
+        } else {
+            return Ok(());
+        };
+        Err(StartError::new("use the settings", problem))
+    }
+}
+
+/// The number of attempts that outlast an outage of about eight hours, as those of a worker without settings do.
+fn attempts_for(longest_pause: Duration) -> u32 {
+    /// The number of pauses that are shorter than an hour.
+    const GROWING: u32 = 12;
+
+    let pause = longest_pause.clamp(FIRST_RETRY, Duration::from_hours(1));
+    let steady = Duration::from_hours(8).as_millis() / pause.as_millis();
+    GROWING + u32::try_from(steady).expect("at most one for each second")
 }
 
 /// Listens on the address that an environment variable has chosen.

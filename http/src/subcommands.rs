@@ -5,19 +5,23 @@ use crate::database::with_database;
 use crate::{AnyDatabase, StartError};
 use selvedge::storage::Persistent;
 use selvedge::wire::Decode;
+use selvedge_sql::internal::{self, Remedy};
 use serde_json::{Map, Value, json};
 use std::io::{self, Write};
 
 const USAGE: &str = "Without arguments, the program serves. Its subcommands use the same database:
   status              counts the messages, shows how late the timers are, and fails unless the database is ready
-  messages            lists the messages that are set aside
+  messages            lists the messages that have failed, with the cause
   send-again SEQ      makes such a message due, with all its attempts
   discard SEQ         deletes such a message, so that its row goes on
   history ENTITY KEY  lists the recorded commands of a row; KEY is JSON
   index-history       gives the history an index for that, and adds the commands that are not in it";
 
+const NEW_DATABASE: &str =
+    "no service has used this database, and its tables were created just now: check `DATABASE_URL` and the folder";
+
 /// The number of messages that one query returns.
-const PAGE: u32 = 100;
+const PAGE: u32 = 1000;
 
 type Failure = Box<dyn std::error::Error + Send + Sync>;
 
@@ -28,13 +32,15 @@ pub(crate) async fn run<S: Persistent<Reply: Decode>>(
 ) -> Result<(), StartError> {
     let arguments: Vec<_> = arguments.iter().map(String::as_str).collect();
     let result = match arguments[..] {
+        ["help" | "--help" | "-h"] => print(&USAGE),
+        // After a mistake in the URL, each answer would say that all is well.
+        _ if with_database!(database, database => internal::is_new(database)) => Err(NEW_DATABASE.into()),
         ["status"] => status(database).await,
         ["messages"] => messages(database).await,
-        ["send-again", seq] => resume(seq, |seq| database.send_again(seq)).await,
-        ["discard", seq] => resume(seq, |seq| database.discard(seq)).await,
+        ["send-again", seq] => resume(database, seq, Remedy::SendAgain).await,
+        ["discard", seq] => resume(database, seq, Remedy::Discard).await,
         ["history", entity, key] => history(database, entity, key).await,
         ["index-history"] => index_history(database).await,
-        ["help" | "--help" | "-h"] => print(&USAGE),
         _ => Err(format!("no subcommand has this form\n\n{USAGE}").into()),
     };
     result.map_err(|failure| StartError::new(format!("run {:?}", arguments.join(" ")), failure))
@@ -72,12 +78,12 @@ async fn messages<S: Persistent<Reply: Decode>>(database: &AnyDatabase<S>) -> Re
     let as_json = |text: String| text.parse().unwrap_or(Value::String(text));
     let mut after = 0;
     loop {
-        let page = database.list_set_aside(after, PAGE).await?;
+        let page = with_database!(database, database => internal::list_failed(database, after, PAGE).await)?;
         if page.is_empty() {
             return Ok(());
         }
 
-        for message in page {
+        for (message, is_set_aside) in page {
             after = message.seq;
             print(&json!({
                 "seq": message.seq,
@@ -85,22 +91,23 @@ async fn messages<S: Persistent<Reply: Decode>>(database: &AnyDatabase<S>) -> Re
                 "key": as_json(message.key),
                 "event": as_json(message.event),
                 "attempts": message.attempts,
+                "set_aside": is_set_aside,
                 "cause": message.cause,
             }))?;
         }
     }
 }
 
-/// Applies an action to the message with a number.
-async fn resume<Found: Future<Output = Result<bool, selvedge_sql::Error>>>(
+async fn resume<S: Persistent<Reply: Decode>>(
+    database: &AnyDatabase<S>,
     seq: &str,
-    action: impl FnOnce(i64) -> Found,
+    remedy: Remedy,
 ) -> Result<(), Failure> {
     let seq = seq.parse().map_err(|_| "SEQ is a number: `messages` lists them")?;
-    if action(seq).await? {
+    if with_database!(database, database => internal::resume_failed(database, seq, remedy).await)? {
         Ok(())
     } else {
-        Err("no message with this number is set aside: `messages` lists them".into())
+        Err("no message with this number has failed, or a worker is sending it just now: `messages` lists them".into())
     }
 }
 
@@ -111,7 +118,9 @@ async fn history<S: Persistent<Reply: Decode>>(
 ) -> Result<(), Failure> {
     let key: Value = key.parse().map_err(|error| format!("KEY is JSON, so a text needs its quotes: {error}"))?;
     let mut printed = Ok(());
+    let mut is_found = false;
     let mut found = |entry: Value| {
+        is_found = true;
         if printed.is_ok() {
             printed = print(&entry);
         }
@@ -129,6 +138,9 @@ async fn history<S: Persistent<Reply: Decode>>(
     }
     if search.undecoded > 0 {
         return Err(format!("the list may be incomplete: {} commands are of another version", search.undecoded).into());
+    }
+    if !is_found {
+        return Err("no recorded command has this row: KEY is its whole key, as a reply shows it".into());
     }
     Ok(())
 }

@@ -1,11 +1,12 @@
 //! The loops that send due commands and the messages of the outbox.
 
 use crate::AnyDatabase;
+use crate::log_limit::LogLimit;
 use futures_util::FutureExt;
 use futures_util::future::{BoxFuture, join_all};
 use selvedge::storage::Persistent;
 use selvedge::wire::Decode;
-use selvedge_sql::{Backend, Error, Message, Outbox, OutboxRound, Timers};
+use selvedge_sql::{Backend, Error, Message, Outbox, OutboxFailure, Timers};
 use std::panic::AssertUnwindSafe;
 use std::pin::{Pin, pin};
 use std::sync::{Mutex, PoisonError};
@@ -32,9 +33,10 @@ pub async fn run_timers<S: Persistent<Reply: Decode>, B: Backend>(
     stop: impl Future<Output = ()>,
 ) {
     let mut stop = pin!(stop);
+    let mut log_limit = LogLimit::new("timers");
     loop {
         let pause = timers.run_due().await.map(|round| {
-            for failure in &round.failures {
+            for failure in log_limit.admit(&round.failures) {
                 warn!(command = failure.command, key = ?failure.key, error = ?failure.error.to_string(), "a timer has failed");
             }
             round.pause
@@ -123,13 +125,17 @@ async fn run_rounds<S, B, Event, Sent, E>(
     };
 
     let mut stop = pin!(stop);
+    let mut log_limit = LogLimit::new("outbox");
     // After a round that has failed, only this worker can store its results.
     let mut has_failed = false;
     loop {
         let mut pause = Ok(SLOW_ROUND / 4);
         if has_failed || earlier.iter().all(RoundStart::is_slow) {
             own.set(Some(Instant::now()));
-            pause = outbox.send_due(&send).await.inspect(log_failures).map(|round| round.pause);
+            pause = outbox.send_due(&send).await.map(|round| {
+                log_failures(log_limit.admit(&round.failures));
+                round.pause
+            });
             own.set(None);
         }
 
@@ -140,8 +146,8 @@ async fn run_rounds<S, B, Event, Sent, E>(
     }
 }
 
-fn log_failures(round: &OutboxRound) {
-    for failure in &round.failures {
+fn log_failures(failures: &[OutboxFailure]) {
+    for failure in failures {
         let (seq, attempts, error) = (failure.seq, failure.attempts, failure.error.to_string());
         if failure.is_set_aside {
             error!(seq, attempts, ?error, "a message is set aside");

@@ -5,6 +5,7 @@ use crate::backend::Backend;
 use crate::clock::Clock;
 use crate::outbox::FailedRows;
 use crate::pool::LimitedPool;
+use crate::readiness::OpenedFile;
 use crate::transaction::{Guard, Owner};
 use crate::{Error, cell, history, read, read_back, schema, search_path};
 use selvedge::Timestamp;
@@ -38,7 +39,10 @@ pub struct Database<S, B: Backend> {
     /// The rows that the next call of `deliver` tries last.
     pub(crate) failed_rows: Arc<Mutex<FailedRows>>,
     pub(crate) pool: LimitedPool<B>,
-    history: History,
+    pub(crate) file: Option<Arc<OpenedFile>>,
+    /// True if the call that opened it has created the schema.
+    pub(crate) is_new: bool,
+    pub(crate) history: History,
     pub(crate) has_history_index: bool,
     /// True if triggers of the user could change what a command writes.
     reads_back: bool,
@@ -47,7 +51,13 @@ pub struct Database<S, B: Backend> {
 
 impl<S, B: Backend> Clone for Database<S, B> {
     fn clone(&self) -> Self {
-        Self { clock: self.clock.clone(), failed_rows: self.failed_rows.clone(), pool: self.pool.clone(), ..*self }
+        Self {
+            clock: self.clock.clone(),
+            failed_rows: self.failed_rows.clone(),
+            pool: self.pool.clone(),
+            file: self.file.clone(),
+            ..*self
+        }
     }
 }
 
@@ -57,17 +67,19 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
     /// # Errors
     /// If the schema is missing, has another version, or lacks a declared column.
     pub async fn open(pool: Pool<B>) -> Result<Self, Error> {
-        let (reads_back, has_history_index) = {
-            let mut connection = pool.acquire().await?;
-            let mut guard = Guard::<B>::for_reading(&mut connection).await?;
-            schema::verify::<S, B>(guard.connection()).await?;
-            let reads_back = read_back::is_needed::<B>(guard.connection(), S::layout()).await?;
-            (reads_back, history::has_index::<B>(guard.connection()).await?)
-        };
+        let mut connection = pool.acquire().await?;
+        let mut guard = Guard::<B>::for_reading(&mut connection).await?;
+        schema::verify::<S, B>(guard.connection()).await?;
+
+        let reads_back = read_back::is_needed::<B>(guard.connection(), S::layout()).await?;
+        let has_history_index = history::has_index::<B>(guard.connection()).await?;
+        let file = OpenedFile::find::<B>(guard.connection()).await.map(Arc::new);
         Ok(Self {
             clock: Arc::new(Clock::new(None)),
             failed_rows: Arc::default(),
             pool: LimitedPool::new(pool),
+            file,
+            is_new: false,
             history: History::Off,
             has_history_index,
             reads_back,
@@ -82,8 +94,13 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
     /// As [`open`](Self::open), [`Error::SearchPath`], and if the script fails.
     pub async fn open_or_create(pool: Pool<B>, schema: &str) -> Result<Self, Error> {
         search_path::check::<B>(&mut *pool.acquire().await?, S::SYSTEM).await?;
-        schema::create::<S, B>(&pool, schema).await?;
-        Self::open(pool).await
+        // Creating waits for the write lock of `SQLite`, which a schema that exists does not need.
+        if let Ok(database) = Self::open(pool.clone()).await {
+            return Ok(database);
+        }
+
+        let is_new = schema::create::<S, B>(&pool, schema).await?;
+        Ok(Self { is_new, ..Self::open(pool).await? })
     }
 
     /// Records every command with its reply in the table `selvedge_history`.

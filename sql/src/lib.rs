@@ -24,6 +24,8 @@ mod error;
 mod expiry;
 mod filter;
 mod history;
+#[doc(hidden)]
+pub mod internal;
 mod locks;
 mod mapping;
 mod outbox;
@@ -32,6 +34,7 @@ mod pause;
 mod pool;
 mod read;
 mod read_back;
+mod readiness;
 mod rows;
 mod schema;
 mod search_path;

@@ -18,7 +18,8 @@ mod upgrade;
 mod worker;
 
 pub(crate) use deliver::FailedRows;
-pub use set_aside::SetAsideMessage;
+pub(crate) use set_aside::Failed;
+pub use set_aside::{Remedy, SetAsideMessage};
 pub use worker::{Outbox, OutboxFailure, OutboxRound};
 
 use crate::backend::{Cells, integer};

@@ -1,8 +1,7 @@
-//! Tells an operator whether the database can serve, and what waits in it.
+//! Tells an operator what waits in the database.
 
-use crate::backend::driver::Dialect;
 use crate::backend::{Backend, Cells, integer};
-use crate::transaction::{Guard, Owner};
+use crate::transaction::Guard;
 use crate::{Database, Error, schema};
 use selvedge::storage::Persistent;
 use selvedge::wire::Decode;
@@ -26,45 +25,6 @@ pub struct Status {
 }
 
 impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
-    /// Succeeds if the schema has this version, the role may read its tables and SQL views and lock the rows that commands
-    /// address, and the database is no standby. After a call has met a full disk or lacked another privilege, this fails
-    /// too, until the cause has gone.
-    ///
-    /// # Errors
-    /// The first of these that fails, and if the database does.
-    pub async fn check_ready(&self) -> Result<(), Error> {
-        let call = async {
-            let mut connection = self.pool.writer().await?;
-            let mut result = self.probe(&mut connection).await;
-            if result.is_ok() {
-                result = self.pool.faults.test_room(&self.pool, &mut connection).await;
-            }
-            self.pool.react_to_failure(&mut connection, &result);
-            result
-        };
-        self.pool.in_time(Error::Database, call).await
-    }
-
-    async fn probe(&self, connection: &mut B::Connection) -> Result<(), Error> {
-        // On `SQLite` this takes the write lock, as every command must.
-        let mut guard = Guard::<B>::begin(connection, Owner::Call, &self.pool.patient_settings()).await?;
-        let versions = schema::versions::<B>(guard.connection(), S::SYSTEM).await?;
-        schema::check_version::<S>(versions.iter().map(String::as_str))?;
-
-        // `PostgreSQL` refuses a row lock on a standby and without the privilege to update, even if no row is selected.
-        let addressed = S::layout().commands.iter().filter_map(|command| command.reads.first());
-        let is_locked = |table| addressed.clone().any(|read| read.table == table && read.may_change);
-        let tables = S::layout().tables.iter().enumerate().map(|(index, table)| {
-            (table.name, if B::DIALECT == Dialect::Postgres && is_locked(index) { " FOR NO KEY UPDATE" } else { "" })
-        });
-        let views = S::timer_views().iter().map(|it| it.name).chain(S::QUERIES.iter().map(|it| it.sql_view));
-        let relations = tables.chain(views.map(|name| (name, "")));
-        let script = relations.map(|(name, lock)| format!("SELECT 1 FROM \"{name}\" LIMIT 0{lock}; ")).collect();
-
-        B::fetch(guard.connection(), script, Vec::new()).await?;
-        self.pool.faults.test_privileges::<B>(guard.connection()).await
-    }
-
     /// Counts the messages of the outbox, and looks for the earliest timers. It takes no lock.
     ///
     /// # Errors

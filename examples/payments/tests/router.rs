@@ -172,3 +172,23 @@ async fn a_panic_fails_only_its_message() {
     let count = sqlx::query_scalar::<_, i64>("SELECT count(*) FROM selvedge_outbox").fetch_one(database.pool());
     assert_eq!(count.await.unwrap(), 1);
 }
+
+#[tokio::test]
+async fn requests_that_panic_or_lose_their_client_are_counted() {
+    async fn panic_or_hang(head: Parts) -> Result<Identity<PaymentStore>, Problem> {
+        assert_eq!(head.headers["idempotency-key"], "hang");
+        std::future::pending().await
+    }
+
+    let database = database().await;
+    let routes = Api::new(database.clone(), panic_or_hang).router().route("/metrics", selvedge_http::metrics(database));
+    assert_eq!(send(&routes, post("/commands/Void", "panic", "{}")).await.0, 500);
+    assert_eq!(futures_util::FutureExt::now_or_never(send(&routes, post("/commands/Void", "hang", "{}"))), None);
+
+    let body = routes.oneshot(get("/metrics")).await.unwrap().into_body();
+    let metrics = String::from_utf8(axum::body::to_bytes(body, usize::MAX).await.unwrap().into()).unwrap();
+    for status in [500, 499] {
+        let series = format!(r#"count{{route="/commands/Void",outcome="",status="{status}"}} 1"#);
+        assert!(metrics.contains(&series), "{metrics}");
+    }
+}

@@ -25,14 +25,16 @@ const END_LEASES: &str = "UPDATE selvedge_backlogs SET due = 0 WHERE due IN (SEL
 /// A fault with its assertions. It has ended when the function returns.
 type Fault = (&'static str, fn(&mut World));
 
-const ON_BOTH: [Fault; 5] = [
+const ON_BOTH: [Fault; 6] = [
+    ("changed tables", World::changed_tables),
     ("full disk", World::full_disk),
     ("blocking function", World::blocking_function),
     ("deadly message", World::deadly_message),
     ("flood of timers", World::flood_of_timers),
     ("other version", World::other_version),
 ];
-const ON_POSTGRES: [Fault; 7] = [
+const ON_POSTGRES: [Fault; 8] = [
+    ("table locked against writes", World::table_locked_against_writes),
     ("locked rows", World::locked_rows),
     ("locked table", World::locked_table),
     ("silent connections", World::silent_connections),
@@ -288,6 +290,30 @@ impl World {
         eventually("no call that was given up still waits", || self.program.sql(WAITERS) == [0]);
     }
 
+    /// `CREATE INDEX` takes this lock, which lets reads and row locks pass.
+    fn table_locked_against_writes(&mut self) {
+        let table = self.random.choice(["booking", "selvedge_outbox", "selvedge_requests"]).unwrap();
+        let mut holder = self.program.session();
+        holder.run(&format!("BEGIN; LOCK TABLE {table} IN SHARE MODE"));
+
+        self.assert_is_alive_and_not_ready();
+        assert!(self.program.listed(&["messages"]).is_empty());
+    }
+
+    /// Health shows it before any command has failed.
+    fn changed_tables(&mut self) {
+        for (change, undo) in [
+            ("booking RENAME COLUMN refunded TO other", "booking RENAME COLUMN other TO refunded"),
+            ("selvedge_requests RENAME TO other", "other RENAME TO selvedge_requests"),
+        ] {
+            self.program.sql(&format!("ALTER TABLE {change}"));
+            self.assert_is_alive_and_not_ready();
+
+            self.program.sql(&format!("ALTER TABLE {undo}"));
+            self.await_health(204);
+        }
+    }
+
     /// Another program has the write lock of `SQLite`.
     fn locked_file(&mut self) {
         let name = self.new_name();
@@ -300,6 +326,7 @@ impl World {
         Self::under_load(4, write, || {
             self.assert_is_alive_and_not_ready();
             assert_eq!(self.state(BYSTANDER, &name), "Held");
+            assert!(self.program.listed(&["messages"]).is_empty());
         });
     }
 

@@ -1,8 +1,9 @@
 //! What an operator sees and does: metrics, subcommands, and the expiry of idempotency keys.
 
-use crate::program::{Program, eventually, id, key, on_both, one_seat, value_of};
+use crate::program::{Program, command, eventually, id, key, on_both, one_seat, value_of};
 use selvedge_sql_testing::Server;
 use serde_json::json;
+use std::fs;
 
 #[test]
 fn metrics_count_requests_by_declared_names_and_show_a_late_timer() {
@@ -96,7 +97,8 @@ fn subcommands_list_and_resume_messages_and_print_the_history_of_a_row() {
         program.sql(&format!("{record} SELECT 'acme.tickets', command, reply FROM selvedge_requests ORDER BY key"));
         let history = program.listed(&["history", "Booking", &booking]);
         assert_eq!(history.iter().map(|entry| &entry["reply"]["outcome"]).collect::<Vec<_>>(), ["held", "started"]);
-        assert!(program.listed(&["history", "Show", &booking]).is_empty());
+        assert_refused(program, &["history", "Show", &booking], "no recorded command");
+        assert_refused(program, &["history", "Booking", r#"{"name":"b"}"#], "its whole key");
 
         assert_eq!(program.listed(&["index-history"]), [json!({ "added": 3 })]);
         assert_eq!(program.listed(&["history", "Booking", &booking]), history);
@@ -130,4 +132,76 @@ fn only_the_old_idempotency_keys_of_this_system_expire() {
         assert_eq!([count(own.to_owned()), count(format!("NOT {own}"))], [400 + 1, 1200]);
         assert_eq!(book(&program), "held");
     }
+}
+
+#[test]
+fn a_message_that_pauses_is_listed_and_can_be_resumed_unless_a_worker_has_it() {
+    on_both(|program| {
+        let event = json!({ "BookingPaid": { "id": key("x") } });
+        program.sql(&format!(
+            "BEGIN; INSERT INTO selvedge_outbox (system, entity, key, event, backlog)
+             SELECT 'acme.tickets', 'Booking', '1', '{event}', column1 FROM (VALUES (1), (2), (3)) v;
+             INSERT INTO selvedge_backlogs SELECT backlog, system, seq, 9000000000000 + seq, 7, 'down' FROM selvedge_outbox;
+             INSERT INTO selvedge_leases VALUES ('acme.tickets', 1, 9000000000003, '[[3,3]]'); COMMIT"
+        ));
+        let listed = program.listed(&["messages"]);
+        let listed: Vec<_> = listed.iter().map(|it| json!([it["seq"], it["cause"], it["set_aside"]])).collect();
+        assert_eq!(listed, [1, 2, 3].map(|seq| json!([seq, "down", false])));
+
+        for (subcommand, seq) in [("send-again", "1"), ("discard", "2")] {
+            assert_refused(program, &[subcommand, "3"], "a worker is sending it");
+            program.listed(&[subcommand, seq]);
+        }
+        assert_eq!(program.event("BookingPaid")["id"], key("x"));
+        eventually("only the leased one is left", || program.sql("SELECT seq FROM selvedge_outbox") == [3]);
+    });
+}
+
+#[test]
+fn a_subcommand_in_the_wrong_folder_does_not_say_that_all_is_well() {
+    for subcommand in ["status", "messages"] {
+        let folder = tempfile::tempdir().unwrap();
+        let output = command(folder.path()).arg(subcommand).output().unwrap();
+
+        assert!(!output.status.success() && output.stdout.is_empty(), "{output:?}");
+        assert!(String::from_utf8_lossy(&output.stderr).contains("`DATABASE_URL`"), "{output:?}");
+    }
+}
+
+#[test]
+fn a_file_that_cannot_keep_commands_is_reported() {
+    let folder = tempfile::tempdir().unwrap();
+    let [file, moved] = ["file", "moved"].map(|name| folder.path().join(name));
+    let start = |options| Program::start(Some(format!("sqlite:{}{options}", file.display())));
+    let health = |program: &Program| program.stranger().get("/health").status;
+
+    let program = start("");
+    assert_eq!(health(&start("?mode=ro")), 503);
+
+    fs::rename(&file, &moved).unwrap();
+    assert_eq!(health(&program), 503);
+    fs::copy(&moved, &file).unwrap();
+    assert_eq!(health(&program), 503);
+    assert!(program.log().contains("deleted, moved or replaced"), "{}", program.log());
+
+    fs::rename(&moved, &file).unwrap();
+    eventually("it is ready again", || health(&program) == 204);
+
+    assert!(Program::start(Some("sqlite:".to_owned())).log().contains("names no file"));
+}
+
+#[test]
+fn the_log_counts_a_flood_of_failures_in_a_few_lines() {
+    let mut program = Program::start(None);
+    let rows: Vec<_> = (0..300).map(|key| format!("('acme.tickets', 'Show', '{key}', '')")).collect();
+    program.sql(&format!("INSERT INTO selvedge_outbox (system, entity, key, event) VALUES {}", rows.join(", ")));
+    eventually("all are set aside", || program.metric("messages_set_aside") == Some(300.0));
+    program.terminate();
+    program.wait();
+
+    let log = program.log();
+    let count = |line: &str| line.split_once(" more failures")?.0.rsplit(' ').next()?.parse::<usize>().ok();
+    let left_out: usize = log.lines().filter_map(count).sum();
+    assert!(left_out > 0, "{log}");
+    assert_eq!(log.matches("a message is set aside").count() + left_out, 300);
 }

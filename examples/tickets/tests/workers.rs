@@ -148,6 +148,45 @@ async fn a_message_that_hangs_keeps_no_later_one_of_another_row_waiting() {
     running.abort();
 }
 
+#[tokio::test]
+async fn a_setting_that_cannot_work_is_refused_at_the_start() {
+    let database = in_memory().await;
+    let service = |timeout| Service::new(database.clone().with_timeout(timeout), axum::Router::new());
+
+    for (service, name) in [
+        (service(Duration::ZERO), "`with_timeout`"),
+        (service(PATIENCE).expire_keys_after(Duration::from_millis(24)), "`expire_keys_after`"),
+        (service(PATIENCE).with_longest_pause(Duration::from_millis(999)), "`with_longest_pause`"),
+    ] {
+        let error = tokio::time::timeout(PATIENCE, service.run()).await.unwrap().unwrap_err();
+        assert!(error.to_string().contains(name), "{error}");
+    }
+}
+
+#[tokio::test]
+async fn a_message_with_short_pauses_outlasts_a_long_outage() {
+    // Each look at the clock ends a pause.
+    let clock = AtomicI64::new(0);
+    let read = move || Timestamp::from_millis(clock.fetch_add(1000, Ordering::Relaxed));
+    let database = in_memory().await.with_clock(read);
+    run_all(&database, vec![open_show("s", 1), one_seat("Book", "b", "s")]).await;
+
+    let (attempted, mut attempts) = tokio::sync::mpsc::unbounded_channel();
+    let fail = move |message: Message, _: Event| {
+        let _ = attempted.send(message.seq);
+        std::future::ready(Err::<(), _>("the receiver is down"))
+    };
+    let service = Service::new(database, axum::Router::new()).on_event(fail).with_longest_pause(Duration::from_secs(1));
+    let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let running = tokio::spawn(service.run_until(listener, std::future::pending()));
+
+    // By default there are 20.
+    for _ in 0..25 {
+        assert_eq!(tokio::time::timeout(PATIENCE, attempts.recv()).await, Ok(Some(1)));
+    }
+    running.abort();
+}
+
 /// A database with a clock of the test, in milliseconds.
 fn with_clock<B: Backend>(database: Database<TicketsStore, B>) -> (Database<TicketsStore, B>, Arc<AtomicI64>) {
     let clock = Arc::new(AtomicI64::new(500_000 * HOUR));

@@ -1,9 +1,10 @@
-//! The messages that workers have given up: an operator lists them, and sends them again or discards them.
+//! The messages that have failed: an operator lists them, and sends them again or discards them.
 
 use super::queue::Queue;
 use super::{Outbox, StoredMessage, upgrade};
 use crate::Error;
 use crate::backend::{Backend, integer};
+use crate::transaction::Guard;
 use selvedge::storage::Persistent;
 use selvedge::wire::Decode;
 
@@ -28,6 +29,23 @@ pub struct SetAsideMessage {
     pub cause: String,
 }
 
+/// The messages that a call is about.
+#[derive(Clone, Copy)]
+pub(crate) enum Failed {
+    SetAside,
+    /// Also those that will be tried again.
+    All,
+}
+
+/// What an operator does with a message that has failed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Remedy {
+    /// Makes it due, with all its attempts.
+    SendAgain,
+    /// Deletes it.
+    Discard,
+}
+
 impl<S: Persistent<Reply: Decode>, B: Backend> Outbox<S, B> {
     /// Lists up to `limit` messages that are set aside, in the order of `seq`. `after` is 0, or the last `seq` of the
     /// previous page.
@@ -35,23 +53,43 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Outbox<S, B> {
     /// # Errors
     /// If the database fails, and [`Error::OutboxUpgrade`].
     pub async fn list_set_aside(&self, after: i64, limit: u32) -> Result<Vec<SetAsideMessage>, Error> {
-        upgrade::run(&self.database.pool, S::SYSTEM).await?;
-        let mut connection = self.database.pool.writer().await?;
-        let mut queue = Queue::lock(&self.database, &mut connection).await?;
+        let messages = self.list(Failed::SetAside, after, limit).await?;
+        Ok(messages.into_iter().map(|(message, _)| message).collect())
+    }
+
+    /// Lists messages, each with true if it is set aside. It takes no lock, so it answers while the workers are stuck.
+    pub(crate) async fn list(
+        &self,
+        which: Failed,
+        after: i64,
+        limit: u32,
+    ) -> Result<Vec<(SetAsideMessage, bool)>, Error> {
+        let pool = &self.database.pool;
+        upgrade::run(pool, S::SYSTEM).await?;
+
+        let selection = match which {
+            Failed::SetAside => set_aside_after(S::SYSTEM, after),
+            Failed::All => format!("b.system = '{}' AND b.attempts > 0 AND b.seq > {after} ORDER BY b.seq", S::SYSTEM),
+        };
         let select = format!(
-            "SELECT {}, CAST(b.attempts AS text), b.cause FROM selvedge_backlogs b CROSS JOIN selvedge_outbox o
-             WHERE o.seq = b.seq AND {} LIMIT {limit}",
-            StoredMessage::COLUMNS,
-            set_aside_after(S::SYSTEM, after)
+            "SELECT {}, CAST(b.attempts AS text), b.cause, CAST(b.due AS text)
+             FROM selvedge_backlogs b CROSS JOIN selvedge_outbox o WHERE o.seq = b.seq AND {selection} LIMIT {limit}",
+            StoredMessage::COLUMNS
         );
-        let found = queue.run(select).await?;
-        queue.commit().await?;
+        let call = async {
+            let mut connection = pool.reader().await?;
+            let mut guard = Guard::<B>::for_reading_within(&mut connection, pool).await?;
+            Ok(B::fetch(guard.connection(), select, Vec::new()).await?)
+        };
+        let found = pool.in_time(Error::Database, call).await?;
+
         let messages = found.into_iter().map(|mut cells| {
             let attempts = integer(&cells, 4).try_into().unwrap_or_default();
             let cause = cells[5].take().unwrap_or_default();
+            let is_set_aside = cells[6].is_none();
             let StoredMessage { seq, entity, key, event, .. } =
                 StoredMessage::new(S::SYSTEM, S::unordered_events(), cells);
-            SetAsideMessage { seq, entity, key, event, attempts, cause }
+            (SetAsideMessage { seq, entity, key, event, attempts, cause }, is_set_aside)
         });
         Ok(messages.collect())
     }
@@ -61,7 +99,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Outbox<S, B> {
     /// # Errors
     /// As [`list_set_aside`](Self::list_set_aside).
     pub async fn send_again(&self, seq: i64) -> Result<bool, Error> {
-        self.resume(seq, None).await
+        self.resume(Failed::SetAside, seq, Remedy::SendAgain).await
     }
 
     /// Deletes a message that is set aside, so that the later ones of its row are sent. Returns false, and deletes
@@ -70,26 +108,39 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Outbox<S, B> {
     /// # Errors
     /// As [`list_set_aside`](Self::list_set_aside).
     pub async fn discard(&self, seq: i64) -> Result<bool, Error> {
-        self.resume(seq, Some(format!("DELETE FROM selvedge_outbox WHERE seq = {seq}"))).await
+        self.resume(Failed::SetAside, seq, Remedy::Discard).await
     }
 
-    /// Makes the backlog due whose message is set aside, and runs a statement if there is one.
-    async fn resume(&self, seq: i64, statement: Option<String>) -> Result<bool, Error> {
-        upgrade::run(&self.database.pool, S::SYSTEM).await?;
-        let mut connection = self.database.pool.writer().await?;
-        let mut queue = Queue::lock(&self.database, &mut connection).await?;
-        let update = format!(
-            "UPDATE selvedge_backlogs SET due = {}, attempts = 0
-             WHERE system = '{}' AND due IS NULL AND seq = {seq} RETURNING system",
-            queue.now,
-            S::SYSTEM
-        );
-        let is_found = !queue.run(update).await?.is_empty();
-        if is_found && let Some(statement) = statement {
-            queue.run(statement).await?;
-        }
-        queue.commit().await?;
-        Ok(is_found)
+    /// Applies a remedy to a message, and makes its backlog due. Returns false if it is not among those that are meant.
+    pub(crate) async fn resume(&self, which: Failed, seq: i64, remedy: Remedy) -> Result<bool, Error> {
+        let system = S::SYSTEM;
+        upgrade::run(&self.database.pool, system).await?;
+
+        let condition = match which {
+            Failed::SetAside => "due IS NULL".to_owned(),
+            // The backlog that a worker sends is due at the end of its lease. No second worker may get it sooner.
+            Failed::All => format!(
+                "attempts > 0 AND EXISTS (SELECT 1 FROM selvedge_outbox o WHERE o.seq = {seq})
+                 AND NOT EXISTS (SELECT 1 FROM selvedge_leases l WHERE l.system = '{system}' AND l.until = due)"
+            ),
+        };
+
+        let call = async {
+            let mut connection = self.database.pool.writer().await?;
+            let mut queue = Queue::lock(&self.database, &mut connection).await?;
+            let update = format!(
+                "UPDATE selvedge_backlogs SET due = {}, attempts = 0
+                 WHERE system = '{system}' AND seq = {seq} AND {condition} RETURNING system",
+                queue.now
+            );
+            let is_found = !queue.run(update).await?.is_empty();
+
+            if is_found && remedy == Remedy::Discard {
+                queue.run(format!("DELETE FROM selvedge_outbox WHERE seq = {seq}")).await?;
+            }
+            queue.commit().await.map(|()| is_found)
+        };
+        self.database.pool.in_time(Error::Database, call).await
     }
 }
 

@@ -1,0 +1,127 @@
+//! Tells whether commands can run, without running one.
+
+use crate::attempt::History;
+use crate::backend::Backend;
+use crate::backend::driver::Dialect;
+use crate::transaction::{Guard, Owner};
+use crate::{Database, Error, mapping, schema};
+use selvedge::storage::Persistent;
+use selvedge::wire::Decode;
+use std::{fs, io};
+
+impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
+    /// Succeeds if the schema has this version, the role may read its columns and SQL views and lock the rows that
+    /// commands address, no table is locked against their writes, and the database is not read-only. The file of `SQLite`
+    /// must be the one that was opened. After a call has met a full disk or lacked another privilege, this fails too,
+    /// until the cause has gone.
+    ///
+    /// # Errors
+    /// The first of these that fails, and if the database does.
+    pub async fn check_ready(&self) -> Result<(), Error> {
+        if let Some(file) = &self.file {
+            file.check()?;
+        }
+
+        let call = async {
+            let mut connection = self.pool.writer().await?;
+            let mut result = self.probe(&mut connection).await;
+            if result.is_ok() {
+                result = self.pool.faults.test_room(&self.pool, &mut connection).await;
+            }
+            self.pool.react_to_failure(&mut connection, &result);
+            result
+        };
+        self.pool.in_time(Error::Database, call).await
+    }
+
+    async fn probe(&self, connection: &mut B::Connection) -> Result<(), Error> {
+        // On `SQLite` this takes the write lock, as every command must.
+        let mut guard = Guard::<B>::begin(connection, Owner::Call, &self.pool.patient_settings()).await?;
+        let versions = schema::versions::<B>(guard.connection(), S::SYSTEM).await?;
+        schema::check_version::<S>(versions.iter().map(String::as_str))?;
+
+        let statements = [Self::probing_reads(), self.probing_writes(guard.connection()).await?].concat();
+        // A probe that kept one lock while it waits for the next could deadlock with a migration, and so end it.
+        let script = format!("SAVEPOINT probe; {}", statements.join("; ROLLBACK TO probe; "));
+        B::fetch(guard.connection(), script, Vec::new()).await?;
+
+        self.pool.faults.test_privileges::<B>(guard.connection()).await
+    }
+
+    /// Statements that need what the reads of commands, timers and pages need, and select no row.
+    fn probing_reads() -> Vec<String> {
+        let addressed = S::layout().commands.iter().filter_map(|command| command.reads.first());
+        let tables = S::layout().tables.iter().enumerate().map(|(index, table)| {
+            // `PostgreSQL` refuses a row lock on a standby and without the privilege to update.
+            let is_locked = addressed.clone().any(|read| read.table == index && read.may_change);
+            let lock = if B::DIALECT == Dialect::Postgres && is_locked { " FOR NO KEY UPDATE" } else { "" };
+
+            // Without `r.`, `SQLite` would take the name of a missing column for a text.
+            let columns: Vec<_> = mapping::all_leaves(table).map(|column| format!("r.\"{}\"", column.name)).collect();
+            format!("SELECT {} FROM \"{}\" r LIMIT 0{lock}", columns.join(", "), table.name)
+        });
+
+        let views = S::timer_views().iter().map(|it| it.name).chain(S::QUERIES.iter().map(|it| it.sql_view));
+        tables.chain(views.map(|name| format!("SELECT 1 FROM \"{name}\" LIMIT 0"))).collect()
+    }
+
+    /// Statements that wait or fail where the writes of commands would, and change no row.
+    async fn probing_writes(&self, connection: &mut B::Connection) -> sqlx::Result<Vec<String>> {
+        let mut tables = vec!["selvedge_outbox", "selvedge_requests"];
+        if self.history == History::Recorded {
+            tables.push("selvedge_history");
+        }
+        if B::DIALECT == Dialect::Sqlite {
+            return Ok(tables.iter().map(|table| format!("DELETE FROM {table} WHERE 0")).collect());
+        }
+
+        // Each write takes this lock. It needs one of these privileges, which a role may lack for a table that it does
+        // not write.
+        tables.extend(S::layout().tables.iter().map(|table| table.name));
+        let select =
+            "SELECT format('LOCK TABLE %I IN ROW EXCLUSIVE MODE', name) FROM unnest(string_to_array($1, '\"')) name
+            WHERE has_table_privilege(quote_ident(name), 'INSERT, UPDATE, DELETE')";
+        // No name contains a quote.
+        let locks = B::fetch(connection, select.to_owned(), vec![Some(tables.join("\""))]).await?;
+        Ok(locks.into_iter().flatten().flatten().collect())
+    }
+}
+
+/// The file that `SQLite` has opened. With a write-ahead log it goes on writing to one that was deleted or replaced.
+#[derive(Debug)]
+pub(crate) struct OpenedFile {
+    path: String,
+    inode: u64,
+}
+
+impl OpenedFile {
+    /// Returns `None` if the database is no file.
+    pub(crate) async fn find<B: Backend>(connection: &mut B::Connection) -> Option<Self> {
+        if B::DIALECT != Dialect::Sqlite {
+            return None;
+        }
+
+        let select = "SELECT file FROM pragma_database_list WHERE name = 'main'";
+        let path = B::fetch(connection, select.to_owned(), Vec::new()).await.ok()?.concat().pop()??;
+        Some(Self { inode: inode(&path)?, path })
+    }
+
+    fn check(&self) -> Result<(), Error> {
+        if inode(&self.path) == Some(self.inode) {
+            return Ok(());
+        }
+
+        let words = format!("the file `{}` was deleted, moved or replaced: restart the program", self.path);
+        Err(Error::Refused(io::Error::other(words).into()))
+    }
+}
+
+fn inode(path: &str) -> Option<u64> {
+    #[cfg(unix)]
+    let number = |file| std::os::unix::fs::MetadataExt::ino(&file);
+    // Windows lets nobody replace an open file.
+    #[cfg(not(unix))]
+    let number = |_| 0;
+
+    fs::metadata(path).ok().map(number)
+}
