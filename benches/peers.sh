@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
-# Compares four checkers on seven bounded systems: Selvedge's exact engine, SPIN and rumur on the exported systems, and stateright alone on
+# Compares four checkers on eight bounded systems: Selvedge's exact engine, SPIN and rumur on the exported systems, and stateright alone on
 # the generated code. All have to find the same numbers of worlds and steps. Figures are CPU seconds (user and system) of one thread,
 # without compilation. Selvedge also parses the declaration, evaluates every rule and reports paths; the others only explore.
+# The tickets have time: SPIN and rumur get their system without clocks, and stateright cannot run them.
 # A second table compares the symmetry reductions of Selvedge and rumur. The first has none.
 #
 #   benches/peers.sh        (Debian: spin rumur gcc time jq)
@@ -13,7 +14,7 @@ source benches/measure.sh spin rumur cc
 
 # race TITLE FILE BOUND EXACT...: prints the row of one bound. EXACT is the command that checks it with the exact engine.
 race() {
-    local title=$1 file=$2 bound=$3 name
+    local title=$1 file=$2 bound=$3 name peers=(spin rumur)
     shift 3
     "$release/selvedge" export promela "$file" --bound "$bound" --without-rules -o "$place/model.pml"
     "$release/selvedge" export murphi "$file" --bound "$bound" --without-rules -o "$place/model.m"
@@ -22,23 +23,31 @@ race() {
 
     measure exact 10 "$@"
     measure spin 1 "$place/spin.pan" -m2000000 -w22
-    measure stateright 1 "$release/bare" "$file" "$bound"
+    : >"$place/stateright.out"
+    if ! grep -q 'its system without clocks' "$place/model.pml"; then
+        peers+=(stateright)
+        measure stateright 1 "$release/bare" "$file" "$bound"
+    fi
     measure rumur 1 "$place/rumur.pan"
 
+    # Where rows exist from the start, SPIN has one more state, with a step to each first world.
+    local first
+    first=$(grep -c '^startstate "first world' "$place/model.m" || true)
     local -A found=(
         [exact]=$(jq -r '.systems[0] | "\(.worlds) \(.steps)"' "$place/exact.out")
-        [spin]=$(awk '/states, stored/ { w = $1 } /transitions \(= stored/ { print w, $1 - 1 }' "$place/spin.out")
+        [spin]=$(awk -v first="$first" '/states, stored/ { w = $1 - (first > 0) } /transitions \(= stored/ { printf "%d %.0f\n", w, $1 - 1 - first }' "$place/spin.out")
         [rumur]=$(sed -n 's/^[[:space:]]*\([0-9]*\) states, \([0-9]*\) rules fired.*/\1 \2/p' "$place/rumur.out")
         [stateright]=$(sed -n 's/^\([0-9]*\) worlds, \([0-9]*\) steps$/\1 \2/p' "$place/stateright.out")
     )
     printf '| %s | %s | %.3f |' "$title" "$(grouped "${found[exact]% *}")" "${cpu[exact]}"
-    for name in spin rumur stateright; do
+    for name in "${peers[@]}"; do
         if [[ ${found[$name]} != "${found[exact]}" ]]; then
             echo "error: $title: $name finds ${found[$name]:-no} worlds and steps, the exact engine ${found[exact]}" >&2
             exit 1
         fi
         awk -v own="${cpu[exact]}" -v other="${cpu[$name]}" 'BEGIN { printf " %.2f (%.1f×) |", other, other / own }'
     done
+    ((${#peers[@]} == 3)) || printf ' |'
     echo
 }
 
@@ -72,6 +81,8 @@ interpreted() { race "$1, interpreted" "$2" model "$release/selvedge" check "$2"
     generated WorkerDeployment daemons/host/src/worker_deployment.rs wide
     generated "two-phase commit" checker/tests/engine/two_phase.life eight
     generated LoomAgent model/src/loom_agent.rs peers
+    { sed '$d' examples/tickets/src/lifecycle.life; cat benches/tickets.bound; echo '}'; } >"$place/tickets.life"
+    interpreted "tickets with two bookings" "$place/tickets.life"
     printf '\n| seats and bookings | worlds | classes | Selvedge with symmetry | states of rumur | rumur with symmetry |\n| ---: | ---: | ---: | ---: | ---: | ---: |\n'
     seats 6 six
     seats 8 eight

@@ -15,10 +15,10 @@ fn only_the_commands_without_an_equality_are_named() {
 }
 
 #[test]
-fn exports_write_keys_of_several_parts_or_refuse_them_in_words() {
+fn exports_write_keys_of_several_parts() {
     for format in ["tla", "promela", "murphi"] {
         let ran = run(&["export", format, TICKETS]);
-        assert!(ran.exit != 0 && ran.err.contains("a key that is a record has no counterpart"), "{}", ran.err);
+        assert!(ran.exit == 0 && ran.out.contains("{ tenant = "), "{}", ran.err);
     }
     let document = run(&["doc", TICKETS]).out;
     assert!(document.contains(".show == input.show && ") && document.contains("input.show.tenant != input.id.tenant"));

@@ -7,4 +7,5 @@ mod numbers;
 mod related;
 pub(crate) mod small;
 mod systems;
+mod time;
 mod tools;

@@ -40,7 +40,7 @@ fn numbers_are_computed_alike() {
     }
 }
 
-/// The example that sums. The exports refuse the others, which have time.
+/// The example that sums.
 #[test]
 #[ignore = "slow: needs SPIN and rumur"]
 fn the_example_lifecycles() {

@@ -5,11 +5,15 @@
 //! After `input.n > self.stock` was false, `self.stock - input.n` is one, so that subtracting `n` from the stock never
 //! leaves a negative number. State facts are not used: a row that was loaded by hand may break them.
 
+#[cfg(feature = "tools")]
+mod field_ranges;
 mod linear;
 #[cfg(feature = "tools")]
 mod list_length;
 mod relations;
 
+#[cfg(feature = "tools")]
+pub(crate) use field_ranges::stored_numbers;
 pub(super) use linear::integer;
 #[cfg(feature = "tools")]
 pub(crate) use list_length::longest_list;
@@ -25,7 +29,7 @@ use crate::ir::{
 use crate::print::{Printer, duration};
 use crate::storage::record_fields;
 
-use relations::Relations;
+use relations::{ReadRanges, Relations};
 
 /// Reports each computed number of a command that may be outside the range of its field.
 pub(super) fn check(system: &System, id: CommandId, scope: &GlobalScope<'_>) {
@@ -47,7 +51,7 @@ pub(super) fn range_in_guard(system: &System, command: &Command, number: &Expr) 
 fn each_number(
     system: &System,
     command: &Command,
-    read: Option<Range>,
+    read: Option<ReadRanges<'_>>,
     visit: &mut impl FnMut(&WrittenNumber<'_>, &Relations<'_>),
 ) {
     let mut written = Vec::new();
@@ -72,21 +76,6 @@ fn each_number(
             }
         }
     }
-}
-
-/// The range of the numbers that commands compute and store, if all numbers that they read are in `read`. `None` if
-/// they compute none.
-#[cfg(feature = "tools")]
-pub(crate) fn stored_numbers(system: &System, read: Range) -> Option<Range> {
-    let mut all: Option<Range> = None;
-    for command in &system.commands {
-        each_number(system, command, Some(read), &mut |number, known| {
-            if let Some(range) = number.range(known) {
-                all = Some(all.map_or(range, |all| all.and(range)));
-            }
-        });
-    }
-    all
 }
 
 /// A computed number and the field that receives it.

@@ -34,17 +34,24 @@ impl LoweringScope<'_> {
         second.depth += 1;
         second.bound.pop();
         second.bound.push(other);
-        let differ = first.path(path)?.differs(second.path(path)?);
+        let differ = Test::not(first.path(path)?.equals(second.path(path)?));
         let inner = Test::any([same, Test::not(second.test(&rows.condition)?), differ]);
         let inner = Test::each(true, (rows.entity.0, first.depth), self.others, inner);
         let outer = Test::any([Test::not(first.test(&rows.condition)?), inner]);
         Ok(Test::each(true, (rows.entity.0, self.depth), self.others, outer))
     }
 
-    /// Translates a computed number that is stored: back from the integer to its ordinal.
-    pub(super) fn stored_number(&self, number: &Expr) -> Result<Term, Unexportable> {
-        let first = self.constants.first_integer().ok_or_else(|| self.refuse("a number without a value"))?;
-        Ok(shifted(self.amount(number)?, 1 - first))
+    /// Translates a computed number back to its ordinal. A number without one, which only a key can be, equals no
+    /// constant.
+    pub(super) fn ordinal(&self, number: &Expr) -> Result<Term, Unexportable> {
+        let amount = self.amount(number)?;
+        Ok(match self.constants.first_integer() {
+            Some(first) if self.constants.has_no_gaps() => shifted(amount, 1 - first),
+            _ => self.constants.integers().fold(Term::Absent, |rest, integer| {
+                let is_it = Test::equal(amount.clone(), Term::Amount(integer));
+                Term::choose(is_it, self.constants.get(&Literal::Int(integer)).term(), rest)
+            }),
+        })
     }
 
     /// Translates an operand that is compared with an integer. Such operands are integers, not ordinals.

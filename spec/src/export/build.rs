@@ -1,15 +1,18 @@
 //! Builds a [`Machine`] from a bounded system.
 
+use super::Unexportable;
 use super::columns::{Column, Layout, Shape};
 use super::constants::{Constant, Constants};
 use super::identifiers::Identifiers;
+use super::keys::Keys;
 use super::lists::MAX_ELEMENTS;
 use super::lower::LoweringScope;
 use super::machine::{Claim, Machine, Param, Procedure, ReservedIdents, RowTable};
 use super::rules;
-use super::symbolic::{RowRef, RowSelector, Symbolic, Term, Test, When};
-use super::{Unexportable, literals};
-use crate::ir::{Bound, Command, Comparison, EntityId, Literal, Name, State, System, Type};
+use super::source::Source;
+use super::symbolic::{RowRef, RowSelector, Symbolic, Term, When};
+use crate::ir::{Bound, Command, EntityId, Literal, Name, State, System};
+use crate::print::Printer;
 use std::collections::BTreeSet;
 
 /// The parts of the machine that the translation of conditions needs.
@@ -20,6 +23,9 @@ pub(super) struct MachineBuilder<'a> {
     pub(super) shapes: Vec<Vec<Shape>>,
     pub(super) states: Vec<Vec<Term>>,
     pub(super) tables: Vec<RowTable>,
+    keys: Vec<Keys>,
+    /// The names of the rows whose keys have several parts.
+    row_names: Vec<Constant>,
     names: Identifiers,
 }
 
@@ -30,28 +36,27 @@ impl Machine {
         with_rules: bool,
         reserved: &'static [&'static str],
     ) -> Result<Self, Unexportable> {
-        if let Some(item) = system.item_with_time() {
-            let words = "time has no counterpart in an export, whose checker has no clocks: use `selvedge check`";
-            return Err(Unexportable::new(item.as_str(), words));
-        }
+        let source = &Source::new(system)?;
+        let system = &source.system;
+
         // Columns that are never written are omitted. They are only known after a first translation.
         let whole =
-            Self::without_columns(system, bound, with_rules, reserved, &vec![BTreeSet::new(); system.entities.len()])?;
+            Self::without_columns(source, bound, with_rules, reserved, &vec![BTreeSet::new(); system.entities.len()])?;
         let empty: Vec<_> = (0..system.entities.len()).map(|table| whole.empty(table)).collect();
-        Self::without_columns(system, bound, with_rules, reserved, &empty)
+        Self::without_columns(source, bound, with_rules, reserved, &empty)
     }
 
     /// Builds the machine without the columns in `empty`, which are grouped by entity.
     fn without_columns(
-        system: &System,
+        source: &Source,
         bound: usize,
         with_rules: bool,
         reserved: &'static [&'static str],
         empty: &[BTreeSet<String>],
     ) -> Result<Self, Unexportable> {
+        let system = &source.system;
         let declared = &system.bounds[bound];
         refuse_late(system, declared)?;
-        refuse_composite_keys(system, declared)?;
 
         let mut names = Identifiers::new(reserved);
         let reserved = reserved_idents(system, declared, &mut names);
@@ -63,11 +68,13 @@ impl Machine {
             shapes: Vec::new(),
             states: Vec::new(),
             tables: Vec::new(),
+            keys: Vec::new(),
+            row_names: Vec::new(),
             names,
         };
 
         for (entity, empty) in empty.iter().enumerate() {
-            plan.table(EntityId(entity), empty);
+            plan.table(EntityId(entity), empty)?;
         }
 
         let names: Vec<String> = system.commands.iter().map(|command| plan.names.give(&command.name.text)).collect();
@@ -80,13 +87,13 @@ impl Machine {
 
         let mut id = |claim: Claim| (plan.names.give(&format!("rule_{}", claim.name)), claim);
         let invariants = claims.into_iter().map(&mut id).collect();
-        let unclaimed = rules::unclaimed(system, bound, with_rules);
+        let unclaimed = rules::unclaimed(source, bound, with_rules);
         let title = system.version.as_ref().map_or_else(String::new, |version| format!(" @ {}", in_comment(version)));
 
         Ok(Self {
             title: format!("{}{title}", system.name),
             bound: declared.name.text.clone(),
-            constants: plan.constants.into_all(),
+            constants: [plan.constants.into_all(), plan.row_names].concat(),
             tables: plan.tables,
             first,
             procedures,
@@ -94,6 +101,7 @@ impl Machine {
             unclaimed,
             computed,
             reserved,
+            had_clocks: source.had_clocks,
         })
     }
 
@@ -134,23 +142,6 @@ fn refuse_late(system: &System, bound: &Bound) -> Result<(), Unexportable> {
     Err(Unexportable::new(format!("bound {}", bound.name), words))
 }
 
-/// Refuses keys that are records, lists or JSON values: exported rows are numbered by scalars.
-fn refuse_composite_keys(system: &System, bound: &Bound) -> Result<(), Unexportable> {
-    for (entity, keys) in system.entities.iter().zip(&bound.keys) {
-        let kind = match keys.first().map(literals::base) {
-            Some(Literal::Record(..)) => "a record",
-            Some(Literal::List(_)) => "a list",
-            Some(Literal::Json(_)) => "JSON",
-            _ => continue,
-        };
-        let words = format!(
-            "a key that is {kind} has no counterpart in an export: export a declaration whose key is one value"
-        );
-        return Err(Unexportable::new(format!("{}.{}", entity.name, entity.key.name), words));
-    }
-    Ok(())
-}
-
 fn reserved_idents(system: &System, bound: &Bound, names: &mut Identifiers) -> ReservedIdents {
     ReservedIdents {
         row: names.give("row"),
@@ -161,7 +152,7 @@ fn reserved_idents(system: &System, bound: &Bound, names: &mut Identifiers) -> R
 }
 
 impl MachineBuilder<'_> {
-    fn table(&mut self, id: EntityId, empty: &BTreeSet<String>) {
+    fn table(&mut self, id: EntityId, empty: &BTreeSet<String>) -> Result<(), Unexportable> {
         let entity = self.system.entity(id);
         let name = self.names.give(&entity.name.text);
         let mut state = |(index, state): (usize, &State)| Constant {
@@ -171,17 +162,46 @@ impl MachineBuilder<'_> {
             integer: None,
         };
         let states: Vec<Constant> = entity.states.iter().enumerate().map(&mut state).collect();
-        let keys = self.bound.keys[id.0].iter().map(|key| self.constants.get(key).clone()).collect();
+        let keys = self.name_rows(id)?;
         let resting = Column { name: self.names.give("state"), most: states.len(), meaning: "the state".to_owned() };
         let Self { system, constants, names, .. } = self;
         let mut layout = Layout { system, constants, names, columns: vec![resting], empty };
-        let shapes = entity.fields.iter().map(|field| layout.field("", field)).collect();
+        let shapes = entity.fields.iter().map(|field| layout.field(field)).collect();
         let columns = layout.columns;
-        self.states.push(states.iter().map(|state| Term::Constant(state.name.clone(), state.code)).collect());
+        self.states.push(states.iter().map(Constant::term).collect());
         self.shapes.push(shapes);
         let mut ident = |what| self.names.give(&format!("{name}_{what}"));
         let [row_type, key_type, none, all_type, saved] = ["row", "key", "none", "rows", "saved"].map(&mut ident);
         self.tables.push(RowTable { name, row_type, key_type, none, all_type, saved, keys, states, columns });
+        Ok(())
+    }
+
+    /// Records the [keys](super::keys) of an entity, and returns the names of its rows.
+    fn name_rows(&mut self, id: EntityId) -> Result<Vec<Constant>, Unexportable> {
+        let entity = self.system.entity(id);
+        let mut names = Vec::new();
+        let mut keys = Keys::new();
+        for (key, code) in self.bound.keys[id.0].iter().zip(1..) {
+            let Some(value) = self.constants.value(Some(key)) else {
+                let words =
+                    "a key with JSON or a list of records has no counterpart in an export: use `selvedge check`";
+                return Err(Unexportable::new(format!("{}.{}", entity.name, entity.key.name), words));
+            };
+
+            let name = if let Symbolic::Single(_) = value {
+                self.constants.get(key).clone()
+            } else {
+                let name = self.names.give(&format!("{}_{code}", entity.name));
+                let name = Constant { name, code, meaning: Printer::new(self.system).literal(key), integer: None };
+                self.row_names.push(name.clone());
+                name
+            };
+            keys.push((name.term(), value));
+            names.push(name);
+        }
+
+        self.keys.push(keys);
+        Ok(names)
     }
 
     pub(super) fn scope<'s>(&'s self, place: &'s str) -> LoweringScope<'s> {
@@ -189,6 +209,7 @@ impl MachineBuilder<'_> {
             constants: &self.constants,
             shapes: &self.shapes,
             states: &self.states,
+            keys: &self.keys,
             most_rows: self.bound.keys.iter().map(Vec::len).max().unwrap_or(0),
             own: None,
             inputs: &[],
@@ -220,71 +241,40 @@ impl MachineBuilder<'_> {
     }
 
     pub(super) fn is_one(&self, left: &Literal, right: &Literal) -> bool {
-        self.constants.get(left).code == self.constants.get(right).code
-    }
-
-    /// An input that is a list. Its parameter is the position of the list in `values`, from 1.
-    fn numbered_list(&self, values: &[Option<Literal>], param: usize) -> Symbolic {
-        let lists: Vec<Symbolic> = values
-            .iter()
-            .map(|value| value.as_ref().and_then(|list| self.symbolic(list)).unwrap_or(Symbolic::Nothing))
-            .collect();
-        let select = |part: &dyn Fn(Symbolic) -> Symbolic| {
-            lists.iter().zip(1..).fold(Term::Absent, |rest, (list, number)| {
-                let is_chosen = Test::compare(Comparison::Eq, Term::Param(param), Term::Amount(number));
-                Term::choose(is_chosen, part(list.clone()).presence(), rest)
-            })
-        };
-        Symbolic::list(
-            select(&|list| list),
-            (0..self.constants.longest_list).map(|index| select(&|list| list.field(index))),
-        )
+        self.constants.value(Some(left)) == self.constants.value(Some(right))
     }
 
     fn params(&self, command: &Command, index: usize) -> Result<(Vec<Param>, Vec<Symbolic>), Unexportable> {
         let (mut params, mut inputs) = (Vec::new(), Vec::new());
         // Inputs are local to their command, but their names must not shadow global ones.
-        let (mut names, empty) = (self.names.clone(), BTreeSet::new());
-        let Self { system, constants, .. } = self;
+        let mut names = self.names.clone();
         for (input, field) in command.inputs.iter().enumerate() {
             let values = &self.bound.inputs[index][input];
             if input == command.key_input {
-                inputs.push(Symbolic::Single(Term::Key(RowRef {
-                    table: command.entity.0,
-                    which: RowSelector::Addressed,
-                })));
+                let row = RowRef { table: command.entity.0, which: RowSelector::Addressed };
+                inputs.push(self.scope(&command.name.text).key_of(&row));
                 continue;
             }
             if values.iter().all(Option::is_none) {
                 inputs.push(Symbolic::Nothing);
                 continue;
             }
-            if let Type::List(item) | Type::Set(item) = system.underlying_type(&field.ty)
-                && constants.sort_of(item).is_some()
-            {
-                let column = Column {
-                    name: names.give(&format!("in_{}", field.name)),
-                    most: values.len(),
-                    meaning: field.name.text.clone(),
-                };
-                inputs.push(self.numbered_list(values, params.len()));
-                params.push(Param { column, values: (1..).map(Term::Amount).take(values.len()).collect() });
-                continue;
-            }
-            let mut layout = Layout { system, constants, names: &mut names, columns: Vec::new(), empty: &empty };
-            let Shape::Single { column } = layout.field("in_", field) else {
-                let words = no_value(&field.name);
-                return Err(Unexportable::new(command.name.text.clone(), words));
+
+            let values: Option<Vec<_>> = values.iter().map(|value| self.constants.value(value.as_ref())).collect();
+            let values = values.ok_or_else(|| Unexportable::new(command.name.text.clone(), no_value(&field.name)))?;
+            let param = Term::Param(params.len());
+            let (most, values) = if let Some(sort) = self.constants.sort_of(&field.ty) {
+                inputs.push(Symbolic::Single(param));
+                (self.constants.count(sort), values.into_iter().map(Symbolic::presence).collect())
+            } else {
+                // The parameter for a record or a list is its position among the values, from 1.
+                let cases: Vec<_> = (1..).map(Term::Amount).zip(values).collect();
+                inputs.push(Symbolic::select(&param, &cases));
+                (cases.len(), cases.into_iter().map(|(position, _)| position).collect())
             };
-            let column = layout.columns.swap_remove(column);
-            let value = |value: &Option<Literal>| {
-                value.as_ref().map_or(Term::Absent, |literal| {
-                    let constant = constants.get(literal);
-                    Term::Constant(constant.name.clone(), constant.code)
-                })
-            };
-            inputs.push(Symbolic::Single(Term::Param(params.len())));
-            params.push(Param { column, values: values.iter().map(value).collect() });
+
+            let name = names.give(&format!("in_{}", field.name));
+            params.push(Param { column: Column { name, most, meaning: field.name.text.clone() }, values });
         }
         Ok((params, inputs))
     }

@@ -3,7 +3,7 @@
 use super::Unexportable;
 use super::build::{MachineBuilder, no_value};
 use super::lower::{LoweringScope, write};
-use super::machine::{Branch, Param};
+use super::machine::{Branch, Claim, Param};
 use super::rules::{self, RowStep};
 use super::symbolic::{RowRef, RowSelector, STATE, Symbolic, Term, Test, When};
 use crate::ir::{self, Effect, EntityId, Lookup, Outcome, RelatedChange, Target};
@@ -11,6 +11,18 @@ use std::collections::BTreeMap;
 
 /// The values written into a row, by column.
 type Writes = BTreeMap<usize, Term>;
+
+/// Returns the claim that a new row is one of the bound's, if its key is stored, computed or has several parts. It is
+/// asserted even without rules, because the step would otherwise overwrite another row.
+fn stays_within_bound(step: &RowStep, scope: &LoweringScope) -> Option<Claim> {
+    let RowSelector::Named(name) = &step.row.which else { return None };
+    if !matches!(step.effect, Effect::Create) || matches!(**name, Term::Param(_) | Term::Key(_) | Term::Constant(..)) {
+        return None;
+    }
+
+    let test = scope.has_row(step.row.table, name);
+    Some(Claim { name: format!("{} creates a row beyond the bound", scope.place), test })
+}
 
 impl MachineBuilder<'_> {
     /// Translates an outcome of the command at `index`. `rules` is the bound whose rules over steps are asserted.
@@ -51,10 +63,11 @@ impl MachineBuilder<'_> {
             stepped.push(self.related_change(also, params, &scope)?);
         }
         let is_idle = command.outcome_ids().any(|id| command.lacks_message(id) && command.outcome(id).wire == *wire);
-        let claims = match rules.filter(|_| !is_idle) {
+        let mut claims = match rules.filter(|_| !is_idle) {
             Some(bound) => rules::step_claims(self.system, bound, (index, outcome), &scope, &stepped)?,
             None => Vec::new(),
         };
+        claims.extend(stepped.iter().filter_map(|step| stays_within_bound(step, &scope)));
         let effect = self.describe_effect(command.entity, outcome);
         let changes = stepped.into_iter().filter_map(RowStep::change).collect();
         Ok(Branch { name: wire.clone(), guard, effect, changes, claims })
@@ -85,7 +98,8 @@ impl MachineBuilder<'_> {
         }
     }
 
-    /// Refuses an `also` that may create a row whose key is not in the bound: the export has no place for it.
+    /// Refuses an `also` for whose new row the bound itself gives a key that its entity lacks: the export has no place
+    /// for that row.
     fn refuse_outside(
         &self,
         lookup: &Lookup,
@@ -102,7 +116,8 @@ impl MachineBuilder<'_> {
             Term::Key(other) => {
                 self.tables[other.table].keys.iter().all(|other| keys.iter().any(|key| key.code == other.code))
             }
-            constant => is_key(constant),
+            // `stays_within_bound` asserts it for the other keys.
+            other => !matches!(other, Term::Constant(..)) || is_key(other),
         };
         if fits {
             return Ok(());

@@ -47,19 +47,19 @@ pub(super) struct Layout<'a, 'n> {
     pub(super) empty: &'a BTreeSet<String>,
 }
 
-impl<'a> Layout<'a, '_> {
-    /// Assigns columns to a field. Their identifiers begin with `prefix`.
-    pub(super) fn field(&mut self, prefix: &str, field: &Field) -> Shape {
-        self.shape(prefix, &field.name.text, &field.ty, field.optional)
+impl Layout<'_, '_> {
+    /// Assigns columns to a field.
+    pub(super) fn field(&mut self, field: &Field) -> Shape {
+        self.shape(&field.name.text, &field.ty, field.optional)
     }
 
-    fn shape(&mut self, prefix: &str, path: &str, ty: &Type, optional: bool) -> Shape {
+    fn shape(&mut self, path: &str, ty: &Type, optional: bool) -> Shape {
         if self.empty.contains(path) {
             return Shape::Nothing;
         }
         if let Some(sort) = self.constants.sort_of(ty) {
             let most = self.constants.count(sort);
-            return Shape::Single { column: self.column(&format!("{prefix}{path}"), path, most) };
+            return Shape::Single { column: self.column(path, most) };
         }
         if let list @ (Type::List(item) | Type::Set(item)) = self.system.underlying_type(ty) {
             let length = |sort| {
@@ -68,28 +68,19 @@ impl<'a> Layout<'a, '_> {
             let Some(length @ 0..=MAX_ELEMENTS) = self.constants.sort_of(item).map(length) else {
                 return Shape::Nothing;
             };
-            let mark = optional.then(|| self.column(&format!("{prefix}{path}"), path, 1));
-            let elements = (0..length).map(|index| self.shape(prefix, &format!("{path}.{index}"), item, true));
+            let mark = optional.then(|| self.column(path, 1));
+            let elements = (0..length).map(|index| self.shape(&format!("{path}.{index}"), item, true));
             return Shape::Record { mark, fields: elements.collect() };
         }
-        let Some(fields) = self.record(ty) else { return Shape::Nothing };
-        let mark = optional.then(|| self.column(&format!("{prefix}{path}"), path, 1));
-        let mut field =
-            |field: &Field| self.shape(prefix, &format!("{path}.{}", field.name), &field.ty, field.optional);
+        let system = self.system;
+        let Some(TypeKind::Record(fields)) = system.underlying_kind(ty) else { return Shape::Nothing };
+        let mark = optional.then(|| self.column(path, 1));
+        let mut field = |field: &Field| self.shape(&format!("{path}.{}", field.name), &field.ty, field.optional);
         Shape::Record { mark, fields: fields.iter().map(&mut field).collect() }
     }
 
-    fn record(&self, ty: &Type) -> Option<&'a [Field]> {
-        let Type::Named(id) = ty else { return None };
-        match &self.system.type_def(*id).kind {
-            TypeKind::Record(fields) => Some(fields),
-            TypeKind::Newtype(inner, _) => self.record(inner),
-            TypeKind::Enum(_) | TypeKind::External(_) => None,
-        }
-    }
-
-    fn column(&mut self, name: &str, path: &str, most: usize) -> usize {
-        let name = self.names.give(&name.replace('.', "_"));
+    fn column(&mut self, path: &str, most: usize) -> usize {
+        let name = self.names.give(&path.replace('.', "_"));
         self.columns.push(Column { name, most, meaning: path.to_owned() });
         self.columns.len() - 1
     }

@@ -1,6 +1,7 @@
 //! Encodes values as ordinals: 0 is absent, and the values of one type are numbered from 1 in their order.
 
 use super::identifiers::Identifiers;
+use super::symbolic::{Symbolic, Term};
 use super::{Unexportable, lists, literals};
 use crate::analysis::{Range, stored_numbers};
 use crate::ir::{Bound, Literal, System, Type, TypeId, TypeKind};
@@ -35,6 +36,12 @@ pub struct Constant {
     pub integer: Option<i64>,
 }
 
+impl Constant {
+    pub(super) fn term(&self) -> Term {
+        Term::Constant(self.name.clone(), self.code)
+    }
+}
+
 /// The constants of every sort.
 #[derive(Debug)]
 pub(super) struct Constants<'a> {
@@ -54,7 +61,7 @@ impl<'a> Constants<'a> {
     pub(super) fn new(system: &'a System, bound: &Bound, names: &mut Identifiers) -> Result<Self, Unexportable> {
         let mut literals: BTreeMap<Sort, Vec<Literal>> = BTreeMap::new();
         literals::visit(system, bound, &mut |literal| literals.entry(sort(literal)).or_default().push(literal.clone()));
-        let computed = computed_integers(system, literals.get(&Sort::Int).map_or(&[][..], Vec::as_slice))?;
+        let computed = computed_integers(system, bound, literals.get(&Sort::Int).map_or(&[][..], Vec::as_slice))?;
         literals.entry(Sort::Int).or_default().extend(computed.clone().into_iter().flatten().map(Literal::Int));
         let mut by_sort = BTreeMap::new();
         for (sort, found) in &mut literals {
@@ -112,6 +119,20 @@ impl<'a> Constants<'a> {
         &self.named[&sort][position.expect("every literal of the system was visited")]
     }
 
+    /// A constant with its parts. `None` if it contains JSON, or a list of anything but single values.
+    pub(super) fn value(&self, literal: Option<&Literal>) -> Option<Symbolic> {
+        let parts: Option<_> = match literal.map(literals::base) {
+            None => return Some(Symbolic::Nothing),
+            Some(Literal::Record(_, fields)) => fields.iter().map(|field| self.value(field.as_ref())).collect(),
+            Some(Literal::List(items)) => {
+                items.iter().map(|item| self.value(Some(item)).filter(|it| matches!(it, Symbolic::Single(_)))).collect()
+            }
+            Some(Literal::Json(_)) => None,
+            Some(scalar) => return Some(Symbolic::Single(self.get(scalar).term())),
+        };
+        Some(Symbolic::Record(Term::There, parts?))
+    }
+
     /// All integers.
     pub(super) fn integers(&self) -> impl Iterator<Item = i64> {
         self.named.get(&Sort::Int).into_iter().flatten().filter_map(|constant| constant.integer)
@@ -124,25 +145,25 @@ impl<'a> Constants<'a> {
 }
 
 /// All integers from the smallest to the largest that can occur. `None` if no command computes a number.
-fn computed_integers(system: &System, constants: &[Literal]) -> Result<Option<RangeInclusive<i64>>, Unexportable> {
+fn computed_integers(
+    system: &System,
+    bound: &Bound,
+    constants: &[Literal],
+) -> Result<Option<RangeInclusive<i64>>, Unexportable> {
     let integer = |literal: &Literal| if let Literal::Int(value) = literal { Some(Range::only(*value)) } else { None };
-    let mut all = constants.iter().filter_map(integer).reduce(Range::and).unwrap_or(Range::only(0));
-    while let Some(stored) = stored_numbers(system, all) {
-        let more = all.and(stored);
-        if more.high - more.low >= MAX_INTEGERS {
+    let constants = constants.iter().filter_map(integer).reduce(Range::and).unwrap_or(Range::only(0));
+    let Some(all) = stored_numbers(system, bound, constants, MAX_INTEGERS) else { return Ok(None) };
+
+    match (i64::try_from(all.low), i64::try_from(all.high)) {
+        (Ok(low), Ok(high)) if all.high - all.low < MAX_INTEGERS => Ok(Some(low..=high)),
+        _ => {
             let words = format!(
                 "the commands compute more than {MAX_INTEGERS} different integers within the bound: limit them by \
                  guards, or give the bound numbers that are closer together"
             );
-            return Err(Unexportable::new(system.name.text.clone(), words));
+            Err(Unexportable::new(system.name.text.clone(), words))
         }
-        if more == all {
-            let end = |end: i128| i64::try_from(end).expect("stored numbers have 64 bits");
-            return Ok(Some(end(all.low)..=end(all.high)));
-        }
-        all = more;
     }
-    Ok(None)
 }
 
 fn sort(literal: &Literal) -> Sort {

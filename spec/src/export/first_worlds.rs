@@ -2,9 +2,8 @@
 
 use super::Unexportable;
 use super::build::{MachineBuilder, no_value};
-use super::literals;
 use super::lower::write;
-use super::symbolic::{STATE, Symbolic, Term};
+use super::symbolic::{STATE, Term};
 use crate::ir::{FirstRow, Literal, Start, StateId};
 use crate::name_map::NameSet;
 
@@ -86,10 +85,7 @@ impl MachineBuilder<'_> {
         value: Option<&Literal>,
     ) -> Result<Vec<(usize, Term)>, Unexportable> {
         let place = format!("bound {}", self.bound.name);
-        let value = match value {
-            Some(literal) => self.symbolic(literal),
-            None => Some(Symbolic::Nothing),
-        };
+        let value = self.constants.value(value);
         let mut columns = Vec::new();
         let mut put = |column, term| {
             if term != Term::Absent {
@@ -99,26 +95,5 @@ impl MachineBuilder<'_> {
         let fits = value.is_some_and(|value| write(&self.shapes[table][field], &value, &mut put));
         let name = &self.system.entities[table].fields[field].name;
         if fits { Ok(columns) } else { Err(Unexportable::new(place, no_value(name))) }
-    }
-
-    /// A constant; `None` for a JSON value.
-    pub(super) fn symbolic(&self, literal: &Literal) -> Option<Symbolic> {
-        Some(match literals::base(literal) {
-            Literal::Record(_, fields) => {
-                let field = |field: &Option<Literal>| match field {
-                    Some(value) => self.symbolic(value),
-                    None => Some(Symbolic::Nothing),
-                };
-                Symbolic::Record(Term::There, fields.iter().map(field).collect::<Option<_>>()?)
-            }
-            Literal::List(items) => {
-                Symbolic::Record(Term::There, items.iter().map(|item| self.symbolic(item)).collect::<Option<_>>()?)
-            }
-            Literal::Json(_) => return None,
-            scalar => {
-                let constant = self.constants.get(scalar);
-                Symbolic::Single(Term::Constant(constant.name.clone(), constant.code))
-            }
-        })
     }
 }

@@ -33,6 +33,7 @@ fn spelled(wanted: &str) -> String {
     for letter in wanted.chars() {
         match letter {
             'a'..='z' | 'A'..='Z' | '0'..='9' | '_' => name.push(letter),
+            ' ' => name.push('_'),
             '-' => name.push('m'),
             other => {
                 let _ = write!(name, "u{:x}", u32::from(other));

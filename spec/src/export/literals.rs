@@ -78,7 +78,7 @@ fn source(value: &ValueExpr, found: &mut impl FnMut(&Literal)) {
 fn expr(condition: &Expr, found: &mut impl FnMut(&Literal)) {
     condition.visit(&mut |part| {
         if let Expr::Literal(literal) = part {
-            found(base(literal));
+            scalars(literal, found);
         }
     });
 }

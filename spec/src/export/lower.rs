@@ -4,8 +4,9 @@ use super::Unexportable;
 use super::amounts::is_amount;
 use super::columns::Shape;
 use super::constants::Constants;
-use super::symbolic::{RowRef, RowSelector, STATE, Symbolic, Term, Test, When};
-use crate::ir::{Comparison, Expr, FieldId, Literal, Lookup, Path, Root, Slot, Step, ValueExpr};
+use super::keys::Keys;
+use super::symbolic::{RowRef, STATE, Symbolic, Term, Test, When};
+use crate::ir::{Comparison, Expr, FieldId, Literal, Path, Root, Slot, Step, ValueExpr};
 
 /// The names that a condition can read, with their columns.
 #[derive(Clone)]
@@ -15,6 +16,8 @@ pub(super) struct LoweringScope<'a> {
     pub(super) shapes: &'a [Vec<Shape>],
     /// The constant of each state, by entity.
     pub(super) states: &'a [Vec<Term>],
+    /// The keys, by entity.
+    pub(super) keys: &'a [Keys],
     /// The largest number of rows of an entity within the bound.
     pub(super) most_rows: usize,
     /// The addressed row. In a rule over steps, the row of the step.
@@ -45,9 +48,12 @@ impl LoweringScope<'_> {
             Expr::Compare(comparison, left, right) if is_amount(left) || is_amount(right) => {
                 Test::compare(*comparison, self.amount(left)?, self.amount(right)?)
             }
-            Expr::Compare(comparison, left, right) => {
-                Test::compare(*comparison, self.operand(left)?, self.operand(right)?)
-            }
+            Expr::Compare(comparison, left, right) => match (comparison, self.operand(left)?, self.operand(right)?) {
+                (Comparison::Eq, left, right) => left.equals(right),
+                (Comparison::Ne, left, right) => Test::not(left.equals(right)),
+                (_, Symbolic::Record(..), _) => return Err(self.refuse("the order of records or lists")),
+                (_, left, right) => Test::compare(*comparison, left.presence(), right.presence()),
+            },
             Expr::Is(path, some) => Test::there(self.path(path)?.presence(), *some),
             Expr::In(root, states) => {
                 let (at, table) = self.state(root)?;
@@ -69,14 +75,14 @@ impl LoweringScope<'_> {
             Expr::Count(_) | Expr::Sum(..) | Expr::Arithmetic(..) | Expr::Convert(..) | Expr::Time(_) => {
                 return Err(self.refuse("a number as a condition"));
             }
-            Expr::Record(..) => return Err(self.refuse("a key that is a record")),
+            Expr::Record(..) => return Err(self.refuse("a record as a condition")),
         })
     }
 
     /// Translates a value expression.
     pub(super) fn source(&self, source: &ValueExpr) -> Result<Symbolic, Unexportable> {
         Ok(match source {
-            ValueExpr::Literal(literal) => Symbolic::Single(self.constant(literal)),
+            ValueExpr::Literal(literal) => self.literal(literal)?,
             ValueExpr::Path(path) => self.path(path)?,
             ValueExpr::Record(_, fields) => {
                 let fields = fields.iter().map(|field| self.source(field)).collect::<Result<_, _>>()?;
@@ -86,7 +92,7 @@ impl LoweringScope<'_> {
                 let [yes, no] = [true, false].map(|value| self.constant(&Literal::Bool(value)));
                 Symbolic::Single(Term::choose(self.test(condition)?, yes, no))
             }
-            ValueExpr::Number(number) => Symbolic::Single(self.stored_number(number)?),
+            ValueExpr::Number(number) => Symbolic::Single(self.ordinal(number)?),
             ValueExpr::List(list, edits) => self.edited(list, edits)?,
             ValueExpr::Absent => Symbolic::Nothing,
         })
@@ -105,10 +111,14 @@ impl LoweringScope<'_> {
         Ok(Test::compare(Comparison::Eq, value, self.constant(&Literal::Bool(true))))
     }
 
-    fn operand(&self, value: &Expr) -> Result<Term, Unexportable> {
+    fn literal(&self, literal: &Literal) -> Result<Symbolic, Unexportable> {
+        self.constants.value(Some(literal)).ok_or_else(|| self.refuse("a constant with JSON or a list of records"))
+    }
+
+    pub(super) fn operand(&self, value: &Expr) -> Result<Symbolic, Unexportable> {
         match value {
-            Expr::Literal(literal) => Ok(self.constant(literal)),
-            Expr::Path(path) => Ok(self.path(path)?.presence()),
+            Expr::Literal(literal) => self.literal(literal),
+            Expr::Path(path) => self.path(path),
             _ => Err(self.refuse("a condition compared as a value")),
         }
     }
@@ -140,15 +150,6 @@ impl LoweringScope<'_> {
         holder.ok_or_else(|| self.refuse("a row that is not there to be read"))
     }
 
-    /// The row with a given key.
-    pub(super) fn named(&self, lookup: &Lookup) -> Result<RowRef, Unexportable> {
-        let table = lookup.entity.0;
-        Ok(match self.path(&lookup.key)?.presence() {
-            Term::Key(holder) if holder.table == table => holder,
-            key => RowRef { table, which: RowSelector::Named(Box::new(key)) },
-        })
-    }
-
     fn when(&self, root: &Root) -> When {
         match root {
             Root::Input | Root::Row | Root::Before | Root::Basis | Root::Key(..) | Root::Element(_) => When::Before,
@@ -165,13 +166,8 @@ impl LoweringScope<'_> {
                 self.inputs.get(*index).cloned().ok_or_else(|| self.refuse("an input that is not there to be read"))?
             }
             (Root::Element(depth), _) => Symbolic::Single(self.elements[*depth].clone()),
-            (Root::Key(_, key), _) => Symbolic::Single(match &**key {
-                Expr::Literal(literal) => self.constant(literal),
-                Expr::Record(..) => return Err(self.refuse("a key that is a record")),
-                number if self.constants.has_no_gaps() => self.stored_number(number)?,
-                _ => return Err(self.refuse("a computed key")),
-            }),
-            (root, Some(Step::Slot(Slot::Key))) => Symbolic::Single(Term::Key(self.holder(root)?)),
+            (Root::Key(_, key), _) => self.built_key(key)?,
+            (root, Some(Step::Slot(Slot::Key))) => self.key_of(&self.holder(root)?),
             (root, Some(Step::Slot(Slot::Field(field)))) => self.column(root, *field)?,
             _ => return Err(self.refuse("a state read as a value")),
         };
@@ -228,7 +224,7 @@ pub(super) fn write(shape: &Shape, value: &Symbolic, put: &mut impl FnMut(usize,
             }
             return fields.iter().all(|field| write(field, &Symbolic::Nothing, put));
         }
-        (Shape::Nothing, Symbolic::Nothing) => {}
+        (Shape::Nothing, Symbolic::Nothing | Symbolic::Single(Term::Absent)) => {}
         (Shape::Single { .. } | Shape::Nothing, _) | (Shape::Record { .. }, Symbolic::Single(_)) => return false,
     }
     true

@@ -29,6 +29,8 @@ pub struct Machine {
     pub computed: Option<String>,
     /// Identifiers of the export itself.
     pub reserved: ReservedIdents,
+    /// True if the declaration has time, so that the machine has more runs.
+    pub(super) had_clocks: bool,
 }
 
 /// Identifiers that differ from all declared names.
@@ -59,7 +61,7 @@ pub struct RowTable {
     pub all_type: String,
     /// The copy of the table from before a step.
     pub saved: String,
-    /// The key of each row.
+    /// The name of each row: its key, or its position if the key has several parts.
     pub keys: Vec<Constant>,
     /// The states. 0 is a row that does not exist.
     pub states: Vec<Constant>,

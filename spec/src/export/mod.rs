@@ -4,7 +4,7 @@
 //! outcomes. Each state of the exported model is one world, so that the checkers must find the same number.
 //!
 //! ```text
-//! ir + bound -> machine (integers, flat rows) -> promela, murphi, tla
+//! ir -> source (messages as rows, no clocks) + bound -> machine (integers, flat rows) -> promela, murphi, tla
 //! ```
 //!
 //! The other exports describe the declaration: JSON Schema, `OpenAPI`, custom resource definitions and JSON.
@@ -23,17 +23,18 @@ mod crd;
 mod declaration;
 mod first_worlds;
 mod identifiers;
+mod keys;
 mod lists;
 mod literals;
 mod lower;
 mod machine;
-mod messages;
 mod murphi;
 mod openapi;
 mod promela;
 mod required;
 mod rules;
 mod schema;
+mod source;
 mod symbolic;
 mod target_language;
 mod tla;
@@ -55,8 +56,7 @@ use crate::ir::System;
 /// # Panics
 /// Panics if `bound` is no index into [`System::bounds`].
 pub fn promela(system: &System, bound: usize, with_rules: bool) -> Result<String, Unexportable> {
-    Machine::new(&messages::lowered(system)?, bound, with_rules, promela::RESERVED)
-        .map(|machine| promela::render(&machine))
+    Machine::new(system, bound, with_rules, promela::RESERVED).map(|machine| promela::render(&machine))
 }
 
 /// Exports a bounded system to Murphi, for rumur and `CMurphi`.
@@ -67,8 +67,7 @@ pub fn promela(system: &System, bound: usize, with_rules: bool) -> Result<String
 /// # Panics
 /// Panics if `bound` is no index into [`System::bounds`].
 pub fn murphi(system: &System, bound: usize, with_rules: bool) -> Result<String, Unexportable> {
-    Machine::new(&messages::lowered(system)?, bound, with_rules, murphi::RESERVED)
-        .map(|machine| murphi::render(&machine))
+    Machine::new(system, bound, with_rules, murphi::RESERVED).map(|machine| murphi::render(&machine))
 }
 
 /// Exports a bounded system to a TLA+ module, followed by the configuration for TLC.
@@ -79,5 +78,5 @@ pub fn murphi(system: &System, bound: usize, with_rules: bool) -> Result<String,
 /// # Panics
 /// Panics if `bound` is no index into [`System::bounds`].
 pub fn tla(system: &System, bound: usize, with_rules: bool) -> Result<String, Unexportable> {
-    Machine::new(&messages::lowered(system)?, bound, with_rules, tla::RESERVED).map(|machine| tla::render(&machine))
+    Machine::new(system, bound, with_rules, tla::RESERVED).map(|machine| tla::render(&machine))
 }

@@ -5,6 +5,7 @@ use super::machine::{Branch, Claim, ColumnSet, Machine, Param, Procedure, RowTab
 use super::symbolic::{Test, When};
 use super::target_language::{TargetLanguage, header};
 use crate::ir::Comparison;
+use std::cell::RefCell;
 use std::fmt::Write as _;
 
 /// Reserved words of Promela, and of C, in which `pan` is written.
@@ -74,6 +75,7 @@ pub(super) const RESERVED: &[&str] = &[
     "run",
     "select",
     "set_priority",
+    "shared",
     "short",
     "show",
     "signed",
@@ -125,12 +127,14 @@ pub(super) fn render(machine: &Machine) -> String {
     for (index, table) in machine.tables.iter().enumerate() {
         text.push_str(&rows(table));
         if copied.iter().any(|(table, _)| *table == index) {
-            let _ = writeln!(text, "hidden {} {}[{}];", table.row_type, table.saved, table.keys.len());
+            let _ = writeln!(text, "hidden {} {}[{}];", table.row_type, table.saved, table.keys.len().max(1));
         }
     }
-    for procedure in &machine.procedures {
-        text.push_str(&inline(machine, procedure));
+    let commands: String = machine.procedures.iter().map(|procedure| inline(machine, procedure)).collect();
+    if commands.contains("shared[0] = ") {
+        let _ = writeln!(text, "\nhidden int shared[{MOST_SHARED}]; /* long terms, computed once in a step */");
     }
+    text.push_str(&commands);
     text.push_str(&rules(machine));
     text.push_str(&process(machine));
     text
@@ -146,9 +150,16 @@ fn rows(table: &RowTable) -> String {
         };
         let _ = writeln!(text, "    {holder} {}; /* {}, to {} */", column.name, column.meaning, column.most);
     }
-    let _ = writeln!(text, "}};\n{} {}[{}];", table.row_type, table.name, table.keys.len());
+    // Promela has no empty arrays.
+    let _ = writeln!(text, "}};\n{} {}[{}];", table.row_type, table.name, table.keys.len().max(1));
     text
 }
+
+/// The number of terms that a step computes in advance at most. SPIN limits the statements of a `d_step`.
+const MOST_SHARED: usize = 128;
+
+/// The length below which a term is easier to read in its place.
+const SHORTEST_SHARED: usize = 300;
 
 /// SPIN refuses an `inline` of more than 65,536 characters.
 const LONGEST_INLINE: usize = 60_000;
@@ -159,7 +170,7 @@ fn inline(machine: &Machine, procedure: &Procedure) -> String {
     let params: Vec<&str> = std::iter::once(machine.reserved.row.as_str()).chain(inputs).collect();
     let head = format!("{}({})", procedure.name, params.join(", "));
     let mut text = String::new();
-    let promela = Promela { machine, procedure: Some(procedure), copied: ColumnSet::new() };
+    let promela = Promela { machine, procedure: Some(procedure), copied: ColumnSet::new(), shared: None };
     let mut open = 0;
     for branch in &procedure.branches {
         let answering = Promela { copied: branch.columns_to_copy(), ..promela };
@@ -189,7 +200,7 @@ fn rules(machine: &Machine) -> String {
     if machine.invariants.is_empty() {
         return String::new();
     }
-    let promela = Promela { machine, procedure: None, copied: ColumnSet::new() };
+    let promela = Promela { machine, procedure: None, copied: ColumnSet::new(), shared: None };
     let claims = machine.invariants.iter().map(|(_, claim)| format!("    {};\n", promela.claim(claim)));
     format!("\ninline {}() {{\n{}}}\n", machine.reserved.rules, claims.collect::<String>())
 }
@@ -210,7 +221,7 @@ fn process(machine: &Machine) -> String {
     }
     for procedure in &machine.procedures {
         let rows: Vec<String> = procedure.rows.iter().map(ToString::to_string).collect();
-        let promela = Promela { machine, procedure: Some(procedure), copied: ColumnSet::new() };
+        let promela = Promela { machine, procedure: Some(procedure), copied: ColumnSet::new(), shared: None };
         let values =
             procedure.params.iter().map(|param| param.values.iter().map(|value| promela.term(value, &[])).collect());
         for arguments in combinations(&std::iter::once(rows).chain(values).collect::<Vec<_>>()) {
@@ -223,7 +234,7 @@ fn process(machine: &Machine) -> String {
 
 /// The statements that create the rows of a first world.
 fn first_world(machine: &Machine, world: &FirstWorld) -> String {
-    let promela = Promela { machine, procedure: None, copied: ColumnSet::new() };
+    let promela = Promela { machine, procedure: None, copied: ColumnSet::new(), shared: None };
     let mut writes = Vec::new();
     for row in &world.rows {
         let cell = |column| promela.cell(row.table, column, When::After, &row.row.to_string());
@@ -254,6 +265,8 @@ struct Promela<'m> {
     procedure: Option<&'m Procedure>,
     /// The columns that are copied before they are written.
     copied: ColumnSet,
+    /// The terms that are computed before the first write, while the writes are rendered.
+    shared: Option<&'m RefCell<Vec<String>>>,
 }
 
 impl Promela<'_> {
@@ -265,7 +278,13 @@ impl Promela<'_> {
         let still = Promela { copied: ColumnSet::new(), ..*self };
         let mut statements: Vec<String> = branch.claims(false).map(|claim| still.claim(claim)).collect();
         statements.extend(self.copied.iter().flat_map(|kept| self.copies(*kept)));
-        statements.extend(branch.changes.iter().flat_map(|change| self.change(change)));
+
+        let shared = RefCell::default();
+        let sharing = Promela { copied: self.copied.clone(), shared: Some(&shared), ..*self };
+        let writes: Vec<String> = branch.changes.iter().flat_map(|change| sharing.change(change)).collect();
+        statements.extend(shared.take().iter().enumerate().map(|(index, term)| format!("shared[{index}] = ({term})")));
+        statements.extend(writes);
+
         statements.extend(branch.claims(true).map(|claim| self.claim(claim)));
         if statements.is_empty() { "skip".to_owned() } else { statements.join("; ") }
     }
@@ -336,6 +355,21 @@ impl TargetLanguage for Promela<'_> {
             format!("({})", self.test(body, &bound))
         };
         let rows: Vec<String> = (0..self.machine.tables[table].keys.len()).map(of).collect();
-        if rows.is_empty() { self.boolean(all).to_owned() } else { rows.join(self.connective(all)) }
+        if rows.is_empty() { self.boolean(all).to_owned() } else { self.share(rows.join(self.connective(all))) }
+    }
+
+    /// Nested quantifiers repeat their inner parts for each outer row, which gives megabytes for messages. Writes read
+    /// only the world before the step, and no term can fail, so each part can be computed once, in advance.
+    fn share(&self, term: String) -> String {
+        let Some(mut shared) = self.shared.map(RefCell::borrow_mut) else { return term };
+        let index = shared.iter().position(|known| *known == term).unwrap_or(shared.len());
+        if term.len() < SHORTEST_SHARED || index == MOST_SHARED {
+            return term;
+        }
+
+        if index == shared.len() {
+            shared.push(term);
+        }
+        format!("shared[{index}]")
     }
 }

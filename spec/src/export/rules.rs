@@ -3,6 +3,7 @@
 use super::Unexportable;
 use super::lower::LoweringScope;
 use super::machine::{Claim, RowUpdate};
+use super::source::Source;
 use super::symbolic::{RowRef, STATE, Term, Test, When};
 use crate::ir::{Effect, Outcome, Rule, RuleBody, RuleKind, StepBody, System};
 
@@ -93,15 +94,17 @@ fn row_claim(
 }
 
 /// The rules that are not exported, with the reason.
-pub(super) fn unclaimed(system: &System, bound: usize, with_rules: bool) -> Vec<(String, &'static str)> {
-    let reason = |rule: &Rule| match rule.kind {
+pub(super) fn unclaimed(source: &Source, bound: usize, with_rules: bool) -> Vec<(String, &'static str)> {
+    let reason = |index, rule: &Rule| match rule.kind {
         _ if !with_rules => Some("left out as asked"),
         _ if !rule.is_decided_within(bound) => Some("not decided within this bound"),
+        _ if source.timed_rules.contains(&index) => Some("reads time, and the export has no clocks"),
         RuleKind::Reach | RuleKind::Hazard => Some("requires a path, which other checkers cannot express"),
         RuleKind::Eventually => Some("concerns runs, and only worlds and steps are exported"),
         RuleKind::Always | RuleKind::Never => None,
     };
-    system.rules.iter().filter_map(|rule| Some((rule.name.text.clone(), reason(rule)?))).collect()
+    let rules = source.system.rules.iter().enumerate();
+    rules.filter_map(|(index, rule)| Some((rule.name.text.clone(), reason(index, rule)?))).collect()
 }
 
 fn claimed(system: &System, bound: usize) -> impl Iterator<Item = &Rule> {

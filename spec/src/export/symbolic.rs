@@ -175,6 +175,10 @@ impl Test {
         order.map_or_else(|| Self::Compare(comparison, left, right), |order| Self::Decided(comparison.holds(order)))
     }
 
+    pub(super) fn equal(left: Term, right: Term) -> Self {
+        Self::compare(Comparison::Eq, left, right)
+    }
+
     /// Tests the presence of a value.
     pub(super) fn there(term: Term, some: bool) -> Self {
         Self::compare(if some { Comparison::Ne } else { Comparison::Eq }, term, Term::Absent)
@@ -246,7 +250,7 @@ impl Test {
 pub(super) const STATE: usize = 0;
 
 /// A value with its parts.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Symbolic {
     /// A scalar.
     Single(Term),
@@ -265,15 +269,38 @@ impl Symbolic {
         }
     }
 
-    /// Tests that the values of one field in two rows differ in some column.
-    pub(super) fn differs(self, other: Self) -> Test {
-        match (self, other) {
-            (Self::Record(there, parts), Self::Record(other_there, others)) => {
-                let parts = parts.into_iter().zip(others).map(|(part, other)| part.differs(other));
-                Test::any(parts.chain([Test::compare(Comparison::Ne, there, other_there)]))
+    /// The value of the case whose constant equals `selector`. One of them must.
+    pub(super) fn select(selector: &Term, cases: &[(Term, Self)]) -> Self {
+        let Some(((_, last), others)) = cases.split_last() else { return Self::Nothing };
+        others.iter().rev().fold(last.clone(), |rest, (constant, value)| {
+            Self::choose(&Test::equal(selector.clone(), constant.clone()), value.clone(), rest)
+        })
+    }
+
+    fn choose(test: &Test, yes: Self, no: Self) -> Self {
+        let parts = yes.paired_parts(&no);
+        match (Term::choose(test.clone(), yes.presence(), no.presence()), parts) {
+            (Term::Absent, _) => Self::Nothing,
+            (term, None) => Self::Single(term),
+            (presence, Some(parts)) => {
+                Self::Record(presence, parts.into_iter().map(|(yes, no)| Self::choose(test, yes, no)).collect())
             }
-            (one, other) => Test::compare(Comparison::Ne, one.presence(), other.presence()),
         }
+    }
+
+    /// Tests that two values of one type are equal in all parts, or both absent.
+    pub(super) fn equals(self, other: Self) -> Test {
+        let parts = self.paired_parts(&other).into_iter().flatten().map(|(part, other)| part.equals(other));
+        let [own, other] = [self, other].map(Self::presence);
+        let are_absent = Test::all([&own, &other].map(|presence| Test::there(presence.clone(), false)));
+        Test::all([Test::equal(own, other), Test::any([are_absent, Test::all(parts)])])
+    }
+
+    /// The corresponding parts of two values of one type. `None` if neither is a record or a list.
+    fn paired_parts(&self, other: &Self) -> Option<Vec<(Self, Self)>> {
+        let count = |value: &Self| if let Self::Record(_, parts) = value { Some(parts.len()) } else { None };
+        let indices = 0..count(self).max(count(other))?;
+        Some(indices.map(|index| (self.clone().field(index), other.clone().field(index))).collect())
     }
 
     /// A field of a record. An absent record has no fields.

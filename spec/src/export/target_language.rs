@@ -21,6 +21,11 @@ pub(super) trait TargetLanguage {
     /// The operator of a negation. Parentheses follow.
     fn negation(&self) -> &'static str;
 
+    /// The operator that divides integers.
+    fn division(&self) -> &'static str {
+        "/"
+    }
+
     /// The constants true and false.
     fn boolean(&self, holds: bool) -> &'static str;
 
@@ -33,6 +38,11 @@ pub(super) trait TargetLanguage {
     /// A column of a row.
     fn cell(&self, table: usize, column: usize, when: When, row: &str) -> String;
 
+    /// Returns a term that has been written out for each row, or a variable with its value.
+    fn share(&self, term: String) -> String {
+        term
+    }
+
     /// Renders a term.
     fn term(&self, term: &Term, bound: &[String]) -> String {
         match term {
@@ -42,7 +52,7 @@ pub(super) trait TargetLanguage {
             Term::Param(index) => self.params()[*index].column.name.clone(),
             Term::Cell(RowRef { table, which: RowSelector::Named(key) }, column, when) => {
                 let cell = |row: usize| self.cell(*table, *column, *when, &row.to_string());
-                self.by_key(*table, key, bound, "0".to_owned(), cell)
+                self.by_key(*table, key, bound, "0", &cell)
             }
             Term::Cell(holder, column, when) => self.cell(holder.table, *column, *when, &self.row(holder, bound)),
             Term::Key(RowRef { which: RowSelector::Named(key), .. }) => self.term(key, bound),
@@ -65,7 +75,9 @@ pub(super) trait TargetLanguage {
         match operator {
             Arithmetic::Add | Arithmetic::Sub | Arithmetic::Mul => format!("({left} {} {right})", operator.symbol()),
             Arithmetic::Rem => format!("((({left} % {right}) + {right}) % {right})"),
-            Arithmetic::Div => format!("(({left} - {}) / {right})", self.arithmetic(Arithmetic::Rem, left, right)),
+            Arithmetic::Div => {
+                format!("(({left} - {}) {} {right})", self.arithmetic(Arithmetic::Rem, left, right), self.division())
+            }
             Arithmetic::Min => {
                 self.conditional(&format!("{left} {} {right}", self.symbol(Comparison::Lt)), left, right)
             }
@@ -105,7 +117,7 @@ pub(super) trait TargetLanguage {
             RowSelector::Bound(depth) => bound[*depth].clone(),
             RowSelector::Named(key) => {
                 let last = self.machine().tables[holder.table].keys.len().saturating_sub(1);
-                self.by_key(holder.table, key, bound, last.to_string(), |row| row.to_string())
+                self.by_key(holder.table, key, bound, &last.to_string(), &|row| row.to_string())
             }
         }
     }
@@ -116,11 +128,20 @@ pub(super) trait TargetLanguage {
         table: usize,
         key: &Term,
         bound: &[String],
-        otherwise: String,
-        of: impl Fn(usize) -> String,
+        otherwise: &str,
+        of: &dyn Fn(usize) -> String,
     ) -> String {
-        let (key, keys) = (self.term(key, bound), &self.machine().tables[table].keys);
-        keys.iter().enumerate().rev().fold(otherwise, |rest, (row, identity)| {
+        let keys = &self.machine().tables[table].keys;
+        if let Some(code) = key.code() {
+            return keys.iter().position(|it| i64::try_from(it.code) == Ok(code)).map_or(otherwise.to_owned(), of);
+        }
+        if let Term::If(test, yes, no) = key {
+            let [yes, no] = [yes, no].map(|key| self.by_key(table, key, bound, otherwise, of));
+            return if yes == no { yes } else { self.conditional(&self.test(test, bound), &yes, &no) };
+        }
+
+        let key = self.term(key, bound);
+        keys.iter().enumerate().rev().fold(otherwise.to_owned(), |rest, (row, identity)| {
             let found = of(row);
             if found == rest {
                 return rest;
@@ -146,7 +167,7 @@ pub(super) trait TargetLanguage {
             self.conditional(&self.test(&sum.condition, &bound), &of, "0")
         };
         let rows: Vec<String> = (0..self.machine().tables[sum.table].keys.len()).map(of).collect();
-        if rows.is_empty() { "0".to_owned() } else { format!("({})", rows.join(" + ")) }
+        if rows.is_empty() { "0".to_owned() } else { self.share(format!("({})", rows.join(" + "))) }
     }
 
     /// The key of a row.
@@ -167,6 +188,12 @@ pub(super) fn next_bound(machine: &Machine, bound: &[String]) -> String {
     format!("{}{}", machine.reserved.bound, bound.len())
 }
 
+const WITHOUT_CLOCKS: &str = "\
+The declaration has time, and this is its system without clocks. A timer may fire at any moment, a guard that reads
+time may go either way (the input `the clocks` says which), and a value that is computed from time is a constant.
+It has every real run, and usually more: a rule that holds here also holds with clocks, but a violation may be
+unreal. `selvedge check` decides that.";
+
 /// The comment at the top of every export: its origin, its encoding, and the numbers that correspond to worlds and
 /// steps.
 pub(super) fn header(machine: &Machine, count: &str) -> Vec<String> {
@@ -182,6 +209,9 @@ pub(super) fn header(machine: &Machine, count: &str) -> Vec<String> {
         "Events and errors are not part of a world, so they are omitted.".to_owned(),
         String::new(),
     ];
+    if machine.had_clocks {
+        lines.extend(WITHOUT_CLOCKS.lines().chain([""]).map(str::to_owned));
+    }
     let first = if machine.first.is_empty() { "first and empty one" } else { "first ones" };
     lines.extend(count.replace("first and empty one", first).lines().map(str::to_owned));
     if !machine.unclaimed.is_empty() {

@@ -328,6 +328,10 @@ impl TargetLanguage for Tla<'_> {
         "~"
     }
 
+    fn division(&self) -> &'static str {
+        "\\div"
+    }
+
     fn boolean(&self, holds: bool) -> &'static str {
         if holds { "TRUE" } else { "FALSE" }
     }

@@ -162,18 +162,3 @@ fn only_a_system_with_more_events_reads_them() {
     let reply = json!({ "command": "Ask", "outcome": "no", "more_events": [] });
     assert!(decode_reply(&asking("input.id == 1", ""), &reply).unwrap_err().to_string().contains("unknown key"));
 }
-
-#[test]
-fn an_export_refuses_keys_with_elements() {
-    for ty in ["List<Int>", "Set<Int>"] {
-        let text = format!(
-            "context keys {{
-                entity Cell {{ key id: {ty}; states initial final Filled; }}
-                command Put(id: {ty}) on Cell[id] {{ put when absent => create; kept otherwise => keep; }}
-                bound one {{ Cell: {{[1]}}; }}
-            }}"
-        );
-        let refusal = export::promela(&declared(&text).unwrap(), 0, true).unwrap_err().to_string();
-        assert!(refusal.starts_with("Cell.id: a key that is a list"), "{refusal}");
-    }
-}

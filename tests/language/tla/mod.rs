@@ -3,6 +3,7 @@
 //! TLC is not available in a package registry, so these tests contain an evaluator for the part of TLA+ that the
 //! exports use.
 
+mod drawn;
 mod meaning;
 mod module;
 mod value;

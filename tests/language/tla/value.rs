@@ -51,6 +51,10 @@ impl Value {
         let numbers = || (self.number(), right.number());
         match symbol {
             "+" => Self::Number(numbers().0 + numbers().1),
+            "-" => Self::Number(numbers().0 - numbers().1),
+            "*" => Self::Number(numbers().0 * numbers().1),
+            "\\div" => Self::Number(numbers().0.div_euclid(numbers().1)),
+            "%" => Self::Number(numbers().0.rem_euclid(numbers().1)),
             ".." => Self::Set((numbers().0..=numbers().1).map(Self::Number).collect()),
             "\\in" => Self::Truth(self.is_in(right)),
             "=" => Self::Truth(numbers().0 == numbers().1),

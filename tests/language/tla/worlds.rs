@@ -42,12 +42,16 @@ const CRANES: &str = r"context example.cranes {
     RULES
 }";
 
-/// The worlds within a bound according to the interpreter.
-fn interpreted(system: &System, bound: usize) -> Worlds {
+/// The worlds within a bound according to the interpreter. `None` if they have too many steps.
+pub(super) fn interpreted(system: &System, bound: usize, most_steps: usize) -> Option<Worlds> {
     let first = first_worlds(system, &system.bounds[bound]);
     let mut steps = vec![(0, 0); system.commands.len()];
     let (mut seen, mut open) = (BTreeSet::from_iter(first.clone()), first);
     while let Some(world) = open.pop() {
+        if steps.iter().map(|(count, _)| count).sum::<usize>() > most_steps {
+            return None;
+        }
+
         let mut ways = BTreeSet::new();
         for (command, input) in commands(system, &system.bounds[bound]) {
             let mut after = world.clone();
@@ -61,12 +65,17 @@ fn interpreted(system: &System, bound: usize) -> Worlds {
             }
         }
     }
-    Worlds { count: seen.len(), steps }
+    Some(Worlds { count: seen.len(), steps })
 }
 
 /// The worlds within a bound according to the module, or the violated rule.
-fn exported(system: &System, bound: usize, with_rules: bool) -> Result<Worlds, String> {
+pub(super) fn exported(system: &System, bound: usize, with_rules: bool) -> Result<Worlds, String> {
     let text = export::tla(system, bound, with_rules).expect("it can be exported");
+
+    // The parser's time grows with the square of a line's length. The indentation keeps the rest within its conjunct.
+    let broken = |line: &str| if line.len() > 300 { line.replace('(', "(\n        ") } else { line.to_owned() };
+    let text: String = text.split_inclusive('\n').map(broken).collect();
+
     let tree = parsed(&text);
     Module::new(tree.root_node(), &text).explore()
 }
@@ -75,7 +84,7 @@ fn exported(system: &System, bound: usize, with_rules: bool) -> Result<Worlds, S
 #[track_caller]
 fn agree(system: &System, bound: &str, worlds: usize) {
     let bound = system.bounds.iter().position(|declared| declared.name.text == bound).expect("a bound");
-    let found = interpreted(system, bound);
+    let found = interpreted(system, bound, usize::MAX).expect("there is no limit");
     assert_eq!(found.count, worlds);
     assert_eq!(exported(system, bound, true), Ok(found));
 }
@@ -211,5 +220,93 @@ fn unique_compares_whole_records_and_lists() {
             }}"
         );
         agree(&system(&text), "few", 3 * 3 * 3 - 2);
+    }
+}
+
+/// An order of one tenant gets a bill. Its key is built of the order's tenant and a stored number.
+const BILLS: &str = r#"context example.bills {
+    record Id { tenant: String, number: Int }
+    newtype Factor(Int in 1..=1000000);
+    entity Order { key id: Id; price: Factor; bill: Int; states initial final Placed; }
+    entity Bill { key id: Id; total: Int; states initial final Sent; }
+    command Place(id: Id, price: Factor, seats: Factor, bill: Int) on Order[id] {
+        placed when absent => create, set { price, bill };
+        billed when Bill[Id { tenant = self.id.tenant, number = self.bill }] is none
+            => set { bill }, also Bill[Id { tenant = self.id.tenant, number = self.bill }] {
+                create, set { total = Int(self.price) * Int(input.seats) / 2 }
+            };
+        kept otherwise => keep;
+    }
+    bound few {
+        Order: {Id { tenant = "a", number = 1 }, Id { tenant = "b", number = 1 }};
+        Bill: {Id { tenant = "b", number = 7 }, Id { tenant = "a", number = 7 }};
+        price: {25}; seats: {2, 3}; bill: {7};
+    }
+    always own: all b in Bill: some o in Order: o.id.tenant == b.id.tenant && (b.total == 25 || b.total == 37);
+}"#;
+
+/// Each tenant has nothing, an order, or one of two bills. A total is never a factor, so the integers end.
+#[test]
+fn keys_of_several_parts_and_products() {
+    agree(&system(BILLS), "few", 4 * 4);
+}
+
+#[test]
+fn a_new_row_beyond_the_bound_is_reported_also_without_rules() {
+    let beyond = system(&BILLS.replace("bill: {7}", "bill: {7, 8}"));
+    assert_eq!(exported(&beyond, 0, false), Err("Place.billed creates a row beyond the bound".to_owned()));
+}
+
+#[test]
+fn keys_with_elements() {
+    for ty in ["List<Int>", "Set<Int>"] {
+        let text = format!(
+            "context example.keys {{
+                entity Cell {{ key id: {ty}; states initial final Filled; }}
+                command Put(id: {ty}) on Cell[id] {{
+                    put when absent && 1 in input.id => create;
+                    kept when absent || present => keep;
+                }}
+                bound few {{ Cell: {{[1], [2], [1, 2]}}; }}
+            }}"
+        );
+        agree(&system(&text), "few", 2 * 2);
+    }
+}
+
+/// With clocks, a lease cannot be renewed after it has ended.
+const LEASE: &str = "context example.leases {
+    entity Lease {
+        key id: Int; ends: Timestamp;
+        states initial Held, Ended, final Renewed; move end: Held -> Ended; move renew: Ended -> Renewed;
+    }
+    command Take(id: Int) on Lease[id] {
+        taken when absent => create, set { ends = now + 5s };
+        renewed when in Ended && now < self.ends => move renew;
+        kept otherwise => keep;
+    }
+    command End(id: Int) on Lease[id] due self.ends when in Held { ended otherwise => move end; }
+    bound one { Lease: 1; }
+    always on_time: all l in Lease: l in Ended implies l.ends <= now;
+    never renewed: some l in Lease: l in Renewed;
+}";
+
+#[test]
+fn a_module_without_clocks_has_more_runs_and_says_so() {
+    let lease = system(LEASE);
+    assert_eq!(exported(&lease, 0, false).map(|worlds| worlds.count), Ok(4));
+    assert_eq!(exported(&lease, 0, true), Err("renewed".to_owned()));
+
+    let needs_clocks = system(
+        &LEASE
+            .replace("ends: Timestamp;", "ends: Timestamp; late: Bool?;")
+            .replace("=> keep", "=> set { late = self.ends < now }"),
+    );
+    for export in [export::promela, export::murphi, export::tla] {
+        let text = export(&lease, 0, true).expect("it can be exported");
+        assert!(text.contains("but a violation may be") && text.contains("  on_time: reads time"), "{text}");
+
+        let refusal = export(&needs_clocks, 0, true).expect_err("no constant stands for `late`").to_string();
+        assert!(refusal.starts_with("Take.kept: ") && refusal.contains("an export has no clocks"), "{refusal}");
     }
 }

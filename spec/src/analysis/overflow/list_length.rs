@@ -2,15 +2,16 @@
 
 use super::relations::Relations;
 use crate::analysis::ranges::Range;
-use crate::ir::{Command, Elements, ListEdit, OutcomeId, System, Target, ValueExpr};
+use crate::ir::{Command, Elements, Field, ListEdit, OutcomeId, System, Target, ValueExpr};
 
 /// The greatest length of a list to which an outcome appends, if all numbers that its command reads are in `read`.
 pub(crate) fn longest_list(system: &System, command: &Command, id: OutcomeId, read: Range) -> i128 {
     let outcome = command.outcome(id);
     let places = std::iter::once(None).chain(system.entity(command.entity).state_ids().map(Some));
+    let read = |_: &Field| read;
     let mut longest = 0;
     for place in places.filter(|place| command.answers.at(*place).contains(&id)) {
-        let known = || Relations::new(system, command, place, Some(read)).answering(id);
+        let known = || Relations::new(system, command, place, Some(&read)).answering(id);
         longest = outcome.sets.iter().map(|set| length(&set.value, &known)).fold(longest, i128::max);
         for also in &outcome.also {
             let known = || match &also.target {

@@ -4,11 +4,14 @@ use super::Place;
 use super::linear::{Linear, integer};
 use crate::analysis::facts::path_field;
 use crate::analysis::ranges::Range;
-use crate::ir::{Arithmetic, Command, Comparison, EntityId, Expr, Literal, OutcomeId, Root, System};
+use crate::ir::{Arithmetic, Command, Comparison, EntityId, Expr, Field, Literal, OutcomeId, Root, System};
 use selvedge_core::internal::{Binder, sort};
 
 /// The number of relations that a proof combines at most.
 const MAX_STEPS: usize = 2;
+
+/// Gives the range of the values that are read from a field, besides its type.
+pub(super) type ReadRanges<'s> = &'s dyn Fn(&Field) -> Range;
 
 /// Linear expressions that are at least 0 where an outcome answers.
 #[derive(Clone)]
@@ -19,23 +22,25 @@ pub(super) struct Relations<'s> {
     place: Place,
     /// The entity of the row that `also each` binds.
     bound: Option<EntityId>,
-    /// The range of all values that are read, besides their types.
-    read: Option<Range>,
+    read: Option<ReadRanges<'s>>,
     known: Vec<Linear>,
     /// The other conditions whose truth value is known.
     truths: Vec<(Expr, bool)>,
 }
 
 impl<'s> Relations<'s> {
-    pub(super) fn new(system: &'s System, command: &'s Command, place: Place, read: Option<Range>) -> Self {
+    pub(super) fn new(system: &'s System, command: &'s Command, place: Place, read: Option<ReadRanges<'s>>) -> Self {
         Self { system, command, place, bound: None, read, known: Vec::new(), truths: Vec::new() }
     }
 
     /// The relations that hold where this outcome answers: its own guard, and none of those above.
     pub(super) fn answering(self, id: OutcomeId) -> Option<Self> {
-        let own = self.command.outcome(id).guard.iter().map(|guard| (guard, true));
+        let own = self.command.outcome(id).guard.as_ref();
         let above = self.command.outcomes[..id.0].iter().filter_map(|outcome| outcome.guard.as_ref());
-        let guards = own.chain(above.map(|guard| (guard, false)));
+        // With messages all guards of a command begin with one long condition, of which `learn` keeps too little.
+        let shared = if self.system.declared.is_some() { own } else { None };
+        let above = above.map(|guard| (without_shared_start(guard, shared), false));
+        let guards = own.map(|guard| (guard, true)).into_iter().chain(above);
         // What one guard establishes decides parts of the others, so all are read twice.
         guards.clone().chain(guards).try_fold(self, |known, (guard, truth)| known.learn(guard, truth))
     }
@@ -185,8 +190,12 @@ impl<'s> Relations<'s> {
         match number {
             Expr::Literal(literal) => integer(literal).map_or(Range::INT, Range::only),
             Expr::Path(path) => {
-                let range = Range::of_type(self.system, &path_field(self.system, self.command, self.bound, path).ty);
-                self.read.map_or(range, |read| range.within(read))
+                let field = path_field(self.system, self.command, self.bound, path);
+                let range = Range::of_type(self.system, &field.ty);
+                self.read.map_or(range, |read| {
+                    let Range { low, high } = read(field);
+                    Range { low: low.clamp(range.low, range.high), high: high.clamp(range.low, range.high) }
+                })
             }
             _ if number.is_count() => Range { low: 0, high: Range::INT.high },
             Expr::Convert(_, inner) => self.range_of_types(inner),
@@ -197,6 +206,16 @@ impl<'s> Relations<'s> {
             Expr::Time(_) => Range::INSTANT,
             _ => Range::INT,
         }
+    }
+}
+
+/// Returns a part of a guard that is false if the guard is false and `true_guard` holds: `b` for `a && b` and `a && c`.
+fn without_shared_start<'e>(guard: &'e Expr, true_guard: Option<&Expr>) -> &'e Expr {
+    match (guard, true_guard) {
+        (Expr::All(parts), Some(Expr::All(known))) if parts.len() == 2 && parts.first() == known.first() => {
+            without_shared_start(&parts[1], known.get(1))
+        }
+        _ => guard,
     }
 }
 

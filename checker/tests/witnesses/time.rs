@@ -1,0 +1,74 @@
+//! Systems with time, tenants and messages. The other checkers get the system without clocks.
+
+use super::small::declared;
+use super::tools::Witnesses;
+use selvedge_checker::check::{EngineChoice, Options, check_interpreted};
+use selvedge_checker::declaration::Declaration;
+use selvedge_checker::report::Report;
+use selvedge_spec::internal::WithoutClocks;
+use selvedge_tests::asked_or;
+use selvedge_tests::generator::{Construct, Generator};
+use std::sync::Arc;
+
+/// Checks the system without clocks within its first bound. `None` if there is no such system.
+fn checked_without_clocks(declaration: &Declaration, most_worlds: usize) -> Option<Report> {
+    let mut untimed = declaration.clone();
+    untimed.system = Arc::new(WithoutClocks::new(&declaration.system).ok()?.system);
+
+    let bound = Some(untimed.system.bounds[0].name.text.clone());
+    let mut options = Options { bound, engine: EngineChoice::Exact, ..Options::default() };
+    options.limits.worlds = Some(most_worlds);
+    Some(check_interpreted(&untimed, &options).unwrap_or_else(|refused| panic!("{}", refused.message)))
+}
+
+fn assert_agreement(witnesses: &Witnesses, declaration: &Declaration, report: &Report) {
+    let bound = declaration.system.bounds[0].name.as_str();
+    for found in [witnesses.spin(declaration, bound), witnesses.rumur(declaration, bound)] {
+        assert_eq!(
+            (found.worlds, found.steps, found.broken),
+            (report.worlds, report.steps, None),
+            "{}",
+            declaration.text
+        );
+    }
+}
+
+#[test]
+#[ignore = "slow: needs SPIN and rumur"]
+fn the_tickets() {
+    let Some(witnesses) = Witnesses::installed() else { return };
+    let declaration = declared(include_str!("../../../examples/tickets/src/lifecycle.life"));
+    let report = checked_without_clocks(&declaration, 100_000).expect("no effect needs the clocks");
+    assert_agreement(&witnesses, &declaration, &report);
+}
+
+#[test]
+#[ignore = "slow: needs SPIN and rumur"]
+fn random_declarations() {
+    use Construct::{BuiltKeys, CommandsInFlight, ComputedKeys, Messages, Reads, Tenants, Time, Timers};
+    const MOST_WORLDS: usize = 2_000;
+
+    let Some(witnesses) = Witnesses::installed() else { return };
+    let generator = Generator::all()
+        .without(Reads, "the exports refuse it")
+        .without(CommandsInFlight, "the exports refuse them")
+        .without(ComputedKeys, "the other checkers stop at a row beyond the bound")
+        .without(Messages, "the other checkers stop at a message beyond the bound");
+
+    let wanted = asked_or("SELVEDGE_DECLARATIONS", 2);
+    let drawn = generator.declarations_with_each(&[&[Tenants, Timers], &[BuiltKeys, Time]]);
+    let small = drawn.take(20 * wanted).filter_map(|drawn| {
+        // The other checkers stop at the first violation.
+        let declaration = declared(&drawn.edited(|outline| outline.rules.clear())?.text);
+        selvedge_spec::export::promela(&declaration.system, 0, true).ok()?;
+
+        let report = checked_without_clocks(&declaration, MOST_WORLDS)?;
+        (10..MOST_WORLDS).contains(&report.worlds).then_some((declaration, report))
+    });
+    let small: Vec<_> = small.take(wanted).collect();
+    assert_eq!(small.len(), wanted);
+
+    for (declaration, report) in small {
+        assert_agreement(&witnesses, &declaration, &report);
+    }
+}

@@ -1,0 +1,41 @@
+//! The modules of random declarations have the worlds and steps of the interpreter.
+
+use super::worlds::{exported, interpreted};
+use selvedge_spec::export;
+use selvedge_spec::internal::WithoutClocks;
+use selvedge_tests::asked_or;
+use selvedge_tests::generator::{Construct, Generator};
+
+/// Larger systems take too long in the evaluator of modules.
+const MOST_STEPS: usize = 2_000;
+
+#[test]
+fn random_modules_agree_with_the_interpreter() {
+    use Construct::{Arithmetic, BuiltKeys, CommandsInFlight, ComputedKeys, Messages, Reads, Tenants, Time, Timers};
+
+    let kinds: [&[Construct]; 5] = [&[Tenants, Timers], &[BuiltKeys], &[Time, Arithmetic], &[Tenants, Messages], &[]];
+    let generator =
+        Generator::all().without(Reads, "the exports refuse it").without(CommandsInFlight, "the exports refuse them");
+    let wanted = asked_or("SELVEDGE_DECLARATIONS", 2);
+
+    for kind in kinds {
+        let compared = generator.declarations_with_each(&[kind]).take(20 * wanted).filter(|drawn| {
+            // The test of every command compares refusals with the manual.
+            if let Err(refusal) = export::tla(&drawn.system, 0, false) {
+                println!("refused: {refusal}");
+                return false;
+            }
+
+            let untimed = WithoutClocks::new(&drawn.system.clone().with_messages()).expect("it was exported");
+            let Some(expected) = interpreted(&untimed.system, 0, MOST_STEPS) else { return false };
+            match exported(&drawn.system, 0, false) {
+                Err(claim) if drawn.has(ComputedKeys) && claim.ends_with("creates a row beyond the bound") => false,
+                found => {
+                    assert_eq!(found, Ok(expected), "{drawn}");
+                    true
+                }
+            }
+        });
+        assert_eq!(compared.take(wanted).count(), wanted, "{kind:?}");
+    }
+}
