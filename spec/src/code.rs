@@ -82,7 +82,7 @@ codes! {
     MissingCausation = "missing_causation", false,
         "No outcome uses the move, so the transition can never happen. Use the move in an outcome, or remove it.";
     BadBound = "bad_bound", false,
-        "The bound has no values for an input, an empty domain, an entry for an unknown input, or a first row that cannot exist. Give every input at least one value, and every first row what rows in its state always have.";
+        "The bound has an empty domain, an entry for an unknown input, or a first row that cannot exist, or it leaves out a command that has to be sent. Give every entry at least one value, and every first row what rows in its state always have.";
     BadMapping = "bad_mapping", false,
         "A `table` item does not fit its entity: a SQL type cannot hold the values of a field, a state or variant has no stored spelling, or two values share a column.";
     BadTimer = "bad_timer", false,

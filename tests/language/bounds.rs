@@ -185,6 +185,9 @@ fn records_lists_and_json_have_values() {
         ("Address", "value: {Address { city = \"a\" }, Address { city = \"a\", zip = 3 }};", &two),
         ("Address", "Address.city: {\"a\"}; Address.zip: {none, 3};", &two),
         ("Address", "String: {\"a\"}; Int: {3};", &two),
+        ("Address", "zip: {none, 3};", &two),
+        ("Tags", "", &["[]", r#"["a"]"#]),
+        ("Json", "", &["1"]),
         ("Address", "city: {\"a\"}; zip: {none, 3};", &two),
         (
             "Parcel",
@@ -213,12 +216,6 @@ fn records_lists_and_json_have_values() {
 #[test]
 fn wrong_values_are_refused_with_the_remedy() {
     let cases = [
-        (
-            "Address",
-            "",
-            "bad_bound: the bound `small` gives the input `value` of `Place` no values",
-            "`Address.city: {...};`",
-        ),
         ("Address", "value: {\"a\"};", "bad_bound: this is no `Address`", "write a record: `Address { field = ... }`"),
         ("Address", "value: {Parcel { city = \"a\" }};", "bad_bound: this is no `Address`", "write `Address { ... }`"),
         (

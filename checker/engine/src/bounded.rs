@@ -23,7 +23,7 @@ pub(crate) fn check_within_bound(
     make: MakeSubjectOnce<'_>,
 ) -> Result<Report, CommandError> {
     let engine: &dyn Engine = match options.engine {
-        EngineChoice::Exact => &Exact,
+        EngineChoice::Exact => &crate::search::InGroups(Exact),
         EngineChoice::Walk => &BreadthFirst,
         #[cfg(feature = "stateright")]
         EngineChoice::Stateright => &crate::search::Stateright,

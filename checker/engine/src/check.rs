@@ -2,6 +2,7 @@
 
 pub use crate::options::{EngineChoice, Options, all_threads};
 
+use crate::beyond_bound;
 use crate::bounded::check_within_bound;
 use crate::declaration::{CommandError, Declaration};
 use crate::report::Report;
@@ -30,7 +31,8 @@ pub(crate) fn check_any(
     if options.unbounded.enabled || declaration.system.bounds.is_empty() {
         check_unbounded(declaration, options, make)
     } else {
-        check_within_bound(declaration, options, Box::new(make))
+        let report = check_within_bound(declaration, options, Box::new(make))?;
+        Ok(beyond_bound::complete(report, options, make))
     }
 }
 

@@ -106,6 +106,7 @@ impl GeneratedSystem {
         let checked = self.declaration(false).and_then(|declaration| {
             let mut options = Options::default();
             options.unbounded.enabled = bound == "unbounded" && declaration.bound(Some(bound)).is_err();
+            options.unbounded.after_full_room = true;
             options.bound = (!options.unbounded.enabled).then(|| bound.to_owned());
             self.check(&declaration, &options)
         });

@@ -26,6 +26,7 @@
 //! | [`interactive`] | a session in which a person chooses the steps |
 //! | [`random_testing`] | generated code driven by random commands, beyond every bound |
 
+mod beyond_bound;
 mod bounded;
 pub mod check;
 pub mod checklist;

@@ -62,6 +62,8 @@ pub struct UnboundedOptions {
     pub solver: Option<PathBuf>,
     /// Fills [`UnboundedReport::certificate`](crate::report::UnboundedReport::certificate). Needs the feature `solver`.
     pub certificate: bool,
+    /// Tries a check without a bound if messages have found no room within the bound, and reports that if it holds.
+    pub after_full_room: bool,
 }
 
 /// One thread for each processor.

@@ -54,6 +54,7 @@ pub(super) fn check(args: &CheckArgs, targets: Targets<'_>, output: &Output) -> 
             enabled: args.unbounded || args.certificate.is_some(),
             solver: args.solver.clone(),
             certificate: args.certificate.is_some(),
+            after_full_room: true,
         },
     };
 

@@ -77,7 +77,7 @@ pub(super) struct Extent {
 
 impl Extent {
     pub(super) fn new(versions: Versions<'_>, system: &System, bound: &Bound) -> Self {
-        let Bound { keys, inputs, late, start, delay, skew, messages: _, name: _, docs: _ } = bound;
+        let Bound { keys, inputs, late, start, delay, skew, messages: _, name: _, docs: _, derived: _ } = bound;
         let text = |ty: &Type, value: Option<&Literal>| {
             value.map_or(String::new(), |value| wire::encode_value(system, ty, &Value::from(value)).to_string())
         };

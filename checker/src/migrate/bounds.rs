@@ -91,6 +91,7 @@ impl<'a> BoundBuilder<'a> {
             delay: Vec::new(),
             skew: self.union.skews(self.choice),
             start,
+            derived: Vec::new(),
         }
     }
 
@@ -267,6 +268,7 @@ pub(super) fn empty_bound(system: &System) -> Bound {
         delay: vec![None; system.commands.len()],
         skew: vec![0; system.actors.len()],
         start: Vec::new(),
+        derived: Vec::new(),
     }
 }
 

@@ -59,6 +59,10 @@ impl BoundedSystem {
         inboxes.any(|inbox| rows.rows(inbox.keys).any(|row| Inbox::LOST.contains(&row.state)))
     }
 
+    pub(super) fn leaves_out_commands(&self) -> bool {
+        (0..self.system.commands.len()).any(|id| self.system.bounds[self.index].leaves_out(&self.system, CommandId(id)))
+    }
+
     /// The rows of each first world.
     pub(super) fn first_worlds(&self) -> Vec<World> {
         let bound = &self.system.bounds[self.index];
@@ -168,7 +172,7 @@ fn widened(system: &System, bound: &Bound) -> Option<Bound> {
     // A command that could address the only row can address the second one as well.
     for (command, domains) in system.commands.iter().zip(&mut wide.inputs) {
         let entity = command.entity.0;
-        if wide.keys[entity] != bound.keys[entity] {
+        if wide.keys[entity] != bound.keys[entity] && !domains[command.key_input].is_empty() {
             domains[command.key_input] = wide.keys[entity].iter().cloned().map(Some).collect();
         }
     }

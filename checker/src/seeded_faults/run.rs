@@ -41,7 +41,7 @@ pub enum MutantResult {
         /// The number of steps after which it shows.
         shows_after: u32,
     },
-    /// The bound is too large to decide whether the mutant is equivalent, or whether a rule finds it.
+    /// The bound is too large, or has too few commands, to decide whether the mutant is equivalent, or whether a rule finds it.
     Undecided {
         /// The bound.
         bound: String,
@@ -335,6 +335,9 @@ impl MutantRunner<'_> {
         }
         Ok(if proofs.is_empty() {
             MutantResult::Undecided { bound: given_up }
+        } else if bounds.given.leaves_out_commands() && !self.has_equal_commands(mutant) {
+            // The fault may lie in a command that was never sent.
+            MutantResult::Undecided { bound: bounds.given.name.clone() }
         } else {
             MutantResult::Equivalent(proofs)
         })

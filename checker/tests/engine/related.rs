@@ -30,7 +30,10 @@ fn a_bound_too_large_for_memory_is_incomplete_and_names_its_factors() {
     assert_eq!(report.verdict, Verdict::Incomplete);
     let reason = report.incomplete.expect("it has a reason");
     assert!(
-        reason.ends_with("memory allowed; these rows multiply them: 30 × Ticket with up to 4 contents"),
+        reason.ends_with(
+            "memory allowed; these rows multiply them: 30 × Ticket with up to 4 contents; of the inputs for Ticket, \
+             `Draw.mark` has the most values: 3"
+        ),
         "{reason}"
     );
 }

@@ -2,8 +2,9 @@
 
 use super::{example, report};
 use crate::time::edited;
-use crate::unbounded::support::{rule, shown};
+use crate::unbounded::support::{checked, declared, has_z3, is_proved, rule, shown};
 use crate::witnesses::small::agree;
+use selvedge_engine::check::Options;
 use selvedge_engine::verdict::Verdict;
 
 /// An example, a part of it, the faulty form of that part, and the rule that finds the fault.
@@ -45,5 +46,36 @@ fn without_reads_a_worker_can_guess_the_next_claim() {
 fn other_checkers_count_the_same_worlds() {
     for name in ["charge", "refunds"] {
         agree(&example(name), report(&example(name)).worlds);
+    }
+}
+
+#[test]
+fn a_design_that_fills_any_room_passes_only_with_a_proof() {
+    let text = "context meters {
+        newtype Level(Int in 0..=1000);
+        entity Meter { key id: Int; level: Level; states initial final Open; }
+        entity Gauge { key id: Int; level: Level; states initial final Open; }
+        event Rose { id: Int, level: Level }
+        command Rise(id: Int, level: Level) on Meter[id] {
+            opened when absent => create, set { level }, emit Rose { level = input.level };
+            rose when input.level > self.level => set { level }, emit Rose { level = input.level };
+            same otherwise => keep;
+        }
+        command Show(id: Int, level: Level) on Gauge[id] from Rose {
+            opened when absent => create, set { level };
+            shown otherwise => set { level };
+        }
+        bound one { level: 1..=3; Show.messages: 2; }
+        always lags: all g in Gauge: Meter[g.id] is some && g.level <= Meter[g.id].level;
+    }";
+    let mut options = Options::default();
+    options.unbounded.after_full_room = true;
+
+    if has_z3() {
+        let proved = checked(&declared(text), &options);
+        assert!(proved.verdict == Verdict::Holds && is_proved(&proved, "lags"), "{}", shown(&proved));
+
+        let false_later = checked(&declared(&edited(text, "<= Meter[g.id].level", "<= 3")), &options);
+        assert_eq!((false_later.verdict, false_later.bound.as_str()), (Verdict::Incomplete, "one"));
     }
 }

@@ -30,11 +30,11 @@ fn edited(text: &str, edits: &[(&str, &str)]) -> String {
     })
 }
 
-/// Removes the bounds of a formatted declaration.
+/// Removes the bounds of the tickets, and the rule that needs one.
 fn without_bounds(text: &str) -> String {
-    let Some((before, rest)) = text.split_once("\n    bound ") else { return text.to_owned() };
-    let (_, after) = rest.split_once("\n    }").expect("the bound ends");
-    without_bounds(&format!("{before}{after}"))
+    let (before, rest) = text.split_once("    // Each bound").expect("the tickets have bounds");
+    let safety: Vec<_> = rest.lines().skip_while(|line| !line.starts_with("    always")).collect();
+    format!("{before}{}", safety.join("\n").replace("eventually", "// eventually"))
 }
 
 fn check(text: &str) -> Report {

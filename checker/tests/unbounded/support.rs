@@ -56,7 +56,10 @@ pub(crate) fn declared(text: &str) -> Declaration {
 
 /// Options for a check without a bound that writes a certificate.
 pub(crate) fn unbounded() -> Options {
-    Options { unbounded: UnboundedOptions { enabled: true, solver: None, certificate: true }, ..Options::default() }
+    Options {
+        unbounded: UnboundedOptions { enabled: true, certificate: true, ..UnboundedOptions::default() },
+        ..Options::default()
+    }
 }
 
 #[track_caller]

@@ -6,12 +6,14 @@ use selvedge_sql_schema::{Dialect, schema};
 
 const TICKETS: GeneratedSystem = system!("tickets", TicketsStore, "src/lifecycle.life");
 
-/// Z3 proves the rules for every value and any number of rows. The generated code is compared with the declaration in
-/// random runs, and within the bound. Without Z3, the report lists the rules that stay open.
+/// Z3 proves the safety rules for every value and any number of rows. The generated code is compared with the declaration in
+/// random runs, and within each bound. Without Z3, the report lists the rules that stay open.
 #[test]
 #[ignore = "slow: needs Z3; run it with `cargo test --release -- --ignored`"]
 fn every_rule_is_proved() {
-    TICKETS.assert_holds("unbounded");
+    for bound in ["unbounded", "refunds", "waiting"] {
+        TICKETS.assert_holds(bound);
+    }
 }
 
 #[test]

@@ -94,7 +94,7 @@ pub(crate) fn check(context: &Context, poisoned: NameSet, sink: &Sink, is_expand
     system.rules = rules::rules(context, &scope, &system, &members);
     boundary::draw(context, &mut system, &scope);
     if sink.count() == 0 {
-        bounds::start_clock(context, &scope, &mut system, &members, earliest_in_bounds);
+        bounds::complete(context, &scope, &mut system, &members, earliest_in_bounds);
     }
     messages::check_emissions(&system, &scope);
     lints::missing_causation(context, &scope);

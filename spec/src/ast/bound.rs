@@ -9,6 +9,8 @@ pub(crate) struct BoundDecl {
     pub(crate) name: Name,
     pub(crate) entries: Vec<BoundEntry>,
     pub(crate) starts: Vec<StartDecl>,
+    /// The commands after `without`.
+    pub(crate) without: Vec<Name>,
     pub(crate) whole: bool,
 }
 

@@ -79,7 +79,9 @@ impl Machine {
 
         let names: Vec<String> = system.commands.iter().map(|command| plan.names.give(&command.name.text)).collect();
         let rules = with_rules.then_some(bound);
-        let translated = names.into_iter().enumerate().map(|(command, name)| plan.procedure(command, name, rules));
+        let is_sent = |command| !plan.bound.leaves_out(system, crate::ir::CommandId(command));
+        let sent = names.into_iter().enumerate().filter(|(command, _)| is_sent(*command));
+        let translated = sent.map(|(command, name)| plan.procedure(command, name, rules));
         let procedures = translated.collect::<Result<_, _>>()?;
         let claims = if with_rules { rules::invariants(system, bound, &plan.scope("a rule"))? } else { Vec::new() };
         let computed = system.computes_numbers().then(|| plan.names.give("computed"));

@@ -7,7 +7,7 @@ use crate::ast::{Attributes, BoundDecl, BoundEntry, ConstantDecl, DomainDecl, Fi
 use crate::ir::{Name, SpanId};
 use proc_macro2::{Delimiter, TokenTree};
 
-/// `bound name { subject: domain; start { rows } ... }`
+/// `bound name { subject: domain; without Command; start { rows } ... }`
 pub(super) fn bound(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<BoundDecl> {
     let before = cursor.parser().problems();
     let name = cursor.name("a bound")?;
@@ -15,6 +15,13 @@ pub(super) fn bound(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<B
     let parser = cursor.parser();
     let (blocks, domains) = Cursor::inside(parser, &body).split_blocks("start", ';');
     let starts = parser.parse_each(blocks, start);
+
+    // An input can be called `without`, too.
+    let (lists, domains) = domains.into_iter().partition(|piece: &Cursor<'_>| {
+        piece.peek_word("without") && !matches!(piece.peek_second(), Some(TokenTree::Punct(_)))
+    });
+    let without = parser.parse_each(lists, without).concat();
+
     let entries = parser.parse_each(domains, |piece| {
         let mut subject = vec![piece.name("an entity, input or type")?];
         if piece.take_punct(".").is_some() {
@@ -24,7 +31,17 @@ pub(super) fn bound(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<B
         Ok(BoundEntry { subject, domain: domain(piece)? })
     });
     let whole = parser.problems() == before;
-    Ok(BoundDecl { attributes, name, entries, starts, whole })
+    Ok(BoundDecl { attributes, name, entries, starts, without, whole })
+}
+
+/// `without Hire, Leave`
+fn without(cursor: &mut Cursor<'_>) -> Parsed<Vec<Name>> {
+    cursor.word("without")?;
+    let mut commands = vec![cursor.name("a command")?];
+    while cursor.take_punct(",").is_some() {
+        commands.push(cursor.name("a command")?);
+    }
+    Ok(commands)
 }
 
 /// `2`, `10min`, `1..=3`, `{none, 0, 1}` or `up to 2 of {"a", "b"}`

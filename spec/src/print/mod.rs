@@ -3,6 +3,7 @@
 //! Documents, diagnostics and counterexamples all use [`Printer`], so that a condition or an effect has the same form
 //! everywhere.
 
+mod bound;
 mod expr;
 mod fact;
 mod list;

@@ -170,6 +170,7 @@ fn bound() -> Bound {
         delay: vec![None; 4],
         skew: Vec::new(),
         start: Vec::new(),
+        derived: Vec::new(),
         inputs: vec![
             vec![keys(), levels, vec![None, Some(text("x"))]],
             vec![

@@ -74,7 +74,7 @@ impl CheckRun<'_> {
 
         let incomplete = explored.stop.map(|stop| match verdicts.zones() {
             Some(zones) if stop == Stop::Undecided => zones.reasons().join("; "),
-            _ => incomplete_reason(system, stop, &explored.contents),
+            _ => incomplete_reason(system, self.bound, stop, &explored.contents),
         });
         let unreal = (0..explored.rulings.len()).filter_map(|index| verdicts.inexact_messages(index));
         let unreal: BTreeSet<_> =
@@ -123,7 +123,7 @@ impl CheckRun<'_> {
             Method::Classes { .. } if !obstacles.is_empty() => {
                 return format!("; not all keys were swapped: {obstacles}");
             }
-            Method::Classes { .. } | Method::Symmetry { .. } => return String::new(),
+            Method::Classes { .. } | Method::Symmetry { .. } | Method::Groups { .. } => return String::new(),
             _ if !obstacles.is_empty() => &obstacles,
             _ if !self.symmetry => return String::new(),
             Method::Zones(zones) if zones.has_symmetry => {
@@ -185,6 +185,15 @@ fn method(method: &Method) -> String {
             grouped(*orbits),
             product(sizes)
         ),
+        Method::Groups { searches, .. } => {
+            let each =
+                searches.iter().map(|(worlds, own)| format!("for {} worlds, {}", grouped(*worlds), self::method(own)));
+            let each = each.collect::<Vec<_>>().join("; ");
+            format!(
+                "searched {} groups of entities separately, because no command or rule relates them: {each}",
+                searches.len()
+            )
+        }
         Method::Decomposition(sizes) => {
             format!(
                 "explored each identity alone and multiplied their numbers of worlds, {}; {assumption}",
@@ -277,7 +286,7 @@ impl RuleVerdicts<'_> {
     }
 
     fn zones(&self) -> Option<&ZoneSummary> {
-        if let Method::Zones(zones) = &self.explored.method { Some(zones) } else { None }
+        if let Method::Zones(zones) | Method::Groups { zones, .. } = &self.explored.method { Some(zones) } else { None }
     }
 
     /// Returns true if some steps were not explored for a rule. A rule that zones leave open does not affect the others.

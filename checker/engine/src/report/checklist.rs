@@ -40,6 +40,10 @@ impl Report {
             let entry = list.add(subject);
             list.record(entry, Finding::LeftOut { cause });
         }
+        for command in self.left_out_commands() {
+            let entry = list.add(format!("the command {command}"));
+            list.record(entry, Finding::LeftOut { cause: format!("`without` in the bound {}", self.bound) });
+        }
         list
     }
 

@@ -7,6 +7,21 @@ use crate::state_graph::Cell;
 use selvedge_spec::ir::{Command, CommandId, Effect, Entity, EventId, MoveId, OutcomeId, StateId, System};
 use std::collections::BTreeSet;
 
+/// The cells, moves and states that searches have reached, also those of hidden entities.
+#[derive(Clone, Debug, Default)]
+pub struct Reached {
+    pub(crate) cells: BTreeSet<Cell>,
+    pub(crate) moves: BTreeSet<(usize, MoveId)>,
+    pub(crate) states: BTreeSet<(usize, StateId)>,
+}
+
+impl Coverage {
+    /// Returns true if nothing is missing.
+    pub(crate) fn is_complete(&self) -> bool {
+        [&self.outcomes, &self.moves, &self.states, &self.cells].iter().all(|share| share.missing.is_empty())
+    }
+}
+
 /// The declared items that were reached, and those that were not.
 #[must_use]
 pub fn coverage(
@@ -28,7 +43,8 @@ pub(super) fn coverage_within(
 ) -> Coverage {
     let system = system.as_declared();
     let answered: BTreeSet<_> = cells.iter().map(|(command, _, outcome)| (*command, *outcome)).collect();
-    let mut coverage = Coverage::default();
+    let reached = Reached { cells: cells.clone(), moves: moves.clone(), states: states.clone() };
+    let mut coverage = Coverage { reached, ..Coverage::default() };
     for (index, command) in system.commands.iter().enumerate() {
         let (id, entity) = (CommandId(index), system.entity(command.entity));
         let mut guards = command.outcomes.iter().filter_map(|outcome| outcome.guard.as_ref());

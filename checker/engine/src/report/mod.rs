@@ -14,6 +14,7 @@ mod json;
 mod junit;
 mod markdown;
 mod messages;
+mod other_bounds;
 mod path;
 mod permanent_rows;
 mod phrases;
@@ -129,6 +130,9 @@ pub struct Coverage {
     pub states: Share,
     /// Cells: triples of command, state (or absence) and outcome.
     pub cells: Share,
+    /// The items behind these numbers.
+    #[doc(hidden)]
+    pub reached: coverage::Reached,
 }
 
 /// The coverage of one kind of declared item.

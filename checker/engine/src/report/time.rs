@@ -51,11 +51,11 @@ impl Report {
         Some(self.declaration.system.clock_start).filter(|start| *start != CLOCK_START)
     }
 
-    /// Lists what the check assumed about time, messages and symmetry; nothing for a check without them.
+    /// Lists what the check assumed about time, messages and symmetry, and what its bound leaves out or derives.
     #[must_use]
     pub fn assumptions(&self) -> Vec<String> {
         let system = &self.declaration.system;
-        let Some(bound) = system.bounds.iter().find(|bound| bound.name.text == self.bound) else { return Vec::new() };
+        let Some(bound) = self.declared_bound() else { return Vec::new() };
         let timers = system.commands.iter().zip(&bound.delay).filter(|(command, _)| command.due.is_some());
         let delays = timers.map(|(command, delay)| match delay {
             None => format!("{} fires with any delay", command.name),
@@ -76,6 +76,7 @@ impl Report {
             .chain(skews)
             .chain(super::messages::assumptions(system, bound))
             .chain(symmetry)
+            .chain(self.assumptions_about_inputs())
             .collect()
     }
 }

@@ -32,8 +32,8 @@ pub struct Explored {
     pub stop: Option<Stop>,
     /// The method of the search.
     pub method: Method,
-    /// For each identity, its entity and the number of different contents that it had. The report shows them if the
-    /// worlds do not fit into memory. Empty if the method lists them.
+    /// For each identity, its entity and the number of different contents that it had. The report shows them if memory
+    /// or time runs out.
     pub contents: Vec<(EntityId, usize)>,
     /// What kept symmetry reduction from swapping all keys, or any, in words. Empty if the search did not try.
     pub symmetry_obstacles: Vec<String>,
@@ -74,6 +74,13 @@ pub enum Method {
     },
     /// Searched over zones, each of which stands for many instants. Assumes what the bound says about time.
     Zones(Box<ZoneSummary>),
+    /// Searched each group of related entities alone. Assumes that commands read only the data that the declaration names.
+    Groups {
+        /// The number of worlds of each group, and the method of its search.
+        searches: Vec<(u64, Method)>,
+        /// What zones have left undecided in any group.
+        zones: Box<ZoneSummary>,
+    },
 }
 
 impl Method {
@@ -123,7 +130,7 @@ impl Explored {
             rulings,
             stop: stop.or(liveness_result.stop),
             method,
-            contents: if stop == Some(Stop::Memory) { graph.contents() } else { Vec::new() },
+            contents: if matches!(stop, Some(Stop::Memory | Stop::Time)) { graph.contents() } else { Vec::new() },
             symmetry_obstacles: Vec::new(),
             sliced: None,
         })

@@ -6,6 +6,7 @@
 //! | `stateright` | the same by stateright's checker (feature `stateright`) |
 //! | `independent_rows` | explores each row alone, then enumerates the product in a bitmap |
 //! | `related_rows` | breadth-first search over packed worlds, with a cached result for each read set |
+//! | `groups` | one of these for each group of entities that has nothing to do with the others |
 //!
 //! All of them execute steps through `lockstep`, which also evaluates the rules. They leave a declaration with time to
 //! the module `zones`.
@@ -14,6 +15,7 @@ mod asynchronous;
 mod bfs;
 pub(crate) mod clock;
 mod explored;
+mod groups;
 mod independent_rows;
 mod lockstep;
 mod related_rows;
@@ -26,6 +28,7 @@ pub use crate::slicing::{Sliced, Slicing};
 pub use crate::zones::ZoneSummary;
 pub use bfs::BreadthFirst;
 pub use explored::{Explored, Method};
+pub(crate) use groups::InGroups;
 pub(crate) use independent_rows::is_decided_by_single_rows;
 pub use independent_rows::{Exact, product};
 pub use lockstep::{Lockstep, Successor};

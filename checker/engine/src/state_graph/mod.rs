@@ -230,12 +230,7 @@ impl StateGraph {
 
     /// Returns, for each row, its entity and the number of its different contents. Its absence counts as one.
     pub(crate) fn contents(&self) -> Vec<(EntityId, usize)> {
-        let worlds = self.entries.iter().filter_map(|entry| entry.rows.as_deref());
-        let mut distinct = BTreeSet::new();
-        distinct.extend(worlds.flat_map(World::all_rows));
-        let rows = Vec::from_iter(distinct);
-        let identities = rows.chunk_by(|one, other| (one.0, &one.1.key) == (other.0, &other.1.key));
-        identities.map(|rows| (rows[0].0, rows.len() + 1)).collect()
+        count_contents(&self.entries, |entry| entry.rows.as_deref())
     }
 
     /// Records a witness that decides a rule, unless an earlier one did.
@@ -269,4 +264,15 @@ impl StateGraph {
     pub fn record(&self, rule: impl Into<RuleId>) -> &RuleRecord {
         &self.records[rule.into().0]
     }
+}
+
+/// Counts the different contents of each identity. The search has reached a limit, so this looks at a sample of worlds.
+pub(crate) fn count_contents<T>(worlds: &[T], rows: fn(&T) -> Option<&World>) -> Vec<(EntityId, usize)> {
+    const SAMPLE: usize = 20_000;
+    let mut distinct = BTreeSet::new();
+    distinct.extend(worlds.iter().step_by(worlds.len() / SAMPLE + 1).filter_map(rows).flat_map(World::all_rows));
+
+    let rows = Vec::from_iter(distinct);
+    let identities = rows.chunk_by(|one, other| (one.0, &one.1.key) == (other.0, &other.1.key));
+    identities.map(|rows| (rows[0].0, rows.len() + 1)).collect()
 }

@@ -12,7 +12,11 @@ use std::sync::Arc;
 
 /// A [`Subject`] of any type behind a shared pointer.
 #[derive(Clone)]
-pub struct Opaque(Arc<dyn ErasedSubject>);
+pub struct Opaque(
+    Arc<dyn ErasedSubject>,
+    /// The subject's own index of each command, if a search uses only some.
+    Option<Arc<[usize]>>,
+);
 
 /// A [`Subject::World`] of any type behind a shared pointer.
 #[derive(Clone)]
@@ -44,7 +48,16 @@ impl Opaque {
     /// Erases the type of a subject.
     #[must_use]
     pub fn new(subject: impl Subject) -> Self {
-        Self(Arc::new(subject))
+        Self(Arc::new(subject), None)
+    }
+
+    /// Returns the subject with only these commands, which get the indices 0, 1, ...
+    pub(crate) fn with_only(&self, commands: &[usize]) -> Self {
+        Self(Arc::clone(&self.0), Some(commands.iter().map(|command| self.own_index(*command)).collect()))
+    }
+
+    fn own_index(&self, command: usize) -> usize {
+        self.1.as_ref().map_or(command, |indices| indices[command])
     }
 
     /// Calls [`Subject::first`].
@@ -79,12 +92,12 @@ impl Opaque {
     /// # Panics
     /// If the world belongs to a subject of another type. So do all methods that take a world.
     pub fn step(&self, world: &OpaqueWorld, command: usize) -> Result<(OpaqueWorld, Reply), Fault> {
-        self.0.step(world, command)
+        self.0.step(world, self.own_index(command))
     }
 
     /// Calls [`Subject::step_at`].
     pub(crate) fn step_at(&self, world: &OpaqueWorld, command: usize, now: i64) -> Result<(OpaqueWorld, Reply), Fault> {
-        self.0.step_at(world, command, now)
+        self.0.step_at(world, self.own_index(command), now)
     }
 
     /// Calls [`Subject::observe_at`].

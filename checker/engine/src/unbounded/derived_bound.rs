@@ -14,8 +14,8 @@ use selvedge_spec::interpret::{Input, Scope, Value, World};
 use selvedge_spec::ir::{
     CommandId, Effect, EntityId, Expr, Fairness, Field, RuleBody, RunBody, System, Type, TypeKind,
 };
-use selvedge_spec::print::duration;
-use std::collections::{BTreeMap, BTreeSet};
+use selvedge_spec::print::{Printer, duration};
+use std::collections::BTreeSet;
 
 /// The number of runs that seek the goal after a premise.
 const RUNS_TO_GOAL: usize = 20;
@@ -252,7 +252,7 @@ impl<'a> Domains<'a> {
         Some(RunStep::Command(CommandId(index), Input(values)))
     }
 
-    /// Writes the bound. Inputs with the same name share an entry if they have the same values.
+    /// Writes the bound.
     fn text(&self) -> String {
         let system = self.system;
         let mut entries = Vec::new();
@@ -261,32 +261,16 @@ impl<'a> Domains<'a> {
             entries.push(format!("{}: {{{}}};", entity.name, keys.join(", ")));
         }
 
-        let mut by_name: BTreeMap<&str, Vec<_>> = BTreeMap::new();
-        for (command, inputs) in system.commands.iter().zip(&self.inputs) {
-            for (index, (input, values)) in command.inputs.iter().zip(inputs).enumerate() {
-                if index != command.key_input {
-                    let needs_entry = command.from.is_none() && !has_few_values(system, input);
-                    let text = |value: &Option<Value>| match value {
-                        Some(value) => value_text(system, &input.ty, value),
-                        None => "none".to_owned(),
-                    };
-                    let values = values.iter().map(text).collect::<Vec<_>>().join(", ");
-                    by_name.entry(input.name.as_str()).or_default().push((command, needs_entry.then_some(values)));
-                }
-            }
-        }
-
-        for (name, uses) in by_name {
-            match &uses[0].1 {
-                Some(values) if uses.iter().all(|it| it.1 == uses[0].1) => {
-                    entries.push(format!("{name}: {{{values}}};"));
-                }
-                _ => {
-                    let own = uses.iter().filter_map(|(command, values)| Some((&command.name, values.as_ref()?)));
-                    entries.extend(own.map(|(command, values)| format!("{command}.{name}: {{{values}}};")));
-                }
-            }
-        }
+        entries.extend(Printer::new(system).input_entries(&|id, index| {
+            let command = system.command(id);
+            let input = &command.inputs[index];
+            let text = |value: &Option<Value>| match value {
+                Some(value) => value_text(system, &input.ty, value),
+                None => "none".to_owned(),
+            };
+            let needs_entry = command.from.is_none() && !has_few_values(system, input);
+            needs_entry.then(|| self.inputs[id.0][index].iter().map(text).collect::<Vec<_>>().join(", "))
+        }));
         format!("bound derived {{ {} }}", entries.join(" "))
     }
 }

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 /// Divides the entities into the smallest groups such that no command reads, changes or sends a message to the rows of
 /// another group than its own.
-pub(super) fn related_groups(system: &System) -> Vec<BTreeSet<EntityId>> {
+pub(crate) fn related_groups(system: &System) -> Vec<BTreeSet<EntityId>> {
     let mut groups: Vec<BTreeSet<EntityId>> = Vec::new();
     for command in &system.commands {
         let mut related = EntityReads::default();
@@ -19,11 +19,15 @@ pub(super) fn related_groups(system: &System) -> Vec<BTreeSet<EntityId>> {
             }
         }
 
-        let mut group = related.0;
-        for overlapping in groups.extract_if(.., |other| !other.is_disjoint(&group)).collect::<Vec<_>>() {
-            group.extend(overlapping);
-        }
-        groups.push(group);
+        join(&mut groups, related.0);
     }
     groups
+}
+
+/// Makes one group of some entities and all groups that have any of them.
+pub(crate) fn join(groups: &mut Vec<BTreeSet<EntityId>>, mut group: BTreeSet<EntityId>) {
+    for overlapping in groups.extract_if(.., |other| !other.is_disjoint(&group)).collect::<Vec<_>>() {
+        group.extend(overlapping);
+    }
+    groups.push(group);
 }

@@ -32,7 +32,7 @@ mod evidence;
 mod executed_path;
 pub(crate) mod fixed_rows;
 mod goals;
-mod groups;
+pub(crate) mod groups;
 #[cfg(feature = "solver")]
 mod induction_only;
 mod lists;

@@ -328,6 +328,7 @@ impl UnboundedCheck<'_> {
             delay: Vec::new(),
             skew: Vec::new(),
             start: Vec::new(),
+            derived: Vec::new(),
         };
 
         let declaration = self.declaration;

@@ -90,6 +90,8 @@ struct ZoneCheck<'a> {
     steps: u64,
     depth: u32,
     stop: Option<Stop>,
+    /// See [`Explored::contents`].
+    contents: Vec<(EntityId, usize)>,
     shortcuts: Shortcuts,
     symmetry_obstacle: Option<String>,
 }
@@ -196,6 +198,7 @@ impl<'a> ZoneCheck<'a> {
             steps: 0,
             depth: 0,
             stop: None,
+            contents: Vec::new(),
             shortcuts: Shortcuts::None,
             symmetry_obstacle: None,
         }
@@ -320,6 +323,9 @@ impl<'a> ZoneCheck<'a> {
             }
         }
         best.into_iter().for_each(|(search, doubts)| self.adopt(search, doubts));
+        if matches!(self.stop, Some(Stop::Memory | Stop::Time)) {
+            self.contents.extend(model.shapes.contents());
+        }
         for (total, own) in self.exercised.iter_mut().zip(&prober.exercised) {
             *total += own;
         }

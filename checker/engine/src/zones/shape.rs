@@ -192,6 +192,10 @@ impl Shapes {
         &self.parts
     }
 
+    pub(super) fn contents(&self) -> Vec<(EntityId, usize)> {
+        crate::state_graph::count_contents(&self.all, |(shape, _)| Some(&shape.rows))
+    }
+
     pub(super) fn slot(&self, id: SlotId) -> &TimeSlot {
         &self.slots[id]
     }

@@ -141,7 +141,7 @@ impl ZoneCheck<'_> {
             rulings,
             stop: self.stop.or_else(|| (!self.summary.reasons().is_empty()).then_some(Stop::Undecided)),
             method: Method::Zones(Box::new(self.summary)),
-            contents: Vec::new(),
+            contents: self.contents,
             symmetry_obstacles: Vec::from_iter(self.symmetry_obstacle),
             sliced: None,
         }

@@ -115,6 +115,17 @@ pub struct Bound {
     pub skew: Vec<i64>,
     /// The first worlds: those of any of these. Without any, the first world has no rows.
     pub start: Vec<Start>,
+    /// The entries that the analysis has added for entities and inputs without one, as text.
+    pub derived: Vec<String>,
+}
+
+impl Bound {
+    /// Returns true for a command after `without`. It addresses no key.
+    #[must_use]
+    pub fn leaves_out(&self, system: &super::System, command: CommandId) -> bool {
+        let keys = self.inputs.get(command.0).and_then(|inputs| inputs.get(system.command(command).key_input));
+        keys.is_some_and(Vec::is_empty)
+    }
 }
 
 /// A declared rule.

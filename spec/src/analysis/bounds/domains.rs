@@ -176,7 +176,7 @@ impl BoundResolver<'_> {
     }
 
     /// Wraps a constant in the newtypes around its type.
-    fn wrapped(&self, constant: Literal, ty: &Type) -> Literal {
+    pub(super) fn wrapped(&self, constant: Literal, ty: &Type) -> Literal {
         match ty {
             Type::Named(id) => match &self.system.type_def(*id).kind {
                 TypeKind::Newtype(base, _) => Literal::Newtype(*id, Box::new(self.wrapped(constant, base))),

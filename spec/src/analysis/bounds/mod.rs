@@ -1,7 +1,10 @@
 //! Bounds: a finite domain for every input of every command.
 
+mod comparisons;
 mod constants;
+mod derived;
 mod domains;
+mod left_out;
 mod records;
 mod start;
 mod time;
@@ -12,33 +15,49 @@ use super::scope::{BASES, GlobalScope};
 use crate::ast::{BoundDecl, BoundEntry, Context};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
-use crate::ir::{Bound, Command, Entity, Field, Literal, Name, SpanId, System, Type, TypeKind};
+use crate::ir::{Bound, Command, CommandId, Field, Literal, Name, SpanId, Start, System, Type, TypeKind};
 use crate::name_map::{NameMap, NameSet};
 use crate::print::Printer;
+use comparisons::Comparisons;
 use std::cell::{Cell, RefCell};
 
 /// The values of an input or entity. `None` is an absent value.
 type Values = Vec<Option<Literal>>;
 
-/// The bounds, in declared order, and the earliest instant that they name without `now`.
+/// The bounds, in declared order, and the earliest instant that they name without `now`. Derived values are
+/// provisional until [`complete`].
 pub(super) fn bounds(
     context: &Context,
     scope: &GlobalScope<'_>,
     system: &System,
     members: &Members,
 ) -> (Vec<Bound>, Option<i64>) {
+    resolve(context, scope, system, members, &Comparisons::default())
+}
+
+fn resolve(
+    context: &Context,
+    scope: &GlobalScope<'_>,
+    system: &System,
+    members: &Members,
+    comparisons: &Comparisons,
+) -> (Vec<Bound>, Option<i64>) {
     scope.check_distinct("bound", &mut context.bounds.iter().map(|decl| &decl.name));
     let resolved: NameSet = system.commands.iter().filter(|it| it.from.is_some()).map(|it| it.name.as_str()).collect();
     let declared = context.commands.iter().filter(|decl| decl.from.is_some()).map(|decl| decl.name.as_str());
     let bad_triggers = declared.filter(|name| !resolved.contains(name)).collect();
     let earliest = Cell::new(None);
-    let bounds =
-        context.bounds.iter().map(|decl| bound(decl, scope, system, members, &bad_triggers, &earliest)).collect();
+    let bounds = context
+        .bounds
+        .iter()
+        .map(|decl| bound(decl, scope, system, members, &bad_triggers, &earliest, comparisons))
+        .collect();
     (bounds, earliest.get())
 }
 
-/// Sets the start of the clock, given the earliest instant in the bounds. `now` in a bound moves with it.
-pub(super) fn start_clock(
+/// Does what needs the rules and a system without errors: derives values from its comparisons, and sets the start of
+/// the clock, given the earliest instant in the bounds. `now` in a bound moves with it.
+pub(super) fn complete(
     context: &Context,
     scope: &GlobalScope<'_>,
     system: &mut System,
@@ -46,9 +65,13 @@ pub(super) fn start_clock(
     earliest: Option<i64>,
 ) {
     let start = system.start_before_constants(earliest);
-    if start != system.clock_start {
+    let has_derived = system.bounds.iter().any(|bound| !bound.derived.is_empty());
+    let has_left_out = context.bounds.iter().any(|decl| !decl.without.is_empty());
+
+    if start != system.clock_start || has_derived || has_left_out {
         system.clock_start = start;
-        system.bounds = scope.resolve_again(|| bounds(context, scope, system, members).0);
+        let comparisons = Comparisons::of(system);
+        system.bounds = scope.resolve_again(|| resolve(context, scope, system, members, &comparisons).0);
     }
 }
 
@@ -63,20 +86,15 @@ struct BoundResolver<'a> {
     entries: NameMap<&'a BoundEntry>,
     /// The values of an entry for one field type, by subject and type. Errors in an entry are thereby reported once.
     read: RefCell<NameMap<Values>>,
-    /// Inputs without values, by name and type.
-    missing: RefCell<NameMap<MissingInput<'a>>>,
-    /// True if every entry could be parsed and has a known subject. Only then are missing entries reported.
+    comparisons: &'a Comparisons,
+    /// The keys so far, and their parts.
+    key_parts: RefCell<Vec<Literal>>,
+    /// The numbers, texts and instants of the keys, the entries and the first rows, each with its field.
+    named_values: RefCell<Vec<(&'a Field, Literal)>>,
+    /// True if every entry could be parsed and has a known subject.
     whole: Cell<bool>,
     /// The earliest instant that a bound has named without `now`.
     earliest: &'a Cell<Option<i64>>,
-}
-
-/// An input without values.
-struct MissingInput<'a> {
-    name: &'a str,
-    ty: String,
-    /// The commands that have this input.
-    commands: Vec<&'a str>,
 }
 
 fn bound(
@@ -86,6 +104,7 @@ fn bound(
     members: &Members,
     bad_triggers: &NameSet,
     earliest: &Cell<Option<i64>>,
+    comparisons: &Comparisons,
 ) -> Bound {
     let subjects: Vec<Name> =
         decl.entries.iter().map(|entry| Name { text: subject(entry), at: entry.subject[0].at }).collect();
@@ -96,26 +115,27 @@ fn bound(
     }
 
     let local = LocalScope::world(system, scope, members);
-    let (read, missing) = (RefCell::default(), RefCell::default());
     let resolver = BoundResolver {
         decl,
         system,
         local,
         bad_triggers,
         entries,
-        read,
-        missing,
+        read: RefCell::default(),
+        comparisons,
+        key_parts: RefCell::default(),
+        named_values: RefCell::default(),
         whole: Cell::new(decl.whole),
         earliest,
     };
     resolver.check_subjects();
 
-    let keys: Vec<Vec<Literal>> = system.entities.iter().map(|entity| resolver.keys(entity)).collect();
+    let mut derived = Vec::new();
+    let keys = resolver.keys(&mut derived);
     let late = system.entities.iter().map(|entity| resolver.late(entity)).collect();
-    let mut inputs: Vec<_> = system.commands.iter().map(|command| resolver.inputs(command, &keys)).collect();
-    resolver.add_timers_of_created_rows(&mut inputs);
-    resolver.report_missing();
     let start = resolver.starts(&keys);
+    let mut inputs = resolver.inputs(&keys, &start, &mut derived);
+    resolver.add_timers_of_created_rows(&mut inputs);
     let delay = system.commands.iter().map(|command| resolver.delay(command)).collect();
     let skew = system.actors.iter().map(|actor| resolver.skew(actor)).collect();
     let messages = system.commands.iter().map(|command| resolver.messages(command, &keys)).collect();
@@ -130,7 +150,13 @@ fn bound(
         delay,
         skew,
         start,
+        derived,
     }
+}
+
+/// Adds absence to the values of an optional field.
+fn with_absence(field: &Field, values: impl IntoIterator<Item = Literal>) -> Values {
+    field.optional.then_some(None).into_iter().chain(values.into_iter().map(Some)).collect()
 }
 
 /// The subject of an entry, as written.
@@ -151,54 +177,93 @@ impl<'a> BoundResolver<'a> {
         self.entries.get(subject).copied()
     }
 
-    /// The keys of an entity.
-    fn keys(&self, entity: &Entity) -> Vec<Literal> {
-        let name = &entity.name;
-        if let Some(entry) = self.entry(&name.text) {
-            return self.identities(entry, &entity.key, name);
-        }
-        if self.whole.get() {
-            let message = format!("the bound `{}` does not say how many rows of `{name}` there may be", self.decl.name);
-            self.report(self.decl.name.at, message, "add an entry with the entity's name: `Entity: 1;`");
-        }
-        Vec::new()
+    /// The index of the bound, once the system has its bounds.
+    fn index(&self) -> Option<usize> {
+        self.system.bounds.iter().position(|bound| bound.name.text == self.decl.name.text)
     }
 
-    /// The domain of each input of a command.
-    fn inputs(&self, command: &'a Command, keys: &[Vec<Literal>]) -> Vec<Values> {
-        command.inputs.iter().enumerate().map(|(index, input)| self.input(command, index, input, keys)).collect()
+    /// The keys of each entity. Adds an entry to `derived` for each that has none.
+    fn keys(&self, derived: &mut Vec<String>) -> Vec<Vec<Literal>> {
+        let entities = self.system.entities.iter().enumerate();
+        let (named, others): (Vec<_>, Vec<_>) = entities.partition(|(_, it)| self.entry(&it.name.text).is_some());
+        let mut keys = vec![Vec::new(); self.system.entities.len()];
+
+        for (index, entity) in named.into_iter().chain(others) {
+            if let Some(entry) = self.entry(&entity.name.text) {
+                keys[index] = self.identities(entry, &entity.key, &entity.name);
+            } else if self.whole.get() {
+                keys[index] = self.derived_keys(&entity.key, &keys);
+                let values = Printer::new(self.system).domain(keys[index].iter().map(Some));
+                derived.push(format!("{}: {{{values}}};", entity.name));
+            }
+            keys[index].iter().for_each(|key| self.note_value(&entity.key, key, true));
+        }
+        keys
+    }
+
+    /// The domain of each input of each command. Adds an entry to `derived` for each that needs one.
+    fn inputs(&self, keys: &[Vec<Literal>], starts: &[Start], derived: &mut Vec<String>) -> Vec<Vec<Values>> {
+        let system = self.system;
+        let mut inputs = vec![Vec::new(); system.commands.len()];
+        let mut missing = Vec::new();
+        for (id, command) in system.commands.iter().enumerate() {
+            for (index, input) in command.inputs.iter().enumerate() {
+                let values = self.input(command, index, input, keys);
+                if values.is_none() && self.whole.get() {
+                    missing.push((CommandId(id), index));
+                }
+                inputs[id].push(values.unwrap_or_default());
+            }
+        }
+        self.leave_out_commands(&mut inputs);
+        if missing.is_empty() {
+            return inputs;
+        }
+
+        let of_commands = system.commands.iter().map(|command| &command.inputs).zip(&inputs);
+        let of_rows = starts.iter().flat_map(|it| &it.rows).map(|row| (&system.entity(row.entity).fields, &row.fields));
+        for (field, values) in of_commands.chain(of_rows).flat_map(|(fields, domains)| fields.iter().zip(domains)) {
+            values.iter().flatten().for_each(|value| self.note_value(field, value, false));
+        }
+        for &(id, index) in &missing {
+            inputs[id.0][index] = self.derived_values(&system.command(id).inputs[index], keys);
+        }
+
+        let printer = Printer::new(system);
+        derived.extend(printer.input_entries(&|id, index| {
+            let is_listed = missing.binary_search(&(id, index)).is_ok() && !inputs[id.0].iter().any(Vec::is_empty);
+            is_listed.then(|| printer.domain(inputs[id.0][index].iter().map(Option::as_ref)))
+        }));
+        inputs
     }
 
     /// The domain of an input. The most specific entry applies: that of the command's input, of the input's name, or
     /// of its type. Without an entry, small types take all their values. A reference, and the input that addresses the
     /// row, take the keys of the entity; an entry for the command's input can restrict the latter.
-    fn input(&self, command: &'a Command, index: usize, input: &'a Field, keys: &[Vec<Literal>]) -> Values {
+    /// `None` if the values have to be derived.
+    fn input(&self, command: &Command, index: usize, input: &Field, keys: &[Vec<Literal>]) -> Option<Values> {
         let name = &input.name.text;
         let own = self.entry(&format!("{}.{name}", command.name));
         if index == command.key_input {
             let keys = &keys[command.entity.0];
-            return own
-                .map_or_else(|| keys.iter().cloned().map(Some).collect(), |entry| self.some_of(keys, entry, input));
+            let all = || keys.iter().cloned().map(Some).collect();
+            return Some(own.map_or_else(all, |entry| self.some_of(keys, entry, input)));
         }
         if let Some(entry) = own.or_else(|| self.entry(name)) {
-            return self.values(entry, input);
+            return Some(self.values(entry, input));
         }
-        let ty = self.type_name(&input.ty);
-        let values = match (self.entry(&ty), self.every_value(&input.ty, keys)) {
-            (Some(entry), _) => self.values(entry, input),
-            (None, Some(all)) => all.into_iter().map(Some).collect(),
-            // Events give the values. After an error in the command, it is unknown whether they do.
-            (None, None) if command.from.is_some() || self.has_bad_trigger(command) => return Vec::new(),
-            (None, None) => {
-                let mut missing = self.missing.borrow_mut();
-                let input = missing.or_insert(format!("{name} {ty}"), MissingInput { name, ty, commands: Vec::new() });
-                input.commands.push(command.name.as_str());
-                return Vec::new();
-            }
-        };
-        // An entry for a type does not list absence, so an optional input can be absent in addition.
-        let absent = input.optional.then_some(None);
-        absent.into_iter().chain(values.into_iter().flatten().map(Some)).collect()
+
+        // Events give the values. After an error in the command, it is unknown whether they do.
+        let needs_none = command.from.is_some() || self.has_bad_trigger(command);
+        self.values_of_type(input, keys).or_else(|| needs_none.then(Vec::new))
+    }
+
+    /// The values of the entry for a field's type, or all of a small type. An optional field can also be absent.
+    fn values_of_type(&self, field: &Field, keys: &[Vec<Literal>]) -> Option<Values> {
+        Some(match self.entry(&self.type_name(&field.ty)) {
+            Some(entry) => with_absence(field, self.values(entry, field).into_iter().flatten()),
+            None => with_absence(field, self.every_value(&field.ty, keys)?),
+        })
     }
 
     /// The values of an entry that restricts the keys of an entity. Other values are reported.
@@ -225,28 +290,6 @@ impl<'a> BoundResolver<'a> {
                 _ => None,
             },
             _ => None,
-        }
-    }
-
-    /// Reports inputs without values, once for each name and type.
-    fn report_missing(&self) {
-        if !self.whole.get() {
-            return;
-        }
-        for MissingInput { name, ty, commands } in self.missing.borrow().things() {
-            let of: Vec<String> = commands.iter().map(|command| format!("`{command}`")).collect();
-            let message =
-                format!("the bound `{}` gives the input `{name}` of {} no values", self.decl.name, of.join(", "));
-            let own = commands.first().map_or(String::new(), |command| format!("`{command}.{name}: {{...}};` or "));
-            let fields = self.fields_without_values(ty);
-            let fields = if fields.is_empty() { String::new() } else { format!(", or to its fields: {fields}") };
-            // An entry cannot name the type of a list.
-            let help = if ty.ends_with('>') {
-                format!("add `{name}: {{[], [...]}};` or `{name}: up to 2 of {{...}};`")
-            } else {
-                format!("add `{name}: {{...}};`, {own}`{ty}: {{...}};`{fields}")
-            };
-            self.report(self.decl.name.at, message, &help);
         }
     }
 

@@ -1,6 +1,6 @@
 //! Domains of records, derived from those of their fields.
 
-use super::{BoundResolver, Values};
+use super::{BoundResolver, Values, with_absence};
 use crate::ir::{Field, Literal, Name, Type, TypeDef, TypeId, TypeKind};
 use std::collections::BTreeSet;
 
@@ -33,14 +33,25 @@ impl BoundResolver<'_> {
 
     /// All combinations of the values of a record's fields. `None` if the type is no record, or a field has no values.
     pub(super) fn records(&self, ty: &Type, keys: &[Vec<Literal>]) -> Option<Vec<Literal>> {
+        self.records_with(ty, keys, &|_| None)
+    }
+
+    /// The same, with values from `derive` for the fields that have none.
+    pub(super) fn records_with(
+        &self,
+        ty: &Type,
+        keys: &[Vec<Literal>],
+        derive: &dyn Fn(&Field) -> Option<Vec<Literal>>,
+    ) -> Option<Vec<Literal>> {
         let Type::Named(id) = ty else { return None };
         let def = self.system.type_def(*id);
         let TypeKind::Record(fields) = &def.kind else { return None };
         if !self.check_size(*id) {
             return Some(Vec::new());
         }
-        let domains: Vec<Values> =
-            fields.iter().map(|field| self.field_values(&def.name, field, keys)).collect::<Option<_>>()?;
+        let values =
+            |field| self.field_values(&def.name, field, keys).or_else(|| Some(with_absence(field, derive(field)?)));
+        let domains: Vec<Values> = fields.iter().map(values).collect::<Option<_>>()?;
         let count = domains.iter().fold(1, |product: usize, values| product.saturating_mul(values.len()));
         if count > MAX_RECORDS {
             if self.local.scope.is_first_report(format!("{}: {}", self.decl.name, def.name)) {
@@ -112,15 +123,7 @@ impl BoundResolver<'_> {
     /// values of a small type.
     fn field_values(&self, record: &Name, field: &Field, keys: &[Vec<Literal>]) -> Option<Values> {
         let own = self.entry(&format!("{record}.{}", field.name)).or_else(|| self.entry(&field.name.text));
-        if let Some(entry) = own {
-            return Some(self.values(entry, field));
-        }
-        let values = match self.entry(&self.type_name(&field.ty)) {
-            Some(entry) => self.values(entry, field),
-            None => self.every_value(&field.ty, keys)?.into_iter().map(Some).collect(),
-        };
-        let absent = field.optional.then_some(None);
-        Some(absent.into_iter().chain(values.into_iter().flatten().map(Some)).collect())
+        own.map(|entry| self.values(entry, field)).or_else(|| self.values_of_type(field, keys))
     }
 
     /// The fields of all records that the inputs of commands contain.
@@ -141,15 +144,5 @@ impl BoundResolver<'_> {
             }
         }
         found
-    }
-
-    /// The fields of this record that have no values, as entries to add.
-    pub(super) fn fields_without_values(&self, record: &str) -> String {
-        let Some((_, def)) = self.record(record) else { return String::new() };
-        let TypeKind::Record(fields) = &def.kind else { return String::new() };
-        // References take all keys of their entity, so that the keys themselves do not matter here.
-        let keys = vec![Vec::new(); self.system.entities.len()];
-        let missing = fields.iter().filter(|field| self.field_values(&def.name, field, &keys).is_none());
-        missing.map(|field| format!("`{record}.{}: {{...}};`", field.name)).collect::<Vec<_>>().join(" ")
     }
 }

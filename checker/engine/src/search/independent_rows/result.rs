@@ -35,6 +35,7 @@ impl ProductSearch<'_> {
             depth = depth.max(self.rows.iter().map(|row| row.graph.depth()).max().unwrap_or(0));
         }
         let rules = self.rows.first().map_or(0, |row| row.graph.rules());
+        let entity = |command: usize| self.task.system.command(self.task.commands[command].0).entity;
         Explored {
             worlds,
             steps,
@@ -46,7 +47,7 @@ impl ProductSearch<'_> {
             rulings: (0..rules).map(|rule| self.ruling(RuleId(rule), worlds, liveness)).collect(),
             stop,
             method,
-            contents: Vec::new(),
+            contents: self.rows.iter().filter_map(|row| Some((entity(*row.commands.first()?), row.len()))).collect(),
             symmetry_obstacles: self.symmetry_obstacles(),
             sliced: None,
         }

@@ -6,8 +6,8 @@
 use super::Inbox;
 use super::delivery::Delivery;
 use super::expressions::{
-    CHANGED, all, any, change_each, column, compare, compute, constant, count, equals, input, is_in, key, none, not,
-    number, read,
+    CHANGED, all, any, change_each, column, compare, compute, constant, count, equals, has, input, is_in, key, none,
+    not, number, read,
 };
 use super::hidden::{AGAIN, DONE, FREE, GO_ASTRAY, INTACT, MERGE, OVERFLOW, SEND, SEND_AGAIN, WAITING};
 use super::mailbox::{Mailbox, Outbox, Receiver};
@@ -226,11 +226,29 @@ impl SentMessage<'_> {
         all([self.revives(depth), self.is_first_with(self.revives(depth + 1), depth), self.needs_slot(depth + 1)])
     }
 
-    /// The condition that the message takes a free slot.
+    /// The condition that a slot is the home of the message. No two are.
+    fn is_home(&self, depth: usize) -> Expr {
+        let slot = Root::Bound(depth);
+        let inputs = self.inputs(&self.mailbox.receivers[0], depth);
+        let homes = self.mailbox.homes.iter();
+
+        let is_any_home = any(homes.clone().map(|(_, home)| has(&slot, *home)));
+        let fits =
+            homes.map(|&(input, home)| any([not(has(&slot, home)), equals(column(&slot, home), &inputs[input].1)]));
+        all([is_any_home, all(fits)])
+    }
+
+    /// The condition that the message takes a free slot: its home, or else the first.
     fn takes_free(&self, depth: usize) -> Expr {
         let is_free = |depth| is_in(&Root::Bound(depth), &[FREE]);
+        let mut is_best = self.is_first_with(is_free(depth + 1), depth);
+        if !self.mailbox.homes.is_empty() {
+            let lacks_home = none(self.mailbox.slots, all([is_free(depth + 1), self.is_home(depth + 1)]));
+            is_best = any([self.is_home(depth), all([is_best, lacks_home])]);
+        }
+
         let is_new = none(self.mailbox.slots, self.revives(depth + 1));
-        all([is_free(depth), self.is_first_with(is_free(depth + 1), depth), self.needs_slot(depth + 1), is_new])
+        all([is_free(depth), is_best, self.needs_slot(depth + 1), is_new])
     }
 
     /// The values of the slot that the message takes, after the step's `earlier` messages for the same row.

@@ -15,7 +15,7 @@
 
 use super::expressions::{all, any, column, compare, compute, count, has, input, is_in, number, read, same};
 use super::hidden::{self, AGAIN, OPEN, WAITING, field};
-use super::{Inbox, emission, expressions};
+use super::{Inbox, emission, expressions, homes};
 use crate::ir::{
     Arithmetic, CommandId, Comparison, EntityId, EventId, Expr, Field, Lookup, Outcome, Path, Root, RuleBody, StateId,
     System, Type, ValueExpr,
@@ -39,6 +39,8 @@ pub(super) struct Mailbox {
     pub(super) receivers: Vec<Receiver>,
     pub(super) queue: Option<QueueFields>,
     pub(super) is_unordered: bool,
+    /// The inputs of the first receiver that choose the [home](homes) of a message, each with its field.
+    pub(super) homes: Vec<(usize, usize)>,
     /// The field with the position of the routed command that has accepted last, while the transaction is open.
     pub(super) last_accepted: Option<usize>,
 }
@@ -161,6 +163,7 @@ impl Mailbox {
         let flags: Vec<_> = commands.iter().map(flag).collect();
 
         let slots = hidden::add_slots(system, &first, commands[0].0, fields);
+        let homes = homes::add_to(system, slots, commands[0]);
         let receivers = commands.iter().zip(inputs).zip(flags).map(|((&id, fields), accepted)| {
             let command = system.command(id).clone();
             let watches = |body: &RuleBody| matches!(body, RuleBody::Step(step) if step.command == Some(id));
@@ -176,7 +179,7 @@ impl Mailbox {
                 accepted,
             }
         });
-        Self { event, slots, receivers: receivers.collect(), queue, is_unordered, last_accepted }
+        Self { event, slots, receivers: receivers.collect(), queue, is_unordered, homes, last_accepted }
     }
 
     pub(super) fn routed(&self) -> impl Iterator<Item = &Receiver> {

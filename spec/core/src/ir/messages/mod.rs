@@ -7,7 +7,7 @@
 //! | module | job |
 //! |---|---|
 //! | `hidden`, `mailbox` | the hidden entities, and the fields of a slot |
-//! | `emission` | fills the slots |
+//! | `emission`, `homes` | fill the slots |
 //! | `delivery` | decides which message may be delivered, and records that it was accepted |
 //! | `transaction` | executes the service's commands from one event together |
 
@@ -15,6 +15,7 @@ mod delivery;
 mod emission;
 mod expressions;
 mod hidden;
+mod homes;
 mod mailbox;
 mod transaction;
 

@@ -192,6 +192,9 @@ impl BoundItems<'_> {
             items.find(|(shape, item)| !self.all.contains(&(*shape, self.shapes[*shape].renamed(item, &swap))))?;
         Some(match self.system.commands.get(*shape) {
             Some(command) => format!("the bound of `{}`", command.name),
+            None if self.system.commands.iter().any(|command| command.inbox.is_some()) => {
+                "the slot that each message has, or `start` in the bound,".to_owned()
+            }
             None => "`start` in the bound".to_owned(),
         })
     }

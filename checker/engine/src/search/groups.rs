@@ -1,0 +1,251 @@
+//! Searches groups of entities separately if no command, view or rule relates them.
+//!
+//! The steps of one group in a run of the system are a run of that group alone, because the others can only keep time
+//! from passing. And a run of one group is one of the system, in which the others keep their first rows. That run is as
+//! fair as before, because a rule's fair commands are in its group, and first rows have no message and no timer.
+//! Without time, the worlds of the system are therefore all combinations of those of the groups.
+
+use crate::limits::{Limits, Stop};
+use crate::report::{coverage, is_overflow};
+use crate::rules::{RuleId, RuleRef, Ruling};
+use crate::search::{Engine, Explored, Method, ZoneSummary};
+use crate::state_graph::{Delivery, world_id};
+use crate::task::Task;
+use crate::unbounded::fixed_rows::EntityReads;
+use crate::unbounded::groups::{join, related_groups};
+use selvedge_spec::interpret::has_transactions;
+use selvedge_spec::ir::{EntityId, Fairness, Rule, RuleBody, System};
+use std::collections::BTreeSet;
+
+/// The number of worlds in which all groups are first searched together, with time and without. That tests whether the
+/// code under check keeps them apart.
+const JOINT_WORLDS: (usize, usize) = (2_000, 20_000);
+
+/// An engine that gives each group to another engine.
+pub(crate) struct InGroups<E>(pub(crate) E);
+
+struct Group {
+    /// The indices of its commands in the bound.
+    commands: Vec<usize>,
+    /// The declared rules that are about its entities.
+    rules: Vec<RuleId>,
+}
+
+impl<E: Engine> Engine for InGroups<E> {
+    fn explore(&self, task: &Task) -> Result<Explored, String> {
+        let groups = if can_separate(task) { groups(task) } else { Vec::new() };
+        if groups.len() < 2 {
+            return self.0.explore(task);
+        }
+
+        let worlds = Some(if task.system.uses_time() { JOINT_WORLDS.0 } else { JOINT_WORLDS.1 });
+        let joint = self.0.explore(&Task { limits: Limits { worlds, ..task.limits }, ..task.clone() })?;
+        if joint.stop != Some(Stop::Worlds) {
+            // A limit of worlds switches symmetry reduction off.
+            return if task.symmetry && joint.stop.is_none() { self.0.explore(task) } else { Ok(joint) };
+        }
+
+        let mut parts: Vec<Explored> = Vec::new();
+        for group in &groups {
+            if parts.iter().all(|part| matches!(part.stop, None | Some(Stop::Undecided))) {
+                parts.push(self.explore_group(task, group)?);
+            }
+        }
+        Ok(combine(task, &groups, &parts, joint))
+    }
+}
+
+impl<E: Engine> InGroups<E> {
+    fn explore_group(&self, task: &Task, group: &Group) -> Result<Explored, String> {
+        let commands = group.commands.iter().map(|index| task.commands[*index].clone()).collect();
+        let subject = task.subject.with_only(&group.commands);
+        let mut explored = self.0.explore(&Task { commands, subject, ..task.clone() })?;
+
+        let paths = explored.rulings.iter_mut().flat_map(|it| it.decided.iter_mut().chain(&mut it.meaningless));
+        for action in paths.flatten().map(|step| &mut step.act) {
+            match action.way {
+                Delivery::AtOnce | Delivery::Issued | Delivery::Late(_) | Delivery::Skewed(_) => {
+                    action.command = world_id(group.commands[action.command as usize]);
+                }
+                Delivery::Start | Delivery::Projected | Delivery::Wait(_) => {}
+            }
+        }
+        Ok(explored)
+    }
+}
+
+fn can_separate(task: &Task) -> bool {
+    let system = &task.system;
+    // Independent rows are explored one at a time anyway.
+    let is_useful = system.relates_rows() || !task.starts_without_rows() || system.uses_time();
+    let is_unlimited = matches!(task.limits, Limits { depth: None, worlds: None, fail_fast: false, .. });
+
+    // While its group is not searched, such a row would miss its timer, or could not come back.
+    let mut first_rows = system.bounds[task.bound].start.iter().flat_map(|start| &start.rows);
+    let needs_steps = first_rows.any(|row| {
+        system.entity(row.entity).is_resettable || system.commands_on(row.entity).any(|(_, it)| it.due.is_some())
+    });
+
+    // Several first worlds need not be a product, and an open transaction lets all groups wait.
+    let is_product = task.first.len() == 1 && !has_transactions(system) && !task.subject.lags();
+    is_useful && is_unlimited && is_product && !needs_steps
+}
+
+/// Lists the groups that have commands.
+fn groups(task: &Task) -> Vec<Group> {
+    let has_messages = task.system.commands.iter().any(|command| command.inbox.is_some());
+    let system = if has_messages { task.system.as_declared() } else { &task.system };
+    let mut groups = related_groups(system);
+
+    for view in &system.views {
+        let mut read = EntityReads([view.entity].into());
+        view.filter.iter().for_each(|filter| read.expr(filter));
+        join(&mut groups, read.0);
+    }
+    let rules = system.rules.iter().enumerate().filter(|(_, rule)| rule.is_decided_within(task.bound));
+    let rules: Vec<_> = rules.map(|(index, rule)| (RuleId::declared(index), entities_of(system, rule))).collect();
+    rules.iter().for_each(|(_, entities)| join(&mut groups, entities.clone()));
+    groups.sort();
+
+    let groups = groups.iter().map(|entities| {
+        let is_own = |index: &usize| entities.contains(&system.command(task.commands[*index].0).entity);
+        Group {
+            commands: (0..task.commands.len()).filter(is_own).collect(),
+            rules: rules.iter().filter(|(_, read)| !read.is_disjoint(entities)).map(|(rule, _)| *rule).collect(),
+        }
+    });
+    groups.filter(|group| !group.commands.is_empty()).collect()
+}
+
+/// Returns the entities that a rule reads, and those of its fair commands.
+fn entities_of(system: &System, rule: &Rule) -> BTreeSet<EntityId> {
+    let mut read = EntityReads::default();
+    match &rule.body {
+        RuleBody::World(condition) => read.expr(condition),
+        RuleBody::Step(body) => {
+            read.0.insert(body.entity);
+            read.expr(&body.condition);
+        }
+        RuleBody::Run(body) => {
+            read.0.extend(body.entity);
+            read.0.extend(body.fair.iter().flat_map(Fairness::commands).map(|(id, _)| system.command(id).entity));
+            body.conditions().for_each(|condition| read.expr(condition));
+        }
+        RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState => {}
+    }
+    read.0
+}
+
+/// Adds the results of the groups to those of the joint search. After a limit, the last groups have none.
+fn combine(task: &Task, groups: &[Group], parts: &[Explored], mut all: Explored) -> Explored {
+    // Only its own group decides a rule: in the search of another, its rows stand still.
+    let decides = |part: usize, rule: RuleId| {
+        groups.iter().position(|group| group.rules.contains(&rule)).is_none_or(|own| own == part)
+    };
+
+    let mut states = parts.iter().flat_map(|part| &part.states);
+    let has_lost = states.any(|(entity, state)| is_overflow(&task.system, *entity, *state));
+    let sizes = Sizes { parts, is_product: !task.system.uses_time() && !has_lost };
+
+    for (rule, ruling) in (0..).map(RuleId).zip(&mut all.rulings) {
+        let own = |part: usize| Some(&parts[part].rulings[rule.0]).filter(|_| decides(part, rule));
+        let mut exercised = sizes.with_any(&|part| own(part).map_or(0, |it| it.exercised));
+        if sizes.is_product && starts_once(&task.system, rule) {
+            exercised = exercised.min(1);
+        }
+
+        // Only the joint search can show that the code of one group disturbs another.
+        let is_builtin = matches!(rule.rule(), RuleRef::Builtin(_));
+        let least = if is_builtin || parts.len() < groups.len() { ruling.exercised } else { 0 };
+        let nearest = (0..parts.len()).filter_map(own).chain([&*ruling]).min_by_key(|it| distance(it));
+        *ruling = Ruling { exercised: exercised.max(least), ..nearest.cloned().unwrap_or_default() };
+    }
+
+    let mut zones = ZoneSummary::default();
+    for (index, part) in parts.iter().enumerate() {
+        all.cells.extend(&part.cells);
+        all.moves.extend(&part.moves);
+        all.states.extend(&part.states);
+        all.event_faults.extend(part.event_faults.iter().cloned());
+        all.contents.clone_from(&part.contents);
+
+        if let Method::Zones(own) = &part.method {
+            zones.declined = zones.declined.or_else(|| own.declined.clone());
+            zones.open_coverage = zones.open_coverage.or_else(|| own.open_coverage.clone());
+            zones.open.extend(own.open.clone().into_iter().filter(|(rule, _)| decides(index, *rule)));
+        }
+    }
+    if coverage(&task.system, &all.cells, &all.moves, &all.states).is_complete() {
+        zones.open_coverage = None;
+    }
+
+    // A rule is decided once its own group is, whatever happens to the others.
+    for (group, part) in groups.iter().zip(parts) {
+        let is_settled = |rule: &&RuleId| {
+            part.stop.is_none() || matches!(&part.method, Method::Zones(own) if own.settled.contains(rule))
+        };
+        zones.settled.extend(group.rules.iter().filter(is_settled));
+    }
+
+    let limit = parts.iter().filter_map(|part| part.stop).find(|stop| *stop != Stop::Undecided);
+    let stop = limit.or_else(|| (!zones.reasons().is_empty()).then_some(Stop::Undecided));
+    let searches = parts.iter().map(|part| (part.worlds, part.method.clone())).collect();
+    Explored {
+        worlds: sizes.with_any(&|part| parts[part].worlds),
+        steps: sizes.steps(),
+        depth: sizes.depth(),
+        stop,
+        method: Method::Groups { searches, zones: Box::new(zones) },
+        symmetry_obstacles: Vec::new(),
+        ..all
+    }
+}
+
+/// Returns true for a liveness rule without a premise, which only the first world exercises.
+fn starts_once(system: &System, rule: RuleId) -> bool {
+    let RuleRef::Declared(index) = rule.rule() else { return false };
+    let body = system.rules.get(index).map(|rule| &rule.body);
+    matches!(body, Some(RuleBody::Run(body)) if body.premise.is_none() && body.nested.is_empty())
+}
+
+/// Orders rulings: a failed evaluation comes first, and then the shortest path.
+fn distance(ruling: &Ruling) -> [usize; 2] {
+    [&ruling.meaningless, &ruling.decided].map(|path| path.as_ref().map_or(usize::MAX, Vec::len))
+}
+
+/// The sizes of the system. Those of the groups are added if the worlds are no product: zones share the clock, and a
+/// lost message stops all groups.
+struct Sizes<'a> {
+    parts: &'a [Explored],
+    is_product: bool,
+}
+
+impl Sizes<'_> {
+    /// Counts the worlds in which some group has a property, given their number for each group.
+    fn with_any(&self, count: &dyn Fn(usize) -> u64) -> u64 {
+        let mut with = 0u64;
+        let mut without = 1u64;
+        for (index, part) in self.parts.iter().enumerate() {
+            if self.is_product {
+                with = with.saturating_mul(part.worlds).saturating_add(without.saturating_mul(count(index)));
+                without = without.saturating_mul(part.worlds.saturating_sub(count(index)));
+            } else {
+                with = with.saturating_add(count(index));
+            }
+        }
+        with
+    }
+
+    fn steps(&self) -> u128 {
+        let steps = self.parts.iter().enumerate().map(|(index, part)| {
+            let others = self.parts.iter().enumerate().filter(|(other, _)| *other != index && self.is_product);
+            others.map(|(_, other)| u128::from(other.worlds)).fold(part.steps, u128::saturating_mul)
+        });
+        steps.fold(0, u128::saturating_add)
+    }
+
+    fn depth(&self) -> u32 {
+        let depths = self.parts.iter().map(|part| part.depth);
+        if self.is_product { depths.sum() } else { depths.max().unwrap_or(0) }
+    }
+}
