@@ -45,14 +45,13 @@ fn the_tickets() {
 #[test]
 #[ignore = "slow: needs SPIN and rumur"]
 fn random_declarations() {
-    use Construct::{BuiltKeys, CommandsInFlight, ComputedKeys, Messages, Reads, Tenants, Time, Timers};
+    use Construct::{BuiltKeys, CommandsInFlight, Messages, Reads, Tenants, Time, Timers};
     const MOST_WORLDS: usize = 2_000;
 
     let Some(witnesses) = Witnesses::installed() else { return };
     let generator = Generator::all()
         .without(Reads, "the exports refuse it")
         .without(CommandsInFlight, "the exports refuse them")
-        .without(ComputedKeys, "the other checkers stop at a row beyond the bound")
         .without(Messages, "the other checkers stop at a message beyond the bound");
 
     let wanted = asked_or("SELVEDGE_DECLARATIONS", 2);
@@ -60,7 +59,9 @@ fn random_declarations() {
     let small = drawn.take(20 * wanted).filter_map(|drawn| {
         // The other checkers stop at the first violation.
         let declaration = declared(&drawn.edited(|outline| outline.rules.clear())?.text);
-        selvedge_spec::export::promela(&declaration.system, 0, true).ok()?;
+        if selvedge_spec::export::promela(&declaration.system, 0, true).ok()?.contains("creates a row beyond") {
+            return None;
+        }
 
         let report = checked_without_clocks(&declaration, MOST_WORLDS)?;
         (10..MOST_WORLDS).contains(&report.worlds).then_some((declaration, report))

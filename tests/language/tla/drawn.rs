@@ -11,7 +11,7 @@ const MOST_STEPS: usize = 2_000;
 
 #[test]
 fn random_modules_agree_with_the_interpreter() {
-    use Construct::{Arithmetic, BuiltKeys, CommandsInFlight, ComputedKeys, Messages, Reads, Tenants, Time, Timers};
+    use Construct::{Arithmetic, BuiltKeys, CommandsInFlight, Messages, Reads, Tenants, Time, Timers};
 
     let kinds: [&[Construct]; 5] = [&[Tenants, Timers], &[BuiltKeys], &[Time, Arithmetic], &[Tenants, Messages], &[]];
     let generator =
@@ -28,13 +28,8 @@ fn random_modules_agree_with_the_interpreter() {
 
             let untimed = WithoutClocks::new(&drawn.system.clone().with_messages()).expect("it was exported");
             let Some(expected) = interpreted(&untimed.system, 0, MOST_STEPS) else { return false };
-            match exported(&drawn.system, 0, false) {
-                Err(claim) if drawn.has(ComputedKeys) && claim.ends_with("creates a row beyond the bound") => false,
-                found => {
-                    assert_eq!(found, Ok(expected), "{drawn}");
-                    true
-                }
-            }
+            assert_eq!(exported(&drawn.system, 0, false), Ok(expected), "{drawn}");
+            true
         });
         assert_eq!(compared.take(wanted).count(), wanted, "{kind:?}");
     }

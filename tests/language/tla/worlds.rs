@@ -3,7 +3,7 @@
 use super::module::{Module, Worlds};
 use super::{CONTAINER, LOOM_AGENT, inline, parsed, system};
 use selvedge_spec::export;
-use selvedge_spec::interpret::{apply, commands, first_worlds, step};
+use selvedge_spec::interpret::{Value, apply, commands, first_worlds, step};
 use selvedge_spec::ir::System;
 use std::collections::BTreeSet;
 
@@ -42,13 +42,16 @@ const CRANES: &str = r"context example.cranes {
     RULES
 }";
 
-/// The worlds within a bound according to the interpreter. `None` if they have too many steps.
+/// The worlds within a bound according to the interpreter. `None` if they have too many steps, or a row whose key
+/// the bound lacks.
 pub(super) fn interpreted(system: &System, bound: usize, most_steps: usize) -> Option<Worlds> {
     let first = first_worlds(system, &system.bounds[bound]);
     let mut steps = vec![(0, 0); system.commands.len()];
     let (mut seen, mut open) = (BTreeSet::from_iter(first.clone()), first);
     while let Some(world) = open.pop() {
-        if steps.iter().map(|(count, _)| count).sum::<usize>() > most_steps {
+        let keys = &system.bounds[bound].keys;
+        let fits = world.all_rows().all(|(entity, row)| keys[entity.0].iter().any(|key| Value::from(key) == row.key));
+        if !fits || steps.iter().map(|(count, _)| count).sum::<usize>() > most_steps {
             return None;
         }
 
