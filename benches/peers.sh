@@ -18,10 +18,11 @@ race() {
     shift 3
     "$release/selvedge" export promela "$file" --bound "$bound" --without-rules -o "$place/model.pml"
     "$release/selvedge" export murphi "$file" --bound "$bound" --without-rules -o "$place/model.m"
-    (cd "$place" && spin -a model.pml && cc -O2 -DSAFETY -DNOREDUCE -o spin.pan pan.c) >/dev/null
+    # SPIN would round its counts to eight digits.
+    (cd "$place" && spin -a model.pml && sed -i 's/%9.8g/%9.0f/' pan.c && cc -O2 -DSAFETY -DNOREDUCE -o spin.pan pan.c) >/dev/null
     (cd "$place" && rumur --quiet --deadlock-detection off --threads 1 --output rumur.c model.m && cc -O3 -march=native -o rumur.pan rumur.c -lpthread)
 
-    measure exact 10 "$@"
+    measure exact "${repeats:-10}" "$@"
     measure spin 1 "$place/spin.pan" -m2000000 -w22
     : >"$place/stateright.out"
     if ! grep -q 'its system without clocks' "$place/model.pml"; then
@@ -82,7 +83,7 @@ interpreted() { race "$1, interpreted" "$2" model "$release/selvedge" check "$2"
     generated "two-phase commit" checker/tests/engine/two_phase.life eight
     generated LoomAgent model/src/loom_agent.rs peers
     { sed '$d' examples/tickets/src/lifecycle.life; cat benches/tickets.bound; echo '}'; } >"$place/tickets.life"
-    interpreted "tickets with two bookings" "$place/tickets.life"
+    repeats=1 interpreted "tickets with two bookings" "$place/tickets.life"
     printf '\n| seats and bookings | worlds | classes | Selvedge with symmetry | states of rumur | rumur with symmetry |\n| ---: | ---: | ---: | ---: | ---: | ---: |\n'
     seats 6 six
     seats 8 eight
