@@ -1,6 +1,7 @@
 //! Builds HTML: markup is written in the source, and everything else is escaped.
 
-use selvedge_engine::report::{StepReport, code_spans, sequence_diagram};
+use selvedge_engine::report::internal::sequence_diagram;
+use selvedge_engine::report::{StepReport, code_spans};
 use selvedge_spec::document::{Diagram, DiagramMarks};
 
 /// A piece of HTML.

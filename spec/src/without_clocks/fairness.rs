@@ -5,7 +5,7 @@
 //! either may affect is dropped, which only adds runs.
 
 use super::dependence::TimedFields;
-use crate::interpret::has_transactions;
+use crate::interpret::internal::has_transactions;
 use crate::ir::{Change, Command, CommandId, Due, Effect, Fairness, Outcome, OutcomeId, Slot, StateId, Step, System};
 
 /// Returns the assumptions that remain of the declared ones, and one for each timer that is sure to fire.

@@ -8,7 +8,8 @@
 use crate::liveness::components::Components;
 use crate::liveness::graph::{GraphStep, ProductGraph};
 use crate::liveness::obligations::Recurrence;
-use selvedge_spec::interpret::{Input, Value, has_transactions, is_in_transaction, is_repeat};
+use selvedge_spec::interpret::internal::{has_transactions, is_in_transaction};
+use selvedge_spec::interpret::{Input, Value, is_repeat};
 use selvedge_spec::ir::{Command, CommandId, EntityId, Fairness, System};
 use std::collections::BTreeMap;
 

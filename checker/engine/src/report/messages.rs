@@ -4,7 +4,8 @@ use crate::report::path::command_text;
 use crate::rules::Ruling;
 use crate::search::Explored;
 use crate::state_graph::{Delivery, PathStep};
-use selvedge_spec::interpret::{self, Input, World, has_uncounted_copies, is_repeat};
+use selvedge_spec::interpret::internal::has_uncounted_copies;
+use selvedge_spec::interpret::{self, Input, World, is_repeat};
 use selvedge_spec::ir::{Bound, Command, CommandId, Inbox, StateId, System};
 use selvedge_spec::print::duration;
 use std::collections::BTreeSet;
@@ -94,7 +95,7 @@ fn rollback_text(system: &System, command: &Command) -> String {
 
 /// Says why the path of a ruling is no real run, if it ends within a transaction that is then rolled back.
 pub(super) fn undone_reason(system: &System, commands: &[(CommandId, Input)], ruling: &Ruling) -> Option<String> {
-    let path = ruling.decided.as_ref().filter(|_| interpret::has_transactions(system))?;
+    let path = ruling.decided.as_ref().filter(|_| interpret::internal::has_transactions(system))?;
     let now = path.iter().fold(system.clock_start, |now, step| step.act.time_after(now));
     let execute = |world: &World, (id, input): &(CommandId, Input)| {
         let mut after = world.clone();
@@ -117,7 +118,7 @@ pub(super) fn undone_reason(system: &System, commands: &[(CommandId, Input)], ru
         if let Some(command) = system.commands.iter().find(has_failed) {
             return Some(rollback_text(system, command));
         }
-        if !interpret::is_in_transaction(system, &world) {
+        if !interpret::internal::is_in_transaction(system, &world) {
             return None;
         }
 
@@ -204,7 +205,7 @@ pub(super) fn blocked_messages(system: &System, commands: &[(CommandId, Input)],
         if !others.is_empty() {
             parts.push(format!("which rolls back {others}"));
         }
-        let behind = interpret::held_back_by(system, world, inbox, input);
+        let behind = interpret::internal::held_back_by(system, world, inbox, input);
         if !behind.is_empty() {
             let events: Vec<_> = behind.iter().map(|event| format!("`{event}`")).collect();
             parts.push(format!("and it holds back {} of the same row", events.join(", ")));
@@ -216,7 +217,7 @@ pub(super) fn blocked_messages(system: &System, commands: &[(CommandId, Input)],
 
 /// Describes a delivery that nobody owes, to follow the name of its event.
 pub(super) fn repeat_text(command: &Command, before: &World, input: &Input) -> &'static str {
-    if interpret::misses_answer(command, before, input) {
+    if interpret::internal::misses_answer(command, before, input) {
         ", but its answer is lost"
     } else if is_repeat(command, input) && !command.inbox.as_ref().is_some_and(Inbox::is_routed) {
         ", again"

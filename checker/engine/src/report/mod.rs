@@ -31,12 +31,8 @@ pub use cells::{CellReport, CellStatus};
 pub use coverage::coverage;
 pub(crate) use coverage::is_exempt_from_coverage;
 pub use first_row::{FirstRowReport, first_rows_text};
-#[doc(hidden)]
-pub use flow::{StepFlow, messages_in_flight};
 pub use format::Format;
 pub use github::github;
-#[doc(hidden)]
-pub use html::sequence_diagram;
 pub use html::{THEME, html};
 pub use json::json;
 pub use junit::junit;
@@ -59,6 +55,13 @@ use crate::rules::{Builtin, Kind, rules_of};
 use crate::search::Sliced;
 use crate::verdict::Verdict;
 use selvedge_spec::ir::Bound;
+
+/// Items for the other crates of Selvedge. They may change in any release.
+#[doc(hidden)]
+pub mod internal {
+    pub use super::flow::{StepFlow, messages_in_flight};
+    pub use super::html::sequence_diagram;
+}
 
 /// The result of one check.
 #[derive(Clone, Debug)]

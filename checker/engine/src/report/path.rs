@@ -1,7 +1,8 @@
 //! The steps of a path as reports show them: command, outcome, every changed row, and the outcome's text.
 
 use crate::declaration::Declaration;
-use crate::report::{FirstRowReport, StepFlow, first_rows_text, time};
+use crate::report::flow::StepFlow;
+use crate::report::{FirstRowReport, first_rows_text, time};
 use crate::state_graph::Delivery;
 use crate::state_graph::PathStep;
 use selvedge_spec::interpret::{self, Input, Row, RowEvent, Value, World, wire};

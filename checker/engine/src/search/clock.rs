@@ -7,8 +7,9 @@ use crate::rules::{Builtin, TimerRule};
 use crate::search::lockstep::{Lockstep, Successor};
 use crate::state_graph::{Action, Clock, Delivery, StateGraph, SystemState, Witness, WorldId};
 use crate::subject::OpaqueWorld;
+use selvedge_spec::interpret::internal::restarts_delay;
 use selvedge_spec::interpret::wire::Reply;
-use selvedge_spec::interpret::{Input, World, due_at, is_owed, restarts_delay};
+use selvedge_spec::interpret::{Input, World, due_at, is_owed};
 use selvedge_spec::ir::{CommandId, System};
 use std::sync::Arc;
 

@@ -13,7 +13,7 @@ use crate::state_graph::{Delivery, world_id};
 use crate::task::Task;
 use crate::unbounded::fixed_rows::EntityReads;
 use crate::unbounded::groups::{join, related_groups};
-use selvedge_spec::interpret::has_transactions;
+use selvedge_spec::interpret::internal::has_transactions;
 use selvedge_spec::ir::{EntityId, Fairness, Rule, RuleBody, System};
 use std::collections::BTreeSet;
 

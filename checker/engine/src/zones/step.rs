@@ -9,7 +9,8 @@ use super::symbolic::{Surroundings, Symbolic};
 use super::zone::{FIRST_SLOT, NOW, Offset, ZERO};
 use crate::rules::{Builtin, RuleId, TimerRule};
 use crate::state_graph::{Delivery, InFlightCommand, world_id};
-use selvedge_spec::interpret::{Row, Scope, Value, World, is_owed, restarts_delay};
+use selvedge_spec::interpret::internal::restarts_delay;
+use selvedge_spec::interpret::{Row, Scope, Value, World, is_owed};
 use selvedge_spec::ir::{Change, Command, Effect, EntityId, Expr, Outcome, OutcomeId, RuleBody, Target, Time};
 use std::sync::Arc;
 

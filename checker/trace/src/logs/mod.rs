@@ -37,7 +37,7 @@ pub(crate) mod render;
 mod search;
 pub(crate) mod spelling;
 mod standing;
-mod summary;
+pub(crate) mod summary;
 mod symbolic;
 mod table;
 mod timeline;
@@ -49,8 +49,6 @@ pub(crate) mod zone;
 
 pub use lenient::PassedOver;
 pub use render::{json, text};
-#[doc(hidden)]
-pub use summary::LogSummary;
 pub use why::{Instead, Why};
 
 use line::RowId;
@@ -62,6 +60,7 @@ use selvedge_engine::verdict::Verdict;
 use selvedge_spec::ir::System;
 use serde::Serialize;
 use std::io::{self, BufRead};
+use summary::LogSummary;
 use why::Deviation;
 
 /// The number of problems reported in full; further ones are counted.
