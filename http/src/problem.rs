@@ -97,6 +97,12 @@ impl From<WireError> for Problem {
 }
 
 /// The detail names no table, column or stored value. The whole error goes to the log.
+impl From<selvedge::WrongLength> for Problem {
+    fn from(error: selvedge::WrongLength) -> Self {
+        Self::bad_request(error.to_string())
+    }
+}
+
 impl From<Error> for Problem {
     fn from(error: Error) -> Self {
         match &error {

@@ -68,6 +68,7 @@ extern crate alloc;
 extern crate std;
 
 mod authorize;
+mod built_key;
 mod hold;
 mod json;
 mod macros;
@@ -85,6 +86,7 @@ mod store;
 mod time;
 mod timestamp;
 pub mod wire;
+mod wrong_length;
 
 pub use authorize::{ActorOf, Authorize, Forbidden};
 pub use hold::{Hold, Owned};
@@ -98,6 +100,7 @@ pub use shared::Shared;
 pub use store::Store;
 pub use time::{Duration, Timer};
 pub use timestamp::{NoTimestamp, Timestamp};
+pub use wrong_length::WrongLength;
 
 /// Expands the declaration of a lifecycle to a typed Rust API, in the module of the call. Call it outside of functions.
 ///

@@ -4,6 +4,8 @@
 //! fills in the supplied values and refuses a request that contains others. So what it returns reaches only the rows of
 //! the caller's tenant. None of them checks the actor. [`reply`] gives the part of a reply that is meant for the caller.
 
+#[doc(hidden)]
+pub use crate::built_key::BuiltKey;
 pub use crate::operation::{Action, Operation, UrlParameter};
 pub use crate::query::RequestError;
 
@@ -35,6 +37,10 @@ pub trait Served: Persistent {
     /// The names of the events that are `internal`.
     #[doc(hidden)]
     const INTERNAL_EVENTS: &'static [&'static str] = &[];
+
+    /// The keys that commands build of several inputs.
+    #[doc(hidden)]
+    const BUILT_KEYS: &'static [BuiltKey] = &[];
 
     /// The access to the rows of each table.
     #[doc(hidden)]
@@ -95,7 +101,12 @@ impl RowRequest {
 pub fn command<S: Served>(caller: &S::Caller, name: &str, mut input: Value) -> Result<S::Command, RequestError> {
     let (name, parts) = S::SENT.iter().find(|(it, _)| *it == name).ok_or_else(|| unknown(name))?;
     fill(&mut input, parts, &wire::to_value(caller)?)?;
-    Ok(wire::from_value(&Value::from_iter([(*name, input)]))?)
+
+    let decode = |input| wire::from_value(&Value::from_iter([(*name, input)]));
+    Ok(match S::BUILT_KEYS.iter().find(|key| key.command == *name) {
+        Some(key) => decode(key.gathered(input)?).map_err(|error| key.in_request(error))?,
+        None => decode(input)?,
+    })
 }
 
 /// Makes the request for a page from the name of a view and the JSON object of its parameters.

@@ -220,7 +220,7 @@ pub(crate) struct CommandDecl {
     pub(crate) name: Name,
     pub(crate) inputs: Vec<FieldDecl>,
     pub(crate) entity: Name,
-    pub(crate) key_input: Name,
+    pub(crate) key: KeyDecl,
     /// The actor that issues the command; `None` is any actor.
     pub(crate) actor: Option<Name>,
     pub(crate) due: Option<DueDecl>,
@@ -230,6 +230,13 @@ pub(crate) struct CommandDecl {
     pub(crate) reads: Vec<Name>,
     pub(crate) outcomes: Vec<OutcomeDecl>,
     pub(crate) whole: bool,
+}
+
+/// The key in the brackets after `on`.
+#[derive(Debug)]
+pub(crate) enum KeyDecl {
+    Input(Name),
+    Built(RecordDecl),
 }
 
 /// `due instant when condition`
@@ -254,7 +261,8 @@ pub(crate) struct OutcomeDecl {
 
 #[derive(Debug)]
 pub(crate) enum EffectDecl {
-    Create(SpanId),
+    /// `create`, or `create in State`
+    Create(SpanId, Option<Name>),
     Move(SpanId, Name),
     Keep(SpanId),
     Delete(SpanId),
@@ -283,10 +291,15 @@ pub(crate) enum TargetDecl {
 }
 
 impl EffectDecl {
+    /// Returns true if these effects create their row. A move among them then only names its state.
+    pub(crate) fn any_creates(effects: &[Self]) -> bool {
+        effects.iter().any(|effect| matches!(effect, Self::Create(..)))
+    }
+
     /// The location of the effect's keyword.
     pub(crate) fn location(&self) -> SpanId {
         match self {
-            Self::Create(at)
+            Self::Create(at, _)
             | Self::Move(at, _)
             | Self::Keep(at)
             | Self::Delete(at)

@@ -98,9 +98,10 @@ pub fn operations(system: &System) -> Vec<Operation<'_>> {
     operations
 }
 
-/// Returns true if a view shows the key, and one row alone decides whether the view has it. Every query does.
+/// Returns true if a view shows the key, and one row alone decides whether the view has it.
 fn has_single_rows(view: &View) -> bool {
     view.fields.iter().any(|shown| shown.slot == Slot::Key)
+        && view.related().is_none()
         && view.filter.as_ref().is_none_or(|filter| !filter.reads_clock() && !filter.relates_rows())
 }
 

@@ -76,8 +76,10 @@ pub use selvedge_core::ir;
 /// Items for the other crates of Selvedge. They may change in any release.
 #[doc(hidden)]
 pub mod internal {
+    pub use crate::storage::related::RelatedTest;
     #[cfg(feature = "checks")]
     pub use crate::without_clocks::{NeedsClocks, WithoutClocks};
+    pub use selvedge_core::internal::*;
 }
 
 use proc_macro2::TokenStream;

@@ -9,7 +9,7 @@ use crate::rows::checked;
 use crate::statement::Statement;
 use crate::transaction::Guard;
 use crate::{Database, Error, cell, mapping};
-use selvedge::query::{Comparison, Condition, Page, PageRequest, Query, SortValue};
+use selvedge::query::{Comparison, Condition, Page, PageRequest, Query, RelatedTest, SortValue};
 use selvedge::storage::{Column, ColumnType, Mapping, Persistent, Table};
 use selvedge::wire::Decode;
 use serde_json::Value;
@@ -77,9 +77,34 @@ fn select(sql: &mut Statement, table: &Table, request: &PageRequest, ranges: &[V
         for (index, condition) in range.iter().enumerate() {
             compare(sql.push(if index == 0 { " WHERE " } else { " AND " }), request, condition)?;
         }
+        if let Some(test) = &request.layout().related {
+            test_related(sql.push(if range.is_empty() { " WHERE " } else { " AND " }), request, test)?;
+        }
         first_rows(sql, request, range).push(") t");
     }
     first_rows(sql.push(") t"), request, &[]);
+    Ok(())
+}
+
+/// Appends the condition on the rows to which a row refers.
+fn test_related(sql: &mut Statement, request: &PageRequest, test: &RelatedTest) -> Result<(), Error> {
+    let constant = |holds| if holds { "1 = 1" } else { "0 = 1" };
+    match test {
+        RelatedTest::All(parts) | RelatedTest::Any(parts) => {
+            let is_all = matches!(test, RelatedTest::All(_));
+            sql.push("(").push(constant(is_all));
+            for part in *parts {
+                test_related(sql.push(if is_all { " AND " } else { " OR " }), request, part)?;
+            }
+            sql.push(")")
+        }
+        RelatedTest::Column(index) => sql.push("t.selvedge_test_").number(*index),
+        RelatedTest::Given(path, is_some) => sql.push(constant(request.parameter(path).is_some() == *is_some)),
+        RelatedTest::Compares(selector) => match request.condition(selector) {
+            Some(condition) => return compare(sql, request, &condition),
+            None => sql.push(constant(false)),
+        },
+    };
     Ok(())
 }
 

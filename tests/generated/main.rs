@@ -1,6 +1,7 @@
 //! Tests of generated code: typed calls, stores, views and the wire format.
 
 mod checkout;
+mod forum;
 mod generated_api;
 mod loom_agent_typed;
 mod loom_agent_wire;

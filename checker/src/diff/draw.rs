@@ -6,6 +6,7 @@
 use super::Versions;
 use crate::inputs::Candidates;
 use fastrand::Rng;
+use selvedge_spec::internal::{Lengths, MadeUp};
 use selvedge_spec::interpret::{Input, Value, World};
 use selvedge_spec::ir::{
     Bound, CommandId, EntityId, Expr, Field, Outcome, Root, System, Target, Type, TypeKind, ValueExpr,
@@ -223,9 +224,8 @@ fn is_scalar_of(system: &System, ty: &Type, value: &Value) -> bool {
     match (system.underlying_type(ty), system.underlying_kind(ty), value) {
         (Type::Int, _, Value::Int(number)) => (low..=high).contains(number),
         (_, Some(TypeKind::Enum(variants)), Value::Variant(index)) => *index < variants.len(),
-        (Type::Bool, _, Value::Bool(_))
-        | (Type::String, _, Value::Text(_))
-        | (Type::Timestamp, _, Value::Timestamp(_)) => true,
+        (Type::String, _, Value::Text(text)) => system.text_length(ty).is_none_or(|length| length.admits(text)),
+        (Type::Bool, _, Value::Bool(_)) | (Type::Timestamp, _, Value::Timestamp(_)) => true,
         _ => false,
     }
 }
@@ -245,8 +245,8 @@ fn numbered(system: &System, ty: &Type, number: u32) -> Value {
             Value::Int(if from_one <= high { from_one } else { high - wrapped })
         }
         (Type::String, _) => match char::from_digit(number.saturating_add(10), 36) {
-            Some(letter) => Value::text(&letter.to_string()),
-            None => Value::text(&format!("a{number}")),
+            Some(letter) => Value::text(&letter.to_string()).fitted(system, ty),
+            None => Value::text(&format!("a{number}")).fitted(system, ty),
         },
         (Type::Timestamp, _) => Value::Timestamp(jiff::Timestamp::from_second(number.into()).unwrap_or_default()),
         (Type::List(item) | Type::Set(item), _) => Value::List([numbered(system, item, number)].into()),

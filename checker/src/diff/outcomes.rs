@@ -169,7 +169,7 @@ impl<'a> Translator<'a> {
         let Versions { old, new } = self.versions;
         let (entity, source) = (self.entity(id)?, self.source.entity(id));
         let (existence, state) = match effect {
-            Effect::Create => (Existence::Created, Some(source.initial)),
+            Effect::Create | Effect::CreateIn(_) => (Existence::Created, Some(source.created_in(effect))),
             Effect::Move(taken) => (Existence::Unchanged, Some(source.move_(*taken).to)),
             Effect::Update | Effect::Keep | Effect::Reject { .. } => (Existence::Unchanged, None),
             Effect::Delete => (Existence::Deleted, None),

@@ -2,6 +2,7 @@
 
 use super::claims::Notes;
 use super::{Paired, Versions, paired};
+use selvedge_spec::internal::initial_names;
 use selvedge_spec::ir::{
     ALLOWABLE_RULES, Actor, Command, CommandId, Entity, Freshness, Move, Rule, State, System, View, ViewField,
 };
@@ -57,7 +58,8 @@ pub(super) fn lifecycle(before: &Entity, after: &Entity, notes: &mut Notes) {
     let Entity {
         name,
         states,
-        initial,
+        initial: _,
+        more_initial: _,
         is_resettable,
         moves: _,
         key: _,
@@ -67,9 +69,11 @@ pub(super) fn lifecycle(before: &Entity, after: &Entity, notes: &mut Notes) {
         table: _,
         docs: _,
     } = before;
-    let (first, second) = (&before.state(*initial).name, &after.state(after.initial).name);
-    if before.state(*initial).wire != after.state(after.initial).wire {
-        notes.breaks(format!("the initial state of `{name}` was `{first}` and is now `{second}`"), None);
+    let initial =
+        |entity: &Entity| -> BTreeSet<_> { entity.initial_states().map(|id| entity.state(id).wire.clone()).collect() };
+    if initial(before) != initial(after) {
+        let [first, second] = [before, after].map(initial_names);
+        notes.breaks(format!("the initial state of `{name}` was {first} and is now {second}"), None);
     }
     match (is_resettable, after.is_resettable) {
         (true, false) => notes.breaks(format!("`{name}` is no longer resettable"), None),

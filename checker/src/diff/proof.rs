@@ -32,6 +32,7 @@ impl Question {
             inputs: vec![key],
             entity,
             key_input: 0,
+            key_parts: Vec::new(),
             actor: None,
             due: None,
             from: None,

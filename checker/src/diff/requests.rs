@@ -24,7 +24,12 @@ pub(super) fn supplied(Versions { old, new }: Versions<'_>, notes: &mut Notes) {
         paired(&old.commands, &new.commands, |it| it.name.as_str()).into_iter().filter_map(Paired::both)
     {
         if !runs_unasked(after) && !old.supplied.is_empty() {
-            filled(Versions { old, new }, [&before.inputs, &after.inputs], &format!("`{}`", before.name), notes);
+            filled(
+                Versions { old, new },
+                [&before.declared_inputs(), &after.declared_inputs()],
+                &format!("`{}`", before.name),
+                notes,
+            );
         }
     }
 }
@@ -62,6 +67,10 @@ pub(super) fn query(versions @ Versions { old, new }: Versions<'_>, before: &Vie
     if old_form.order() != new_form.order() {
         notes.breaks(format!("{view} has another order: `{}`", Printer::new(new).view_order(after).join(", ")), None);
     }
+    if old_form.related() != new_form.related() {
+        notes.gap =
+            Some(format!("{view} asks something else of the rows that it refers to; compare the two conditions"));
+    }
     filled(versions, [&first.parameters, &second.parameters], &view, notes);
     for parameter in paired(&first.parameters, &second.parameters, |it| it.wire.as_str()) {
         let name = &parameter.item().wire;
@@ -92,6 +101,17 @@ impl WireForm<'_> {
     fn path(&self, path: &Path) -> Vec<&str> {
         let fields = self.system.fields_along(self.system.entity(self.view.entity), &self.query.parameters, path);
         fields.iter().map(|field| field.wire.as_str()).collect()
+    }
+
+    /// The condition on other rows as text, with the wire names of all that it reads.
+    fn related(&self) -> Option<(String, Vec<&str>)> {
+        let condition = self.query.related.as_ref()?;
+        let mut names = Vec::new();
+        condition.visit_paths(&mut |path| names.extend(self.path(path)));
+        Some((
+            Printer::new(self.system).on(self.view.entity).with_inputs(&self.query.parameters).expr(condition),
+            names,
+        ))
     }
 
     /// Variants and states sort as declared, so their order is a part of the view's.

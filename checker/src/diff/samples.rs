@@ -1,18 +1,31 @@
 //! Sample values that stand for all values of a type, as far as a decoder can tell them apart.
 
 use crate::inputs::sample;
+use selvedge_spec::internal::Lengths;
 use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::{Step, System, Type, TypeKind};
+use selvedge_spec::ir::{IntRange, Step, System, Type, TypeKind};
 use serde_json::json;
+use std::collections::BTreeSet;
 
 /// Sample values of a type. A decoder of any type that refuses some value of this one refuses one of the samples:
 ///
 /// - Decoders accept intervals of integers, so both ends decide.
 /// - The sample string is neither an instant nor the name of a variant.
+/// - A decoder accepts the lengths of one of `limits`, or all. So the lengths next to these decide.
 /// - Only the decoder of any JSON accepts a fraction.
 /// - Records and lists are decoded part by part, so it is enough to vary one part at a time.
-pub(super) fn samples(system: &System, ty: &Type, optional: bool) -> Vec<Value> {
+pub(super) fn samples(system: &System, limits: &[IntRange], ty: &Type, optional: bool) -> Vec<Value> {
     match ty {
+        _ if *system.underlying_type(ty) == Type::String => {
+            let own = system.text_length(ty).unwrap_or(IntRange::ANY_LENGTH);
+            let lengths = limits.iter().flat_map(|limit| own.probes_of(*limit));
+            let texts: BTreeSet<_> = lengths.map(|length| Value::text(&length.fitted(""))).collect();
+            std::iter::once(sample(system, ty, &[])).chain(texts).collect()
+        }
+        // The text of an instant is longest with nanoseconds.
+        Type::Timestamp if !limits.is_empty() => {
+            vec![sample(system, ty, &[]), Value::Timestamp(jiff::Timestamp::constant(0, 1))]
+        }
         Type::Bool | Type::String | Type::Timestamp => vec![sample(system, ty, &[])],
         Type::Int => vec![sample(system, ty, &[]), Value::Int(i64::MIN), Value::Int(i64::MAX)],
         Type::Json => {
@@ -22,9 +35,9 @@ pub(super) fn samples(system: &System, ty: &Type, optional: bool) -> Vec<Value> 
         }
         Type::Named(id) => match &system.type_def(*id).kind {
             TypeKind::Newtype(_, Some(range)) => vec![Value::Int(range.low), Value::Int(range.high)],
-            TypeKind::Newtype(base, None) => samples(system, base, optional),
+            TypeKind::Newtype(base, None) => samples(system, limits, base, optional),
             TypeKind::Enum(variants) => (0..variants.len()).map(Value::Variant).collect(),
-            TypeKind::External(_) => samples(system, &Type::Json, optional),
+            TypeKind::External(_) => samples(system, limits, &Type::Json, optional),
             TypeKind::Record(fields) => {
                 let whole = |index: usize| Some(sample(system, &fields[index].ty, &[Step::Field(index)]));
                 let all: Vec<Option<Value>> = (0..fields.len()).map(whole).collect();
@@ -35,17 +48,19 @@ pub(super) fn samples(system: &System, ty: &Type, optional: bool) -> Vec<Value> 
                 };
                 let others = fields.iter().enumerate().flat_map(|(index, field)| {
                     let absent = field.optional.then_some(None);
-                    let present = samples(system, &field.ty, field.optional).into_iter().map(Some);
+                    let present = samples(system, limits, &field.ty, field.optional).into_iter().map(Some);
                     present.chain(absent).map(move |value| (index, value))
                 });
                 let others = others.map(|(index, value)| with(index, value));
                 std::iter::once(Value::Record(all.clone().into())).chain(others).collect()
             }
         },
-        Type::Ref(entity) => samples(system, system.identity(*entity), optional),
-        Type::Set(item) => samples(system, item, false).into_iter().map(|item| Value::List([item].into())).collect(),
+        Type::Ref(entity) => samples(system, limits, system.identity(*entity), optional),
+        Type::Set(item) => {
+            samples(system, limits, item, false).into_iter().map(|item| Value::List([item].into())).collect()
+        }
         Type::List(item) => {
-            let items = samples(system, item, false);
+            let items = samples(system, limits, item, false);
             // A set refuses this one.
             let twice = items.first().map(|item| Value::List([item.clone(), item.clone()].into()));
             items.into_iter().map(|item| Value::List([item].into())).chain(twice).collect()

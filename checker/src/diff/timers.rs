@@ -69,7 +69,9 @@ fn added(versions @ Versions { old, new }: Versions<'_>, command: &Command, note
     for outcome in &command.outcomes {
         for change in outcome.changes(command.entity).filter(|it| versions.share(new.entity(it.entity))) {
             let writes = !change.sets.is_empty() || !change.clears.is_empty();
-            if writes || matches!(change.effect, Effect::Create | Effect::Move(_) | Effect::Delete) {
+            if writes
+                || matches!(change.effect, Effect::Create | Effect::CreateIn(_) | Effect::Move(_) | Effect::Delete)
+            {
                 breaks(format!("changes rows of `{}`", new.entity(change.entity).name));
             }
         }

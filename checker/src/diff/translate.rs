@@ -178,6 +178,12 @@ impl<'a> Translator<'a> {
 
     fn over_elements(&self, Elements { query, list, condition }: &Elements) -> Result<Expr, Gap> {
         let list = self.value_at(list)?;
+        if [self.versions.old.underlying_type(list.types.old), self.source.underlying_type(list.types.source)]
+            == [&Type::String; 2]
+        {
+            return Ok(Elements::length(list.path).into());
+        }
+
         let item = self.item_types(list.types)?;
         let mut inner = self.clone();
         inner.elements.push(item);

@@ -6,6 +6,7 @@
 use super::claims::Notes;
 use super::samples::samples;
 use super::{Paired, Versions, paired};
+use selvedge_spec::internal::key_sources;
 use selvedge_spec::interpret::wire;
 use selvedge_spec::ir::{Command, Entity, Field, Payload, System, Type, TypeKind};
 use serde_json::{Value as Json, json};
@@ -29,6 +30,7 @@ pub(super) fn messages(Versions { old, new }: Versions<'_>, command: &Paired<'_,
         outcomes,
         entity: _,
         key_input: _,
+        key_parts,
         actor: _,
         due: _,
         from: _,
@@ -44,6 +46,13 @@ pub(super) fn messages(Versions { old, new }: Versions<'_>, command: &Paired<'_,
     };
     read(notes, &format!("the input of `{name}`"), (old, inputs), (new, &after.inputs));
     wider(notes, &format!("the input of `{name}` accepts more"), (old, inputs), (new, &after.inputs));
+    if !(key_parts.is_empty() && after.key_parts.is_empty()) {
+        let requests = [command.item(), after].map(Command::declared_inputs);
+        read(notes, &format!("a request for `{name}`"), (old, &requests[0]), (new, &requests[1]));
+        if key_sources(old, command.item()) != key_sources(new, after) {
+            notes.breaks(format!("`{name}` builds its key from other inputs"), None);
+        }
+    }
     for outcome in paired(outcomes, &after.outcomes, |outcome| outcome.wire.as_str()) {
         let wire = &outcome.item().wire;
         match outcome {
@@ -115,7 +124,8 @@ fn read(notes: &mut Notes, subject: &str, (writer, written): (&System, &[Field])
         let read = match field {
             Paired::Both(_, read) => read,
             Paired::Removed(_) => {
-                let value = samples(writer, ty, *optional).first().map(|value| wire::encode_value(writer, ty, value));
+                let value =
+                    samples(writer, &[], ty, *optional).first().map(|value| wire::encode_value(writer, ty, value));
                 let what = format!("{subject} contains `{wire}`, which its reader does not know");
                 notes.breaks(what, witness(&value.unwrap_or_default()));
                 continue;
@@ -161,8 +171,14 @@ fn refused((writer, written): (&System, &Field), (reader, read): (&System, &Fiel
         Ok(_) if read.optional && json.is_null() => Some((json, "an optional field cannot be `null`".to_owned())),
         Ok(_) => None,
     };
-    let samples = samples(writer, &written.ty, written.optional);
-    samples.iter().map(|value| wire::encode_value(writer, &written.ty, value)).filter_map(decode).collect()
+    let limits: Vec<_> = reader.types.iter().filter_map(|def| def.length).collect();
+    let samples = samples(writer, &limits, &written.ty, written.optional);
+    let mut refused: Vec<_> =
+        samples.iter().map(|value| wire::encode_value(writer, &written.ty, value)).filter_map(decode).collect();
+
+    // One text shows a limit, however many lengths were tried.
+    refused.dedup_by(|(_, later), (_, first)| !limits.is_empty() && later == first);
+    refused
 }
 
 /// Finds a place at which two types can have equal values with different meanings: references to different entities,

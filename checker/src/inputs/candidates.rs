@@ -1,6 +1,7 @@
 //! Candidate values for inputs, collected from constants and rows.
 
 use jiff::{SignedDuration, Timestamp};
+use selvedge_spec::internal::MadeUp;
 use selvedge_spec::interpret::{Row, Value};
 use selvedge_spec::ir::{System, Type, TypeKind};
 use std::collections::BTreeSet;
@@ -127,7 +128,9 @@ impl Candidates {
                     let admitted = self.numbers.iter().filter(|number| range.contains(**number));
                     admitted.map(|number| Value::Int(*number)).collect()
                 }
-                TypeKind::Newtype(base, None) => return self.values(system, base),
+                TypeKind::Newtype(base, None) => {
+                    self.values(system, base).into_iter().map(|value| value.fitted(system, ty)).collect()
+                }
                 TypeKind::Enum(variants) => (0..variants.len()).map(Value::Variant).collect(),
                 _ => Vec::new(),
             },

@@ -1,5 +1,6 @@
 //! Default and sample values of a type.
 
+use selvedge_spec::internal::MadeUp;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{EntityId, Step, System, Type, TypeKind};
 
@@ -15,7 +16,7 @@ pub(crate) fn default(system: &System, ty: &Type) -> Value {
         Type::Ref(entity) => default(system, system.identity(*entity)),
         Type::Named(id) => match &system.type_def(*id).kind {
             TypeKind::Newtype(_, Some(range)) => Value::Int(0.clamp(range.low, range.high)),
-            TypeKind::Newtype(base, None) => default(system, base),
+            TypeKind::Newtype(base, None) => default(system, base).fitted(system, ty),
             TypeKind::Enum(_) => Value::Variant(0),
             TypeKind::External(_) => Value::json(&serde_json::Value::Null),
             TypeKind::Record(fields) => {
@@ -42,7 +43,7 @@ pub(crate) fn sample(system: &System, ty: &Type, way: &[Step]) -> Value {
         Type::Ref(entity) => sample(system, system.identity(*entity), way),
         Type::Named(id) => match &system.type_def(*id).kind {
             TypeKind::Newtype(_, Some(range)) => Value::Int(number.clamp(range.low, range.high)),
-            TypeKind::Newtype(base, None) => sample(system, base, way),
+            TypeKind::Newtype(base, None) => sample(system, base, way).fitted(system, ty),
             TypeKind::Enum(variants) => Value::Variant(variants.len().saturating_sub(1)),
             TypeKind::External(_) => Value::json(&serde_json::json!({ "any": number })),
             TypeKind::Record(fields) => {

@@ -85,7 +85,7 @@ impl DefinitionCollector<'_> {
     }
 
     fn types(&mut self, system: &System) {
-        for def in system.types.iter().filter(|def| !def.is_built_in()) {
+        for def in system.types.iter().filter(|def| !def.is_built_in() && def.states_of.is_none()) {
             let name = &def.name;
             let signature = match &def.kind {
                 TypeKind::Newtype(base, range) => {
@@ -139,7 +139,7 @@ impl DefinitionCollector<'_> {
         let timer = command.due.as_ref().map_or(String::new(), |due| format!(" {}", printer.due(due)));
         let timer = printer.sender(command).map_or(timer, |sender| format!(" {sender}"));
         self.add(name, format!("command {name}({inputs}) on {entity}[{key}]{timer}"), &command.docs);
-        self.fields(&command.inputs, &format!("an input of {name}"));
+        self.fields(&command.declared_inputs(), &format!("an input of {name}"));
         for outcome in &command.outcomes {
             let guard =
                 outcome.guard.as_ref().map_or("otherwise".to_owned(), |guard| format!("when {}", printer.expr(guard)));

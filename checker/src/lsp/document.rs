@@ -16,6 +16,8 @@ pub(super) struct Document {
     contexts: Vec<Context>,
     /// The byte offset of each line.
     line_starts: Vec<usize>,
+    /// True if each character is one unit of UTF-16, so that editors count columns as the language does.
+    has_single_units: bool,
 }
 
 /// One declaration of a document.
@@ -29,6 +31,13 @@ pub(super) struct Name<'d> {
     pub(super) range: Range,
     /// The referenced items. There are several if a field is set from the input of the same name.
     pub(super) declared: Vec<(Range, &'d Definition)>,
+}
+
+impl Name<'_> {
+    /// Returns true if the name refers to something, and is at the position or directly before it.
+    pub(super) fn is_at(&self, position: Position) -> bool {
+        self.range.start <= position && position <= self.range.end && !self.declared.is_empty()
+    }
 }
 
 impl Document {
@@ -46,7 +55,8 @@ impl Document {
             Context { declared, definitions }
         });
         let line_starts = std::iter::once(0).chain(text.match_indices('\n').map(|(end, _)| end + 1)).collect();
-        Self { contexts: contexts.collect(), is_rust, lex_error, text, line_starts }
+        let has_single_units = text.is_ascii() || text.chars().all(|letter| letter.len_utf16() == 1);
+        Self { contexts: contexts.collect(), is_rust, lex_error, text, line_starts, has_single_units }
     }
 
     /// The analysis of each declaration.
@@ -113,8 +123,7 @@ impl Document {
 
     /// The name at the position, or directly before it.
     pub(super) fn name_at(&self, position: Position) -> Option<Name<'_>> {
-        let is_here = |name: &Name| name.range.start <= position && position <= name.range.end;
-        self.names().into_iter().find(|name| is_here(name) && !name.declared.is_empty())
+        self.names().into_iter().find(|name| name.is_at(position))
     }
 
     /// The places that name the same items as the position, in the order of the text.
@@ -148,6 +157,10 @@ impl Document {
     /// and columns in characters.
     fn position(&self, (line, column): (usize, usize)) -> Position {
         let row = line.saturating_sub(1);
+        if self.has_single_units {
+            return place(row, column);
+        }
+
         let before = self.line(row).1.chars().take(column);
         place(row, before.map(char::len_utf16).sum())
     }

@@ -26,7 +26,7 @@ impl Outline<'_> {
         for (name, ..) in &self.declared.uses.constants {
             add(name, "const", SymbolKind::CONSTANT, Vec::new());
         }
-        for def in system.types.iter().filter(|def| !def.is_built_in()) {
+        for def in system.types.iter().filter(|def| !def.is_built_in() && def.states_of.is_none()) {
             let (keyword, kind) = match def.kind {
                 TypeKind::Newtype(..) => ("newtype", SymbolKind::TYPE_PARAMETER),
                 TypeKind::Enum(_) => ("enum", SymbolKind::ENUM),

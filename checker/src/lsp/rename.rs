@@ -8,7 +8,8 @@ use lsp_types::{Position, Range, TextEdit};
 /// # Errors
 /// If there is no declared item at the position, or the new name is invalid there.
 pub(super) fn rename(document: &Document, position: Position, to: &str) -> Result<Vec<TextEdit>, String> {
-    let name = document.name_at(position).ok_or("there is no declared name here")?;
+    let names = document.names();
+    let name = names.iter().find(|name| name.is_at(position)).ok_or("there is no declared name here")?;
     let [(target, _)] = name.declared.as_slice() else {
         return Err("this name refers to a field and to an input: write `field = input.name` first".to_owned());
     };
@@ -18,7 +19,7 @@ pub(super) fn rename(document: &Document, position: Position, to: &str) -> Resul
     if let Some(error) = document.first_error() {
         return Err(format!("fix the errors first: {error}"));
     }
-    let names = document.names();
+
     let places: Vec<&Name> =
         names.iter().filter(|name| name.declared.iter().any(|(range, _)| range == target)).collect();
     if places.iter().any(|name| name.declared.len() > 1) {
@@ -26,8 +27,13 @@ pub(super) fn rename(document: &Document, position: Position, to: &str) -> Resul
             "elsewhere this name refers to a field and to an input: write `field = input.name` there first".to_owned()
         );
     }
+
+    // The type `ClaimState` refers to the entity `Claim`.
+    let text = |range: &Range| &document.text[document.offset(range.start)..document.offset(range.end)];
+    let suffix =
+        |name: &Name| text(&name.range).strip_prefix(text(target)).filter(|rest| *rest == "State").unwrap_or_default();
     let mut edits: Vec<TextEdit> =
-        places.iter().map(|name| TextEdit { range: name.range, new_text: to.to_owned() }).collect();
+        places.iter().map(|name| TextEdit { range: name.range, new_text: format!("{to}{}", suffix(name)) }).collect();
     // A name in a constant is resolved wherever the constant is used.
     edits.sort_by_key(|edit| edit.range.start);
     edits.dedup();
@@ -36,7 +42,7 @@ pub(super) fn rename(document: &Document, position: Position, to: &str) -> Resul
         Some(error) => Err(format!("renaming to `{to}` causes an error: {error}")),
         // A field that is set by its name may now be set from another value, although no name in the text changed its
         // reference.
-        None if shape(document) != shape(&renamed) || !document.sources().eq(renamed.sources()) => {
+        None if shape(&names) != shape(&renamed.names()) || !document.sources().eq(renamed.sources()) => {
             Err(format!("renaming to `{to}` would change what a name refers to"))
         }
         None => Ok(edits),
@@ -63,8 +69,8 @@ fn applied(document: &Document, edits: &[TextEdit]) -> String {
 
 /// For each name, in the order of the text, the indices of the names that it refers to. This does not depend on their
 /// spelling.
-fn shape(document: &Document) -> Vec<Vec<usize>> {
-    let mut names = document.names();
+fn shape(names: &[Name]) -> Vec<Vec<usize>> {
+    let mut names = Vec::from_iter(names);
     names.sort_by_key(|name| (name.range.start, name.range.end));
     let place = |range: &Range| names.partition_point(|name| name.range.start < range.start);
     names.iter().map(|name| name.declared.iter().map(|(range, _)| place(range)).collect()).collect()

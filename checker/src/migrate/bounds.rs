@@ -5,8 +5,8 @@ use super::phases::{OLD, Purpose};
 use super::renumber::Renumber;
 use super::samples::{Samples, literal};
 use super::senders::has_sender;
-use super::union::{Union, range};
-use selvedge_spec::interpret::Value;
+use super::union::Union;
+use selvedge_spec::interpret::{Value, admits};
 use selvedge_spec::ir::{Bound, EntityId, Field, FirstRow, Literal, Name, RuleBody, SpanId, Start, System, Type};
 
 /// The most values of one input in a small bound.
@@ -273,5 +273,5 @@ pub(super) fn empty_bound(system: &System) -> Bound {
 }
 
 fn fits(system: &System, ty: &Type, value: &Literal) -> bool {
-    if let Value::Int(number) = Value::from(value) { range(system, ty).contains(number) } else { true }
+    admits(system, ty, &value.into())
 }

@@ -54,8 +54,11 @@ pub(super) fn commands(union: &Union<'_>, system: &mut System, template: &Comman
     commands
 }
 
-/// The states of the first rows of an entity, in all bounds.
+/// The initial states of an entity, and those of its first rows in all bounds.
 fn first_states(system: &System, entity: EntityId) -> BTreeSet<StateId> {
     let rows = system.bounds.iter().flat_map(|bound| &bound.start).flat_map(|start| &start.rows);
-    rows.filter(|row| row.entity == entity).flat_map(|row| row.states.iter().copied()).collect()
+    rows.filter(|row| row.entity == entity)
+        .flat_map(|row| row.states.iter().copied())
+        .chain(system.entity(entity).initial_states())
+        .collect()
 }

@@ -11,6 +11,7 @@ use super::legal::all_rows;
 use super::renumber::Renumber;
 use super::union::{Union, range};
 use crate::diff::{CommandLikeness, covers_bound};
+use selvedge_spec::internal::{declared_paths, key_sources};
 use selvedge_spec::ir::{
     Change, Command, Effect, Emission, EntityId, Expr, Fairness, Field, FieldId, Outcome, Path, Root, Rule, RuleBody,
     Slot, Step, System, Target, Type, TypeKind, ValueExpr,
@@ -253,9 +254,13 @@ impl<'a> Cone<'a> {
         let mut receivers =
             version.commands.iter().filter(|it| it.from.iter().any(|it| it.name.text == from.name.text));
         let rank = receivers.position(|it| it.name.text == command.name.text);
-        let field = from.event.map(|event| &version.events[event.0].fields[from.fields[input]].wire);
+        let sources =
+            from.fields.iter().zip(declared_paths(command)).filter(|(_, path)| path.steps[0] == Step::Input(input));
+        let field: Vec<_> =
+            sources.map(|(field, _)| from.event.map(|event| &version.events[event.0].fields[*field].wire)).collect();
+        let key = key_sources(version, command);
         let is_unordered = from.event.is_some_and(|event| version.events[event.0].is_unordered);
-        format!("from {} {field:?} {rank:?} {is_unordered}", from.name)
+        format!("from {} {field:?} {key:?} {rank:?} {is_unordered}", from.name)
     }
 
     /// Describes an event with the fields that some command takes from it.
@@ -273,7 +278,8 @@ impl<'a> Cone<'a> {
         let has = |slot| self.has(change.entity, slot);
         let mut fields = change.sets.iter().map(|set| &set.field).chain(change.clears);
         self.watched.contains(&change.entity)
-            || matches!(change.effect, Effect::Create | Effect::Move(_) | Effect::Delete) && has(Slot::State)
+            || matches!(change.effect, Effect::Create | Effect::CreateIn(_) | Effect::Move(_) | Effect::Delete)
+                && has(Slot::State)
             || fields.any(|field| has(Slot::Field(*field)))
     }
 
@@ -295,6 +301,9 @@ impl<'a> Cone<'a> {
 
         let effect = match change.effect {
             Effect::Move(id) => format!("{:?}", self.union.system.entity(change.entity).move_(*id).to),
+            Effect::Create | Effect::CreateIn(_) => {
+                format!("Create {:?}", self.union.system.entity(change.entity).created_in(change.effect))
+            }
             Effect::Update | Effect::Reject { .. } => "Keep".to_owned(),
             other => format!("{other:?}"),
         };

@@ -216,7 +216,11 @@ impl<'a> OldRows<'a> {
 
     fn elements(&self, elements: &Elements) -> Option<Elements> {
         let (list, ty) = self.stored(&elements.list)?;
-        let (Type::List(item) | Type::Set(item)) = self.union.old.underlying_type(ty) else { return None };
+        let item = match self.union.old.underlying_type(ty) {
+            Type::List(item) | Type::Set(item) => item,
+            Type::String => return Some(Elements::length(list)),
+            _ => return None,
+        };
         let mut inner = self.clone();
         inner.elements.push(item);
 

@@ -295,7 +295,7 @@ impl<'a> Phases<'a> {
 
     /// Gives a row that old code creates the defaults of the new columns, as the schema does.
     fn add_column_defaults(&self, entity: EntityId, effect: &Effect, sets: &mut Vec<Assignment>) {
-        let creates = matches!(effect, Effect::Create);
+        let creates = effect.creates();
         for conversion in self.union.conversions.iter().filter(|it| creates && it.new == entity && !it.is_backfilled) {
             for default in &conversion.defaults {
                 let value = constant(self.union, conversion, default);

@@ -217,6 +217,8 @@ impl<'a> Renumber<'a> {
         let place = self.place(entity);
         if let Effect::Move(id) = effect {
             *id = MoveId(place.first_move + id.0);
+        } else if effect.creates() {
+            *effect = Effect::CreateIn(place.states[self.union.old.entity(entity).created_in(effect).0]);
         }
         for set in sets {
             set.field = place.fields[set.field.0];

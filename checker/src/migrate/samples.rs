@@ -2,6 +2,7 @@
 
 use super::union::range;
 use jiff::{SignedDuration, Timestamp};
+use selvedge_spec::internal::MadeUp;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{Expr, Literal, RuleBody, System, Type, TypeKind};
 use selvedge_spec::storage::record_fields;
@@ -72,7 +73,10 @@ impl Samples {
             // Two other strings follow the constants, so that values can be equal or different without being special.
             (Type::String, _) => {
                 let constants = self.texts.iter().take(count.saturating_sub(2)).cloned();
-                constants.chain(["a", "b", "c", "d"].map(Value::text).into_iter().take(count.min(4))).collect()
+                constants
+                    .chain(["a", "b", "c", "d"].map(Value::text).into_iter().take(count.min(4)))
+                    .map(|text| text.fitted(system, ty))
+                    .collect()
             }
             (Type::Timestamp, _) => {
                 let days = (0..4).map(|day| Timestamp::UNIX_EPOCH + SignedDuration::from_hours(24 * day));

@@ -5,6 +5,7 @@
 
 use super::MigrateOptions;
 use super::renumber::Renumber;
+use selvedge_spec::internal::Lengths;
 use selvedge_spec::ir::{
     Command, Due, Entity, EntityId, Field, FieldId, IntRange, Name, StateId, System, Type, TypeId, TypeKind,
 };
@@ -61,7 +62,7 @@ impl<'a> Union<'a> {
         }
         for (index, entity) in old.entities.iter().enumerate() {
             let place = match conversions.iter().find(|it| it.old.0 == index) {
-                Some(conversion) => union.merge_entity(entity, conversion)?,
+                Some(conversion) => union.merge_entity(entity, conversion),
                 None => union.add_entity(entity),
             };
             union.entities.push(place);
@@ -110,6 +111,13 @@ impl<'a> Union<'a> {
                     return Some(Type::Int);
                 }
             }
+            (Type::String, Type::String) => {
+                let [old, new] =
+                    [from.text_length(old), to.text_length(new)].map(|it| it.unwrap_or(IntRange::ANY_LENGTH));
+                if !new.contains(old.low) || !new.contains(old.high) {
+                    return Some(Type::String);
+                }
+            }
             (Type::List(old) | Type::Set(old), Type::List(new)) => {
                 return Some(Type::List(self.merge_types(old, new)?.into()));
             }
@@ -152,7 +160,7 @@ impl<'a> Union<'a> {
         Some(())
     }
 
-    fn merge_entity(&mut self, old: &Entity, conversion: &RowConversion) -> Result<EntityPlace, String> {
+    fn merge_entity(&mut self, old: &Entity, conversion: &RowConversion) -> EntityPlace {
         let entity = &mut self.system.entities[conversion.new.0];
         let mut fields = Vec::new();
         for (index, field) in old.fields.iter().enumerate() {
@@ -177,16 +185,7 @@ impl<'a> Union<'a> {
                 entity.states.push(own);
             }
         }
-        // An entity has one initial state. Until the step it stands for the old one, and the step moves the rows on.
-        let created = states[old.initial.0];
-        if created != entity.initial {
-            if !self.offline {
-                return Err(format!("the versions create rows of `{}` in different states", entity.name));
-            }
-            states.iter_mut().filter(|state| **state == entity.initial).for_each(|state| *state = created);
-            states[old.initial.0] = entity.initial;
-        }
-        Ok(EntityPlace { id: conversion.new, fields, states, first_move: entity.moves.len() })
+        EntityPlace { id: conversion.new, fields, states, first_move: entity.moves.len() }
     }
 
     fn add_entity(&mut self, old: &Entity) -> EntityPlace {

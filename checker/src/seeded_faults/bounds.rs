@@ -10,6 +10,7 @@ use selvedge_engine::declaration::{CommandError, Declaration};
 use selvedge_engine::limits::{Limits, MAX_COMMANDS};
 use selvedge_engine::progress::Watch;
 use selvedge_engine::search::ReachableRows;
+use selvedge_spec::internal::made_up;
 use selvedge_spec::interpret::{self, Input, World};
 use selvedge_spec::ir::{Bound, Command, CommandId, Expr, Field, Inbox, Literal, Root, Step, System, Type, TypeKind};
 use std::sync::Arc;
@@ -166,7 +167,7 @@ fn widened(system: &System, bound: &Bound) -> Option<Bound> {
     let mut wide = derived(bound, "widened");
     for keys in &mut wide.keys {
         if let [only] = &keys[..] {
-            keys.extend(another(only));
+            keys.extend(another(system, only));
         }
     }
     // A command that could address the only row can address the second one as well.
@@ -181,15 +182,15 @@ fn widened(system: &System, bound: &Bound) -> Option<Bound> {
 }
 
 /// An identity other than this one.
-fn another(key: &Literal) -> Option<Literal> {
+fn another(system: &System, key: &Literal) -> Option<Literal> {
     match key {
         Literal::Int(value) => value.checked_add(1).map(Literal::Int),
         Literal::Text(text) => Some(Literal::Text(format!("{text}-2"))),
-        Literal::Newtype(id, base) => another(base).map(|base| Literal::Newtype(*id, Box::new(base))),
+        Literal::Newtype(id, base) => another(system, base).map(|base| made_up(system, *id, base)),
         // The first field that has another value distinguishes two records.
         Literal::Record(id, fields) => fields.iter().enumerate().find_map(|(index, field)| {
             let mut fields = fields.clone();
-            fields[index] = Some(another(field.as_ref()?)?);
+            fields[index] = Some(another(system, field.as_ref()?)?);
             Some(Literal::Record(*id, fields))
         }),
         Literal::Bool(_) | Literal::Timestamp(_) | Literal::Variant(..) | Literal::List(_) | Literal::Json(_) => None,

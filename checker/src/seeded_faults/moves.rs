@@ -2,14 +2,17 @@
 
 use super::subject::InterpreterFault;
 use super::{Mutant, OutcomeRef, outcomes_of};
-use selvedge_spec::ir::{Effect, Entity, Move, MoveId, StateId, System};
+use selvedge_spec::ir::{Change, Effect, Entity, EntityId, Move, MoveId, StateId, System};
 use std::collections::BTreeSet;
 
 /// Every fault of this family.
 pub(super) fn mutants(system: &System) -> Vec<Mutant> {
     let mut mutants = Vec::new();
     for (index, entity) in system.entities.iter().enumerate() {
-        mutants.extend(initial(index, entity));
+        let creates = |change: Change<'_>| change.entity.0 == index && matches!(change.effect, Effect::Create);
+        if !system.creates_rows(EntityId(index)) || system.changes().any(creates) {
+            mutants.extend(initial(index, entity));
+        }
         for (number, mv) in entity.moves.iter().enumerate() {
             mutants.extend(move_mutants(index, entity, (number, mv)));
         }
@@ -56,6 +59,13 @@ fn effect_mutants(entity: &Entity, outcome_ref: &OutcomeRef<'_>) -> Vec<Mutant> 
     let keep = |operator| outcome_ref.mutant(operator, &name, |outcome| outcome.effect = Effect::Keep);
     match &outcome_ref.outcome.effect {
         Effect::Create | Effect::Update | Effect::Delete => vec![keep("effect-dropped")],
+        Effect::CreateIn(declared) => {
+            let others = entity.state_ids().filter(|state| state != declared).map(|state| {
+                let place = format!("{name}/{}", entity.state(state).name);
+                outcome_ref.mutant("initial-changed", &place, move |outcome| outcome.effect = Effect::CreateIn(state))
+            });
+            others.chain([keep("effect-dropped")]).collect()
+        }
         // Without a row there is nothing to delete.
         Effect::Keep | Effect::Reject { .. } if outcome_ref.is_absent_only() => Vec::new(),
         Effect::Keep => vec![outcome_ref.mutant("keep-deletes", &name, |outcome| outcome.effect = Effect::Delete)],

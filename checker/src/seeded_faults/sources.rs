@@ -1,9 +1,9 @@
 //! Wrong values for a field or an input of a payload.
 
 use super::{OutcomeRef, rewrite};
+use selvedge_spec::internal::made_up;
 use selvedge_spec::ir::{
-    Command, Effect, Entity, Expr, Field, FieldId, Literal, Path, Payload, Root, Slot, Source, Step, System, Type,
-    TypeKind,
+    Command, Entity, Expr, Field, FieldId, Literal, Path, Payload, Root, Slot, Source, Step, System, Type, TypeKind,
 };
 use selvedge_spec::print::Printer;
 
@@ -91,8 +91,7 @@ fn path(root: Root, step: Step) -> Source {
 
 /// Returns true if the outcome can read a row.
 fn has_row(outcome_ref: &OutcomeRef<'_>) -> bool {
-    !matches!(outcome_ref.outcome.effect, Effect::Create)
-        && outcome_ref.outcome.guard != Some(Expr::Exists(Root::Row, false))
+    !outcome_ref.outcome.effect.creates() && outcome_ref.outcome.guard != Some(Expr::Exists(Root::Row, false))
 }
 
 /// Wrong constants of a type.
@@ -109,7 +108,7 @@ pub(super) fn constants(system: &System, ty: &Type) -> Vec<Literal> {
                 [range.low, range.high].map(|end| Literal::Newtype(*id, Box::new(Literal::Int(end)))).to_vec()
             }
             TypeKind::Newtype(base, None) => {
-                constants(system, base).into_iter().map(|base| Literal::Newtype(*id, Box::new(base))).collect()
+                constants(system, base).into_iter().map(|base| made_up(system, *id, base)).collect()
             }
             TypeKind::Enum(variants) => (0..variants.len()).map(|index| Literal::Variant(*id, index)).collect(),
             TypeKind::Record(_) | TypeKind::External(_) => Vec::new(),

@@ -3,6 +3,7 @@
 
 mod brute_force;
 mod edits;
+mod forum;
 mod pairs;
 mod queries;
 mod random;

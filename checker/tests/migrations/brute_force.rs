@@ -114,8 +114,8 @@ impl Migration<'_> {
             let Some(from) = &command.from else { continue };
             let fields = &system.events[from.event.expect("a declared event").0].fields;
             for (_, values) in state.messages.iter().filter(|(name, _)| *name == from.name.text) {
-                let input = from.fields.iter().map(|field| values.get(&fields[*field].wire).cloned());
-                all.push((CommandId(index), Input(input.collect())));
+                let values: Vec<_> = fields.iter().map(|field| values.get(&field.wire).cloned()).collect();
+                all.push((CommandId(index), Input::from_event(command, &values)));
             }
         }
         all

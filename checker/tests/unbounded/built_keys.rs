@@ -5,6 +5,7 @@ use selvedge_engine::report::Report;
 use selvedge_engine::verdict::Verdict;
 use selvedge_tests::is_installed;
 use selvedge_tests::systems::expenses::SOURCE;
+use selvedge_tests::systems::forum;
 
 fn without_bound(text: &str) -> Report {
     let (before, rest) = text.split_once("bound small").expect("a bound");
@@ -41,6 +42,24 @@ fn a_wrong_part_of_a_key_or_a_wrong_condition_is_refuted() {
     ] {
         assert!(SOURCE.contains(right), "{right}");
         let report = without_bound(&SOURCE.replace(right, wrong));
+        assert!(violated(&report).contains(&rule), "{wrong}: {}", shown(&report));
+    }
+}
+
+#[test]
+fn a_proof_knows_initial_states_lengths_and_the_key_that_an_event_builds() {
+    if !is_installed("z3", "z3") {
+        return;
+    }
+    let report = checked(&declared(forum::SOURCE), &unbounded());
+    assert_eq!(report.verdict, Verdict::Holds, "{}", shown(&report));
+
+    for (right, wrong, rule) in [
+        ("len(input.title) < 2", "len(input.title) < 3", "short_if_held"),
+        ("author = input.user }", "author = \"bob\" }", "own_post"),
+    ] {
+        assert!(forum::SOURCE.contains(right), "{right}");
+        let report = checked(&declared(&forum::SOURCE.replace(right, wrong)), &unbounded());
         assert!(violated(&report).contains(&rule), "{wrong}: {}", shown(&report));
     }
 }

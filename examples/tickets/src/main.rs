@@ -1,7 +1,7 @@
 //! Serves the tickets on `ADDRESS` from `DATABASE_URL`. `--help` lists the subcommands for operators.
 use axum::{extract::State, http::request::Parts, response::Response, routing::post};
 use selvedge_example_tickets::Command::{ChargeFailed, ChargeSucceeded, RefundAnswered};
-use selvedge_example_tickets::{Caller, Command, Event, Tenant, TicketsStore};
+use selvedge_example_tickets::{Caller, Command, Event, Tenant, TicketsStore, User};
 use selvedge_http::{AnyDatabase, Api, Identity, Message, Problem, Schemas, Service, StartError, respond};
 use std::io::{self, Write};
 use std::time::Duration;
@@ -25,8 +25,8 @@ fn header<'a>(head: &'a Parts, name: &str) -> Result<&'a str, Problem> {
 }
 
 async fn identify(head: Parts) -> Result<Identity<TicketsStore>, Problem> {
-    let (tenant, user) = (Tenant::new(header(&head, "x-tenant")?), header(&head, "x-user")?);
-    let mut identity = Identity::new(user, Caller { tenant, user: user.to_owned() });
+    let (tenant, user) = (Tenant::new(header(&head, "x-tenant")?)?, header(&head, "x-user")?);
+    let mut identity = Identity::new(user, Caller { tenant, user: User::new(user)? });
     for role in header(&head, "x-role")?.split(',') {
         identity = identity.acting_as(match role.trim() {
             "customer" => selvedge::ActorOf::<Command>::Customer,

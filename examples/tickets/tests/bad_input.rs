@@ -95,7 +95,9 @@ fn text_stays_text_and_what_a_database_refuses_is_the_clients_fault() {
             let encoded: String = name.bytes().map(|byte| format!("%{byte:02X}")).collect();
             ann.get(&format!("/rows/MyBookings?key.name={encoded}"))
         };
-        let names = ["", "..", "a/b?c=d&e#f", "' OR '1'='1", "$1", "%", "a+b c", "\r\nset-cookie: x", "\u{1f3ab}", "7"];
+        let longest = "\u{1f3ab}".repeat(100);
+        let names =
+            [&longest, "..", "a/b?c=d&e#f", "' OR '1'='1", "$1", "%", "a+b c", "\r\nset-cookie: x", "\u{1f3ab}", "7"];
         for (number, name) in names.into_iter().enumerate() {
             assert_eq!(
                 ann.with("idempotency-key", &format!("'$1\" {number}")).outcome("Book", &one_seat(name)),
@@ -105,17 +107,21 @@ fn text_stays_text_and_what_a_database_refuses_is_the_clients_fault() {
         }
         assert_eq!(ann.rows("/views/MyBookings?").len(), names.len());
 
-        // PostgreSQL compresses the entry of an index, so the long name has no pattern.
-        let long: String =
-            (1..900_u64).map(|n| format!("{:x}", n.wrapping_pow(7).wrapping_mul(0x9e37_79b9_7f4a_7c15))).collect();
-        for (name, words) in [("a\0b", "U+0000"), (&long, "too long")] {
-            let answer = ann.post("/commands/Book", &one_seat(name));
-            if program.is_on_postgres() {
-                answer.assert_problem(422, words);
-                assert!(!answer.body.to_string().contains("PostgreSQL"));
-            } else {
-                assert_eq!(answer.status, 200, "{answer:?}");
-            }
+        for name in ["", &"a".repeat(101)] {
+            ann.post("/commands/Book", &one_seat(name))
+                .assert_problem(422, "name`: expected a `Name` of 1 to 100 characters");
+        }
+        program
+            .client(&"a".repeat(65), "ann", "customer")
+            .get("/views/MyBookings")
+            .assert_problem(400, "1 to 64 characters");
+
+        let answer = ann.post("/commands/Book", &one_seat("a\0b"));
+        if program.is_on_postgres() {
+            answer.assert_problem(422, "U+0000");
+            assert!(!answer.body.to_string().contains("PostgreSQL"));
+        } else {
+            assert_eq!(answer.status, 200, "{answer:?}");
         }
         let statuses: &[u16] = if program.is_on_postgres() { &[404, 422] } else { &[200] };
         assert!(statuses.contains(&row("a\0b").status));

@@ -42,3 +42,9 @@ pub fn set_without<T: Ord>(mut set: BTreeSet<T>, element: &T) -> BTreeSet<T> {
     set.remove(element);
     set
 }
+
+/// Counts the characters of a text.
+#[must_use]
+pub fn characters(text: &str) -> i64 {
+    i64::try_from(text.chars().count()).unwrap_or(i64::MAX)
+}

@@ -148,6 +148,59 @@ macro_rules! __selvedge_ranged_duration {
     };
 }
 
+/// Implements the methods and the wire form of a text with a limited length, and `Eq`.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! __selvedge_limited_text {
+    ($name:ident($string:ty), $low:literal, $high:literal) => {
+        impl $name {
+            /// Wraps a string.
+            ///
+            /// # Errors
+            /// If it has fewer or more characters than the type allows.
+            pub fn new(
+                value: impl ::core::convert::Into<$string>,
+            ) -> ::core::result::Result<Self, $crate::WrongLength> {
+                let value: $string = ::core::convert::Into::into(value);
+                match ::core::iter::Iterator::count(value.chars()) {
+                    $low..=$high => ::core::result::Result::Ok(Self(value)),
+                    length => ::core::result::Result::Err($crate::WrongLength {
+                        type_name: ::core::stringify!($name),
+                        length,
+                        low: $low,
+                        high: $high,
+                    }),
+                }
+            }
+
+            /// Borrows the string.
+            #[must_use]
+            pub fn as_str(&self) -> &::core::primitive::str {
+                self.0.as_str()
+            }
+
+            /// Unwraps the string.
+            #[must_use]
+            pub fn into_inner(self) -> $string {
+                self.0
+            }
+        }
+
+        #[automatically_derived]
+        impl $crate::wire::Decode for $name {
+            fn decode(doc: $crate::wire::Doc) -> ::core::result::Result<Self, $crate::wire::WireError> {
+                ::core::result::Result::Ok(Self::new(<$string as $crate::wire::Decode>::decode(doc)?)?)
+            }
+
+            fn read(from: &mut $crate::wire::Reader<'_>) -> ::core::result::Result<Self, $crate::wire::NotCanonical> {
+                Self::new(<$string as $crate::wire::Decode>::read(from)?).map_err(|_| $crate::wire::NotCanonical)
+            }
+        }
+
+        $crate::__selvedge_newtype_serde! { $name }
+    };
+}
+
 /// Implements `Serialize` as the wrapped value, `Deserialize` with `Decode`, and `Eq`.
 #[doc(hidden)]
 #[macro_export]

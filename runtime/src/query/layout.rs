@@ -23,6 +23,9 @@ pub struct QueryLayout {
     pub values: &'static [SortedValue],
     /// The comparisons with parameters.
     pub selectors: &'static [Selector],
+    /// The condition on the rows to which a row refers.
+    #[doc(hidden)]
+    pub related: Option<RelatedTest>,
     /// The order: indices of values, each with true if it descends.
     pub order: &'static [(usize, bool)],
     /// The wire name of each column in the view, and in the row.
@@ -60,6 +63,22 @@ pub struct Selector {
     pub comparison: Comparison,
     /// The wire names that lead to the right operand in the parameters.
     pub parameter: &'static [&'static str],
+}
+
+/// A condition on the columns of the SQL view that no index serves.
+#[doc(hidden)]
+#[derive(Debug)]
+pub enum RelatedTest {
+    /// All parts hold.
+    All(&'static [Self]),
+    /// Some part holds.
+    Any(&'static [Self]),
+    /// The column `selvedge_test_n` with this number is true.
+    Column(usize),
+    /// The parameter at these wire names is present (true) or absent (false).
+    Given(&'static [&'static str], bool),
+    /// A comparison holds. It does not if the parameter is absent.
+    Compares(Selector),
 }
 
 /// An operator that an index can serve.

@@ -8,7 +8,7 @@ mod cursor;
 mod layout;
 mod request;
 
-pub use layout::{Comparison, QueryLayout, QueryParameter, Selector, SortKind, SortValue, SortedValue};
+pub use layout::{Comparison, QueryLayout, QueryParameter, RelatedTest, Selector, SortKind, SortValue, SortedValue};
 pub use request::{Condition, PageRequest};
 
 use crate::Store;

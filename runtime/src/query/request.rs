@@ -3,8 +3,9 @@
 //! A page is the union of one range for each sorted column. For `order by a, b desc` after the row `(x, y)`, they are
 //! `a = x AND b < y`, then `a > x`. A comparison of tuples could not mix directions.
 
-use super::{Comparison, MOST_ROWS, Page, QueryLayout, RequestError, SortValue, cursor};
+use super::{Comparison, MOST_ROWS, Page, QueryLayout, RequestError, Selector, SortValue, cursor};
 use crate::Store;
+use crate::wire::{self, Decode};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::cmp::Ordering;
@@ -22,6 +23,14 @@ pub struct Condition {
 }
 
 impl Condition {
+    /// The condition of a selector; `None` if its parameter is absent.
+    fn of(selector: &Selector, layout: &QueryLayout, parameters: &Value) -> Option<Self> {
+        let operand = part(parameters, selector.parameter)?;
+        // Leaving the condition out instead would show more rows.
+        let operand = layout.values[selector.value].kind.read(operand).expect("a parameter has the type of its column");
+        Some(Self { value: selector.value, comparison: selector.comparison, operand })
+    }
+
     fn holds(&self, value: &SortValue) -> bool {
         let order = value.cmp(&self.operand);
         match self.comparison {
@@ -39,6 +48,7 @@ impl Condition {
 pub struct PageRequest {
     index: usize,
     layout: &'static QueryLayout,
+    parameters: Value,
     conditions: Vec<Condition>,
     /// The order, without the values that a condition fixes.
     order: Vec<(usize, bool)>,
@@ -77,12 +87,7 @@ impl PageRequest {
             return Err(RequestError::Limit);
         }
         let mut conditions: Vec<Condition> = Vec::new();
-        for selector in layout.selectors {
-            let Some(operand) = part(&parameters, selector.parameter) else { continue };
-            // Leaving the condition out instead would show more rows.
-            let operand =
-                layout.values[selector.value].kind.read(operand).expect("a parameter has the type of its column");
-            let condition = Condition { value: selector.value, comparison: selector.comparison, operand };
+        for condition in layout.selectors.iter().filter_map(|selector| Condition::of(selector, layout, &parameters)) {
             if !conditions.contains(&condition) {
                 conditions.push(condition);
             }
@@ -91,7 +96,7 @@ impl PageRequest {
         let order: Vec<_> = layout.order.iter().copied().filter(|(value, _)| !is_fixed(*value)).collect();
         let sorted: Vec<_> = order.iter().map(|(value, descends)| (layout.values[*value].path, descends)).collect();
         let context = json!([system, layout.name, sorted, parameters]).to_string();
-        Ok(Self { index, layout, conditions, order, after: None, limit, context })
+        Ok(Self { index, layout, parameters, conditions, order, after: None, limit, context })
     }
 
     fn after(mut self, cursor: Option<&str>) -> Option<Self> {
@@ -115,6 +120,27 @@ impl PageRequest {
     #[must_use]
     pub fn layout(&self) -> &'static QueryLayout {
         self.layout
+    }
+
+    /// The parameter at these wire names, if it is present.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn parameter(&self, path: &[&str]) -> Option<&Value> {
+        part(&self.parameters, path)
+    }
+
+    /// The condition of a selector; `None` if its parameter is absent.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn condition(&self, selector: &Selector) -> Option<Condition> {
+        Condition::of(selector, self.layout, &self.parameters)
+    }
+
+    /// The parameters as the struct of the view.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn decoded<Q: Decode>(&self) -> Q {
+        wire::from_value(&self.parameters).expect("this type has checked the parameters")
     }
 
     /// The indices of the values that sort the selected rows, each with true if it descends.
@@ -152,7 +178,8 @@ impl PageRequest {
         (0..self.order.len()).map(range).collect()
     }
 
-    /// Makes the page from all rows of the entity that pass the filter of the view, in any order.
+    /// Makes the page from all rows of the entity that pass the filter of the view and its condition on other rows,
+    /// in any order.
     #[must_use]
     pub fn select(&self, rows: Vec<Value>) -> Page<Value> {
         let value = |row: &Value, index: usize| {

@@ -9,9 +9,6 @@ pub fn deliveries(
     event: EventId,
     values: &[Option<Value>],
 ) -> impl Iterator<Item = (CommandId, Input)> {
-    system.commands.iter().enumerate().filter_map(move |(index, command)| {
-        let from = command.from.as_ref().filter(|from| from.event == Some(event))?;
-        let input = from.fields.iter().map(|field| values[*field].clone());
-        Some((CommandId(index), Input(input.collect())))
-    })
+    let receivers = system.commands.iter().enumerate().filter(move |(_, command)| command.comes_from(event));
+    receivers.map(|(index, command)| (CommandId(index), Input::from_event(command, values)))
 }

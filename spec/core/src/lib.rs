@@ -15,8 +15,13 @@ mod sort;
 pub mod internal {
     #[cfg(feature = "interpreter")]
     pub use crate::deliveries::deliveries;
+    #[cfg(feature = "interpreter")]
+    pub use crate::interpret::range::MadeUp;
     pub use crate::ir::binders::Binder;
+    pub use crate::ir::command::{declared_paths, key_sources, with_built_key};
+    pub use crate::ir::lifecycle::initial_names;
     pub use crate::ir::records::RecordComparison;
+    pub use crate::ir::text::{Lengths, made_up};
     pub use crate::sort::{sort, sort_by};
 
     /// Gives a command a last outcome that [stands for no step](crate::ir::Command::lacks_message).

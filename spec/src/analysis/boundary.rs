@@ -19,7 +19,8 @@ pub(super) fn draw(context: &Context, system: &mut System, scope: &GlobalScope<'
     let Some(outside) = &context.outside else { return };
     // A command with an error may be missing from the system.
     let commands = system.commands.iter().filter(|command| command.name.at < outside.start).count();
-    let boundary = Boundary { types: outside.boundary.types + usize::from(has_duration), commands, ..outside.boundary };
+    let types = outside.boundary.types + scope.state_types.len() + usize::from(has_duration);
+    let boundary = Boundary { types, commands, ..outside.boundary };
     system.boundary = Some(boundary);
     let is_trigger = |at| context.commands.iter().any(|command| command.from.as_ref().is_some_and(|it| it.at == at));
     for (used, declared) in scope.uses() {

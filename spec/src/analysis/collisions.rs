@@ -105,7 +105,7 @@ fn items(system: &System, by_entity: &[Vec<CommandId>], scope: &GlobalScope<'_>)
         }
         space.add(format!("{}Store", pascal(system.last_segment())), "context", &system.name);
     }
-    for def in &system.types {
+    for def in system.types.iter().filter(|def| def.states_of.is_none()) {
         space.add(def.name.text.clone(), "type", &def.name);
     }
     for event in &system.events {

@@ -4,9 +4,10 @@ use super::scope::GlobalScope;
 use super::state_names::StateNames;
 use super::types::field;
 use super::wire_names::{WireStyle, WireStyles, check_distinct_fields, check_distinct_wire_names};
-use crate::ast::{Context, EntityDecl, FromStates, MoveDecl};
+use crate::ast::{Context, EntityDecl, FromStates, MoveDecl, StateDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
+use crate::internal::initial_names;
 use crate::ir::{Entity, Field, Move, Name, State, StateId, System, Type, TypeKind};
 use std::collections::BTreeSet;
 
@@ -22,6 +23,7 @@ fn entity(decl: &EntityDecl, scope: &GlobalScope<'_>, styles: &WireStyles) -> En
     let moves = declared_moves(decl, &states, scope, styles.moves);
     let key = key(decl, scope, styles.entity_fields);
 
+    let mut initial = initial_states(decl, scope).into_iter();
     let entity = Entity {
         name: decl.name.clone(),
         docs: decl.attributes.docs.clone(),
@@ -33,11 +35,12 @@ fn entity(decl: &EntityDecl, scope: &GlobalScope<'_>, styles: &WireStyles) -> En
                 name: state.name.clone(),
                 docs: state.attributes.docs.clone(),
                 is_final: state.is_final,
-                wire: state.wire.as_ref().map_or_else(|| styles.states.spell(state.name.as_str()), Name::to_string),
+                wire: wire_name(state, styles),
             })
             .collect(),
         groups,
-        initial: initial(decl, scope),
+        initial: initial.next().unwrap_or(StateId(0)),
+        more_initial: initial.collect(),
         is_resettable: decl.resettable.is_some(),
         moves,
         facts: vec![None; decl.states.len()],
@@ -54,10 +57,14 @@ fn entity(decl: &EntityDecl, scope: &GlobalScope<'_>, styles: &WireStyles) -> En
     entity
 }
 
-/// Reports states of a resettable entity from which no moves lead back to the initial state.
+pub(super) fn wire_name(state: &StateDecl, styles: &WireStyles) -> String {
+    state.wire.as_ref().map_or_else(|| styles.states.spell(state.name.as_str()), Name::to_string)
+}
+
+/// Reports states of a resettable entity from which no moves lead back to an initial state.
 fn way_back(decl: &EntityDecl, entity: &Entity, scope: &GlobalScope<'_>) {
     let Some(at) = decl.resettable.filter(|_| decl.whole && entity.moves.len() == decl.moves.len()) else { return };
-    let mut back = BTreeSet::from([entity.initial]);
+    let mut back: BTreeSet<_> = entity.initial_states().collect();
     let leads_back = |back: &BTreeSet<StateId>| {
         let leading = entity.moves.iter().filter(|mv| back.contains(&mv.to));
         leading.flat_map(|mv| mv.from.iter().copied()).collect::<BTreeSet<_>>()
@@ -69,8 +76,7 @@ fn way_back(decl: &EntityDecl, entity: &Entity, scope: &GlobalScope<'_>) {
     let stuck_states = states.filter(|(id, state)| !state.is_final && !back.contains(id));
     let stuck: Vec<String> = stuck_states.map(|(_, state)| format!("`{}`", state.name)).collect();
     if !stuck.is_empty() {
-        let initial = &entity.state(entity.initial).name;
-        let message = format!("no moves lead back to `{initial}` from {}", stuck.join(", "));
+        let message = format!("no moves lead back to {} from {}", initial_names(entity,), stuck.join(", "));
         let help = "declare moves back, or that these states are `final`";
         scope.report(Diagnostic::new(Code::NoWayBack, at, message).help(help));
     }
@@ -142,20 +148,14 @@ fn refers(system: &System, ty: &Type) -> bool {
     false
 }
 
-fn initial(decl: &EntityDecl, scope: &GlobalScope<'_>) -> StateId {
-    let mut initial = decl.states.iter().enumerate().filter(|(_, state)| state.is_initial);
-    let first = initial.next();
-    if let (Some((_, first)), Some((_, second))) = (first, initial.next()) {
-        let message = "a row starts in one state, and another one is `initial` already";
-        let problem = Diagnostic::new(Code::DuplicateName, second.name.at, message);
-        scope.report(problem.related(first.name.at, "the first one"));
-    }
-    if first.is_none() && decl.whole {
+fn initial_states(decl: &EntityDecl, scope: &GlobalScope<'_>) -> Vec<StateId> {
+    let initial: Vec<_> = (0..decl.states.len()).filter(|index| decl.states[*index].is_initial).map(StateId).collect();
+    if initial.is_empty() && decl.whole {
         let message = format!("no state of `{}` is `initial`", decl.name);
         let problem = Diagnostic::new(Code::Syntax, decl.name.at, message);
         scope.report(problem.help("say where a row starts: `states initial A, B;`"));
     }
-    first.map_or(StateId(0), |(index, _)| StateId(index))
+    initial
 }
 
 /// The moves that could be resolved. The name of a move with an unknown state is poisoned.

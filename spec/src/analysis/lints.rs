@@ -48,16 +48,20 @@ fn lint(scope: &GlobalScope<'_>, attributes: &Attributes, code: Code, name: &Nam
 /// that command may use them.
 pub(super) fn missing_causation(context: &Context, scope: &GlobalScope<'_>) {
     let mut taken: NameMap<NameSet> = NameMap::default();
+    let mut after_create = NameSet::default();
     for command in &context.commands {
         // Record the entity even if the command uses no move: the name may be unknown.
         taken.or_insert(command.entity.as_str(), NameSet::default());
-        for effect in command.outcomes.iter().flat_map(|outcome| &outcome.effects) {
-            let (entity, effects) = match effect {
-                EffectDecl::Also(_, also) => (&also.entity, also.effects.as_slice()),
-                own => (&command.entity, std::slice::from_ref(own)),
-            };
-            let moves = taken.or_insert(entity.as_str(), NameSet::default());
-            effects.iter().filter_map(moved).for_each(|name| _ = moves.insert(name));
+        for outcome in &command.outcomes {
+            let others = outcome.effects.iter().filter_map(|effect| match effect {
+                EffectDecl::Also(_, also) => Some((&also.entity, &also.effects)),
+                _ => None,
+            });
+            for (entity, effects) in others.chain([(&command.entity, &outcome.effects)]) {
+                let moves = taken.or_insert(entity.as_str(), NameSet::default());
+                let moves = if EffectDecl::any_creates(effects) { &mut after_create } else { moves };
+                effects.iter().filter_map(moved).for_each(|name| _ = moves.insert(name));
+            }
         }
     }
     // A command on an unknown entity may belong to any entity.
@@ -68,7 +72,11 @@ pub(super) fn missing_causation(context: &Context, scope: &GlobalScope<'_>) {
         for mv in decl.moves.iter().filter(|mv| !is_taken(mv.name.as_str())) {
             let message = format!("no outcome takes the move `{}`", mv.name);
             let problem = Diagnostic::new(Code::MissingCausation, mv.name.at, message);
-            scope.report(problem.help(format!("let an outcome do `move {}`, or remove it", mv.name)));
+            scope.report(problem.help(if after_create.contains(mv.name.as_str()) {
+                format!("a new row takes no move: remove it, declare `initial {0}`, and write `create in {0}`", mv.to)
+            } else {
+                format!("let an outcome do `move {}`, or remove it", mv.name)
+            }));
         }
     }
 }
@@ -215,7 +223,8 @@ fn unused_types(context: &Context, system: &System, scope: &GlobalScope<'_>) {
     for payload in system.events.iter().chain(&system.errors) {
         name_all(&mut payload.fields.iter());
     }
-    let declared = named.iter().enumerate().filter(|(index, _)| *index != context.service_types());
+    let added = context.service_types()..=context.service_types() + scope.state_types.len();
+    let declared = named.iter().enumerate().filter(|(index, _)| !added.contains(index));
     for (decl, _) in context.types.iter().zip(declared).filter(|(_, (_, named))| !**named) {
         let message = format!("nothing in the system names the type `{}`", decl.name);
         lint(scope, &decl.attributes, Code::UnusedType, &decl.name, message);

@@ -2,7 +2,7 @@
 
 use super::scope::DeclarationMap;
 use super::state_names::StateNames;
-use crate::ir::{Entity, EntityId, Field, FieldId, MoveId, Name, StateId, System, TypeId, TypeKind};
+use crate::ir::{Entity, EntityId, Field, FieldId, MoveId, Name, Path, Root, StateId, Step, System, TypeId, TypeKind};
 use crate::name_map::NameMap;
 
 /// The members of all entities and records. The first of several equal names wins.
@@ -55,19 +55,38 @@ fn states(entity: &Entity) -> DeclarationMap<StateId> {
 pub(super) struct Inputs<'a> {
     pub(super) fields: &'a [Field],
     positions: NameMap<usize>,
+    key_input: usize,
+    /// The declared inputs that are the fields of the key.
+    key_parts: &'a [Field],
 }
 
 impl<'a> Inputs<'a> {
     pub(super) fn new(fields: &'a [Field]) -> Self {
-        Self { fields, positions: by_name(fields.iter().map(|field| &field.name), |index| index) }
+        Self {
+            fields,
+            positions: by_name(fields.iter().map(|field| &field.name), |index| index),
+            key_input: 0,
+            key_parts: &[],
+        }
     }
 
-    pub(super) fn position(&self, name: &str) -> Option<usize> {
-        self.positions.get(name).copied()
+    pub(super) fn with_key_parts(self, key_input: usize, key_parts: &'a [Field]) -> Self {
+        Self { key_input, key_parts, ..self }
+    }
+
+    /// Finds an input. A part of a built key hides the whole key if they have one name.
+    pub(super) fn find(&self, name: &str) -> Option<(Path, &'a Field)> {
+        let (steps, field) = if let Some(index) = self.key_parts.iter().position(|part| part.name.text == name) {
+            (vec![Step::Input(self.key_input), Step::Field(index)], &self.key_parts[index])
+        } else {
+            let index = *self.positions.get(name)?;
+            (vec![Step::Input(index)], &self.fields[index])
+        };
+        Some((Path { root: Root::Input, steps }, field))
     }
 
     pub(super) fn names(&self) -> impl Iterator<Item = &'a str> {
-        self.fields.iter().map(|field| field.name.as_str())
+        self.fields.iter().chain(self.key_parts).map(|field| field.name.as_str())
     }
 }
 

@@ -109,7 +109,7 @@ fn collect_stored_numbers<'s>(
 /// Collects the computed keys of the rows that an outcome creates. Any other row exists, so its key is in range.
 fn collect_new_keys<'s>(system: &'s System, command: &'s Command, id: OutcomeId, written: &mut Vec<WrittenNumber<'s>>) {
     for also in &command.outcome(id).also {
-        if let (Effect::Create, Target::One(lookup)) = (&also.effect, &also.target)
+        if let (Effect::Create | Effect::CreateIn(_), Target::One(lookup)) = (&also.effect, &also.target)
             && let Root::Key(_, value) = &lookup.key.root
         {
             collect_key_parts(system, &system.entity(lookup.entity).key, value, &mut |field, value| {

@@ -1,6 +1,7 @@
 //! Queries: splits the condition of a view by its use of parameters, and completes the order.
 //!
 //! Everything that is accepted here can be answered by reading one range of an index, so a page costs the same anywhere.
+//! Only a condition on the rows that a row refers to is tested for each row of that range.
 //!
 //! Searches and proofs see only the part without parameters, as for any view. The interpreter evaluates the whole
 //! condition, and the checker compares the pages with that.
@@ -10,6 +11,7 @@ use super::wire_names::check_distinct_fields;
 use crate::ast::{PathDecl, SortDecl, ViewDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
+use crate::internal::RelatedTest;
 use crate::ir::{Comparison, Expr, Field, Name, Path, Query, Root, Selector, Slot, SortKey, SpanId, Step, View};
 use crate::print::Printer;
 use crate::storage::conjuncts;
@@ -34,8 +36,14 @@ pub(super) fn resolve(decl: &ViewDecl, parameters: &[Field], local: &LocalScope<
     let Some(sorted) = sorted.into_iter().collect::<Option<Vec<_>>>().filter(|_| local.scope.problems() == 0) else {
         return;
     };
-    let query =
-        Query { parameters: parameters.to_vec(), condition, tenant: None, selectors: Vec::new(), order: Vec::new() };
+    let query = Query {
+        parameters: parameters.to_vec(),
+        condition,
+        tenant: None,
+        selectors: Vec::new(),
+        order: Vec::new(),
+        related: None,
+    };
     let mut resolver = QueryResolver { local: &local, view, query };
     if let Some(filter) = resolver.complete(&decl.order, sorted) {
         let query = resolver.query;
@@ -119,12 +127,16 @@ impl QueryResolver<'_> {
             let message = format!("`{}` is read in pages, and no index knows {what}", self.view.name);
             return self.refuse(self.view.name.at, message, help);
         }
-        if !reads_input(&condition) {
+        if !condition.reads_input() && !condition.relates_rows() {
             return Some(Filter(Some(condition)));
         }
         let mut filter = Vec::new();
-        for part in parts(&condition) {
-            if !reads_input(&part) {
+        let (related, own) = parts(&condition).into_iter().partition::<Vec<_>, _>(Expr::relates_rows);
+        if !related.is_empty() {
+            self.follow_references(Expr::All(related))?;
+        }
+        for part in own {
+            if !part.reads_input() {
                 filter.push(part);
             } else if let Some(selectors) = self.selectors(&part) {
                 self.query.selectors.extend(selectors);
@@ -136,6 +148,31 @@ impl QueryResolver<'_> {
             }
         }
         Some(Filter(if filter.len() > 1 { Some(Expr::All(filter)) } else { filter.pop() }))
+    }
+
+    /// Sets the condition on other rows. Their keys are stored values, so these rows belong to the same tenant.
+    fn follow_references(&mut self, condition: Expr) -> Option<()> {
+        let name = &self.view.name;
+        if let Some(lookup) = condition.lookups().iter().find(|it| !matches!(it.key.root, Root::Row | Root::Other(_))) {
+            let entity = &self.local.system.entity(lookup.entity).name;
+            let message = format!("`{name}` is read in pages, and can reach other rows only by a stored reference");
+            return self.refuse(
+                name.at,
+                message,
+                &format!("write `{entity}[self.field]`, and compare that field with a parameter"),
+            );
+        }
+        if let Err(part) = RelatedTest::of(&condition, true) {
+            let message = format!("`{}` cannot stand in a condition on other rows", self.printer().expr(part));
+            return self.refuse(
+                name.at,
+                message,
+                "compare the parameter with a field, or join this part to the rest by `&&`",
+            );
+        }
+
+        self.query.related = Some(condition);
+        Some(())
     }
 
     /// The selectors that mean the same as a part of the condition, if there are such.
@@ -181,6 +218,9 @@ impl QueryResolver<'_> {
     }
 
     fn check_parameters(&self) -> Option<()> {
+        let mut read: Vec<_> = self.query.selectors.iter().map(|it| it.parameter.steps[0]).collect();
+        self.query.related.iter().for_each(|condition| condition.visit_paths(&mut |path| read.push(path.steps[0])));
+
         for (index, Field { name, wire, optional, .. }) in self.query.parameters.iter().enumerate() {
             if RESERVED.contains(&wire.as_str()) {
                 return self.refuse(
@@ -192,7 +232,7 @@ impl QueryResolver<'_> {
             if *optional && self.local.system.supplier(&self.query.parameters[index]).is_some() {
                 return self.refuse(name.at, format!("the server always supplies `{name}`"), "remove the `?`");
             }
-            if !self.query.selectors.iter().any(|it| it.parameter.steps[0] == Step::Input(index)) {
+            if !read.contains(&Step::Input(index)) {
                 let help = format!("compare it in `rows when`, as in `self.{name} == input.{name}`, or remove it");
                 return self.refuse(name.at, format!("the parameter `{name}` selects nothing"), &help);
             }
@@ -260,19 +300,17 @@ fn parts(condition: &Expr) -> Vec<Expr> {
         .collect()
 }
 
-fn reads_input(expr: &Expr) -> bool {
-    let mut found = false;
-    expr.visit_paths(&mut |path| found |= path.root == Root::Input);
-    found
-}
-
 /// Describes what a condition reads that is not in an index of its row, with a remedy.
 fn beyond_an_index(condition: &Expr) -> Option<(&'static str, &'static str)> {
     if condition.reads_clock() {
         Some(("`now`", "compare with a parameter, or let a command with `due` change the state"))
-    } else if condition.relates_rows() {
-        Some(("other rows", "copy the value into the row"))
+    } else if condition
+        .contains(|part| matches!(part, Expr::Quantified { .. } | Expr::Count(_) | Expr::Sum(..) | Expr::Unique(..)))
+    {
+        Some(("other rows", "follow a reference, as in `Entity[self.field]`, or copy the value into the row"))
     } else {
-        condition.reads_elements().then_some(("the elements of a list", "keep the result in a field of its own"))
+        condition
+            .reads_elements()
+            .then_some(("the elements of a list or a text", "keep the result in a field of its own"))
     }
 }

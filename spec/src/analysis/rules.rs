@@ -55,7 +55,9 @@ fn step_body(decl: &StepDecl, local: &LocalScope<'_>) -> Option<StepBody> {
         (Some(name), Some(command)) => Some(find_outcome(name, system.command(command), scope)?),
         _ => None,
     };
-    let inputs = command.map(|id| Inputs::new(&system.command(id).inputs));
+    let inputs = command
+        .map(|id| system.command(id))
+        .map(|it| Inputs::new(&it.inputs).with_key_parts(it.key_input, &it.key_parts));
     let mut local = local.clone();
     (local.inputs, local.step) = (inputs.as_ref(), Some(entity));
     Some(StepBody { entity, command, outcome, condition: local.condition(&decl.condition)? })

@@ -1,6 +1,6 @@
 //! The global scope: all declared names, and the errors that have been reported about them.
 
-use crate::ast::{Allow, Attributes, ConstDecl, Context, PathDecl};
+use crate::ast::{Allow, Attributes, ConstDecl, Context, PathDecl, TypeRef};
 use crate::code::Code;
 use crate::diagnostics::{Diagnostic, Sink};
 use crate::foreign_words;
@@ -24,7 +24,9 @@ pub(super) struct GlobalScope<'a> {
     pub(super) entities: DeclarationMap<EntityId>,
     pub(super) errors: DeclarationMap<ErrorId>,
     pub(super) events: DeclarationMap<EventId>,
-    /// The built-in type `Duration`, which follows the types of the service.
+    /// The entities whose states a view takes as a parameter. Their enums follow the types of the service.
+    pub(super) state_types: Vec<EntityId>,
+    /// The built-in type `Duration`, which follows these enums.
     duration: TypeId,
     uses_duration: Cell<bool>,
     poisoned: RefCell<NameSet>,
@@ -58,6 +60,7 @@ impl<'a> GlobalScope<'a> {
             entities: DeclarationMap::default(),
             errors: DeclarationMap::default(),
             events: DeclarationMap::default(),
+            state_types: Vec::new(),
             duration: TypeId(context.service_types()),
             uses_duration: Cell::new(false),
             poisoned: RefCell::new(poisoned),
@@ -70,9 +73,11 @@ impl<'a> GlobalScope<'a> {
         };
 
         scope.actors = scope.declarations("actor", &mut context.actors.iter().map(|decl| &decl.name), ActorId);
-        let type_id = |index| TypeId(index + usize::from(index >= context.service_types()));
-        scope.types = scope.declarations("type", &mut context.types.iter().map(|decl| &decl.name), type_id);
         scope.entities = scope.declarations("entity", &mut context.entities.iter().map(|decl| &decl.name), EntityId);
+        scope.add_state_types(context);
+        let added = scope.state_types.len() + 1;
+        let type_id = |index| TypeId(if index < context.service_types() { index } else { index + added });
+        scope.types = scope.declarations("type", &mut context.types.iter().map(|decl| &decl.name), type_id);
         scope.errors = scope.declarations("error", &mut context.errors.iter().map(|decl| &decl.name), ErrorId);
         scope.events = scope.declarations("event", &mut context.events.iter().map(|decl| &decl.name), EventId);
 
@@ -87,6 +92,35 @@ impl<'a> GlobalScope<'a> {
         }
 
         scope
+    }
+
+    /// A declared type with the name `ClaimState` takes precedence.
+    fn add_state_types(&mut self, context: &Context) {
+        for parameter in context.views.iter().flat_map(|view| &view.parameters) {
+            if let TypeRef::Named(name) = &parameter.ty
+                && let Some((entity, _)) = self.entity_of_states(name)
+                && !self.state_types.contains(&entity)
+                && context.types.iter().all(|decl| decl.name.text != name.text)
+            {
+                self.state_types.push(entity);
+                self.duration.0 += 1;
+            }
+        }
+    }
+
+    /// Finds `Claim` for the name `ClaimState`.
+    pub(super) fn entity_of_states(&self, name: &Name) -> Option<(EntityId, SpanId)> {
+        self.entities.get(name.text.strip_suffix("State")?).copied()
+    }
+
+    /// Resolves the type of a view's parameter, if it is the enum of an entity's states.
+    pub(super) fn state_type(&self, reference: &TypeRef) -> Option<TypeId> {
+        let TypeRef::Named(name) = reference else { return None };
+        let (entity, declared) = self.entity_of_states(name)?;
+        let index = self.state_types.iter().position(|known| *known == entity)?;
+
+        self.add_reference(name, declared);
+        Some(TypeId(self.duration.0 - self.state_types.len() + index))
     }
 
     /// Returns the built-in type `Duration`, and records that the declaration uses it.

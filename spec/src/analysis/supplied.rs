@@ -6,7 +6,7 @@ use super::wire_names::{WireStyles, check_distinct_fields};
 use crate::ast::Context;
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
-use crate::ir::{Field, Supplied, System, Type, TypeKind};
+use crate::ir::{Command, Field, Supplied, System, Type, TypeKind};
 use crate::print::Printer;
 
 /// The supplied values that could be resolved.
@@ -59,20 +59,21 @@ fn problem(value: &Supplied, earlier: &[Supplied], system: &System) -> Option<(S
 
 /// Reports the inputs of requests that the server cannot fill. Requires a service without errors.
 pub(super) fn check_requests(system: &System, scope: &GlobalScope<'_>) {
-    let commands = system.commands.iter().filter(|it| it.due.is_none() && it.from.is_none()).map(|it| &it.inputs[..]);
-    let views = system.views.iter().filter_map(|view| Some(&view.query.as_ref()?.parameters[..]));
+    let commands =
+        system.commands.iter().filter(|it| it.due.is_none() && it.from.is_none()).map(Command::declared_inputs);
+    let views = system.views.iter().filter_map(|view| Some(view.query.as_ref()?.parameters.as_slice().into()));
     let refuse = |input: &Field, message, help: &str| {
         scope.report(Diagnostic::new(Code::BadSupplied, input.name.at, message).help(help));
     };
     for inputs in commands.chain(views) {
-        for input in inputs {
+        for input in inputs.iter() {
             let named = system.supplied.iter().map(|it| &it.field).find(|it| it.name.text == input.name.text);
             if let Some(Field { name, ty, .. }) = named.filter(|it| !system.are_interchangeable(&it.ty, &input.ty)) {
                 let message = format!("the server supplies `{name}` as a `{}`", Printer::new(system).ty(ty));
                 refuse(input, message, "give the input that type, or another name if the client chooses it");
             }
         }
-        if let Err(input) = system.supplied_parts(inputs) {
+        if let Err(input) = system.supplied_parts(&inputs) {
             let message = format!("the server cannot fill in the tenants of `{}`", input.name);
             refuse(input, message, "use no list of bare tenants, and no record with a tenant that contains itself");
         }

@@ -2,18 +2,21 @@
 
 use super::scope::{BASES, GlobalScope};
 use super::wire_names::{WireStyle, WireStyles, check_distinct_fields};
-use crate::ast::{Context, FieldDecl, PayloadDecl, RangeDecl, TypeDeclKind, TypeRef};
+use crate::ast::{Context, FieldDecl, PayloadDecl, RangeDecl, TypeDecl, TypeDeclKind, TypeRef};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
 use crate::foreign_words;
-use crate::ir::{Field, IntRange, Name, Payload, System, Type, TypeDef, TypeKind};
+use crate::ir::{EntityId, Field, IntRange, Name, Payload, System, Type, TypeDef, TypeKind};
 use crate::parse::MAX_NESTING;
 use selvedge_instant::millis::LONGEST;
 
 /// The range of `Duration`.
 const DURATIONS: IntRange = IntRange { low: -LONGEST, high: LONGEST };
 
-/// The declared types, in declared order. `Duration` follows those of the service.
+/// The greatest limit of a text. Tools build texts that are just too long.
+const MOST_CHARACTERS: i64 = 10_000_000;
+
+/// The declared types, in declared order. The states that views take, and then `Duration`, follow those of the service.
 pub(super) fn types(context: &Context, scope: &GlobalScope<'_>, styles: &WireStyles) -> Vec<TypeDef> {
     let mut defs: Vec<TypeDef> = context
         .types
@@ -23,19 +26,62 @@ pub(super) fn types(context: &Context, scope: &GlobalScope<'_>, styles: &WireSty
             docs: decl.attributes.docs.clone(),
             kind: kind(&decl.name, &decl.kind, scope, styles),
             is_duration: matches!(&decl.kind, TypeDeclKind::Newtype(base, _) if is_duration(base, scope)),
+            length: text_length(decl, scope),
+            states_of: None,
         })
         .collect();
-    defs.insert(
-        context.service_types(),
-        TypeDef {
-            name: Name { text: TypeDef::DURATION.to_owned(), at: context.name.at },
-            docs: "A length of time, in milliseconds.".to_owned(),
-            kind: TypeKind::Newtype(Type::Int, Some(DURATIONS)),
-            is_duration: true,
-        },
-    );
+
+    let states = scope.state_types.iter().map(|entity| state_type(context, *entity, styles));
+    let duration = TypeDef {
+        name: Name { text: TypeDef::DURATION.to_owned(), at: context.name.at },
+        docs: "A length of time, in milliseconds.".to_owned(),
+        kind: TypeKind::Newtype(Type::Int, Some(DURATIONS)),
+        is_duration: true,
+        length: None,
+        states_of: None,
+    };
+    let end = context.service_types();
+    defs.splice(end..end, states.chain([duration]));
+
     finite(&defs, scope);
     defs
+}
+
+/// The enum of an entity's states.
+fn state_type(context: &Context, entity: EntityId, styles: &WireStyles) -> TypeDef {
+    let decl = &context.entities[entity.0];
+    let variants = decl.states.iter().map(|state| {
+        (Name { text: super::lifecycle::wire_name(state, styles), at: state.name.at }, state.attributes.docs.clone())
+    });
+    TypeDef {
+        name: Name { text: format!("{}State", decl.name), at: decl.name.at },
+        docs: format!("The state of a row of `{}`.", decl.name),
+        kind: TypeKind::Enum(variants.collect()),
+        is_duration: false,
+        length: None,
+        states_of: Some(entity),
+    }
+}
+
+fn is_text(reference: &TypeRef) -> bool {
+    matches!(reference, TypeRef::Named(name) if name.text == "String")
+}
+
+/// Checks the range of a newtype of `String`.
+fn text_length(decl: &TypeDecl, scope: &GlobalScope<'_>) -> Option<IntRange> {
+    let TypeDeclKind::Newtype(base, Some(range)) = &decl.kind else { return None };
+    if !is_text(base) {
+        return None;
+    }
+
+    let length = int_range(&decl.name, (&Type::Int, false), *range, scope)?;
+    if length.low < 0 || !(1..=MOST_CHARACTERS).contains(&length.high) {
+        let message = format!("`{}` cannot have {} to {} characters", decl.name, length.low, length.high);
+        let help = format!("let the range begin at 0 or more, and end at 1 to {MOST_CHARACTERS}");
+        scope.report(Diagnostic::new(Code::TypeMismatch, range.at, message).help(help));
+        return None;
+    }
+    Some(length)
 }
 
 /// Returns true for a reference to the built-in type `Duration`.
@@ -47,7 +93,7 @@ fn kind(name: &Name, decl: &TypeDeclKind, scope: &GlobalScope<'_>, styles: &Wire
     match decl {
         TypeDeclKind::External(home) => TypeKind::External(home.clone()),
         TypeDeclKind::Record(decls) => TypeKind::Record(fields(decls, scope, styles.record_fields)),
-        TypeDeclKind::Newtype(base, range) => newtype(name, base, *range, scope),
+        TypeDeclKind::Newtype(base, range) => newtype(name, base, range.filter(|_| !is_text(base)), scope),
         TypeDeclKind::Enum(variants, whole) => {
             check_variants(name, variants, *whole, scope);
             TypeKind::Enum(variants.clone())
@@ -89,7 +135,10 @@ fn int_range(
     } else if is_duration && low > high {
         ("this range is empty".to_owned(), "the shorter duration comes first")
     } else if *base != Type::Int {
-        (format!("a range of numbers for `{name}`, which wraps no `Int`"), "only a newtype of `Int` has one")
+        (
+            format!("a range of numbers for `{name}`, which wraps no `Int`"),
+            "a range limits an `Int`, or the length of a `String`",
+        )
     } else if low > high {
         (format!("the range {low}..={high} is empty"), "the smaller number comes first")
     } else {
@@ -115,7 +164,19 @@ fn check_variants(name: &Name, variants: &[(Name, String)], whole: bool, scope: 
 
 /// Resolves fields and reports duplicate names and wire names. Fields with an unknown type are omitted.
 pub(super) fn fields(decls: &[FieldDecl], scope: &GlobalScope<'_>, style: WireStyle) -> Vec<Field> {
-    let fields: Vec<Field> = decls.iter().filter_map(|decl| field(decl, scope, style)).collect();
+    distinct(decls, decls.iter().filter_map(|decl| field(decl, scope, style)).collect(), scope)
+}
+
+/// Does the same as [`fields`] for the parameters of a view, which can be states.
+pub(super) fn parameters(decls: &[FieldDecl], scope: &GlobalScope<'_>, style: WireStyle) -> Vec<Field> {
+    let parameter = |decl: &FieldDecl| match scope.state_type(&decl.ty) {
+        Some(id) => Some(typed_field(decl, Type::Named(id), style)),
+        None => field(decl, scope, style),
+    };
+    distinct(decls, decls.iter().filter_map(parameter).collect(), scope)
+}
+
+fn distinct(decls: &[FieldDecl], fields: Vec<Field>, scope: &GlobalScope<'_>) -> Vec<Field> {
     scope.check_distinct("field", &mut decls.iter().map(|decl| &decl.name));
     check_distinct_fields(fields.iter(), scope);
     fields
@@ -127,9 +188,13 @@ pub(super) fn field(decl: &FieldDecl, scope: &GlobalScope<'_>, style: WireStyle)
         scope.mark_unresolved(&decl.name);
         return None;
     };
+    Some(typed_field(decl, ty, style))
+}
+
+fn typed_field(decl: &FieldDecl, ty: Type, style: WireStyle) -> Field {
     let wire = decl.wire.clone().unwrap_or_else(|| style.spell(&decl.name.text));
     let docs = decl.attributes.docs.clone();
-    Some(Field { name: decl.name.clone(), ty, optional: decl.optional, wire, docs, column: None })
+    Field { name: decl.name.clone(), ty, optional: decl.optional, wire, docs, column: None }
 }
 
 /// Events or errors.
@@ -162,6 +227,12 @@ fn type_of(reference: &TypeRef, scope: &GlobalScope<'_>) -> Option<Type> {
     }
     if is_duration(reference, scope) {
         return Some(Type::Named(scope.duration()));
+    }
+    if scope.entity_of_states(name).is_some() && !scope.is_poisoned(&name.text) {
+        let problem =
+            Diagnostic::new(Code::UnknownName, name.at, format!("only a parameter of a view can be a `{name}`"));
+        scope.report(problem.help("declare an enum, or one command for each move"));
+        return None;
     }
     // The type of another language is read as the one that stands for it, so that its uses are checked as well.
     if let Some(advice) = foreign_words::base_type(&name.text).filter(|_| !scope.is_poisoned(&name.text))

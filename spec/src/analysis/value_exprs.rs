@@ -183,13 +183,11 @@ impl ValueResolver<'_, '_> {
 
     fn input_of_same_name(&self, name: &Name, target: &TargetField<'_>) -> Option<ValueExpr> {
         let inputs = self.local.inputs?;
-        let Some(index) = inputs.position(&name.text) else {
+        let Some((path, input)) = inputs.find(&name.text) else {
             self.local.scope.report_unknown("input", name, &mut inputs.names());
             return None;
         };
-        let input = &inputs.fields[index];
         self.local.scope.add_reference(name, input.name.at);
-        let path = Path { root: Root::Input, steps: vec![Step::Input(index)] };
         self.fits(path, &input.ty, input.optional, name.at, target)
     }
 
@@ -311,9 +309,7 @@ impl ValueResolver<'_, '_> {
         }
 
         let mut found = Vec::new();
-        if let Some((inputs, index)) = self.local.inputs.and_then(|inputs| Some((inputs, inputs.position(name)?))) {
-            let input = &inputs.fields[index];
-            let path = Path { root: Root::Input, steps: vec![Step::Input(index)] };
+        if let Some((path, input)) = self.local.inputs.and_then(|inputs| inputs.find(name)) {
             found.push((path, input.ty.clone(), input.optional));
         }
 

@@ -31,7 +31,7 @@ fn view(
     members: &Members,
 ) -> Option<View> {
     let id = scope.entity(&decl.entity)?;
-    let parameters = super::types::fields(&decl.parameters, scope, styles.command_inputs);
+    let parameters = super::types::parameters(&decl.parameters, scope, styles.command_inputs);
 
     let named = Inputs::new(&parameters);
     let mut local = LocalScope::world(system, scope, members);

@@ -2,10 +2,11 @@
 
 use super::diagram::Taker;
 use crate::ir::{Command, Effect, EntityId, Expr, MoveId, OutcomeId, RelatedChange, Root, StateId, System, Target};
+use std::collections::BTreeMap;
 
 /// The causes of each transition of an entity, in declared order.
 pub(super) struct Causes<'a> {
-    create: Vec<Cause<'a>>,
+    create: BTreeMap<StateId, Vec<Cause<'a>>>,
     /// Indexed by [`MoveId`].
     moves: Vec<Vec<Cause<'a>>>,
     delete: Vec<Cause<'a>>,
@@ -21,14 +22,16 @@ struct Cause<'a> {
 impl<'a> Causes<'a> {
     pub(super) fn new(system: &'a System, entity: EntityId) -> Self {
         let moves = system.entity(entity).moves.iter().map(|_| Vec::new()).collect();
-        let mut causes = Self { create: Vec::new(), moves, delete: Vec::new() };
+        let mut causes = Self { create: BTreeMap::new(), moves, delete: Vec::new() };
         for command in &system.commands {
             for (id, outcome) in command.outcome_ids().zip(&command.outcomes) {
                 let related = std::iter::once(None).chain(outcome.also.iter().map(Some));
                 let changes = outcome.changes(command.entity).zip(related);
                 for (change, also) in changes.filter(|(change, _)| change.entity == entity) {
                     let list = match change.effect {
-                        Effect::Create => &mut causes.create,
+                        Effect::Create | Effect::CreateIn(_) => {
+                            causes.create.entry(system.entity(entity).created_in(change.effect)).or_default()
+                        }
                         Effect::Move(taken) => &mut causes.moves[taken.0],
                         Effect::Delete => &mut causes.delete,
                         Effect::Update | Effect::Keep | Effect::Reject { .. } => continue,
@@ -40,8 +43,9 @@ impl<'a> Causes<'a> {
         causes
     }
 
-    pub(super) fn creating(&self) -> Vec<Taker> {
-        takers(&self.create, None)
+    /// The states in which rows are created, each with the outcomes that do so.
+    pub(super) fn creating(&self) -> Vec<(StateId, Vec<Taker>)> {
+        self.create.iter().map(|(state, causes)| (*state, takers(causes, None))).collect()
     }
 
     /// The outcomes that take a move from this state, or from any.

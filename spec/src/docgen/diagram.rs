@@ -46,7 +46,7 @@ pub enum NodeKind {
     AnyState,
     /// A state.
     State,
-    /// The initial state.
+    /// An initial state.
     Initial,
     /// A state declared `final`.
     Final,
@@ -111,10 +111,9 @@ impl<'a> Draft<'a> {
     }
 
     fn create(&mut self) {
-        let takers = self.causes.creating();
-        if !takers.is_empty() {
+        for (state, takers) in self.causes.creating() {
             let from = self.pseudo(NodeKind::Start, "");
-            self.edges.push(Edge { from, to: self.entity.initial.0, step: None, takers });
+            self.edges.push(Edge { from, to: state.0, step: None, takers });
         }
     }
 
@@ -164,7 +163,7 @@ impl<'a> Draft<'a> {
 
 fn state_node(entity: &Entity, id: StateId) -> Node {
     let state = entity.state(id);
-    let kind = match (id == entity.initial, state.is_final) {
+    let kind = match (entity.is_initial(id), state.is_final) {
         (true, _) => NodeKind::Initial,
         (false, true) => NodeKind::Final,
         (false, false) => NodeKind::State,

@@ -115,7 +115,12 @@ impl LoweringScope<'_> {
             Expr::Count(_) => Some(rows),
             Expr::Elements(elements) => {
                 let summands = if elements.summand().is_some() { values } else { Range::only(1) };
-                summands.combine(Arithmetic::Mul, Range { low: 0, high: MAX_ELEMENTS as i128 })
+                let longest_text = self.constants.texts().map(|(_, length)| length).max().unwrap_or(0);
+                Some(
+                    summands
+                        .combine(Arithmetic::Mul, Range { low: 0, high: MAX_ELEMENTS as i128 })?
+                        .and(Range::only(longest_text)),
+                )
             }
             Expr::Sum(..) => values.combine(Arithmetic::Mul, rows),
             Expr::Literal(literal) => match literals::base(literal) {

@@ -16,7 +16,7 @@ type Writes = BTreeMap<usize, Term>;
 /// asserted even without rules, because the step would otherwise overwrite another row.
 fn stays_within_bound(step: &RowStep, scope: &LoweringScope) -> Option<Claim> {
     let RowSelector::Named(name) = &step.row.which else { return None };
-    if !matches!(step.effect, Effect::Create) || matches!(**name, Term::Param(_) | Term::Key(_) | Term::Constant(..)) {
+    if !step.effect.creates() || matches!(**name, Term::Param(_) | Term::Key(_) | Term::Constant(..)) {
         return None;
     }
 
@@ -83,7 +83,7 @@ impl MachineBuilder<'_> {
         match &also.target {
             Target::One(lookup) => {
                 let row = scope.named(lookup)?;
-                if matches!(also.effect, Effect::Create) {
+                if also.effect.creates() {
                     self.refuse_outside(lookup, &row, params, scope)?;
                 }
                 self.row_step(also.change(), row, None, scope)
@@ -152,7 +152,9 @@ impl MachineBuilder<'_> {
             Effect::Delete => {
                 return Ok((0..self.tables[table].columns.len()).map(|column| (column, Term::Absent)).collect());
             }
-            Effect::Create => _ = writes.insert(STATE, self.states[table][entity.initial.0].clone()),
+            Effect::Create | Effect::CreateIn(_) => {
+                _ = writes.insert(STATE, self.states[table][entity.created_in(change.effect).0].clone());
+            }
             Effect::Move(id) => _ = writes.insert(STATE, self.states[table][entity.move_(*id).to.0].clone()),
             Effect::Update => {}
         }
@@ -175,7 +177,7 @@ impl MachineBuilder<'_> {
     /// `move run, also Operation[...] create`
     fn describe_effect(&self, own: EntityId, outcome: &Outcome) -> String {
         let effect = |entity: EntityId, effect: &Effect| match effect {
-            Effect::Create => "create".to_owned(),
+            Effect::Create | Effect::CreateIn(_) => "create".to_owned(),
             Effect::Move(id) => format!("move {}", self.system.entity(entity).move_(*id).name),
             Effect::Update => "update".to_owned(),
             Effect::Keep => "keep".to_owned(),

@@ -4,7 +4,8 @@ use super::identifiers::Identifiers;
 use super::symbolic::{Symbolic, Term};
 use super::{Unexportable, lists, literals};
 use crate::analysis::{Range, stored_numbers};
-use crate::ir::{Bound, Literal, System, Type, TypeId, TypeKind};
+use crate::internal::Lengths;
+use crate::ir::{Bound, IntRange, Literal, System, Type, TypeId, TypeKind};
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
@@ -136,6 +137,14 @@ impl<'a> Constants<'a> {
     /// All integers.
     pub(super) fn integers(&self) -> impl Iterator<Item = i64> {
         self.named.get(&Sort::Int).into_iter().flatten().filter_map(|constant| constant.integer)
+    }
+
+    /// All texts, each with its number of characters.
+    pub(super) fn texts(&self) -> impl Iterator<Item = (&Literal, i64)> {
+        self.literals.get(&Sort::Text).into_iter().flatten().filter_map(|literal| match literal {
+            Literal::Text(text) => Some((literal, IntRange::length_of(text))),
+            _ => None,
+        })
     }
 
     /// All constants, grouped by sort.

@@ -80,6 +80,12 @@ impl LoweringScope<'_> {
 
     /// Translates `len`, `count` or `sum`.
     pub(super) fn sum_elements(&self, elements: &Elements) -> Result<Term, Unexportable> {
+        if let Symbolic::Single(text) = self.path(&elements.list)? {
+            let is = |literal| Test::compare(Comparison::Eq, text.clone(), self.constant(literal));
+            let choose = |rest, (literal, length)| Term::choose(is(literal), Term::Amount(length), rest);
+            return Ok(self.constants.texts().fold(Term::Amount(0), choose));
+        }
+
         let mut terms = Vec::new();
         for (there, inner) in self.each_element(elements)? {
             let summand = elements.summand().map_or(Ok(Term::Amount(1)), |path| inner.integer(path))?;

@@ -123,7 +123,7 @@ impl LoweringScope<'_> {
         }
     }
 
-    fn constant(&self, literal: &Literal) -> Term {
+    pub(super) fn constant(&self, literal: &Literal) -> Term {
         let constant = self.constants.get(literal);
         Term::Constant(constant.name.clone(), constant.code)
     }

@@ -61,7 +61,7 @@ pub(super) fn step_claims(
                 // A rule that names a command or reads `basis` concerns the addressed row only.
                 body.command.is_none() && !body.reads_basis()
             };
-            let stays = !matches!(stepped.effect, Effect::Create | Effect::Delete);
+            let stays = !matches!(stepped.effect, Effect::Create | Effect::CreateIn(_) | Effect::Delete);
             if speaks && stays && body.entity.0 == stepped.row.table {
                 claims.extend(row_claim(rule, body, stepped, scope)?);
             }

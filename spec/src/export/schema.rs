@@ -2,7 +2,7 @@
 
 use crate::ir::{
     Command, Entity, Fact, Facts, Field, IntRange, IntSet, Known, Payload, Presence, Slot, StateId, System, Type,
-    TypeKind, View,
+    TypeDef, TypeKind, View,
 };
 use serde_json::{Map, Value, json};
 
@@ -47,7 +47,7 @@ impl Schema<'_> {
         let Self { system, .. } = self;
         let mut defs = Map::new();
         for def in &system.types {
-            defs.insert(format!("type.{}", def.name), documented(self.kind(&def.kind), &def.docs));
+            defs.insert(format!("type.{}", def.name), documented(self.definition(def), &def.docs));
         }
         for entity in &system.entities {
             defs.insert(format!("row.{}", entity.name), documented(self.row(entity), &entity.docs));
@@ -71,8 +71,9 @@ impl Schema<'_> {
         self.used_for == SchemaUse::Request && self.system.contains_tenant(ty) && !self.system.is_tenant(ty)
     }
 
-    pub(super) fn kind(&self, kind: &TypeKind) -> Value {
-        match kind {
+    pub(super) fn definition(&self, def: &TypeDef) -> Value {
+        match &def.kind {
+            _ if let Some(length) = def.length => limited_text(length),
             TypeKind::Newtype(_, Some(IntRange { low, high })) => {
                 json!({ "type": "integer", "minimum": low, "maximum": high })
             }
@@ -275,4 +276,9 @@ fn integers(set: &IntSet) -> Value {
         [one] => range(one),
         ranges => json!({ "anyOf": ranges.iter().map(range).collect::<Vec<_>>() }),
     }
+}
+
+/// The schema of a text with these lengths.
+pub(super) fn limited_text(IntRange { low, high }: IntRange) -> Value {
+    json!({ "type": "string", "minLength": low, "maxLength": high })
 }

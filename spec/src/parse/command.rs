@@ -5,11 +5,9 @@ mod foreign;
 use super::cursor::Cursor;
 use super::{Parsed, condition, entity, operand, types, unknown_word};
 use crate::ast::{
-    AlsoDecl, AssignDecl, Attributes, CommandDecl, ConditionDecl, DueDecl, EffectDecl, OutcomeDecl, PathDecl,
-    TargetDecl, ValueDecl,
+    AlsoDecl, AssignDecl, Attributes, CommandDecl, ConditionDecl, DueDecl, EffectDecl, KeyDecl, Operand, OutcomeDecl,
+    PathDecl, TargetDecl, ValueDecl,
 };
-use crate::code::Code;
-use crate::diagnostics::Diagnostic;
 use crate::ir::{ListEdit, Name, SpanId};
 use proc_macro2::{Delimiter, TokenTree};
 
@@ -25,13 +23,13 @@ pub(super) fn command(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed
     let entity = cursor.name("the entity it addresses")?;
     let key = cursor.group(Delimiter::Bracket, "`[` and the input that names the row")?;
     let mut inside = Cursor::inside(cursor.parser(), &key);
-    if inside.peek_record() {
-        let problem = Diagnostic::new(Code::Syntax, inside.location(), "a command addresses its row by one input");
-        let help =
-            "make the whole key an input; guards, effects and `also` can name a row by a record of several values";
-        return Err(problem.help(help).into());
-    }
-    let key_input = inside.name("the input that names the row")?;
+    let key = if inside.peek_record()
+        && let Operand::Record(record) = operand::operand(&mut inside)?
+    {
+        KeyDecl::Built(*record)
+    } else {
+        KeyDecl::Input(inside.name("the input that names the row")?)
+    };
     inside.end("`]`")?;
 
     let actor = match cursor.take_word("by") {
@@ -47,7 +45,7 @@ pub(super) fn command(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed
     let parser = cursor.parser();
     let outcomes = parser.parse_each(Cursor::inside(parser, &body).split(';'), outcome);
     let whole = parser.problems() == before;
-    Ok(CommandDecl { attributes, name, inputs, entity, key_input, actor, due, from, reads, outcomes, whole })
+    Ok(CommandDecl { attributes, name, inputs, entity, key, actor, due, from, reads, outcomes, whole })
 }
 
 /// `due instant` or `due instant when condition`, if it is next.
@@ -122,7 +120,9 @@ fn effect(cursor: &mut Cursor<'_>, row: &PathDecl) -> Parsed<EffectDecl> {
     let word = foreign::effect_word(cursor).map_or_else(|| cursor.any_name("an effect"), Ok)?;
     let at = word.at;
     Ok(match word.text.as_str() {
-        "create" => EffectDecl::Create(at),
+        "create" => {
+            EffectDecl::Create(at, cursor.take_word("in").map(|_| cursor.name("an initial state")).transpose()?)
+        }
         "keep" => EffectDecl::Keep(at),
         "delete" => EffectDecl::Delete(at),
         "move" => EffectDecl::Move(at, cursor.name("a declared move")?),

@@ -93,7 +93,7 @@ impl<'a> Printer<'a> {
             Some(range) if def.is_duration && !def.is_built_in() => {
                 format!("Duration in {}..={}", duration(range.low), duration(range.high))
             }
-            _ => self.wrapped(base, range),
+            _ => self.wrapped(base, range.or(def.length)),
         }
     }
 

@@ -65,6 +65,7 @@ impl Printer<'_> {
         let entity = self.system.entity(entity);
         let mut phrases = match effect {
             Effect::Create => vec!["create".to_owned()],
+            Effect::CreateIn(state) => vec![format!("create in {}", entity.state(*state).name)],
             Effect::Move(id) => vec![format!("move {}", entity.move_(*id).name)],
             Effect::Keep => vec!["keep".to_owned()],
             Effect::Delete => vec!["delete".to_owned()],

@@ -63,6 +63,7 @@ fn add_types(system: &System, column: &Field, parts: &mut BTreeSet<String>) {
         let id = if let Type::Named(id) = ty { Some(*id) } else { None };
         let values = match (id.map(|id| &system.type_def(id).kind), system.underlying_type(ty)) {
             (Some(TypeKind::Newtype(_, Some(range))), _) => format!("{}..={}", range.low, range.high),
+            _ if let Some(length) = system.text_length(ty) => format!("String in {}..={}", length.low, length.high),
             (Some(TypeKind::Enum(variants)), _) => sorted(variants.iter().map(|(name, _)| name.to_string())),
             (_, Type::List(_) | Type::Set(_)) => "list".to_owned(),
             (_, Type::Named(_)) => String::new(),

@@ -4,6 +4,7 @@ mod columns;
 mod fingerprint;
 mod query;
 mod reads;
+pub(crate) mod related;
 
 pub use columns::{Spelling, StoredColumn, column, columns, state_column};
 pub use fingerprint::{fingerprint, hash, timer_view};

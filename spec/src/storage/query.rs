@@ -1,6 +1,7 @@
 //! The values by which a query selects and sorts, and the indexes that it needs.
 
 use super::{StoredType, hash, stored_type};
+use crate::internal::RelatedTest;
 use crate::ir::{Comparison, Entity, Path, Query, Selector, System, TypeKind, View};
 use crate::print::Printer;
 use crate::spelling::snake;
@@ -13,8 +14,11 @@ pub struct StoredQuery<'a> {
     pub query: &'a Query,
     /// The name of the SQL view that has the rows of the filter, with the value of index `n` as `selvedge_n`.
     pub name: String,
-    /// The distinct values of the selectors and of the order.
+    /// The distinct values of the selectors, of the order, and of the condition on other rows.
     pub values: Vec<SortedValue<'a>>,
+    /// The condition on other rows.
+    #[doc(hidden)]
+    pub related: Option<RelatedTest<'a>>,
 }
 
 /// A single value of a row.
@@ -52,12 +56,17 @@ pub fn query<'a>(system: &'a System, view: &'a View) -> Option<StoredQuery<'a>> 
     let query = view.query.as_ref()?;
     let mut seen = BTreeSet::new();
     let paths = query.selectors.iter().map(|it| &it.column).chain(query.order.iter().map(|key| &key.column));
+    let related = query.related.as_ref().map(|condition| RelatedTest::of(condition, true)).transpose().ok()?;
+    let paths = paths.chain(related.iter().flat_map(RelatedTest::comparisons).map(|(value, _)| value));
     let entity = system.entity(view.entity);
     let values: Vec<_> = paths.filter(|path| seen.insert(*path)).map(|path| value(system, entity, path)).collect();
-    let filter = view.filter.as_ref().map(|filter| Printer::new(system).on(view.entity).expr(filter));
+
+    let printer = Printer::new(system).on(view.entity).with_inputs(&query.parameters);
+    let conditions: Vec<_> =
+        view.filter.iter().chain(&query.related).map(|condition| printer.expr(condition)).collect();
     let version = system.version.as_deref().unwrap_or_default();
     let mut parts = vec![system.name.as_str(), version, view.name.as_str(), entity.name.as_str()];
-    parts.extend(filter.as_deref());
+    parts.extend(conditions.iter().map(String::as_str));
     for value in &values {
         parts.extend([""].iter().chain(&value.wire));
         if let SortKind::Choice(names) = &value.kind {
@@ -66,7 +75,7 @@ pub fn query<'a>(system: &'a System, view: &'a View) -> Option<StoredQuery<'a>> 
     }
     let name = snake(view.name.as_str());
     let name = format!("selvedge_view_{}_{:08x}", &name[..name.floor_char_boundary(40)], hash(parts) >> 32);
-    Some(StoredQuery { query, name, values })
+    Some(StoredQuery { query, name, values, related })
 }
 
 fn value<'a>(system: &'a System, entity: &'a Entity, path: &'a Path) -> SortedValue<'a> {

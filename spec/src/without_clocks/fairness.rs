@@ -64,7 +64,7 @@ fn may_be_postponed(system: &System, id: CommandId, due: &Due) -> bool {
         Effect::Update if is_addressed => {
             entity.state_ids().filter(has_timer).any(|state| command.answers.states[state.0].contains(&outcome))
         }
-        Effect::Create | Effect::Delete => false,
+        Effect::Create | Effect::CreateIn(_) | Effect::Delete => false,
         _ => true,
     };
 
@@ -86,5 +86,6 @@ fn has_timed_guard(fields: &TimedFields, command: &Command, outcome: &Outcome) -
 /// Returns true if an outcome always creates or deletes the addressed row, or gives it another state.
 fn leaves_state(system: &System, command: &Command, outcome: &Outcome) -> bool {
     let taken = outcome.taken_move().map(|id| system.entity(command.entity).move_(id));
-    matches!(outcome.effect, Effect::Create | Effect::Delete) || taken.is_some_and(|it| !it.from.contains(&it.to))
+    matches!(outcome.effect, Effect::Create | Effect::CreateIn(_) | Effect::Delete)
+        || taken.is_some_and(|it| !it.from.contains(&it.to))
 }

@@ -1,6 +1,7 @@
 //! Conditions on the columns of one row.
 
-use selvedge_spec::ir::{Arithmetic, Comparison};
+use selvedge_spec::internal::Lengths;
+use selvedge_spec::ir::{Arithmetic, Comparison, IntRange};
 use selvedge_spec::storage::StoredType;
 use serde_json::Value;
 use std::collections::BTreeSet;
@@ -31,6 +32,8 @@ pub(crate) enum Operand {
     Place(Place),
     Constant(StoredType, Value),
     Computed(Arithmetic, Box<Self>, Box<Self>),
+    /// The number of characters in a text.
+    Length(Place),
 }
 
 /// A function that replaces a place by another or by a constant. `None` is absent.
@@ -45,6 +48,11 @@ impl Operand {
         match self {
             Self::Place(place) => by(place),
             Self::Constant(..) => Some(self.clone()),
+            Self::Length(place) => match by(place)? {
+                Self::Place(place) => Some(Self::Length(place)),
+                Self::Constant(_, Value::String(text)) => Some(Self::int(IntRange::length_of(&text))),
+                Self::Constant(..) | Self::Computed(..) | Self::Length(_) => None,
+            },
             Self::Computed(operation, a, b) => {
                 Some(Self::Computed(*operation, a.substitute(by)?.into(), b.substitute(by)?.into()))
             }
@@ -126,6 +134,12 @@ impl Condition {
         }
         let above = (low > i64::MIN).then(|| compare(Comparison::Ge, low));
         Self::all(above.into_iter().chain((high < i64::MAX).then(|| compare(Comparison::Le, high))))
+    }
+
+    pub(crate) fn has_length(place: &Place, IntRange { low, high }: IntRange) -> Self {
+        let compare =
+            |comparison, limit| Self::Compare(comparison, Operand::Length(place.clone()), Operand::int(limit));
+        Self::all([if low > 0 { compare(Comparison::Ge, low) } else { Self::TRUE }, compare(Comparison::Le, high)])
     }
 
     /// Replaces places, and assumes that all values have their forms.

@@ -81,6 +81,7 @@ impl RowSql<'_> {
     fn operand(&self, operand: &Operand) -> String {
         match operand {
             Operand::Place(place) => self.value(place),
+            Operand::Length(place) => self.dialect.length(&self.value(place)),
             Operand::Constant(ty, value) => self.dialect.constant(*ty, value),
             Operand::Computed(operation, a, b) => self.dialect.computed(*operation, &self.operand(a), &self.operand(b)),
         }

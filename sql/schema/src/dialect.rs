@@ -81,6 +81,12 @@ impl Dialect {
         }
     }
 
+    /// The number of characters in a text. `length` of `SQLite` stops at U+0000, so there this finds a byte that no
+    /// text has after its end.
+    pub(crate) fn length(self, text: &str) -> String {
+        self.choose(format!("length({text})"), format!("(instr({text} || x'ff', CAST(x'ff' AS text)) - 1)"))
+    }
+
     /// An operation on two integers.
     pub(crate) fn computed(self, operation: Arithmetic, a: &str, b: &str) -> String {
         let a = self.choose(format!("CAST({a} AS numeric)"), a.to_owned());

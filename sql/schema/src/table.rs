@@ -193,6 +193,9 @@ impl<'a> Table<'a> {
                     [keys].into_iter().chain(fields.iter().map(|it| self.has_type(&self.inner(place, it), it))),
                 )
             }
+            _ if let Some(length) = self.system.text_length(&field.ty) => {
+                Condition::all([form(Form::Plain), Condition::has_length(place, length)])
+            }
             _ => form(Form::Plain),
         };
         let present = Condition::Present(place.clone());

@@ -6,6 +6,7 @@ use crate::dialect::{Dialect, name, text};
 use crate::query::{Scope, Translated, Translator};
 use crate::table::{Table, tables};
 use selvedge_spec::export::Unexportable;
+use selvedge_spec::internal::RelatedTest;
 use selvedge_spec::ir::{Due, Expr, SqlType, System, View};
 use selvedge_spec::storage::{self, StoredColumn, StoredQuery};
 use std::collections::BTreeMap;
@@ -52,8 +53,7 @@ impl ViewSchema {
         }
         for view in &system.views {
             let Some(query) = storage::query(system, view) else { continue };
-            let scope = Scope::of_index(&translator, view.entity);
-            schema.add_query(view, &query, &tables[view.entity.0], &scope, dialect).map_err(|reason| Unexportable {
+            schema.add_query(view, &query, &translator).map_err(|reason| Unexportable {
                 place: format!("the view `{}`", view.name),
                 words: format!("no index can give its pages, because {reason}: keep the value in a field of its own"),
             })?;
@@ -61,15 +61,20 @@ impl ViewSchema {
         Ok(schema)
     }
 
-    fn add_query(
-        &mut self,
-        view: &View,
-        query: &StoredQuery<'_>,
-        table: &Table<'_>,
-        scope: &Scope<'_>,
-        dialect: Dialect,
-    ) -> Translated<()> {
-        let values = query.values.iter().map(|value| Ok(without_enum_casts(table, scope.sorted(value)?)));
+    fn add_query(&mut self, view: &View, query: &StoredQuery<'_>, translator: &Translator<'_>) -> Translated<()> {
+        let table = &translator.tables[view.entity.0];
+        let dialect = translator.dialect;
+        let scope = Scope::of_index(translator, view.entity);
+        // In a subquery, a bare name could be that of the other row's column.
+        let qualified = Scope::new(translator).bind_as(view.entity, &name(&table.name));
+
+        let values = query.values.iter().map(|value| {
+            if value.path.root.is_other() {
+                qualified.sorted(value)
+            } else {
+                Ok(without_enum_casts(table, scope.sorted(value)?))
+            }
+        });
         let values = values.collect::<Translated<Vec<_>>>()?;
         let filter = view.filter.as_ref().map(|filter| scope.is(filter, true)).transpose()?;
         let filter = filter.map_or(String::new(), |it| format!("\n    WHERE {}", without_enum_casts(table, it)));
@@ -84,9 +89,21 @@ impl ViewSchema {
                 format!("{source} ({}){filter}", index.iter().map(column).collect::<Vec<_>>().join(", ")),
             );
         }
+        for lookup in view.related().into_iter().flat_map(Expr::lookups) {
+            let other = &translator.tables[lookup.entity.0];
+            if let Some(key) = scope.compared_key(&lookup)? {
+                self.add_index("pages", other, format!("{} (({}))", name(&other.name), key.join("), (")));
+            }
+        }
+
         let stored = table.columns.iter().flat_map(StoredColumn::leaves).map(|column| name(&column.name));
         let sorted = values.iter().enumerate().map(|(index, value)| format!("\n        {value} AS selvedge_{index}"));
-        let columns = [stored.collect::<Vec<_>>().join(", ")].into_iter().chain(sorted).collect::<Vec<_>>().join(",");
+        let mut columns =
+            [stored.collect::<Vec<_>>().join(", ")].into_iter().chain(sorted).collect::<Vec<_>>().join(",");
+        for (index, (condition, truth)) in query.related.iter().flat_map(RelatedTest::conditions).enumerate() {
+            columns += &format!(",\n        ({}) AS selvedge_test_{index}", qualified.is(condition, truth)?);
+        }
+
         // Otherwise the view would show what row-level security hides from its reader.
         let (view, options) = (name(&query.name), dialect.choose(" WITH (security_invoker)", ""));
         let create = format!("CREATE VIEW {view}{options} AS\n    SELECT {columns}\n    FROM {source}{filter};\n");

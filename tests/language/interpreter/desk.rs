@@ -74,7 +74,16 @@ fn types() -> Vec<TypeDef> {
         ("Color", TypeKind::Enum(vec![(name("Red"), String::new()), (name("Blue"), String::new())])),
         ("Elsewhere", TypeKind::External("other.Elsewhere".to_owned())),
     ];
-    kinds.map(|(text, kind)| TypeDef { name: name(text), docs: String::new(), kind, is_duration: false }).into()
+    kinds
+        .map(|(text, kind)| TypeDef {
+            name: name(text),
+            docs: String::new(),
+            kind,
+            is_duration: false,
+            length: None,
+            states_of: None,
+        })
+        .into()
 }
 
 fn ticket() -> Entity {
@@ -94,6 +103,7 @@ fn ticket() -> Entity {
         states: vec![state("Open"), state("Closed")],
         groups: Vec::new(),
         initial: OPEN,
+        more_initial: Vec::new(),
         is_resettable: false,
         table: None,
         moves: vec![move_("close", OPEN, CLOSED), move_("reopen", CLOSED, OPEN)],
@@ -216,6 +226,7 @@ pub(crate) fn command(text: &str, inputs: Vec<Field>, outcomes: Vec<Outcome>) ->
         inputs,
         entity: TICKET,
         key_input: 0,
+        key_parts: Vec::new(),
         actor: None,
         due: None,
         from: None,

@@ -52,9 +52,11 @@ const MISTAKES: &[(&str, &str, &str)] = &[
     ("Int in 1..=100", "Int in 100..=1", "type_mismatch: the range 100..=1 is empty"),
     (
         "newtype Name(String)",
-        "newtype Name(String in 1..=2)",
-        "type_mismatch: a range of numbers for `Name`, which wraps no `Int`",
+        "newtype Flag(Bool in 1..=2); newtype Name(String)",
+        "type_mismatch: a range of numbers for `Flag`, which wraps no `Int`",
     ),
+    ("newtype Name(String)", "newtype Name(String in 0..=0)", "type_mismatch: `Name` cannot have 0 to 0 characters"),
+    ("newtype Name(String)", "newtype Name(String in -1..=9)", "type_mismatch: `Name` cannot have -1 to 9 characters"),
     (
         "count(v in Version: v in {Active}) <= 1",
         "count(v in Version: v in {Active})",

@@ -108,11 +108,33 @@ constructs! {
     InternalEvents needs Events;
     /// An `unordered` event of the service from which a command comes.
     UnorderedMessages needs Messages;
+    /// A row that is created in another state than the only initial one.
+    InitialStates;
+    /// A newtype of `String` with a range.
+    TextLimits;
+    /// `len` of a text. Proofs treat it like a question about a list.
+    TextLengths needs Lists;
+    /// A view that takes a state as a parameter.
+    StateParameters needs Queries;
+    /// A query that reads the row to which its row refers.
+    FollowedReferences needs Queries, References, RelatedRows;
+    /// A key that is built after `on`.
+    BuiltAddresses needs RecordKeys;
 }
 
 impl Construct {
-    /// The words after the name of an event. They add no worlds and no other part depends on them, so they are chosen last.
-    pub(super) const MARKS: [Self; 2] = [Self::InternalEvents, Self::UnorderedMessages];
+    /// The constructs that are edits of a finished outline. They are chosen last, so a new one leaves the rest of each
+    /// declaration as it is.
+    pub(super) const EDITS: [Self; 8] = [
+        Self::InternalEvents,
+        Self::UnorderedMessages,
+        Self::InitialStates,
+        Self::TextLimits,
+        Self::TextLengths,
+        Self::StateParameters,
+        Self::FollowedReferences,
+        Self::BuiltAddresses,
+    ];
 
     /// The construct with all that it needs, directly or not.
     pub(super) fn with_needs(self) -> BTreeSet<Self> {

@@ -16,6 +16,7 @@
 
 mod construct;
 mod draft;
+mod edits;
 mod grammar;
 mod occurrence;
 pub mod outline;
@@ -132,9 +133,10 @@ impl Generator {
         let mut outline = draft.finish();
 
         let mut random = Rng::with_seed(!seed);
-        for mark in Construct::MARKS {
-            if self.required.contains(&mark) || (self.allows(&mark.with_needs()) && random.u8(..3) == 0) {
-                parts::mark_events(&mut outline, mark, &mut random);
+        for edit in Construct::EDITS {
+            let one_in = edits::rarity(&outline, edit);
+            if self.required.contains(&edit) || (self.allows(&edit.with_needs()) && random.u8(..one_in) == 0) {
+                edits::apply(&mut outline, edit, &mut random);
             }
         }
         outline
@@ -143,7 +145,7 @@ impl Generator {
     /// Chooses the constructs of one declaration. All at once would have too many worlds, so it takes any two and a
     /// few more, or the required ones and fewer more.
     fn choose(&self, random: &mut Rng) -> BTreeSet<Construct> {
-        let is_allowed = |it: &Construct| !Construct::MARKS.contains(it) && self.allows(&it.with_needs());
+        let is_allowed = |it: &Construct| !Construct::EDITS.contains(it) && self.allows(&it.with_needs());
         let allowed: Vec<Construct> = Construct::ALL.iter().copied().filter(is_allowed).collect();
 
         let is_free = self.required.is_empty();

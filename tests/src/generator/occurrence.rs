@@ -68,7 +68,9 @@ impl<'a> Survey<'a> {
             Construct::StateGroups => entities.any(|entity| !entity.groups.is_empty()),
             Construct::Optionals => self.fields.iter().any(|field| field.optional),
             Construct::Scalars => self.stores(|ty| {
-                matches!(ty, Type::Bool | Type::String) || matches!(self.kind(ty), Some(TypeKind::Enum(_)))
+                matches!(ty, Type::Bool | Type::String)
+                    || system.text_length(ty).is_some()
+                    || matches!(self.kind(ty), Some(TypeKind::Enum(_)))
             }),
             Construct::Documents => self.stores(|ty| *ty == Type::Json || self.is_record(ty)),
             Construct::WideNumbers => self.stores(|ty| self.is_wide(ty)),
@@ -80,9 +82,7 @@ impl<'a> Survey<'a> {
             Construct::DistinctKeys => self.mentions(tells_keys_apart) || self.changes().any(has_computed_key),
             Construct::RelatedRows => outcomes.any(|outcome| outcome.relates_rows()),
             Construct::Also => self.changes().next().is_some(),
-            Construct::ComputedKeys => {
-                self.changes().any(|also| matches!(also.effect, Effect::Create) && has_computed_key(also))
-            }
+            Construct::ComputedKeys => self.changes().any(|also| also.effect.creates() && has_computed_key(also)),
             Construct::BuiltKeys => self.mentions(|part| matches!(part, Expr::Record(..))),
             Construct::Totals => self.changes().any(adds_to_a_field),
             Construct::Views => !system.views.is_empty(),
@@ -107,6 +107,12 @@ impl<'a> Survey<'a> {
             Construct::MessageDelays => self.limits_delay(|command| command.from.is_some()),
             Construct::InternalEvents => system.events.iter().any(|event| event.is_internal),
             Construct::UnorderedMessages => self.messages().iter().any(|event| system.events[*event].is_unordered),
+            Construct::InitialStates => system.changes().any(|change| matches!(change.effect, Effect::CreateIn(_))),
+            Construct::TextLimits => system.types.iter().any(|def| def.length.is_some()),
+            Construct::TextLengths => commands.any(|command| self.measures_text(command)),
+            Construct::StateParameters => system.types.iter().any(|def| def.states_of.is_some()),
+            Construct::FollowedReferences => system.views.iter().any(|view| view.related().is_some()),
+            Construct::BuiltAddresses => commands.any(|command| !command.key_parts.is_empty()),
             Construct::Outside => system.boundary.is_some(),
             Construct::Liveness => self.liveness_rules().next().is_some(),
             Construct::AdvancedLiveness => self.liveness_rules().any(is_advanced),
@@ -115,6 +121,16 @@ impl<'a> Survey<'a> {
 
     fn stores(&self, test: impl Fn(&Type) -> bool) -> bool {
         self.fields.iter().any(|field| test(&field.ty))
+    }
+
+    fn measures_text(&self, command: &Command) -> bool {
+        let is_text = |path: &Path| {
+            let fields = self.system.fields_along(self.system.entity(command.entity), &command.inputs, path);
+            fields.last().is_some_and(|field| *self.system.underlying_type(&field.ty) == Type::String)
+        };
+        let measures =
+            |part: &Expr| matches!(part, Expr::Elements(over) if over.list.root == Root::Input && is_text(&over.list));
+        command.outcomes.iter().flat_map(|outcome| &outcome.guard).any(|guard| guard.contains(measures))
     }
 
     fn mentions(&self, test: fn(&Expr) -> bool) -> bool {

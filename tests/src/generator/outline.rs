@@ -68,7 +68,7 @@ pub struct Event {
     pub fields: Vec<Field>,
 }
 
-/// A command. Its input `id` addresses the row.
+/// A command. Its input `id` addresses the row. Without one, its last two inputs are the fields of a `Key`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Command {
     /// The name.
@@ -229,7 +229,13 @@ impl Display for Entity {
 
 impl Display for Command {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        write!(f, "    command {}({}) on {}[id]", self.name, listed(&self.inputs), self.entity)?;
+        let key = match &self.inputs[..] {
+            [.., first, second] if self.inputs.iter().all(|input| input.name != "id") => {
+                format!("Key {{ {}, {} }}", first.name, second.name)
+            }
+            _ => "id".to_owned(),
+        };
+        write!(f, "    command {}({}) on {}[{key}]", self.name, listed(&self.inputs), self.entity)?;
         if let Some(actor) = &self.actor {
             write!(f, " by {actor}")?;
         }

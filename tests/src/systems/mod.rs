@@ -5,6 +5,7 @@ pub mod checkout;
 pub mod deliveries;
 pub mod expenses;
 pub mod fleet;
+pub mod forum;
 pub mod parcels;
 pub mod plans;
 pub mod shop;

@@ -4,7 +4,8 @@
 use crate::liveness::world_graph::{WorldGraph, edges};
 use crate::rules::Ruling;
 use crate::state_graph::WorldId;
-use selvedge_spec::ir::{EntityId, StateId, System};
+use selvedge_spec::internal::initial_names;
+use selvedge_spec::ir::{Entity, EntityId, StateId, System};
 use std::sync::Arc;
 
 /// Checks the rule on each row of the graph.
@@ -17,16 +18,17 @@ pub(crate) fn check_resettable(system: &System, graph: &dyn WorldGraph) -> Rulin
     let mut is_exercised = vec![false; graph.size() as usize];
     let mut nearest: Option<(WorldId, String)> = None;
     for (index, entity) in system.entities.iter().enumerate().filter(|(_, entity)| entity.is_resettable) {
-        let must_reset = |state: &StateId| *state != entity.initial && !entity.state(*state).is_final;
+        let must_reset = |state: &StateId| !entity.is_initial(*state) && !entity.state(*state).is_final;
         for key in graph.keys(EntityId(index)) {
             let states = graph.states_of(EntityId(index), &key);
-            let can_reset = can_reset(graph, &predecessors, &states, entity.initial);
+            let can_reset = can_reset(graph, &predecessors, &states, entity);
             for (world, state) in (0..).zip(states) {
                 let Some(state) = state.filter(must_reset) else { continue };
                 is_exercised[world as usize] = true;
                 if !can_reset[world as usize] && nearest.as_ref().is_none_or(|(other, _)| world < *other) {
-                    let (state, initial) = (&entity.state(state).name, &entity.state(entity.initial).name);
-                    nearest = Some((world, format!("from `{state}` no commands lead this row back to `{initial}`")));
+                    let state = &entity.state(state).name;
+                    let initial = initial_names(entity);
+                    nearest = Some((world, format!("from `{state}` no commands lead this row back to {initial}")));
                 }
             }
         }
@@ -74,8 +76,10 @@ impl Predecessors {
 ///
 /// This is a backward search from the worlds in which the row is in that state. It also starts from worlds that were
 /// not expanded, because their successors are unknown and must not count as a violation.
-fn can_reset(graph: &dyn WorldGraph, before: &Predecessors, states: &[Option<StateId>], initial: StateId) -> Vec<bool> {
-    let is_start = |world: &WorldId| states[*world as usize] == Some(initial) || !graph.is_expanded(*world);
+fn can_reset(graph: &dyn WorldGraph, before: &Predecessors, states: &[Option<StateId>], entity: &Entity) -> Vec<bool> {
+    let is_start = |world: &WorldId| {
+        states[*world as usize].is_some_and(|state| entity.is_initial(state)) || !graph.is_expanded(*world)
+    };
     let mut open: Vec<WorldId> = (0..graph.size()).filter(is_start).collect();
     let mut can_reset = vec![false; states.len()];
     while let Some(world) = open.pop() {

@@ -1,6 +1,7 @@
 //! Random commands. Most are taken from the bound, because they lead far into a lifecycle. The others use two
 //! identities, so that they address the same rows, and values outside every bound.
 
+use selvedge_spec::internal::MadeUp;
 use selvedge_spec::interpret::{Input, Value, World};
 use selvedge_spec::ir::{CommandId, Field, System, Type, TypeKind};
 use serde_json::json;
@@ -71,7 +72,7 @@ impl Draw {
             Type::Int => Value::Int(self.pick(&[1, 2])),
             Type::Ref(entity) => self.identity(system, system.identity(*entity)),
             Type::Named(id) => match &system.type_def(*id).kind {
-                TypeKind::Newtype(base, None) => self.identity(system, base),
+                TypeKind::Newtype(base, None) => self.identity(system, base).fitted(system, ty),
                 _ => self.value(system, ty),
             },
             _ => self.value(system, ty),
@@ -95,7 +96,7 @@ impl Draw {
             Type::List(item) => Value::List((0..self.below(3)).map(|_| self.value(system, item)).collect()),
             Type::Ref(entity) => self.identity(system, system.identity(*entity)),
             Type::Named(id) => match &system.type_def(*id).kind {
-                TypeKind::Newtype(base, None) => self.value(system, base),
+                TypeKind::Newtype(base, None) => self.value(system, base).fitted(system, ty),
                 TypeKind::Newtype(_, Some(range)) => {
                     Value::Int(self.pick(&[range.low, range.high, range.low.midpoint(range.high)]))
                 }

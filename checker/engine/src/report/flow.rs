@@ -86,7 +86,7 @@ impl StepFlow {
 fn messages(system: &System, origin: &RowName, event: EventId, values: &[Option<Value>]) -> Vec<SentMessage> {
     let each = system.commands.iter().enumerate().filter_map(|(index, command)| {
         let from = command.from.as_ref().filter(|from| from.event == Some(event))?;
-        let input = Input(from.fields.iter().map(|field| values[*field].clone()).collect());
+        let input = Input::from_event(command, values);
         Some(SentMessage {
             event: from.name.text.clone(),
             origin: origin.clone(),

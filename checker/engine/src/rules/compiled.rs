@@ -74,7 +74,7 @@ fn view_columns(system: &System, entity: EntityId) -> Option<BTreeSet<Slot>> {
         columns.insert(Slot::State);
         columns.extend(view.fields.iter().map(|field| field.slot));
         columns.extend(view.query.iter().flat_map(|query| &query.selectors).filter_map(|it| column(&it.column)));
-        if let Some(filter) = &view.filter {
+        for filter in view.filter.iter().chain(view.related()) {
             filter.visit_paths(&mut |path| columns.extend(column(path)));
         }
     }

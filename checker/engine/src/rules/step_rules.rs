@@ -74,7 +74,7 @@ impl Evaluator<'_> {
                     format!("the row is still in {place} after `{}`", step.outcome.wire)
                 });
             }
-            Effect::Create | Effect::Move(_) | Effect::Update => {}
+            Effect::Create | Effect::CreateIn(_) | Effect::Move(_) | Effect::Update => {}
         }
     }
 
@@ -96,7 +96,7 @@ impl Evaluator<'_> {
         let after = step.state_after();
         let entity = self.system.entity(step.entity);
         let is_declared = match (&step.outcome.effect, before) {
-            (Effect::Create, None) => after == Some(entity.initial),
+            (Effect::Create | Effect::CreateIn(_), None) => after == Some(entity.created_in(&step.outcome.effect)),
             (Effect::Move(id), Some(from)) => {
                 let declared = entity.move_(*id);
                 declared.from.contains(&from) && after == Some(declared.to)

@@ -67,8 +67,7 @@ impl<S: Store> Generated<S> {
         let mut expected = Vec::new();
         for (event, values) in decoded.event.iter().chain(decoded.more_events.iter().map(|more| &more.event)) {
             for (id, command) in system.commands.iter().enumerate().filter(|(_, it)| it.comes_from(*event)) {
-                let fields = command.from.iter().flat_map(|from| &from.fields);
-                let input = Input(fields.map(|field| values[*field].clone()).collect());
+                let input = Input::from_event(command, values);
                 expected.push(Some(reference::encode_command(system, CommandId(id), &input)));
             }
         }

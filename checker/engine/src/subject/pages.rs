@@ -1,15 +1,17 @@
 //! Compares the pages of views with the interpreter.
 //!
-//! A query reads only the rows of its entity, so each set of such rows is compared once. Each parameter takes the values
-//! that these rows have in its column, and is also left out if it is optional.
+//! A query reads only the rows of its entity and of those that it refers to, so each set of such rows is compared once.
+//! Each parameter takes the values that these rows have in its columns, and is also left out if it is optional.
 
 use crate::subject::{Fault, Observed};
 use crate::support::fast_map::Set;
 use crate::support::sync::RwLock;
 use selvedge::Store;
 use selvedge::query::{Page, PageRequest};
+use selvedge_spec::internal::{MadeUp, RelatedTest};
 use selvedge_spec::interpret::{self, Input, Row, Scope, Value, World, wire as reference};
-use selvedge_spec::ir::{Field, Freshness, Query, Step, System, Type, TypeKind, View};
+use selvedge_spec::ir::{EntityId, Expr, Field, Freshness, Path, Query, Step, System, Type, TypeKind, View};
+use selvedge_spec::storage;
 use serde_json::Value as Json;
 use std::collections::BTreeSet;
 use std::sync::{Arc, PoisonError};
@@ -33,8 +35,8 @@ pub(crate) fn read<S: Store>(
     Ok(store.read_page(&request))
 }
 
-/// The index of a view, and the rows of its entity.
-type ComparedRows = (usize, Vec<Arc<Row>>);
+/// The index of a view, and the rows that it can read.
+type ComparedRows = (usize, Vec<(EntityId, Arc<Row>)>);
 
 /// The sets of rows whose pages are as declared.
 #[derive(Debug, Default)]
@@ -60,8 +62,10 @@ impl PageCheck {
             {
                 continue;
             }
-            let rows = observed.rows.shared_rows().filter(|(entity, _)| *entity == view.entity);
-            let key = (index, rows.map(|(_, row)| Arc::clone(row)).collect());
+            let others = view.related().map(Expr::lookups).unwrap_or_default();
+            let is_read = |entity| entity == view.entity || others.iter().any(|other| other.entity == entity);
+            let rows = observed.rows.shared_rows().filter(|(entity, _)| is_read(*entity));
+            let key = (index, rows.map(|(entity, row)| (entity, Arc::clone(row))).collect());
             if !self.0.read().unwrap_or_else(PoisonError::into_inner).contains(&key) {
                 compare_view(system, view, &observed.rows, &LIMITS, read)
                     .map_err(|words| Fault::Pages(view.freshness, words))?;
@@ -122,16 +126,23 @@ fn compare_pages(
 /// The parameters that match a row, and those that differ from these in one parameter: it is absent, or matches another
 /// row. So every selector both holds and fails wherever the rows allow that.
 fn inputs(system: &System, view: &View, query: &Query, world: &World) -> BTreeSet<Input> {
-    let matching = |row| {
+    let related = storage::query(system, view).and_then(|stored| stored.related);
+    let related: Vec<(&Path, &Path)> = related.iter().flat_map(RelatedTest::comparisons).collect();
+    // A parameter can be compared with several values of other rows. Each of them comes first once.
+    let matching = |(row, first): (_, usize)| {
         let scope = Scope::row(system, world, view.entity, row);
         let part = |steps: &[Step]| {
-            let selector = query.selectors.iter().find(|it| it.parameter.steps == steps)?;
-            Some(scope.find(&selector.column).ok()??.into_owned())
+            let own = query.selectors.iter().map(|it| (&it.column, &it.parameter));
+            let mut compared = own.chain(related[first..].iter().chain(&related).copied());
+            let (column, _) = compared.find(|(_, parameter)| parameter.steps == steps)?;
+            Some(scope.find(column).ok()??.into_owned())
         };
         let each = query.parameters.iter().enumerate();
         Input(each.map(|(index, it)| Some(value(system, &it.ty, &mut vec![Step::Input(index)], &part))).collect())
     };
-    let matching: BTreeSet<Input> = world.rows(view.entity).map(matching).collect();
+    let choices = world.rows(view.entity).flat_map(|row| (0..related.len().max(1)).map(move |first| (row, first)));
+    let matching: BTreeSet<Input> = choices.map(matching).collect();
+
     let mut all = matching.clone();
     let without = |input: &Input| {
         Input(query.parameters.iter().zip(&input.0).map(|(it, value)| value.clone().filter(|_| !it.optional)).collect())
@@ -158,7 +169,7 @@ fn value(system: &System, ty: &Type, steps: &mut Vec<Step>, part: &dyn Fn(&[Step
         Type::Ref(entity) => value(system, system.identity(*entity), steps, part),
         Type::Named(id) => match &system.type_def(*id).kind {
             TypeKind::Newtype(_, Some(range)) => Value::Int(range.low),
-            TypeKind::Newtype(base, None) => value(system, base, steps, part),
+            TypeKind::Newtype(base, None) => value(system, base, steps, part).fitted(system, ty),
             TypeKind::Enum(_) => Value::Variant(0),
             TypeKind::External(_) => Value::json(&Json::Bool(false)),
             TypeKind::Record(fields) => {

@@ -160,7 +160,7 @@ impl<'a> RowCutoffs<'a> {
         // the same key could name another.
         for change in self.places.system.changes() {
             let replaces = match change.effect {
-                Effect::Create => false,
+                Effect::Create | Effect::CreateIn(_) => false,
                 Effect::Delete => true,
                 _ => change.sets.iter().any(|set| set.field == field),
             };

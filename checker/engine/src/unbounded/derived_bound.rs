@@ -11,9 +11,7 @@ use super::simulation::RunStep;
 use crate::declaration::Declaration;
 use fastrand::Rng;
 use selvedge_spec::interpret::{Input, Scope, Value, World};
-use selvedge_spec::ir::{
-    CommandId, Effect, EntityId, Expr, Fairness, Field, RuleBody, RunBody, System, Type, TypeKind,
-};
+use selvedge_spec::ir::{CommandId, EntityId, Expr, Fairness, Field, RuleBody, RunBody, System, Type, TypeKind};
 use selvedge_spec::print::{Printer, duration};
 use std::collections::BTreeSet;
 
@@ -150,7 +148,7 @@ pub(super) fn has_all_fair_inputs(system: &System, rule: &RunBody) -> bool {
         let mut without_row = command.answers.absent.iter().filter(|it| fair_outcome.is_none_or(|fair| fair == **it));
         let needs_row = without_row.all(|id| {
             let outcome = command.outcome(*id);
-            !matches!(outcome.effect, Effect::Create) && outcome.also.is_empty() && outcome.emissions().next().is_none()
+            !outcome.effect.creates() && outcome.also.is_empty() && outcome.emissions().next().is_none()
         });
 
         let mut inputs = command.inputs.iter().enumerate();

@@ -8,6 +8,7 @@
 //! The solver chooses the key of a new row. It may replace an older row, which only adds runs. No interpreter executes
 //! these commands: a [simulation](super::simulation) executes the declared ones, and fills the logs itself.
 
+use selvedge_spec::internal::declared_paths;
 use selvedge_spec::interpret::{Row, Value, World};
 use selvedge_spec::ir::{
     Assignment, Command, Comparison, Effect, Emission, Entity, EntityId, EventId, Expr, Fact, Facts, Field, FieldId,
@@ -97,6 +98,7 @@ impl MessageLog {
             states: vec![state],
             groups: Vec::new(),
             initial: StateId(0),
+            more_initial: Vec::new(),
             is_resettable: false,
             moves: Vec::new(),
             facts: vec![Some(unknown)],
@@ -110,13 +112,12 @@ impl MessageLog {
         let row = Root::Other(Box::new(self.chosen_row(command, "the delivered")));
 
         let mut tests = vec![Expr::Exists(row.clone(), true)];
-        for (index, field) in from.fields.iter().enumerate() {
+        for (index, (field, received)) in from.fields.iter().zip(declared_paths(command)).enumerate() {
             let sent = Path { root: row.clone(), steps: vec![Step::Slot(Slot::Field(FieldId(*field)))] };
-            let received = input(index);
             let is_equal =
                 Expr::Compare(Comparison::Eq, Expr::Path(sent.clone()).into(), Expr::Path(received.clone()).into());
 
-            if command.inputs[index].optional || system.events[self.event.0].fields[*field].optional {
+            if command.declared_inputs()[index].optional || system.events[self.event.0].fields[*field].optional {
                 let both = |some| vec![Expr::Is(sent.clone(), some), Expr::Is(received.clone(), some)];
                 tests.push(Expr::Any(vec![Expr::All(both(false)), Expr::All([both(true), vec![is_equal]].concat())]));
             } else {

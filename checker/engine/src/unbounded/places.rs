@@ -3,6 +3,7 @@
 use super::lists::NOT_SEARCHED;
 use super::place_id::{PerPlace, PlaceId, PlaceRange};
 use jiff::Timestamp;
+use selvedge_spec::internal::MadeUp;
 use selvedge_spec::interpret::{Row, Value};
 use selvedge_spec::ir::{CommandId, EntityId, Field, FieldId, Path, Root, Slot, StateId, Step, System, Type, TypeKind};
 
@@ -250,8 +251,8 @@ pub(super) fn example(system: &System, ty: &Type, seed: usize, is_in_list: bool)
         }
         (Type::List(_) | Type::Set(_), _) if is_in_list => Value::List(Vec::new().into()),
         (Type::List(item) | Type::Set(item), _) => Value::List(vec![example(system, item, seed, true)].into()),
-        (Type::String, _) if seed < 26 => Value::text(&"abcdefghijklmnopqrstuvwxyz"[seed..=seed]),
-        (Type::String, _) => Value::text(&format!("a{seed}")),
+        (Type::String, _) if seed < 26 => Value::text(&"abcdefghijklmnopqrstuvwxyz"[seed..=seed]).fitted(system, ty),
+        (Type::String, _) => Value::text(&format!("a{seed}")).fitted(system, ty),
         (Type::Timestamp, _) => sort.value(EXAMPLE_INSTANT + seed as i128 * SECOND),
         _ if sort == ValueSort::Unordered => Value::Json(seed.to_string().into()),
         _ => sort.value(low + (1.clamp(low, high) - low + seed as i128) % (high - low + 1)),

@@ -6,9 +6,9 @@ use super::places::{ValueSort, example, number, sort_of};
 use super::plan::searched_condition;
 use super::simulation::{RunStep, Simulation};
 use fastrand::Rng;
-use selvedge_spec::interpret::{Input, Row, Value, World};
+use selvedge_spec::interpret::{Input, Row, Value, World, admits};
 use selvedge_spec::ir::{
-    Command, CommandId, Effect, EntityId, Expr, Field, Outcome, System, Target, Type, TypeKind, ValueExpr,
+    Command, CommandId, EntityId, Expr, Field, Outcome, System, Target, Type, TypeKind, ValueExpr,
 };
 use std::collections::BTreeSet;
 
@@ -105,7 +105,7 @@ impl<'a> RandomInputs<'a> {
             }
             let scales: Vec<_> = command.inputs.iter().map(|_| self.one_of(&SCALES)).collect();
             let mut changes = command.outcomes.iter().flat_map(|outcome| outcome.changes(command.entity));
-            let creates = changes.any(|change| matches!(change.effect, Effect::Create));
+            let creates = changes.any(|change| change.effect.creates());
             let weights = if is_crowded && !creates { &WEIGHTS[..2] } else { &WEIGHTS };
             let weight = self.one_of(weights).max(creates.into());
             self.commands.extend(std::iter::repeat_n((CommandId(index), scales), weight));
@@ -199,6 +199,7 @@ impl<'a> RandomInputs<'a> {
             if is_caller && self.random.u8(..4) > 0 {
                 let mut texts = Vec::new();
                 row.fields.iter().flatten().for_each(|field| collect_texts(field, &mut texts));
+                texts.retain(|text| admits(system, &input.ty, text));
                 *value = self.random.choice(texts).cloned().or(value.take());
             }
         }
@@ -269,7 +270,7 @@ impl<'a> RandomInputs<'a> {
             _ => {
                 let word = example(system, ty, self.random.usize(..self.words * 2), false);
                 let constant = self.constant_like(&word).filter(|_| self.random.u8(..4) == 0);
-                constant.unwrap_or(word)
+                constant.filter(|constant| admits(system, ty, constant)).unwrap_or(word)
             }
         }
     }

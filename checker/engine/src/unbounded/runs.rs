@@ -9,7 +9,7 @@ use crate::limits::Stop;
 use crate::rules::RuleId;
 use crate::state_graph::Cell;
 use selvedge_spec::interpret::World;
-use selvedge_spec::ir::{Effect, ValueExpr};
+use selvedge_spec::ir::ValueExpr;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -250,8 +250,7 @@ impl<'a> UnboundedCheck<'a> {
 
             let command = self.system().command(id);
             let counts = command.outcome(outcome).changes(command.entity).any(|change| {
-                !matches!(change.effect, Effect::Create)
-                    && change.sets.iter().any(|set| matches!(set.value, ValueExpr::Number(_)))
+                !change.effect.creates() && change.sets.iter().any(|set| matches!(set.value, ValueExpr::Number(_)))
             });
             // A list, a table or an outbox that grows with each step would make the time quadratic.
             let grows = self.uses_elements || simulation.size() > before.size();

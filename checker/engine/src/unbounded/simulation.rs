@@ -159,8 +159,7 @@ impl<'a> Simulation<'a> {
     }
 
     fn input(&self, message: &Message, id: CommandId) -> Input {
-        let fields = self.system.command(id).from.iter().flat_map(|from| &from.fields);
-        Input(fields.map(|field| message.values[*field].clone()).collect())
+        Input::from_event(self.system.command(id), &message.values)
     }
 
     /// Returns true if the outbox itself executes a command, in the transaction that deletes the message.

@@ -12,8 +12,8 @@ use super::plan::SearchPlan;
 use crate::rules::Builtin;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{
-    Arithmetic, Assignment, Command, CommandId, Comparison, Effect, EntityId, Expr, Fact, Known, Outcome, Path,
-    Presence, Root, Rule, RuleBody, Target, ValueExpr,
+    Arithmetic, Assignment, Command, CommandId, Comparison, EntityId, Expr, Fact, Known, Outcome, Path, Presence, Root,
+    Rule, RuleBody, Target, ValueExpr,
 };
 
 /// The most demanding operation on the values of a class.
@@ -324,6 +324,6 @@ fn are_rivals((command, one): (&Command, &Outcome), (other_command, other): (&Co
         && one.clears == other.clears
         && one.sets.len() == other.sets.len()
         && one.sets.iter().zip(&other.sets).all(|(one, other)| one.field == other.field && one.value == other.value);
-    let creates = |outcome: &Outcome| matches!(outcome.effect, Effect::Create);
+    let creates = |outcome: &Outcome| outcome.effect.creates();
     event.event == other_event.event && creates(one) == creates(other) && !is_same
 }

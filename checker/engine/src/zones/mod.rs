@@ -62,7 +62,7 @@ use replay::{Confirmed, RealRun};
 use search::{Precision, ZoneSearch};
 use selvedge_spec::internal::WithoutClocks;
 use selvedge_spec::interpret::{Row, World, due_at};
-use selvedge_spec::ir::{CommandId, Effect, EntityId, RuleBody, RunBody};
+use selvedge_spec::ir::{CommandId, EntityId, RuleBody, RunBody};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -171,7 +171,7 @@ fn independent_rows(task: &Task, rules: &CompiledRules) -> Vec<Vec<usize>> {
 /// Returns true if a rule assumes fairness for a command that can create a row.
 fn creates_rows(task: &Task, rule: &RunBody) -> bool {
     let commands = rule.fair.iter().flat_map(selvedge_spec::ir::Fairness::commands);
-    commands.flat_map(|(id, _)| &task.system.command(id).outcomes).any(|it| matches!(it.effect, Effect::Create))
+    commands.flat_map(|(id, _)| &task.system.command(id).outcomes).any(|it| it.effect.creates())
 }
 
 impl<'a> ZoneCheck<'a> {

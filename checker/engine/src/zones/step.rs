@@ -206,15 +206,17 @@ impl SymbolicStep<'_, '_, '_> {
                 after.remove(change.entity, key);
                 return Ok(());
             }
-            (Effect::Create, None) => {
-                Row { key: key.clone(), state: entity.initial, fields: vec![None; entity.fields.len()] }
-            }
+            (Effect::Create | Effect::CreateIn(_), None) => Row {
+                key: key.clone(),
+                state: entity.created_in(change.effect),
+                fields: vec![None; entity.fields.len()],
+            },
             (Effect::Move(id), Some(row)) if entity.move_(*id).from.contains(&row.state) => {
                 self.result.observations.push(Observation::Move(change.entity.0, *id));
                 Row { state: entity.move_(*id).to, ..row.clone() }
             }
             (Effect::Update, Some(row)) => row.clone(),
-            (Effect::Create | Effect::Move(_) | Effect::Update | Effect::Delete, _) => {
+            (Effect::Create | Effect::CreateIn(_) | Effect::Move(_) | Effect::Update | Effect::Delete, _) => {
                 return Err(NoValue::Meaningless);
             }
         };

@@ -295,7 +295,7 @@ impl<'a, 'c> Symbolic<'a, 'c> {
 
     /// Evaluates a query over a list. A condition gives 1 if it holds, and else 0.
     fn over_elements(&mut self, elements: &Elements, at: &Surroundings<'_>) -> Result<Linear, NoValue> {
-        let Value::List(items) = self.present(&elements.list, at)? else { return Err(NoValue::Meaningless) };
+        let items = self.present(&elements.list, at)?.elements().ok_or(NoValue::Meaningless)?;
         let mut sum = Linear::from(i64::from(elements.query == ListQuery::All));
         for item in items.iter() {
             let at = Surroundings { scope: at.scope.clone().with_element(item), rows: at.rows };

@@ -258,7 +258,7 @@ fn keys(system: &System, entity: EntityId) -> Vec<Value> {
     let mut all: BTreeSet<Value> = listed.flat_map(|key| (-2..=2).map(move |by| moved(&key, by))).collect();
     if let Some(Value::Record(fields)) = all.first() {
         let mut foreign = fields.to_vec();
-        foreign[0] = Some(Value::text("another tenant"));
+        foreign[0] = Some(Value::text("z"));
         all.insert(Value::Record(foreign.into()));
     }
     all.into_iter().collect()

@@ -163,9 +163,8 @@ impl Service<'_> {
     fn emit(&mut self, origin: &RowId, event: EventId, values: &[Option<Value>]) {
         let mut transaction = Transaction::new();
         for (index, command) in self.system.commands.iter().enumerate() {
-            if let Some(from) = command.from.as_ref().filter(|from| from.event == Some(event)) {
-                let input = from.fields.iter().map(|field| values[*field].clone());
-                transaction.push((CommandId(index), Input(input.collect())));
+            if command.comes_from(event) {
+                transaction.push((CommandId(index), Input::from_event(command, values)));
             }
         }
 

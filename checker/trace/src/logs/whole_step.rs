@@ -5,7 +5,7 @@ use super::knowledge::Knowledge;
 use super::line::Observation;
 use super::symbolic::{Evaluator, Possibility, Satisfiable, Solver, Term, Variables};
 use selvedge_spec::interpret::{Row, Value};
-use selvedge_spec::ir::{Effect, EntityId, RelatedChange, Target};
+use selvedge_spec::ir::{EntityId, RelatedChange, Target};
 
 /// The steps that leave all observed rows.
 #[derive(Clone, Copy)]
@@ -144,7 +144,7 @@ impl AssumedStep<'_> {
             if let Some(key) = key.value() {
                 return self.is_settled(entity, &key);
             }
-            if matches!(also.effect, Effect::Create) {
+            if also.effect.creates() {
                 let shown = self.shown.iter().filter(|seen| seen.entity == entity);
                 return Term::any(shown.map(|seen| key.equals(&(&seen.key).into())).chain([or_unknown(false)]));
             }

@@ -133,7 +133,7 @@ impl<'a, 's> OutcomeExpander<'a, 's> {
                     quote!(#[inline] fn #method(self #now, row: &mut #row) { #changes })
                 }
             }
-            Effect::Create => {
+            Effect::Create | Effect::CreateIn(_) => {
                 let new_row = self.expand_new_row(outcome);
                 if emits {
                     quote! {
@@ -150,7 +150,7 @@ impl<'a, 's> OutcomeExpander<'a, 's> {
         for source in payload(outcome) {
             self.count_use(source);
         }
-        if matches!(outcome.effect, Effect::Create) {
+        if outcome.effect.creates() {
             self.count_use(&self.key());
         }
         for set in &outcome.sets {
@@ -224,7 +224,7 @@ impl<'a, 's> OutcomeExpander<'a, 's> {
     fn expand_new_row(&mut self, outcome: &Outcome) -> TokenStream {
         let row = self.scope.row_type(self.entity);
         let state_enum = self.scope.state_enum(self.entity);
-        let initial = self.scope.ident(&self.entity.state(self.entity.initial).name);
+        let initial = self.scope.ident(&self.entity.state(self.entity.created_in(&outcome.effect)).name);
         let key = self.scope.ident(&self.entity.key.name);
         let key_value = self.expand_value(&self.key(), &self.entity.key);
         // The literal evaluates its fields in declared order, so the uses of inputs are counted in that order.

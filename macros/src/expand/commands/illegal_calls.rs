@@ -10,7 +10,7 @@ use crate::expand::scope::{Scope, docs, list_names};
 use crate::expand::states::moves::move_method;
 use proc_macro2::{Ident, TokenStream, TokenTree};
 use quote::{format_ident, quote, quote_spanned};
-use selvedge_spec::ir::{Command, CommandId, Effect, Entity, EntityId, MoveId, StateId};
+use selvedge_spec::ir::{Command, CommandId, Entity, EntityId, MoveId, StateId};
 use selvedge_spec::names::{pascal, snake};
 
 /// A trait that no type implements, and the text of the compile error.
@@ -170,8 +170,7 @@ fn describe_legal_states(id: CommandId, command: &Command, scope: &Scope<'_>) ->
     let names = list_names(states.iter().map(|state| entity.state(*state).name.as_str()));
     let mut accepting = command.answers.absent.iter().map(|id| command.outcome(*id)).filter(|one| !one.is_rejection());
     let absent = accepting.next().map(|first| {
-        let creates =
-            matches!(first.effect, Effect::Create) || accepting.any(|one| matches!(one.effect, Effect::Create));
+        let creates = first.effect.creates() || accepting.any(|one| one.effect.creates());
         if creates { "where there is no row yet" } else { "where there is no row" }
     });
     match (states.is_empty(), absent) {

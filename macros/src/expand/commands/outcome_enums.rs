@@ -65,7 +65,7 @@ fn expand_variant(outcome: &Outcome, command: &CommandInState<'_>, scope: &Scope
 
 fn describe_effect(outcome: &Outcome, command: &CommandInState<'_>) -> String {
     match &outcome.effect {
-        Effect::Create => format!("creates the `{}`", command.entity.name),
+        Effect::Create | Effect::CreateIn(_) => format!("creates the `{}`", command.entity.name),
         Effect::Move(id) => {
             let mv = command.entity.move_(*id);
             format!("moves to `{}` (`{}`)", command.entity.state(mv.to).name, mv.wire)
@@ -88,8 +88,8 @@ fn expand_row_type(outcome: &Outcome, command: &CommandInState<'_>, scope: &Scop
     let root = scope.root_from_state();
     let state = |id: StateId| scope.ident(&command.entity.state(id).name);
     match (&outcome.effect, command.state) {
-        (Effect::Create, _) => {
-            let initial = state(command.entity.initial);
+        (Effect::Create | Effect::CreateIn(_), _) => {
+            let initial = state(command.entity.created_in(&outcome.effect));
             Some(quote!(#root #typed_row<super::#initial>))
         }
         (Effect::Move(id), _) => {

@@ -200,11 +200,11 @@ fn expand_function_outcome(outcome: &Outcome, command: &CommandInState<'_>, scop
     let now = now_argument(outcome);
 
     let value = match (&outcome.effect, outcome.emits.is_some()) {
-        (Effect::Create, true) => quote! {{
+        (Effect::Create | Effect::CreateIn(_), true) => quote! {{
             let (row, event) = input.#effect(#now );
             #outcome_enum::#variant { #field: #root #typed_row::of(#private::Box::new(row)), #event }
         }},
-        (Effect::Create, false) => {
+        (Effect::Create | Effect::CreateIn(_), false) => {
             quote!(#outcome_enum::#variant { #field: #root #typed_row::of(#private::Box::new(input.#effect(#now ))) })
         }
         (_, true) => quote!({ let event = input.#effect(#now); #outcome_enum::#variant { #event } }),

@@ -237,9 +237,11 @@ pub(super) fn expand_aggregate<'a>(expr: &Expr, roots: &Roots<'a>, scope: &Scope
 pub(super) fn expand_elements<'a>(elements: &Elements, roots: &Roots<'a>, scope: &Scope<'a>) -> TokenStream {
     let private = scope.private();
     let place = expand_path(&elements.list, roots, scope);
-    let (Type::List(ty) | Type::Set(ty)) = place.ty else { unreachable!("types agree") };
-    let (inner, item) = roots.bind_element(ty);
     let list = place.present_ref(scope);
+    let (Type::List(ty) | Type::Set(ty)) = place.ty else {
+        return quote!(#private::elements::characters((#list).as_str()));
+    };
+    let (inner, item) = roots.bind_element(ty);
     let test = expand_closure(&item, &expand_condition(&elements.condition, &inner, scope));
     match &elements.query {
         ListQuery::All => quote!(#private::elements::all(#list, #test)),

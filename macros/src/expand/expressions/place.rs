@@ -13,8 +13,8 @@ pub(crate) struct Roots<'a> {
     pub(crate) entity: &'a Entity,
     /// The expression for its row.
     pub(crate) row: TokenStream,
-    /// The command, and the expression for its input.
-    pub(crate) input: Option<(&'a Command, TokenStream)>,
+    /// The inputs of the command or the parameters of the view, and the expression for their struct.
+    pub(crate) input: Option<(&'a [Field], TokenStream)>,
     /// The prefix of paths to the root of the expansion.
     pub(crate) root: TokenStream,
     /// The entities of the rows that enclosing closures take as arguments, outermost first.
@@ -26,6 +26,7 @@ pub(crate) struct Roots<'a> {
 impl<'a> Roots<'a> {
     /// The roots in a function at the root of the expansion.
     pub(crate) fn new(entity: &'a Entity, row: TokenStream, input: Option<(&'a Command, TokenStream)>) -> Self {
+        let input = input.map(|(command, input)| (command.inputs.as_slice(), input));
         Self { entity, row, input, root: TokenStream::new(), bound: Vec::new(), elements: Vec::new() }
     }
 
@@ -166,8 +167,8 @@ pub(crate) fn expand_path<'a>(path: &Path, roots: &Roots<'a>, scope: &Scope<'a>)
 fn expand_first_step<'a>(root: &Root, step: Step, roots: &Roots<'a>, scope: &Scope<'a>) -> Place<'a> {
     match (root, step) {
         (Root::Input, Step::Input(index)) => {
-            let (command, input) = roots.input.as_ref().expect("only a command has an input");
-            Place::field(input, &command.inputs[index], scope)
+            let (fields, input) = roots.input.as_ref().expect("a command or a query has an input");
+            Place::field(input, &fields[index], scope)
         }
         (Root::Element(depth), _) => {
             let item = format_ident!("item{depth}");

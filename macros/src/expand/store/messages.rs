@@ -3,7 +3,9 @@
 use crate::expand::scope::Scope;
 use proc_macro2::TokenStream;
 use quote::quote;
-use selvedge_spec::ir::{Command, EventId, Payload};
+use selvedge_spec::internal::with_built_key;
+use selvedge_spec::ir::{Command, EventId, Field, Name, Payload, Type};
+use selvedge_spec::storage::record_fields;
 
 /// `impl Event { pub fn commands(&self) -> Vec<Command> }`
 pub(super) fn expand_event_commands(scope: &Scope<'_>) -> Option<TokenStream> {
@@ -35,14 +37,26 @@ fn has_receivers(scope: &Scope<'_>) -> bool {
 /// `Command::Confirm(Confirm { id: event.id.clone() })`
 fn expand_command(command: &Command, event: &Payload, scope: &Scope<'_>) -> TokenStream {
     let fields = command.from.iter().flat_map(|from| &from.fields).map(|index| &event.fields[*index]);
-    let inputs = command.inputs.iter().zip(fields).map(|(input, field)| {
+    let declared = command.declared_inputs();
+    let values = declared.iter().zip(fields).map(|(input, field)| {
         let ident = scope.ident(&input.name);
         let value = quote!(::core::clone::Clone::clone(&event.#ident));
         let is_wrapped = input.optional && !field.optional;
-        if is_wrapped { quote!(#ident: ::core::option::Option::Some(#value)) } else { quote!(#ident: #value) }
+        if is_wrapped { quote!(::core::option::Option::Some(#value)) } else { value }
     });
+
+    let literal = |name: &Name, fields: &[Field], values: Vec<TokenStream>| {
+        let ident = scope.ident(name);
+        let fields = fields.iter().map(|field| scope.ident(&field.name));
+        quote!(#ident { #(#fields: #values),* })
+    };
+    let values = with_built_key(command, values, |id, parts| {
+        literal(&scope.system.type_def(id).name, record_fields(scope.system, &Type::Named(id)), parts)
+    });
+
     let ident = scope.ident(&command.name);
-    quote!(Command::#ident(#ident { #(#inputs),* }))
+    let input = literal(&command.name, &command.inputs, values);
+    quote!(Command::#ident(#input))
 }
 
 /// The items of `impl Store` about events.

@@ -185,8 +185,8 @@ impl<'a> RowChange<'a> {
             }
             ChangedRows::Named(input) => {
                 let values = expand_values(roots);
-                let read_key = matches!(self.effect, Effect::Create)
-                    .then(|| quote!(let #key = ::core::clone::Clone::clone(&input.#input);));
+                let read_key =
+                    self.effect.creates().then(|| quote!(let #key = ::core::clone::Clone::clone(&input.#input);));
                 quote!(#read_key #(let #variables = #values;)*)
             }
         }
@@ -221,7 +221,7 @@ impl<'a> RowChange<'a> {
         let state_enum = scope.state_enum(self.entity);
 
         match self.effect {
-            Effect::Create => {
+            Effect::Create | Effect::CreateIn(_) => {
                 let row = self.expand_new_row(scope);
                 quote!(self.#rows.insert(#private::Box::new(#row));)
             }
@@ -250,7 +250,7 @@ impl<'a> RowChange<'a> {
     fn expand_new_row(&self, scope: &Scope<'_>) -> TokenStream {
         let row = scope.row_type(self.entity);
         let state_enum = scope.state_enum(self.entity);
-        let initial = scope.ident(&self.entity.state(self.entity.initial).name);
+        let initial = scope.ident(&self.entity.state(self.entity.created_in(self.effect)).name);
         let key_field = scope.ident(&self.entity.key.name);
         let key = self.variable("key");
         let fields = self.entity.fields.iter().enumerate().map(|(index, field)| {

@@ -2,12 +2,16 @@
 
 use super::layout::variant;
 use super::views::{expand_filtered_rows, view_row};
+use crate::expand::expressions::condition::expand_condition;
+use crate::expand::expressions::place::Roots;
+use crate::expand::expressions::simplify_guard::{KnownState, simplify};
 use crate::expand::scope::{Scope, docs};
 use crate::expand::types::expand_struct;
 use crate::expand::types::struct_field::StructField;
 use proc_macro2::{Ident, TokenStream};
 use quote::quote;
-use selvedge_spec::ir::{Slot, View};
+use selvedge_spec::internal::RelatedTest;
+use selvedge_spec::ir::{Comparison, Path, Slot, View};
 use selvedge_spec::storage::{self, SortKind, SortedValue, StoredQuery};
 
 fn queries<'a>(scope: &Scope<'a>) -> Vec<(&'a View, StoredQuery<'a>)> {
@@ -47,7 +51,7 @@ pub(super) fn expand_store_items(scope: &Scope<'_>) -> Option<TokenStream> {
     queries.first()?;
     let layouts = queries.iter().map(|(view, stored)| expand_query_layout(view, stored, scope));
     let indices = 0..queries.len();
-    let rows = queries.iter().map(|(view, _)| expand_filtered_rows(view, scope));
+    let rows = queries.iter().map(|(view, stored)| expand_candidates(view, stored, scope));
     Some(quote! {
         const QUERIES: &'static [#krate::query::QueryLayout] = &[#(#layouts),*];
 
@@ -58,6 +62,75 @@ pub(super) fn expand_store_items(scope: &Scope<'_>) -> Option<TokenStream> {
             })
         }
     })
+}
+
+/// An iterator over the rows that pass the filter, and the condition on the rows to which they refer.
+fn expand_candidates(view: &View, stored: &StoredQuery<'_>, scope: &Scope<'_>) -> TokenStream {
+    let rows = expand_filtered_rows(view, scope);
+    let Some(related) = view.related() else { return rows };
+
+    let entity = scope.system.entity(view.entity);
+    let mut roots = Roots::new(entity, quote!(row), None);
+    roots.input = Some((&stored.query.parameters, quote!(input)));
+    let test = expand_condition(&simplify(related, KnownState::Any), &roots, scope);
+
+    let row = scope.row_type(entity);
+    let parameters = query_struct(view, scope);
+    quote! {{
+        #[allow(unused_variables)]
+        let input: #parameters = request.decoded();
+        ::core::iter::Iterator::filter(#rows, move |row: &&#row| #test)
+    }}
+}
+
+/// Expands the comparisons of one query to constants.
+struct TestExpander<'a> {
+    view: &'a View,
+    stored: &'a StoredQuery<'a>,
+    scope: &'a Scope<'a>,
+}
+
+impl TestExpander<'_> {
+    fn parameter(&self, path: &Path) -> TokenStream {
+        let system = self.scope.system;
+        let fields = system.fields_along(system.entity(self.view.entity), &self.stored.query.parameters, path);
+        let names = fields.iter().map(|field| &field.wire);
+        quote!(&[#(#names),*])
+    }
+
+    fn selector(&self, value: &Path, comparison: Comparison, parameter: &Path) -> TokenStream {
+        let krate = self.scope.krate();
+        let value = self.stored.position(value);
+        let comparison = variant(&comparison);
+        let parameter = self.parameter(parameter);
+        quote!(#krate::query::Selector { value: #value, comparison: #krate::query::Comparison::#comparison, parameter: #parameter })
+    }
+
+    /// `columns` counts the conditions without parameters that precede this test.
+    fn related(&self, test: &RelatedTest<'_>, columns: &mut usize) -> TokenStream {
+        let test = match test {
+            RelatedTest::All(parts) | RelatedTest::Any(parts) => {
+                let chain = if matches!(test, RelatedTest::All(_)) { quote!(All) } else { quote!(Any) };
+                let parts = parts.iter().map(|part| self.related(part, columns));
+                quote!(#chain(&[#(#parts),*]))
+            }
+            RelatedTest::Is(..) => {
+                let index = std::mem::replace(columns, *columns + 1);
+                quote!(Column(#index))
+            }
+            RelatedTest::Given(parameter, is_some) => {
+                let parameter = self.parameter(parameter);
+                quote!(Given(#parameter, #is_some))
+            }
+            RelatedTest::Compares(value, comparison, parameter) => {
+                let selector = self.selector(value, *comparison, parameter);
+                quote!(Compares(#selector))
+            }
+        };
+
+        let krate = self.scope.krate();
+        quote!(#krate::query::RelatedTest::#test)
+    }
 }
 
 fn expand_query_layout(view: &View, stored: &StoredQuery<'_>, scope: &Scope<'_>) -> TokenStream {
@@ -73,11 +146,10 @@ fn expand_query_layout(view: &View, stored: &StoredQuery<'_>, scope: &Scope<'_>)
     });
 
     let values = stored.values.iter().map(|value| expand_value(value, scope));
-    let selectors = query.selectors.iter().map(|it| {
-        let (value, comparison) = (stored.position(&it.column), variant(&it.comparison));
-        let path = system.fields_along(entity, &query.parameters, &it.parameter).into_iter().map(|field| &field.wire);
-        quote!(#krate::query::Selector { value: #value, comparison: #krate::query::Comparison::#comparison, parameter: &[#(#path),*] })
-    });
+    let tests = TestExpander { view, stored, scope };
+    let selectors = query.selectors.iter().map(|it| tests.selector(&it.column, it.comparison, &it.parameter));
+    let related = stored.related.as_ref().map(|test| tests.related(test, &mut 0));
+    let related = related.map_or_else(|| quote!(None), |test| quote!(Some(#test)));
 
     let order = query.order.iter().map(|key| {
         let (value, descends) = (stored.position(&key.column), key.is_descending);
@@ -103,6 +175,7 @@ fn expand_query_layout(view: &View, stored: &StoredQuery<'_>, scope: &Scope<'_>)
             sql_view: #sql_view,
             values: &[#(#values),*],
             selectors: &[#(#selectors),*],
+            related: ::core::option::Option::#related,
             order: &[#(#order),*],
             shown: &[#(#shown),*],
             normalize: #private::normalize::<#ident>,

@@ -6,6 +6,7 @@ use crate::expand::types::expand_struct;
 use crate::expand::types::struct_field::StructField;
 use proc_macro2::{Ident, TokenStream};
 use quote::{format_ident, quote};
+use selvedge_spec::internal::key_sources;
 use selvedge_spec::ir::{Entity, Field, SuppliedPart, System};
 use selvedge_spec::storage::record_fields;
 
@@ -23,7 +24,7 @@ pub(super) fn expand_served(store: &Ident, scope: &Scope<'_>) -> TokenStream {
         expand_parts(&system.supplied_parts(inputs).expect("the analysis refuses inputs that cannot be filled"))
     };
     let sent = system.commands.iter().filter(|it| it.due.is_none() && it.from.is_none()).map(|command| {
-        let (name, parts) = (command.name.as_str(), filled(&command.inputs));
+        let (name, parts) = (command.name.as_str(), filled(&command.declared_inputs()));
         quote!((#name, #parts))
     });
     let asked: Vec<_> = system.views.iter().filter_map(|view| Some(filled(&view.query.as_ref()?.parameters))).collect();
@@ -37,6 +38,7 @@ pub(super) fn expand_served(store: &Ident, scope: &Scope<'_>) -> TokenStream {
     let (rows, tables) = (system.entities.iter().map(|entity| scope.any_type(entity)), 0..system.entities.len());
     let operations = expand_operations(scope);
     let internal = expand_internal_events(system);
+    let built_keys = expand_built_keys(scope);
     quote! {
         #caller_struct
 
@@ -48,6 +50,7 @@ pub(super) fn expand_served(store: &Ident, scope: &Scope<'_>) -> TokenStream {
             const SENT: &'static [(&'static ::core::primitive::str, &'static [#krate::serve::SuppliedPart])] = &[#(#sent),*];
             #asked
             #internal
+            #built_keys
             const ROWS: &'static [#krate::serve::RowAccess] = &[#(
                 #krate::serve::RowAccess { normalize: #private::normalize::<#keys>, tenants: #tenants, owners: #owners }
             ),*];
@@ -63,6 +66,20 @@ pub(super) fn expand_served(store: &Ident, scope: &Scope<'_>) -> TokenStream {
             }
         )*
     }
+}
+
+/// `const BUILT_KEYS`, if there are any.
+fn expand_built_keys(scope: &Scope<'_>) -> Option<TokenStream> {
+    let krate = scope.krate();
+    let keys = scope.system.commands.iter().filter(|command| !command.key_parts.is_empty()).map(|command| {
+        let name = command.name.as_str();
+        let input = &command.inputs[command.key_input].wire;
+        let parts = key_sources(scope.system, command).into_iter().map(|(field, source)| quote!((#field, #source)));
+        quote!(#krate::serve::BuiltKey { command: #name, input: #input, parts: &[#(#parts),*] })
+    });
+
+    let keys: Vec<_> = keys.collect();
+    (!keys.is_empty()).then(|| quote!(const BUILT_KEYS: &'static [#krate::serve::BuiltKey] = &[#(#keys),*];))
 }
 
 /// `const INTERNAL_EVENTS`, if there are any.

@@ -199,7 +199,7 @@ fn expand_absent(command: &CommandInState<'_>, scope: &Scope<'_>) -> TokenStream
     let arms = command.accepting().into_iter().map(|outcome| {
         let variant = scope.pascal(&outcome.name);
         let (binding, reply) = (event_member(outcome), expand_accepted(command.command, outcome, scope));
-        if matches!(outcome.effect, Effect::Create) {
+        if outcome.effect.creates() {
             quote! {
                 #outcome_enum::#variant { #field: created, #binding .. } => {
                     self.#rows.insert(created.row);

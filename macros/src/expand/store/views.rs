@@ -51,7 +51,9 @@ pub(super) fn expand_view_method(view: &View, method: &Ident, scope: &Scope<'_>)
     });
     let filtered = expand_filtered_rows(view, scope);
     let name = &view.name;
-    let pages = format!(" Neither parameters nor a tenant select them here: `{name}Query` does that, and sorts them.");
+    let others = if view.related().is_some() { ", other rows" } else { "" };
+    let pages =
+        format!(" Neither parameters{others} nor a tenant select them here: `{name}Query` does that, and sorts them.");
     let pages = if view.query.is_some() { pages.as_str() } else { "" };
     let docs = docs(&view.docs, &format!("Returns the rows of the view `{name}` in no particular order.{pages}"));
     let Now { parameter, allow_unused, .. } = scope.now(view.reads_clock());

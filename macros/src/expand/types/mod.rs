@@ -7,9 +7,9 @@ pub(crate) mod struct_field;
 pub(crate) mod wire_form;
 
 use crate::expand::scope::{Docs, Scope, docs, docs_or, order_derives};
-use proc_macro2::{Ident, TokenStream};
+use proc_macro2::{Ident, Literal, TokenStream};
 use quote::{ToTokens, quote};
-use selvedge_spec::ir::{Field, Name, Type, TypeDef, TypeId, TypeKind};
+use selvedge_spec::ir::{Field, IntRange, Name, Type, TypeDef, TypeId, TypeKind};
 use struct_field::StructField;
 
 /// Expands every declared type.
@@ -20,7 +20,8 @@ pub(crate) fn expand_types(scope: &Scope<'_>) -> TokenStream {
 
 fn expand_type(id: TypeId, def: &TypeDef, scope: &Scope<'_>) -> TokenStream {
     match &def.kind {
-        _ if def.is_built_in() => TokenStream::new(),
+        _ if def.is_built_in() || def.states_of.is_some() => TokenStream::new(),
+        _ if let Some(length) = def.length => expand_limited_text(id, def, length, scope),
         TypeKind::Newtype(_, Some(range)) if def.is_duration => ranged_int::expand_ranged_duration(def, *range, scope),
         TypeKind::Newtype(base, None) => expand_newtype(id, def, base, scope),
         TypeKind::Newtype(_, Some(range)) => ranged_int::expand_ranged_int(id, def, *range, scope),
@@ -50,6 +51,27 @@ fn expand_newtype(id: TypeId, def: &TypeDef, base: &Type, scope: &Scope<'_>) -> 
 
         #display
         #wire_form
+    }
+}
+
+/// `pub struct Title(String)`, whose values always have one of these lengths.
+fn expand_limited_text(id: TypeId, def: &TypeDef, length: IntRange, scope: &Scope<'_>) -> TokenStream {
+    let private = scope.private();
+    let ident = scope.ident(&def.name);
+    let ty = scope.ty(&Type::String);
+    let docs = docs(&def.docs, &format!("A text of {} to {} characters.", length.low, length.high));
+    let derives = scope.derives();
+    let order = scope.is_ordered(id).then(order_derives);
+    let display = expand_newtype_display(&ident);
+    let [low, high] = [length.low, length.high].map(Literal::i64_unsuffixed);
+
+    quote! {
+        #docs
+        #[derive(#derives, #order)]
+        pub struct #ident(#ty);
+
+        #display
+        #private::limited_text! { #ident(#ty), #low, #high }
     }
 }
 

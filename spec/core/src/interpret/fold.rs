@@ -300,8 +300,8 @@ fn compute(number: &Expr, read: &dyn Fn(&ValueExpr) -> Inferred) -> Inferred {
             integer(read(&ValueExpr::Number(Box::new(Expr::Time(Time::Instant(Box::new(part.clone()))))))?.as_ref())
         }
         Expr::Elements(all) if **all == Elements::length(all.list.clone()) => {
-            match read(&ValueExpr::Path(all.list.clone()))? {
-                Some(Value::List(items)) => i64::try_from(items.len()).map_err(|_| NotInferable),
+            match read(&ValueExpr::Path(all.list.clone()))?.and_then(|list| list.elements()) {
+                Some(items) => i64::try_from(items.len()).map_err(|_| NotInferable),
                 _ => Err(NotInferable),
             }
         }

@@ -2,8 +2,19 @@
 
 use super::{EvalError, Scope, Value};
 use crate::ir::{Elements, ListEdit, ListQuery};
+use std::sync::Arc;
 
 impl Value {
+    /// The elements of a list or a set, or the code points of a text.
+    #[must_use]
+    pub fn elements(&self) -> Option<Arc<[Self]>> {
+        match self {
+            Self::List(items) => Some(Arc::clone(items)),
+            Self::Text(text) => Some(text.chars().map(|letter| Self::Int(u32::from(letter).into())).collect()),
+            _ => None,
+        }
+    }
+
     /// Returns a list or a set after some edits; `None` for any other value.
     #[must_use]
     pub fn edited(&self, edits: impl IntoIterator<Item = (ListEdit, Self)>) -> Option<Self> {
@@ -32,7 +43,9 @@ impl Scope<'_> {
     /// Evaluates a condition or a number over the elements of a list.
     pub(super) fn over_elements(&self, elements: &Elements) -> Result<Value, EvalError> {
         let list = self.present(&elements.list)?;
-        let Value::List(items) = &*list else { return Err(EvalError::new("a value that is no list has no elements")) };
+        let Some(items) = list.elements() else {
+            return Err(EvalError::new("a value that is no list has no elements"));
+        };
         let mut sum: i128 = 0;
         for item in items.iter() {
             let inner = self.clone().with_element(item);

@@ -1,6 +1,7 @@
-//! Range checks for newtypes of `Int`.
+//! Range checks for newtypes of `Int` and `String`.
 
 use super::{EvalError, Input, Value};
+use crate::internal::Lengths;
 use crate::ir::{Command, Field, System, Type, TypeKind};
 
 /// Checks that all inputs are within the ranges of their types.
@@ -18,7 +19,7 @@ fn admits_field(system: &System, field: &Field, value: Option<&Value>) -> bool {
     value.is_none_or(|value| admits(system, &field.ty, value))
 }
 
-/// Returns true if each number in a value is within the range of its type.
+/// Returns true if each number and the length of each text in a value is within the range of its type.
 #[must_use]
 pub fn admits(system: &System, ty: &Type, value: &Value) -> bool {
     match (ty, value) {
@@ -28,6 +29,7 @@ pub fn admits(system: &System, ty: &Type, value: &Value) -> bool {
         }
         (Type::Named(id), value) => match (&system.type_def(*id).kind, value) {
             (TypeKind::Newtype(_, Some(range)), Value::Int(number)) => range.contains(*number),
+            (_, Value::Text(text)) => system.text_length(ty).is_none_or(|length| length.admits(text)),
             (TypeKind::Newtype(base, _), value) => admits(system, base, value),
             (TypeKind::Record(fields), Value::Record(values)) => {
                 fields.iter().zip(values.iter()).all(|(field, value)| admits_field(system, field, value.as_ref()))
@@ -35,5 +37,21 @@ pub fn admits(system: &System, ty: &Type, value: &Value) -> bool {
             _ => true,
         },
         _ => true,
+    }
+}
+
+/// A value that a tool has made up.
+pub trait MadeUp: Sized {
+    /// Gives a text that a tool has made up a length that its type allows. Any other value stays as it is.
+    #[must_use]
+    fn fitted(self, system: &System, ty: &Type) -> Self;
+}
+
+impl MadeUp for Value {
+    fn fitted(self, system: &System, ty: &Type) -> Self {
+        match (system.text_length(ty), &self) {
+            (Some(length), Self::Text(text)) => Self::text(&length.fitted(text)),
+            _ => self,
+        }
     }
 }

@@ -1,6 +1,7 @@
 //! Values, rows and inputs.
 
-use crate::ir::{Literal, Slot, StateId};
+use crate::internal::with_built_key;
+use crate::ir::{Command, Literal, Slot, StateId};
 use std::borrow::Cow;
 use std::sync::Arc;
 
@@ -90,3 +91,12 @@ impl Row {
 /// The inputs of a command: one value for each field, in declared order.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Input(pub Vec<Option<Value>>);
+
+impl Input {
+    /// The inputs of a command with `from`, given the values of its event.
+    #[must_use]
+    pub fn from_event(command: &Command, values: &[Option<Value>]) -> Self {
+        let declared = command.from.iter().flat_map(|from| &from.fields).map(|field| values[*field].clone());
+        Self(with_built_key(command, declared, |_, parts| Some(Value::Record(parts.into()))))
+    }
+}

@@ -2,8 +2,10 @@
 
 use super::{
     ActorId, Due, EntityId, ErrorId, EventId, Expr, Field, FieldId, Inbox, ListEdit, Literal, Lookup, MoveId, Name,
-    OutcomeId, Path, SpanId, StateId, Trigger, TypeId,
+    OutcomeId, Path, Root, SpanId, StateId, Step, System, Trigger, Type, TypeId, TypeKind,
 };
+use std::borrow::Cow;
+use std::collections::BTreeMap;
 
 /// An actor, which issues commands.
 #[derive(Clone, Debug)]
@@ -27,6 +29,9 @@ pub struct Command {
     pub entity: EntityId,
     /// The index in `inputs` of the key of the addressed row.
     pub key_input: usize,
+    /// The declared inputs from which the key is built after `on`, one for each of its fields. `inputs` has the whole
+    /// key in their place. Empty if one input names the row.
+    pub key_parts: Vec<Field>,
     /// The actor that issues the command. `None` is any actor.
     pub actor: Option<ActorId>,
     /// The timer that sends the command.
@@ -48,6 +53,15 @@ impl Command {
     #[must_use]
     pub fn outcome(&self, id: OutcomeId) -> &Outcome {
         &self.outcomes[id.0]
+    }
+
+    /// The inputs that a request or an event gives: a built key is replaced by its parts.
+    #[must_use]
+    pub fn declared_inputs(&self) -> Cow<'_, [Field]> {
+        if self.key_parts.is_empty() {
+            return Cow::Borrowed(&self.inputs);
+        }
+        Cow::Owned([&self.inputs[..self.key_input], &self.key_parts, &self.inputs[self.key_input + 1..]].concat())
     }
 
     /// A command with the same inputs and one outcome, which has this guard and changes nothing. It turns a condition
@@ -186,7 +200,7 @@ impl Outcome {
 /// The main effect on a row.
 #[derive(Clone, Debug)]
 pub enum Effect {
-    /// Creates the row in the initial state.
+    /// Creates the row in the only initial state.
     Create,
     /// Executes a move.
     Move(MoveId),
@@ -203,6 +217,16 @@ pub enum Effect {
         /// One value for each field of the error, in declared order.
         payload: Vec<ValueExpr>,
     },
+    /// Creates the row in this state.
+    CreateIn(StateId),
+}
+
+impl Effect {
+    /// Returns true if the effect creates the row.
+    #[must_use]
+    pub fn creates(&self) -> bool {
+        matches!(self, Self::Create | Self::CreateIn(_))
+    }
 }
 
 /// The change of one row, or of each row that satisfies a condition.
@@ -311,4 +335,40 @@ pub enum ValueExpr {
     Absent,
     /// A list or a set, which is a path or the empty constant, after some edits. No part is ever absent.
     List(Box<ValueExpr>, Vec<(ListEdit, ValueExpr)>),
+}
+
+/// For each field of a key that is built after `on`: its wire name, and that of its declared input.
+#[must_use]
+pub fn key_sources<'a>(system: &'a System, command: &'a Command) -> BTreeMap<&'a str, &'a str> {
+    let Some(TypeKind::Record(fields)) = system.underlying_kind(system.identity(command.entity)) else {
+        return BTreeMap::new();
+    };
+    fields.iter().zip(&command.key_parts).map(|(field, part)| (field.wire.as_str(), part.wire.as_str())).collect()
+}
+
+/// The path to each of the [declared inputs](Command::declared_inputs).
+#[must_use]
+pub fn declared_paths(command: &Command) -> Vec<Path> {
+    let mut paths: Vec<_> =
+        (0..command.inputs.len()).map(|index| Path { root: Root::Input, steps: vec![Step::Input(index)] }).collect();
+    if !command.key_parts.is_empty() {
+        let key = paths[command.key_input].clone();
+        let parts = (0..command.key_parts.len()).map(|index| key.extended(&[Step::Field(index)]));
+        paths.splice(command.key_input..=command.key_input, parts);
+    }
+    paths
+}
+
+/// Makes the values of `inputs` from those of the [declared inputs](Command::declared_inputs).
+pub fn with_built_key<T>(
+    command: &Command,
+    declared: impl Iterator<Item = T>,
+    build: impl FnOnce(TypeId, Vec<T>) -> T,
+) -> Vec<T> {
+    let mut values: Vec<T> = declared.collect();
+    if let (Type::Named(record), count @ 1..) = (&command.inputs[command.key_input].ty, command.key_parts.len()) {
+        let parts = values.drain(command.key_input..command.key_input + count).collect();
+        values.insert(command.key_input, build(*record, parts));
+    }
+    values
 }

@@ -1,6 +1,6 @@
 //! Entities: keys, fields, states, moves, and the facts that hold in each state.
 
-use super::{Field, FieldId, MoveId, Name, StateId, TableMapping};
+use super::{Effect, Field, FieldId, MoveId, Name, StateId, TableMapping};
 use std::collections::BTreeSet;
 
 /// An entity.
@@ -18,9 +18,11 @@ pub struct Entity {
     pub states: Vec<State>,
     /// The named groups of states.
     pub groups: Vec<StateGroup>,
-    /// The state of a created row.
+    /// The first initial state.
     pub initial: StateId,
-    /// True if every row must be able to return to the initial state from each state that is not final.
+    /// The other initial states, in declared order.
+    pub more_initial: Vec<StateId>,
+    /// True if every row must be able to return to an initial state from each state that is not final.
     pub is_resettable: bool,
     /// The permitted transitions.
     pub moves: Vec<Move>,
@@ -52,6 +54,23 @@ impl Entity {
     /// All state ids, in declared order.
     pub fn state_ids(&self) -> impl Iterator<Item = StateId> + use<> {
         (0..self.states.len()).map(StateId)
+    }
+
+    /// The initial states, in declared order.
+    pub fn initial_states(&self) -> impl Iterator<Item = StateId> {
+        std::iter::once(self.initial).chain(self.more_initial.iter().copied())
+    }
+
+    /// Returns true for an initial state.
+    #[must_use]
+    pub fn is_initial(&self, state: StateId) -> bool {
+        self.initial_states().any(|initial| initial == state)
+    }
+
+    /// The state of the new row after an effect that [creates](Effect::creates) one.
+    #[must_use]
+    pub fn created_in(&self, effect: &Effect) -> StateId {
+        if let Effect::CreateIn(state) = effect { *state } else { self.initial }
     }
 
     /// Returns true if a move leads from `from` to `to`.
@@ -158,4 +177,10 @@ pub enum Known {
 pub struct IntSet {
     /// The ranges, ascending.
     pub ranges: Vec<(i64, i64)>,
+}
+
+/// The names of the initial states for a message: `` `A` or `B` ``.
+#[must_use]
+pub fn initial_names(entity: &Entity) -> String {
+    entity.initial_states().map(|state| format!("`{}`", entity.state(state).name)).collect::<Vec<_>>().join(" or ")
 }

@@ -7,7 +7,8 @@ use super::{Expr, Path};
 pub struct Elements {
     /// The kind of result.
     pub query: ListQuery,
-    /// The list or the set. It is always present when it is evaluated.
+    /// The list or the set; in [`Elements::length`] also a text, whose elements are its characters.
+    /// It is always present when it is evaluated.
     pub list: Path,
     /// The condition. It reads the element as [`Root::Element`](super::Root::Element) of the current depth.
     pub condition: Expr,

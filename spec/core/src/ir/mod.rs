@@ -6,11 +6,11 @@
 
 pub(crate) mod binders;
 mod clock_start;
-mod command;
+pub(crate) mod command;
 mod edit_paths;
 mod expr;
 mod int_set;
-mod lifecycle;
+pub(crate) mod lifecycle;
 mod list;
 mod literal;
 mod messages;
@@ -22,6 +22,7 @@ mod rule;
 mod start;
 mod supplied;
 mod table;
+pub(crate) mod text;
 mod time;
 mod types;
 mod walk;
@@ -259,7 +260,7 @@ impl System {
     /// Returns true if some command creates rows of an entity.
     #[must_use]
     pub fn creates_rows(&self, entity: EntityId) -> bool {
-        self.changes().any(|change| change.entity == entity && matches!(change.effect, Effect::Create))
+        self.changes().any(|change| change.entity == entity && change.effect.creates())
     }
 
     /// Returns true if `command` is legal in `state`: an outcome other than a rejection can answer there.

@@ -31,7 +31,7 @@ pub struct Trigger {
     pub name: Name,
     /// The event. `None` in [`System::service`] if it is declared outside.
     pub event: Option<EventId>,
-    /// For each input of the command, the index of the event's field that gives its value.
+    /// For each [declared input](Command::declared_inputs), the index of the event's field that gives its value.
     pub fields: Vec<usize>,
 }
 

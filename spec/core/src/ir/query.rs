@@ -1,6 +1,6 @@
 //! Queries: views that are read in pages.
 
-use super::{Comparison, Entity, Expr, Field, Path, Slot, Step, System, Type, TypeKind};
+use super::{Comparison, Entity, Expr, Field, Path, Root, Slot, Step, System, Type, TypeKind, View};
 
 /// The most single values in one record that selects or sorts. Nesting can double them at each level.
 const MOST_LEAVES: usize = 64;
@@ -19,6 +19,9 @@ pub struct Query {
     pub selectors: Vec<Selector>,
     /// The order. It includes all parts of the key, so no two rows are equal in it.
     pub order: Vec<SortKey>,
+    /// The parts of the condition that read the rows to which a row refers. They are in neither the filter nor the
+    /// selectors, and are tested after both.
+    pub related: Option<Expr>,
 }
 
 /// The comparison of a single value of a row with one of the parameters. It is false if the row lacks the value.
@@ -41,6 +44,14 @@ pub struct SortKey {
     pub is_descending: bool,
 }
 
+impl View {
+    /// The condition of a query on the rows to which its rows refer.
+    #[must_use]
+    pub fn related(&self) -> Option<&Expr> {
+        self.query.as_ref()?.related.as_ref()
+    }
+}
+
 impl Query {
     /// Returns true if the parameter of a selector can be absent.
     #[must_use]
@@ -58,9 +69,11 @@ impl Path {
 }
 
 impl System {
-    /// The fields along a path from a row of this entity or from these inputs. None lead to the state.
+    /// The fields along a path from a row of this entity, from one that is looked up, or from these inputs. None
+    /// lead to the state.
     #[must_use]
     pub fn fields_along<'a>(&'a self, entity: &'a Entity, inputs: &'a [Field], path: &Path) -> Vec<&'a Field> {
+        let entity = if let Root::Other(lookup) = &path.root { self.entity(lookup.entity) } else { entity };
         let mut fields: Vec<&Field> = Vec::new();
         for step in &path.steps {
             fields.extend(match (*step, fields.last().and_then(|field| self.underlying_kind(&field.ty))) {

@@ -1,6 +1,7 @@
 //! The data that conditions and outcomes read, and the dependencies between rows that follow.
 
-use super::{Expr, ListQuery, Outcome, Root, RuleBody, System, ValueExpr};
+use super::{Expr, ListQuery, Lookup, Outcome, Root, RuleBody, System, ValueExpr};
+use std::collections::BTreeSet;
 
 impl Expr {
     /// Returns true for a number of rows or elements, which is never negative.
@@ -35,6 +36,27 @@ impl Expr {
             | Self::Time(_)
             | Self::Record(..) => false,
         }
+    }
+
+    /// Returns true if the expression reads an input.
+    #[must_use]
+    pub fn reads_input(&self) -> bool {
+        let mut reads = false;
+        self.visit_paths(&mut |path| reads |= path.root == Root::Input);
+        reads
+    }
+
+    /// The rows that the expression looks up by their keys.
+    #[must_use]
+    pub fn lookups(&self) -> BTreeSet<Lookup> {
+        let mut roots = Vec::new();
+        self.visit_paths(&mut |path| roots.push(path.root.clone()));
+        self.visit(&mut |part| {
+            if let Self::In(root, _) | Self::Exists(root, _) = part {
+                roots.push(root.clone());
+            }
+        });
+        roots.into_iter().filter_map(|root| if let Root::Other(lookup) = root { Some(*lookup) } else { None }).collect()
     }
 
     /// Returns true if the condition reads `basis`.
@@ -94,11 +116,7 @@ impl ValueExpr {
         match self {
             Self::Path(path) => path.root == Root::Input,
             Self::Record(..) | Self::List(..) => self.parts().into_iter().any(Self::reads_input),
-            Self::Number(number) => {
-                let mut reads = false;
-                number.visit_paths(&mut |path| reads |= path.root == Root::Input);
-                reads
-            }
+            Self::Number(number) => number.reads_input(),
             Self::Literal(_) | Self::Absent => false,
         }
     }
@@ -153,7 +171,7 @@ impl System {
     #[must_use]
     pub fn relates_rows(&self) -> bool {
         let mut outcomes = self.commands.iter().flat_map(|command| &command.outcomes);
-        let mut filters = self.views.iter().filter_map(|view| view.filter.as_ref());
+        let mut filters = self.views.iter().flat_map(|view| view.filter.iter().chain(view.related()));
         let mut rules = self.rules.iter();
         outcomes.any(Outcome::relates_rows)
             || filters.any(Expr::relates_rows)

@@ -13,6 +13,10 @@ pub struct TypeDef {
     pub kind: TypeKind,
     /// True for `Duration` and its newtypes. Each is a newtype of `Int` with a range, and counts milliseconds.
     pub is_duration: bool,
+    /// The least and the greatest number of characters, for a newtype of `String` that limits them.
+    pub length: Option<IntRange>,
+    /// The entity, if this is the enum of its states that a view takes as a parameter. The variants have their wire names.
+    pub states_of: Option<EntityId>,
 }
 
 impl TypeDef {

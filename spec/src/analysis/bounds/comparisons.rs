@@ -2,6 +2,7 @@
 //!
 //! This only guides the choice of values for a bound, and the report lists them. So no verdict depends on its precision.
 
+use crate::internal::declared_paths;
 use crate::ir::{
     Assignment, Command, Comparison, Emission, EntityId, Expr, Field, Literal, Path, Root, RuleBody, Slot, SpanId,
     Step, System, Target, Time, Type, TypeKind, ValueExpr,
@@ -88,7 +89,8 @@ impl<'a> Walk<'a> {
         if let Some(from) = &command.from
             && let Some(event) = from.event
         {
-            for (input, field) in command.inputs.iter().zip(&from.fields) {
+            for (path, field) in declared_paths(command).iter().zip(&from.fields) {
+                let Some(input) = self.field(path) else { continue };
                 self.comparisons.link(input, &[&system.events[event.0].fields[*field]]);
             }
         }

@@ -1,6 +1,7 @@
 //! Keys and values for the entities and inputs that a bound does not name.
 
 use super::{BoundResolver, Values, with_absence};
+use crate::internal::Lengths;
 use crate::ir::{Comparison, Field, IntRange, Literal, Type, TypeKind};
 use selvedge_instant::Instant;
 
@@ -67,7 +68,7 @@ impl<'a> BoundResolver<'a> {
         let field = field.filter(|_| !system.is_tenant(ty));
         let values = match (base, system.underlying_kind(ty)) {
             (Type::Int | Type::Timestamp, _) => self.derive_numbers(ty, field),
-            (Type::String, _) => self.derive_texts(field),
+            (Type::String, _) => self.derive_texts(field, system.text_length(ty).unwrap_or(IntRange::ANY_LENGTH)),
             (Type::Json, _) | (_, Some(TypeKind::External(_))) => {
                 (1..=self.fewest_values(field)).map(|number| Literal::Json(number.to_string())).collect()
             }
@@ -118,15 +119,15 @@ impl<'a> BoundResolver<'a> {
     }
 
     /// Derives texts: each constant with which the field is compared, and others.
-    fn derive_texts(&self, field: Option<&Field>) -> Vec<Literal> {
-        let is_text = |value: &Literal| matches!(value, Literal::Text(_));
+    fn derive_texts(&self, field: Option<&Field>, length: IntRange) -> Vec<Literal> {
+        let is_text = |value: &Literal| matches!(value, Literal::Text(text) if length.admits(text));
         let compared = field.iter().flat_map(|field| self.comparisons.about(field));
         let constants = distinct(compared.filter_map(|it| it.1).map(unwrapped).filter(|it| is_text(it)).cloned());
 
         let is_other = |value: &Literal| is_text(value) && !constants.contains(value);
         let linked = distinct(self.linked_values(field).into_iter().filter(is_other));
         let count = linked.len().clamp(self.fewest_values(field), MOST_DERIVED);
-        let letters = ('a'..='z').map(|letter| Literal::Text(letter.to_string())).filter(is_other);
+        let letters = ('a'..='z').map(|letter| Literal::Text(length.fitted(&letter.to_string()))).filter(is_other);
 
         let mut texts = distinct(linked.into_iter().chain(letters));
         texts.truncate(count);

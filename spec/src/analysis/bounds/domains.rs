@@ -2,6 +2,7 @@
 
 use super::{BoundResolver, Values};
 use crate::ast::{BoundEntry, ConstantDecl, DomainDecl, RangeDecl};
+use crate::internal::made_up;
 use crate::ir::{Command, Entity, Field, Literal, Name, SpanId, Type, TypeKind};
 use crate::name_map::NameSet;
 use crate::print::Printer;
@@ -104,7 +105,7 @@ impl BoundResolver<'_> {
                     let key = range.low.checked_add(index).filter(|key| range.contains(*key))?;
                     Some(Literal::Newtype(*id, Box::new(Literal::Int(key))))
                 }
-                TypeKind::Newtype(base, None) => Some(Literal::Newtype(*id, Box::new(self.nth_key(index, base)?))),
+                TypeKind::Newtype(base, None) => Some(made_up(self.system, *id, self.nth_key(index, base)?)),
                 TypeKind::Record(fields) => self.nth_record(index, *id, fields),
                 _ => None,
             },

@@ -24,7 +24,7 @@ impl BoundResolver<'_> {
             let mut created = Vec::new();
             for (command, domains) in commands.iter().zip(&*inputs) {
                 for also in command.outcomes.iter().flat_map(|outcome| &outcome.also) {
-                    if let (Target::One(lookup), Effect::Create) = (&also.target, &also.effect)
+                    if let (Target::One(lookup), Effect::Create | Effect::CreateIn(_)) = (&also.target, &also.effect)
                         && lookup.entity == timer.entity
                     {
                         created.extend(self.possible_keys(lookup, domains));

@@ -2,7 +2,7 @@
 
 use crate::analysis::conditions::{LocalScope, Narrowing, Unit};
 use crate::analysis::wire_names::WireStyles;
-use crate::ast::{CommandDecl, DueDecl};
+use crate::ast::{CommandDecl, DueDecl, KeyDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
 use crate::ir::{Comparison, Due, Effect, Expr, Name, Outcome, Root, Time};
@@ -13,7 +13,9 @@ pub(super) fn due(command: &CommandDecl, decl: &DueDecl, local: &LocalScope<'_>)
         local.scope.report(Diagnostic::new(Code::BadTimer, at, message).help(help));
         None
     };
-    if let Some(input) = command.inputs.iter().find(|input| input.name.text != command.key_input.text) {
+    if let Some(input) =
+        command.inputs.iter().find(|input| !matches!(&command.key, KeyDecl::Input(key) if key.text == input.name.text))
+    {
         let message = format!("a timer sends `{}`, so nobody gives it `{}`", command.name, input.name);
         return refuse(input.name.at, message, "keep the value in a field of the row");
     }

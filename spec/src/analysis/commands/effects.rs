@@ -7,6 +7,7 @@ use crate::analysis::value_exprs::ValueResolver;
 use crate::ast::{AlsoDecl, AssignDecl, EffectDecl, OutcomeDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
+use crate::internal::initial_names;
 use crate::ir::{Effect, Emission, EntityId, MoveId, Name, SpanId};
 
 /// The greatest number of events of one row. They become a tuple, and longer tuples lack the standard traits.
@@ -16,6 +17,8 @@ const MAX_EVENTS: usize = 12;
 #[derive(Default)]
 pub(super) struct SortedEffects<'d> {
     pub(super) main: Option<&'d EffectDecl>,
+    /// The move after `create`.
+    first_move: Option<&'d Name>,
     pub(super) sets: Vec<&'d AssignDecl>,
     pub(super) clears: Vec<&'d Name>,
     pub(super) also: Vec<(SpanId, &'d AlsoDecl)>,
@@ -43,6 +46,12 @@ pub(super) fn sort_effects<'d>(effects: &'d [EffectDecl], scope: &GlobalScope<'_
                 return None;
             }
             EffectDecl::Emit(_, name, written) => effects_by_kind.emits.push((name, written)),
+            EffectDecl::Move(_, name)
+                if matches!(effects_by_kind.main, Some(EffectDecl::Create(_, None)))
+                    && effects_by_kind.first_move.is_none() =>
+            {
+                effects_by_kind.first_move = Some(name);
+            }
             main if effects_by_kind.main.is_some() => {
                 let help = "an outcome does one of create, move, keep, delete, reject";
                 bad_effect(scope, main.location(), "a second main effect".to_owned(), help);
@@ -57,7 +66,7 @@ pub(super) fn sort_effects<'d>(effects: &'d [EffectDecl], scope: &GlobalScope<'_
 /// Returns true if all other effects can be combined with the main effect, and reports the first that cannot.
 fn companions(main: Option<&EffectDecl>, effects: &[EffectDecl], scope: &GlobalScope<'_>) -> bool {
     let (word, may_emit) = match main {
-        None | Some(EffectDecl::Create(_) | EffectDecl::Move(..)) => return true,
+        None | Some(EffectDecl::Create(..) | EffectDecl::Move(..)) => return true,
         Some(EffectDecl::Delete(_)) => ("delete", true),
         Some(EffectDecl::Keep(_)) => ("keep", true),
         Some(_) => ("reject", false),
@@ -94,7 +103,7 @@ pub(super) fn effect(
 ) -> Option<Effect> {
     let local = sources.local;
     match effects_by_kind.main {
-        Some(EffectDecl::Create(_)) => Some(Effect::Create),
+        Some(EffectDecl::Create(..)) => creation(effects_by_kind, local.row?, local),
         Some(EffectDecl::Move(_, name)) => find_move(name, local.row?, local).map(Effect::Move),
         Some(EffectDecl::Keep(_)) => Some(Effect::Keep),
         Some(EffectDecl::Delete(_)) => Some(Effect::Delete),
@@ -111,6 +120,43 @@ pub(super) fn effect(
             None
         }
     }
+}
+
+/// Resolves `create`, `create in State`, or `create, move name`.
+pub(super) fn creation(effects: &SortedEffects<'_>, id: EntityId, local: &LocalScope<'_>) -> Option<Effect> {
+    let Some(EffectDecl::Create(at, named)) = effects.main else { return None };
+    let entity = local.system.entity(id);
+
+    let state = if let Some(name) = named {
+        let state = local.members.entity(id).states.one(name, local.scope)?;
+        if !entity.is_initial(state) {
+            let message = format!("a row of `{}` starts in {}, not in `{name}`", entity.name, initial_names(entity,));
+            bad_effect(local.scope, name.at, message, &format!("declare the state as `initial {name}`"));
+            return None;
+        }
+        state
+    } else if let Some(name) = effects.first_move {
+        let taken = entity.move_(find_move(name, id, local)?);
+        if !taken.from.iter().any(|state| entity.is_initial(*state)) {
+            let message = format!("a new row is in {}, and `{name}` does not start there", initial_names(entity,));
+            let help = format!("declare `initial {0}`, and write `create in {0}`", entity.state(taken.to).name);
+            local.scope.report(Diagnostic::new(Code::MoveNotFromHere, name.at, message).help(help));
+            return None;
+        }
+        taken.to
+    } else if entity.more_initial.is_empty() {
+        entity.initial
+    } else {
+        let message = format!("a row of `{}` can start in {}", entity.name, initial_names(entity,));
+        bad_effect(
+            local.scope,
+            *at,
+            message,
+            &format!("say which, as in `create in {}`", entity.state(entity.initial).name),
+        );
+        return None;
+    };
+    Some(if entity.initial_states().eq([state]) { Effect::Create } else { Effect::CreateIn(state) })
 }
 
 /// Finds a move of an entity.

@@ -2,6 +2,7 @@
 
 mod due;
 mod effects;
+mod key;
 mod related_changes;
 mod sender;
 mod writes;
@@ -13,9 +14,7 @@ use super::types::fields;
 use super::value_exprs::ValueResolver;
 use super::wire_names::{WireStyles, check_distinct_wire_names};
 use crate::ast::{CommandDecl, Context, EffectDecl, OutcomeDecl};
-use crate::code::Code;
-use crate::diagnostics::Diagnostic;
-use crate::ir::{Answers, Command, Effect, EntityId, Field, Name, Outcome, StateId, System, Type};
+use crate::ir::{Answers, Command, EntityId, Name, Outcome, StateId, System};
 use std::collections::BTreeSet;
 
 /// The commands that could be resolved. The flag is true if a command is complete.
@@ -65,11 +64,12 @@ fn command(
 ) -> Option<Command> {
     let inputs = fields(&decl.inputs, scope, styles.command_inputs);
     let entity = scope.entity(&decl.entity)?;
-    let key_input = key_input(decl, &inputs, system, entity, scope)?;
+    let key = key::KeyResolver { decl, entity, world: LocalScope::world(system, scope, members) };
+    let key::KeyedInputs { inputs, key_input, key_parts } = key.resolve(inputs, styles.command_inputs)?;
     let actor = decl.actor.as_ref().and_then(|name| scope.find("actor", name, &scope.actors));
 
     let elsewhere = elsewhere(decl, system, members, entity);
-    let named = Inputs::new(&inputs);
+    let named = Inputs::new(&inputs).with_key_parts(key_input, &key_parts);
     let mut local = LocalScope::world(system, scope, members);
     (local.inputs, local.row, local.elsewhere) = (Some(&named), Some(entity), Some(&elsewhere));
     local.key_input = Some(key_input);
@@ -92,47 +92,26 @@ fn command(
 
     let answers = Answers { absent: Vec::new(), states: vec![Vec::new(); system.entity(entity).states.len()] };
     let sender = sender::SenderResolver { decl, inputs: &inputs, system, scope };
-    let from = sender.trigger();
+
     let reads = sender.reads(system.entity(entity));
 
-    Some(Command {
+    let mut command = Command {
         name: decl.name.clone(),
         docs: decl.attributes.docs.clone(),
         inputs,
         entity,
         key_input,
+        key_parts,
         actor,
         due,
-        from,
+        from: None,
         reads,
         inbox: None,
         outcomes,
         answers,
-    })
-}
-
-fn key_input(
-    decl: &CommandDecl,
-    inputs: &[Field],
-    system: &System,
-    entity: EntityId,
-    scope: &GlobalScope<'_>,
-) -> Option<usize> {
-    let Some(index) = inputs.iter().position(|input| input.name.text == decl.key_input.text) else {
-        scope.report_unknown("input", &decl.key_input, &mut inputs.iter().map(|input| input.name.as_str()));
-        return None;
     };
-    scope.add_reference(&decl.key_input, inputs[index].name.at);
-    let key = &system.entity(entity).key;
-    let names_row = inputs[index].ty == key.ty || inputs[index].ty == Type::Ref(entity);
-    if !names_row || inputs[index].optional {
-        let message =
-            format!("`{}` does not have the type of `{}`, the key of `{}`", decl.key_input, key.name, decl.entity);
-        let problem = Diagnostic::new(Code::TypeMismatch, decl.key_input.at, message);
-        scope.report(problem.related(key.name.at, "the key"));
-        return None;
-    }
-    Some(index)
+    command.from = sender::SenderResolver { decl, inputs: &command.declared_inputs(), system, scope }.trigger();
+    Some(command)
 }
 
 /// The states from which no move of this command starts.
@@ -140,6 +119,7 @@ fn elsewhere(decl: &CommandDecl, system: &System, members: &Members, entity: Ent
     let taken: BTreeSet<usize> = decl
         .outcomes
         .iter()
+        .filter(|outcome| !EffectDecl::any_creates(&outcome.effects))
         .flat_map(|outcome| &outcome.effects)
         .filter_map(|effect| match effect {
             EffectDecl::Move(_, name) => members.entity(entity).moves.get(&name.text).map(|id| id.0),
@@ -180,12 +160,12 @@ fn unguarded(decl: &OutcomeDecl, here: &LocalScope<'_>, styles: &WireStyles, who
     }
     let entity = here.row?;
     let effects_by_kind = effects::sort_effects(&decl.effects, here.scope)?;
-    let creates = matches!(effects_by_kind.main, Some(EffectDecl::Create(_)));
+    let creates = matches!(effects_by_kind.main, Some(EffectDecl::Create(..)));
     let sources = ValueResolver { local: here, creates, whole, related: None };
     let sets = writes::sets(entity, &effects_by_kind, &sources);
     let clears = writes::clears(entity, &effects_by_kind, here);
     let effect = effects::effect(decl, &effects_by_kind, &sources);
-    if let (Some(Effect::Create), Some(_)) = (&effect, &sets) {
+    if creates && sets.is_some() {
         writes::all_set(&decl.name, entity, &effects_by_kind, here);
     }
     let also = related_changes::related_changes(decl, &effects_by_kind, &sources);

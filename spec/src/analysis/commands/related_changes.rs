@@ -3,7 +3,7 @@
 //! The guards must guarantee that a row to be created does not exist, that a row to be changed exists, and that no row
 //! is changed twice.
 
-use super::effects::{SortedEffects, bad_effect, emissions, find_move, sort_effects};
+use super::effects::{SortedEffects, bad_effect, creation, emissions, find_move, sort_effects};
 use super::writes;
 use crate::analysis::conditions::LocalScope;
 use crate::analysis::value_exprs::ValueResolver;
@@ -97,7 +97,7 @@ fn change(
     };
     let sets = writes::sets(changed.entity, &effects_by_kind, &sources);
     let clears = writes::clears(changed.entity, &effects_by_kind, local);
-    if let (Effect::Create, Some(_)) = (&effect, &sets) {
+    if effect.creates() && sets.is_some() {
         writes::all_set(&outcome.name, changed.entity, &effects_by_kind, local);
     }
     let emits = emissions(&effects_by_kind, &sources)?;
@@ -118,12 +118,14 @@ fn effect(
     }
 
     match effects_by_kind.main {
-        Some(EffectDecl::Create(at)) if is_each => {
+        Some(EffectDecl::Create(at, _)) if is_each => {
             let message = "`each` selects existing rows, so it cannot create any".to_owned();
             bad_effect(scope, *at, message, "name the row: `also Entity[...] { create }`");
             None
         }
-        Some(EffectDecl::Create(_)) => is_absent(outcome, changed).then_some(Effect::Create),
+        Some(EffectDecl::Create(..)) => {
+            creation(effects_by_kind, changed.entity, local).filter(|_| is_absent(outcome, changed))
+        }
         Some(EffectDecl::Delete(_)) => is_present(outcome, changed).then_some(Effect::Delete),
         Some(EffectDecl::Move(_, name)) => {
             let taken = find_move(name, changed.entity, local)?;

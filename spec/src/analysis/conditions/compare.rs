@@ -2,11 +2,12 @@
 
 use super::LocalScope;
 use super::numbers::is_computed;
-use crate::ast::{LiteralDecl, Operand, RecordDecl};
+use super::paths::TypedPath;
+use crate::ast::{LiteralDecl, Operand, PathDecl, RecordDecl};
 use crate::code::Code;
 use crate::diagnostics::{Diagnostic, Edit};
 use crate::foreign_words;
-use crate::ir::{Comparison, Expr, Name, Path, SpanId, Step, Type, TypeDef, TypeKind};
+use crate::ir::{Comparison, Expr, Name, Path, Root, Slot, SpanId, Step, Type, TypeDef, TypeKind};
 
 /// The most fields of two records that are compared, with those of inner records. Nesting can double them at each level.
 const MOST_FIELDS: usize = 64;
@@ -24,6 +25,17 @@ impl LocalScope<'_> {
     pub(super) fn compare(&self, op: Comparison, at: SpanId, left: &Operand, right: &Operand) -> Option<Expr> {
         self.check_present(op, at, left, right)?;
         self.check_no_state(op, left, right)?;
+        for (state, other) in [(left, right), (right, left)] {
+            if let Some(parameter) = self.state_parameter(state, other) {
+                let TypedPath { path, ty, at: place } = self.present_path(parameter)?;
+                if !matches!(ty, Type::Named(id) if self.system.type_def(id).states_of == self.row) {
+                    let help = format!("give it the type `{}State`", self.system.entity(self.row?).name);
+                    return self.wrong_place(place, &format!("`{parameter}` is no state of this row"), &help);
+                }
+                let state = Path { root: Root::Row, steps: vec![Step::Slot(Slot::State)] };
+                return self.compare_values(op, at, [state, path].map(Expr::Path), &ty, &mut 0);
+            }
+        }
         if is_computed(left) || is_computed(right) {
             return self.compare_numbers(op, at, left, right);
         }
@@ -60,6 +72,13 @@ impl LocalScope<'_> {
 
         let comparison = self.compare_values(op, at, [left, right], &ty, &mut 0)?;
         Some(with_absence(op, comparison, &optional))
+    }
+
+    /// Returns the second operand if a view compares `self.state` with it, and it is a parameter.
+    fn state_parameter<'d>(&self, state: &Operand, other: &'d Operand) -> Option<&'d PathDecl> {
+        let (Operand::Path(state), Operand::Path(other)) = (state, other) else { return None };
+        let is_view = self.row.is_some() && self.key_input.is_none();
+        (is_view && state.to_string() == "self.state" && other.first().text == "input").then_some(other)
     }
 
     /// Compares two values that are present; records field by field. `count` is the number of fields so far.

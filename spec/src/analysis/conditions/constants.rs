@@ -4,6 +4,7 @@ use super::LocalScope;
 use crate::ast::{LiteralDecl, Operand};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
+use crate::internal::Lengths;
 use crate::ir::{IntRange, Literal, Name, SpanId, Type, TypeId, TypeKind};
 use crate::print::duration;
 use selvedge_instant::Instant;
@@ -29,6 +30,7 @@ impl LocalScope<'_> {
                 TypeKind::Newtype(base, range) => {
                     let inner = self.literal(operand, base)?;
                     self.check_range(operand, &inner, *range)?;
+                    self.check_length(operand, &inner, *id)?;
                     Some(Literal::Newtype(*id, Box::new(inner)))
                 }
                 TypeKind::Record(_) | TypeKind::External(_) => self.mismatch(operand, ty),
@@ -75,6 +77,19 @@ impl LocalScope<'_> {
         let message = format!("{value} is not in {}..={}, the range of its type", range.low, range.high);
         self.report(Diagnostic::new(Code::TypeMismatch, *at, message).help("write a number that is"));
         None
+    }
+
+    /// Checks that a constant text has a length that its newtype allows.
+    fn check_length(&self, operand: &Operand, constant: &Literal, id: TypeId) -> Option<()> {
+        let def = self.system.type_def(id);
+        match (def.length, constant) {
+            (Some(length @ IntRange { low, high }), Literal::Text(text)) if !length.admits(text) => {
+                let found = IntRange::length_of(text);
+                let message = format!("a `{}` has {low} to {high} characters, and this text has {found}", def.name);
+                self.wrong_place(operand.location(), &message, "write a text that fits; the decoder refuses all others")
+            }
+            _ => Some(()),
+        }
     }
 
     fn mismatch<T>(&self, operand: &Operand, ty: &Type) -> Option<T> {

@@ -61,12 +61,15 @@ impl LocalScope<'_> {
         Some(Elements { query: ListQuery::Some, list, condition }.into())
     }
 
-    /// Resolves `len(list)`.
+    /// Resolves `len(list)` or `len(text)`.
     pub(super) fn length(&self, at: SpanId, list: &Operand) -> Option<Expr> {
         let Operand::Path(list) = list else {
-            return self.wrong_place(at, "this value has no length", "name a `List` or a `Set`");
+            return self.wrong_place(at, "this value has no length", "name a `List`, a `Set` or a text");
         };
-        Some(Elements::length(self.list(list)?.0).into())
+        let typed = self.present_path(list)?;
+        let is_text = *self.system.underlying_type(&typed.ty) == Type::String;
+        let path = if is_text { typed.path } else { self.scope.resolve_again(|| self.list(list))?.0 };
+        Some(Elements::length(path).into())
     }
 
     /// Resolves `count(...)` or `sum(...)`, the latter with the type of its values.

@@ -195,10 +195,10 @@ impl<'a> LocalScope<'a> {
             }
             return None;
         };
-        let (root, step, field) = self.first_step(decl, second)?;
+        let (start, field) = self.first_step(decl, second)?;
 
         let key = decl.key.as_ref().map_or(String::new(), |key| format!("[{key}]"));
-        self.fields_after(Path { root, steps: vec![step] }, field, format!("{first}{key}.{second}"), &decl.names[1..])
+        self.fields_after(start, field, format!("{first}{key}.{second}"), &decl.names[1..])
     }
 
     /// Continues a path into records. So far it has the text `read` and ends at `start`, the first of `names`.
@@ -228,15 +228,15 @@ impl<'a> LocalScope<'a> {
         self.report(problem.help(format!("read one of its fields, or ask `{row} is some` or `{row} in {{...}}`")));
     }
 
-    fn first_step(&self, decl: &PathDecl, second: &Name) -> Option<(Root, Step, &'a Field)> {
+    fn first_step(&self, decl: &PathDecl, second: &Name) -> Option<(Path, &'a Field)> {
         let first = decl.first();
         if let (Some(inputs), "input", None) = (self.inputs, first.text.as_str(), &decl.key) {
-            let Some(index) = inputs.position(&second.text) else {
+            let Some((path, input)) = inputs.find(&second.text) else {
                 self.scope.report_unknown("input", second, &mut inputs.names());
                 return None;
             };
-            self.scope.add_reference(second, inputs.fields[index].name.at);
-            return Some((Root::Input, Step::Input(index), &inputs.fields[index]));
+            self.scope.add_reference(second, input.name.at);
+            return Some((path, input));
         }
 
         let (root, id) = self.root(decl)?;
@@ -248,11 +248,11 @@ impl<'a> LocalScope<'a> {
         let entity = self.system.entity(id);
         if entity.key.name.text == second.text {
             self.scope.add_reference(second, entity.key.name.at);
-            return Some((root, Step::Slot(Slot::Key), &entity.key));
+            return Some((Path { root, steps: vec![Step::Slot(Slot::Key)] }, &entity.key));
         }
         if let Some(field) = self.members.entity(id).fields.get(&second.text) {
             self.scope.add_reference(second, entity.field(*field).name.at);
-            return Some((root, Step::Slot(Slot::Field(*field)), entity.field(*field)));
+            return Some((Path { root, steps: vec![Step::Slot(Slot::Field(*field))] }, entity.field(*field)));
         }
 
         if second.text == "state" {
@@ -339,7 +339,7 @@ impl<'a> LocalScope<'a> {
     /// Suggests the input, field or key that a single word may refer to, or what stands for a word of another language.
     /// Returns the help, and the replacement if there is only one.
     pub(super) fn suggest_qualified(&self, word: &Name) -> Option<(String, Option<String>)> {
-        let is_input = self.inputs.is_some_and(|inputs| inputs.position(&word.text).is_some());
+        let is_input = self.inputs.is_some_and(|inputs| inputs.find(&word.text).is_some());
         let is_key = self.row.is_some_and(|id| self.system.entity(id).key.name.text == word.text);
         let is_field = self.row.is_some_and(|id| self.members.entity(id).fields.contains(&word.text));
 

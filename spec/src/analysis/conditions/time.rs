@@ -50,7 +50,7 @@ impl LocalScope<'_> {
     /// for it, and is refused as any input without `input.` is.
     pub(in crate::analysis) fn is_now(&self, operand: &Operand) -> bool {
         matches!(operand, Operand::Path(path) if path.first().text == "now" && !self.is_value(path))
-            && self.inputs.is_none_or(|inputs| inputs.position("now").is_none())
+            && self.inputs.is_none_or(|inputs| inputs.find("now").is_none())
     }
 
     /// Returns true if an operand is `now` where a value of this type is expected. For an enum, the word is a variant.

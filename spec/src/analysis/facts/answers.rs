@@ -92,7 +92,9 @@ fn misplaced(entity: &Entity, command: &Command, answers: &Answers) -> Option<Di
         let (outcome, states) = (command.outcome(id), &answering[id.0]);
         let is_absent = answers.absent.binary_search(&id).is_ok();
         match outcome.effect {
-            Effect::Create => states.first().map(|state| creates_again(&outcome.name, &entity.state(*state).name)),
+            Effect::Create | Effect::CreateIn(_) => {
+                states.first().map(|state| creates_again(&outcome.name, &entity.state(*state).name))
+            }
             Effect::Move(_) | Effect::Update | Effect::Delete if is_absent => Some(needs_row(&outcome.name)),
             // Success without a row has to be asked for, because `otherwise => keep` is often written with rows in mind.
             Effect::Keep if is_absent && !outcome.guard.as_ref().is_some_and(tests_presence) => {

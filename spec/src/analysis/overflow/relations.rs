@@ -4,7 +4,10 @@ use super::Place;
 use super::linear::{Linear, integer};
 use crate::analysis::facts::path_field;
 use crate::analysis::ranges::Range;
-use crate::ir::{Arithmetic, Command, Comparison, EntityId, Expr, Field, Literal, OutcomeId, Root, System};
+use crate::ir::{
+    Arithmetic, Command, Comparison, Elements, EntityId, Expr, Field, Literal, OutcomeId, Root, Step, System, Type,
+};
+use crate::storage::record_fields;
 use selvedge_core::internal::{Binder, sort};
 
 /// The number of relations that a proof combines at most.
@@ -197,6 +200,7 @@ impl<'s> Relations<'s> {
                     Range { low: low.clamp(range.low, range.high), high: high.clamp(range.low, range.high) }
                 })
             }
+            Expr::Elements(elements) if let Some(range) = self.range_of_elements(elements) => range,
             _ if number.is_count() => Range { low: 0, high: Range::INT.high },
             Expr::Convert(_, inner) => self.range_of_types(inner),
             Expr::Arithmetic(operator, left, right) => {
@@ -206,6 +210,24 @@ impl<'s> Relations<'s> {
             Expr::Time(_) => Range::INSTANT,
             _ => Range::INT,
         }
+    }
+
+    /// The length of a text is within its limit, and a sum of elements that are never negative is not negative.
+    fn range_of_elements(&self, elements: &Elements) -> Option<Range> {
+        let ty = &path_field(self.system, self.command, self.bound, &elements.list).ty;
+        let (Type::List(item) | Type::Set(item)) = ty else {
+            return self
+                .system
+                .text_length(ty)
+                .map(|length| Range { low: length.low.into(), high: length.high.into() });
+        };
+
+        let summand = elements.summand().filter(|path| matches!(path.root, Root::Element(_)))?;
+        let ty = summand.steps[1..].iter().try_fold(&**item, |ty, step| match step {
+            Step::Field(index) => Some(&record_fields(self.system, ty).get(*index)?.ty),
+            _ => None,
+        })?;
+        (Range::of_type(self.system, ty).low >= 0).then_some(Range { low: 0, high: Range::INT.high })
     }
 }
 

@@ -159,7 +159,7 @@ fn row_effect(entity: &Entity, outcome: &Outcome, printer: &Printer<'_>) -> Stri
             format!("{first} to {}", code(entity.state(entity.move_(*id).to).name.as_str()))
         }
         (Effect::Create, Some(first)) => format!("{first} in {}", code(entity.state(entity.initial).name.as_str())),
-        (Effect::Update | Effect::Keep | Effect::Delete, Some(first)) => first,
+        (Effect::CreateIn(_) | Effect::Update | Effect::Keep | Effect::Delete, Some(first)) => first,
     };
     std::iter::once(first).chain(phrases).collect::<Vec<_>>().join(", ")
 }

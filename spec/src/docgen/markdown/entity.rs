@@ -4,8 +4,10 @@ use super::table::{Table, code, codes};
 use super::{differing, outcomes_where, paragraph};
 use crate::docgen::Diagram;
 use crate::docgen::diagram::AnyState;
+use crate::internal::initial_names;
 use crate::ir::{Change, Effect, Entity, EntityId, MoveId, StateId, System};
 use crate::print::{Printer, presence};
+use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
 pub(super) fn write(out: &mut String, system: &System, id: EntityId) {
@@ -24,16 +26,17 @@ pub(super) fn write(out: &mut String, system: &System, id: EntityId) {
 
 fn birth_and_death(out: &mut String, system: &System, id: EntityId) {
     let entity = system.entity(id);
-    let whose = |is_meant: fn(&Effect) -> bool| changing(system, id, |change| is_meant(change.effect));
+
     let key = code(&Printer::new(system).field(&entity.key));
     let _ = writeln!(out, "- Identified by {key}.");
 
-    let initial = code(entity.state(entity.initial).name.as_str());
-    let created = whose(|effect| matches!(effect, Effect::Create));
-    if !created.is_empty() {
-        let _ = writeln!(out, "- Created in {initial} by {created}.");
+    let creations = system.changes().filter(|change| change.entity == id && change.effect.creates());
+    for state in creations.map(|change| entity.created_in(change.effect)).collect::<BTreeSet<_>>() {
+        let created =
+            changing(system, id, |change| change.effect.creates() && entity.created_in(change.effect) == state);
+        let _ = writeln!(out, "- Created in {} by {created}.", code(entity.state(state).name.as_str()));
     }
-    let deleted = whose(|effect| matches!(effect, Effect::Delete));
+    let deleted = changing(system, id, |change| matches!(change.effect, Effect::Delete));
     if deleted.is_empty() {
         out.push_str("- Never deleted.\n");
     } else {
@@ -52,7 +55,7 @@ fn birth_and_death(out: &mut String, system: &System, id: EntityId) {
         let _ = writeln!(out, "- Stored in the table {}.", code(&crate::storage::table_name(entity)));
     }
     if entity.is_resettable {
-        let _ = writeln!(out, "- Can come back to {initial} from every state that is not final.");
+        let _ = writeln!(out, "- Can come back to {} from every state that is not final.", initial_names(entity,));
     }
 
     out.push('\n');
@@ -63,7 +66,7 @@ fn states(out: &mut String, system: &System, id: EntityId) {
     let mut table = Table::new(["State", "", "Meaning", "Entered by", "Left by", "Legal commands"]);
     for state in entity.state_ids() {
         let declared = entity.state(state);
-        let mark = match (state == entity.initial, declared.is_final) {
+        let mark = match (entity.is_initial(state), declared.is_final) {
             (true, true) => "initial, final",
             (true, false) => "initial",
             (false, true) => "final",

@@ -2,6 +2,7 @@
 
 use super::super::Unexportable;
 use super::super::schema::documented;
+use crate::export::schema::limited_text;
 use crate::ir::{Entity, Field, IntRange, System, Type, TypeId, TypeKind};
 use serde_json::{Map, Value, json};
 
@@ -48,6 +49,7 @@ impl Structural<'_> {
         }
         around.push(id);
         let schema = match &def.kind {
+            _ if let Some(length) = def.length => limited_text(length),
             TypeKind::Newtype(_, Some(IntRange { low, high })) => {
                 json!({ "type": "integer", "format": "int64", "minimum": low, "maximum": high })
             }

@@ -14,6 +14,7 @@ impl DeclarationWriter<'_> {
             .with("entity", entity.name.as_str())
             .with("inputs", self.fields(&command.inputs))
             .with("key", command.inputs[command.key_input].name.as_str())
+            .with_some("key_parts", (!command.key_parts.is_empty()).then(|| self.fields(&command.key_parts)))
             .with_some("actor", self.system.actor_of(command).map(|actor| actor.name.as_str()))
             .with_some("sender", printer.sender(command))
             .with_some("outside", self.system.is_outside(command.entity).then_some(true))
@@ -32,6 +33,7 @@ impl DeclarationWriter<'_> {
             .with_some("event", outcome.emits.as_ref().map(|emission| event(emission.event)));
         match &outcome.effect {
             Effect::Create => object.with("effect", "create"),
+            Effect::CreateIn(state) => object.with("effect", "create").with("state", state_name(entity, *state)),
             Effect::Move(id) => object.with("effect", "move").with("move", entity.move_(*id).name.as_str()),
             Effect::Update => object.with("effect", "update"),
             Effect::Keep => object.with("effect", "keep"),

@@ -52,6 +52,7 @@ impl DeclarationWriter<'_> {
                 .with("kind", "newtype")
                 .with("base", self.printer.ty(base))
                 .with_some("unit", def.is_duration.then_some("ms"))
+                .with_some("length", def.length.map(|range| json!({ "low": range.low, "high": range.high })))
                 .with_some("range", range.map(|range| json!({ "low": range.low, "high": range.high }))),
             TypeKind::Enum(variants) => object
                 .with("kind", "enum")
@@ -95,6 +96,10 @@ impl DeclarationWriter<'_> {
             .with("key", self.field(&entity.key))
             .with("fields", self.fields(&entity.fields))
             .with("initial", state_name(entity, entity.initial))
+            .with_some(
+                "more_initial",
+                (!entity.more_initial.is_empty()).then(|| list(&entity.more_initial, |id| state_name(entity, *id))),
+            )
             .with("resettable", entity.is_resettable)
             .with("states", list(entity.state_ids(), |state| self.state(entity, state)))
             .with("moves", moves)

@@ -31,14 +31,15 @@ pub(super) fn schemas(system: &System, operations: &[Operation<'_>]) -> Map<Stri
     schemas.insert("problem".to_owned(), problems::schema());
     for (index, def) in system.types.iter().enumerate() {
         if request.lacks_tenant(&Type::Named(TypeId(index))) {
-            schemas.insert(format!("request.{}", def.name), documented(request.kind(&def.kind), &def.docs));
+            schemas.insert(format!("request.{}", def.name), documented(request.definition(def), &def.docs));
         }
     }
     for operation in operations {
         let name = operation.name();
         match operation.action {
             Action::Command(command) => {
-                let sent = command.inputs.iter().filter(|input| system.supplier(input).is_none());
+                let inputs = command.declared_inputs();
+                let sent = inputs.iter().filter(|input| system.supplier(input).is_none());
                 schemas.insert(format!("inputs.{name}"), documented(request.object(sent, None), &command.docs));
                 for (index, outcome) in command.outcomes.iter().enumerate() {
                     schemas.insert(outcome_name(command, index), reply(&schema, command, outcome));

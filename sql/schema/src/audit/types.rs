@@ -48,6 +48,9 @@ impl<'a> Translator<'a> {
             Type::Int if is_limited => {
                 parts.push(format!("{} BETWEEN {low} AND {high}", value.scalar(dialect, stored)));
             }
+            Type::String if let Some(IntRange { low, high }) = system.text_length(ty) => {
+                parts.push(format!("{} BETWEEN {low} AND {high}", dialect.length(&value.scalar(dialect, stored))));
+            }
             Type::Named(_) if stored == StoredType::Text => parts.push(value.is_one_of(dialect, &variants(system, ty))),
             list @ (Type::List(item) | Type::Set(item)) => {
                 parts.extend(self.list_conditions(value, item, matches!(list, Type::Set(_)), outer)?);

@@ -3,7 +3,8 @@
 use crate::condition::Place;
 use crate::solver::Model;
 use crate::table::{Table, range, variants};
-use selvedge_spec::ir::{Field, System, Type, TypeKind};
+use selvedge_spec::internal::Lengths;
+use selvedge_spec::ir::{Field, IntRange, System, Type, TypeKind};
 use selvedge_spec::storage::record_fields;
 use serde_json::{Value, json};
 
@@ -33,7 +34,7 @@ pub(super) fn simple(system: &System, ty: &Type) -> Value {
     match (system.underlying_type(ty), system.underlying_kind(ty)) {
         (Type::Bool, _) => false.into(),
         (Type::Int, _) => 1.clamp(range(system, ty).low, range(system, ty).high).into(),
-        (Type::String, _) => "a b".into(),
+        (Type::String, _) => lengths(system, ty).fitted("a b").into(),
         (Type::Timestamp, _) => "1970-01-01T00:00:00Z".into(),
         (Type::List(_) | Type::Set(_), _) => json!([]),
         (_, Some(TypeKind::Enum(_))) => variants(system, ty).into_iter().next().into(),
@@ -42,6 +43,10 @@ pub(super) fn simple(system: &System, ty: &Type) -> Value {
         }
         _ => Value::Null,
     }
+}
+
+fn lengths(system: &System, ty: &Type) -> IntRange {
+    system.text_length(ty).unwrap_or(IntRange::ANY_LENGTH)
 }
 
 /// A value of the old type that the new type refuses, if there is one.
@@ -63,13 +68,20 @@ struct Misfits<'a> {
 impl<'a> Misfits<'a> {
     fn of_type(&mut self, old: &'a Type, new: &'a Type) -> Option<Value> {
         let [from, to] = self.systems;
+        let refused =
+            |texts: Vec<String>| texts.into_iter().find(|text| !lengths(to, new).admits(text)).map(Value::from);
         match (from.underlying_type(old), from.underlying_kind(old), to.underlying_type(new), to.underlying_kind(new)) {
             (.., Type::Json, _)
             | (.., Some(TypeKind::External(_)))
-            | (_, Some(TypeKind::Enum(_)), Type::String, _)
-            | (Type::String | Type::Timestamp, _, Type::String, _)
             | (Type::Timestamp, _, Type::Timestamp, _)
             | (Type::Bool, _, Type::Bool, _) => None,
+            (_, Some(TypeKind::Enum(_)), Type::String, _) => refused(variants(from, old)),
+            (Type::Timestamp, _, Type::String, _) => {
+                refused(["", ".000000001"].map(|fraction| format!("1970-01-01T00:00:00{fraction}Z")).into())
+            }
+            (Type::String, _, Type::String, _) => {
+                refused(lengths(from, old).probes_of(lengths(to, new)).map(|length| length.fitted("a")).into())
+            }
             (Type::Int, _, Type::Int, _) => {
                 let (old, new) = (range(from, old), range(to, new));
                 // Both ranges are intervals, so every old value fits if the two ends do.

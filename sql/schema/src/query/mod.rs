@@ -221,6 +221,11 @@ impl<'a> Scope<'a> {
                 inner.total(summand, &format!("{} WHERE {}", row.source(), inner.is(&rows.condition, true)?))?
             }
             Expr::Elements(elements) if elements.is_number() => {
+                let (list, ty) = self.path(&elements.list)?;
+                if *system.underlying_type(ty) == Type::String {
+                    return Ok(dialect.length(&list.scalar(dialect, StoredType::Text)));
+                }
+
                 let (inner, source) = self.matching(elements, true)?;
                 inner.total(elements.summand(), &source)?
             }
@@ -262,7 +267,7 @@ impl<'a> Scope<'a> {
     fn row(&self, root: &Root) -> Translated<Row<'a>> {
         let lookup = match root {
             Root::Bound(depth) => return self.rows.get(*depth).cloned().ok_or(NO_WORLD),
-            Root::Row if self.is_index() => return Ok(self.rows[0].clone()),
+            Root::Row => return self.rows.first().cloned().ok_or(NO_WORLD),
             Root::Other(lookup) => lookup,
             _ => return Err(NO_WORLD),
         };

@@ -1,10 +1,21 @@
 //! The values by which a query selects and sorts, in expressions that an index can store and every database orders alike.
 
-use super::{Scope, Translated};
-use selvedge_spec::ir::{Expr, Slot, Step};
-use selvedge_spec::storage::{SortKind, SortedValue};
+use super::{Scope, Stored, Translated};
+use crate::dialect::Dialect;
+use selvedge_spec::ir::{Expr, Lookup, Slot, Step};
+use selvedge_spec::storage::{SortKind, SortedValue, StoredType};
 
 impl Scope<'_> {
+    /// The parts of a key in JSON, if a lookup compares these and not the whole, which the primary key would find.
+    pub(crate) fn compared_key(&self, lookup: &Lookup) -> Translated<Option<Vec<String>>> {
+        let row = &Self::of_index(self.translator, lookup.entity).rows[0];
+        let key = row.value(Slot::Key);
+        let is_json = matches!(key, Stored::Column(column, _) if column.ty == StoredType::Json);
+        let is_whole =
+            self.translator.dialect == Dialect::Postgres && matches!(self.path(&lookup.key)?.0, Stored::Column(..));
+        if is_json && !is_whole { self.leaves(&key, &row.table.entity.key.ty).map(Some) } else { Ok(None) }
+    }
+
     /// An integer, a text or an instant; `NULL` if the row lacks the value.
     pub(crate) fn sorted(&self, value: &SortedValue<'_>) -> Translated {
         let (dialect, path) = (self.translator.dialect, Expr::Path(value.path.clone()));

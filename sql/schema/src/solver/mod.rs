@@ -10,13 +10,17 @@ mod tests;
 use crate::condition::{Condition, Operand, Place};
 use linear::Sum;
 use selvedge_instant::Instant;
-use selvedge_spec::ir::{Arithmetic, Comparison};
+use selvedge_spec::internal::Lengths;
+use selvedge_spec::ir::{Arithmetic, Comparison, IntRange};
 use selvedge_spec::storage::StoredType;
 use serde_json::Value;
 use std::collections::BTreeMap;
 
 /// The number of eliminations after which a search gives up.
 const MOST_ELIMINATIONS: usize = 50_000;
+
+/// The most characters in a text of a model. It exceeds every declared limit.
+const LONGEST_EXAMPLE: i64 = 20_000_000;
 
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum Answer<T> {
@@ -37,6 +41,7 @@ enum Variable {
     /// Positive if the value is present.
     Present(Place),
     Value(Place),
+    Length(Place),
     Computed(Arithmetic, Sum, Sum),
 }
 
@@ -50,7 +55,8 @@ enum Formula {
 pub(crate) fn solve(conditions: &[Condition]) -> Answer<Model> {
     let mut solver = Solver::default();
     let formulas: Option<Vec<_>> = conditions.iter().map(|it| solver.formula(it, true)).collect();
-    let Some(mut formulas) = formulas else { return Answer::Unknown };
+    let Some((mut formulas, mut lengths)) = formulas.zip(solver.laws_of_lengths()) else { return Answer::Unknown };
+    formulas.append(&mut lengths);
     formulas.append(&mut solver.definitions);
     solver.search(Branch::default().with(&Formula::All(formulas)))
 }
@@ -109,6 +115,53 @@ impl Solver {
         answer
     }
 
+    /// States that equal texts have equal lengths, for the places whose values and lengths are both read.
+    fn laws_of_lengths(&self) -> Option<Vec<Formula>> {
+        let constant = |(text, number): (&String, i128)| [number, IntRange::length_of(text).into()].map(Sum::constant);
+        let mut known: Vec<_> = self.texts.iter().zip(1..).map(constant).collect();
+
+        let mut laws = Vec::new();
+        for (index, variable) in self.variables.iter().enumerate() {
+            let Variable::Length(place) = variable else { continue };
+            let Some(value) = self.variables.iter().position(|it| *it == Variable::Value(place.clone())) else {
+                continue;
+            };
+            let own = [value, index].map(Sum::variable);
+            for other in &known {
+                laws.push(Formula::Any(vec![
+                    compare(Comparison::Ne, &own[0], &other[0])?,
+                    compare(Comparison::Eq, &own[1], &other[1])?,
+                ]));
+            }
+            known.push(own);
+        }
+        Some(laws)
+    }
+
+    /// Gives the texts of a model their lengths; `None` if that makes two of them equal.
+    fn with_lengths(&self, mut model: Model, values: &[i128]) -> Option<Model> {
+        for (variable, &number) in self.variables.iter().zip(values) {
+            let Variable::Length(place) = variable else { continue };
+            let length = i64::try_from(number).ok().filter(|length| *length <= LONGEST_EXAMPLE)?;
+            let before = model.values.get(place).cloned();
+            let text =
+                IntRange { low: length, high: length }.fitted(before.as_ref().and_then(Value::as_str).unwrap_or("a b"));
+
+            if let Some(before) = before.filter(|before| *before != text) {
+                if self.texts.contains(&text) || model.values.values().any(|other| *other == text) {
+                    return None;
+                }
+                model
+                    .values
+                    .values_mut()
+                    .filter(|other| **other == before)
+                    .for_each(|other| *other = text.as_str().into());
+            }
+            model.values.insert(place.clone(), text.into());
+        }
+        Some(model)
+    }
+
     /// Converts integers to values; `None` if they contradict a product or are no instants.
     fn model(&self, values: &[i128]) -> Option<Model> {
         let mut model = Model::default();
@@ -131,10 +184,11 @@ impl Solver {
                     | Arithmetic::Min
                     | Arithmetic::Max,
                     ..,
-                ) => {}
+                )
+                | Variable::Length(_) => {}
             }
         }
-        Some(model)
+        self.with_lengths(model, values)
     }
 
     fn value(&self, ty: StoredType, number: i128) -> Option<Value> {
@@ -182,6 +236,7 @@ impl Solver {
     fn sum(&mut self, operand: &Operand) -> Option<Sum> {
         let (operation, a, b) = match operand {
             Operand::Place(place) => return self.variable(Variable::Value(place.clone())),
+            Operand::Length(place) => return self.variable(Variable::Length(place.clone())),
             Operand::Constant(StoredType::Timestamp, text) => {
                 return Some(Sum::constant(Instant::read(text.as_str()?)?.nanoseconds()));
             }
@@ -219,6 +274,7 @@ impl Solver {
         self.definitions.extend(match &variable {
             Variable::Value(Place { ty: StoredType::Bool, .. }) => between(&own, 0, 1)?,
             Variable::Value(Place { ty: StoredType::Int, .. }) => between(&own, i64::MIN.into(), i64::MAX.into())?,
+            Variable::Length(_) => between(&own, 0, i64::MAX.into())?,
             Variable::Computed(Arithmetic::Div, a, b) if b.factors.is_empty() => {
                 between(&Sum::of(&[(1, a), (-b.constant, &own)])?, 0, b.constant - 1)?
             }

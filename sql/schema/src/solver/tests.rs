@@ -32,6 +32,7 @@ fn number(operand: &Operand, row: [i64; 3]) -> i64 {
     match operand {
         Operand::Place(place) => row[place.column.parse::<usize>().unwrap()],
         Operand::Constant(_, value) => value.as_i64().unwrap(),
+        Operand::Length(_) => unreachable!("the columns are numbers"),
         Operand::Computed(operation, a, b) => {
             let (a, b) = (number(a, row), number(b, row));
             match operation {

@@ -20,6 +20,7 @@ mod rollout;
 mod steps;
 mod support;
 mod tenant_keys;
+mod texts;
 mod timers;
 mod upgrades;
 mod values;

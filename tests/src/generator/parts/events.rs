@@ -33,7 +33,7 @@ pub(super) fn add(draft: &mut Draft) {
     }
 }
 
-/// Writes one of [`Construct::MARKS`] after the names of some events of the service, at least one.
+/// Writes `internal` or `unordered` after the names of some events of the service, at least one.
 pub(in crate::generator) fn mark_events(outline: &mut Outline, mark: Construct, random: &mut Rng) {
     let word = if mark == Construct::InternalEvents { "internal" } else { "unordered" };
     let mut events: Vec<_> = outline.events.iter_mut().filter(|event| !event.is_outside).collect();

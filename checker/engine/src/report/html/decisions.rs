@@ -46,7 +46,7 @@ fn row(entity: &Entity, outcome: &Outcome, effects: &[String]) -> String {
         Effect::Reject { .. } => return "unchanged".to_owned(),
         Effect::Move(id) => format!(" to {}", text(&entity.state(entity.move_(*id).to).name.text)),
         Effect::Create => format!(" in {}", text(&entity.state(entity.initial).name.text)),
-        Effect::Update | Effect::Keep | Effect::Delete => String::new(),
+        Effect::CreateIn(_) | Effect::Update | Effect::Keep | Effect::Delete => String::new(),
     };
     let mut effects = effects.iter().map(|effect| code(effect));
     let first = effects.next().unwrap_or_default();

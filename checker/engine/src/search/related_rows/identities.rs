@@ -328,7 +328,8 @@ pub(super) fn named_rows(task: &Task) -> BTreeSet<RowKey> {
         let mut add = |entity, index: usize| keys.extend(input.0[index].clone().map(|key| (entity, key)));
         add(command.entity, command.key_input);
         for change in command.outcomes.iter().flat_map(|outcome| &outcome.also) {
-            if let (Effect::Create, Target::One(Lookup { entity, key })) = (&change.effect, &change.target)
+            if let (Effect::Create | Effect::CreateIn(_), Target::One(Lookup { entity, key })) =
+                (&change.effect, &change.target)
                 && let (Root::Input, [Step::Input(index)]) = (&key.root, key.steps.as_slice())
             {
                 add(*entity, *index);

@@ -104,10 +104,10 @@ impl<'a> Grounder<'a> {
         let entity = self.system.entity(change.entity);
         let column = |slot| Operator::Column(identity, slot);
         let mut values = match change.effect {
-            Effect::Create => vec![
+            Effect::Create | Effect::CreateIn(_) => vec![
                 (Operator::Exists(identity), Term::TRUE),
                 (column(Slot::Key), self.terms.value(Some(self.identities.key(identity).1.clone()))),
-                (column(Slot::State), self.terms.value(Some(Value::Variant(entity.initial.0)))),
+                (column(Slot::State), self.terms.value(Some(Value::Variant(entity.created_in(change.effect).0)))),
             ],
             Effect::Move(id) => {
                 vec![(column(Slot::State), self.terms.value(Some(Value::Variant(entity.move_(*id).to.0))))]

@@ -94,7 +94,7 @@ impl Terms {
 
     /// Unrolls [`Operator::Each`] for a constant list.
     fn each(&mut self, combiner: Combiner, depth: u32, list: Term, body: Term) -> Term {
-        let Some(Value::List(items)) = self.as_value(list) else { return Term::ERROR };
+        let Some(items) = self.as_value(list).and_then(|list| list.elements()) else { return Term::ERROR };
         let (operator, most) = match combiner {
             Combiner::All => (Operator::All, items.len()),
             Combiner::Any => (Operator::Any, items.len()),

@@ -12,7 +12,7 @@ use crate::state_graph::{Action, Delivery, PathStep};
 use crate::unbounded::UnboundedCheck;
 use crate::unbounded::place_id::{PlaceId, PlaceRange};
 use crate::unbounded::places::{FlatValues, PRESENT, ValueSort, example, sort_of};
-use selvedge_spec::interpret::{Input, Value, World};
+use selvedge_spec::interpret::{Input, Value, World, admits};
 use selvedge_spec::ir::{CLOCK_START, CommandId, EntityId, StateId, System, Type};
 use std::sync::Arc;
 
@@ -206,7 +206,10 @@ impl<'m, 's, 'p> SolverModel<'m, 's, 'p> {
             return (low..=high).contains(&number).then(|| sort.value(number));
         }
         let constant = usize::try_from(number).ok().and_then(|index| strings.get(index));
-        if let (Some(Value::Text(_)), Type::String) = (constant, system.underlying_type(ty)) {
+        // The number can be that of a constant of another type, which has other lengths.
+        if let (Some(text @ Value::Text(_)), Type::String) = (constant, system.underlying_type(ty))
+            && admits(system, ty, text)
+        {
             return constant.cloned();
         }
         if !self.others.contains(&number) {

@@ -9,8 +9,11 @@ use super::script::{KEY, RowFunction, SmtScript, is_among};
 use super::{and, apply, between, has_value, or};
 use crate::unbounded::place_id::PlaceId;
 use crate::unbounded::places::{ValueSort, sort_of};
+use selvedge_spec::internal::Lengths;
 use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::{Comparison, Elements, EntityId, Expr, ListEdit, ListQuery, Path, Root, Step, Type, ValueExpr};
+use selvedge_spec::ir::{
+    Comparison, Elements, EntityId, Expr, IntRange, ListEdit, ListQuery, Path, Root, Step, Type, ValueExpr,
+};
 
 /// The variable for the value in the number of its occurrences.
 pub(super) const ELEMENT: &str = "element";
@@ -259,6 +262,11 @@ impl SmtScript<'_> {
     /// Encodes a count or a sum over elements.
     pub(super) fn number_of_elements(&mut self, elements: &Elements, scope: &TermScope) -> String {
         if elements.query == ListQuery::Count && !reads_inside_elements(elements) {
+            let place = self.places.of_path(&elements.list, &scope.roots).expect("a list is no state");
+            if self.places.element_type(place).is_none() {
+                return self.length_of_text(elements, place, scope);
+            }
+
             let list = self.list_at(&elements.list, 0, scope);
             if elements.condition == Expr::All(Vec::new()) {
                 return list.length;
@@ -268,6 +276,15 @@ impl SmtScript<'_> {
             }
         }
         self.any_value(elements, "sums and counts over the elements of a list", scope)
+    }
+
+    /// Encodes the length of a text as any function of the text, within the limits of its type. The real length is one
+    /// of these functions, because only a decoder or a checked constant makes a text of that type.
+    fn length_of_text(&mut self, elements: &Elements, place: PlaceId, scope: &TermScope) -> String {
+        let IntRange { low, high } =
+            self.places.system.text_length(&self.places.all[place].ty).unwrap_or(IntRange::ANY_LENGTH);
+        let any = self.any_value(elements, "the lengths of texts", scope);
+        format!("(ite (<= {low} {any} {high}) {any} {low})")
     }
 
     /// Names the values that the lists of a script with finitely many rows can contain.

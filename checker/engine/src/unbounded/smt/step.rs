@@ -100,8 +100,11 @@ impl SmtScript<'_> {
         let declared = places.system.entity(entity);
         let mut writes = Vec::new();
         match change.effect {
-            Effect::Create => {
-                writes.extend([(RowFunction::Exists, and(&[])), (RowFunction::State, declared.initial.0.to_string())]);
+            Effect::Create | Effect::CreateIn(_) => {
+                writes.extend([
+                    (RowFunction::Exists, and(&[])),
+                    (RowFunction::State, declared.created_in(change.effect).0.to_string()),
+                ]);
                 writes.extend(places.entities[entity.0].iter().map(|place| (RowFunction::Has(place), or(&[]))));
             }
             Effect::Move(id) => writes.push((RowFunction::State, declared.move_(*id).to.0.to_string())),

@@ -10,7 +10,7 @@ use crate::logs::line::Exchange;
 use crate::logs::symbolic::{Evaluator, Possibility, RowRef, Satisfiable, Solver, Term};
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{RowChange, StepResult, Value};
-use selvedge_spec::ir::{Command, Due, Effect, EntityId, Outcome, OutcomeId, Target};
+use selvedge_spec::ir::{Command, Due, EntityId, Outcome, OutcomeId, Target};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -293,7 +293,7 @@ impl<'a> Tracker<'a> {
                     rows.insert((entity, key));
                 } else {
                     rows.extend(self.knowledge.keys(entity).map(|key| (entity, key.clone())));
-                    opened.extend(matches!(also.effect, Effect::Create).then_some(entity));
+                    opened.extend(also.effect.creates().then_some(entity));
                 }
             }
         }

@@ -9,6 +9,7 @@ use super::column::ObjectShape;
 use super::error::{JsonPath, WireError};
 use super::object::ObjectSeed;
 use super::wire_type::WireType;
+use crate::internal::Lengths;
 use crate::ir::{System, Type};
 use serde::de::{DeserializeSeed, Deserializer, Error, MapAccess, SeqAccess, Visitor};
 use std::cell::OnceCell;
@@ -136,7 +137,10 @@ impl<'de> Visitor<'de> for ValueSeed<'_> {
 
     fn visit_str<E: Error>(self, text: &str) -> Result<Value, E> {
         match self.wire_type {
-            WireType::Text => Ok(Value::text(text)),
+            WireType::Text(Some(length)) if !length.admits(text) => {
+                Err(self.reader.wrong(format!("a text of {} to {} characters is expected", length.low, length.high)))
+            }
+            WireType::Text(_) => Ok(Value::text(text)),
             WireType::Instant if is_rfc3339(text) => {
                 instant(text).map(Value::Timestamp).ok_or_else(|| self.reader.wrong("no such instant"))
             }

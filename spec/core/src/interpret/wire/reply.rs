@@ -44,7 +44,7 @@ impl<'de> Visitor<'de> for ReplySeed<'_> {
             let path = self.0.key(KEYS[index]);
             let reader = self.0.under(&path);
             let is_twice = if index < names.len() {
-                let name = ValueSeed { reader, wire_type: WireType::Text, optional: false };
+                let name = ValueSeed { reader, wire_type: WireType::Text(None), optional: false };
                 names[index].replace(map.next_value_seed(name)?).is_some()
             } else if KEYS[index] == "more_events" {
                 more_events.replace(map.next_value_seed(RowEventsSeed(reader))?).is_some()

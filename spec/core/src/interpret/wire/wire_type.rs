@@ -6,7 +6,7 @@ use crate::ir::{Field, IntRange, Name, State, System, Type, TypeKind};
 pub(super) enum WireType<'a> {
     Bool,
     Int(Option<IntRange>),
-    Text,
+    Text(Option<IntRange>),
     Instant,
     /// Any JSON value.
     Any,
@@ -22,7 +22,7 @@ impl<'a> WireType<'a> {
         match ty {
             Type::Bool => Self::Bool,
             Type::Int => Self::Int(None),
-            Type::String => Self::Text,
+            Type::String => Self::Text(None),
             Type::Timestamp => Self::Instant,
             Type::Json => Self::Any,
             Type::List(item) => Self::List(item),
@@ -30,6 +30,7 @@ impl<'a> WireType<'a> {
             Type::Ref(entity) => Self::new(system, system.identity(*entity)),
             Type::Named(id) => match &system.type_def(*id).kind {
                 TypeKind::Newtype(_, Some(range)) => Self::Int(Some(*range)),
+                TypeKind::Newtype(Type::String, None) => Self::Text(system.text_length(ty)),
                 TypeKind::Newtype(base, None) => Self::new(system, base),
                 TypeKind::Enum(variants) => Self::Variant(variants),
                 TypeKind::Record(fields) => Self::Record(fields),
@@ -43,7 +44,7 @@ impl<'a> WireType<'a> {
         match self {
             Self::Bool => "`true` or `false` is expected".to_owned(),
             Self::Int(_) => "an integer is expected".to_owned(),
-            Self::Text => "a text is expected".to_owned(),
+            Self::Text(_) => "a text is expected".to_owned(),
             Self::Instant => "an instant in RFC 3339 is expected".to_owned(),
             Self::Any => "a JSON value is expected".to_owned(),
             Self::Variant(variants) => one_of(variants.iter().map(|(name, _)| name.as_str())),

@@ -11,6 +11,7 @@ use super::expressions::{
 };
 use super::hidden::{AGAIN, DONE, FREE, GO_ASTRAY, INTACT, MERGE, OVERFLOW, SEND, SEND_AGAIN, WAITING};
 use super::mailbox::{Mailbox, Outbox, Receiver};
+use crate::internal::with_built_key;
 use crate::ir::{
     Arithmetic, Command, Comparison, Effect, Emission, EntityId, EventId, Expr, Literal, Outcome, RelatedChange, Root,
     SpanId, StateId, System, Target, ValueExpr,
@@ -131,8 +132,9 @@ fn within(value: &ValueExpr, depth: usize) -> ValueExpr {
 impl SentMessage<'_> {
     /// Lists the inputs of a receiver, each with its field.
     fn inputs(&self, receiver: &Receiver, depth: usize) -> Vec<(usize, ValueExpr)> {
-        let values = receiver.payload.iter().map(|field| within(&self.emission.payload[*field], depth));
-        receiver.fields.clone().zip(values).collect()
+        let fields = receiver.declared.from.iter().flat_map(|from| &from.fields);
+        let values = fields.map(|field| within(&self.emission.payload[*field], depth));
+        receiver.fields.clone().zip(with_built_key(&receiver.declared, values, ValueExpr::Record)).collect()
     }
 
     fn has_inputs<'r>(&self, receivers: impl Iterator<Item = &'r Receiver>, depth: usize) -> Expr {

@@ -112,6 +112,7 @@ fn entity(name: Name, key: Type, fields: Vec<Field>, states: &[&str], moves: &[(
         states: states.iter().map(state).collect(),
         groups: Vec::new(),
         initial: FREE,
+        more_initial: Vec::new(),
         is_resettable: false,
         moves: moves.iter().map(move_).collect(),
         facts: vec![Some(unknown); states.len()],

@@ -17,8 +17,8 @@ use super::expressions::{all, any, column, compare, compute, count, has, input, 
 use super::hidden::{self, AGAIN, OPEN, WAITING, field};
 use super::{Inbox, emission, expressions, homes};
 use crate::ir::{
-    Arithmetic, CommandId, Comparison, EntityId, EventId, Expr, Field, Lookup, Outcome, Path, Root, RuleBody, StateId,
-    System, Type, ValueExpr,
+    Arithmetic, Command, CommandId, Comparison, EntityId, EventId, Expr, Field, Lookup, Outcome, Path, Root, RuleBody,
+    StateId, System, Type, ValueExpr,
 };
 use std::ops::Range;
 
@@ -62,8 +62,8 @@ pub(super) struct Receiver {
     /// The fields of a slot that have its inputs.
     pub(super) fields: Range<usize>,
     pub(super) key_input: usize,
-    /// For each input, the field of the event.
-    pub(super) payload: Vec<usize>,
+    /// The command as it is declared.
+    pub(super) declared: Command,
     pub(super) is_routed: bool,
     pub(super) can_reject: bool,
     /// True if a rule over its steps may read its inputs from the slot, which it does after the step.
@@ -175,7 +175,7 @@ impl Mailbox {
                 is_routed: routed.contains(&id),
                 can_reject: command.outcomes.iter().any(Outcome::is_rejection),
                 is_watched: system.rules.iter().any(|rule| watches(&rule.body)),
-                payload: command.from.map_or_else(Vec::new, |from| from.fields),
+                declared: command,
                 accepted,
             }
         });

@@ -149,7 +149,9 @@ fn writes(change: Change<'_>, column: Option<Slot>) -> bool {
         (Effect::Keep | Effect::Reject { .. }, _)
         | (Effect::Move(_) | Effect::Update, Some(Slot::Key))
         | (Effect::Update, Some(Slot::State)) => false,
-        (Effect::Create | Effect::Delete, _) | (_, None) | (Effect::Move(_), Some(Slot::State)) => true,
+        (Effect::Create | Effect::CreateIn(_) | Effect::Delete, _)
+        | (_, None)
+        | (Effect::Move(_), Some(Slot::State)) => true,
         (_, Some(Slot::Field(field))) => {
             change.clears.contains(&field) || change.sets.iter().any(|it| it.field == field)
         }

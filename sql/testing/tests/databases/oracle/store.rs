@@ -174,8 +174,7 @@ pub(super) fn decode_event(system: &System, event: &JsonValue) -> Event {
 pub(super) fn receivers(system: &System, (event, values): &Event) -> Vec<(CommandId, Input)> {
     let mut receivers = Vec::new();
     for (index, command) in system.commands.iter().enumerate().filter(|(_, it)| it.comes_from(*event)) {
-        let fields = command.from.iter().flat_map(|from| &from.fields);
-        receivers.push((CommandId(index), Input(fields.map(|field| values[*field].clone()).collect())));
+        receivers.push((CommandId(index), Input::from_event(command, values)));
     }
     receivers
 }

@@ -1,6 +1,7 @@
 //! Views that are read in pages, and values that the server supplies.
 
 mod callers;
+mod references;
 mod scale;
 mod versions;
 

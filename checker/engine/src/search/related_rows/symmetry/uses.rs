@@ -115,6 +115,7 @@ impl<'a> ValueUses<'a> {
             name,
             entity,
             key_input,
+            key_parts: _,
             due: _,
             reads,
             outcomes,
@@ -178,7 +179,8 @@ impl<'a> ValueUses<'a> {
     ) {
         let system = self.system;
         match effect {
-            Effect::Create | Effect::Move(_) | Effect::Update | Effect::Keep | Effect::Delete => {}
+            Effect::Create | Effect::CreateIn(_) | Effect::Move(_) | Effect::Update | Effect::Keep | Effect::Delete => {
+            }
             Effect::Reject { error, payload } => {
                 let record = self.sorts.add_record(system, &system.errors[error.0].fields);
                 self.copy_fields(&record, payload, scope);
@@ -199,7 +201,7 @@ impl<'a> ValueUses<'a> {
         let scope = self.scope(name.as_str(), Some(*entity), None);
         filter.iter().for_each(|filter| self.condition(filter, &scope));
         // A check sorts the rows of a view before it compares them. Only the pages of generated code keep their order.
-        if let Some(Query { selectors, order, parameters: _, condition: _, tenant: _ }) = query
+        if let Some(Query { selectors, order, parameters: _, condition: _, related: _, tenant: _ }) = query
             && checks_code
         {
             let ranges = selectors.iter().filter(|it| it.comparison != Comparison::Eq).map(|it| &it.column);
@@ -321,12 +323,13 @@ impl<'a> ValueUses<'a> {
         });
         self.condition(condition, &scope);
         match (query, &list) {
-            (ListQuery::All | ListQuery::Some | ListQuery::Count, _) | (ListQuery::First, ValueShape::List(_)) => {}
+            (ListQuery::All | ListQuery::Some | ListQuery::Count, ValueShape::List(_) | ValueShape::Set(_))
+            | (ListQuery::First, ValueShape::List(_)) => {}
             (ListQuery::Sum(summand), _) => {
                 let summand = self.path(summand, &scope);
                 self.sorts.fix(&summand, text);
             }
-            // The first element of a set is its smallest.
+            // The first element of a set is its smallest, and texts differ in their lengths.
             _ => self.sorts.fix(&list, text),
         }
     }

@@ -6,7 +6,7 @@ use selvedge_spec::ir::{Elements, ListEdit, ListQuery, ValueExpr};
 
 impl Evaluator<'_> {
     pub(super) fn over_elements(&self, over: &Elements) -> Term {
-        let Some(Value::List(items)) = self.path(&over.list).value() else { return Term::Unknown };
+        let Some(items) = self.path(&over.list).value().and_then(|list| list.elements()) else { return Term::Unknown };
         let results = items.iter().map(|item| {
             let inner = Evaluator { elements: &[self.elements, &[item]].concat(), ..*self };
             match inner.holds(&over.condition) {

@@ -1,0 +1,154 @@
+//! The constructs that are added to a finished outline. An edit does nothing if the outline lacks what it needs.
+
+use super::outline::{Field, Outline, Sender};
+use super::{Construct, parts};
+use fastrand::Rng;
+
+/// An edit is tried on one in so many outlines.
+pub(super) fn rarity(outline: &Outline, edit: Construct) -> u8 {
+    match edit {
+        // Unlike the others, it applies to every outline.
+        Construct::InitialStates => 10,
+        // Few outlines have both a list and a reference, so this would hardly ever meet `len` of a text.
+        Construct::FollowedReferences if outline.bounds[0].entries.iter().any(|(name, _)| name == "word") => 1,
+        _ => 3,
+    }
+}
+
+/// Adds one of [`Construct::EDITS`].
+pub(super) fn apply(outline: &mut Outline, edit: Construct, random: &mut Rng) {
+    match edit {
+        Construct::InitialStates => start_in_second_state(outline, random),
+        Construct::TextLimits => limit_texts(outline, random),
+        Construct::TextLengths => measure_text(outline, random),
+        Construct::StateParameters => select_by_state(outline, random),
+        Construct::FollowedReferences => follow_reference(outline, random),
+        Construct::BuiltAddresses => build_addresses(outline, random),
+        mark => parts::mark_events(outline, mark, random),
+    }
+}
+
+fn one_of<T: Copy>(random: &mut Rng, all: &[T]) -> T {
+    all[random.usize(..all.len())]
+}
+
+/// Lets `Make` and `also` create a lamp in `S1`, which is either initial or named by the move `on`.
+fn start_in_second_state(outline: &mut Outline, random: &mut Rng) {
+    let is_initial = random.u8(..3) > 0;
+    let forms = if is_initial { ["create in S0", "create in S1"] } else { ["create", "create, move on"] };
+    if is_initial {
+        outline.entities[0].states[1].insert_str(0, "initial ");
+    }
+
+    for command in &mut outline.commands {
+        if let Some(index) = command.outcomes.iter().position(|it| command.name == "Make" && it.name == "made") {
+            let mut ahead = command.outcomes[index].clone();
+            ahead.name = String::from("ahead");
+            ahead.guard = ahead.guard.map(|guard| guard + " && input.ahead");
+            ahead.effects[0] = String::from(forms[1]);
+            command.outcomes.insert(index, ahead);
+            command.inputs.push(Field::new("ahead", "Bool"));
+        }
+
+        for effect in command.outcomes.iter_mut().flat_map(|outcome| &mut outcome.effects) {
+            if effect == "create" && command.entity == "Lamp" {
+                *effect = String::from(forms[0]);
+            } else if effect.starts_with("also Lamp[") {
+                *effect = effect.replace("create", one_of(random, &forms));
+            }
+        }
+    }
+}
+
+/// The limits are so tight that most texts which a tool makes up do not fit.
+fn limit_texts(outline: &mut Outline, random: &mut Rng) {
+    let limited = format!("(String in {})", one_of(random, &["1..=1", "0..=1", "1..=3"]));
+    outline.definitions.iter_mut().for_each(|item| *item = item.replace("(String)", &limited));
+
+    if outline.entities[0].fields.iter().any(|field| field.name == "label") {
+        outline.definitions.push(format!("newtype Label{limited};"));
+        let stored = outline.entities.iter_mut().flat_map(|entity| &mut entity.fields);
+        let emitted = outline.events.iter_mut().flat_map(|event| &mut event.fields);
+        let sent = outline.commands.iter_mut().flat_map(|command| &mut command.inputs);
+        stored
+            .chain(emitted)
+            .chain(sent)
+            .filter(|field| field.name == "label")
+            .for_each(|field| field.ty = String::from("Label"));
+        outline.views.iter_mut().for_each(|view| *view = view.replace("label: String", "label: Label"));
+    }
+}
+
+/// The two words differ only in their lengths, and the shorter one has more bytes.
+fn measure_text(outline: &mut Outline, random: &mut Rng) {
+    let has_list = outline.entities[0].fields.iter().any(|field| field.ty.contains('<'));
+    let Some(go) = outline.commands.iter_mut().find(|command| has_list && command.name == "Go") else { return };
+    let Some(guard) = go.outcomes.iter_mut().find(|it| it.name == "lit").and_then(|it| it.guard.as_mut()) else {
+        return;
+    };
+
+    *guard += &format!(" && len(input.word) {}", one_of(random, &["== 1", "> 1", "> Int(self.level)"]));
+    go.inputs.push(Field::new("word", "String"));
+    outline.bounds[0].entries.push(("word".to_owned(), "{\"\u{20ac}\", \"ab\"}".to_owned()));
+}
+
+fn select_by_state(outline: &mut Outline, random: &mut Rng) {
+    if outline.views.is_empty() {
+        return;
+    }
+
+    let (mark, condition) =
+        one_of(random, &[("", "input.state == self.state"), ("?", "input.state is none || self.state == input.state")]);
+    let order = one_of(random, &["none", "by state desc", "by level"]);
+    outline.views.push(format!("view ByState(state: LampState{mark}) of Lamp {{ rows when {condition}; order {order}; fresh read_your_writes; show all; }}"));
+}
+
+fn follow_reference(outline: &mut Outline, random: &mut Rng) {
+    let mut fields = outline.entities.iter().flat_map(|entity| entity.fields.iter().map(|field| (&entity.name, field)));
+    let Some((entity, Field { name, ty })) = fields.find(|(_, field)| field.ty.starts_with("ref ")) else { return };
+    let other = outline.entity(ty["ref ".len()..].trim_end_matches('?'));
+    let Some(level) = other.fields.iter().find(|field| field.name == "level") else { return };
+
+    let (mark, condition) = one_of(
+        random,
+        &[
+            ("", "$ is some && $.level == input.level"),
+            ("", "($ is none || input.level != $.level)"),
+            ("", "!($ in S0 && $.level < input.level)"),
+            ("?", "(input.level is some implies $ in S1 && $.level >= input.level)"),
+        ],
+    );
+    let presence = if ty.ends_with('?') { format!("self.{name} is some && ") } else { String::new() };
+    let condition = presence + &condition.replace('$', &format!("{}[self.{name}]", other.name));
+    outline.views.push(format!("view Referring(level: {}{mark}) of {entity} {{ rows when {condition}; order none; fresh read_your_writes; show all; }}", level.ty));
+}
+
+/// Lets some commands take the fields of their key as inputs, in either order, and their events carry these.
+fn build_addresses(outline: &mut Outline, random: &mut Rng) {
+    let is_nested = outline.definitions.iter().any(|item| item.starts_with("record Place"));
+    let mut parts = [
+        Field::new("tenant", "Tenant"),
+        if is_nested { Field::new("place", "Place") } else { Field::new("number", "Int") },
+    ];
+    random.shuffle(&mut parts);
+
+    let mut events = Vec::new();
+    for command in outline.commands.iter_mut().filter(|command| command.inputs[0].ty == "Key") {
+        match &command.sender {
+            Sender::Message(event) => events.push(event.clone()),
+            Sender::Client | Sender::Reader(_) if command.name == "Go" || random.bool() => {}
+            _ => continue,
+        }
+        command.inputs.remove(0);
+        command.inputs.extend(parts.clone());
+    }
+
+    let values: String = parts.iter().map(|Field { name, .. }| format!(" {name} = input.id.{name},")).collect();
+    for event in outline.events.iter_mut().filter(|event| events.contains(&event.name)) {
+        event.fields.extend(parts.clone());
+        let start = format!("emit {} {{", event.name);
+        for effect in outline.commands.iter_mut().flat_map(|it| &mut it.outcomes).flat_map(|it| &mut it.effects) {
+            *effect = effect.replace(&start, &format!("{start}{values}"));
+        }
+    }
+}
