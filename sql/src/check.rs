@@ -137,6 +137,18 @@ impl<T: Schema> Store for InSqlite<T> {
         self.0.timers()
     }
 
+    fn commands_from(event: &Value) -> Result<Vec<Self::Command>, WireError> {
+        T::Store::commands_from(event)
+    }
+
+    fn commands_after(reply: &Self::Reply) -> Vec<Self::Command> {
+        T::Store::commands_after(reply)
+    }
+
+    fn source_event(command: &Self::Command) -> Option<&'static str> {
+        T::Store::source_event(command)
+    }
+
     fn rows(&self) -> Vec<(&'static str, Value)> {
         self.0.rows()
     }

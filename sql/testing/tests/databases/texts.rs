@@ -35,21 +35,21 @@ async fn a_limit_can_grow_but_not_shrink<B: Backend>(pool: Pool<B>) {
     let to = |title: &str, offline| {
         let new = SOURCE.replace("@ \"1\"", "@ \"2\"").replace("String in 1..=4", title);
         let options = MigrationOptions { offline, ..MigrationOptions::default() };
-        migration(&declare(SOURCE).system, &declare(&new).system, &options, dialect::<B>())
+        migration(&declare(SOURCE).system, &declare(&new).system, &options, dialect::<B>()).unwrap()
     };
-    assert!(to("String in 1..=4", false).is_ok());
-    assert!(to("String", true).is_ok());
+    assert!(to("String in 1..=4", false).problems.is_empty());
+    assert!(to("String", true).problems.is_empty());
 
     // Online, the old code would read the longer titles.
     for (title, offline) in
         [("String in 1..=3", true), ("String in 1..=5", false), ("String in 0..=4", false), ("String", false)]
     {
-        let refusal = format!("{:?}", to(title, offline).err());
+        let refusal = format!("{:?}", to(title, offline).problems);
         assert!(refusal.contains("title"), "{title}: {refusal}");
     }
 
     let _ = open::<ForumStore, B>(&pool, SOURCE).await.run(write(1, "a", "abcd")).await.unwrap();
-    sql(&pool, &to("String in 1..=5", true).unwrap().before).await;
+    sql(&pool, &to("String in 1..=5", true).before).await;
     sql(&pool, "UPDATE post SET title = title || 'e';").await;
     fails(selvedge_sql::migrate(&pool, "UPDATE post SET title = title || 'f';").await, "type_of_title");
 }

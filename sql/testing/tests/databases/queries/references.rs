@@ -3,7 +3,7 @@
 use crate::support::{declare, in_memory, on_both, open, schema, sql};
 use selvedge::{Store, serve};
 use selvedge_checker::engine::GeneratedSystem;
-use selvedge_checker::engine::check::Options;
+use selvedge_checker::engine::check::{EngineChoice, Options};
 use selvedge_checker::engine::verdict::Verdict;
 use selvedge_sql::Backend;
 use selvedge_sql::check::{InSqlite, Schema};
@@ -97,7 +97,8 @@ impl<const IS_FAULTY: bool> Schema for Forum<IS_FAULTY> {
 #[test]
 fn the_checker_compares_these_pages_with_the_interpreter() {
     fn verdict<S: Store + 'static>() -> Verdict {
-        let options = Options { threads: Some(1), ..Options::default() };
+        // Only this engine reads the pages in every world.
+        let options = Options { engine: EngineChoice::Walk, threads: Some(1), ..Options::default() };
         GeneratedSystem::new::<S>("test", "test", SOURCE, "Store").check(&declare(SOURCE), &options).unwrap().verdict
     }
 
