@@ -90,7 +90,7 @@ impl<const IS_FAULTY: bool> Schema for Forum<IS_FAULTY> {
 
     fn sqlite() -> String {
         let script = schema(SOURCE, Dialect::Sqlite);
-        if IS_FAULTY { script.replace(") AS selvedge_test_1", " OR 1) AS selvedge_test_1") } else { script }
+        if IS_FAULTY { script.replace(") AS selvedge_test_0", " OR 1) AS selvedge_test_0") } else { script }
     }
 }
 
