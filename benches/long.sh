@@ -2,10 +2,10 @@
 # Long versions of tests that run briefly after every change. Prints rows for the table in docs/internals/testing.md: subject, number of runs,
 # result, name, seed, date, commit. A run that finds a fault fails and prints it.
 #
-#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|timed-logs|diff|clients|values|outbox|tables|rollout|kills|charges|operator|operator-histories|agent|host|unbounded|trades|migrations|keys|classes|zones|without-clocks|timed-proofs|messages|running|pages|faults|service]...     (all of them, if none is named)
+#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|timed-logs|diff|clients|values|outbox|tables|rollout|kills|charges|operator|operator-histories|agent|host|unbounded|trades|migrations|keys|classes|zones|without-clocks|timed-proofs|messages|running|proofs|pages|faults|service]...     (all of them, if none is named)
 set -euo pipefail
 cd "$(dirname "$0")/.."
-known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs timed-logs diff clients values outbox tables rollout kills charges operator operator-histories agent host unbounded trades migrations keys classes zones without-clocks timed-proofs messages running pages faults service)
+known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs timed-logs diff clients values outbox tables rollout kills charges operator operator-histories agent host unbounded trades migrations keys classes zones without-clocks timed-proofs messages running proofs pages faults service)
 asked=("${@:-${known[@]}}")
 for name in "${asked[@]}"; do
     [[ " ${known[*]} " == *" $name "* ]] || { echo "error: no long run is called \`$name\`; known are ${known[*]}" >&2; exit 2; }
@@ -177,6 +177,12 @@ for name in "${asked[@]}"; do
             row "random declarations that run on $database with the real workers: checker, \`selvedge trace\`" \
                 "$(grep -o '[0-9]* declarations' <<<"$counts" | cut -d ' ' -f 1)" "0 disagreements ($counts)" fixed
         done
+        ;;
+    proofs)
+        variable=SELVEDGE_PROOFS
+        found=$(tried "${SELVEDGE_PROOFS:-1000}" selvedge-sql-testing databases oracle::proofs::) || { echo "$found"; exit 1; }
+        row "random declarations: proofs without a bound, a bound, runs on SQLite with the real workers" "${SELVEDGE_PROOFS:-1000}" \
+            "0 proved rules broken ($(sed -n 's/.*proofs: //p' <<<"$found"))" "from ${SELVEDGE_SEED:-0}"
         ;;
     values)
         variable=SELVEDGE_SQL_VALUES

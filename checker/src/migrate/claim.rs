@@ -43,6 +43,8 @@ pub(super) struct RuleClaim<'a> {
     pub(super) is_outside: bool,
     /// A command with `from` or `reads` on which the claim depends.
     pub(super) sender: Option<String>,
+    /// The reason why the mixed system does not establish the claim.
+    pub(super) message_doubt: Option<String>,
     /// The reason why the last search does not count.
     pub(super) obstacle: Option<String>,
 }
@@ -64,10 +66,15 @@ impl RuleClaim<'_> {
         }
     }
 
-    /// Returns true for an open claim of safety that is not restricted to some bounds.
-    pub(super) fn wants_proof(&self) -> bool {
+    /// Returns true for a claim of safety that is not restricted to some bounds.
+    pub(super) fn claims_safety(&self) -> bool {
         let is_restricted = matches!(self.subject, ClaimSubject::Rule(rule) if !rule.within.is_empty());
-        self.finding.is_none() && self.purpose() == Purpose::Safety && !is_restricted && !self.is_outside
+        self.purpose() == Purpose::Safety && !is_restricted
+    }
+
+    /// Returns true for such a claim that is open, and that a phased system has.
+    pub(super) fn wants_proof(&self) -> bool {
+        self.finding.is_none() && self.claims_safety() && !self.is_outside
     }
 
     /// Returns true if a search can refute the claim. It sends no command that has a sender.

@@ -62,7 +62,7 @@ impl Engine<'_> {
         Options { bound: None, limits, ..self.options.clone() }
     }
 
-    fn declaration(&self, system: System) -> Declaration {
+    pub(super) fn declaration(&self, system: System) -> Declaration {
         let mut declaration = self.new.clone();
         declaration.system = Arc::new(system);
         declaration
@@ -89,8 +89,12 @@ impl Engine<'_> {
         cone: &Cone<'_>,
         search: SearchExtent<'_>,
     ) -> Result<Report, String> {
-        let declaration = self.phased(phases, rules, cone, search)?;
-        let report = check_interpreted(&declaration, &self.options(search.worlds))
+        self.check(&self.phased(phases, rules, cone, search)?, search.worlds)
+    }
+
+    /// Searches a system within its only bound.
+    pub(super) fn check(&self, declaration: &Declaration, worlds: Option<usize>) -> Result<Report, String> {
+        let report = check_interpreted(declaration, &self.options(worlds))
             .map_err(|error| error.message.trim_start_matches("error: ").to_owned())?;
         // The search does not go on after a command that has no result, so it may have missed worlds.
         match report.rules.iter().find(|rule| rule.name == "one_outcome" && rule.path.is_some()) {
@@ -154,10 +158,7 @@ impl Engine<'_> {
         let search = SearchExtent { bound: BoundChoice::Small(1), worlds: None, numbers: &[] };
         let declaration = match self.phased(phases, [goals.to_vec(), lemmas].concat(), &Cone::new(self.union), search) {
             Ok(declaration) => declaration,
-            Err(reason) => {
-                let failed = Induction::Failed { reason, numbers: Vec::new() };
-                return Ok(Proofs { rules: vec![failed; goals.len()], invariants: Vec::new() });
-            }
+            Err(reason) => return Ok(Proofs::none(goals.len(), reason)),
         };
 
         let goal_of = |rule: &Rule| goals.iter().position(|goal| goal.name.text == rule.name.text);
@@ -173,6 +174,12 @@ impl Engine<'_> {
             }
         }
         Ok(proofs)
+    }
+
+    /// Proves the rules of a mixed system, with as few invariants as possible.
+    pub(super) fn prove_with_messages(&self, system: System) -> Result<Proofs, String> {
+        let task = ProofTask { inference: Inference::Wide, is_goal: &|_| true, is_costly: &|_| true };
+        prove_with_invariants(&self.declaration(system), &self.options(None), task)
     }
 
     /// One version by itself, for an induction.

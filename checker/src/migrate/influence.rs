@@ -238,8 +238,7 @@ impl<'a> Cone<'a> {
 
     /// Returns true if the cone depends on an event that a command emits.
     fn is_message(&self, command: usize, emission: &Emission) -> bool {
-        let version = self.union.declared(command).0;
-        self.has_messages && version.commands.iter().any(|receiver| receiver.comes_from(emission.event))
+        self.has_messages && self.union.sends_command(&self.union.declared(command).0.events[emission.event.0].name)
     }
 
     /// Describes where an input comes from, unless a client chooses it.
@@ -267,10 +266,18 @@ impl<'a> Cone<'a> {
     fn emission(&mut self, emission: &Emission, scope: &ReadScope) -> String {
         let version = self.union.declared(scope.command).0;
         let event = &version.events[emission.event.0];
-        let receivers = version.commands.iter().filter(|it| it.comes_from(emission.event));
-        let taken: BTreeSet<_> = receivers.flat_map(|it| &it.from).flat_map(|from| &from.fields).collect();
 
-        let fields = taken.into_iter().map(|it| (&event.fields[*it].wire, self.value(&emission.payload[*it], scope)));
+        // A message that waits during the step meets the commands of the other version.
+        let mut taken = BTreeSet::new();
+        for receiving in [self.union.old, self.union.new] {
+            for from in receiving.commands.iter().flat_map(|it| &it.from).filter(|it| it.name.text == event.name.text) {
+                let Some(id) = from.event else { continue };
+                taken.extend(from.fields.iter().map(|field| &receiving.events[id.0].fields[*field].wire));
+            }
+        }
+
+        let fields = event.fields.iter().zip(&emission.payload).filter(|(field, _)| taken.contains(&field.wire));
+        let fields = fields.map(|(field, value)| (&field.wire, self.value(value, scope)));
         format!("emit {} {:?}", event.name, fields.collect::<BTreeSet<_>>())
     }
 
@@ -449,6 +456,21 @@ pub(super) fn is_unaffected(union: &Union<'_>, rule: &Rule, likenesses: &[Comman
         cone.inputs.extend(inputs);
     }
     union.old.rules.iter().any(is_same) && cone.close()
+}
+
+/// Lists the commands of the union that do something to rows or messages which no command of the other version does.
+pub(super) fn changed_commands(union: &Union<'_>) -> Vec<usize> {
+    let mut cone = Cone { has_messages: true, ..Cone::new(union) };
+    cone.add_everything();
+
+    let commands = &union.system.commands;
+    let texts: Vec<_> = commands.iter().enumerate().map(|(index, command)| cone.slice(index, command)).collect();
+    let (new, old) = texts.split_at(union.new.commands.len());
+    let is_changed = |index: &usize| {
+        let others = if union.is_old(*index) { new } else { old };
+        texts[*index].is_some() && !others.contains(&texts[*index])
+    };
+    (0..commands.len()).filter(is_changed).collect()
 }
 
 /// Returns true if a migration changes nothing that decides whether rows can return to their initial state.

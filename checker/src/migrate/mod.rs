@@ -11,6 +11,7 @@
 //! | `namesakes` | the old steps that a rule about one command judges |
 //! | `time` | timers, and the assumptions about them |
 //! | `senders`, `by_hand` | commands with `from` or `reads`, and rows that no command creates |
+//! | `mixed`, `with_messages` | both versions at once with their messages, for the rules that need these |
 //! | `samples`, `bounds` | the bound of a search |
 //! | `influence` | rules that the migration cannot affect |
 //! | `engine`, `lemmas`, `claim`, `rules` | the searches and the induction, and the finding for each rule |
@@ -25,6 +26,7 @@ mod engine;
 mod influence;
 mod legal;
 mod lemmas;
+mod mixed;
 mod namesakes;
 mod old_rows;
 mod phases;
@@ -35,6 +37,7 @@ mod samples;
 mod senders;
 mod time;
 mod union;
+mod with_messages;
 
 use crate::diff::exchanged_meaning;
 use premises::Premises;
@@ -95,6 +98,8 @@ pub struct JudgedMigration {
     pub is_bounded: bool,
     /// A line for each timer that is new, changed or removed.
     pub timers: Vec<String>,
+    /// The premises that no step can test.
+    assumed: Vec<String>,
     /// The reason why the first step tests only declared rules, although a search assumes more.
     without_inference: Option<String>,
 }
@@ -170,7 +175,7 @@ pub fn judge_migration(
     }
 
     let is_bounded = checklist.verdict() != Verdict::Violated && claims.examine(old, &steps, &mut checklist);
-    let Premises { tested, obstacles, without_inference } = claims.premises;
+    let Premises { tested, assumed, obstacles, without_inference } = claims.premises;
     if !obstacles.is_empty() {
         let cause = obstacles.join("\n");
         let entry = checklist.add(PREMISES);
@@ -182,7 +187,7 @@ pub fn judge_migration(
     }
 
     let timers = time::changed_timers(&old.system, &new.system, options.migration.offline);
-    Ok(JudgedMigration { steps, checklist, is_bounded, timers, without_inference })
+    Ok(JudgedMigration { steps, checklist, is_bounded, timers, assumed, without_inference })
 }
 
 /// Describes a column whose values would name the rows of another entity, or have another external type, after the step.
@@ -243,7 +248,11 @@ impl JudgedMigration {
             Verdict::Holds => "proved: every row is legal in both versions, and they can run at once",
         };
 
-        gaps.map_or_else(|| words.to_owned(), |gaps| format!("{words} ({gaps})"))
+        let mut headline = gaps.map_or_else(|| words.to_owned(), |gaps| format!("{words} ({gaps})"));
+        if self.checklist.verdict() == Verdict::Holds && !self.assumed.is_empty() {
+            headline += "; with untested premises about messages or outside systems";
+        }
+        headline
     }
 
     /// Returns the problems of the rows, and the finding for each rule. Each line is indented.
@@ -276,7 +285,7 @@ impl JudgedMigration {
         text
     }
 
-    /// Describes the tests of the first step.
+    /// Describes the tests of the first step, and the premises without one.
     fn tests(&self) -> String {
         let tested = &self.steps.tested;
         let mut lines: Vec<_> = tested.iter().take(MOST_TESTS).map(|it| format!("before.sql tests {it}")).collect();
@@ -286,6 +295,7 @@ impl JudgedMigration {
         if let Some(reason) = &self.without_inference {
             lines.push(format!("before.sql tests no inferred invariant, although the search assumes them: {reason}"));
         }
+        lines.extend(self.assumed.iter().map(|premise| format!("assumed, because no step can test it: {premise}")));
         lines.iter().map(|line| format!("  {line}\n")).collect()
     }
 }

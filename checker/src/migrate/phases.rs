@@ -187,8 +187,6 @@ impl<'a> Phases<'a> {
                 system.rules.push(Rule { body: RuleBody::Step(step), ..rule.clone() });
             }
         }
-        let (rule, reason) = ("events_rebuild_rows", String::new());
-        system.exemptions.push(Exemption { rule, part: ExemptPart::System, reason });
         // The defaults of the migration can name instants too.
         let starts = [self.union.old.clock_start, self.union.new.clock_start];
         system.clock_start = starts.into_iter().fold(system.start_before_constants(None), i64::min);
@@ -397,7 +395,8 @@ fn change(target: Target, effect: Effect) -> RelatedChange {
 }
 
 /// Replaces the results of the static analysis, which hold for one version only, by ones that claim nothing.
-fn forget_analysis(system: &mut System) {
+pub(super) fn forget_analysis(system: &mut System) {
+    system.exemptions.push(Exemption { rule: "events_rebuild_rows", part: ExemptPart::System, reason: String::new() });
     for entity in &mut system.entities {
         let presence = |optional| if optional { Presence::Either } else { Presence::Present };
         let fields = entity.fields.iter().map(|field| Fact { presence: presence(field.optional), value: Known::Any });

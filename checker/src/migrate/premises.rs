@@ -22,6 +22,9 @@ use selvedge_sql_schema::{Premise, is_constraint};
 #[derive(Default)]
 pub(super) struct Premises {
     pub(super) tested: Vec<Premise>,
+    /// The premises about messages and outside rows, in words. The database has neither those rows nor the messages that
+    /// can come again.
+    pub(super) assumed: Vec<String>,
     /// The reasons why the step cannot test an invariant of a proof.
     pub(super) obstacles: Vec<String>,
     /// The reason why no invariants were inferred for a search.
@@ -34,7 +37,13 @@ pub(super) fn needs_test(union: &Union<'_>, invariant: &Expr) -> bool {
 }
 
 impl Premises {
-    /// Adds the invariants of an induction over a phased system.
+    pub(super) fn assume(&mut self, words: String) {
+        if !self.assumed.contains(&words) {
+            self.assumed.push(words);
+        }
+    }
+
+    /// Adds the invariants of an induction over a phased or a mixed system.
     pub(super) fn add_proof(&mut self, union: &Union<'_>, invariants: &[Expr]) {
         for invariant in invariants {
             let Some(condition) = OldRows::new(union).expr(invariant) else {
@@ -91,7 +100,7 @@ impl Premises {
         }
 
         let premise = Premise { words, condition };
-        if let Some(reason) = premise.obstacle(union.old, union.options.dialect) {
+        if let Some(reason) = premise.obstacle(&union.old.service(), union.options.dialect) {
             return Err(format!("a proof needs {}, which no step can test, because {reason}", premise.words));
         }
         self.tested.push(premise);

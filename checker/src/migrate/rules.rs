@@ -6,7 +6,8 @@
 //! 2. Induction proves it.
 //! 3. A search within a bound is complete. For a safety rule this is enough only if the user asks for that bound,
 //!    by `--bound` or by `within`.
-//! 4. A constraint enforces it.
+//! 4. The same two methods succeed with messages and outside systems.
+//! 5. A constraint enforces it.
 
 use super::backfill;
 use super::bounds::BoundChoice;
@@ -18,12 +19,13 @@ use super::phases::{Phases, Purpose};
 use super::premises::Premises;
 use super::senders::{outside_conversions, sender_in};
 use super::union::Union;
+use super::with_messages::MessageJudge;
 use super::{MigrateOptions, everywhere};
 use crate::diff::command_likenesses;
 use selvedge_engine::checklist::{Checklist, EntryId, Finding};
 use selvedge_engine::declaration::{CommandError, Declaration};
 use selvedge_engine::unbounded::Induction;
-use selvedge_spec::ir::{Rule, RuleKind, System};
+use selvedge_spec::ir::{Rule, RuleKind};
 use selvedge_sql_schema::{Dialect, Migration, is_constraint};
 use std::cell::LazyCell;
 use std::time::Instant;
@@ -97,6 +99,7 @@ impl<'a> RuleClaims<'a> {
             doubt: None,
             is_outside: false,
             sender: None,
+            message_doubt: None,
             obstacle: None,
         };
 
@@ -120,16 +123,26 @@ impl<'a> RuleClaims<'a> {
 
     /// Records a finding for each claim. Returns true if one is established only within a bound.
     pub(super) fn examine(&mut self, old: &Declaration, steps: &Migration, checklist: &mut Checklist) -> bool {
+        // A message can leave the service, and its answer come back.
+        let declared = [old.system.as_declared(), self.new.system.as_declared()];
+        let conversions = [&steps.conversions[..], &outside_conversions(declared)].concat();
+        let whole = Union::new(declared, &conversions, self.options).ok();
+
+        let mut is_bounded = false;
         match Union::new([&old.system, &self.new.system], &steps.conversions, self.options) {
             Ok(union) => {
                 let engine =
                     Engine { union: &union, new: self.new, options: &self.options.check, started: Instant::now() };
-                self.decide(&engine);
+                self.decide(&engine, whole.as_ref());
+                if let Some(whole) = whole.as_ref().filter(|_| !self.has_refuted_claim()) {
+                    is_bounded =
+                        MessageJudge { engine: &engine, whole, premises: &mut self.premises }.judge(&mut self.all);
+                }
                 self.add_premises_of_searches(&engine);
             }
             Err(reason) => self.all.iter_mut().for_each(|claim| claim.obstacle = Some(reason.clone())),
         }
-        let mut is_bounded = false;
+
         for claim in &self.all {
             let within =
                 self.sufficient_search(claim).map(|bound| format!("holds within {}", bound.describe(&self.new.system)));
@@ -147,7 +160,7 @@ impl<'a> RuleClaims<'a> {
         is_bounded
     }
 
-    fn decide(&mut self, engine: &Engine<'_>) {
+    fn decide(&mut self, engine: &Engine<'_>, whole: Option<&Union<'_>>) {
         for claim in self.all.iter_mut().filter(|claim| claim.finding.is_none() && !claim.is_outside) {
             claim.sender = sender_in(engine.union, &cone_of(engine.union, &[claim]));
             claim.finding = match claim.subject {
@@ -167,7 +180,9 @@ impl<'a> RuleClaims<'a> {
         self.search(engine, SearchExtent { bound: first, worlds: Some(FIRST_WORLDS), numbers: &[] }, &|it| {
             it.bound == default_bound
         });
-        self.keep_unaffected(engine.union);
+        if let Some(whole) = whole {
+            self.keep_unaffected(whole);
+        }
         let numbers = self.prove(engine);
         // The declared values are often the only ones with which a run makes progress, so other values judge only safety.
         let is_sampled = |it: &RuleClaim<'_>| it.wants_proof() || it.bound.is_none();
@@ -187,25 +202,20 @@ impl<'a> RuleClaims<'a> {
     }
 
     /// Establishes the claims that the migration cannot affect.
-    fn keep_unaffected(&mut self, services: &Union<'_>) {
-        // A message can leave the service, and its answer come back.
-        let whole = [services.old, services.new].map(System::as_declared);
-        let conversions = [services.conversions, &outside_conversions(whole)].concat();
-        let Ok(union) = Union::new(whole, &conversions, self.options) else { return };
-
+    fn keep_unaffected(&mut self, union: &Union<'_>) {
         // These proofs relate columns and states by their names.
         let keeps_names = union.keeps_wire_names();
-        let likenesses = LazyCell::new(|| command_likenesses(whole[0], whole[1], &self.options.check));
+        let likenesses = LazyCell::new(|| command_likenesses(union.old, union.new, &self.options.check));
 
         for claim in self.all.iter_mut().filter(|claim| claim.finding.is_none()) {
             let is_unaffected = match claim.subject {
-                ClaimSubject::Rule(rule) if is_unaffected(&union, rule, &[]) => true,
-                ClaimSubject::Rule(rule) if keeps_names && is_unaffected(&union, rule, &likenesses) => {
+                ClaimSubject::Rule(rule) if is_unaffected(union, rule, &[]) => true,
+                ClaimSubject::Rule(rule) if keeps_names && is_unaffected(union, rule, &likenesses) => {
                     let scope = "as in the old version, because the changed commands add no step".to_owned();
                     claim.finding = Some(Finding::Established { scope });
                     continue;
                 }
-                ClaimSubject::Resettable => keeps_resettable(&union),
+                ClaimSubject::Resettable => keeps_resettable(union),
                 ClaimSubject::Rule(_) | ClaimSubject::LegalRows | ClaimSubject::Settled => false,
             };
             let scope = "as in the old version, because the migration changes nothing that it depends on".to_owned();
@@ -213,10 +223,13 @@ impl<'a> RuleClaims<'a> {
         }
     }
 
+    fn has_refuted_claim(&self) -> bool {
+        self.all.iter().any(|claim| matches!(claim.finding, Some(Finding::Refuted { .. })))
+    }
+
     fn add_premises_of_searches(&mut self, engine: &Engine<'_>) {
-        let is_refuted = |claim: &RuleClaim<'_>| matches!(claim.finding, Some(Finding::Refuted { .. }));
         let searched: Vec<_> = self.all.iter().filter(|claim| self.sufficient_search(claim).is_some()).collect();
-        if !searched.is_empty() && !self.all.iter().any(is_refuted) {
+        if !searched.is_empty() && !self.has_refuted_claim() {
             let cone = cone_of(engine.union, &searched);
             self.premises.add_search(engine, &cone);
         }
@@ -322,10 +335,11 @@ impl<'a> RuleClaims<'a> {
         let is_done = claim.bound.is_none() && searched.is_some();
         let mut reasons: Vec<_> = searched.into_iter().chain(claim.doubt.clone()).collect();
         reasons.extend(claim.obstacle.clone().filter(|reason| !is_done && !reasons.contains(reason)));
-        reasons.extend(claim.sender.as_ref().map(|name| {
-            format!("it depends on `{name}`, whose messages and reads no search follows across a migration")
-        }));
-        if claim.is_outside {
+        if let Some(doubt) = &claim.message_doubt {
+            reasons.push(doubt.clone());
+        } else if let Some(name) = &claim.sender {
+            reasons.push(format!("it depends on `{name}`, whose messages and reads were not followed for this rule"));
+        } else if claim.is_outside {
             reasons
                 .push("it is about outside items, and the migration changes something that it depends on".to_owned());
         }

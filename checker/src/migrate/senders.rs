@@ -1,5 +1,7 @@
 //! Commands that no client sends as it likes: those with `from` or `reads`, and those of outside systems.
 //!
+//! A phased system has no messages. What it leaves open goes to the [mixed system](super::mixed).
+//!
 //! | method | such a command | sound because |
 //! |---|---|---|
 //! | influence | is compared with all that emits its messages | nothing is approximated |

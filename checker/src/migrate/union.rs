@@ -271,6 +271,11 @@ impl<'a> Union<'a> {
         self.old.uses_time() || self.new.uses_time()
     }
 
+    /// Returns true if a command of either version comes from the event with this name.
+    pub(super) fn sends_command(&self, event: &Name) -> bool {
+        self.system.commands.iter().flat_map(|command| &command.from).any(|from| from.name.text == event.text)
+    }
+
     /// Returns true if a command of the union belongs to the old version.
     pub(super) fn is_old(&self, command: usize) -> bool {
         command >= self.new.commands.len()

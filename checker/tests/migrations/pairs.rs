@@ -15,14 +15,18 @@ fn migrate(text: &str) -> (Exit, String) {
     (judged.checklist.exit(), printed(&judged))
 }
 
+fn read_pairs() -> String {
+    std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/migrations/pairs.txt")).expect("the file exists")
+}
+
 #[test]
 fn each_assumption_is_made_only_where_it_is_true() {
     if !selvedge_tests::is_installed("z3", "z3") {
         return;
     }
-    let text = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/migrations/pairs.txt"));
+    let text = read_pairs();
     let mut failures = Vec::new();
-    for (title, sides) in pairs(&text.expect("the file exists")).skip(1) {
+    for (title, sides) in pairs(&text).skip(1) {
         let refusal = sides[0].lines().next().expect("a line");
         let [(first, broken), (second, kept)] = sides.each_ref().map(|side| migrate(side));
         if first == Exit::Holds || !broken.contains(refusal) || second != Exit::Holds {
@@ -30,4 +34,22 @@ fn each_assumption_is_made_only_where_it_is_true() {
         }
     }
     assert!(failures.is_empty(), "{}", failures.join("\n"));
+}
+
+#[test]
+fn a_premise_that_no_step_can_test_is_printed() {
+    if !selvedge_tests::is_installed("z3", "z3") {
+        return;
+    }
+    let expected = [
+        ("an old message that breaks a rule about outside rows", "`all a in emitted Posted: "),
+        ("an old message whose answer is ignored", "that the commands of the two versions can produce"),
+    ];
+    let text = read_pairs();
+    for (title, premise) in expected {
+        let (_, [_, kept]) = pairs(&text).find(|pair| pair.0 == title).expect("the pair exists");
+        let (_, printed) = migrate(&kept);
+        assert!(printed.lines().next().is_some_and(|it| it.contains("with untested premises")), "{printed}");
+        assert!(printed.contains(&format!("assumed, because no step can test it: {premise}")), "{printed}");
+    }
 }

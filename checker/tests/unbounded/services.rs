@@ -1,6 +1,6 @@
 //! Declarations with tenants, time and messages, checked without a bound.
 
-use crate::unbounded::support::{checked, declared, has_z3, is_proved, rule, shown, with_rules};
+use crate::unbounded::support::{checked, declared, has_z3, is_proved, rule, shown, unbounded, with_rules};
 use selvedge_checker::mutants::{self, Case, Fate};
 use selvedge_engine::check::Options;
 use selvedge_engine::report::{Extent, Report};
@@ -10,12 +10,13 @@ use std::collections::BTreeSet;
 const TICKETS: &str = include_str!("../../../examples/tickets/src/lifecycle.life");
 
 /// Faults of the tickets: the rule that breaks, and the edits.
-const FAULTS: [(&str, &[(&str, &str)]); 10] = [
+const FAULTS: [(&str, &[(&str, &str)]); 11] = [
     ("no_over_refund", &[("input.booking && r in {Requested, Done}", "input.booking && r in {Done}")]),
     ("never_oversold", &[("b in Occupying) + input.seats", "b in Occupying) + 1")]),
     ("never_oversold", &[("b in Occupying) + self.seats", "b in Occupying) + 1")]),
     ("never_oversold", &[("input.show && b in Occupying", "input.show && b in {Held, Paid}")]),
     ("never_oversold", &[("self.show && b in Occupying", "self.show && b in {Held, Paid}")]),
+    ("never_oversold", &[("self.show && b in Occupying", "self.show && b in Unpaid")]),
     ("never_oversold", &[("known  otherwise   => keep;", "known otherwise => set { capacity };")]),
     ("no_over_refund", &[("r in {Requested, Done}) + input.amount", "r in {Requested}) + input.amount")]),
     ("charged_once", &[("set { booking, stray = true }", "set { booking, stray = false }")]),
@@ -75,7 +76,7 @@ fn a_fault_that_needs_two_refunds_is_found() {
 }
 
 #[test]
-#[ignore = "slow: checks nine faulty services"]
+#[ignore = "slow: checks ten faulty services"]
 fn each_planted_fault_of_the_tickets_gets_a_path() {
     if has_z3() {
         assert_violated(&FAULTS[1..]);
@@ -83,12 +84,14 @@ fn each_planted_fault_of_the_tickets_gets_a_path() {
 }
 
 #[test]
-#[ignore = "slow: uses up the budget of the inference"]
-fn a_fault_whose_path_needs_eight_fitting_steps_is_not_proved() {
+fn the_designs_with_a_basis_and_with_a_set_of_keys_are_proved() {
     if has_z3() {
-        let edit = ("self.show && b in Occupying", "self.show && b in Unpaid");
-        let report = check(&edited(&without_bounds(TICKETS), &[edit]));
-        assert_ne!(rule(&report, "never_oversold").verdict, Verdict::Holds, "{}", shown(&report));
+        let fence = include_str!("../../../examples/outside/fence.life");
+        let refunds = include_str!("../../../examples/outside/refunds.life");
+        for (text, name) in [(fence, "own_result"), (refunds, "once")] {
+            let report = checked(&declared(text), &unbounded());
+            assert!(is_proved(&report, name), "{}", shown(&report));
+        }
     }
 }
 

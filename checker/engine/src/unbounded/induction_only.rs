@@ -1,11 +1,13 @@
 //! Induction without the searches, for callers that search in their own way.
 
+use super::fixed_rows::EntityReads;
 use super::{UnboundedCheck, with_check};
 use crate::declaration::{CommandError, Declaration};
 use crate::options::Options;
 use crate::rules::RuleId;
 use crate::subject::{Interpreted, Opaque};
 use selvedge_spec::ir::{Expr, Name, Rule, RuleBody, RuleKind, SpanId, System};
+use selvedge_spec::print::Printer;
 use std::sync::Arc;
 
 /// The result of an induction for one rule.
@@ -29,7 +31,16 @@ pub enum Induction {
 /// If the solver is missing or fails, or a limit ends the work. Nothing is proved then.
 pub fn prove_by_induction(declaration: &Declaration, options: &Options) -> Result<Vec<Induction>, String> {
     let task = ProofTask { inference: Inference::Plain, is_goal: &|_| true, is_costly: &|_| false };
-    prove_with_invariants(declaration, options, task).map(|proofs| proofs.rules)
+
+    let is_lowered = declaration.system.commands.iter().any(|command| command.inbox.is_some());
+    let written = if is_lowered { declaration.system.as_declared() } else { &declaration.system };
+    let mut system = System { declared: None, ..written.clone() };
+    for command in &mut system.commands {
+        command.from = None;
+        command.reads.clear();
+    }
+
+    prove_with_invariants(&declaration.with_system(system), options, task).map(|proofs| proofs.rules)
 }
 
 /// The guesses that an induction may try.
@@ -63,9 +74,20 @@ pub struct Proofs {
     /// Conditions that every step keeps true together. The proved goals hold from each world on that satisfies them and
     /// has its types and facts.
     pub invariants: Vec<Expr>,
+    /// The further such conditions that read emitted messages or outside rows, as text.
+    pub beyond_service: Vec<String>,
 }
 
-/// Does the same as [`prove_by_induction`], and also returns the invariants of the proofs.
+impl Proofs {
+    /// The results for some rules of which none can be proved.
+    #[must_use]
+    pub fn none(rules: usize, reason: String) -> Self {
+        let failed = Induction::Failed { reason, numbers: Vec::new() };
+        Self { rules: vec![failed; rules], invariants: Vec::new(), beyond_service: Vec::new() }
+    }
+}
+
+/// Does the same as [`prove_by_induction`], but follows messages, and also returns the invariants of the proofs.
 ///
 /// # Errors
 /// As [`prove_by_induction`].
@@ -74,10 +96,8 @@ pub fn prove_with_invariants(
     options: &Options,
     task: ProofTask<'_>,
 ) -> Result<Proofs, String> {
-    with_interpreter(declaration, options, |check| proofs(check, task)).unwrap_or_else(|refusal| {
-        let failed = Induction::Failed { reason: refusal.message, numbers: Vec::new() };
-        Ok(Proofs { rules: vec![failed; declaration.system.rules.len()], invariants: Vec::new() })
-    })
+    with_interpreter(declaration, options, |check| proofs(check, task))
+        .unwrap_or_else(|refusal| Ok(Proofs::none(declaration.system.rules.len(), refusal.message)))
 }
 
 /// Returns the wanted rules and plain guesses that induction proves, whether or not a rule needs them.
@@ -110,15 +130,7 @@ fn with_interpreter<T>(
     let interpreter =
         |system: &Arc<_>, commands: &[_]| Ok(Opaque::new(Interpreted::new(Arc::clone(system), commands.into())));
 
-    let is_lowered = declaration.system.commands.iter().any(|command| command.inbox.is_some());
-    let written = if is_lowered { declaration.system.as_declared() } else { &declaration.system };
-    let mut system = System { declared: None, ..written.clone() };
-    for command in &mut system.commands {
-        command.from = None;
-        command.reads.clear();
-    }
-
-    with_check(&declaration.with_system(system), options, &interpreter, |mut check| {
+    with_check(declaration, options, &interpreter, |mut check| {
         check.has_report = false;
         work(check)
     })
@@ -144,5 +156,13 @@ fn proofs(mut check: UnboundedCheck<'_>, task: ProofTask<'_>) -> Result<Proofs, 
     } else {
         check.invariants.clear();
     }
-    Ok(Proofs { rules, invariants: check.invariants })
+
+    let system = check.places.system;
+    let (beyond, invariants): (Vec<_>, Vec<_>) = check.invariants.into_iter().partition(|invariant| {
+        let mut reads = EntityReads::default();
+        reads.expr(invariant);
+        reads.0.iter().any(|entity| system.is_outside(*entity) || system.is_hidden(*entity))
+    });
+    let beyond_service = beyond.iter().map(|invariant| Printer::new(system).expr(invariant)).collect();
+    Ok(Proofs { rules, invariants, beyond_service })
 }

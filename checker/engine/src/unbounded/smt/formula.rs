@@ -3,15 +3,18 @@
 //! Every real world that satisfies a condition satisfies its formula, for some values of the new constants. So `unsat`
 //! is a proof. The converse fails only for counts and sums over any number of rows.
 
+use super::basis::GONE;
 use super::clock::NOW;
 use super::script::{RowFunction, SmtScript, is_among};
 use super::{and, apply, has_value, integer, or};
 use crate::unbounded::places::PathRoots;
 use selvedge_spec::ir::{Arithmetic, Comparison, EntityId, Expr, Path, Root, Rows};
 
-/// One of the two worlds of a step.
+/// One of the worlds of a step.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Moment {
+    /// The world in which the command was issued.
+    Issued,
     Before,
     After,
 }
@@ -134,6 +137,7 @@ impl SmtScript<'_> {
                 let state = self.at_root(root, RowFunction::State, scope);
                 and(&[self.at_root(root, RowFunction::Exists, scope), is_among(&state, &states)])
             }
+            Expr::Gone if self.has_basis => GONE.to_owned(),
             Expr::Gone => self.refuse("`basis`"),
             operand => format!("(= 1 {})", self.operand(operand, scope)),
         }
@@ -250,6 +254,7 @@ impl SmtScript<'_> {
     pub(super) fn row(&mut self, root: &Root, scope: &TermScope) -> (EntityId, String, Moment) {
         let entity = scope.roots.entity_of(root);
         let key = match root {
+            Root::Basis if self.has_basis => return (entity, scope.key.clone(), Moment::Issued),
             Root::Basis => self.refuse("`basis`"),
             Root::Bound(depth) => scope.keys[*depth].clone(),
             Root::Other(lookup) => self.key_at(entity, &lookup.key, scope),
@@ -323,6 +328,7 @@ impl SmtScript<'_> {
                     format!("(> (term{one} {key}) (term{other} {key}))")
                 });
             }
+            self.limit_lengths(one, *entity);
         }
     }
 }

@@ -67,14 +67,22 @@ impl<'a> InductiveClaim<'a> {
 
     /// States that the claim holds before the step; `None` for a claim about steps.
     pub(super) fn assumption(&self, script: &mut SmtScript<'_>) -> Option<String> {
+        self.assumption_at(script, Moment::Before)
+    }
+
+    fn assumption_at(&self, script: &mut SmtScript<'_>, moment: Moment) -> Option<String> {
         match &self.body {
-            ClaimBody::World(condition, value) => {
-                Some(script.condition(condition, *value, &TermScope::world(Moment::Before)))
-            }
-            ClaimBody::Types(entity) => Some(script.types(*entity)),
-            ClaimBody::Facts(entity) => Some(script.facts(*entity, true, Moment::Before)),
+            // The script has no term for the time at which the command was issued.
+            ClaimBody::World(condition, _) if moment == Moment::Issued && condition.reads_clock() => None,
+            ClaimBody::World(condition, value) => Some(script.condition(condition, *value, &TermScope::world(moment))),
+            ClaimBody::Types(entity) => Some(script.types(*entity, moment)),
+            ClaimBody::Facts(entity) => Some(script.facts(*entity, true, moment)),
             ClaimBody::Step(_) | ClaimBody::TimersAdvance => None,
         }
+    }
+
+    fn reads_basis(&self) -> bool {
+        matches!(self.body, ClaimBody::Step(Rule { body: RuleBody::Step(step), .. }) if step.reads_basis())
     }
 
     /// Returns the entities whose rows the claim reads; `None` if these depend on the step.
@@ -155,9 +163,12 @@ impl SmtScript<'_> {
     /// Asserts that the world before the step satisfies some claims. This comes last, because they are instantiated with
     /// the keys named so far. Leaving out one that cannot be expressed only admits more worlds.
     pub(super) fn assume(&mut self, claims: &[InductiveClaim<'_>]) {
+        let moments: &[_] = if self.has_basis { &[Moment::Before, Moment::Issued] } else { &[Moment::Before] };
         for claim in claims {
-            if let Some(formula) = self.attempt(|script| claim.assumption(script)).flatten() {
-                self.assert(&formula);
+            for moment in moments {
+                if let Some(formula) = self.attempt(|script| claim.assumption_at(script, *moment)).flatten() {
+                    self.assert(&formula);
+                }
             }
         }
         self.relate_sums();
@@ -343,7 +354,12 @@ impl<'a> UnboundedCheck<'a> {
             )));
         }
         let system = self.places.system;
-        let world = SmtScript::untyped(self.places, None);
+        let mut world = SmtScript::untyped(self.places, None);
+        // A caller without a report starts from stored rows, of whose earlier worlds nothing is known.
+        if self.has_report && claim.reads_basis() {
+            world.declare_basis();
+        }
+
         let mut proof = String::new();
         let waiting = claim.broken_by_waiting(&world).map(|script| (None, script));
 
@@ -373,6 +389,8 @@ impl<'a> UnboundedCheck<'a> {
                     Some(_) => format!("`{name}` keeps the rule"),
                     None => "the rule stays true while time passes, however late the timers are".to_owned(),
                 };
+                // The scripts that infer invariants and show a step have no basis.
+                let step = step.filter(|_| !script.has_basis);
                 return Ok(Err((format!("Z3 could not prove that {kept}{}", approximated.unwrap_or_default()), step)));
             }
             proof +=

@@ -136,6 +136,32 @@ impl SmtScript<'_> {
         and(&[between(&list.length, (0, i64::MAX.into())), format!("(forall ((any Int)) {})", law("any"))])
     }
 
+    /// Asserts the pigeonhole principle for a sum over an entity, and the lists of its keys in named rows. A length is the
+    /// sum of all occurrences, so it exceeds another sum only if some value occurs more often than its term says.
+    pub(super) fn limit_lengths(&mut self, sum: usize, summed: EntityId) {
+        let places = self.places;
+        if !self.has_lists || places.is_record(places.key(summed)) {
+            return;
+        }
+        let is_key = |ty: &Type| places.system.are_interchangeable(ty, places.system.identity(summed));
+
+        let mut lists = Vec::new();
+        for (entity, keys) in self.named.clone().iter().enumerate() {
+            for place in places.entities[entity].iter().filter(|it| places.element_type(*it).is_some_and(is_key)) {
+                for key in keys {
+                    let moments = [Moment::Before, Moment::After];
+                    lists.extend(moments.map(|moment| self.stored_list(EntityId(entity), place, key, moment)));
+                }
+            }
+        }
+        lists.dedup_by(|one, other| one.length == other.length);
+
+        for list in lists {
+            let value = self.constant();
+            self.assert(&format!("(or (<= {} sum{sum}) (> {} (term{sum} {value})))", list.length, list.count(&value)));
+        }
+    }
+
     fn element_sort(&self, place: PlaceId) -> (ValueSort, (i128, i128)) {
         sort_of(self.places.system, self.places.element_type(place).expect("the place of a list"))
     }

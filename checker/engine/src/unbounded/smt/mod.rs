@@ -3,6 +3,7 @@
 //! A world is a set of functions from keys to integers, one for each place. The encoding shares no code with the
 //! interpreter, so a solver that confirms a certificate confirms the search independently.
 
+mod basis;
 mod certificate;
 mod clock;
 mod condition;

@@ -19,12 +19,12 @@ impl SmtScript<'_> {
         self.read(row.entity, function, row.key, row.moment)
     }
 
-    /// States that before the step all rows of an entity have their types.
+    /// States that all rows of an entity have their types.
     ///
     /// This restricts absent values too. It excludes no real world: nothing reads them, and no range is empty.
-    pub(super) fn types(&mut self, entity: EntityId) -> String {
-        self.quantify(entity, Quantifier::All, Moment::Before, &|script, key| {
-            let row = RowTerm { entity, key, moment: Moment::Before };
+    pub(super) fn types(&mut self, entity: EntityId, moment: Moment) -> String {
+        self.quantify(entity, Quantifier::All, moment, &|script, key| {
+            let row = RowTerm { entity, key, moment };
             let states = script.places.system.entity(entity).states.len() as i128;
             let mut parts = vec![between(&script.of_row(row, RowFunction::State), (0, states - 1))];
             for place in script.places.entities[entity.0].iter() {

@@ -1,5 +1,6 @@
 //! A script under construction, and its encoding of a world.
 
+use super::basis::ISSUED;
 use super::formula::Moment;
 use super::lists::ELEMENT;
 use super::step::EncodedChange;
@@ -36,6 +37,7 @@ pub(super) const KEY: &str = "key";
 
 /// An SMT-LIB script under construction.
 #[derive(Clone)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent facts about the encoding")]
 pub(super) struct SmtScript<'a> {
     pub(super) places: &'a ValuePlaces<'a>,
     pub(super) text: String,
@@ -57,6 +59,8 @@ pub(super) struct SmtScript<'a> {
     pub(super) approximated: Option<&'static str>,
     /// True if the script encodes the contents of lists.
     pub(super) has_lists: bool,
+    /// True if it encodes the world in which the command was issued.
+    pub(super) has_basis: bool,
     /// The term for the time that the command of the step reads; `None` if the script encodes no time.
     pub(super) clock: Option<String>,
     /// With finitely many rows, the only values that lists can contain.
@@ -76,7 +80,7 @@ impl<'a> SmtScript<'a> {
     pub(super) fn new(places: &'a ValuePlaces<'a>, rows: Option<&[usize]>) -> Self {
         let mut script = Self::untyped(places, rows);
         for entity in (0..places.entities.len()).map(EntityId) {
-            let typed = script.types(entity);
+            let typed = script.types(entity, Moment::Before);
             script.assert(&typed);
         }
         script
@@ -96,6 +100,7 @@ impl<'a> SmtScript<'a> {
             unsupported: None,
             approximated: None,
             has_lists: has_list_operations(places.system),
+            has_basis: false,
             clock: None,
             elements: Vec::new(),
             list_queries: Vec::new(),
@@ -121,12 +126,17 @@ impl<'a> SmtScript<'a> {
 
     /// Declares the functions of the world before the step.
     pub(super) fn declare_world(&mut self) {
+        self.declare_functions("");
+    }
+
+    /// Declares the functions of a world, with a suffix to their names.
+    pub(super) fn declare_functions(&mut self, suffix: &str) {
         for entity in (0..self.places.entities.len()).map(EntityId) {
             let key = self.places.key_sort(entity);
             for function in self.functions(entity) {
                 let name = self.name(entity, function);
                 let element = if matches!(function, RowFunction::Occurrences(_)) { " Int" } else { "" };
-                self.text += &format!("(declare-fun |{name}| ({key}{element}) {})\n", function.sort());
+                self.text += &format!("(declare-fun |{name}{suffix}| ({key}{element}) {})\n", function.sort());
             }
         }
     }
@@ -245,6 +255,7 @@ impl<'a> SmtScript<'a> {
             // The fields of a record have places of their own.
             RowFunction::At(place) if self.places.is_record(place) => integer(1),
             RowFunction::Has(place) if !self.places.all[place].optional => and(&[]),
+            _ if moment == Moment::Issued => format!("(|{name}{ISSUED}| {key}{element})"),
             _ if moment == Moment::After && self.changes.iter().any(writes) => {
                 self.reads_changes = true;
                 format!("(|{name} after| {key}{element})")

@@ -217,12 +217,17 @@ impl SmtScript<'_> {
         // The change of the addressed row comes first.
         let changes = self.changes.iter().filter(|change| change.answer == (scope.roots.command, outcome));
         let changes = changes
-            .take(if body.command.is_some() { 1 } else { usize::MAX })
+            .take(if body.command.is_some() || body.reads_basis() { 1 } else { usize::MAX })
             .filter(|change| change.entity == body.entity);
         let selects: Vec<String> = changes.map(|change| change.selects.clone()).collect();
         if selects.is_empty() {
             return None;
         }
+        if self.has_basis {
+            let known = self.known_basis(scope);
+            self.assert(&known);
+        }
+
         Some(self.quantify(body.entity, Quantifier::Some, Moment::After, &|script, key| {
             let roots = PathRoots::new(Some(body.entity), body.command);
             let clock = Self::time_of_step(script.time);

@@ -7,6 +7,7 @@
 //! | `driver`, `outside`, `run` | make a random run, and record it |
 //! | `steps` | each step of the run is one of the checker |
 //! | `rules` | the run breaks no declared rule that holds |
+//! | `proofs` | it breaks no rule that is proved without a bound |
 //! | `refuted` | no rule holds that is written to be false in the run |
 //! | `history` | `selvedge trace` accepts the history, and refuses it with a wrong reply |
 //! | `migrations` | after two random migrations, the rows are as `selvedge migrate` has said |
@@ -16,6 +17,7 @@ mod history;
 mod layout;
 mod migrations;
 mod outside;
+mod proofs;
 mod refuted;
 mod rules;
 mod run;

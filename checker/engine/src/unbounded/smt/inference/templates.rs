@@ -398,6 +398,11 @@ impl<'s> Vocabulary<'s> {
                         conditions.push(conjunction(parts));
                     }
                 }
+            } else {
+                // The service cannot have a `ref` to a row of an outside system.
+                let declared = (0..system.as_declared().entities.len()).map(EntityId);
+                let targets = declared.filter(|it| system.is_outside(*it) && system.identity(*it) == *item);
+                conditions.extend(targets.map(|target| Expr::Exists(lookup(target, &element(0)), true)));
             }
             guesses.add(conditions.into_iter().map(|condition| over(ListQuery::All, list, condition)));
         }

@@ -1,0 +1,152 @@
+//! Judges the rules that need messages or outside systems, in the [mixed system](super::mixed).
+
+use super::EVERYWHERE;
+use super::bounds::BoundChoice;
+use super::claim::{ClaimSubject, RuleClaim};
+use super::engine::Engine;
+use super::influence::Cone;
+use super::mixed::MixedSystem;
+use super::premises::Premises;
+use super::union::Union;
+use selvedge_engine::checklist::Finding;
+use selvedge_engine::unbounded::Induction;
+use selvedge_engine::verdict::Verdict;
+use selvedge_spec::ir::{Rule, RuleBody};
+use std::collections::BTreeMap;
+
+/// What a search assumes beyond the stored rows.
+const SEARCH_PREMISE: &str = "that the commands of the two versions can produce the messages and the outside rows";
+
+/// An open claim, and its rule for all bounds.
+type OpenRule<'c, 'a> = (&'c mut RuleClaim<'a>, Rule);
+
+pub(super) struct MessageJudge<'j> {
+    pub(super) engine: &'j Engine<'j>,
+    /// The union of both versions with their outside items.
+    pub(super) whole: &'j Union<'j>,
+    pub(super) premises: &'j mut Premises,
+}
+
+impl MessageJudge<'_> {
+    /// Establishes some open claims, and gives the others a reason. Returns true if one holds only within a bound.
+    pub(super) fn judge(&mut self, claims: &mut [RuleClaim<'_>]) -> bool {
+        let mut open: Vec<_> = claims.iter_mut().filter_map(open_rule).collect();
+        if open.is_empty() {
+            return false;
+        }
+        let mixed = match MixedSystem::new(self.whole) {
+            Ok(mixed) => mixed,
+            Err(reason) => {
+                give_up(&mut open, &reason);
+                return false;
+            }
+        };
+
+        let (mut provable, mut bounded): (Vec<_>, Vec<_>) = open.into_iter().partition(|it| it.0.claims_safety());
+        if let Err(reason) = self.prove(&mixed, &mut provable) {
+            give_up(&mut provable, &reason);
+        }
+        if self.engine.options.bound.is_some() {
+            bounded.extend(provable.into_iter().filter(|(claim, _)| claim.finding.is_none()));
+        }
+
+        let mut by_bound: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        bounded.into_iter().for_each(|open| by_bound.entry(open.0.bound).or_default().push(open));
+        let mut is_bounded = false;
+        for (bound, mut open) in by_bound {
+            match self.search(&mixed, bound, &mut open) {
+                Ok(holds) => is_bounded |= holds,
+                Err(reason) => give_up(&mut open, &reason),
+            }
+        }
+        is_bounded
+    }
+
+    fn prove(&mut self, mixed: &MixedSystem<'_>, open: &mut [OpenRule<'_, '_>]) -> Result<(), String> {
+        if open.is_empty() {
+            return Ok(());
+        }
+        let proofs = self.engine.prove_with_messages(mixed.for_induction(rules_of(open))?)?;
+
+        for ((claim, _), result) in open.iter_mut().zip(proofs.rules) {
+            match result {
+                Induction::Proved => claim.finding = Some(established(&format!("proved {EVERYWHERE}"))),
+                Induction::Failed { reason, .. } => {
+                    claim.message_doubt = Some(format!("with the commands of both versions at once, {reason}"));
+                }
+            }
+        }
+        self.premises.add_proof(self.whole, &proofs.invariants);
+        proofs.beyond_service.iter().for_each(|invariant| self.premises.assume(format!("`{invariant}`")));
+        Ok(())
+    }
+
+    /// Returns true if some rule holds.
+    fn search(
+        &mut self,
+        mixed: &MixedSystem<'_>,
+        bound: Option<usize>,
+        open: &mut [OpenRule<'_, '_>],
+    ) -> Result<bool, String> {
+        let bound = bound.ok_or("the new version has no bound; `selvedge check` prints one")?;
+        let within = BoundChoice::Declared(bound).describe(self.whole.new);
+        let mut cone = Cone::new(self.whole);
+        open.iter().for_each(|(_, rule)| cone.add_rule(rule));
+        cone.close();
+
+        let system = mixed.for_search(rules_of(open), bound, &cone)?;
+        let report = self.engine.check(&self.engine.declaration(system), None)?;
+        for (claim, _) in open.iter_mut() {
+            let verdict = report.rules.iter().find(|rule| rule.name == claim.name()).map(|rule| rule.verdict);
+            claim.message_doubt = Some(match (verdict, &report.incomplete) {
+                (Some(Verdict::Holds), None) => {
+                    claim.finding = Some(established(&format!("holds within {within}")));
+                    continue;
+                }
+                (Some(Verdict::Violated), _) => {
+                    format!("it fails within {within} if both versions go on running, with any delays")
+                }
+                (_, Some(reason)) => format!("the search within {within} is incomplete: {reason}"),
+                (Some(Verdict::Vacuous), None) => format!("its premise never holds within {within}"),
+                (Some(Verdict::Incomplete) | None, None) => format!("the search within {within} does not decide it"),
+            });
+        }
+
+        let holds = open.iter().any(|(claim, _)| claim.finding.is_some());
+        if holds {
+            self.premises.add_search(self.engine, &cone);
+            self.premises.assume(SEARCH_PREMISE.to_owned());
+        }
+        Ok(holds)
+    }
+}
+
+/// Selects a claim that the mixed system can establish.
+fn open_rule<'c, 'a>(claim: &'c mut RuleClaim<'a>) -> Option<OpenRule<'c, 'a>> {
+    let ClaimSubject::Rule(rule) = claim.subject else { return None };
+
+    // The system does not know when the step comes, so the rule must hold from every point of a run on. One over steps
+    // would not see the old commands.
+    let is_suitable = match &rule.body {
+        RuleBody::World(_) => true,
+        RuleBody::Run(run) => run.premise.is_some() && run.nested.is_empty(),
+        RuleBody::Step(_) | RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState => false,
+    };
+    let needs_messages = claim.is_outside || claim.sender.is_some();
+    (is_suitable && needs_messages && claim.finding.is_none())
+        .then(|| (claim, Rule { within: Vec::new(), ..rule.clone() }))
+}
+
+fn rules_of(open: &[OpenRule<'_, '_>]) -> Vec<Rule> {
+    open.iter().map(|(_, rule)| rule.clone()).collect()
+}
+
+fn established(scope: &str) -> Finding {
+    Finding::Established { scope: format!("{scope}, with the messages of both versions") }
+}
+
+fn give_up(open: &mut [OpenRule<'_, '_>], reason: &str) {
+    for (claim, _) in open {
+        claim.message_doubt = Some(format!("its messages are not followed across this migration: {reason}"));
+    }
+}
