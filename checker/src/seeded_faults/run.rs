@@ -13,8 +13,7 @@ use selvedge_engine::declaration::{CommandError, Declaration};
 use selvedge_engine::limits::Limits;
 use selvedge_engine::progress::Watch;
 use selvedge_engine::report::{Report, RuleReport};
-use selvedge_engine::subject::Opaque;
-use selvedge_engine::unbounded::seek_violation;
+use selvedge_engine::unbounded::internal::{ChangedCommands, RunEffort, seek_violation, seek_violations_together};
 use selvedge_engine::verdict::{Exit, Verdict};
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -214,7 +213,11 @@ fn survey(
     observer: SurveyWatch<'_>,
 ) -> Result<Survey, CommandError> {
     let mutants = mutants_of(&declaration.system);
-    let results = results(declaration, bounds, &mutants, without, threads, observer)?;
+    let mut results = results(declaration, bounds, &mutants, without, threads, observer)?;
+    if bounds.is_none() {
+        MutantRunner { declaration, without, watch: observer.watch }.check_in_shared_runs(&mutants, &mut results)?;
+    }
+
     let cases = mutants.into_iter().zip(results);
     Ok(Survey {
         system: declaration.system.name.text.clone(),
@@ -383,14 +386,51 @@ impl MutantRunner<'_> {
 
     /// Executes a mutant, or the unchanged system, in random runs.
     fn check_in_runs(&self, mutant: Option<&Mutant>) -> Result<MutantResult, CommandError> {
-        let system = &self.declaration.system;
-        let sound = MutatedSystem::for_commands(system.declared.as_ref().unwrap_or(system), [].into());
-        let subject = mutant.into_iter().fold(sound, MutatedSystem::with_fault_of);
+        let subject = self.without_bound(mutant);
+        // The shared runs follow for the others.
+        let effort = if subject.changed_commands().is_empty() { RunEffort::Longest } else { RunEffort::First };
 
         let options = Options { watch: Arc::clone(self.watch), ..Options::default() };
-        let make = |_: &Arc<_>, commands: &[_]| Ok(Opaque::new(subject.with_commands(commands)));
-        let report = seek_violation(self.declaration, &options, &make, &|rule| !self.without.contains(rule))?;
+        let make = subject.for_runs();
+        let report = seek_violation(self.declaration, &options, &make, &|rule| !self.without.contains(rule), effort)?;
         Ok(self.noticed(&report, NO_BOUND).unwrap_or(MutantResult::Unnoticed { bound: NO_BOUND.to_owned() }))
+    }
+
+    /// Gives many further runs to the mutants of commands that no rule has killed.
+    fn check_in_shared_runs(&self, mutants: &[Mutant], results: &mut [MutantResult]) -> Result<(), CommandError> {
+        let mut open: Vec<_> = mutants.iter().zip(results).collect();
+        open.retain(|(_, result)| matches!(result, MutantResult::Unnoticed { .. } | MutantResult::Survived { .. }));
+        if open.is_empty() {
+            return Ok(());
+        }
+
+        let subjects: Vec<_> = open.iter().map(|(mutant, _)| self.without_bound(Some(mutant))).collect();
+        let makers: Vec<_> = subjects.iter().map(MutatedSystem::for_runs).collect();
+        let mut changed = Vec::new();
+        for (subject, make) in subjects.iter().zip(&makers) {
+            changed.push(ChangedCommands { system: &subject.system, commands: subject.changed_commands(), make });
+        }
+
+        let mut is_caught = |index: usize, report: &Report| {
+            let Some(result) = self.noticed(report, NO_BOUND) else { return false };
+            *open[index].1 = result;
+            matches!(open[index].1, MutantResult::Killed { .. })
+        };
+        let options = Options { watch: Arc::clone(self.watch), ..Options::default() };
+        seek_violations_together(
+            self.declaration,
+            &options,
+            &changed,
+            &|rule| !self.without.contains(rule),
+            &mut is_caught,
+        )
+    }
+
+    /// A mutant, or the unchanged system, for runs.
+    fn without_bound(&self, mutant: Option<&Mutant>) -> MutatedSystem {
+        let system = &self.declaration.system;
+        let sound = MutatedSystem::for_commands(system.declared.as_ref().unwrap_or(system), [].into());
+        mutant.into_iter().fold(sound, MutatedSystem::with_fault_of)
     }
 
     /// Returns the result if any rule is violated, also an ignored one.

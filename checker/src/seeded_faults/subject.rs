@@ -2,7 +2,7 @@
 
 use super::bounds::BoundedSystem;
 use super::{FaultKind, Mutant};
-use selvedge_engine::subject::{Fault, Observed, Subject, ViewRows};
+use selvedge_engine::subject::{Fault, Observed, Opaque, Subject, ViewRows};
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{self, Input, Row, RowChange, StepResult, Value, World};
 use selvedge_spec::ir::{CLOCK_START, CommandId, EntityId, EventId, OutcomeId, System};
@@ -72,7 +72,7 @@ enum FaultMemory {
 #[derive(Debug)]
 pub(crate) struct MutatedSystem {
     /// The declaration with the mutant's change. It executes the commands of the service.
-    system: Arc<System>,
+    pub(super) system: Arc<System>,
     /// The unchanged declaration with its messages. It delivers them, and executes the commands of other systems.
     whole: Arc<System>,
     commands: Arc<[(CommandId, Input)]>,
@@ -97,7 +97,7 @@ impl MutatedSystem {
     }
 
     /// The same system for other commands.
-    pub(super) fn with_commands(&self, commands: &[(CommandId, Input)]) -> Self {
+    fn with_commands(&self, commands: &[(CommandId, Input)]) -> Self {
         Self { system: Arc::clone(&self.system), whole: Arc::clone(&self.whole), commands: commands.into(), ..*self }
     }
 
@@ -126,6 +126,18 @@ impl MutatedSystem {
             }
             Some(EventRepeated(_) | ViewLate(_) | ViewKeepsDeleted(_) | DeletionRemembered(_)) => None,
         }
+    }
+
+    /// Lists the commands whose declaration the mutant has changed.
+    pub(super) fn changed_commands(&self) -> Vec<CommandId> {
+        let text = |system: &System, id| format!("{:?}", system.command(id));
+        let commands = (0..self.system.commands.len()).map(CommandId);
+        commands.filter(|id| text(&self.system, *id) != text(self.whole.as_declared(), *id)).collect()
+    }
+
+    /// Returns a function that creates this system for the commands of a run.
+    pub(super) fn for_runs(&self) -> impl Fn(&Arc<System>, &[(CommandId, Input)]) -> Result<Opaque, String> {
+        |_, commands| Ok(Opaque::new(self.with_commands(commands)))
     }
 
     /// Returns true if both declare the same views.

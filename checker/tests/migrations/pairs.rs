@@ -16,7 +16,8 @@ fn migrate(text: &str) -> (Exit, String) {
 }
 
 fn read_pairs() -> String {
-    std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/migrations/pairs.txt")).expect("the file exists")
+    std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/migrations/pairs.txt"))
+        .expect("the file exists")
 }
 
 #[test]

@@ -12,7 +12,7 @@
 //! | `arrangement`, `search`, `evidence` | explore one representative of each arrangement |
 //! | `concrete`, `replay`, `executed_path` | turn a path into a real one, and execute it |
 //! | `groups` | find the entities that have nothing to do with each other |
-//! | `goals`, `runs`, `run_inputs` | find further paths and worlds by random runs |
+//! | `goals`, `runs`, `aimed_runs`, `run_inputs` | find further paths and worlds by random runs |
 //! | `simulation` | execute such a run with a clock and an outbox |
 //! | `message_log` | what a proof knows of messages |
 //! | `smt` | induction for the remaining rules, inference of invariants, paths, and certificates (feature `solver`) |
@@ -23,6 +23,7 @@
 //!
 //! `docs/internals/soundness.md` lists the assumptions of these proofs.
 
+mod aimed_runs;
 mod arrangement;
 mod classes;
 mod concrete;
@@ -52,8 +53,6 @@ mod usage;
 mod verdicts;
 
 pub use crate::options::UnboundedOptions;
-#[doc(hidden)]
-pub use runs_only::seek_violation;
 #[cfg(feature = "solver")]
 pub use smt::{ConditionSolver, Satisfiability};
 
@@ -78,9 +77,14 @@ use std::time::Instant;
 
 #[cfg(feature = "solver")]
 pub use induction_only::{Induction, prove_by_induction};
-#[cfg(feature = "solver")]
+
+/// What `selvedge migrate` and `selvedge mutants` need. It can change in any release.
 #[doc(hidden)]
-pub use induction_only::{Inference, ProofTask, Proofs, all_invariants, prove_with_invariants};
+pub mod internal {
+    #[cfg(feature = "solver")]
+    pub use super::induction_only::{Inference, ProofTask, Proofs, all_invariants, prove_with_invariants};
+    pub use super::runs_only::{ChangedCommands, RunEffort, seek_violation, seek_violations_together};
+}
 
 /// The reason why no search decides a rule of a declaration with time or messages.
 const TIME_OR_MESSAGES: &str = "no search without a bound covers time, messages or `reads`";

@@ -112,6 +112,19 @@ impl<'a> RandomInputs<'a> {
         }
     }
 
+    /// Changes to a style with a few keys, in which clients and timers send only these commands.
+    pub(super) fn keep_to(&mut self, commands: impl Iterator<Item = CommandId>) {
+        let system = self.system;
+        self.change_style();
+        self.keys.iter_mut().for_each(|keys| *keys = (*keys).clamp(2, 4));
+
+        self.commands.clear();
+        for id in commands.filter(|id| system.command(*id).from.is_none()) {
+            let scales = system.command(id).inputs.iter().map(|_| self.one_of(&SCALES)).collect();
+            self.commands.push((id, scales));
+        }
+    }
+
     /// Returns the number of commands among which a run chooses.
     pub(super) fn command_count(&self) -> usize {
         self.system.commands.len() / self.groups.len().max(1)
@@ -321,7 +334,7 @@ fn collect_texts<'v>(value: &'v Value, texts: &mut Vec<&'v Value>) {
 }
 
 /// Lets a function change each tenant in a value of a type.
-fn edit_tenants(system: &System, ty: &Type, value: &mut Value, edit: &mut dyn FnMut(&mut Value)) {
+pub(super) fn edit_tenants(system: &System, ty: &Type, value: &mut Value, edit: &mut dyn FnMut(&mut Value)) {
     match (&*value, system.underlying_type(ty), system.underlying_kind(ty)) {
         _ if system.is_tenant(ty) => edit(value),
         (Value::Record(values), _, Some(TypeKind::Record(fields))) => {

@@ -38,7 +38,7 @@ const MAX_SHORTENED: usize = 200;
 const DETOURS: (usize, usize) = (100, 6);
 
 /// The grounds of a path from a run.
-const FOUND_BY_RUN: &str = "a random run found the path, so a shorter one may exist";
+pub(super) const FOUND_BY_RUN: &str = "a random run found the path, so a shorter one may exist";
 
 /// Steps from a first world.
 #[derive(Clone)]
@@ -169,7 +169,7 @@ impl<'a> UnboundedCheck<'a> {
     }
 
     /// Drops the steps of a run without which a further step gets the same answer.
-    fn needed_for(&self, run: Run, next: &RunStep) -> Run {
+    pub(super) fn needed_for(&self, run: Run, next: &RunStep) -> Run {
         let answers = |run: &Run| self.end_of(run).take(next).map(|taken| taken.cells);
         let expected = answers(&run);
         run.shortened(|shorter| answers(shorter) == expected)

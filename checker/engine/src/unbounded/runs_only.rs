@@ -1,9 +1,45 @@
 //! Random runs without searches and proofs, for callers that only ask whether faulty code is caught.
 
-use super::{MakeSubject, with_check};
+use super::runs::{FOUND_BY_RUN, Run};
+use super::simulation::RunStep;
+use super::{MakeSubject, UnboundedCheck, with_check};
 use crate::declaration::{CommandError, Declaration};
 use crate::options::Options;
 use crate::report::Report;
+use crate::subject::{Interpreted, Opaque};
+use selvedge_spec::interpret::step_at;
+use selvedge_spec::ir::{CommandId, System};
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+/// The runs that all mutants share, for each short run.
+const SHARED_RUNS: usize = 100;
+
+/// One of so many shared runs has no aim.
+const PLAIN_SHARE: usize = 8;
+
+/// The most runs in which a mutant has another result, and yet breaks no rule.
+const MAX_MISSES: usize = 50;
+
+/// The number of runs for one mutant.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RunEffort {
+    /// Those with which a check begins.
+    First,
+    /// About ten times as many.
+    Longest,
+}
+
+/// A mutant whose fault lies in the declaration of some commands.
+#[expect(missing_debug_implementations, reason = "it has a function")]
+pub struct ChangedCommands<'a> {
+    /// The changed declaration.
+    pub system: &'a System,
+    /// The commands that differ in it.
+    pub commands: Vec<CommandId>,
+    /// Creates the mutant.
+    pub make: MakeSubject<'a>,
+}
 
 /// Executes the random runs of a check without a bound, until one breaks a rule that `is_sought`. Only the violations of
 /// the report have a meaning.
@@ -15,14 +51,89 @@ pub fn seek_violation(
     options: &Options,
     make: MakeSubject<'_>,
     is_sought: &dyn Fn(&str) -> bool,
+    effort: RunEffort,
 ) -> Result<Report, CommandError> {
     with_check(declaration, options, make, |mut check| {
-        check.has_searches = false;
-        check.reason_for_runs = Some("only runs were asked for");
-        check.runs.sought = Some(check.safety_rules(is_sought));
-
+        check.seek_only(is_sought);
         check.run_randomly();
-        check.run_longest();
+        if effort == RunEffort::Longest {
+            check.run_longest();
+        }
         check.into_report("the mutant")
     })?
+}
+
+/// Seeks violations for several mutants in many further runs, which are drawn once for all. A mutant executes only those
+/// in which one of its commands has another result. `is_caught` gets its index and the report of such a run.
+///
+/// # Errors
+/// As [`seek_violation`].
+pub fn seek_violations_together(
+    declaration: &Declaration,
+    options: &Options,
+    mutants: &[ChangedCommands<'_>],
+    is_sought: &dyn Fn(&str) -> bool,
+    is_caught: &mut dyn FnMut(usize, &Report) -> bool,
+) -> Result<(), CommandError> {
+    let execute = |mutant: usize, run: &Run| {
+        with_check(declaration, options, mutants[mutant].make, |mut check| {
+            check.seek_only(is_sought);
+            check.follow(run.clone(), FOUND_BY_RUN);
+            check.into_report("the mutant")
+        })?
+    };
+    let interpreter =
+        |system: &Arc<_>, commands: &[_]| Ok(Opaque::new(Interpreted::new(Arc::clone(system), commands.into())));
+
+    with_check(declaration, options, &interpreter, |mut check| {
+        check.seek_only(is_sought);
+        check.run_randomly();
+        let short = check.short_runs();
+        let mut inputs = check.random_inputs();
+        let mut open: BTreeSet<_> = (0..mutants.len()).collect();
+        let mut misses = vec![0; mutants.len()];
+
+        for number in 0..SHARED_RUNS * short.len() {
+            let aims: BTreeSet<_> = open.iter().flat_map(|mutant| &mutants[*mutant].commands).collect();
+            let Some(aim) = inputs.random.choice(aims).filter(|_| check.stop().is_none()) else { break };
+            let aimed = if number % PLAIN_SHARE == 0 { None } else { check.aimed_run(*aim, &short, &mut inputs) };
+            let run =
+                aimed.unwrap_or_else(|| check.extended(short[inputs.random.usize(..short.len())].clone(), &mut inputs));
+
+            for mutant in check.differing(&run, mutants, &open) {
+                misses[mutant] += 1;
+                if is_caught(mutant, &execute(mutant, &run)?) || misses[mutant] == MAX_MISSES {
+                    open.remove(&mutant);
+                }
+            }
+        }
+        Ok(())
+    })?
+}
+
+impl UnboundedCheck<'_> {
+    fn seek_only(&mut self, is_sought: &dyn Fn(&str) -> bool) {
+        self.has_searches = false;
+        self.reason_for_runs = Some("only runs were asked for");
+        self.runs.sought = Some(self.safety_rules(is_sought));
+    }
+
+    /// Lists the open mutants that have another result for some command of a run.
+    fn differing(&self, run: &Run, mutants: &[ChangedCommands<'_>], open: &BTreeSet<usize>) -> BTreeSet<usize> {
+        let mut simulation = self.simulation(run.first);
+        let mut found = BTreeSet::new();
+        for step in &run.steps {
+            let mut differing = Vec::new();
+            if let RunStep::Command(id, input) = step {
+                let result = |system| step_at(system, &simulation.world, *id, input, simulation.now).ok();
+                let declared = std::cell::LazyCell::new(|| result(self.system()));
+                let concerned = open.iter().copied().filter(|mutant| mutants[*mutant].commands.contains(id));
+                differing.extend(concerned.filter(|mutant| result(mutants[*mutant].system) != *declared));
+            }
+            if simulation.take(step).is_some() {
+                found.extend(differing);
+            }
+        }
+        found
+    }
 }

@@ -5,7 +5,8 @@ use super::induction::FailedClaim;
 use super::inference::Breadth;
 use super::solver::SmtSolver;
 use crate::rules::RuleId;
-use crate::unbounded::{Inference, ProofTask, UnboundedCheck};
+use crate::unbounded::UnboundedCheck;
+use crate::unbounded::induction_only::{Inference, ProofTask};
 
 impl<'a> UnboundedCheck<'a> {
     /// Uses the solver if the searches left something to it.
@@ -69,6 +70,9 @@ impl<'a> UnboundedCheck<'a> {
 
         // The solver needs far longer to give up on a false rule than a run to break it.
         self.run_longer(&Self::has_open_rule);
+        if !self.has_searches {
+            self.aim_at(failures);
+        }
         // The worlds of these paths refute the guesses that hold only because no run got there.
         self.find_paths(Self::coverage_goals)?;
         let has_room = self.infer_invariants(Breadth::Plain, solver, failures, &mut proved)?;
@@ -80,6 +84,16 @@ impl<'a> UnboundedCheck<'a> {
         }
         // A rule that is proved now needs its premise, and no longer takes work from the others.
         if self.rule_goals() == goals { Ok(()) } else { self.find_paths(Self::rule_goals) }
+    }
+
+    /// Aims runs at the commands that may break the open rules.
+    fn aim_at(&mut self, failures: &[FailedClaim<'a>]) {
+        let mut short = None;
+        for failure in failures {
+            let Some((command, _)) = failure.step.filter(|_| self.is_open(failure.rule)) else { continue };
+            let short = short.get_or_insert_with(|| self.short_runs());
+            self.aim_at_rule(failure.rule, command, short);
+        }
     }
 
     /// Records why each rule that is still unproved fails. Returns these rules, with the integers of their steps.
