@@ -63,16 +63,14 @@ impl<'a> UnboundedCheck<'a> {
     fn close_the_rest(&mut self, solver: &mut SmtSolver<'_>, failures: &mut [FailedClaim<'a>]) -> Result<(), String> {
         self.run_randomly();
         let mut proved = Vec::new();
-        // A service has so many guesses that the few which matter would not fit into the budget with them.
         if !self.has_searches {
+            self.aim_at(failures);
+            // A service has so many guesses that the few which matter would not fit into the budget with them.
             self.infer_invariants(Breadth::Narrow, solver, failures, &mut proved)?;
         }
 
         // The solver needs far longer to give up on a false rule than a run to break it.
         self.run_longer(&Self::has_open_rule);
-        if !self.has_searches {
-            self.aim_at(failures);
-        }
         // The worlds of these paths refute the guesses that hold only because no run got there.
         self.find_paths(Self::coverage_goals)?;
         let has_room = self.infer_invariants(Breadth::Plain, solver, failures, &mut proved)?;
