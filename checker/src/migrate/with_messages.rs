@@ -14,8 +14,9 @@ use selvedge_engine::verdict::Verdict;
 use selvedge_spec::ir::{Rule, RuleBody};
 use std::collections::BTreeMap;
 
-/// What a search assumes beyond the stored rows.
-const SEARCH_PREMISE: &str = "that the commands of the two versions can produce the messages and the outside rows";
+/// What a search assumes. Tests of the stored rows alone would not show that they fit the rest.
+const SEARCH_PREMISE: &str =
+    "that the commands of the two versions can produce the stored rows, the messages and the outside rows together";
 
 /// An open claim, and its rule for all bounds.
 type OpenRule<'c, 'a> = (&'c mut RuleClaim<'a>, Rule);
@@ -114,7 +115,6 @@ impl MessageJudge<'_> {
 
         let holds = open.iter().any(|(claim, _)| claim.finding.is_some());
         if holds {
-            self.premises.add_search(self.engine, &cone);
             self.premises.assume(SEARCH_PREMISE.to_owned());
         }
         Ok(holds)
