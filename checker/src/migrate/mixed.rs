@@ -13,7 +13,9 @@ use super::phases::{Purpose, forget_analysis};
 use super::renumber::Renumber;
 use super::senders::has_sender;
 use super::union::{Union, as_old};
-use selvedge_spec::ir::{Bound, Command, Effect, Emission, EventId, Field, Outcome, Rule, System, Target, TypeKind};
+use selvedge_spec::ir::{
+    Bound, Command, Effect, Emission, EventId, Field, Outcome, Rule, SpanId, Start, System, Target, TypeKind,
+};
 use selvedge_sql_schema::RowConversion;
 use std::collections::BTreeSet;
 
@@ -65,8 +67,25 @@ impl<'a> MixedSystem<'a> {
         if let Some(entity) = self.union.entered_by_hand().next() {
             return Err(format!("no command creates the rows of `{}`", self.system.entity(entity).name));
         }
-        let bound = Bound { skew: self.union.skews(BoundChoice::Small(1)), ..empty_bound(&self.system) };
-        Ok(System { rules, bounds: vec![bound], ..self.system.clone() })
+
+        // The invariants must hold in a new database. The first rows of a bound only help the runs to get far.
+        let mut start = vec![Start { at: SpanId::default(), rows: Vec::new() }];
+        if !self.union.new.bounds.is_empty() {
+            start.extend(self.bound(0, &Cone::new(self.union)).start);
+        }
+        let bound = Bound { skew: self.union.skews(BoundChoice::Small(1)), start, ..empty_bound(&self.system) };
+        let mut system = System { rules, bounds: vec![bound], ..self.system.clone() };
+
+        // Facts are claims, which the induction proves or drops. They need no test where old rows are proved legal.
+        let new = self.union.new;
+        for conversion in self.union.conversions.iter().filter(|it| it.is_proved_legal && !new.is_outside(it.new)) {
+            let declared = new.entity(conversion.new);
+            let entity = &mut system.entities[conversion.new.0];
+            if entity.fields.len() == declared.fields.len() {
+                entity.facts.clone_from(&declared.facts);
+            }
+        }
+        Ok(system)
     }
 
     /// The system for a search within a bound of the new version. A search delivers a message to all its commands, so
