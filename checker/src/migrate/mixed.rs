@@ -111,7 +111,8 @@ impl<'a> MixedSystem<'a> {
         bound.late.clone_from(&declared.late);
 
         let commands = (0..union.system.commands.len()).filter(|it| !union.is_old(*it) || self.changed.contains(it));
-        let source = |command| if has_sender(union.declared(command).1) { declared } else { &bound };
+        let source =
+            |command: usize| if union.new.commands.get(command).is_some_and(has_sender) { declared } else { &bound };
         bound.inputs = commands.map(|command| source(command).inputs[command].clone()).collect();
 
         bound.messages.clone_from(&declared.messages);
