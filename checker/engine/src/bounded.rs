@@ -111,7 +111,7 @@ fn run_engine(engine: &dyn Engine, task: &Task, report: impl Fn(&Explored) -> Re
         depths = powers.filter(|depth| task.limits.depth.is_none_or(|limit| *depth < limit)).map(Some).collect();
     }
     for depth in depths {
-        let mut explored = explore(depth, !task.system.uses_time())?;
+        let mut explored = explore(depth, true)?;
         if explored.stop == Some(Stop::Depth) && depth != task.limits.depth {
             explored.stop = Some(Stop::Violation);
         }

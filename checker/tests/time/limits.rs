@@ -1,7 +1,7 @@
 //! The built-in rules about timers, the assumptions, and what zones decline.
 
 use super::{edited, example, report};
-use crate::unbounded::support::{rule, shown};
+use crate::unbounded::support::{expanded, rule, shown};
 use selvedge_engine::verdict::Verdict;
 
 /// A declaration with one row. `TIMER`, `BOUND` and `RULE` are replaced.
@@ -91,6 +91,23 @@ fn a_quotient_leaves_open_only_the_rules_that_depend_on_it() {
     assert_verdict(&halved("never r: some a in Alarm: a in Off && now < a.at;"), "r", Verdict::Holds);
     assert_verdict(&halved("never r: some a in Alarm: a.at > now + 29min;"), "r", Verdict::Violated);
     assert_verdict(&halved("always r: step of Alarm by Rearm.armed: after.at >= now;"), "r", Verdict::Incomplete);
+}
+
+#[test]
+fn a_timer_that_repeats_forever_violates_liveness_however_late_it_is() {
+    for next in ["now + 1min", "self.at + 1min"] {
+        for delay in ["", "T.delay: 1s;"] {
+            let heartbeat = expanded(&format!(
+                "fields at: Timestamp; n: Int;
+                make() => set {{ at = now + 1min, n = 0 }}
+                step() => set {{ n = 1 }}
+                command T(id: Int) on E[id] due self.at {{ fired otherwise => set {{ at = {next} }}; }}
+                bound one {{ E: 1; {delay} }}
+                eventually r: all e in E: e.n == 0 leads to e.n == 1;"
+            ));
+            assert_verdict(&heartbeat, "r", Verdict::Violated);
+        }
+    }
 }
 
 #[test]

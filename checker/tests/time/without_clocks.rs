@@ -79,6 +79,30 @@ fn a_limit_of_the_zones_keeps_the_verdicts_without_clocks() {
 }
 
 #[test]
+fn keys_that_only_time_tells_apart_are_not_swapped() {
+    for stuck in 1..=4 {
+        let pause = format!("1min * max(min(max(self.id - {stuck}, {stuck} - self.id), 1), 0)");
+        let declaration = parsed(&expanded(&format!(
+            "fields at: Timestamp; n: Int;
+            make() => set {{ at = now, n = count(e in E: true) }}
+            command T(id: Int) on E[id] due self.at when self.n == 0 {{ fired otherwise => set {{ at = now + {pause} }}; }}
+            bound four {{ E: 4; }}"
+        )));
+
+        let options = Options { symmetry: true, ..Options::default() };
+        let report = check_with_clocks_last(&declaration, &declaration.system, &options).expect("a report");
+        assert_eq!(rule(&report, "timers_advance").verdict, Verdict::Violated, "{}", shown(&report));
+    }
+}
+
+#[test]
+fn the_first_violation_can_end_a_large_check() {
+    let options = Options { limits: Limits { fail_fast: true, ..Limits::default() }, ..Options::default() };
+    let report = checked(&parsed(&edited(DESKS, "Paid) > 4", "Paid) > 2")), &options);
+    assert!(report.verdict == Verdict::Violated && report.depth <= 7, "{}", shown(&report));
+}
+
+#[test]
 fn code_that_is_wrong_about_time_is_found() {
     let text = edited(DESKS, "Hold: 7", "Hold: 2");
     for (right, wrong) in [

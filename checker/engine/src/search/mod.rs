@@ -32,7 +32,7 @@ pub(crate) use groups::InGroups;
 pub(crate) use independent_rows::is_decided_by_single_rows;
 pub use independent_rows::{Exact, product};
 pub use lockstep::{Lockstep, Successor};
-pub(crate) use related_rows::{ExampleSearch, ExampleWorld, Examples, Goal, RowSorter, nearest};
+pub(crate) use related_rows::{ExampleSearch, ExampleWorld, Examples, Goal, RowSorter, have_same_symmetries, nearest};
 pub use related_rows::{ReachableRows, StepAt};
 #[cfg(feature = "stateright")]
 pub use stateright::Stateright;

@@ -236,6 +236,11 @@ impl<'a> ZoneCheck<'a> {
         }
         self.check_finite_runs(&mut model, None)?;
 
+        if model.is_exhausted && self.fails_fast(input.rules) {
+            self.stop = Some(Stop::Violation);
+            return Ok(true);
+        }
+
         // Fairness and obligations belong to single rows, so a cycle must not rename them.
         model.stop_sorting();
         self.check_runs(&mut model, &rules_about_runs(self.task))?;

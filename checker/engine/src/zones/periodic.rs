@@ -143,6 +143,13 @@ fn periods(schedule: &Schedule<'_>, rounds: &[Round]) -> Vec<i64> {
         let high = high.map(|high| high / count);
         periods.extend(high.into_iter().chain([low, low + 1]).chain(high.map(|high| low.midpoint(high))));
     }
+
+    // The ends of a round may lie anywhere within a pause, but each of its steps comes one period after the last.
+    for (earlier, later) in rounds[1].variables.clone().zip(rounds[2].variables.clone()) {
+        let least = schedule.range(&Linear::variable(later).minus(&Linear::variable(earlier))).0;
+        periods.extend(least.filter(|least| !periods.contains(least)));
+    }
+
     periods.retain(|period| *period > 0);
     periods
 }

@@ -4,6 +4,7 @@ use super::ZoneCheck;
 use super::branch::Observation;
 use crate::limits::Stop;
 use crate::report::coverage;
+use crate::rules::compiled::CompiledRules;
 use crate::rules::{RuleId, RuleRef, TimerRule};
 use crate::search::{Explored, Method};
 use crate::state_graph::Cell;
@@ -83,6 +84,16 @@ impl ZoneCheck<'_> {
     /// Returns true if a real run has shown an observation.
     pub(super) fn has_shown(&self, observation: Observation) -> bool {
         self.confirmed.observations.contains(&observation)
+    }
+
+    /// Returns true if the check is to end at the first violation, and a real run has shown one.
+    pub(super) fn fails_fast(&self, rules: &CompiledRules) -> bool {
+        let is_violation = |observation: &Observation| match *observation {
+            Observation::Decides(rule) => rules.is_violation(rule, false),
+            Observation::Fails(rule) => rules.is_violation(rule, true),
+            Observation::Exercises(_) | Observation::Cell(_) | Observation::Move(..) | Observation::State(..) => false,
+        };
+        self.task.limits.fail_fast && self.confirmed.observations.iter().any(is_violation)
     }
 
     /// Returns true if real runs for these observations could change a verdict.

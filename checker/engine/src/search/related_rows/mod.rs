@@ -50,7 +50,7 @@ mod worlds;
 pub(crate) use examples::{ExampleSearch, ExampleWorld, Examples};
 pub(crate) use nearest::{Goal, nearest};
 pub use reachable::{ReachableRows, StepAt};
-pub(crate) use symmetry::RowSorter;
+pub(crate) use symmetry::{RowSorter, have_same_symmetries};
 
 use crate::limits::Stop;
 use crate::progress::Stage;

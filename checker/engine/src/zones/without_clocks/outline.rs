@@ -83,6 +83,7 @@ impl Outline {
             }
 
             match explored.stop {
+                Some(_) if paths.check.fails_fast(input.rules) => {}
                 Some(Stop::Violation) if rules.len() < count => continue,
                 Some(Stop::Violation) => return Ok(None),
                 Some(Stop::Depth) if leaves_work => return Ok(None),
@@ -224,9 +225,14 @@ impl Outline {
         check.finish()
     }
 
-    /// Returns the result of this search, with the real runs of a check.
+    /// Returns the result of this search, with the real runs of a check. At a limit, that of zones if they got further.
     pub(super) fn replace(self, mut check: ZoneCheck<'_>) -> Explored {
         let Explored { worlds, steps, depth, stop, method, contents, symmetry_obstacles, .. } = self.explored;
+        if stop.is_some() && check.zones > worlds {
+            check.stop = stop;
+            return check.finish();
+        }
+
         check.forget_zones();
         check.zones = worlds;
         check.stop = stop;

@@ -2,6 +2,7 @@
 
 use crate::limits::Limits;
 use crate::rules::{Builtin, RuleId};
+use crate::search::have_same_symmetries;
 use crate::state_graph::{Action, Delivery, PathStep, world_id};
 use crate::subject::{Interpreted, Opaque};
 use crate::task::Task;
@@ -74,7 +75,13 @@ impl UntimedTask {
         let subject = Opaque::new(Interpreted::new(executed, Arc::clone(&commands)));
 
         let limits = Limits { bytes: Some(bytes), fail_fast: true, ..real.limits };
-        let task = Task { system, commands, first: subject.start_all(first)?, subject, limits, ..real.clone() };
+        let mut task = Task { system, commands, first: subject.start_all(first)?, subject, limits, ..real.clone() };
+
+        // An expression over time may be all that tells two keys apart. `steps` must then get the steps of both.
+        if !have_same_symmetries(real, &task) {
+            task.symmetry = false;
+            task.no_symmetry = true;
+        }
         Ok(Self { task, real_commands, starts })
     }
 

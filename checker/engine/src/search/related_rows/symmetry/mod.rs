@@ -26,6 +26,7 @@ mod sorting;
 mod uses;
 
 pub(super) use mode::SymmetryMode;
+pub(crate) use renamings::have_same_symmetries;
 pub(crate) use sorting::RowSorter;
 
 use crate::rules::RuleId;

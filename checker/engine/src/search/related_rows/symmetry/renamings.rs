@@ -126,6 +126,12 @@ impl Renamings {
     }
 }
 
+/// Returns true if two tasks with the same entities have the same blocks.
+pub(crate) fn have_same_symmetries(one: &Task, other: &Task) -> bool {
+    let blocks = |task| Renamings::new(task).ok().map(|it| (it.values, it.blocks));
+    blocks(one) == blocks(other)
+}
+
 /// Lists the commands and the first worlds of a task as values.
 fn items_of(task: &Task) -> Option<Vec<(usize, Value)>> {
     let system = &task.system;
