@@ -8,7 +8,7 @@ use super::places::sort_of;
 use super::run_inputs::{RandomInputs, edit_tenants};
 use super::runs::Run;
 use super::simulation::RunStep;
-use selvedge_spec::interpret::Value;
+use selvedge_spec::interpret::{Value, admits};
 use selvedge_spec::ir::{CommandId, System};
 
 /// The random commands after the short run.
@@ -120,12 +120,19 @@ fn with_twins(system: &System, run: Run, of_other_tenant: bool, is_twin_first: b
             continue;
         };
 
+        // A longer text may not fit its type, and no client can send such a command.
+        let mut is_admitted = true;
         for (field, value) in system.command(id).inputs.iter().zip(&mut input.0) {
             let Some(value) = value else { continue };
             if !of_other_tenant {
                 *value = twin(value);
             }
             edit_tenants(system, &field.ty, value, &mut |tenant| *tenant = twin(tenant));
+            is_admitted &= admits(system, &field.ty, value);
+        }
+        if !is_admitted {
+            steps.push(step);
+            continue;
         }
 
         let copy = RunStep::Command(id, input);
