@@ -9,7 +9,7 @@ use std::time::Duration;
 type Database = AnyDatabase<TicketsStore>;
 
 #[tokio::main]
-async fn main() -> Result<(), StartError> {
+pub(crate) async fn main() -> Result<(), StartError> {
     // By default, a log on a full disk would end the program.
     tracing_subscriber::fmt().with_writer(io::stderr).log_internal_errors(false).init();
     let (postgres, sqlite) = (include_str!("../schema/postgres.sql"), include_str!("../schema/sqlite.sql"));

@@ -49,19 +49,19 @@ fn the_promises_hold_on_postgres() {
     let Some(server) = Server::start() else { return };
     Session::open(&server.url()).run(&format!("CREATE ROLE {ROLE} LOGIN; GRANT CREATE ON SCHEMA public TO {ROLE}"));
     let relay = Relay::start(&server);
-    let program = Program::start(Some(relay.url(ROLE))).with_sessions_at(server.url());
+    let program = Program::start_padded(Some(relay.url(ROLE))).with_sessions_at(server.url());
     World::new(program, Some(relay)).suffer([ON_BOTH.as_slice(), &ON_POSTGRES].concat());
 }
 
 #[test]
 fn the_promises_hold_on_sqlite() {
     let locked_file: Fault = ("locked file", World::locked_file);
-    World::new(Program::start(None), None).suffer([ON_BOTH.as_slice(), &[locked_file]].concat());
+    World::new(Program::start_padded(None), None).suffer([ON_BOTH.as_slice(), &[locked_file]].concat());
 }
 
 #[test]
 fn a_function_that_blocks_for_ever_does_not_keep_the_program_from_ending() {
-    let mut world = World::new(Program::start(None), None);
+    let mut world = World::new(Program::start_padded(None), None);
     world.book(VICTIM, &world.program.stall_at("last"));
     let _stall = world.program.stall();
 
@@ -184,8 +184,7 @@ impl World {
 
     /// Sends `Book` once, for a customer with the name of the booking.
     fn try_to_book(&self, tenant: &str, name: &str) -> Answer {
-        let user = &name[..name.len().min(40)];
-        let customer = self.program.client(tenant, user, "customer").with("idempotency-key", "book");
+        let customer = self.program.client(tenant, name, "customer").with("idempotency-key", "book");
         customer.post("/commands/Book", &one_seat(name))
     }
 

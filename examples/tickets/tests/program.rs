@@ -16,8 +16,12 @@ use tempfile::TempDir;
 /// Only a test that fails waits so long.
 pub(crate) const PATIENCE: Duration = Duration::from_mins(2);
 
+const TEMPLATE: &str = env!("CARGO_BIN_EXE_selvedge-example-tickets");
+const PADDED: &str = env!("CARGO_BIN_EXE_padded-tickets");
+
 /// The program with a database of its own. Dropping it kills the process.
 pub(crate) struct Program {
+    executable: &'static str,
     process: Running,
     pub(crate) address: String,
     metrics_url: String,
@@ -130,16 +134,20 @@ pub(crate) fn on_both(test: impl Fn(&Program)) {
 
 /// The command that starts the program in a folder.
 pub(crate) fn command(folder: &Path) -> Command {
+    command_of(TEMPLATE, folder)
+}
+
+fn command_of(executable: &str, folder: &Path) -> Command {
     // Otherwise the limit of `limit_files` would end the program instead of failing its writes.
     let mut command = Command::new("/bin/sh");
-    command.args(["-c", r#"trap '' XFSZ; exec "$0" "$@""#, env!("CARGO_BIN_EXE_selvedge-example-tickets")]);
+    command.args(["-c", r#"trap '' XFSZ; exec "$0" "$@""#, executable]);
     command.env_clear().env("ADDRESS", "127.0.0.1:0").current_dir(folder);
     command
 }
 
 /// Starts a process. Returns it with its address and the URL of its metrics.
-fn spawn(folder: &Path, url: Option<&str>, reader: Reader) -> (Running, String, String) {
-    let mut command = command(folder);
+fn spawn(executable: &str, folder: &Path, url: Option<&str>, reader: Reader) -> (Running, String, String) {
+    let mut command = command_of(executable, folder);
     command.env("METRICS_ADDRESS", "127.0.0.1:0").envs(url.map(|url| ("DATABASE_URL", url)));
     let log = File::options().create(true).append(true).open(folder.join("log")).unwrap();
     let mut process = Running::start(command.stdout(Stdio::piped()).stderr(log));
@@ -156,15 +164,35 @@ fn spawn(folder: &Path, url: Option<&str>, reader: Reader) -> (Running, String, 
 impl Program {
     /// Starts the program on the database at a URL, or on its default one.
     pub(crate) fn start(given_url: Option<String>) -> Self {
+        Self::launch(TEMPLATE, given_url)
+    }
+
+    /// Starts the program of `padded.rs`, for which [`stall_at`](Self::stall_at) works.
+    pub(crate) fn start_padded(given_url: Option<String>) -> Self {
+        Self::launch(PADDED, given_url)
+    }
+
+    fn launch(executable: &'static str, given_url: Option<String>) -> Self {
         let folder = tempfile::tempdir().unwrap();
         let (event_sender, events) = channel();
         let (stall_sender, stalls) = channel();
         let reader = Reader { events: event_sender, stalls: stall_sender, trigger: Arc::default() };
-        let (process, address, metrics_url) = spawn(folder.path(), given_url.as_deref(), reader.clone());
+        let (process, address, metrics_url) = spawn(executable, folder.path(), given_url.as_deref(), reader.clone());
 
         let url = given_url.clone().unwrap_or_else(|| format!("sqlite:{}", folder.path().join("tickets.db").display()));
         let events = (events, Vec::new()).into();
-        Self { process, address, metrics_url, given_url, url, reader, events, stalls: stalls.into(), folder }
+        Self {
+            executable,
+            process,
+            address,
+            metrics_url,
+            given_url,
+            url,
+            reader,
+            events,
+            stalls: stalls.into(),
+            folder,
+        }
     }
 
     /// Sends the statements beside the program to another URL than its own.
@@ -178,7 +206,7 @@ impl Program {
         self.process.kill().and_then(|()| self.process.wait()).unwrap();
         self.sql(meanwhile);
         (self.process, self.address, self.metrics_url) =
-            spawn(self.folder.path(), self.given_url.as_deref(), self.reader.clone());
+            spawn(self.executable, self.folder.path(), self.given_url.as_deref(), self.reader.clone());
     }
 
     /// Runs a subcommand on the same database.
@@ -208,7 +236,7 @@ impl Program {
     /// Returns a longer name for a booking. The reader stops at its next event, which does not fit in the pipe.
     pub(crate) fn stall_at(&self, name: &str) -> String {
         *self.reader.trigger.lock().unwrap() = Some(name.to_owned());
-        format!("{name}{}", "-".repeat(90_000))
+        format!("{name}-stalls")
     }
 
     /// Waits until the program blocks on that event.
