@@ -1,13 +1,15 @@
 //! The bound of a phased system.
 
-use super::influence::Cone;
+use super::influence::{Cone, changed_commands};
 use super::phases::{OLD, Purpose};
 use super::renumber::Renumber;
 use super::samples::{Samples, literal};
 use super::senders::has_sender;
 use super::union::Union;
 use selvedge_spec::interpret::{Value, admits};
-use selvedge_spec::ir::{Bound, EntityId, Field, FirstRow, Literal, Name, RuleBody, SpanId, Start, System, Type};
+use selvedge_spec::ir::{
+    Bound, CommandId, EntityId, Field, FirstRow, Literal, Name, RuleBody, SpanId, Start, System, Type,
+};
 
 /// The most values of one input in a small bound.
 const MOST_VALUES: usize = 4;
@@ -28,10 +30,27 @@ pub(super) enum BoundChoice {
 impl BoundChoice {
     pub(super) fn describe(self, new: &System) -> String {
         match self {
-            Self::Declared(index) => format!("the bound `{}`", new.bounds[index].name),
+            Self::Declared(index) => {
+                let bound = &new.bounds[index];
+                let left_out = (0..new.commands.len()).map(CommandId).filter(|id| bound.leaves_out(new, *id));
+                let names: Vec<_> = left_out.map(|id| new.command(id).name.as_str()).collect();
+                let without = if names.is_empty() { String::new() } else { format!(" (without {})", names.join(", ")) };
+                format!("the bound `{}`{without}", bound.name)
+            }
             Self::Small(1) => "a small bound (1 row of each entity, a few values)".to_owned(),
             Self::Small(rows) => format!("a small bound ({rows} rows of each entity, a few values)"),
         }
+    }
+
+    /// Finds a command that the migration changes, and that the bound of its version leaves out.
+    pub(super) fn missed_change<'u>(self, union: &'u Union<'_>) -> Option<&'u Name> {
+        let Self::Declared(_) = self else { return None };
+        let [new, old] = union.assuming_bounds(self);
+        let is_left_out = |command: &usize| match command.checked_sub(union.new.commands.len()) {
+            Some(index) => old.is_some_and(|bound| bound.leaves_out(union.old, CommandId(index))),
+            None => new.is_some_and(|bound| bound.leaves_out(union.new, CommandId(*command))),
+        };
+        changed_commands(union).into_iter().find(is_left_out).map(|command| &union.declared(command).1.name)
     }
 }
 

@@ -66,10 +66,22 @@ impl RuleClaim<'_> {
         }
     }
 
+    fn is_restricted(&self) -> bool {
+        matches!(self.subject, ClaimSubject::Rule(rule) if !rule.within.is_empty())
+    }
+
     /// Returns true for a claim of safety that is not restricted to some bounds.
     pub(super) fn claims_safety(&self) -> bool {
-        let is_restricted = matches!(self.subject, ClaimSubject::Rule(rule) if !rule.within.is_empty());
-        self.purpose() == Purpose::Safety && !is_restricted
+        self.purpose() == Purpose::Safety && !self.is_restricted()
+    }
+
+    /// The reason why a complete search says nothing about the migration. A bound that the user has named counts as it is.
+    pub(super) fn missed_change(&self, engine: &Engine<'_>, union: &Union<'_>, bound: BoundChoice) -> Option<String> {
+        if self.is_restricted() || engine.options.bound.is_some() {
+            return None;
+        }
+        let name = bound.missed_change(union)?;
+        Some(format!("the bound leaves out `{name}`, which the migration changes; name another with `--bound`"))
     }
 
     /// Returns true for such a claim that is open, and that a phased system has.
@@ -134,6 +146,9 @@ pub(super) fn read(
         _ if claim.sender.is_some() => {}
         (_, Some(reason)) => return Err(format!("the search within {within} is incomplete: {reason}")),
         (Some((Verdict::Holds, _)), None) => {
+            if let Some(reason) = claim.missed_change(engine, engine.union, bound) {
+                return Err(reason);
+            }
             // A declared bound counts for more than any small one.
             claim.searched = claim.searched.filter(|it| matches!(it, BoundChoice::Declared(_))).or(Some(bound));
         }

@@ -504,6 +504,7 @@ fn values(system: &System, field: &Field, depth: usize) -> String {
             fields.iter().map(|it| format!("{}: {}", it.wire, values(system, it, depth + 1))).collect()
         }
         Some(_) => BTreeSet::new(),
+        None if let Some(length) = system.text_length(ty) => [format!("text {length:?}")].into(),
         None => [format!("{:?} {:?}", system.underlying_type(ty), range(system, ty))].into(),
     };
     format!("{text}{members:?}")

@@ -90,7 +90,8 @@ impl MessageJudge<'_> {
         open: &mut [OpenRule<'_, '_>],
     ) -> Result<bool, String> {
         let bound = bound.ok_or("the new version has no bound; `selvedge check` prints one")?;
-        let within = BoundChoice::Declared(bound).describe(self.whole.new);
+        let choice = BoundChoice::Declared(bound);
+        let within = choice.describe(self.whole.new);
         let mut cone = Cone::new(self.whole);
         open.iter().for_each(|(_, rule)| cone.add_rule(rule));
         cone.close();
@@ -100,6 +101,11 @@ impl MessageJudge<'_> {
         for (claim, _) in open.iter_mut() {
             let verdict = report.rules.iter().find(|rule| rule.name == claim.name()).map(|rule| rule.verdict);
             claim.message_doubt = Some(match (verdict, &report.incomplete) {
+                (Some(Verdict::Holds), None)
+                    if let Some(reason) = claim.missed_change(self.engine, self.whole, choice) =>
+                {
+                    reason
+                }
                 (Some(Verdict::Holds), None) => {
                     claim.finding = Some(established(&format!("holds within {within}")));
                     continue;
