@@ -34,9 +34,10 @@ fn remaining(options: &Options, report: &Report) -> Option<Options> {
     Some(options).filter(|options| !options.watch.is_interrupted())
 }
 
-/// Searches the other bounds in declared order, until nothing is vacuous.
+/// Searches the other bounds in declared order, until nothing is vacuous or a rule is violated.
 fn add_other_bounds(report: &mut Report, options: &Options, make: MakeSubject<'_>) {
     let declaration = report.declaration.clone();
+    let is_chosen = options.bound.is_some();
     let most = if declaration.system.uses_time() { COVERAGE_WORLDS.0 } else { COVERAGE_WORLDS.1 };
 
     for name in declaration.system.bounds.iter().map(|bound| &bound.name.text) {
@@ -45,17 +46,24 @@ fn add_other_bounds(report: &mut Report, options: &Options, make: MakeSubject<'_
         options.bound = Some(name.clone());
         options.limits.worlds.get_or_insert(most);
 
-        let Ok(other) = check_within_bound(&declaration, &options, Box::new(make)) else {
+        let Ok(mut other) = check_within_bound(&declaration, &options, Box::new(make)) else {
             report.method += &format!("; the bound `{name}` adds no coverage, because it cannot be checked");
             continue;
         };
         report.seconds += other.seconds;
 
-        // Otherwise a step would count as covered by the very search that has found it wrong.
+        // A check that has seen a violation must not pass. Whoever has chosen a bound gets the report on that one.
         if other.verdict == Verdict::Violated {
-            report.method += &format!("; the bound `{name}` adds no coverage, because a rule is violated in it");
-            continue;
+            if is_chosen {
+                report.method += &format!("; the bound `{name}` adds no coverage, because a rule is violated in it");
+            } else {
+                other.method += &format!("; searched because the bound `{}` does not reach everything", report.bound);
+                other.seconds = report.seconds;
+                *report = other;
+            }
+            return;
         }
+
         let has_added = report.add_coverage(&other);
         if other.incomplete.is_some() {
             let worlds = grouped(other.worlds);

@@ -56,6 +56,8 @@ fn derived_values_follow_named_values_rules_and_ranges() {
         ("Loan: 2;", r#"reader: {"ann"};"#, r#"who: {"ann", "a", ""};"#),
         ("Loan[f.id] in Lost", "Loan[f.id] in Lost && Loan[f.id].days < 45", "days: {30, 31, 44, 45};"),
         ("self.days > 30", "self.days == 60", "days: {59, 60};"),
+        (r#"input.reader != """#, "len(input.reader) > 2", r#"reader: {"a", "b", "..", "..."};"#),
+        ("self.days > 30", "3 > len(self.reader)", r#"who: {"a", "b", "", "...", ".."};"#),
         ("1..=60", "29..=31", "days: {29, 30, 31};"),
         ("&& self.days > 30", "", "days: {1};"),
     ] {
@@ -92,11 +94,21 @@ fn bounds_pass_together_only_if_they_reach_everything_without_a_violation() {
     assert_eq!(ended(&apart, Verdict::Vacuous), ["every_cell_reached"]);
     assert_eq!(apart.coverage.cells.missing, ["Bring.no in Lost", "Lose.no in Back"]);
 
-    for (old, new) in [("Loan: 1;", "days: {30};"), ("Loan[f.id] in Lost", "Loan[f.id] in Back")] {
-        let report = check(&changed(LOANS, old, new));
-        assert_eq!((report.verdict, &report.coverage.moves.missing[..]), (Verdict::Vacuous, &["lose".to_owned()][..]));
-        assert!(ended(&report, Verdict::Vacuous).contains(&"only_lost"));
-    }
+    let report = check(&changed(LOANS, "Loan: 1;", "days: {30};"));
+    assert_eq!((report.verdict, &report.coverage.moves.missing[..]), (Verdict::Vacuous, &["lose".to_owned()][..]));
+    assert!(ended(&report, Verdict::Vacuous).contains(&"only_lost"));
+}
+
+#[test]
+fn a_later_bound_does_not_hide_a_violation() {
+    let text = changed(LOANS, "Loan[f.id] in Lost", "Loan[f.id] in Lost && Loan[f.id].days < 45");
+    let text = changed(&text, "always only_lost", "bound short { days: {30, 31}; } always only_lost");
+    let report = check(&text);
+    assert_eq!((report.verdict, report.bound.as_str()), (Verdict::Violated, "careless"));
+
+    let chosen = interpreted(&declared(&text), &Options { bound: Some("honest".to_owned()), ..Options::default() });
+    assert_eq!(chosen.verdict, Verdict::Vacuous);
+    assert!(chosen.method.ends_with("a rule is violated in it"), "{}", chosen.method);
 }
 
 #[test]

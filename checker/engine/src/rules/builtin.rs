@@ -48,7 +48,7 @@ builtin! {
     EventualViewsConverge = "eventual_views_converge", "An eventual view agrees with the rows once no more commands are executed.";
     EventsRebuildRows = "events_rebuild_rows", "The events alone are enough to rebuild every row that their commands address.";
     FactsHold = "facts_hold", "Every row has its declared types, and satisfies the facts that the static analysis proved for its state.";
-    RowsComeBack = "rows_come_back", "From every state that is not final, some commands lead a row of a resettable entity back to its initial state.";
+    RowsComeBack = "rows_come_back", "From every state that is not final, some commands lead a row of a resettable entity back to an initial state.";
     WireAsDeclared = "wire_as_declared", "The JSON of rows, views, commands and replies is exactly as declared.";
     EveryOutcomeReached = "every_outcome_reached", "Every declared outcome answers some command.";
     EveryMoveReached = "every_move_reached", "Every declared move is executed.";

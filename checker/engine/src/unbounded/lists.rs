@@ -10,7 +10,7 @@ use selvedge_spec::ir::{Expr, Outcome, Rule, System, Target, Type, TypeKind, Val
 pub(super) const NOT_SEARCHED: &str = "no search over arrangements reads the elements of a list";
 
 /// The reason why no search decides a rule.
-pub(super) const ANY_LENGTH: &str = "no search is complete, because lists and sets can have any length";
+pub(super) const ANY_LENGTH: &str = "no search is complete, because lists, sets or the lengths of texts matter";
 
 /// Returns true if a declaration has a set, or reads or edits the elements of a list.
 pub(super) fn uses_elements(system: &System) -> bool {

@@ -16,7 +16,7 @@ use selvedge_spec::ir::{Bound, Name, RuleBody, RuleKind};
 const METHOD: &str = "explored one world for each arrangement (order type) of the values; this assumes that the code, \
                       like its declaration, uses no other constants, operations and rows";
 
-const METHOD_WITH_LISTS: &str = "executed random runs, because lists and sets can have any length; the grounds name \
+const METHOD_WITH_LISTS: &str = "executed random runs, because lists, sets or the lengths of texts matter; the grounds name \
                                  each proof";
 
 const METHOD_WITH_RUNS: &str = "executed random runs, with real instants and the outbox's order of delivery; the grounds \

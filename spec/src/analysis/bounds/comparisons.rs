@@ -14,7 +14,8 @@ use std::collections::BTreeMap;
 pub(super) struct Comparisons {
     /// For each field, an earlier one with which it is linked.
     links: BTreeMap<SpanId, SpanId>,
-    /// The comparisons of each field, with the other side if that is a constant.
+    /// The comparisons of each field, with the other side if that is a constant. A text is compared with an integer
+    /// by its length.
     found: Vec<(SpanId, Comparison, Option<Literal>)>,
 }
 
@@ -203,6 +204,13 @@ impl<'a> Walk<'a> {
     }
 
     fn compare(&mut self, side: &Expr, comparison: Comparison, other: &Expr) {
+        if let Expr::Elements(elements) = side
+            && let Some(text) = self.field(&elements.list)
+            && *self.system.underlying_type(&text.ty) == Type::String
+        {
+            self.comparisons.found.push((text.name.at, comparison, constant(other).cloned()));
+        }
+
         let others = self.operands(other);
         for field in self.operands(side) {
             self.comparisons.link(field, &others);

@@ -14,6 +14,9 @@ const MOST_DERIVED: usize = 8;
 /// The deepest nesting of lists that gets elements. A record can contain itself through a list.
 const MOST_LISTS: usize = 2;
 
+/// The longest text that a comparison of lengths adds. The report prints it.
+const LONGEST_TEXT: i64 = 1_001;
+
 const MINUTE: i64 = 60_000;
 
 impl<'a> BoundResolver<'a> {
@@ -97,12 +100,7 @@ impl<'a> BoundResolver<'a> {
             other => other.earliest_instant().filter(|_| is_instant),
         };
 
-        let mut numbers = Vec::new();
-        for (comparison, constant) in field.iter().flat_map(|field| self.comparisons.about(field)) {
-            let Some(constant) = constant.and_then(number) else { continue };
-            let is_other_below = matches!(comparison, Comparison::Lt | Comparison::Ge) || constant == range.high;
-            numbers.extend([constant, constant.saturating_add(if is_other_below { -1 } else { 1 })]);
-        }
+        let mut numbers = self.near_constants(field, range, &number);
         numbers.extend(self.linked_values(field).iter().filter_map(number));
         let numbers = distinct(numbers.into_iter().filter(|number| range.contains(*number)));
 
@@ -118,7 +116,23 @@ impl<'a> BoundResolver<'a> {
         distinct(numbers.into_iter().map(|number| if is_instant { instant(number) } else { Literal::Int(number) }))
     }
 
-    /// Derives texts: each constant with which the field is compared, and others.
+    /// Lists a number on each side of every comparison of a field with a constant.
+    fn near_constants(
+        &self,
+        field: Option<&Field>,
+        range: IntRange,
+        number: &dyn Fn(&Literal) -> Option<i64>,
+    ) -> Vec<i64> {
+        let mut numbers = Vec::new();
+        for (comparison, constant) in field.iter().flat_map(|field| self.comparisons.about(field)) {
+            let Some(constant) = constant.and_then(number) else { continue };
+            let is_other_below = matches!(comparison, Comparison::Lt | Comparison::Ge) || constant == range.high;
+            numbers.extend([constant, constant.saturating_add(if is_other_below { -1 } else { 1 })]);
+        }
+        numbers
+    }
+
+    /// Derives texts: each constant with which the field is compared, others, and each length that decides a comparison.
     fn derive_texts(&self, field: Option<&Field>, length: IntRange) -> Vec<Literal> {
         let is_text = |value: &Literal| matches!(value, Literal::Text(text) if length.admits(text));
         let compared = field.iter().flat_map(|field| self.comparisons.about(field));
@@ -132,6 +146,16 @@ impl<'a> BoundResolver<'a> {
         let mut texts = distinct(linked.into_iter().chain(letters));
         texts.truncate(count);
         texts.extend(constants.into_iter().take(MOST_DERIVED));
+
+        let integer = |value: &Literal| if let Literal::Int(number) = unwrapped(value) { Some(*number) } else { None };
+        for wanted in distinct(self.near_constants(field, length, &integer).into_iter()).into_iter().take(MOST_DERIVED)
+        {
+            let exact = IntRange { low: wanted, high: wanted };
+            let is_known = texts.iter().any(|it| matches!(it, Literal::Text(text) if exact.admits(text)));
+            if length.contains(wanted) && wanted <= LONGEST_TEXT && !is_known {
+                texts.push(Literal::Text(exact.fitted("")));
+            }
+        }
         texts
     }
 
