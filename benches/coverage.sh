@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Measures the coverage of each crate by its own tests: lines, functions and branches. Prints the table in docs/internals/testing.md.
+# Measures the coverage of each crate by its own tests: lines, functions and branches.
 #
 #   benches/coverage.sh [PACKAGE]...        (Debian: jq, and llvm-N of the LLVM that rustc has)
 set -euo pipefail

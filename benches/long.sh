@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Long versions of tests that run briefly after every change. Prints rows for the table in docs/internals/testing.md: subject, number of runs,
+# Long versions of tests that run briefly after every change. Prints a row for each: subject, number of runs,
 # result, name, seed, date, commit. A run that finds a fault fails and prints it.
 #
 #   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|timed-logs|diff|clients|values|outbox|tables|rollout|kills|charges|operator|operator-histories|agent|host|unbounded|trades|migrations|keys|classes|zones|without-clocks|timed-proofs|messages|running|proofs|pages|faults|service]...     (all of them, if none is named)

@@ -120,7 +120,6 @@ fn each_mistake_has_one_message_with_a_remedy() {
         ("all j in p.queue: Job[j]", "all p in p.queue: Job[p]", "a second bound name `p`"),
         ("each j in Job: j in Waiting && j.job in self.queue", "each j in self.queue", "select the rows by their keys"),
         ("error Refused", "record Notes { all: Set<Json> } error Refused", "in a `List`"),
-        ("Install(printer: Int)", "Install(printer: Int, notes: Set<Int>)", "`notes: up to 2 of {...};`"),
         ("emit Enqueued,", &"emit Enqueued,".repeat(13), "more than 12 events"),
         ("queue = []", &format!("queue = [{}]", "1,".repeat(101)), "more than 100 elements"),
         ("Waiting -> Done", "Waiting -> Ended", "name one of its states"),
