@@ -6,6 +6,7 @@
 
 use super::Versions;
 use super::logic::{FALSE, all, any, compare, compute, constant, has_value, not, some_row};
+use selvedge_spec::internal::PathRoots;
 use selvedge_spec::ir::{
     Command, Comparison, Elements, EntityId, Expr, Field, FieldId, ListQuery, Literal, Lookup, Path, Root, Rows, Slot,
     StateId, Step, System, Type, TypeKind,
@@ -45,22 +46,20 @@ pub(super) struct TranslatedPath<'a> {
 pub(super) struct Translator<'a> {
     pub(super) versions: Versions<'a>,
     pub(super) source: &'a System,
-    /// The source's entity of `self`, `before`, `after` and `basis`.
-    entity: EntityId,
+    /// The source's entities of the rows.
+    roots: PathRoots,
     /// The command in the old declaration and in the source.
     command: Option<(&'a Command, &'a Command)>,
-    /// The source's entities of the bound rows.
-    bound: Vec<EntityId>,
     elements: Vec<Types<'a>>,
 }
 
 impl<'a> Translator<'a> {
     pub(super) fn new(versions: Versions<'a>, source: &'a System) -> Self {
-        Self { versions, source, entity: EntityId(0), command: None, bound: Vec::new(), elements: Vec::new() }
+        Self { versions, source, roots: PathRoots::new(None, None), command: None, elements: Vec::new() }
     }
 
     pub(super) fn on(self, entity: EntityId) -> Self {
-        Self { entity, ..self }
+        Self { roots: PathRoots { entity, ..self.roots }, ..self }
     }
 
     /// Brings the input of a command into scope. Both declarations must address the same row with it.
@@ -74,9 +73,7 @@ impl<'a> Translator<'a> {
     }
 
     pub(super) fn bind(&self, entity: EntityId) -> Self {
-        let mut inner = self.clone();
-        inner.bound.push(entity);
-        inner
+        Self { roots: self.roots.bind(entity), ..self.clone() }
     }
 
     pub(super) fn entity(&self, id: EntityId) -> Result<EntityId, Gap> {
@@ -224,10 +221,9 @@ impl<'a> Translator<'a> {
     /// Translates a root, and returns the source's entity of its row.
     fn root(&self, root: &Root) -> Result<(Root, EntityId), Gap> {
         Ok(match root {
-            Root::Input | Root::Element(_) | Root::Row | Root::Before | Root::After | Root::Basis => {
-                (root.clone(), self.entity)
+            Root::Input | Root::Element(_) | Root::Row | Root::Before | Root::After | Root::Basis | Root::Bound(_) => {
+                (root.clone(), self.roots.entity_of(root))
             }
-            Root::Bound(depth) => (root.clone(), self.bound[*depth]),
             Root::Other(lookup) => (Root::Other(Box::new(self.lookup(lookup)?)), lookup.entity),
             Root::Key(entity, key) => {
                 let old = self.entity(*entity)?;

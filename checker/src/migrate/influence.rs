@@ -11,10 +11,10 @@ use super::legal::all_rows;
 use super::renumber::Renumber;
 use super::union::{Union, range};
 use crate::diff::{CommandLikeness, covers_bound};
-use selvedge_spec::internal::{declared_paths, key_sources};
+use selvedge_spec::internal::{PathRoots, declared_paths, key_sources};
 use selvedge_spec::ir::{
-    Change, Command, Effect, Emission, EntityId, Expr, Fairness, Field, FieldId, Outcome, Path, Root, Rule, RuleBody,
-    Slot, Step, System, Target, Type, TypeKind, ValueExpr,
+    Change, Command, CommandId, Effect, Emission, EntityId, Expr, Fairness, Field, FieldId, Outcome, Path, Root, Rule,
+    RuleBody, Slot, Step, System, Target, Type, TypeKind, ValueExpr,
 };
 use selvedge_spec::print::Printer;
 use selvedge_sql_schema::DefaultValue;
@@ -37,24 +37,6 @@ pub(super) struct Cone<'a> {
     stand_ins: BTreeSet<&'a str>,
 }
 
-/// The rows and the command that an expression can read.
-#[derive(Clone)]
-struct ReadScope {
-    entity: EntityId,
-    command: usize,
-    bound: Vec<EntityId>,
-}
-
-impl ReadScope {
-    fn new(entity: EntityId, command: usize) -> Self {
-        Self { entity, command, bound: Vec::new() }
-    }
-
-    fn bind(&self, entity: EntityId) -> Self {
-        Self { bound: [&self.bound[..], &[entity]].concat(), ..self.clone() }
-    }
-}
-
 impl<'a> Cone<'a> {
     pub(super) fn new(union: &'a Union<'a>) -> Self {
         let (columns, inputs, watched, order) = Default::default();
@@ -64,7 +46,7 @@ impl<'a> Cone<'a> {
     /// The columns that a condition about worlds reads itself.
     pub(super) fn of_condition(union: &'a Union<'a>, condition: &Expr) -> Self {
         let mut cone = Self::new(union);
-        cone.read(condition, &ReadScope::new(EntityId(0), 0));
+        cone.read(condition, &PathRoots::new(None, None));
         cone
     }
 
@@ -75,17 +57,17 @@ impl<'a> Cone<'a> {
 
     /// Adds what a rule of the new version reads.
     pub(super) fn add_rule(&mut self, rule: &Rule) {
-        let world = ReadScope::new(EntityId(0), 0);
+        let world = PathRoots::new(None, None);
         match &rule.body {
             RuleBody::World(condition) => self.read(condition, &world),
             RuleBody::Step(step) => {
                 self.add_states(step.entity);
                 self.watched.insert(step.entity);
-                self.read(&step.condition, &ReadScope::new(step.entity, step.command.map_or(0, |id| id.0)));
+                self.read(&step.condition, &PathRoots::new(Some(step.entity), step.command));
             }
             RuleBody::Run(run) => {
                 run.entity.inspect(|entity| self.add_states(*entity));
-                let scope = run.entity.map_or(world.clone(), |entity| world.bind(entity));
+                let scope = world.bind(run.entity);
                 run.conditions().for_each(|condition| self.read(condition, &scope));
                 // Fairness counts the steps that change anything, so all that these commands write matters.
                 let commands = &self.union.system.commands;
@@ -121,7 +103,7 @@ impl<'a> Cone<'a> {
             let conditions = conversion.defaults.iter().filter_map(|default| default.condition.as_ref());
             for expr in conversion.splits.iter().map(|split| &split.condition).chain(conditions).chain(values) {
                 let expr = Renumber::new(self.union).bind(conversion.old).expr(expr);
-                self.read(&expr, &ReadScope::new(conversion.new, 0).bind(conversion.new));
+                self.read(&expr, &PathRoots::new(Some(conversion.new), None).bind(conversion.new));
             }
         }
     }
@@ -189,7 +171,7 @@ impl<'a> Cone<'a> {
         let last = self.last_relevant_outcome(index, command)?;
         self.has_messages |= command.from.is_some();
 
-        let own = ReadScope::new(command.entity, index);
+        let own = PathRoots::new(Some(command.entity), Some(CommandId(index)));
         self.add_states(command.entity);
         self.order.clear();
         self.read_input(index, command.key_input);
@@ -263,8 +245,8 @@ impl<'a> Cone<'a> {
     }
 
     /// Describes an event with the fields that some command takes from it.
-    fn emission(&mut self, emission: &Emission, scope: &ReadScope) -> String {
-        let version = self.union.declared(scope.command).0;
+    fn emission(&mut self, emission: &Emission, scope: &PathRoots) -> String {
+        let version = self.union.declared(scope.command.0).0;
         let event = &version.events[emission.event.0];
 
         // A message that waits during the step meets the commands of the other version.
@@ -295,7 +277,7 @@ impl<'a> Cone<'a> {
         change: Change<'_>,
         target: Option<&Target>,
         emissions: &[&Emission],
-        own: &ReadScope,
+        own: &PathRoots,
     ) -> String {
         self.add_states(change.entity);
         let (scope, rows) = match target {
@@ -327,7 +309,7 @@ impl<'a> Cone<'a> {
         format!("{rows} {effect} {written:?} {emitted:?}")
     }
 
-    fn value(&mut self, value: &ValueExpr, scope: &ReadScope) -> String {
+    fn value(&mut self, value: &ValueExpr, scope: &PathRoots) -> String {
         let edits: Vec<_> = match value {
             ValueExpr::Literal(literal) => return self.text(&Expr::Literal(literal.clone()), scope),
             ValueExpr::Path(path) => return self.text(&Expr::Path(path.clone()), scope),
@@ -338,13 +320,13 @@ impl<'a> Cone<'a> {
         format!("{edits:?} {:?}", value.parts().into_iter().map(|part| self.value(part, scope)).collect::<Vec<_>>())
     }
 
-    fn text(&mut self, expr: &Expr, scope: &ReadScope) -> String {
+    fn text(&mut self, expr: &Expr, scope: &PathRoots) -> String {
         self.read(expr, scope);
         let system = &self.union.system;
         let closed = scope.bound.iter().rev().fold(expr.clone(), |body, entity| all_rows(*entity, body));
-        let mut command = system.commands[scope.command].with_only_guard(Expr::All(Vec::new()));
+        let mut command = system.commands[scope.command.0].with_only_guard(Expr::All(Vec::new()));
         for (index, input) in command.inputs.iter_mut().enumerate() {
-            input.name.text = self.input_name(scope.command, index);
+            input.name.text = self.input_name(scope.command.0, index);
         }
         Printer::new(system).in_command(&command).expr(&closed)
     }
@@ -362,7 +344,7 @@ impl<'a> Cone<'a> {
         self.order.push(input);
     }
 
-    fn read(&mut self, expr: &Expr, scope: &ReadScope) {
+    fn read(&mut self, expr: &Expr, scope: &PathRoots) {
         match expr {
             Expr::Literal(_) | Expr::Gone => {}
             Expr::Record(_, fields) => fields.iter().flatten().for_each(|field| self.read(field, scope)),
@@ -394,28 +376,26 @@ impl<'a> Cone<'a> {
     }
 
     /// Returns the entity if the root is a row.
-    fn read_root(&mut self, root: &Root, scope: &ReadScope) -> Option<EntityId> {
-        let entity = match root {
+    fn read_root(&mut self, root: &Root, scope: &PathRoots) -> Option<EntityId> {
+        match root {
             Root::Input | Root::Element(_) => return None,
             Root::Key(_, key) => {
                 self.read(key, scope);
                 return None;
             }
-            Root::Bound(depth) => scope.bound[*depth],
-            Root::Other(lookup) => {
-                self.read_path(&lookup.key, scope);
-                lookup.entity
-            }
-            Root::Row | Root::Before | Root::After | Root::Basis => scope.entity,
-        };
+            Root::Other(lookup) => self.read_path(&lookup.key, scope),
+            Root::Row | Root::Before | Root::After | Root::Basis | Root::Bound(_) => {}
+        }
+
+        let entity = scope.entity_of(root);
         self.add_states(entity);
         Some(entity)
     }
 
-    fn read_path(&mut self, path: &Path, scope: &ReadScope) {
+    fn read_path(&mut self, path: &Path, scope: &PathRoots) {
         match (self.read_root(&path.root, scope), path.steps[0]) {
             (Some(entity), Step::Slot(slot @ Slot::Field(_))) => _ = self.columns.insert((entity, slot)),
-            (_, Step::Input(index)) => self.read_input(scope.command, index),
+            (_, Step::Input(index)) => self.read_input(scope.command.0, index),
             _ => {}
         }
     }

@@ -1,6 +1,7 @@
 //! Rewrites parts of the old version with the ids that they have in the [`Union`].
 
 use super::union::{EntityPlace, Union};
+use selvedge_spec::internal::PathRoots;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{
     ActorId, Assignment, Command, CommandId, Effect, Elements, Emission, EntityId, Expr, Field, FieldId, ListQuery,
@@ -12,10 +13,8 @@ use selvedge_spec::storage::record_fields;
 #[derive(Clone)]
 pub(super) struct Renumber<'a> {
     union: &'a Union<'a>,
-    /// The entity of `self`, `before` and `after`.
-    entity: EntityId,
+    roots: PathRoots,
     inputs: &'a [Field],
-    bound: Vec<EntityId>,
     elements: Vec<&'a Type>,
     /// True if the outermost bound row becomes the addressed one.
     addresses: bool,
@@ -23,14 +22,12 @@ pub(super) struct Renumber<'a> {
 
 impl<'a> Renumber<'a> {
     pub(super) fn new(union: &'a Union<'a>) -> Self {
-        Self { union, entity: EntityId(0), inputs: &[], bound: Vec::new(), elements: Vec::new(), addresses: false }
+        Self { union, roots: PathRoots::new(None, None), inputs: &[], elements: Vec::new(), addresses: false }
     }
 
     /// Binds another row, as a quantifier does.
     pub(super) fn bind(&self, entity: EntityId) -> Self {
-        let mut inner = self.clone();
-        inner.bound.push(entity);
-        inner
+        Self { roots: self.roots.bind(entity), ..self.clone() }
     }
 
     /// The scope of an option, whose row is to be the addressed one of a command.
@@ -95,15 +92,6 @@ impl<'a> Renumber<'a> {
         }
     }
 
-    fn entity_at(&self, root: &Root) -> EntityId {
-        match root {
-            Root::Bound(depth) => self.bound[*depth],
-            Root::Other(lookup) => lookup.entity,
-            Root::Key(entity, _) => *entity,
-            _ => self.entity,
-        }
-    }
-
     fn root(&self, root: &Root) -> Root {
         match root {
             Root::Other(lookup) => Root::Other(self.lookup(lookup).into()),
@@ -123,7 +111,8 @@ impl<'a> Renumber<'a> {
 
     /// Rewrites a path, and returns the old type of its value.
     fn follow(&self, path: &Path) -> (Path, &'a Type) {
-        let (old, entity) = (self.union.old, self.entity_at(&path.root));
+        let old = self.union.old;
+        let entity = self.roots.entity_of(&path.root);
         let mut ty = if let Root::Element(depth) = path.root { self.elements[depth] } else { &Type::Json };
         let mut steps = path.steps.clone();
         for step in &mut steps {
@@ -157,7 +146,7 @@ impl<'a> Renumber<'a> {
             Expr::Compare(comparison, left, right) => Expr::Compare(*comparison, inner(left), inner(right)),
             Expr::Is(path, some) => Expr::Is(self.path(path), *some),
             Expr::In(root, states) => {
-                let place = self.place(self.entity_at(root));
+                let place = self.place(self.roots.entity_of(root));
                 Expr::In(self.root(root), states.iter().map(|state| place.states[state.0]).collect())
             }
             Expr::Exists(root, exists) => Expr::Exists(self.root(root), *exists),
@@ -233,7 +222,7 @@ impl<'a> Renumber<'a> {
 
     /// Rewrites a command, except for its errors and the ids of its events.
     pub(super) fn command(&self, command: &'a Command) -> Command {
-        let scope = Self { entity: command.entity, inputs: &command.inputs, ..self.clone() };
+        let scope = Self { roots: PathRoots::new(Some(command.entity), None), inputs: &command.inputs, ..self.clone() };
         let mut own = Command { entity: self.place(command.entity).id, ..command.clone() };
         own.actor = command.actor.map(|actor| ActorId(self.union.new.actors.len() + actor.0));
         own.inputs.iter_mut().for_each(|input| input.ty = self.ty(&input.ty));
@@ -273,7 +262,8 @@ impl<'a> Renumber<'a> {
             RuleBody::World(condition) => *condition = self.expr(condition),
             RuleBody::Step(step) => {
                 let inputs = step.command.map_or(&[][..], |id| &self.union.old.command(id).inputs);
-                step.condition = Self { entity: step.entity, inputs, ..self.clone() }.expr(&step.condition);
+                let roots = PathRoots::new(Some(step.entity), None);
+                step.condition = Self { roots, inputs, ..self.clone() }.expr(&step.condition);
                 step.entity = self.place(step.entity).id;
                 step.command = step.command.map(shifted);
             }

@@ -70,7 +70,7 @@ fn target_mutants(
                 outcome_ref.mutant("also-misplaced", &place, move |outcome| outcome.also[index].target = target.clone())
             })
             .collect(),
-        Target::Each { entity, condition } => rewrites(system, outcome_ref.command.entity, &[*entity], condition)
+        Target::Each { entity, condition } => rewrites(system, outcome_ref.command.entity, Some(*entity), condition)
             .into_iter()
             .map(|(_, words, condition)| {
                 let target = Target::Each { entity: *entity, condition };

@@ -1,7 +1,8 @@
 //! Rewrites of conditions that change one part.
 
+use selvedge_spec::internal::PathRoots;
 use selvedge_spec::ir::{
-    Arithmetic, Comparison, Elements, Entity, EntityId, Expr, ListQuery, Literal, Root, StateId, System, Time, TypeKind,
+    Arithmetic, Comparison, Elements, EntityId, Expr, ListQuery, Literal, StateId, System, Time, TypeKind,
 };
 use selvedge_spec::print::duration;
 use std::collections::BTreeSet;
@@ -10,9 +11,9 @@ use std::collections::BTreeSet;
 pub(super) type Rewrite = (&'static str, String, Expr);
 
 /// Every condition that differs from `condition` in one part, without duplicates. The condition reads a row of
-/// `entity`, and rows of `bound`.
-pub(super) fn rewrites(system: &System, entity: EntityId, bound: &[EntityId], condition: &Expr) -> Vec<Rewrite> {
-    let place = ConditionScope { system, entity, bound: bound.to_vec() };
+/// `entity`, and one of `bound`.
+pub(super) fn rewrites(system: &System, entity: EntityId, bound: Option<EntityId>, condition: &Expr) -> Vec<Rewrite> {
+    let place = ConditionScope { system, roots: PathRoots::new(Some(entity), None).bind(bound) };
     let mut all = vec![("guard-negated", String::new(), Expr::Not(Box::new(condition.clone())))];
     all.push(("guard-never", String::new(), Expr::Literal(Literal::Bool(false))));
     all.extend(place.within(condition));
@@ -28,27 +29,10 @@ pub(super) fn rewrites(system: &System, entity: EntityId, bound: &[EntityId], co
 /// The names that are in scope in a condition.
 struct ConditionScope<'a> {
     system: &'a System,
-    entity: EntityId,
-    /// The entities of the bound rows.
-    bound: Vec<EntityId>,
+    roots: PathRoots,
 }
 
-impl<'a> ConditionScope<'a> {
-    /// The scope inside an expression that may bind one more row.
-    fn with(&self, entity: Option<EntityId>) -> Self {
-        let bound = self.bound.iter().copied().chain(entity).collect();
-        Self { system: self.system, entity: self.entity, bound }
-    }
-
-    /// The entity of the row to which a root refers.
-    fn entity_at(&self, root: &Root) -> &'a Entity {
-        self.system.entity(match root {
-            Root::Bound(depth) => self.bound[*depth],
-            Root::Other(lookup) => lookup.entity,
-            _ => self.entity,
-        })
-    }
-
+impl ConditionScope<'_> {
     fn within(&self, condition: &Expr) -> Vec<Rewrite> {
         [self.here(condition), self.below(condition)].concat()
     }
@@ -57,7 +41,7 @@ impl<'a> ConditionScope<'a> {
     fn below(&self, expr: &Expr) -> Vec<Rewrite> {
         let mut all = Vec::new();
         expr.for_each_child(|child, role| {
-            let scope = self.with(role.bound);
+            let scope = Self { system: self.system, roots: self.roots.bind(role.bound) };
             let rewrites = if role.is_condition { scope.within(child) } else { scope.below(child) };
             all.extend(rewrites.into_iter().map(|(kind, words, changed)| {
                 let replace = |other: &Expr, _| if std::ptr::eq(other, child) { &changed } else { other }.clone();
@@ -81,7 +65,7 @@ impl<'a> ConditionScope<'a> {
                 all
             }
             Expr::In(root, states) => {
-                let entity = self.entity_at(root);
+                let entity = self.system.entity(self.roots.entity_of(root));
                 let change = |state| {
                     let sign = if states.contains(&state) { '-' } else { '+' };
                     let words = format!("{sign}{}", entity.state(state).name);

@@ -17,7 +17,7 @@ pub mod internal {
     pub use crate::deliveries::deliveries;
     #[cfg(feature = "interpreter")]
     pub use crate::interpret::range::MadeUp;
-    pub use crate::ir::binders::Binder;
+    pub use crate::ir::binders::{Binder, PathRoots};
     pub use crate::ir::command::{declared_paths, key_sources, with_built_key};
     pub use crate::ir::lifecycle::initial_names;
     pub use crate::ir::records::RecordComparison;

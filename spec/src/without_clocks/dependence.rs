@@ -3,6 +3,7 @@
 //! A field is *timed* if some outcome computes a part of it from time, or from another timed field. Only its numbers
 //! and instants are then unknown: copies keep the presence of values and the length of lists.
 
+use crate::internal::PathRoots;
 use crate::ir::{Change, EntityId, Expr, FieldId, Outcome, Path, Root, Slot, Step, System, Target, ValueExpr};
 use std::collections::BTreeSet;
 
@@ -31,7 +32,7 @@ impl TimedFields {
 
     /// Returns the scope in which `self`, `before`, `after` and `basis` are rows of this entity.
     pub(super) fn scope(&self, own: Option<EntityId>) -> TimeScope<'_> {
-        TimeScope { fields: self, own, bound: Vec::new() }
+        TimeScope { fields: self, roots: PathRoots::new(own, None) }
     }
 
     pub(super) fn are_written_by(&self, change: Change<'_>) -> bool {
@@ -56,15 +57,12 @@ pub(super) fn bound_by(target: &Target) -> Option<EntityId> {
 #[derive(Clone)]
 pub(super) struct TimeScope<'a> {
     fields: &'a TimedFields,
-    own: Option<EntityId>,
-    bound: Vec<EntityId>,
+    roots: PathRoots,
 }
 
 impl TimeScope<'_> {
     pub(super) fn binding(&self, entity: Option<EntityId>) -> Self {
-        let mut inner = self.clone();
-        inner.bound.extend(entity);
-        inner
+        Self { fields: self.fields, roots: self.roots.bind(entity) }
     }
 
     /// Returns true if the value of an expression may depend on time.
@@ -106,16 +104,10 @@ impl TimeScope<'_> {
     }
 
     pub(super) fn is_timed_path(&self, path: &Path) -> bool {
-        let entity = match &path.root {
-            Root::Row | Root::Before | Root::After | Root::Basis => self.own,
-            Root::Bound(depth) => Some(self.bound[*depth]),
-            Root::Other(lookup) => Some(lookup.entity),
-            // The elements of a timed list make the whole expression over them timed.
-            Root::Input | Root::Key(..) | Root::Element(_) => None,
-        };
-
-        match (entity, path.steps[0]) {
-            (Some(entity), Step::Slot(Slot::Field(field))) if self.fields.0.contains(&(entity, field)) => true,
+        // An element needs no case: a timed list makes the whole expression over it timed.
+        let entity = self.roots.entity_of(&path.root);
+        match path.steps[0] {
+            Step::Slot(Slot::Field(field)) if self.fields.0.contains(&(entity, field)) => true,
             _ => self.has_timed_key(&path.root),
         }
     }

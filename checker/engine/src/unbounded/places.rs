@@ -3,9 +3,9 @@
 use super::lists::NOT_SEARCHED;
 use super::place_id::{PerPlace, PlaceId, PlaceRange};
 use jiff::Timestamp;
-use selvedge_spec::internal::MadeUp;
+use selvedge_spec::internal::{MadeUp, PathRoots};
 use selvedge_spec::interpret::{Row, Value};
-use selvedge_spec::ir::{CommandId, EntityId, Field, FieldId, Path, Root, Slot, StateId, Step, System, Type, TypeKind};
+use selvedge_spec::ir::{CommandId, EntityId, Field, FieldId, Path, Slot, StateId, Step, System, Type, TypeKind};
 
 /// The most places that a declaration may have. Nested records can double their number with each level.
 pub(super) const MAX_PLACES: usize = 10_000;
@@ -59,37 +59,6 @@ pub(super) struct ValuePlaces<'a> {
     pub(super) entities: Vec<PlaceRange>,
     pub(super) commands: Vec<PlaceRange>,
     pub(super) events: Vec<PlaceRange>,
-}
-
-/// The meaning of the roots of paths. A checked condition uses only those that its position gives it.
-#[derive(Clone)]
-pub(super) struct PathRoots {
-    pub(super) entity: EntityId,
-    pub(super) command: CommandId,
-    pub(super) bound: Vec<EntityId>,
-}
-
-impl PathRoots {
-    pub(super) fn new(entity: Option<EntityId>, command: Option<CommandId>) -> Self {
-        Self { entity: entity.unwrap_or(EntityId(0)), command: command.unwrap_or(CommandId(0)), bound: Vec::new() }
-    }
-
-    /// Binds another row, as a quantifier does.
-    pub(super) fn bind(&self, entity: EntityId) -> Self {
-        let mut inner = self.clone();
-        inner.bound.push(entity);
-        inner
-    }
-
-    pub(super) fn entity_of(&self, root: &Root) -> EntityId {
-        match root {
-            Root::Bound(depth) => self.bound[*depth],
-            Root::Other(lookup) => lookup.entity,
-            Root::Key(entity, _) => *entity,
-            Root::Element(_) => unreachable!("{NOT_SEARCHED}"),
-            Root::Input | Root::Row | Root::Before | Root::After | Root::Basis => self.entity,
-        }
-    }
 }
 
 impl<'a> ValuePlaces<'a> {

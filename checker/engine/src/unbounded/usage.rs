@@ -7,9 +7,10 @@
 
 use super::lists::NOT_SEARCHED;
 use super::place_id::{PerPlace, PlaceId};
-use super::places::{PathRoots, ValuePlaces};
+use super::places::ValuePlaces;
 use super::plan::SearchPlan;
 use crate::rules::Builtin;
+use selvedge_spec::internal::PathRoots;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{
     Arithmetic, Assignment, Command, CommandId, Comparison, EntityId, Expr, Fact, Known, Outcome, Path, Presence, Root,

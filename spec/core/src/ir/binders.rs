@@ -1,10 +1,48 @@
-//! Moves expressions into the scope of one more variable.
+//! Tracks the variables that are in scope, and moves expressions into the scope of one more.
 //!
 //! A variable is named by its depth, so the same expression means different things at different depths: in
 //! `count(y in E: y.a > 0)` outside all quantifiers, `y` is the row of depth 0, and inside `also each x` that is `x`.
 //! Before two expressions are compared, both must therefore be at one depth.
 
-use super::{Expr, ListQuery, Path, Root};
+use super::{CommandId, EntityId, Expr, ListQuery, Path, Root};
+
+/// The meaning of the roots of paths. A checked condition uses only those that its position gives it.
+#[derive(Clone, Debug)]
+pub struct PathRoots {
+    /// The entity of `self`, `before`, `after` and `basis`.
+    pub entity: EntityId,
+    /// The command of `input`.
+    pub command: CommandId,
+    /// The entities of the bound rows, outermost first.
+    pub bound: Vec<EntityId>,
+}
+
+impl PathRoots {
+    /// Creates the roots outside all quantifiers.
+    #[must_use]
+    pub fn new(entity: Option<EntityId>, command: Option<CommandId>) -> Self {
+        Self { entity: entity.unwrap_or(EntityId(0)), command: command.unwrap_or(CommandId(0)), bound: Vec::new() }
+    }
+
+    /// Binds another row, as a quantifier does. `None` binds nothing.
+    #[must_use]
+    pub fn bind(&self, entity: impl Into<Option<EntityId>>) -> Self {
+        let mut inner = self.clone();
+        inner.bound.extend(entity.into());
+        inner
+    }
+
+    /// Returns the entity of a row or a key. The result has no meaning for an input or an element.
+    #[must_use]
+    pub fn entity_of(&self, root: &Root) -> EntityId {
+        match root {
+            Root::Bound(depth) => self.bound[*depth],
+            Root::Other(lookup) => lookup.entity,
+            Root::Key(entity, _) => *entity,
+            Root::Input | Root::Element(_) | Root::Row | Root::Before | Root::After | Root::Basis => self.entity,
+        }
+    }
+}
 
 /// A new variable, with its depth.
 #[derive(Clone, Copy)]

@@ -7,7 +7,7 @@ use super::basis::GONE;
 use super::clock::NOW;
 use super::script::{RowFunction, SmtScript, is_among};
 use super::{and, apply, has_value, integer, or};
-use crate::unbounded::places::PathRoots;
+use selvedge_spec::internal::PathRoots;
 use selvedge_spec::ir::{Arithmetic, Comparison, EntityId, Expr, Path, Root, Rows};
 
 /// One of the worlds of a step.
@@ -258,9 +258,8 @@ impl SmtScript<'_> {
             Root::Basis => self.refuse("`basis`"),
             Root::Bound(depth) => scope.keys[*depth].clone(),
             Root::Other(lookup) => self.key_at(entity, &lookup.key, scope),
-            Root::Row | Root::Before | Root::After | Root::Input | Root::Key(..) | Root::Element(_) => {
-                scope.key.clone()
-            }
+            Root::Row | Root::Before | Root::After | Root::Input | Root::Key(..) => scope.key.clone(),
+            Root::Element(_) => unreachable!("an element is no row"),
         };
         self.name_key(entity, &key);
         (entity, key, if *root == Root::Before { Moment::Before } else { scope.moment })

@@ -5,7 +5,7 @@ use super::lists::ELEMENT;
 use super::script::{KEY, RowFunction, SmtScript, is_among};
 use super::{and, or};
 use crate::unbounded::place_id::PlaceId;
-use crate::unbounded::places::PathRoots;
+use selvedge_spec::internal::PathRoots;
 use selvedge_spec::ir::{
     Change, CommandId, Effect, EntityId, OutcomeId, Path, Root, Rule, RuleBody, RuleKind, Step, Target, ValueExpr,
 };

@@ -7,6 +7,7 @@ use super::templates::{Guesses, Vocabulary};
 use super::terms::{BoundRow, conjunction, not};
 use crate::unbounded::UnboundedCheck;
 use crate::unbounded::lists::has_list_operations;
+use selvedge_spec::internal::PathRoots;
 use selvedge_spec::interpret::Scope;
 use selvedge_spec::ir::{EntityId, Expr, Path, Root, RuleBody, RuleKind, StateId, System};
 use std::collections::BTreeSet;
@@ -204,19 +205,21 @@ fn subject(condition: &Expr) -> RowPart<'_> {
 /// Guesses that a rule about several rows also holds for rows in one more state. Rows that exclude each other often do
 /// so in the state before, too.
 fn guess_wider_rules(system: &System, guesses: &mut Guesses) {
-    fn widened(expr: &Expr, bound: &[EntityId], added: (EntityId, StateId)) -> Expr {
+    fn widened(expr: &Expr, roots: &PathRoots, added: (EntityId, StateId)) -> Expr {
         match expr {
-            Expr::In(Root::Bound(depth), states) if bound[*depth] == added.0 => {
+            Expr::In(Root::Bound(depth), states) if roots.bound[*depth] == added.0 => {
                 Expr::In(Root::Bound(*depth), states.iter().copied().chain([added.1]).collect())
             }
-            _ => expr.map_children(|child, role| widened(child, &[bound, role.bound.as_slice()].concat(), added)),
+            _ => expr.map_children(|child, role| widened(child, &roots.bind(role.bound), added)),
         }
     }
+
+    let roots = PathRoots::new(None, None);
     for rule in system.rules.iter().filter(|rule| matches!(rule.kind, RuleKind::Always | RuleKind::Never)) {
         let RuleBody::World(body) = &rule.body else { continue };
         for (index, entity) in system.entities.iter().enumerate() {
             let wider =
-                entity.state_ids().map(|state| widened(body, &[], (EntityId(index), state))).filter(|it| it != body);
+                entity.state_ids().map(|state| widened(body, &roots, (EntityId(index), state))).filter(|it| it != body);
             guesses.add(wider.map(|it| if rule.kind == RuleKind::Always { it } else { not(it) }));
         }
     }

@@ -4,8 +4,9 @@
 
 use crate::unbounded::UnboundedCheck;
 use crate::unbounded::place_id::PlaceId;
-use crate::unbounded::places::{PathRoots, ValuePlaces};
+use crate::unbounded::places::ValuePlaces;
 use crate::unbounded::plan::searched_condition;
+use selvedge_spec::internal::PathRoots;
 use selvedge_spec::ir::{CommandId, EntityId, Expr, Path, Root, RuleBody, Type};
 
 /// Some types of values. The states of rows, and whether the rows exist that they name, are always in focus.
@@ -73,8 +74,5 @@ fn collect_places(places: &ValuePlaces<'_>, expr: &Expr, roots: &PathRoots, foun
         _ => {}
     }
 
-    expr.for_each_child(|child, role| match role.bound {
-        Some(entity) => collect_places(places, child, &roots.bind(entity), found),
-        None => collect_places(places, child, roots, found),
-    });
+    expr.for_each_child(|child, role| collect_places(places, child, &roots.bind(role.bound), found));
 }

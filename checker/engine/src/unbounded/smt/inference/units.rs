@@ -1,13 +1,12 @@
 //! Gives the constants of an invariant their units, so that it is a valid rule. Guesses treat a duration as an integer.
 
-use crate::unbounded::places::{PathRoots, ValuePlaces};
+use crate::unbounded::places::ValuePlaces;
+use selvedge_spec::internal::PathRoots;
 use selvedge_spec::ir::{Arithmetic, Expr, Literal, Root, Type, TypeId};
 
 /// Returns the same condition, in which a duration is compared only with durations.
 pub(super) fn with_units(places: &ValuePlaces<'_>, condition: &Expr, roots: &PathRoots) -> Expr {
-    let inner = condition.map_children(|child, role| {
-        with_units(places, child, &role.bound.map_or_else(|| roots.clone(), |entity| roots.bind(entity)))
-    });
+    let inner = condition.map_children(|child, role| with_units(places, child, &roots.bind(role.bound)));
     let Expr::Compare(_, left, right) = &inner else { return inner };
     match duration_type(places, left, roots).or_else(|| duration_type(places, right, roots)) {
         Some(ty) => inner.map_children(|side, _| as_duration(side, ty)),
