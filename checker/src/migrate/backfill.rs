@@ -15,6 +15,7 @@ use super::legal::{all_rows, field_has_type, field_path};
 use super::renumber::Renumber;
 use super::samples::literal;
 use super::union::Union;
+use selvedge_spec::internal::{compare, not};
 use selvedge_spec::ir::{
     Command, Comparison, Effect, Expr, FieldId, Outcome, Root, Rule, RuleBody, Slot, Step, System, Target,
 };
@@ -24,10 +25,6 @@ use selvedge_sql_schema::{DefaultValue, RowConversion};
 pub(super) const ROW_COMMAND: &str = "the backfill converts";
 
 const ROW: Root = Root::Bound(0);
-
-fn not(condition: Expr) -> Expr {
-    Expr::Not(condition.into())
-}
 
 /// One command for each backfilled entity, which converts the addressed row. `template` has one input, and its last
 /// outcome changes nothing.
@@ -99,7 +96,7 @@ fn settled_field(union: &Union<'_>, conversion: &RowConversion, id: FieldId) -> 
                 DefaultValue::Constant(value) => Expr::Literal(literal(union.new, &field.ty, value)),
                 DefaultValue::Computed(value, _) => renumber.expr(value),
             };
-            claim.push(Expr::Compare(Comparison::Eq, Expr::Path(path.clone()).into(), value.into()));
+            claim.push(compare(Comparison::Eq, Expr::Path(path.clone()), value));
         }
         parts.push(Expr::Any([&earlier[..], &[not(applies.clone()), Expr::All(claim)]].concat()));
         earlier.push(applies);
@@ -119,7 +116,7 @@ pub(super) fn guesses(union: &Union<'_>) -> Vec<Expr> {
                 vec![field_has_type(union.new, union.new.entity(conversion.new).field(default.field), &path)];
             if let (DefaultValue::Computed(value, _), None) = (&default.value, &default.condition) {
                 let value = Renumber::new(union).bind(conversion.old).expr(value);
-                claims.push(Expr::Compare(Comparison::Eq, Expr::Path(path.clone()).into(), value.into()));
+                claims.push(compare(Comparison::Eq, Expr::Path(path.clone()), value));
             }
             let if_present = |claim| all_rows(conversion.new, Expr::Any(vec![Expr::Is(path.clone(), false), claim]));
             guesses.extend(claims.into_iter().map(if_present));

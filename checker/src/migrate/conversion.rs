@@ -4,6 +4,7 @@ use super::legal::{all_rows, field_path};
 use super::renumber::Renumber;
 use super::samples::literal;
 use super::union::Union;
+use selvedge_spec::internal::{compare, not};
 use selvedge_spec::ir::{
     Assignment, Comparison, Effect, EntityId, Expr, FieldId, Literal, MoveId, RelatedChange, Root, SpanId, StateId,
     System, Target, Type, ValueExpr,
@@ -66,7 +67,7 @@ impl<'a> Conversion<'a> {
                 let condition = self.expr(conversion, &split.condition);
                 let selected = [&rest[..], std::slice::from_ref(&condition)].concat();
                 changes.extend(self.convert(conversion, selected, [*from, split.to])?);
-                rest.push(Expr::Not(condition.into()));
+                rest.push(not(condition));
             }
             let to = conversion.states[index].unwrap_or_else(|| self.foreign(conversion, *from));
             changes.extend(self.convert(conversion, rest, [*from, to])?);
@@ -153,7 +154,7 @@ impl<'a> Conversion<'a> {
                 sets: set(value),
             });
             let Some(condition) = condition else { return cases };
-            rest.push(Expr::Not(condition.into()));
+            rest.push(not(condition));
         }
         cases.push(ConversionCase { conditions: rest, sets: set(ValueExpr::Absent) });
         cases
@@ -184,7 +185,7 @@ impl<'a> Conversion<'a> {
                 let named =
                     Expr::Convert(None, Expr::Path(field_path(&self.row, FieldId(own.fields.len() - 1))).into());
                 let sum = std::mem::replace(expr, named.clone());
-                let equation = all_rows(entity, Expr::Compare(Comparison::Eq, named.into(), sum.into()));
+                let equation = all_rows(entity, compare(Comparison::Eq, named, sum));
                 self.equations.iter_mut().for_each(|all| all.push(equation.clone()));
             }
             Expr::Compare(_, left, right) | Expr::Implies(left, right) | Expr::Arithmetic(_, left, right) => {

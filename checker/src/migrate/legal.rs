@@ -1,6 +1,7 @@
 //! The constraints of a schema as a condition of the language.
 
 use super::union::range;
+use selvedge_spec::internal::not;
 use selvedge_spec::ir::{
     Comparison, EntityId, Expr, Fact, Field, FieldId, Known, Literal, Path, Presence, Root, Rule, RuleBody, RuleKind,
     Slot, Step, System, Type, TypeKind,
@@ -20,7 +21,7 @@ pub(super) fn legal_world(system: &System) -> Expr {
 pub(super) fn invariant(rule: &Rule) -> Option<Expr> {
     match (rule.kind, &rule.body) {
         (RuleKind::Always, RuleBody::World(body)) => Some(body.clone()),
-        (RuleKind::Never, RuleBody::World(body)) => Some(Expr::Not(body.clone().into())),
+        (RuleKind::Never, RuleBody::World(body)) => Some(not(body.clone())),
         _ => None,
     }
 }

@@ -4,6 +4,7 @@
 
 use super::phases::OLD;
 use super::union::Union;
+use selvedge_spec::internal::{compare, compute, implies};
 use selvedge_spec::ir::{
     Comparison, Elements, EntityId, Expr, FieldId, ListQuery, Literal, Lookup, Path, Root, Rows, Slot, StateId, Step,
     Type, TypeId,
@@ -65,9 +66,7 @@ impl<'a> OldRows<'a> {
             Expr::Implies(premise, conclusion) => self.implication(premise, conclusion)?,
             Expr::Quantified { all, entity, body } => self.quantified(*all, *entity, body)?,
             Expr::Count(rows) | Expr::Sum(_, rows) | Expr::Unique(_, rows) => self.aggregate(expr, rows)?,
-            Expr::Arithmetic(operation, left, right) => {
-                Expr::Arithmetic(*operation, self.expr(left)?.into(), self.expr(right)?.into())
-            }
+            Expr::Arithmetic(operation, left, right) => compute(*operation, self.expr(left)?, self.expr(right)?),
             Expr::Convert(ty, inner) => Expr::Convert(ty.and_then(|id| self.old_type(id)), self.expr(inner)?.into()),
             Expr::Elements(elements) => self.elements(elements)?.into(),
             Expr::Time(time) => {
@@ -151,7 +150,7 @@ impl<'a> OldRows<'a> {
             (Expr::Literal(Literal::Int(left)), Expr::Literal(Literal::Int(right))) => {
                 constant(comparison.holds(left.cmp(&right)))
             }
-            (left, right) => Expr::Compare(comparison, left.into(), right.into()),
+            (left, right) => compare(comparison, left, right),
         })
     }
 
@@ -181,7 +180,7 @@ impl<'a> OldRows<'a> {
         if premise == Some(TRUE) {
             return conclusion;
         }
-        Some(Expr::Implies(premise?.into(), conclusion?.into()))
+        Some(implies(premise?, conclusion?))
     }
 
     fn quantified(&self, all: bool, entity: EntityId, body: &Expr) -> Option<Expr> {

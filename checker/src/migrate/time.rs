@@ -7,6 +7,7 @@
 use super::bounds::BoundChoice;
 use super::legal::all_rows;
 use super::union::Union;
+use selvedge_spec::internal::{compare, compute, implies};
 use selvedge_spec::ir::{Arithmetic, Bound, Comparison, Due, Expr, Literal, Root, System, Time};
 use selvedge_spec::print::Printer;
 
@@ -61,9 +62,9 @@ pub(super) fn punctual(union: &Union<'_>, choice: BoundChoice, is_old: bool) -> 
     let own = union.delays(choice).into_iter().filter(|(index, ..)| union.is_old(*index) == is_old);
     let each = own.map(|(index, due, delay)| {
         let margin = Expr::Literal(Literal::Int(delay - skew));
-        let latest = Expr::Arithmetic(Arithmetic::Add, of_bound_row(&due.instant).into(), margin.into());
-        let is_in_time = Expr::Compare(Comparison::Le, Expr::Time(Time::Now).into(), latest.into());
-        let body = Expr::Implies(of_bound_row(&due.condition).into(), is_in_time.into());
+        let latest = compute(Arithmetic::Add, of_bound_row(&due.instant), margin);
+        let is_in_time = compare(Comparison::Le, Expr::Time(Time::Now), latest);
+        let body = implies(of_bound_row(&due.condition), is_in_time);
         all_rows(union.system.commands[index].entity, body)
     });
     Expr::All(each.collect())

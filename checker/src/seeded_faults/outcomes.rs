@@ -1,6 +1,7 @@
 //! Faults in the order of outcomes and in the assignment of guards to them.
 
 use super::{Mutant, OutcomeRef, outcomes_of};
+use selvedge_spec::internal::not;
 use selvedge_spec::ir::{Expr, Literal, Outcome, System};
 
 /// Every fault of this family.
@@ -28,7 +29,7 @@ fn evaluate_last(outcomes: &mut [Outcome], index: usize) {
     if outcomes[index].guard.is_none() {
         let later = outcomes[index + 1..].iter().filter_map(|outcome| outcome.guard.clone());
         // The exchanged outcome is evaluated first, because the other guards may rely on it.
-        let later: Vec<Expr> = later.map(|guard| Expr::Not(Box::new(guard))).rev().collect();
+        let later: Vec<Expr> = later.map(not).rev().collect();
         outcomes[index].guard = Some(Expr::All(later));
     }
 }
@@ -40,6 +41,6 @@ fn evaluated_after_the_next(outcome_ref: &OutcomeRef<'_>) -> Option<Mutant> {
     let next = outcome_ref.command.outcomes.get(outcome_ref.id.1.0 + 1)?;
     let place = format!("{}.{}/{}", outcome_ref.command.name, next.name, outcome_ref.outcome.name);
     let next = next.guard.clone().unwrap_or(Expr::Literal(Literal::Bool(true)));
-    let both = Expr::All(vec![Expr::Not(Box::new(next)), guard]);
+    let both = Expr::All(vec![not(next), guard]);
     Some(outcome_ref.mutant("order-swapped", &place, move |outcome| outcome.guard = Some(both.clone())))
 }

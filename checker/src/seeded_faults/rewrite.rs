@@ -1,6 +1,6 @@
 //! Rewrites of conditions that change one part.
 
-use selvedge_spec::internal::PathRoots;
+use selvedge_spec::internal::{PathRoots, compare, compute, not};
 use selvedge_spec::ir::{
     Arithmetic, Comparison, Elements, EntityId, Expr, ListQuery, Literal, StateId, System, Time, TypeKind,
 };
@@ -14,7 +14,7 @@ pub(super) type Rewrite = (&'static str, String, Expr);
 /// `entity`, and one of `bound`.
 pub(super) fn rewrites(system: &System, entity: EntityId, bound: Option<EntityId>, condition: &Expr) -> Vec<Rewrite> {
     let place = ConditionScope { system, roots: PathRoots::new(Some(entity), None).bind(bound) };
-    let mut all = vec![("guard-negated", String::new(), Expr::Not(Box::new(condition.clone())))];
+    let mut all = vec![("guard-negated", String::new(), not(condition.clone()))];
     all.push(("guard-never", String::new(), Expr::Literal(Literal::Bool(false))));
     all.extend(place.within(condition));
     let mut distinct: Vec<Rewrite> = Vec::new();
@@ -118,9 +118,7 @@ pub(super) fn numbers(number: &Expr) -> Vec<(String, Expr)> {
     use Arithmetic::{Add, Div, Max, Min, Mul, Rem, Sub};
     match number {
         Expr::Arithmetic(operator, left, right) => {
-            let with = |operator, left: &Expr, right: &Expr| {
-                Expr::Arithmetic(operator, Box::new(left.clone()), Box::new(right.clone()))
-            };
+            let with = |operator, left: &Expr, right: &Expr| compute(operator, left.clone(), right.clone());
             let other = match operator {
                 Add => Sub,
                 Sub | Mul => Add,
@@ -142,7 +140,7 @@ pub(super) fn numbers(number: &Expr) -> Vec<(String, Expr)> {
             all.extend(right.map(|(words, right)| (words, with(*operator, left, &right))));
             all
         }
-        condition if condition.is_condition() => vec![("negated".to_owned(), Expr::Not(condition.clone().into()))],
+        condition if condition.is_condition() => vec![("negated".to_owned(), not(condition.clone()))],
         Expr::Convert(ty, inner) => {
             numbers(inner).into_iter().map(|(words, inner)| (words, Expr::Convert(*ty, Box::new(inner)))).collect()
         }
@@ -177,7 +175,7 @@ fn comparisons(comparison: Comparison, left: &Expr, right: &Expr) -> Vec<Rewrite
     let others = [Eq, Ne, Lt, Le, Gt, Ge].into_iter().filter(|other| *other != comparison);
     let others = others.filter(|other| is_ordered || matches!(other, Eq | Ne));
     let rewrite = |other: Comparison| {
-        let changed = Expr::Compare(other, Box::new(left.clone()), Box::new(right.clone()));
+        let changed = compare(other, left.clone(), right.clone());
         ("comparison-changed", format!("{}:{}", comparison.symbol(), other.symbol()), changed)
     };
     others.map(rewrite).collect()

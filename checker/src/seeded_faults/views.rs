@@ -2,6 +2,7 @@
 
 use super::Mutant;
 use super::rewrite::rewrites;
+use selvedge_spec::internal::not;
 use selvedge_spec::ir::{Entity, Expr, Root, Slot, System, View};
 use std::collections::BTreeSet;
 
@@ -32,7 +33,7 @@ fn view_mutants(system: &System, index: usize, view: &View) -> Vec<Mutant> {
 
 fn hidden(index: usize, view: &View, entity: &Entity) -> Vec<Mutant> {
     let mutants = entity.state_ids().map(|state| {
-        let elsewhere = Expr::Not(Box::new(Expr::In(Root::Row, BTreeSet::from([state]))));
+        let elsewhere = not(Expr::In(Root::Row, BTreeSet::from([state])));
         let filter = Expr::All(view.filter.iter().cloned().chain([elsewhere]).collect());
         Mutant::declared("view-hides-state", &format!("{}/{}", view.name, entity.state(state).name), move |system| {
             system.views[index].filter = Some(filter.clone());

@@ -18,6 +18,7 @@ pub mod internal {
     #[cfg(feature = "interpreter")]
     pub use crate::interpret::range::MadeUp;
     pub use crate::ir::binders::{Binder, PathRoots};
+    pub use crate::ir::build::{all, any, compare, compute, implies, not};
     pub use crate::ir::command::{declared_paths, key_sources, with_built_key};
     pub use crate::ir::lifecycle::initial_names;
     pub use crate::ir::records::RecordComparison;

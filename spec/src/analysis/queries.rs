@@ -11,7 +11,7 @@ use super::wire_names::check_distinct_fields;
 use crate::ast::{PathDecl, SortDecl, ViewDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
-use crate::internal::RelatedTest;
+use crate::internal::{RelatedTest, not};
 use crate::ir::{Comparison, Expr, Field, Name, Path, Query, Root, Selector, Slot, SortKey, SpanId, Step, View};
 use crate::print::Printer;
 use crate::storage::conjuncts;
@@ -294,10 +294,7 @@ impl QueryResolver<'_> {
 fn parts(condition: &Expr) -> Vec<Expr> {
     let mut found = Vec::new();
     conjuncts(condition, true, &mut found);
-    found
-        .into_iter()
-        .map(|(part, truth)| if truth { part.clone() } else { Expr::Not(Box::new(part.clone())) })
-        .collect()
+    found.into_iter().map(|(part, truth)| if truth { part.clone() } else { not(part.clone()) }).collect()
 }
 
 /// Describes what a condition reads that is not in an index of its row, with a remedy.

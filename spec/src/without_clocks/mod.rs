@@ -14,6 +14,7 @@ mod dependence;
 mod effects;
 mod fairness;
 
+use crate::internal::not;
 use crate::ir::{
     Command, Comparison, EntityId, Expr, Field, FieldId, Known, Literal, Name, Path, Root, Rule, RuleBody, RuleKind,
     Step, System, Type,
@@ -145,7 +146,7 @@ fn decided_by(is_favoured: &Expr, condition: &Expr, scope: &TimeScope<'_>) -> Ex
         return condition.clone();
     }
 
-    let opposite = |part| Box::new(decided_by(&Expr::Not(Box::new(is_favoured.clone())), part, scope));
+    let opposite = |part| Box::new(decided_by(&not(is_favoured.clone()), part, scope));
     match condition {
         Expr::Not(inner) => Expr::Not(opposite(inner)),
         Expr::Implies(premise, conclusion) => {

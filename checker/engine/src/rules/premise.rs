@@ -2,6 +2,7 @@
 //!
 //! A rule whose premise never holds is vacuous, not proved.
 
+use selvedge_spec::internal::not;
 use selvedge_spec::ir::{Elements, Expr, ListQuery, Literal};
 
 /// Derives the premise of a rule's body. `holds` is true if the rule claims that the body holds (`always`), and false
@@ -29,7 +30,7 @@ pub fn premise(body: &Expr, holds: bool) -> Expr {
         (Expr::Any(parts), true) => {
             let before_last = parts.len().saturating_sub(1);
             let leading = parts.iter().take(before_last).take_while(|part| is_negation(part)).count();
-            chain(parts, leading, |part| Expr::Not(Box::new(part.clone())), true)
+            chain(parts, leading, |part| not(part.clone()), true)
         }
         (Expr::All(parts) | Expr::Any(parts), _) => Expr::Any(parts.iter().map(|part| premise(part, holds)).collect()),
         _ => Expr::Literal(Literal::Bool(true)),
@@ -51,19 +52,12 @@ fn is_negation(part: &Expr) -> bool {
 #[cfg(test)]
 mod tests {
     use crate::rules::premise::*;
+    use selvedge_spec::internal::{implies, not};
     use selvedge_spec::ir::{EntityId, Root, StateId};
     use std::collections::BTreeSet;
 
     fn in_state(state: usize) -> Expr {
         Expr::In(Root::Bound(0), BTreeSet::from([StateId(state)]))
-    }
-
-    fn not(inner: Expr) -> Expr {
-        Expr::Not(Box::new(inner))
-    }
-
-    fn implies(premise: Expr, conclusion: Expr) -> Expr {
-        Expr::Implies(Box::new(premise), Box::new(conclusion))
     }
 
     fn any_row(body: Expr) -> Expr {

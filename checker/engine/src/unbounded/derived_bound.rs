@@ -10,6 +10,7 @@ use super::runs::Run;
 use super::simulation::RunStep;
 use crate::declaration::Declaration;
 use fastrand::Rng;
+use selvedge_spec::internal::not;
 use selvedge_spec::interpret::{Input, Scope, Value, World};
 use selvedge_spec::ir::{CommandId, EntityId, Expr, Fairness, Field, RuleBody, RunBody, System, Type, TypeKind};
 use selvedge_spec::print::{Printer, duration};
@@ -71,7 +72,7 @@ impl UnboundedCheck<'_> {
             Some(entity) => Expr::Quantified { all: false, entity, body: condition.into() },
             None => condition,
         };
-        let is_pending = rule.premise.iter().cloned().chain([Expr::Not(rule.goal.clone().into())]);
+        let is_pending = rule.premise.iter().cloned().chain([not(rule.goal.clone())]);
         let stages = [for_some_row(Expr::All(is_pending.collect())), for_some_row(rule.goal.clone())];
 
         self.run_at_least_once();

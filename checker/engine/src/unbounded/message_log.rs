@@ -8,7 +8,7 @@
 //! The solver chooses the key of a new row. It may replace an older row, which only adds runs. No interpreter executes
 //! these commands: a [simulation](super::simulation) executes the declared ones, and fills the logs itself.
 
-use selvedge_spec::internal::declared_paths;
+use selvedge_spec::internal::{compare, declared_paths};
 use selvedge_spec::interpret::{Row, Value, World};
 use selvedge_spec::ir::{
     Assignment, Command, Comparison, Effect, Emission, Entity, EntityId, EventId, Expr, Fact, Facts, Field, FieldId,
@@ -114,8 +114,7 @@ impl MessageLog {
         let mut tests = vec![Expr::Exists(row.clone(), true)];
         for (index, (field, received)) in from.fields.iter().zip(declared_paths(command)).enumerate() {
             let sent = Path { root: row.clone(), steps: vec![Step::Slot(Slot::Field(FieldId(*field)))] };
-            let is_equal =
-                Expr::Compare(Comparison::Eq, Expr::Path(sent.clone()).into(), Expr::Path(received.clone()).into());
+            let is_equal = compare(Comparison::Eq, Expr::Path(sent.clone()), Expr::Path(received.clone()));
 
             if command.declared_inputs()[index].optional || system.events[self.event.0].fields[*field].optional {
                 let both = |some| vec![Expr::Is(sent.clone(), some), Expr::Is(received.clone(), some)];

@@ -5,6 +5,7 @@
 //! [`System`] every id is in range and every name is resolved.
 
 pub(crate) mod binders;
+pub(crate) mod build;
 mod clock_start;
 pub(crate) mod command;
 mod edit_paths;

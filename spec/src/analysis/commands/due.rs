@@ -5,6 +5,7 @@ use crate::analysis::wire_names::WireStyles;
 use crate::ast::{CommandDecl, DueDecl, KeyDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
+use crate::internal::{compare, not};
 use crate::ir::{Comparison, Due, Effect, Expr, Name, Outcome, Root, Time};
 
 /// Resolves the timer of a command. Returns `None` after reporting an error.
@@ -52,9 +53,9 @@ fn beyond_the_row(expr: &Expr) -> Option<(&'static str, &'static str)> {
 pub(super) fn not_due(due: &Due, styles: &WireStyles) -> Outcome {
     let mut reasons = vec![Expr::Exists(Root::Row, false)];
     if due.condition != Expr::All(Vec::new()) {
-        reasons.push(Expr::Not(Box::new(due.condition.clone())));
+        reasons.push(not(due.condition.clone()));
     }
-    reasons.push(Expr::Compare(Comparison::Lt, Box::new(Expr::Time(Time::Now)), Box::new(due.instant.clone())));
+    reasons.push(compare(Comparison::Lt, Expr::Time(Time::Now), due.instant.clone()));
     Outcome {
         name: Name { text: "not_due".to_owned(), at: due.at },
         docs: String::new(),

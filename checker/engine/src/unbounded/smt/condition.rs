@@ -6,6 +6,7 @@ use super::solver::SmtSolver;
 use crate::options::Options;
 use crate::unbounded::place_id::PlaceId;
 use crate::unbounded::places::{MAX_PLACES, ValuePlaces, ValueSort};
+use selvedge_spec::internal::not;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{Command, CommandId, EntityId, Expr, Field, OutcomeId, Path, Root, Step, System, Type};
 use std::time::Instant;
@@ -106,7 +107,7 @@ fn encode<'a>(places: &'a ValuePlaces<'a>, rows: Option<&[usize]>) -> SmtScript<
 fn without_lists<'e>(condition: &'e Expr, command: &mut Command, replaced: &mut Vec<&'e Expr>) -> Expr {
     let mut inner = |part: &'e Expr| without_lists(part, command, replaced);
     match condition {
-        Expr::Not(part) => Expr::Not(Box::new(inner(part))),
+        Expr::Not(part) => not(inner(part)),
         Expr::All(parts) => Expr::All(parts.iter().map(inner).collect()),
         Expr::Any(parts) => Expr::Any(parts.iter().map(inner).collect()),
         atom if atom.reads_elements() => {

@@ -15,6 +15,7 @@ use crate::unbounded::UnboundedCheck;
 use crate::unbounded::evidence::RuleEvidence;
 use crate::unbounded::fixed_rows::EntityReads;
 use crate::unbounded::groups::related_groups;
+use selvedge_spec::internal::not;
 use selvedge_spec::interpret::{Scope, World};
 use selvedge_spec::ir::{
     CommandId, EntityId, Expr, FieldId, Lookup, OutcomeId, Path, Root, Rule, RuleBody, RuleKind, Slot, Step, System,
@@ -60,7 +61,7 @@ impl<'a> InductiveClaim<'a> {
     pub(super) fn condition(&self) -> Option<Expr> {
         match &self.body {
             ClaimBody::World(condition, true) => Some(condition.clone()),
-            ClaimBody::World(condition, false) => Some(Expr::Not(condition.clone().into())),
+            ClaimBody::World(condition, false) => Some(not(condition.clone())),
             ClaimBody::Types(_) | ClaimBody::Facts(_) | ClaimBody::Step(_) | ClaimBody::TimersAdvance => None,
         }
     }

@@ -6,7 +6,7 @@ use crate::search::have_same_symmetries;
 use crate::state_graph::{Action, Delivery, PathStep, world_id};
 use crate::subject::{Interpreted, Opaque};
 use crate::task::Task;
-use selvedge_spec::internal::WithoutClocks;
+use selvedge_spec::internal::{WithoutClocks, not};
 use selvedge_spec::interpret::{self, Input, Value, World};
 use selvedge_spec::ir::{ExemptPart, Exemption, Expr, OutcomeId, Rule, RuleBody, RuleKind, RunBody};
 use std::collections::{BTreeMap, BTreeSet};
@@ -106,7 +106,7 @@ impl UntimedTask {
 
 /// Returns a condition on a world that keeps a liveness rule without nested premises from being vacuous.
 fn start(rule: &RunBody) -> Expr {
-    let is_pending = Expr::Not(Box::new(rule.goal.clone()));
+    let is_pending = not(rule.goal.clone());
     let body = Expr::All([is_pending].into_iter().chain(rule.premise.clone()).collect());
     match rule.entity {
         Some(entity) => Expr::Quantified { all: false, entity, body: Box::new(body) },

@@ -13,12 +13,11 @@
 //! - a routed command gets a message again, in place of one that was merged with it;
 //! - a routed command rejects, and gets another turn in the same transaction.
 
-use super::expressions::{
-    CHANGED, all, any, change_each, column, compare, compute, constant, input, is_in, key, not, number, read, same,
-};
+use super::expressions::{CHANGED, change_each, column, constant, input, is_in, key, number, read, same};
 use super::hidden::{ACCEPT, AGAIN, DELETE, DONE, SEND_AGAIN, field};
 use super::mailbox::{Mailbox, Outbox, Receiver};
 use super::{Inbox, transaction};
+use crate::internal::{all, any, compare, compute, not};
 use crate::ir::{
     Arithmetic, Comparison, Effect, Expr, Field, FieldId, Literal, Path, RelatedChange, Root, RuleBody, Slot, SpanId,
     Step, System, Type, ValueExpr,

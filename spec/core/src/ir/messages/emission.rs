@@ -6,12 +6,11 @@
 use super::Inbox;
 use super::delivery::Delivery;
 use super::expressions::{
-    CHANGED, all, any, change_each, column, compare, compute, constant, count, equals, has, input, is_in, key, none,
-    not, number, read,
+    CHANGED, change_each, column, constant, count, equals, has, input, is_in, key, none, number, read,
 };
 use super::hidden::{AGAIN, DONE, FREE, GO_ASTRAY, INTACT, MERGE, OVERFLOW, SEND, SEND_AGAIN, WAITING};
 use super::mailbox::{Mailbox, Outbox, Receiver};
-use crate::internal::with_built_key;
+use crate::internal::{all, any, compare, compute, not, with_built_key};
 use crate::ir::{
     Arithmetic, Command, Comparison, Effect, Emission, EntityId, EventId, Expr, Literal, Outcome, RelatedChange, Root,
     SpanId, StateId, System, Target, ValueExpr,

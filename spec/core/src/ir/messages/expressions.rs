@@ -1,8 +1,9 @@
 //! Short forms of the expressions and changes that the lowering of messages builds.
 
+use crate::internal::{all, any, compare, not};
 use crate::ir::{
-    Arithmetic, Assignment, Comparison, Effect, EntityId, Expr, FieldId, Literal, Path, RelatedChange, Root, Rows,
-    Slot, SpanId, StateId, Step, Target, Time, ValueExpr,
+    Assignment, Comparison, Effect, EntityId, Expr, FieldId, Literal, Path, RelatedChange, Root, Rows, Slot, SpanId,
+    StateId, Step, Target, Time, ValueExpr,
 };
 
 /// The row of an `also each`.
@@ -42,29 +43,9 @@ pub(super) fn number(value: usize) -> Expr {
     Expr::Literal(Literal::Int(i64::try_from(value).unwrap_or(i64::MAX)))
 }
 
-pub(super) fn all(parts: impl IntoIterator<Item = Expr>) -> Expr {
-    Expr::All(parts.into_iter().collect())
-}
-
-pub(super) fn any(parts: impl IntoIterator<Item = Expr>) -> Expr {
-    Expr::Any(parts.into_iter().collect())
-}
-
-pub(super) fn not(condition: Expr) -> Expr {
-    Expr::Not(Box::new(condition))
-}
-
-pub(super) fn compare(comparison: Comparison, left: Expr, right: Expr) -> Expr {
-    Expr::Compare(comparison, Box::new(left), Box::new(right))
-}
-
 /// The condition that two values, which must be present, are equal.
 pub(super) fn same(left: Path, right: Path) -> Expr {
     compare(Comparison::Eq, Expr::Path(left), Expr::Path(right))
-}
-
-pub(super) fn compute(operation: Arithmetic, left: Expr, right: Expr) -> Expr {
-    Expr::Arithmetic(operation, Box::new(left), Box::new(right))
 }
 
 pub(super) fn count(entity: EntityId, condition: Expr) -> Expr {
@@ -98,7 +79,7 @@ impl RelatedChange {
 /// A condition under which a stored value equals an emitted one. It is false for a list, which then takes a new slot.
 pub(super) fn equals(stored: Path, value: &ValueExpr) -> Expr {
     let is_present = Expr::Is(stored.clone(), true);
-    let is_equal = |left, right| Expr::Compare(Comparison::Eq, Box::new(left), Box::new(right));
+    let is_equal = |left, right| compare(Comparison::Eq, left, right);
 
     match value {
         ValueExpr::Absent => Expr::Is(stored, false),

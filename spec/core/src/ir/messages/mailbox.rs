@@ -13,9 +13,10 @@
 //!
 //! The events of outside systems have no queue, and each of their commands has slots of its own.
 
-use super::expressions::{all, any, column, compare, compute, count, has, input, is_in, number, read, same};
+use super::expressions::{column, count, has, input, is_in, number, read, same};
 use super::hidden::{self, AGAIN, OPEN, WAITING, field};
 use super::{Inbox, emission, expressions, homes};
+use crate::internal::{all, any, compare, compute};
 use crate::ir::{
     Arithmetic, Command, CommandId, Comparison, EntityId, EventId, Expr, Field, Lookup, Outcome, Path, Root, RuleBody,
     StateId, System, Type, ValueExpr,

@@ -24,6 +24,7 @@ pub(crate) use hidden::{OPEN, WAITING};
 pub(crate) use mailbox::QueueFields;
 
 use super::{Command, Effect, EntityId, Expr, Fairness, Outcome, OutcomeId, RuleBody, StateId, System};
+use crate::internal::{all, any, not};
 use mailbox::{Mailbox, Outbox};
 use std::sync::Arc;
 
@@ -97,7 +98,7 @@ impl Command {
     /// Lets the outcomes answer only under a condition, and adds one that stands for no step.
     pub(crate) fn restrict_to(&mut self, condition: &Expr) {
         for outcome in &mut self.outcomes {
-            outcome.guard = Some(expressions::all(std::iter::once(condition.clone()).chain(outcome.guard.take())));
+            outcome.guard = Some(all(std::iter::once(condition.clone()).chain(outcome.guard.take())));
         }
 
         let last = OutcomeId(self.outcomes.len());
@@ -131,7 +132,7 @@ impl System {
         transaction::isolate(&mut system, &outbox);
 
         // The runs after a lost message decide nothing, and there are far more of them than before it.
-        let is_running = expressions::not(expressions::any([outbox.is_in_transaction(), outbox.has_lost()]));
+        let is_running = not(any([outbox.is_in_transaction(), outbox.has_lost()]));
         system.commands.iter_mut().filter(|it| it.inbox.is_none()).for_each(|command| command.restrict_to(&is_running));
 
         // Without a clock, a limit on the delay excludes no order of steps.
@@ -144,7 +145,7 @@ impl System {
                 // A run that has left the bound is no counterexample, and must not hide one. The report says so.
                 let is_beyond_bound = outbox
                     .has_keys_in(&[&Inbox::LOST[..], &[Inbox::MERGED]].concat(), usize::from(body.entity.is_some()));
-                body.goal = expressions::any([is_beyond_bound, body.goal.clone()]);
+                body.goal = any([is_beyond_bound, body.goal.clone()]);
                 body.fair.extend(outbox.mailboxes.iter().flat_map(fair_deliveries));
             }
         }

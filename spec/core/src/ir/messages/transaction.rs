@@ -8,9 +8,10 @@
 //! If it has begun and fails all the same, the keys record that, and the check is incomplete.
 
 use super::delivery::{Delivery, redirect_input};
-use super::expressions::{CHANGED, all, any, change_each, column, compare, constant, has, is_in, not, number, read};
+use super::expressions::{CHANGED, change_each, column, constant, has, is_in, number, read};
 use super::hidden::{BEGIN, COMMIT, FREE, INTACT, OPEN, ROLL_BACK};
 use super::mailbox::{Outbox, Receiver};
+use crate::internal::{all, any, compare, implies, not};
 use crate::ir::{
     Change, Command, Comparison, Effect, EntityId, Expr, Literal, Lookup, Outcome, Path, RelatedChange, Root, RuleBody,
     RuleKind, Slot, SpanId, Step, System, ValueExpr,
@@ -194,7 +195,7 @@ pub(super) fn isolate(system: &mut System, outbox: &Outbox) {
     for rule in system.rules.iter_mut().filter(|rule| rule.row_constraint().is_none()) {
         match &mut rule.body {
             RuleBody::World(condition) if rule.kind == RuleKind::Always => {
-                *condition = Expr::Implies(Box::new(is_closed.clone()), Box::new(condition.clone()));
+                *condition = implies(is_closed.clone(), condition.clone());
             }
             RuleBody::World(condition) => only_if_closed(condition),
             RuleBody::Run(body) => {

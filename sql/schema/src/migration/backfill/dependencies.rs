@@ -2,6 +2,7 @@
 
 use crate::migration::mapping::TableMapping;
 use crate::migration::rows::{DefaultValue, FieldDefault};
+use selvedge_spec::internal::compare;
 use selvedge_spec::ir::{Comparison, EntityId, Expr, Path, Root, Slot, StateId, Step};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -99,7 +100,7 @@ impl Dependencies {
             Root::Other(lookup) => {
                 self.add_path(&lookup.key, bound);
                 let key = Expr::Path(Path { root: OTHER, steps: vec![Step::Slot(Slot::Key)] });
-                let link = Expr::Compare(Comparison::Eq, key.into(), Expr::Path(lookup.key.clone()).into());
+                let link = compare(Comparison::Eq, key, Expr::Path(lookup.key.clone()));
                 let dependency = self.0.entry(lookup.entity).or_default();
                 dependency.links.insert((lookup.key.root == OWN).then_some(link));
                 Some(dependency)
@@ -121,7 +122,7 @@ fn equalities(condition: &Expr, truth: bool) -> Vec<Expr> {
         let roots = [&a, &b].map(|it| if let Expr::Path(path) = it { Some(path.root.clone()) } else { None });
         let is_equality = comparison == if truth { Comparison::Eq } else { Comparison::Ne };
         let is_link = is_equality && roots.contains(&Some(OWN)) && roots.contains(&Some(OTHER));
-        return Vec::from_iter(is_link.then(|| Expr::Compare(Comparison::Eq, a.into(), b.into())));
+        return Vec::from_iter(is_link.then(|| compare(Comparison::Eq, a, b)));
     }
     match (condition, truth) {
         (Expr::All(parts), true) | (Expr::Any(parts), false) => {

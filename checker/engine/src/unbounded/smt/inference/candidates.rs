@@ -7,7 +7,7 @@ use super::templates::{Guesses, Vocabulary};
 use super::terms::{BoundRow, conjunction, not};
 use crate::unbounded::UnboundedCheck;
 use crate::unbounded::lists::has_list_operations;
-use selvedge_spec::internal::PathRoots;
+use selvedge_spec::internal::{PathRoots, implies};
 use selvedge_spec::interpret::Scope;
 use selvedge_spec::ir::{EntityId, Expr, Path, Root, RuleBody, RuleKind, StateId, System};
 use std::collections::BTreeSet;
@@ -56,11 +56,7 @@ impl Candidate {
 }
 
 fn implication(premises: Vec<Expr>, conclusion: &Expr) -> Expr {
-    if premises.is_empty() {
-        conclusion.clone()
-    } else {
-        Expr::Implies(conjunction(premises).into(), conclusion.clone().into())
-    }
+    if premises.is_empty() { conclusion.clone() } else { implies(conjunction(premises), conclusion.clone()) }
 }
 
 pub(super) struct Candidates {

@@ -6,7 +6,8 @@
 //! Spacer, the invariant finder of Z3, cannot express a sum over rows, which most counters need.
 
 use super::templates::{Guesses, MAX_FACTOR, Vocabulary, times};
-use super::terms::{Aggregate, RowValue, add_new, compare, compute, flags_of, int, is_aggregate, terms_of};
+use super::terms::{Aggregate, RowValue, add_new, compare, flags_of, int, is_aggregate, terms_of};
+use selvedge_spec::internal::compute;
 use selvedge_spec::interpret::Scope;
 use selvedge_spec::ir::{Arithmetic, Comparison, Expr, Root, System};
 

@@ -5,6 +5,7 @@
 
 use super::terms::{ROW, add_new, column, compare, lookup, millis};
 use crate::unbounded::plan::searched_condition;
+use selvedge_spec::internal::compute;
 use selvedge_spec::ir::{
     Arithmetic, Assignment, Command, Comparison, Elements, EntityId, Expr, ListQuery, Outcome, Path, Root, RuleBody,
     Slot, StateId, Step, System, Target, Time, ValueExpr,
@@ -187,7 +188,7 @@ impl Viewpoint {
     fn expr(&self, expr: &Expr, depth: usize) -> Option<Expr> {
         if let Expr::Arithmetic(operator @ (Arithmetic::Add | Arithmetic::Sub), left, right) = expr {
             return match (self.expr(left, depth), self.expr(right, depth)) {
-                (Some(left), Some(right)) => Some(Expr::Arithmetic(*operator, left.into(), right.into())),
+                (Some(left), Some(right)) => Some(compute(*operator, left, right)),
                 (None, right) => right.filter(|_| *operator == Arithmetic::Add),
                 (left, None) => left,
             };

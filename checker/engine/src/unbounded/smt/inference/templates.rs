@@ -3,10 +3,11 @@
 use super::candidates::Breadth;
 use super::restated::Restated;
 use super::terms::{
-    Aggregate, BoundRow, COMPARISONS, ROW, RowValue, add_new, column, compare, compute, conjunction, element,
-    fields_of, flags_of, int, is_aggregate, lookup, millis, moved, not, over, terms_of,
+    Aggregate, BoundRow, COMPARISONS, ROW, RowValue, add_new, column, compare, conjunction, element, fields_of,
+    flags_of, int, is_aggregate, lookup, millis, moved, not, over, terms_of,
 };
 use crate::unbounded::places::{ValueSort, number, sort_of};
+use selvedge_spec::internal::compute;
 use selvedge_spec::ir::{
     Arithmetic, Comparison, EntityId, Expr, ListQuery, Literal, Lookup, Path, Root, Slot, StateId, System, Time, Type,
 };

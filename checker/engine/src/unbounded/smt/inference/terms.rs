@@ -2,8 +2,8 @@
 
 use crate::unbounded::places::{ValueSort, sort_of};
 use selvedge_spec::ir::{
-    Arithmetic, Comparison, Elements, Entity, EntityId, Expr, Field, FieldId, ListQuery, Literal, Lookup, Path, Root,
-    Rows, Slot, StateId, Step, System, Time, Type, TypeKind,
+    Comparison, Elements, Entity, EntityId, Expr, Field, FieldId, ListQuery, Literal, Lookup, Path, Root, Rows, Slot,
+    StateId, Step, System, Time, Type, TypeKind,
 };
 use std::collections::BTreeSet;
 
@@ -54,10 +54,6 @@ pub(super) const COMPARISONS: [Comparison; 6] =
 
 pub(super) fn compare(comparison: Comparison, left: &Expr, right: &Expr) -> Expr {
     Expr::Compare(comparison, left.clone().into(), right.clone().into())
-}
-
-pub(super) fn compute(operator: Arithmetic, left: Expr, right: Expr) -> Expr {
-    Expr::Arithmetic(operator, left.into(), right.into())
 }
 
 pub(super) fn int(number: i64) -> Expr {

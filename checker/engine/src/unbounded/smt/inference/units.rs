@@ -1,7 +1,7 @@
 //! Gives the constants of an invariant their units, so that it is a valid rule. Guesses treat a duration as an integer.
 
 use crate::unbounded::places::ValuePlaces;
-use selvedge_spec::internal::PathRoots;
+use selvedge_spec::internal::{PathRoots, compute};
 use selvedge_spec::ir::{Arithmetic, Expr, Literal, Root, Type, TypeId};
 
 /// Returns the same condition, in which a duration is compared only with durations.
@@ -37,7 +37,7 @@ fn as_duration(number: &Expr, ty: TypeId) -> Expr {
             Add | Sub | Min | Max => number.map_children(|part, _| as_duration(part, ty)),
             Mul | Div | Rem => number.clone(),
         },
-        Expr::Count(_) => Expr::Arithmetic(Mul, number.clone().into(), millis(1).into()),
+        Expr::Count(_) => compute(Mul, number.clone(), millis(1)),
         _ => number.clone(),
     }
 }
