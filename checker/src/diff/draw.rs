@@ -6,48 +6,20 @@
 use super::Versions;
 use crate::inputs::Candidates;
 use fastrand::Rng;
-use selvedge_spec::internal::{Lengths, MadeUp};
-use selvedge_spec::interpret::{Input, Value, World};
-use selvedge_spec::ir::{
-    Bound, CommandId, EntityId, Expr, Field, Outcome, Root, System, Target, Type, TypeKind, ValueExpr,
-};
+use selvedge_spec::internal::{MadeUp, constants_in, outcome_conditions, range};
+use selvedge_spec::interpret::{Input, Value, World, admits};
+use selvedge_spec::ir::{Bound, CommandId, EntityId, Field, IntRange, Outcome, System, Type, TypeKind};
 use std::collections::BTreeMap;
 
 /// The values that both declarations mention, with their neighbours.
 pub(super) fn constants(Versions { old, new }: Versions<'_>) -> Candidates {
-    fn add_value(value: &ValueExpr, add: &mut impl FnMut(&Expr)) {
-        match value {
-            ValueExpr::Literal(literal) => add(&Expr::Literal(literal.clone())),
-            ValueExpr::Number(number) => add(number),
-            other => other.parts().into_iter().for_each(|part| add_value(part, add)),
-        }
-    }
-
     let mut found = Candidates::default();
-    let mut add = |condition: &Expr| {
-        let mut add_literal = |part: &Expr| {
-            if let Expr::Literal(literal) = part {
-                found.add(&Value::from(literal));
-            }
-        };
-        condition.visit(&mut add_literal);
-        condition.visit_paths(&mut |path| {
-            if let Root::Key(_, key) = &path.root {
-                key.visit(&mut add_literal);
-            }
-        });
-    };
-
     for system in [old, new] {
         let outcomes = || system.commands.iter().flat_map(|command| &command.outcomes);
-        outcomes().filter_map(|outcome| outcome.guard.as_ref()).for_each(&mut add);
-        outcomes().flat_map(Outcome::sources).for_each(|value| add_value(value, &mut add));
-        for also in outcomes().flat_map(|outcome| &outcome.also) {
-            if let Target::Each { condition, .. } = &also.target {
-                add(condition);
-            }
-        }
-        system.views.iter().filter_map(|view| view.filter.as_ref()).for_each(&mut add);
+        let filters = system.views.iter().filter_map(|view| view.filter.as_ref());
+        let conditions: Vec<_> = outcomes().flat_map(outcome_conditions).chain(filters).collect();
+        let values: Vec<_> = outcomes().flat_map(Outcome::sources).collect();
+        constants_in(&conditions, &values).iter().for_each(|constant| found.add(&Value::from(constant)));
     }
 
     found.with_neighbours(1)
@@ -195,7 +167,7 @@ impl<'a> Habits<'a> {
             }
             5 => self.hints.iter().map(|(_, value)| value.clone()).collect(),
             6 => {
-                let (low, high) = range(system, ty);
+                let IntRange { low, high } = range(system, ty);
                 let any = self.random.i64(low..=high);
                 let small = self.random.i64(0..200);
                 [low, high, any, small, small].map(Value::Int).into()
@@ -206,25 +178,10 @@ impl<'a> Habits<'a> {
     }
 }
 
-/// The smallest and the largest integer of a type.
-fn range(system: &System, ty: &Type) -> (i64, i64) {
-    match ty {
-        Type::Ref(entity) => range(system, system.identity(*entity)),
-        Type::Named(id) => match &system.type_def(*id).kind {
-            TypeKind::Newtype(_, Some(range)) => (range.low, range.high),
-            TypeKind::Newtype(base, None) => range(system, base),
-            _ => (i64::MIN, i64::MAX),
-        },
-        _ => (i64::MIN, i64::MAX),
-    }
-}
-
 fn is_scalar_of(system: &System, ty: &Type, value: &Value) -> bool {
-    let (low, high) = range(system, ty);
     match (system.underlying_type(ty), system.underlying_kind(ty), value) {
-        (Type::Int, _, Value::Int(number)) => (low..=high).contains(number),
+        (Type::Int, _, Value::Int(_)) | (Type::String, _, Value::Text(_)) => admits(system, ty, value),
         (_, Some(TypeKind::Enum(variants)), Value::Variant(index)) => *index < variants.len(),
-        (Type::String, _, Value::Text(text)) => system.text_length(ty).is_none_or(|length| length.admits(text)),
         (Type::Bool, _, Value::Bool(_)) | (Type::Timestamp, _, Value::Timestamp(_)) => true,
         _ => false,
     }
@@ -239,7 +196,7 @@ fn numbered(system: &System, ty: &Type, number: u32) -> Value {
         }
         (Type::Bool, _) => Value::Bool(number % 2 == 1),
         (Type::Int, _) => {
-            let (low, high) = range(system, ty);
+            let IntRange { low, high } = range(system, ty);
             let from_one = 1.clamp(low, high).saturating_add(number.into());
             let wrapped = i64::from(number) % high.saturating_sub(low).saturating_add(1);
             Value::Int(if from_one <= high { from_one } else { high - wrapped })

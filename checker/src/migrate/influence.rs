@@ -9,9 +9,9 @@
 
 use super::legal::all_rows;
 use super::renumber::Renumber;
-use super::union::{Union, range};
+use super::union::Union;
 use crate::diff::{CommandLikeness, covers_bound};
-use selvedge_spec::internal::{PathRoots, declared_paths, key_sources};
+use selvedge_spec::internal::{PathRoots, declared_paths, key_sources, range};
 use selvedge_spec::ir::{
     Change, Command, CommandId, Effect, Emission, EntityId, Expr, Fairness, Field, FieldId, Outcome, Path, Root, Rule,
     RuleBody, Slot, Step, System, Target, Type, TypeKind, ValueExpr,

@@ -1,7 +1,6 @@
 //! The constraints of a schema as a condition of the language.
 
-use super::union::range;
-use selvedge_spec::internal::not;
+use selvedge_spec::internal::{not, range};
 use selvedge_spec::ir::{
     Comparison, EntityId, Expr, Fact, Field, FieldId, Known, Literal, Path, Presence, Root, Rule, RuleBody, RuleKind,
     Slot, Step, System, Type, TypeKind,

@@ -1,10 +1,9 @@
 //! A few values of each type, for bounds that nobody has declared.
 
-use super::union::range;
 use jiff::{SignedDuration, Timestamp};
-use selvedge_spec::internal::MadeUp;
+use selvedge_spec::internal::{MadeUp, constants_in, range, rule_conditions};
 use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::{Expr, Literal, RuleBody, System, Type, TypeKind};
+use selvedge_spec::ir::{Literal, System, Type, TypeKind};
 use selvedge_spec::storage::record_fields;
 
 /// Values to try, the most promising first.
@@ -24,20 +23,11 @@ impl Samples {
             // Instants of 1970 would all lie in the past.
             [-1, 1].into_iter().for_each(|days| samples.add(Value::instant((start + days * 86_400_000).into())));
         }
-        let rules = versions.iter().flat_map(|system| &system.rules).flat_map(|rule| match &rule.body {
-            RuleBody::World(condition) => vec![condition],
-            RuleBody::Step(step) => vec![&step.condition],
-            RuleBody::Run(run) => run.conditions().collect(),
-            _ => Vec::new(),
-        });
+
+        let rules = versions.iter().flat_map(|system| &system.rules).flat_map(rule_conditions);
         let outcomes = versions.iter().flat_map(|system| &system.commands).flat_map(|command| &command.outcomes);
-        for condition in outcomes.filter_map(|outcome| outcome.guard.as_ref()).chain(rules) {
-            condition.visit(&mut |part| {
-                if let Expr::Literal(literal) = part {
-                    samples.add(Value::from(literal));
-                }
-            });
-        }
+        let conditions: Vec<_> = outcomes.filter_map(|outcome| outcome.guard.as_ref()).chain(rules).collect();
+        constants_in(&conditions, &[]).iter().for_each(|constant| samples.add(Value::from(constant)));
         samples
     }
 

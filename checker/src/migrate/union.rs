@@ -5,7 +5,7 @@
 
 use super::MigrateOptions;
 use super::renumber::Renumber;
-use selvedge_spec::internal::Lengths;
+use selvedge_spec::internal::{Lengths, range};
 use selvedge_spec::ir::{
     Command, Due, Entity, EntityId, Field, FieldId, IntRange, Name, StateId, System, Type, TypeId, TypeKind,
 };
@@ -297,13 +297,4 @@ pub(super) fn as_old(name: &Name) -> Name {
 
 fn as_old_field(field: &Field) -> Field {
     Field { name: as_old(&field.name), wire: format!("old {}", field.wire), ..field.clone() }
-}
-
-/// The range of an integer type.
-pub(super) fn range(system: &System, ty: &Type) -> IntRange {
-    match ty {
-        Type::Ref(entity) => range(system, system.identity(*entity)),
-        Type::Named(id) if let TypeKind::Newtype(_, Some(range)) = system.type_def(*id).kind => range,
-        _ => IntRange { low: i64::MIN, high: i64::MAX },
-    }
 }

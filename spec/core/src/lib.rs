@@ -20,9 +20,11 @@ pub mod internal {
     pub use crate::ir::binders::{Binder, PathRoots};
     pub use crate::ir::build::{all, any, compare, compute, implies, not};
     pub use crate::ir::command::{declared_paths, key_sources, with_built_key};
+    pub use crate::ir::constants::{constants_in, outcome_conditions, rule_conditions};
     pub use crate::ir::lifecycle::initial_names;
     pub use crate::ir::records::RecordComparison;
     pub use crate::ir::text::{Lengths, made_up};
+    pub use crate::ir::types::range;
     pub use crate::sort::{sort, sort_by};
 
     /// Gives a command a last outcome that [stands for no step](crate::ir::Command::lacks_message).

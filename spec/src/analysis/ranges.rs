@@ -1,6 +1,7 @@
 //! Ranges of integers, with exact arithmetic in 128 bits.
 
-use crate::ir::{Arithmetic, System, Type, TypeKind};
+use crate::internal::range;
+use crate::ir::{Arithmetic, System, Type};
 use selvedge_instant::millis;
 
 /// An inclusive range.
@@ -24,15 +25,8 @@ impl Range {
 
     /// The values of a numeric type.
     pub(super) fn of_type(system: &System, ty: &Type) -> Self {
-        match ty {
-            Type::Ref(entity) => Self::of_type(system, system.identity(*entity)),
-            Type::Named(id) => match &system.type_def(*id).kind {
-                TypeKind::Newtype(_, Some(range)) => Self { low: range.low.into(), high: range.high.into() },
-                TypeKind::Newtype(base, None) => Self::of_type(system, base),
-                _ => Self::INT,
-            },
-            _ => Self::INT,
-        }
+        let declared = range(system, ty);
+        Self { low: declared.low.into(), high: declared.high.into() }
     }
 
     /// The smallest range that contains both.

@@ -1,5 +1,6 @@
 //! Collects all constants of a bounded system.
 
+use crate::internal::constants_in;
 use crate::ir::{Bound, Expr, Literal, Outcome, Path, RuleBody, System, Target, ValueExpr};
 
 /// Calls `found` for each constant of a bounded system. Newtypes are unwrapped.
@@ -76,11 +77,7 @@ fn source(value: &ValueExpr, found: &mut impl FnMut(&Literal)) {
 }
 
 fn expr(condition: &Expr, found: &mut impl FnMut(&Literal)) {
-    condition.visit(&mut |part| {
-        if let Expr::Literal(literal) = part {
-            scalars(literal, found);
-        }
-    });
+    constants_in(&[condition], &[]).iter().for_each(|literal| scalars(literal, found));
 }
 
 /// Visits the constants in a path's key, such as that of `Room[1]`.

@@ -2,6 +2,7 @@
 
 use crate::condition::{Condition, Form, Operand, Place};
 use selvedge_spec::export::Unexportable;
+use selvedge_spec::internal::range;
 use selvedge_spec::ir::{
     Comparison, Entity, EntityId, Expr, Fact, Field, FieldId, IntRange, Known, Literal, Path, Presence, Root, Rule,
     RuleBody, RuleKind, Slot, Step, System, Type, TypeKind,
@@ -296,15 +297,6 @@ impl<'a> Table<'a> {
 
 fn is(operand: Operand, value: bool) -> Condition {
     Condition::Compare(Comparison::Eq, operand, Operand::Constant(StoredType::Bool, value.into()))
-}
-
-/// The range of an integer type.
-pub(crate) fn range(system: &System, ty: &Type) -> IntRange {
-    match ty {
-        Type::Ref(entity) => range(system, system.identity(*entity)),
-        Type::Named(id) if let TypeKind::Newtype(_, Some(range)) = system.type_def(*id).kind => range,
-        _ => IntRange { low: i64::MIN, high: i64::MAX },
-    }
 }
 
 /// The variants of an enum; none for other types.

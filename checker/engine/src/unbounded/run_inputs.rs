@@ -6,10 +6,9 @@ use super::places::{ValueSort, example, number, sort_of};
 use super::plan::searched_condition;
 use super::simulation::{RunStep, Simulation};
 use fastrand::Rng;
+use selvedge_spec::internal::{constants_in, outcome_conditions};
 use selvedge_spec::interpret::{Input, Row, Value, World, admits};
-use selvedge_spec::ir::{
-    Command, CommandId, EntityId, Expr, Field, Outcome, System, Target, Type, TypeKind, ValueExpr,
-};
+use selvedge_spec::ir::{Command, CommandId, EntityId, Field, Outcome, System, Type, TypeKind};
 use std::collections::BTreeSet;
 
 /// The choices of a style for the number of keys of an entity.
@@ -361,35 +360,12 @@ pub(super) fn edit_tenants(system: &System, ty: &Type, value: &mut Value, edit: 
 
 /// Lists the constants of the guards, effects, rules and bounds.
 pub(super) fn constants_of(system: &System) -> Vec<Value> {
-    let mut conditions: Vec<&Expr> = system.rules.iter().filter_map(searched_condition).collect();
-    let mut constants = BTreeSet::new();
     let outcomes = || system.commands.iter().flat_map(|command| &command.outcomes);
-    for outcome in outcomes() {
-        conditions.extend(&outcome.guard);
-        for also in &outcome.also {
-            if let Target::Each { condition, .. } = &also.target {
-                conditions.push(condition);
-            }
-        }
-    }
-
-    let mut sources: Vec<_> = outcomes().filter(|outcome| !outcome.is_rejection()).flat_map(Outcome::sources).collect();
-    while let Some(source) = sources.pop() {
-        match source {
-            ValueExpr::Literal(literal) => _ = constants.insert(Value::from(literal)),
-            ValueExpr::Number(number) => conditions.push(number),
-            _ => sources.extend(source.parts()),
-        }
-    }
-
-    for condition in conditions {
-        condition.visit(&mut |part| {
-            if let Expr::Literal(literal) = part {
-                constants.insert(Value::from(literal));
-            }
-        });
-    }
+    let rules = system.rules.iter().filter_map(searched_condition);
+    let conditions: Vec<_> = outcomes().flat_map(outcome_conditions).chain(rules).collect();
+    let values: Vec<_> = outcomes().filter(|outcome| !outcome.is_rejection()).flat_map(Outcome::sources).collect();
     let bounded = system.bounds.iter().flat_map(|bound| bound.inputs.iter().flatten().flatten().flatten());
-    constants.extend(bounded.map(Value::from));
+
+    let constants: BTreeSet<_> = constants_in(&conditions, &values).iter().chain(bounded).map(Value::from).collect();
     constants.into_iter().collect()
 }

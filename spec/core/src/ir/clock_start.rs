@@ -3,7 +3,8 @@
 //! A declaration that names no instant behaves alike whenever it starts, so [`CLOCK_START`] does for it. One that names
 //! an instant may behave differently before it, and a run that starts earlier can wait for any later start.
 
-use super::{Arithmetic, CLOCK_START, Expr, Literal, Outcome, Root, RuleBody, System, Target, Time, ValueExpr};
+use super::{Arithmetic, CLOCK_START, Expr, Literal, Outcome, Root, System, Target, Time, ValueExpr};
+use crate::internal::rule_conditions;
 use selvedge_instant::Instant;
 
 const DAY: i64 = 86_400_000;
@@ -125,14 +126,7 @@ impl System {
         let mut named = NamedInstants { earliest: also_named, ..NamedInstants::default() };
         self.commands.iter().flat_map(|command| &command.outcomes).for_each(|outcome| named.add_outcome(outcome));
         self.views.iter().filter_map(|view| view.filter.as_ref()).for_each(|filter| named.add_expr(filter));
-        for rule in &self.rules {
-            match &rule.body {
-                RuleBody::World(condition) => named.add_expr(condition),
-                RuleBody::Step(body) => named.add_expr(&body.condition),
-                RuleBody::Run(body) => body.conditions().for_each(|condition| named.add_expr(condition)),
-                RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState => {}
-            }
-        }
+        self.rules.iter().flat_map(rule_conditions).for_each(|condition| named.add_expr(condition));
 
         let Some(earliest) = named.earliest.filter(|_| named.reads_clock) else { return CLOCK_START };
         let mut limit = earliest.saturating_sub(named.shift).max(EARLIEST_START + 1);

@@ -8,6 +8,7 @@ pub(crate) mod binders;
 pub(crate) mod build;
 mod clock_start;
 pub(crate) mod command;
+pub(crate) mod constants;
 mod edit_paths;
 mod expr;
 mod int_set;
@@ -25,7 +26,7 @@ mod supplied;
 mod table;
 pub(crate) mod text;
 mod time;
-mod types;
+pub(crate) mod types;
 mod walk;
 
 pub use command::{

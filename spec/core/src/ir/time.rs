@@ -1,9 +1,10 @@
 //! Instants and timers. Declarations compute in whole milliseconds, so instants and durations are integers here.
 
 use super::{
-    Arithmetic, Command, Expr, Name, Outcome, OutcomeId, RelatedChange, Rule, RuleBody, SpanId, System, Target, Type,
-    ValueExpr, View,
+    Arithmetic, Command, Expr, Name, Outcome, OutcomeId, RelatedChange, Rule, SpanId, System, Target, Type, ValueExpr,
+    View,
 };
+use crate::internal::rule_conditions;
 
 /// The latest [start of the clock](System::clock_start) in a check: `2028-01-01T00:00:00Z`, the start of a leap year.
 pub const CLOCK_START: i64 = 1_830_297_600_000;
@@ -159,12 +160,7 @@ impl Rule {
     /// Returns true if the rule computes with instants or reads the clock.
     #[must_use]
     pub fn uses_time(&self) -> bool {
-        match &self.body {
-            RuleBody::World(condition) => condition.uses_time(),
-            RuleBody::Step(body) => body.condition.uses_time(),
-            RuleBody::Run(body) => body.conditions().any(Expr::uses_time),
-            RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState => false,
-        }
+        rule_conditions(self).into_iter().any(Expr::uses_time)
     }
 }
 

@@ -1,6 +1,6 @@
 //! Types and fields.
 
-use super::{ColumnMapping, EntityId, Name, TypeId};
+use super::{ColumnMapping, EntityId, Name, System, TypeId};
 
 /// A declared type.
 #[derive(Clone, Debug)]
@@ -57,6 +57,16 @@ impl IntRange {
     #[must_use]
     pub fn contains(self, value: i64) -> bool {
         (self.low..=self.high).contains(&value)
+    }
+}
+
+/// The range of an integer type. A type that declares none has all integers of 64 bits.
+#[must_use]
+pub fn range(system: &System, ty: &Type) -> IntRange {
+    match ty {
+        Type::Ref(entity) => range(system, system.identity(*entity)),
+        Type::Named(id) if let TypeKind::Newtype(_, Some(range)) = system.type_def(*id).kind => range,
+        _ => IntRange { low: i64::MIN, high: i64::MAX },
     }
 }
 

@@ -3,7 +3,8 @@
 
 use crate::dialect::Dialect;
 use crate::query::{Stored, Translated, Translator};
-use crate::table::{range, variants};
+use crate::table::variants;
+use selvedge_spec::internal::range;
 use selvedge_spec::ir::{Fact, Field, IntRange, Known, Presence, Type, TypeKind};
 use selvedge_spec::storage::{StoredType, record_fields, stored_type};
 

@@ -2,8 +2,8 @@
 
 use crate::condition::Place;
 use crate::solver::Model;
-use crate::table::{Table, range, variants};
-use selvedge_spec::internal::Lengths;
+use crate::table::{Table, variants};
+use selvedge_spec::internal::{Lengths, range};
 use selvedge_spec::ir::{Field, IntRange, System, Type, TypeKind};
 use selvedge_spec::storage::record_fields;
 use serde_json::{Value, json};
