@@ -1,5 +1,7 @@
 //! Items for the other crates of Selvedge. They may change in any release.
 
+pub use crate::random_values::DrawValues;
+
 use crate::bounded::check_with_engine;
 use crate::declaration::{CommandError, Declaration};
 use crate::options::Options;

@@ -41,6 +41,7 @@ pub mod memory;
 mod options;
 pub mod progress;
 pub mod random_testing;
+mod random_values;
 pub mod report;
 pub mod rules;
 pub mod search;

@@ -6,6 +6,7 @@
 use super::Versions;
 use crate::inputs::Candidates;
 use fastrand::Rng;
+use selvedge_engine::internal::DrawValues;
 use selvedge_spec::internal::{MadeUp, constants_in, outcome_conditions, range};
 use selvedge_spec::interpret::{Input, Value, World, admits};
 use selvedge_spec::ir::{Bound, CommandId, EntityId, Field, IntRange, Outcome, System, Type, TypeKind};
@@ -108,6 +109,30 @@ impl<'a> Habits<'a> {
         input
     }
 
+    /// Draws a number, a string or an instant. It may be outside the type.
+    fn candidate(&mut self, system: &System, ty: &Type, world: &World) -> Option<Value> {
+        let mut near = Candidates::default();
+        let candidates = match self.random.u8(..8) {
+            0..=2 => self.constants.values(system, ty),
+            3 | 4 => {
+                let rows = world.all_rows().count();
+                near.add_row(world.all_rows().nth(self.random.usize(..rows.max(1)))?.1);
+                near.with_neighbours(self.random.u32(..2)).values(system, ty)
+            }
+            5 => self.hints.iter().map(|(_, value)| value.clone()).collect(),
+            6 => {
+                let IntRange { low, high } = range(system, ty);
+                let any = self.random.i64(low..=high);
+                let small = self.random.i64(0..200);
+                [low, high, any, small, small].map(Value::Int).into()
+            }
+            _ => Vec::new(),
+        };
+        self.random.choice(candidates)
+    }
+}
+
+impl<'a> DrawValues<'a> for Habits<'a> {
     fn field(&mut self, system: &'a System, field: &'a Field, world: &World) -> Option<Value> {
         let name = field.name.as_str();
         if self.chance(self.repeats)
@@ -130,51 +155,18 @@ impl<'a> Habits<'a> {
         }
     }
 
-    fn value(&mut self, system: &'a System, ty: &'a Type, world: &World) -> Value {
-        if let Type::Ref(entity) = ty {
-            return self.key(system, *entity, world);
-        }
-        match (system.underlying_type(ty), system.underlying_kind(ty)) {
-            (_, Some(TypeKind::Record(fields))) => {
-                Value::Record(fields.iter().map(|field| self.field(system, field, world)).collect())
-            }
-            (list @ (Type::List(item) | Type::Set(item)), _) => {
-                let length = if self.chance(15) { self.random.usize(..4) } else { self.random.usize(..40) };
-                let mut items: Vec<Value> = (0..length).map(|_| self.value(system, item, world)).collect();
-                if matches!(list, Type::Set(_)) {
-                    items.sort();
-                    items.dedup();
-                }
-                Value::List(items.into())
-            }
-            (Type::Int | Type::String | Type::Timestamp, _) => {
-                let value = self.scalar(system, ty, world).filter(|value| is_scalar_of(system, ty, value));
+    fn length(&mut self) -> usize {
+        if self.chance(15) { self.random.usize(..4) } else { self.random.usize(..40) }
+    }
+
+    fn scalar(&mut self, system: &System, ty: &Type, world: &World) -> Value {
+        match system.underlying_type(ty) {
+            Type::Int | Type::String | Type::Timestamp => {
+                let value = self.candidate(system, ty, world).filter(|value| is_scalar_of(system, ty, value));
                 value.unwrap_or_else(|| numbered(system, ty, self.random.u32(..self.keys.max(2))))
             }
             _ => numbered(system, ty, self.random.u32(..)),
         }
-    }
-
-    /// Draws a number, a string or an instant. It may be outside the type.
-    fn scalar(&mut self, system: &System, ty: &Type, world: &World) -> Option<Value> {
-        let mut near = Candidates::default();
-        let candidates = match self.random.u8(..8) {
-            0..=2 => self.constants.values(system, ty),
-            3 | 4 => {
-                let rows = world.all_rows().count();
-                near.add_row(world.all_rows().nth(self.random.usize(..rows.max(1)))?.1);
-                near.with_neighbours(self.random.u32(..2)).values(system, ty)
-            }
-            5 => self.hints.iter().map(|(_, value)| value.clone()).collect(),
-            6 => {
-                let IntRange { low, high } = range(system, ty);
-                let any = self.random.i64(low..=high);
-                let small = self.random.i64(0..200);
-                [low, high, any, small, small].map(Value::Int).into()
-            }
-            _ => Vec::new(),
-        };
-        self.random.choice(candidates)
     }
 }
 

@@ -5,6 +5,7 @@ use super::groups::related_groups;
 use super::places::{ValueSort, example, number, sort_of};
 use super::plan::searched_condition;
 use super::simulation::{RunStep, Simulation};
+use crate::random_values::{DrawValues, list_of};
 use fastrand::Rng;
 use selvedge_spec::internal::{constants_in, outcome_conditions};
 use selvedge_spec::interpret::{Input, Row, Value, World, admits};
@@ -24,7 +25,7 @@ const SCALES: [i128; 6] = [1, 3, 3, 7, 12, 100];
 const WEIGHTS: [usize; 8] = [0, 1, 1, 2, 2, 2, 4, 8];
 
 /// The most elements of a list.
-const MAX_LENGTH: i128 = 256;
+const MAX_LENGTH: usize = 256;
 
 /// The choices for the number of steps, of 16, before which time passes.
 const WAITS: [u8; 4] = [0, 1, 2, 5];
@@ -52,6 +53,8 @@ pub(super) struct RandomInputs<'a> {
     deliveries: Option<u8>,
     /// The time of the command that is being drawn.
     now: i64,
+    /// The largest small number of the input that is being drawn.
+    scale: i128,
 }
 
 impl<'a> RandomInputs<'a> {
@@ -72,6 +75,7 @@ impl<'a> RandomInputs<'a> {
             waits,
             deliveries,
             now: system.clock_start,
+            scale: 1,
         }
     }
 
@@ -175,10 +179,11 @@ impl<'a> RandomInputs<'a> {
         let mut values = Vec::new();
         for (index, input) in command.inputs.iter().enumerate() {
             let is_key = index == command.key_input;
+            self.scale = scales[index];
             values.push(if is_key {
-                Some(self.key(command.entity, world))
+                Some(self.key(self.system, command.entity, world))
             } else {
-                self.field(input, scales[index], world)
+                self.field(self.system, input, world)
             });
         }
 
@@ -195,10 +200,10 @@ impl<'a> RandomInputs<'a> {
         let RunStep::Command(id, Input(mut values)) = self.random.choice(steps)?.clone() else { return None };
         let command = self.system.command(id);
         let index = self.random.usize(..values.len());
-        let scale = self.one_of(&SCALES);
 
+        self.scale = self.one_of(&SCALES);
         self.is_wide = self.random.bool();
-        values[index] = self.field(&command.inputs[index], scale, &simulation.world);
+        values[index] = self.field(self.system, &command.inputs[index], &simulation.world);
         self.keep_to_one_tenant(command, &mut values, &simulation.world);
         Some(RunStep::Command(id, Input(values)))
     }
@@ -239,71 +244,13 @@ impl<'a> RandomInputs<'a> {
         }
     }
 
-    fn key(&mut self, entity: EntityId, world: &World) -> Value {
-        let ty = self.system.identity(entity);
-        let rows = world.rows(entity).len();
-        match self.random.u8(..16) {
-            0 => self.value(ty, 3, world),
-            1..8 if rows > 0 => world.rows(entity).nth(self.random.usize(..rows)).expect("a row").key.clone(),
-            _ => example(self.system, ty, self.random.usize(..self.keys[entity.0]), false),
-        }
-    }
-
-    fn field(&mut self, field: &Field, scale: i128, world: &World) -> Option<Value> {
-        (!field.optional || self.random.u8(..4) > 0).then(|| self.value(&field.ty, scale, world))
-    }
-
-    fn value(&mut self, ty: &Type, scale: i128, world: &World) -> Value {
-        let system = self.system;
-        if let Type::Ref(entity) = ty {
-            return self.key(*entity, world);
-        }
-
-        let (sort, (low, high)) = sort_of(system, ty);
-        match (system.underlying_type(ty), system.underlying_kind(ty)) {
-            (_, Some(TypeKind::Record(fields))) => {
-                Value::Record(fields.iter().map(|field| self.field(field, scale, world)).collect())
-            }
-            (list @ (Type::List(item) | Type::Set(item)), _) => {
-                let length = self.length();
-                let mut items: Vec<_> = (0..length).map(|_| self.value(item, scale, world)).collect();
-                if matches!(list, Type::Set(_)) {
-                    items.sort();
-                    items.dedup();
-                }
-                Value::List(items.into())
-            }
-            _ if matches!(sort, ValueSort::Bool | ValueSort::Enum) => sort.value(self.random.i128(low..=high)),
-            (Type::Timestamp, _) if self.waits.is_some() && self.random.u8(..4) > 0 => {
-                let direction = self.one_of(&[-1, 0, 1, 1, 1, 2]);
-                Value::instant(i128::from(self.now) + direction * i128::from(self.duration()))
-            }
-            (Type::Int, _) => sort.value(self.number((low, high), scale, world).clamp(low, high)),
-            _ => {
-                let word = example(system, ty, self.random.usize(..self.words * 2), false);
-                let constant = self.constant_like(&word).filter(|_| self.random.u8(..4) == 0);
-                constant.filter(|constant| admits(system, ty, constant)).unwrap_or(word)
-            }
-        }
-    }
-
-    /// Returns the length of a list. Where no search follows the runs, it is sometimes just beyond a small constant.
-    fn length(&mut self) -> i128 {
-        let short = self.random.u8(..3).into();
-        if self.waits.or(self.deliveries).is_none() || self.random.u8(..16) > 0 {
-            return short;
-        }
-        let constant = self.constant_like(&Value::Int(0)).as_ref().and_then(number);
-        constant.filter(|it| (0..MAX_LENGTH).contains(it)).map_or(short, |constant| constant + 1)
-    }
-
     fn constant_like(&mut self, value: &Value) -> Option<Value> {
         let is_alike = |other: &&Value| std::mem::discriminant(*other) == std::mem::discriminant(value);
         self.random.choice(self.constants.iter().filter(is_alike).collect::<Vec<_>>()).cloned()
     }
 
-    fn number(&mut self, (low, high): (i128, i128), scale: i128, world: &World) -> i128 {
-        let small = low.max(0) + self.random.i128(0..=scale);
+    fn number(&mut self, (low, high): (i128, i128), world: &World) -> i128 {
+        let small = low.max(0) + self.random.i128(0..=self.scale);
         let offset = self.one_of(&[0, 0, 0, 1, -1]);
         let special = match self.random.u8(..16) {
             0..3 => self.stored_number(world),
@@ -321,6 +268,58 @@ impl<'a> RandomInputs<'a> {
     fn stored_number(&mut self, world: &World) -> Option<i128> {
         let values = world.all_rows().flat_map(|(_, row)| row.fields.iter().flatten());
         self.random.choice(values.filter(|value| matches!(value, Value::Int(_))).collect::<Vec<_>>()).and_then(number)
+    }
+}
+
+impl<'a> DrawValues<'a> for RandomInputs<'a> {
+    fn key(&mut self, system: &'a System, entity: EntityId, world: &World) -> Value {
+        let ty = system.identity(entity);
+        let rows = world.rows(entity).len();
+        match self.random.u8(..16) {
+            0 => {
+                // A large key would hardly ever name a row.
+                let scale = std::mem::replace(&mut self.scale, 3);
+                let key = self.value(system, ty, world);
+                self.scale = scale;
+                key
+            }
+            1..8 if rows > 0 => world.rows(entity).nth(self.random.usize(..rows)).expect("a row").key.clone(),
+            _ => example(system, ty, self.random.usize(..self.keys[entity.0]), false),
+        }
+    }
+
+    fn field(&mut self, system: &'a System, field: &'a Field, world: &World) -> Option<Value> {
+        (!field.optional || self.random.u8(..4) > 0).then(|| self.value(system, &field.ty, world))
+    }
+
+    fn scalar(&mut self, system: &System, ty: &Type, world: &World) -> Value {
+        let (sort, (low, high)) = sort_of(system, ty);
+        match system.underlying_type(ty) {
+            _ if matches!(sort, ValueSort::Bool | ValueSort::Enum) => sort.value(self.random.i128(low..=high)),
+            Type::Timestamp if self.waits.is_some() && self.random.u8(..4) > 0 => {
+                let direction = self.one_of(&[-1, 0, 1, 1, 1, 2]);
+                Value::instant(i128::from(self.now) + direction * i128::from(self.duration()))
+            }
+            Type::Int => sort.value(self.number((low, high), world).clamp(low, high)),
+            _ => {
+                let word = example(system, ty, self.random.usize(..self.words * 2), false);
+                let constant = self.constant_like(&word).filter(|_| self.random.u8(..4) == 0);
+                constant.filter(|constant| admits(system, ty, constant)).unwrap_or(word)
+            }
+        }
+    }
+
+    /// Returns the length of a list. Where no search follows the runs, it is sometimes just beyond a small constant.
+    fn length(&mut self) -> usize {
+        let short = self.random.u8(..3).into();
+        if self.waits.or(self.deliveries).is_none() || self.random.u8(..16) > 0 {
+            return short;
+        }
+        let constant = self.constant_like(&Value::Int(0)).as_ref().and_then(number);
+        constant
+            .and_then(|it| usize::try_from(it).ok())
+            .filter(|it| *it < MAX_LENGTH)
+            .map_or(short, |constant| constant + 1)
     }
 }
 
@@ -348,11 +347,7 @@ pub(super) fn edit_tenants(system: &System, ty: &Type, value: &mut Value, edit: 
         (Value::List(items), list @ (Type::List(item) | Type::Set(item)), _) => {
             let mut items = items.to_vec();
             items.iter_mut().for_each(|value| edit_tenants(system, item, value, edit));
-            if matches!(list, Type::Set(_)) {
-                items.sort();
-                items.dedup();
-            }
-            *value = Value::List(items.into());
+            *value = list_of(list, items);
         }
         _ => {}
     }
