@@ -9,3 +9,4 @@ mod random;
 mod services;
 pub(crate) mod support;
 mod systems;
+mod text_lengths;

@@ -12,7 +12,7 @@
 //! | `arrangement`, `search`, `evidence` | explore one representative of each arrangement |
 //! | `concrete`, `replay`, `executed_path` | turn a path into a real one, and execute it |
 //! | `groups` | find the entities that have nothing to do with each other |
-//! | `goals`, `runs`, `aimed_runs`, `run_inputs` | find further paths and worlds by random runs |
+//! | `goals`, `runs`, `aimed_runs`, `run_inputs`, `text_lengths` | find further paths and worlds by random runs |
 //! | `simulation` | execute such a run with a clock and an outbox |
 //! | `message_log` | what a proof knows of messages |
 //! | `smt` | induction for the remaining rules, inference of invariants, paths, and certificates (feature `solver`) |
@@ -49,6 +49,7 @@ mod search;
 mod simulation;
 #[cfg(feature = "solver")]
 mod smt;
+mod text_lengths;
 mod usage;
 mod verdicts;
 

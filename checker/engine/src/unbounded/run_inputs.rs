@@ -5,11 +5,12 @@ use super::groups::related_groups;
 use super::places::{ValueSort, example, number, sort_of};
 use super::plan::searched_condition;
 use super::simulation::{RunStep, Simulation};
+use super::text_lengths::TextLengths;
 use crate::random_values::{DrawValues, list_of};
 use fastrand::Rng;
-use selvedge_spec::internal::{constants_in, outcome_conditions};
+use selvedge_spec::internal::{Lengths, constants_in, outcome_conditions};
 use selvedge_spec::interpret::{Input, Row, Value, World, admits};
-use selvedge_spec::ir::{Command, CommandId, EntityId, Field, Outcome, System, Type, TypeKind};
+use selvedge_spec::ir::{Command, CommandId, EntityId, Field, IntRange, Outcome, System, Type, TypeKind};
 use std::collections::BTreeSet;
 
 /// The choices of a style for the number of keys of an entity.
@@ -36,6 +37,7 @@ const DELIVERIES: [u8; 4] = [1, 3, 6, 12];
 pub(super) struct RandomInputs<'a> {
     system: &'a System,
     constants: Vec<Value>,
+    text_lengths: TextLengths<'a>,
     pub(super) random: Rng,
     /// For each entity, the number of keys.
     keys: Vec<usize>,
@@ -65,6 +67,7 @@ impl<'a> RandomInputs<'a> {
         let groups = if waits.or(deliveries).is_some() { related_groups(system) } else { Vec::new() };
         Self {
             system,
+            text_lengths: TextLengths::new(system, &constants),
             constants,
             random,
             keys: Vec::new(),
@@ -244,6 +247,19 @@ impl<'a> RandomInputs<'a> {
         }
     }
 
+    /// Sometimes gives a text a length near one that the declaration asks for. It draws no random number for a type
+    /// that nothing measures, so the runs of a declaration without `len(text)` do not depend on it.
+    fn with_compared_length(&mut self, word: &Value, ty: &Type) -> Option<Value> {
+        let Value::Text(text) = word else { return None };
+        let lengths = self.text_lengths.of(ty);
+        if lengths.is_empty() || self.random.bool() {
+            return None;
+        }
+
+        let length = self.one_of(&lengths);
+        Some(Value::text(&IntRange { low: length, high: length }.fitted(text)))
+    }
+
     fn constant_like(&mut self, value: &Value) -> Option<Value> {
         let is_alike = |other: &&Value| std::mem::discriminant(*other) == std::mem::discriminant(value);
         self.random.choice(self.constants.iter().filter(is_alike).collect::<Vec<_>>()).cloned()
@@ -303,6 +319,10 @@ impl<'a> DrawValues<'a> for RandomInputs<'a> {
             Type::Int => sort.value(self.number((low, high), world).clamp(low, high)),
             _ => {
                 let word = example(system, ty, self.random.usize(..self.words * 2), false);
+                if let Some(text) = self.with_compared_length(&word, ty) {
+                    return text;
+                }
+
                 let constant = self.constant_like(&word).filter(|_| self.random.u8(..4) == 0);
                 constant.filter(|constant| admits(system, ty, constant)).unwrap_or(word)
             }
