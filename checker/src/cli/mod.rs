@@ -181,7 +181,7 @@ struct ExactArgs {
     /// Symmetry reduction: if worlds differ only by swapped identities, explore one of them (exact engine)
     #[arg(long, conflicts_with_all = ["max_depth", "max_worlds"])]
     symmetry: bool,
-    /// No symmetry reduction, which a search of more than 100,000 worlds otherwise uses by itself
+    /// No symmetry reduction, which a search of more than 100,000 worlds otherwise uses if it saves time
     #[arg(long, conflicts_with = "symmetry")]
     no_symmetry: bool,
     /// Has no effect: every step is evaluated

@@ -1,7 +1,7 @@
 //! Keys and values for the entities and inputs that a bound does not name.
 
 use super::{BoundResolver, Values, with_absence};
-use crate::internal::Lengths;
+use crate::internal::{Lengths, range};
 use crate::ir::{Comparison, Field, IntRange, Literal, Type, TypeKind};
 use selvedge_instant::Instant;
 
@@ -91,7 +91,7 @@ impl<'a> BoundResolver<'a> {
     /// Derives integers, durations or instants: one on each side of every comparison with a constant.
     fn derive_numbers(&self, ty: &Type, field: Option<&Field>) -> Vec<Literal> {
         let is_instant = *self.system.underlying_type(ty) == Type::Timestamp;
-        let range = self.range_of(ty);
+        let range = range(self.system, ty);
         if range.high.abs_diff(range.low) < SMALL_RANGE {
             return (range.low..=range.high).map(Literal::Int).collect();
         }
@@ -170,16 +170,6 @@ impl<'a> BoundResolver<'a> {
         let named = self.named_values.borrow();
         let linked = named.iter().filter(|(other, _)| Some(self.comparisons.class(other.name.at)) == class);
         linked.map(|(_, value)| value.clone()).collect()
-    }
-
-    fn range_of(&self, ty: &Type) -> IntRange {
-        match ty {
-            Type::Ref(entity) => self.range_of(self.system.identity(*entity)),
-            Type::Named(id) if let TypeKind::Newtype(base, range) = &self.system.type_def(*id).kind => {
-                range.unwrap_or_else(|| self.range_of(base))
-            }
-            _ => IntRange { low: i64::MIN, high: i64::MAX },
-        }
     }
 }
 

@@ -18,6 +18,9 @@ pub(super) const MAX_CANDIDATES: usize = 1_500;
 /// The most rows in one state, and the most worlds, in which a guess is tested.
 const MAX_OBSERVATIONS: usize = 200;
 
+/// The most messages of one event among which a rare premise is sought.
+const MAX_MESSAGES: usize = 10_000;
+
 /// The fewest rows that satisfy a premise. With fewer, nearly every guess would hold under it.
 const MIN_SUPPORT: usize = 4;
 
@@ -76,7 +79,7 @@ impl UnboundedCheck<'_> {
         let mut list = Vec::new();
         let mut is_cut = false;
         for vocabulary in all.iter().take_while(|_| self.stop().is_none()) {
-            let states = self.observed_rows(vocabulary.row.entity);
+            let mut states = self.observed_rows(vocabulary.row.entity, MAX_OBSERVATIONS);
             let mut guesses = Guesses::default();
             equations::guess_for_rows(vocabulary, &all, &states, &mut guesses);
             vocabulary.guess(&all, breadth, &mut guesses);
@@ -86,10 +89,15 @@ impl UnboundedCheck<'_> {
             for conditions in [&mut guesses.list, &mut premises] {
                 conditions.retain(|it| focus.as_ref().is_none_or(|focus| focus.covers(it, &[vocabulary.row.entity])));
             }
+            if system.is_hidden(vocabulary.row.entity) {
+                self.add_rare_messages(vocabulary.row, &premises, &mut states);
+            }
             list.extend(test_on_rows(vocabulary.row, &guesses.list, &premises, &states, breadth));
         }
-        let worlds =
-            [spread(self.runs.worlds.iter().map(|(world, now)| Scope::world(system, world).at(*now)).collect())];
+        let worlds = [spread(
+            self.runs.worlds.iter().map(|(world, now)| Scope::world(system, world).at(*now)).collect(),
+            MAX_OBSERVATIONS,
+        )];
         let mut guesses = Guesses::default();
         all.iter().for_each(|vocabulary| vocabulary.guess_unique(&mut guesses));
         if breadth == Breadth::Wide {
@@ -107,8 +115,27 @@ impl UnboundedCheck<'_> {
         Candidates { list, is_cut }
     }
 
+    /// Adds observations for the premises that have too few. An emitted message stays for ever, so only a small share of
+    /// the observed ones still wait for their receiver, and those are the ones that an invariant has to describe.
+    fn add_rare_messages<'s>(&'s self, row: BoundRow<'_>, premises: &[Expr], states: &mut [Vec<Scope<'s>>]) {
+        let any_state = row.system.entity(row.entity).state_ids().collect();
+        for (observed, more) in states.iter_mut().zip(self.observed_rows(row.entity, MAX_MESSAGES)) {
+            if more.len() == observed.len() {
+                continue;
+            }
+
+            for premise in premises {
+                let test = Expr::All(row.selection(&any_state, &[premise], None));
+                let satisfies = |scope: &&Scope<'_>| scope.holds(&test).unwrap_or(false);
+                if observed.iter().filter(satisfies).count() < MIN_SUPPORT {
+                    observed.extend(spread(more.iter().filter(satisfies).cloned().collect(), MAX_OBSERVATIONS));
+                }
+            }
+        }
+    }
+
     /// Returns, for each state, some rows in it, each as the scope in which it is bound.
-    fn observed_rows(&self, entity: EntityId) -> Vec<Vec<Scope<'_>>> {
+    fn observed_rows(&self, entity: EntityId, most: usize) -> Vec<Vec<Scope<'_>>> {
         let system = self.places.system;
         let mut states = vec![Vec::new(); system.entity(entity).states.len()];
         let first = self.first.iter().map(|world| (world, system.clock_start));
@@ -116,13 +143,13 @@ impl UnboundedCheck<'_> {
             world.rows(entity).for_each(|row| states[row.state.0].push((world, now, row)));
         }
         let bind = |(world, now, row)| Scope::world(system, world).at(now).with_bound_row(entity, row);
-        states.into_iter().map(|rows| spread(rows).into_iter().map(bind).collect()).collect()
+        states.into_iter().map(|rows| spread(rows, most).into_iter().map(bind).collect()).collect()
     }
 }
 
 /// Takes observations at even distances.
-fn spread<T>(all: Vec<T>) -> Vec<T> {
-    let distance = all.len().div_ceil(MAX_OBSERVATIONS).max(1);
+fn spread<T>(all: Vec<T>, most: usize) -> Vec<T> {
+    let distance = all.len().div_ceil(most).max(1);
     all.into_iter().step_by(distance).collect()
 }
 
