@@ -13,4 +13,6 @@ macro_rules! writeln {
 #[path = "../src/main.rs"]
 mod template;
 
-use template::main;
+fn main() -> Result<(), selvedge_http::StartError> {
+    template::main()
+}
