@@ -78,6 +78,20 @@ fn a_message_beyond_the_bound_proves_nothing() {
     }
 }
 
+#[test]
+fn a_message_beyond_the_bound_is_no_dead_end() {
+    let text = edited(
+        COPY,
+        "final Two; move next: One -> Two;",
+        "Two; move next: One -> Two; move back: Two -> One; resettable;",
+    );
+    let text = edited(&text, "done otherwise => reject Refused;", "done otherwise => move back;");
+    let text = edited(&text, "error Refused {}", "");
+    for (from, to) in [("Copy: 1;", "Copy: 1; Note.messages: 1;"), ("id = 1, n = 2", "id = 7, n = 2")] {
+        assert_eq!(rule(&report(&edited(&text, from, to)), "rows_come_back").verdict, Incomplete, "{to}");
+    }
+}
+
 const HOLD: &str = "context shop.hold {
     entity Order { key id: Int; expires: Timestamp; states initial Pending, final Paid, final Cancelled;
         move pay: Pending -> Paid; move cancel: Pending -> Cancelled; }

@@ -1,7 +1,7 @@
 //! Messages in reports: the assumptions about them, those that wait, and those that did not fit into the bound.
 
 use crate::report::path::command_text;
-use crate::rules::Ruling;
+use crate::rules::{Builtin, Ruling};
 use crate::search::Explored;
 use crate::state_graph::{Delivery, PathStep};
 use selvedge_spec::interpret::internal::has_uncounted_copies;
@@ -140,6 +140,11 @@ pub(super) fn without_lost_messages(system: &System, explored: &Explored) -> Exp
             ruling.detail.clear();
         }
     }
+
+    // The way back can need a message that was lost after the end of the path.
+    let come_back = &mut explored.rulings[Builtin::RowsComeBack.index()];
+    come_back.decided = None;
+    come_back.detail.clear();
     explored
 }
 
