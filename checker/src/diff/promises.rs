@@ -1,10 +1,10 @@
 //! Compares actors, lifecycles, the columns and the freshness of views, and exemptions from built-in rules.
 
 use super::claims::Notes;
-use super::{Paired, Versions, paired};
+use super::{Paired, Versions, covers_bound, paired};
 use selvedge_spec::internal::initial_names;
 use selvedge_spec::ir::{
-    ALLOWABLE_RULES, Actor, Command, CommandId, Entity, Freshness, Move, Rule, State, System, View, ViewField,
+    ALLOWABLE_RULES, Actor, Command, CommandId, Entity, Freshness, Move, Rule, RuleBody, State, System, View, ViewField,
 };
 use selvedge_spec::print::Printer;
 use std::collections::BTreeSet;
@@ -25,15 +25,26 @@ pub(super) fn actor(Versions { old, new }: Versions<'_>, before: &Command, after
     }
 }
 
-/// Compares a rule about outside items by its text.
+/// Compares a rule about outside items by its text and its bounds.
 pub(super) fn outside_rule(Versions { old, new }: Versions<'_>, before: &Rule, notes: &mut Notes) {
+    let [old, new] = [old, new].map(System::as_declared);
     let text = |system: &System, rule: &Rule| {
+        let printer = Printer::new(system);
         let bounds: Vec<_> = rule.within.iter().map(|bound| system.bounds[*bound].name.text.clone()).collect();
-        (rule.kind, bounds, Printer::new(system.as_declared()).rule(&rule.body))
+        let fairness = if let RuleBody::Run(run) = &rule.body { printer.fairness(run) } else { String::new() };
+        (rule.kind, bounds, fairness, printer.rule(&rule.body))
     };
-    match new.as_declared().rules.iter().find(|after| after.name.text == before.name.text) {
+
+    match new.rules.iter().find(|after| after.name.text == before.name.text) {
         None => notes.breaks(format!("the rule `{}` is removed", before.name), None),
-        Some(after) if text(old, before) == text(new, after) => {}
+        Some(after) if text(old, before) == text(new, after) => {
+            for (was, is) in before.within.iter().zip(&after.within) {
+                let bound = &new.bounds[*is];
+                if !covers_bound((new, bound), (old, &old.bounds[*was])) {
+                    notes.breaks(format!("the bound `{}` of the rule `{}` allows less", bound.name, before.name), None);
+                }
+            }
+        }
         Some(_) => {
             notes.gap =
                 Some("it has changed, and rules about outside items are compared only by their text".to_owned());

@@ -41,3 +41,30 @@ fn documents_show_the_declaration_as_written() {
         assert!(exit == Some(0) && !text.contains("Confirm message"), "{text}");
     }
 }
+
+#[test]
+fn diff_passes_no_weaker_rule_about_outside_items() {
+    let old = "context post {
+        entity Letter { key id: Int; states initial final Sent; }
+        event Posted { id: Int }
+        command Send(id: Int) on Letter[id] { sent when absent => create, emit Posted; again otherwise => keep; }
+        command Burn(id: Int) on Letter[id] { burnt when present => delete; unknown when absent => keep; }
+        outside office {
+            entity Copy { key id: Int; states initial final Filed; }
+            command File(id: Int) on Copy[id] from Posted { filed when absent => create; again otherwise => keep; }
+        }
+        bound two { Letter: 2; Copy: 2; }
+        always few within two: count(c in Copy) <= 3;
+        eventually filed: all l in Letter: l in Sent leads to Copy[l.id] is some;
+    }";
+    let folder = selvedge_tests::Scratch::new("outside");
+    for (from, to, passes) in [
+        ("eventually filed", "eventually filed under fair Send", false),
+        ("Copy: 2;", "Copy: 2; without Burn;", false),
+        ("Letter: 2;", "Letter: 1;", false),
+        ("Copy: 2;", "Copy: 3;", true),
+    ] {
+        let ran = run(&["diff", &folder.file("old.life", old), &folder.file("new.life", old.replace(from, to))]);
+        assert_eq!((ran.exit == 0, ran.text().contains("error")), (passes, false), "{to}: {}", ran.text());
+    }
+}
