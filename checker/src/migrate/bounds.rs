@@ -1,6 +1,6 @@
 //! The bound of a phased system.
 
-use super::influence::{Cone, changed_commands};
+use super::influence::Cone;
 use super::phases::{OLD, Purpose};
 use super::renumber::Renumber;
 use super::samples::{Samples, literal};
@@ -42,15 +42,15 @@ impl BoundChoice {
         }
     }
 
-    /// Finds a command that the migration changes, and that the bound of its version leaves out.
-    pub(super) fn missed_change<'u>(self, union: &'u Union<'_>) -> Option<&'u Name> {
+    /// Finds a command that the bound of its version leaves out.
+    pub(super) fn left_out_command<'u>(self, union: &'u Union<'_>) -> Option<&'u Name> {
         let Self::Declared(_) = self else { return None };
         let [new, old] = union.assuming_bounds(self);
         let is_left_out = |command: &usize| match command.checked_sub(union.new.commands.len()) {
             Some(index) => old.is_some_and(|bound| bound.leaves_out(union.old, CommandId(index))),
             None => new.is_some_and(|bound| bound.leaves_out(union.new, CommandId(*command))),
         };
-        changed_commands(union).into_iter().find(is_left_out).map(|command| &union.declared(command).1.name)
+        (0..union.system.commands.len()).find(is_left_out).map(|command| &union.declared(command).1.name)
     }
 }
 

@@ -75,13 +75,13 @@ impl RuleClaim<'_> {
         self.purpose() == Purpose::Safety && !self.is_restricted()
     }
 
-    /// The reason why a complete search says nothing about the migration. A bound that the user has named counts as it is.
-    pub(super) fn missed_change(&self, engine: &Engine<'_>, union: &Union<'_>, bound: BoundChoice) -> Option<String> {
+    /// The reason why a complete search is not enough. A bound that the user has named counts as it is.
+    pub(super) fn gap_in(&self, engine: &Engine<'_>, union: &Union<'_>, bound: BoundChoice) -> Option<String> {
         if self.is_restricted() || engine.options.bound.is_some() {
             return None;
         }
-        let name = bound.missed_change(union)?;
-        Some(format!("the bound leaves out `{name}`, which the migration changes; name another with `--bound`"))
+        let name = bound.left_out_command(union)?;
+        Some(format!("the bound leaves out `{name}`; choose a bound with `--bound`, or with `within` in the rule"))
     }
 
     /// Returns true for such a claim that is open, and that a phased system has.
@@ -146,7 +146,7 @@ pub(super) fn read(
         _ if claim.sender.is_some() => {}
         (_, Some(reason)) => return Err(format!("the search within {within} is incomplete: {reason}")),
         (Some((Verdict::Holds, _)), None) => {
-            if let Some(reason) = claim.missed_change(engine, engine.union, bound) {
+            if let Some(reason) = claim.gap_in(engine, engine.union, bound) {
                 return Err(reason);
             }
             // A declared bound counts for more than any small one.

@@ -14,7 +14,7 @@ use crate::diff::{CommandLikeness, covers_bound};
 use selvedge_spec::internal::{PathRoots, declared_paths, key_sources, range};
 use selvedge_spec::ir::{
     Change, Command, CommandId, Effect, Emission, EntityId, Expr, Fairness, Field, FieldId, Outcome, Path, Root, Rule,
-    RuleBody, Slot, Step, System, Target, Type, TypeKind, ValueExpr,
+    RuleBody, Slot, StateId, Step, System, Target, Type, TypeKind, ValueExpr,
 };
 use selvedge_spec::print::Printer;
 use selvedge_sql_schema::DefaultValue;
@@ -461,8 +461,12 @@ pub(super) fn keeps_resettable(union: &Union<'_>) -> bool {
         cone.add_states(EntityId(index));
         union.conversions.iter().filter(|it| it.new.0 == index).all(|conversion| {
             let old = union.old.entity(conversion.old);
-            let mut states = old.states.iter().zip(&conversion.states);
-            old.is_resettable && states.all(|(state, id)| id.is_some_and(|id| new.state(id).is_final == state.is_final))
+            let keeps_role = |before: StateId, after: StateId| {
+                old.state(before).is_final == new.state(after).is_final
+                    && old.is_initial(before) == new.is_initial(after)
+            };
+            let mut states = old.state_ids().zip(&conversion.states);
+            old.is_resettable && states.all(|(before, after)| after.is_some_and(|after| keeps_role(before, after)))
         })
     });
     was_resettable && cone.close()

@@ -101,9 +101,7 @@ impl MessageJudge<'_> {
         for (claim, _) in open.iter_mut() {
             let verdict = report.rules.iter().find(|rule| rule.name == claim.name()).map(|rule| rule.verdict);
             claim.message_doubt = Some(match (verdict, &report.incomplete) {
-                (Some(Verdict::Holds), None)
-                    if let Some(reason) = claim.missed_change(self.engine, self.whole, choice) =>
-                {
+                (Some(Verdict::Holds), None) if let Some(reason) = claim.gap_in(self.engine, self.whole, choice) => {
                     reason
                 }
                 (Some(Verdict::Holds), None) => {
