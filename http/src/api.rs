@@ -237,7 +237,9 @@ impl Api {
         let session = self.session(head).await?;
         permit(&*session, operation, span)?;
         // A mistake in the URL is reported only now, to a caller who may use the operation.
-        let mut parameters = Parameters::read(operation, pairs?)?;
+        let mut pairs = pairs?;
+        pairs.retain(|(name, text)| !session.repeats_supplied(operation, name, text));
+        let mut parameters = Parameters::read(operation, pairs)?;
 
         let answer = match operation.action {
             Action::Page => session.page(operation.name, parameters),

@@ -96,13 +96,13 @@ impl From<WireError> for Problem {
     }
 }
 
-/// The detail names no table, column or stored value. The whole error goes to the log.
 impl From<selvedge::WrongLength> for Problem {
     fn from(error: selvedge::WrongLength) -> Self {
         Self::bad_request(error.to_string())
     }
 }
 
+/// The detail names no table, column or stored value. The whole error goes to the log.
 impl From<Error> for Problem {
     fn from(error: Error) -> Self {
         match &error {
@@ -129,6 +129,13 @@ impl From<Error> for Problem {
 /// Returns true if the data cause the refusal, and not the privileges or the settings.
 fn refuses_value(error: &sqlx::Error) -> bool {
     let Some(error) = error.as_database_error() else { return false };
+
+    // No request chooses a `seq`. These collide if a restore has left their sequence behind.
+    let is_numbered = ["selvedge_outbox", "selvedge_history"].iter().any(|name| error.table() == Some(name));
+    if is_numbered && error.is_unique_violation() {
+        return false;
+    }
+
     // An SQLSTATE has five characters. Class 22 is bad data, and class 54 a limit of the server.
     let is_data = |code: &str| code.len() == 5 && (code.starts_with("22") || code.starts_with("54"));
     error.is_unique_violation() || error.is_foreign_key_violation() || error.code().is_some_and(|code| is_data(&code))

@@ -4,7 +4,7 @@ use crate::parameters::Parameters;
 use crate::{AnyDatabase, Identity, Problem};
 use axum::http::StatusCode;
 use futures_util::future::BoxFuture;
-use selvedge::serve::{self, Operation, Served};
+use selvedge::serve::{self, Action, Operation, Served};
 use selvedge::wire::{self, Decode};
 use selvedge::{Json, Store};
 use serde_json::{Value, json};
@@ -16,6 +16,8 @@ type Answer<'a> = BoxFuture<'a, Result<Value, Problem>>;
 pub(crate) trait Session: Send + Sync {
     /// The actor as which the sender uses an operation: that of the operation if it has this role, and else its last.
     fn actor(&self, operation: &Operation) -> Option<&str>;
+    /// Returns true if a parameter of a URL only repeats what the server supplies, as a key from a reply does.
+    fn repeats_supplied(&self, operation: &Operation, name: &str, text: &str) -> bool;
     fn command<'a>(&'a self, operation: &'a Operation, inputs: Value, key: Option<&'a str>) -> Answer<'a>;
     fn rows<'a>(&'a self, view: &'a str) -> Answer<'a>;
     fn page<'a>(&'a self, view: &'a str, parameters: Parameters) -> Answer<'a>;
@@ -26,6 +28,25 @@ impl<S: Served<Reply: Decode>> Session for (AnyDatabase<S>, Identity<S>) {
     fn actor(&self, operation: &Operation) -> Option<&str> {
         let actors = &self.1.actors;
         actors.iter().find(|actor| operation.actor == Some(actor.as_str())).or(actors.last()).map(String::as_str)
+    }
+
+    fn repeats_supplied(&self, operation: &Operation, name: &str, text: &str) -> bool {
+        let path: Vec<_> = name.split('.').collect();
+        let part = if operation.action == Action::Row {
+            // The key has the name of its field in a row, and the name `key` in a URL.
+            let table = S::LAYOUT.tables.iter().position(|table| table.entity == operation.entity);
+            let tenants = table.map_or(&[][..], |table| S::ROWS[table].tenants);
+            tenants.iter().find(|(place, _)| path[0] == "key" && path[1..] == place[1..])
+        } else {
+            let query = S::QUERIES.iter().position(|query| query.name == operation.name);
+            query.and_then(|query| S::ASKED[query].iter().find(|(place, _)| path == *place))
+        };
+
+        let Some((_, supplied)) = part else { return false };
+        wire::to_value(&self.1.supplied).is_ok_and(|caller| match &caller[supplied] {
+            Value::String(own) => own == text,
+            own => text.parse::<Value>().is_ok_and(|sent| sent == *own),
+        })
     }
 
     fn command<'a>(&'a self, operation: &'a Operation, inputs: Value, key: Option<&'a str>) -> Answer<'a> {

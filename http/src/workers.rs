@@ -21,6 +21,8 @@ const SLOW_ROUND: Duration = Duration::from_secs(1);
 const OUTBOX_WORKERS: usize = 8;
 /// The time between two searches for old idempotency keys, unless they expire sooner.
 const LONGEST_EXPIRY_PAUSE: Duration = Duration::from_hours(1);
+/// The same after a search that has failed.
+const FAILED_EXPIRY_PAUSE: Duration = Duration::from_secs(20);
 
 /// The cause of a message whose function has panicked.
 pub(crate) const PANICKED: &str = "the function has panicked";
@@ -160,10 +162,12 @@ fn log_failures(failures: &[OutboxFailure]) {
 /// Deletes the idempotency keys that are older than `age`, again and again. It may be dropped at any time.
 pub(crate) async fn expire_keys<S: Persistent<Reply: Decode>>(database: AnyDatabase<S>, age: Duration) {
     loop {
+        let mut longest = LONGEST_EXPIRY_PAUSE;
         if let Err(error) = database.expire_keys(age).await {
             error!(error = ?error.to_string(), "old idempotency keys were not deleted");
+            longest = FAILED_EXPIRY_PAUSE;
         }
-        tokio::time::sleep(age.clamp(PAUSE_AFTER_ERROR, LONGEST_EXPIRY_PAUSE)).await;
+        tokio::time::sleep(age.clamp(PAUSE_AFTER_ERROR, longest)).await;
     }
 }
 

@@ -9,7 +9,7 @@ use crate::read::{Query, REQUEST, RowLock, VERSION, tag_index};
 use crate::statement::MOST_PARTS;
 use crate::timers;
 use crate::transaction::{Guard, Owner};
-use crate::write::Writes;
+use crate::write::{self, Writes};
 use crate::write_faults::{Access, Privilege, WriteFaults};
 use crate::{Error, cell, error, history, pool, read_back, schema};
 use selvedge::storage::{Execution, Footprint, Isolation, Persistent, RowChange, Selection, Table};
@@ -214,15 +214,18 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
     }
 
     fn accesses_for_result(reply: &S::Reply, changes: &[RowChange]) -> Vec<Access> {
-        let access = |change: &RowChange| {
-            let privilege = match (&change.before, &change.after) {
-                (None, _) => Privilege::Insert,
-                (_, None) => Privilege::Delete,
-                _ => Privilege::Update,
-            };
-            (S::layout().tables[change.table].name, privilege)
-        };
-        let mut accesses: Vec<_> = changes.iter().map(access).collect();
+        let mut accesses = Vec::new();
+        for change in changes {
+            let table = &S::layout().tables[change.table];
+            match (&change.before, &change.after) {
+                (None, _) => accesses.push((table.name, Privilege::Insert)),
+                (_, None) => accesses.push((table.name, Privilege::Delete)),
+                (Some(before), Some(after)) => {
+                    let cells = write::changed_cells(table, before, after);
+                    accesses.extend(cells.map(|(column, _)| (table.name, Privilege::Update(column.name))));
+                }
+            }
+        }
 
         if events(&wire::to_value(reply).expect(ENCODES)).next().is_some() {
             accesses.push(("selvedge_outbox", Privilege::Insert));

@@ -24,18 +24,23 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
     /// If the database fails. The keys so far stay deleted.
     pub async fn expire_keys(&self, age: Duration) -> Result<usize, Error> {
         let mut deleted = 0;
+        let mut locked = None;
         let mut position = Some(vec![Some(String::new()); 2]);
 
-        while let Some(after) = position {
-            let (count, last) = self.pool.in_time(Error::Database, self.expire_page(age, after)).await?;
-            deleted += count;
-            position = last;
+        while let Some(after) = position.take() {
+            match self.pool.in_time(Error::Database, self.expire_page(age, after, &mut position)).await {
+                Ok(count) => deleted += count,
+                // A locked key must not keep those of the other pages.
+                Err(error) if error.is_lock_timeout() => locked = Some(error),
+                Err(error) => return Err(error),
+            }
         }
-        Ok(deleted)
+        locked.map_or(Ok(deleted), Err)
     }
 
-    /// Expires the page that follows a primary key. Returns the number of deleted keys, and the end of a full page.
-    async fn expire_page(&self, age: Duration, after: Cells) -> Result<(usize, Option<Cells>), Error> {
+    /// Expires the page that follows a primary key, and returns the number of deleted keys. `last` gets the end of a full
+    /// page.
+    async fn expire_page(&self, age: Duration, after: Cells, last: &mut Option<Cells>) -> Result<usize, Error> {
         let mut connection = self.pool.writer().await?;
         let mut guard = Guard::<B>::begin(&mut connection, Owner::Call, &self.pool.patient_settings()).await?;
 
@@ -44,7 +49,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
              ORDER BY system, key LIMIT 1 OFFSET {}",
             PAGE - 1
         );
-        let last = B::fetch(guard.connection(), select, after.clone()).await?.pop();
+        *last = B::fetch(guard.connection(), select, after.clone()).await?.pop();
 
         let now = self.clock.read::<S, B>(guard.connection()).await?.millis();
         let seconds = now.saturating_sub(pause::millis(age)).max(EARLIEST_MILLIS).div_euclid(1000);
@@ -64,6 +69,6 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
         let deleted = B::fetch(guard.connection(), delete, parameters).await?.len();
 
         guard.commit().await?;
-        Ok((deleted, last))
+        Ok(deleted)
     }
 }

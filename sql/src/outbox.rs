@@ -17,6 +17,7 @@ mod set_aside;
 mod upgrade;
 mod worker;
 
+pub(crate) use deaths::Backlog;
 pub(crate) use deliver::FailedRows;
 pub(crate) use set_aside::Failed;
 pub use set_aside::{Remedy, SetAsideMessage};

@@ -3,17 +3,19 @@
 use crate::attempt::History;
 use crate::backend::Backend;
 use crate::backend::driver::Dialect;
+use crate::locks::{self, Locks};
 use crate::transaction::{Guard, Owner};
 use crate::{Database, Error, mapping, schema};
 use selvedge::storage::Persistent;
 use selvedge::wire::Decode;
+use std::path::PathBuf;
 use std::{fs, io};
 
 impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
     /// Succeeds if the schema has this version, the role may read its columns and SQL views and lock the rows that
-    /// commands address, no table is locked against their writes, and the database is not read-only. The file of `SQLite`
-    /// must be the one that was opened. After a call has met a full disk or lacked another privilege, this fails too,
-    /// until the cause has gone.
+    /// commands address, neither a table nor the whole system is locked against their writes, no commit hangs, and the
+    /// database is not read-only. The files of `SQLite` must be those that were opened. After a call has met a full disk
+    /// or lacked another privilege, this fails too, until the cause has gone.
     ///
     /// # Errors
     /// The first of these that fails, and if the database does.
@@ -45,7 +47,21 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
         let script = format!("SAVEPOINT probe; {}", statements.join("; ROLLBACK TO probe; "));
         B::fetch(guard.connection(), script, Vec::new()).await?;
 
-        self.pool.faults.test_privileges::<B>(guard.connection()).await
+        self.pool.faults.test_privileges::<B>(guard.connection()).await?;
+        Self::test_commits(guard.connection()).await
+    }
+
+    /// Fails if a commit has waited two seconds for a synchronous standby. No timeout of the server ends that wait, and a
+    /// commit of the probe's own would only add one more.
+    async fn test_commits(connection: &mut B::Connection) -> Result<(), Error> {
+        let select = "SELECT 'waits' FROM pg_stat_activity WHERE datname = current_database()
+            AND wait_event = 'SyncRep' AND query_start < clock_timestamp() - interval '2 seconds' LIMIT 1";
+        if B::DIALECT == Dialect::Sqlite || B::fetch(connection, select.to_owned(), Vec::new()).await?.is_empty() {
+            return Ok(());
+        }
+
+        let words = "commits wait for a synchronous standby: bring it back, or change `synchronous_standby_names`";
+        Err(Error::Database(io::Error::other(words).into()))
     }
 
     /// Statements that need what the reads of commands, timers and pages need, and select no row.
@@ -82,8 +98,10 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
             "SELECT format('LOCK TABLE %I IN ROW EXCLUSIVE MODE', name) FROM unnest(string_to_array($1, '\"')) name
             WHERE has_table_privilege(quote_ident(name), 'INSERT, UPDATE, DELETE')";
         // No name contains a quote.
-        let locks = B::fetch(connection, select.to_owned(), vec![Some(tables.join("\""))]).await?;
-        Ok(locks.into_iter().flatten().flatten().collect())
+        let of_tables = B::fetch(connection, select.to_owned(), vec![Some(tables.join("\""))]).await?;
+
+        let of_system = locks::statement(&Locks::new(B::DIALECT, S::SYSTEM, S::layout(), None).take_missing());
+        Ok(of_tables.into_iter().flatten().flatten().chain([of_system]).collect())
     }
 }
 
@@ -107,13 +125,25 @@ impl OpenedFile {
     }
 
     fn check(&self) -> Result<(), Error> {
-        if inode(&self.path) == Some(self.inode) {
+        let log = format!("{}-wal", self.path);
+        let lost = if inode(&self.path) != Some(self.inode) {
+            &self.path
+        } else if is_open_and_deleted(&log) {
+            &log
+        } else {
             return Ok(());
-        }
+        };
 
-        let words = format!("the file `{}` was deleted, moved or replaced: restart the program", self.path);
+        let words = format!("the file `{lost}` was deleted, moved or replaced: restart the program");
         Err(Error::Refused(io::Error::other(words).into()))
     }
+}
+
+/// The write-ahead log comes and goes with the connections, so its inode says nothing. Only Linux lists the open files.
+fn is_open_and_deleted(path: &str) -> bool {
+    let deleted = PathBuf::from(format!("{path} (deleted)"));
+    let mut open = fs::read_dir("/proc/self/fd").into_iter().flatten().flatten();
+    open.any(|file| fs::read_link(file.path()).is_ok_and(|target| target == deleted))
 }
 
 fn inode(path: &str) -> Option<u64> {

@@ -1,6 +1,7 @@
 //! Tells an operator what waits in the database.
 
 use crate::backend::{Backend, Cells, integer};
+use crate::outbox::Backlog;
 use crate::transaction::Guard;
 use crate::{Database, Error, schema};
 use selvedge::storage::Persistent;
@@ -16,7 +17,7 @@ pub struct Status {
     pub messages: u64,
     /// The `seq` of the first and of the last of them.
     pub seqs: Option<RangeInclusive<i64>>,
-    /// The number of those that have failed, and will be tried again.
+    /// The number of those that have failed or whose worker has died, and that will be tried again.
     pub failing: u64,
     /// The number of those that are set aside.
     pub set_aside: u64,
@@ -56,7 +57,8 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
             let select = format!(
                 "SELECT CAST(count(b.due) AS text), CAST(count(*) - count(b.due) AS text)
                  FROM selvedge_backlogs b JOIN selvedge_outbox o ON o.seq = b.seq
-                 WHERE b.system = '{system}' AND b.attempts > 0"
+                 WHERE b.system = '{system}' AND {}",
+                Backlog::has_failed()
             );
             let backlogs = B::fetch(connection, select, Vec::new()).await?.concat();
             status.failing = count(&backlogs, 0);

@@ -61,9 +61,7 @@ impl Writes {
             (_, None) => self.next().push("DELETE FROM ").name(table.name).push(" AS r"),
             (Some(before), Some(after)) => {
                 let sql = self.next().push("UPDATE ").name(table.name).push(" AS r");
-                let changed = table.columns.iter().filter(|column| before.get(column.wire) != after.get(column.wire));
-                let cells = changed.flat_map(|column| mapping::split(column, after.get(column.wire)));
-                for (index, (column, value)) in cells.enumerate() {
+                for (index, (column, value)) in changed_cells(table, before, after).enumerate() {
                     sql.push(if index == 0 { " SET " } else { ", " }).name(column.name).push(" = ");
                     sql.value(column, value)?;
                 }
@@ -121,4 +119,14 @@ impl Writes {
         }
         Ok(())
     }
+}
+
+/// The columns that an update sets, each with its new value.
+pub(crate) fn changed_cells<'a>(
+    table: &'a Table,
+    before: &'a Value,
+    after: &'a Value,
+) -> impl Iterator<Item = (&'a Column, Option<&'a Value>)> {
+    let changed = table.columns.iter().filter(|column| before.get(column.wire) != after.get(column.wire));
+    changed.flat_map(|column| mapping::split(column, after.get(column.wire)))
 }

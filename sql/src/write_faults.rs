@@ -22,7 +22,8 @@ pub(crate) type Access = (&'static str, Privilege);
 pub(crate) enum Privilege {
     Select,
     Insert,
-    Update,
+    /// An update of this column.
+    Update(&'static str),
     Delete,
 }
 
@@ -47,16 +48,18 @@ impl WriteFaults {
         let needed = self.needed.lock().unwrap_or_else(PoisonError::into_inner).clone();
         for (table, privilege) in needed {
             // A role can have the privileges for just the declared columns.
-            let (function, word) = match privilege {
-                Privilege::Select => ("has_any_column_privilege", "SELECT"),
-                Privilege::Insert => ("has_any_column_privilege", "INSERT"),
-                Privilege::Update => ("has_any_column_privilege", "UPDATE"),
-                Privilege::Delete => ("has_table_privilege", "DELETE"),
+            let (function, word, column) = match privilege {
+                Privilege::Select => ("has_any_column_privilege(quote_ident($1)", "SELECT", None),
+                Privilege::Insert => ("has_any_column_privilege(quote_ident($1)", "INSERT", None),
+                Privilege::Update(column) => ("has_column_privilege(quote_ident($1), $2", "UPDATE", Some(column)),
+                Privilege::Delete => ("has_table_privilege(quote_ident($1)", "DELETE", None),
             };
-            let select = format!("SELECT 'missing' WHERE NOT {function}(quote_ident($1), '{word}')");
+            let select = format!("SELECT 'missing' WHERE NOT {function}, '{word}')");
+            let names: Vec<_> = std::iter::once(table).chain(column).collect();
+            let parameters = names.iter().map(|name| Some((*name).to_owned())).collect();
 
-            if !B::fetch(connection, select, vec![Some(table.to_owned())]).await?.is_empty() {
-                let words = format!("the role lacks the privilege {word} on the table `{table}`: grant it");
+            if !B::fetch(connection, select, parameters).await?.is_empty() {
+                let words = format!("the role lacks the privilege {word} on `{}`: grant it", names.join("."));
                 return Err(Error::Refused(sqlx::Error::Io(std::io::Error::other(words))));
             }
         }

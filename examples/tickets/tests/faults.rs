@@ -7,7 +7,7 @@ use crate::program::{Answer, PATIENCE, Program, Session, eventually, id, one_sea
 use crate::relay::Relay;
 use selvedge_sql_testing::Server;
 use selvedge_tests::asked_or;
-use serde_json::Value;
+use serde_json::{Value, json};
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 
@@ -18,6 +18,7 @@ const BYSTANDER: &str = "bystander";
 /// The role of the program on `PostgreSQL`.
 const ROLE: &str = "app";
 const WAITERS: &str = "SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock'";
+const LOCK_SYSTEM: &str = "SELECT count(pg_advisory_xact_lock(6255584024890501801))";
 /// Stands for the time that the lease of a dead worker lasts.
 const END_LEASES: &str = "UPDATE selvedge_backlogs SET due = 0 WHERE due IN (SELECT until FROM selvedge_leases);
     UPDATE selvedge_leases SET until = 0";
@@ -33,14 +34,16 @@ const ON_BOTH: [Fault; 6] = [
     ("flood of timers", World::flood_of_timers),
     ("other version", World::other_version),
 ];
-const ON_POSTGRES: [Fault; 8] = [
+const ON_POSTGRES: [Fault; 10] = [
+    ("lost synchronous standby", World::lost_synchronous_standby),
+    ("sequence that is behind", World::sequence_behind),
     ("table locked against writes", World::table_locked_against_writes),
     ("locked rows", World::locked_rows),
     ("locked table", World::locked_table),
     ("silent connections", World::silent_connections),
     ("standby", World::standby),
     ("lost privilege", World::lost_privilege),
-    ("lost privilege to insert", World::lost_privilege_to_insert),
+    ("lost privilege to write", World::lost_privilege_to_write),
     ("timers that cannot be listed", World::unlisted_timers),
 ];
 
@@ -289,14 +292,50 @@ impl World {
         eventually("no call that was given up still waits", || self.program.sql(WAITERS) == [0]);
     }
 
-    /// `CREATE INDEX` takes this lock, which lets reads and row locks pass.
+    /// `CREATE INDEX` takes the first lock, and a migration the second. Both let reads and row locks pass.
     fn table_locked_against_writes(&mut self) {
         let table = self.random.choice(["booking", "selvedge_outbox", "selvedge_requests"]).unwrap();
-        let mut holder = self.program.session();
-        holder.run(&format!("BEGIN; LOCK TABLE {table} IN SHARE MODE"));
+        for lock in [&format!("LOCK TABLE {table} IN SHARE MODE"), LOCK_SYSTEM] {
+            let mut holder = self.program.session();
+            holder.run(&format!("BEGIN; {lock}"));
+            self.assert_is_alive_and_not_ready();
+            assert!(self.program.listed(&["messages"]).is_empty());
 
-        self.assert_is_alive_and_not_ready();
-        assert!(self.program.listed(&["messages"]).is_empty());
+            drop(holder);
+            self.await_health(204);
+        }
+    }
+
+    /// Each commit then hangs.
+    fn lost_synchronous_standby(&mut self) {
+        let configure = |change: &str| {
+            self.program.sql(&format!("ALTER SYSTEM {change}"));
+            self.program.sql("SELECT count(pg_reload_conf())");
+        };
+        let staff = self.program.client(VICTIM, "sam", "staff");
+        let open_show = || {
+            staff.post("/commands/OpenShow", &json!({ "id": { "name": self.new_name() }, "capacity": 1, "price": 1 }))
+        };
+
+        configure("SET synchronous_standby_names = 'gone'");
+        eventually("a commit hangs", || open_show().status == 503);
+        self.await_health(503);
+        configure("RESET synchronous_standby_names");
+    }
+
+    /// A copy of the rows alone leaves it so. That is no fault of the client.
+    fn sequence_behind(&mut self) {
+        let next = self
+            .program
+            .sql("INSERT INTO selvedge_outbox (system, entity, key, event) VALUES ('other', '', '', '') RETURNING seq")
+            [0];
+        self.program.sql(&format!("SELECT setval(pg_get_serial_sequence('selvedge_outbox', 'seq'), {next}, false)"));
+
+        // A timer can take the number first.
+        let name = self.new_name();
+        assert_ne!(self.try_to_book(VICTIM, &name).status, 422);
+        self.program.sql("DELETE FROM selvedge_outbox WHERE system = 'other'");
+        self.book(VICTIM, &name);
     }
 
     /// Health shows it before any command has failed.
@@ -389,7 +428,15 @@ impl World {
     }
 
     /// Only a command shows that it needs such a privilege.
-    fn lost_privilege_to_insert(&mut self) {
+    fn lost_privilege_to_write(&mut self) {
+        let name = self.new_name();
+        self.book(VICTIM, &name);
+        self.program.sql(&format!("REVOKE UPDATE ON booking FROM {ROLE}; GRANT UPDATE (seats) ON booking TO {ROLE}"));
+        self.make_due(&name);
+        self.await_health(503);
+        self.program.sql(&format!("GRANT UPDATE ON booking TO {ROLE}"));
+        self.await_health(204);
+
         for table in ["booking", "selvedge_outbox", "selvedge_requests"] {
             self.program.sql(&format!("REVOKE INSERT ON {table} FROM {ROLE}"));
             eventually("a command is refused", || self.try_to_book(VICTIM, &self.new_name()).status == 500);

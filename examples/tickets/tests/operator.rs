@@ -154,6 +154,12 @@ fn a_message_that_pauses_is_listed_and_can_be_resumed_unless_a_worker_has_it() {
         }
         assert_eq!(program.event("BookingPaid")["id"], key("x"));
         eventually("only the leased one is left", || program.sql("SELECT seq FROM selvedge_outbox") == [3]);
+
+        // Without a worker, a lease stays after its end.
+        program.terminate();
+        eventually("the program has ended", || program.has_ended());
+        program.sql("BEGIN; UPDATE selvedge_leases SET until = 3; UPDATE selvedge_backlogs SET due = 3; COMMIT");
+        program.listed(&["discard", "3"]);
     });
 }
 
@@ -186,6 +192,9 @@ fn a_file_that_cannot_keep_commands_is_reported() {
 
     fs::rename(&moved, &file).unwrap();
     eventually("it is ready again", || health(&program) == 204);
+
+    fs::remove_file(folder.path().join("file-wal")).unwrap();
+    assert_eq!(health(&program), 503);
 
     assert!(Program::start(Some("sqlite:".to_owned())).log().contains("names no file"));
 }

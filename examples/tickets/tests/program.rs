@@ -307,6 +307,11 @@ impl Program {
             .unwrap();
     }
 
+    /// An ended process stays a zombie until [`wait`](Self::wait).
+    pub(crate) fn has_ended(&self) -> bool {
+        fs::read_to_string(format!("/proc/{}/stat", self.process.id())).unwrap().contains(") Z ")
+    }
+
     pub(crate) fn wait(&mut self) -> ExitStatus {
         eventually("the program has ended", || self.process.try_wait().unwrap().is_some());
         self.process.wait().unwrap()

@@ -51,7 +51,7 @@ fn attempt(client: &Client<'_>, path: &str, cursors: &[String]) {
             client.get(&format!("{path}?limit=1&cursor={cursor}")).assert_problem(400, "cursor");
         }
     }
-    for query in ["tenant=a", "user=ann", "key.tenant=a&key.name=held", "show.tenant=a&show.name=gala", "key=%7B%7D"] {
+    for query in ["tenant=a", "user=eve", "key.tenant=a&key.name=held", "show.tenant=a&show.name=gala", "key=%7B%7D"] {
         client.get(&format!("{path}?{query}")).assert_problem(400, "unknown parameter");
     }
 }
@@ -113,6 +113,7 @@ fn a_caller_has_each_of_its_roles_and_can_send_a_key_back() {
         assert_eq!(both.outcome("Book", &book), "held");
         for view in ["Bookings", "MyBookings"] {
             assert_eq!(both.get(&format!("/rows/{view}?key.name={name}")).body["id"], key(name));
+            assert_eq!(both.get(&format!("/rows/{view}?key.tenant=a&key.name={name}")).body["id"], key(name));
         }
 
         // A repeat finds its key after the caller has lost another role.

@@ -14,6 +14,8 @@ use std::hash::{BuildHasher, RandomState};
 pub(super) const WINDOW: usize = 1024;
 /// The greatest number of backlogs in a batch.
 const MOST_BACKLOGS: usize = 64;
+/// The milliseconds for which a backlog pauses if one of its messages is locked.
+const LOCKED_PAUSE: i64 = 1000;
 /// The greatest number of characters in a stored cause.
 const MOST_CAUSE_CHARS: usize = 2000;
 const COUNT_FAILURE: &str = "UPDATE selvedge_backlogs SET seq = CAST($2 AS bigint), attempts = CAST($3 AS bigint), \
@@ -96,11 +98,13 @@ impl<B: Backend> Queue<'_, B> {
         let share = size / entries.len();
         let selects: Vec<_> = entries.iter().map(|it| select_messages(system, it.row, "", share)).collect();
         let found = self.run(selects.join("; ")).await?;
+        let locked = self.locked(&found.iter().map(|cells| integer(cells, 0)).collect::<Vec<_>>()).await?;
         let mut found =
             found.into_iter().map(|it| (integer(&it, 4), StoredMessage::new(system, unordered, it))).peekable();
 
         let mut taken = FromBacklogs { is_any_due: true, ..FromBacklogs::default() };
         let mut empty = Vec::new();
+        let mut postponed = Vec::new();
         for entry in &entries {
             let own = std::iter::from_fn(|| found.next_if(|(backlog, _)| *backlog == entry.row));
             let messages: Vec<_> = own.map(|(_, message)| message).collect();
@@ -108,6 +112,10 @@ impl<B: Backend> Queue<'_, B> {
                 empty.push(entry.row);
                 continue;
             };
+            if messages.iter().any(|message| locked.contains(&message.seq)) {
+                postponed.push(entry.row);
+                continue;
+            }
 
             let mut row = RowBatch::new(entry.row, messages, entry.attempts_of(first));
             if entry.suspects(first) {
@@ -124,12 +132,13 @@ impl<B: Backend> Queue<'_, B> {
         if !empty.is_empty() {
             self.run(format!("DELETE FROM selvedge_backlogs WHERE id IN ({})", list(&empty))).await?;
         }
+        self.set_due(&postponed, now + LOCKED_PAUSE).await?;
         self.set_due(&taken.rows.iter().map(|it| it.row).collect::<Vec<_>>(), until).await?;
         Ok(taken)
     }
 
-    /// Takes the oldest fresh messages, and holds back those whose row has a backlog or is in a lease. The flag is true if
-    /// there were any.
+    /// Takes the oldest fresh messages, and holds back those whose row has a backlog or is in a lease. It passes over
+    /// each row that has a locked message. The flag is true if there were any others.
     async fn fresh(&mut self, size: usize, leased: &[Waiting]) -> Result<(Vec<RowBatch>, bool), Error> {
         let Self { system, unordered, .. } = *self;
         let mut filter = String::new();
@@ -137,10 +146,17 @@ impl<B: Backend> Queue<'_, B> {
             filter = format!("AND o.seq NOT IN ({})", list(leased.iter().map(|it| it.seq)));
         }
         let window = self.run(select_messages(system, 0, &filter, WINDOW)).await?;
-        let window: Vec<_> = window.into_iter().map(|cells| StoredMessage::new(system, unordered, cells)).collect();
+        let mut window: Vec<_> = window.into_iter().map(|cells| StoredMessage::new(system, unordered, cells)).collect();
+
+        let mut row_of: BTreeMap<_, _> = window.iter().map(|it| (it.seq, it.row)).collect();
+        row_of.extend(leased.iter().map(|it| (it.seq, it.row)));
+        let locked = self.locked(&row_of.keys().copied().collect::<Vec<_>>()).await?;
+        let passed: BTreeSet<_> = locked.iter().map(|seq| row_of[seq]).collect();
+        window.retain(|message| !passed.contains(&message.row));
         if window.is_empty() {
             return Ok((Vec::new(), false));
         }
+
         let met: BTreeSet<_> = window.iter().map(|it| it.row).collect();
         // The leased messages of a row are its earliest, so they enter its backlog too.
         let mut waiting: Vec<_> = leased.iter().copied().filter(|it| met.contains(&it.row)).collect();
@@ -181,7 +197,11 @@ impl<B: Backend> Queue<'_, B> {
     /// the other messages then belong to someone else. So a second call changes nothing.
     pub(super) async fn settle(&mut self, batch: &Batch, policy: &Policy) -> Result<bool, Error> {
         let Self { system, now, .. } = *self;
-        let accepted = list(batch.rows.iter().flat_map(|it| &it.messages[..it.accepted]).map(|it| it.seq));
+
+        // A message that was locked during its send stays, and is repeated.
+        let accepted: Vec<_> = batch.rows.iter().flat_map(|it| &it.messages[..it.accepted]).map(|it| it.seq).collect();
+        let locked = self.locked(&accepted).await?;
+        let accepted = list(accepted.iter().filter(|seq| !locked.contains(seq)));
         if !accepted.is_empty() {
             self.run(format!("DELETE FROM selvedge_outbox WHERE seq IN ({accepted})")).await?;
         }
@@ -234,7 +254,14 @@ fn select_messages(system: &str, backlog: i64, filter: &str, limit: usize) -> St
 /// An error with its sources, as a text that both databases store.
 fn cause(error: &Error) -> String {
     let first: &dyn std::error::Error = if let Error::Delivery(error) = error { &**error } else { error };
-    let chain = std::iter::successors(Some(first), |error| error.source()).take(8);
-    let text = chain.map(ToString::to_string).collect::<Vec<_>>().join(": ");
+    let mut text = first.to_string();
+    for source in std::iter::successors(first.source(), |error| error.source()).take(7) {
+        // Many errors quote their source.
+        let words = source.to_string();
+        if !text.contains(&words) {
+            text += &format!(": {words}");
+        }
+    }
+
     text.replace('\0', "\u{fffd}").chars().take(MOST_CAUSE_CHARS).collect()
 }

@@ -20,7 +20,7 @@ const CAUSES: [&str; 3] = [
 ];
 
 /// An entry of `selvedge_backlogs`.
-pub(super) struct Backlog {
+pub(crate) struct Backlog {
     pub(super) row: i64,
     seq: i64,
     attempts: u32,
@@ -43,6 +43,11 @@ impl Backlog {
     /// The condition on the backlogs `b` that leaves out all with suspects.
     pub(super) fn has_seen_no_death() -> String {
         format!("coalesce(b.cause, '') NOT IN ('{}')", CAUSES.join("', '"))
+    }
+
+    /// The condition on the backlogs `b` whose message has failed or is a suspect.
+    pub(crate) fn has_failed() -> String {
+        format!("(b.attempts > 0 OR NOT {})", Self::has_seen_no_death())
     }
 
     /// The number of times that a message of this row has failed.

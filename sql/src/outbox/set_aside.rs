@@ -1,7 +1,7 @@
 //! The messages that have failed: an operator lists them, and sends them again or discards them.
 
 use super::queue::Queue;
-use super::{Outbox, StoredMessage, upgrade};
+use super::{Backlog, Outbox, StoredMessage, upgrade};
 use crate::Error;
 use crate::backend::{Backend, integer};
 use crate::transaction::Guard;
@@ -69,7 +69,9 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Outbox<S, B> {
 
         let selection = match which {
             Failed::SetAside => set_aside_after(S::SYSTEM, after),
-            Failed::All => format!("b.system = '{}' AND b.attempts > 0 AND b.seq > {after} ORDER BY b.seq", S::SYSTEM),
+            Failed::All => {
+                format!("b.system = '{}' AND {} AND b.seq > {after} ORDER BY b.seq", S::SYSTEM, Backlog::has_failed())
+            }
         };
         let select = format!(
             "SELECT {}, CAST(b.attempts AS text), b.cause, CAST(b.due AS text)
@@ -116,12 +118,13 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Outbox<S, B> {
         let system = S::SYSTEM;
         upgrade::run(&self.database.pool, system).await?;
 
-        let condition = match which {
-            Failed::SetAside => "due IS NULL".to_owned(),
+        let condition = |now: i64| match which {
+            Failed::SetAside => "b.due IS NULL".to_owned(),
             // The backlog that a worker sends is due at the end of its lease. No second worker may get it sooner.
             Failed::All => format!(
-                "attempts > 0 AND EXISTS (SELECT 1 FROM selvedge_outbox o WHERE o.seq = {seq})
-                 AND NOT EXISTS (SELECT 1 FROM selvedge_leases l WHERE l.system = '{system}' AND l.until = due)"
+                "{} AND EXISTS (SELECT 1 FROM selvedge_outbox o WHERE o.seq = {seq}) AND NOT EXISTS
+                 (SELECT 1 FROM selvedge_leases l WHERE l.system = '{system}' AND l.until = b.due AND l.until > {now})",
+                Backlog::has_failed()
             ),
         };
 
@@ -129,9 +132,10 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Outbox<S, B> {
             let mut connection = self.database.pool.writer().await?;
             let mut queue = Queue::lock(&self.database, &mut connection).await?;
             let update = format!(
-                "UPDATE selvedge_backlogs SET due = {}, attempts = 0
-                 WHERE system = '{system}' AND seq = {seq} AND {condition} RETURNING system",
-                queue.now
+                "UPDATE selvedge_backlogs AS b SET due = {}, attempts = 0
+                 WHERE b.system = '{system}' AND b.seq = {seq} AND {} RETURNING system",
+                queue.now,
+                condition(queue.now)
             );
             let is_found = !queue.run(update).await?.is_empty();
 

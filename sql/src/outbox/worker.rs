@@ -78,9 +78,10 @@ impl Policy {
     /// The milliseconds until the next attempt; `None` if the message is to be set aside.
     pub(super) fn pause(&self, attempts: u32, error: &Error) -> Option<i64> {
         let pause = pause::growing(self.first_pause, self.longest_pause, attempts);
-        // After a migration, a worker of the new version can execute the commands.
-        let can_pass = error.is_transient() || error.is_forbidden() || matches!(error, Error::Version { .. });
-        (attempts < self.attempts && can_pass).then(|| millis(pause))
+
+        // Only a fault of the message itself is sure to last. Any other can end with a repair or a migration.
+        let is_lasting = matches!(error, Error::Row { table: "selvedge_outbox", .. } | Error::Value { .. });
+        (attempts < self.attempts && !is_lasting).then(|| millis(pause))
     }
 }
 

@@ -3,10 +3,12 @@
 use super::{Answer, Receiver, Stopped, answer, assert_nothing_is_left, drain, emit, round};
 use crate::support::{fails, on_both, outbox, sql};
 use selvedge_sql::{Backend, Message};
+use selvedge_sql_testing::Server;
 use sqlx::Pool;
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;
 use std::future::poll_fn;
+use std::rc::Rc;
 use std::task::Poll;
 use std::time::Duration;
 
@@ -73,6 +75,55 @@ async fn messages_that_do_not_decode_are_set_aside<B: Backend>(pool: Pool<B>) {
     assert_nothing_is_left(&pool).await;
 }
 
+#[tokio::test]
+async fn a_locked_message_holds_back_only_its_row() {
+    let Some(server) = Server::start() else { return };
+    let pool = sqlx::PgPool::connect(&server.url()).await.unwrap();
+    let stopped = Stopped::open(&pool).await;
+    let mut worker = stopped.database.clone().with_timeout(Duration::from_secs(30)).outbox();
+    emit(&pool, &[1]).await;
+    assert_eq!(drain(&mut worker, &[1]).await.1, [(1, 1)]);
+    emit(&pool, &[2, 3, 1, 2, 4]).await;
+    stopped.advance(1000);
+
+    // The first has failed, the second is fresh, and the sixth is locked during its send.
+    let lock = |seqs: &'static str| {
+        let pool = pool.clone();
+        async move {
+            let mut holder = pool.begin().await.unwrap();
+            let update = format!("UPDATE selvedge_outbox SET event = event WHERE seq IN ({seqs})");
+            sqlx::raw_sql(sqlx::AssertSqlSafe(update)).execute(&mut *holder).await.unwrap();
+            holder
+        }
+    };
+    let holders = Rc::new(RefCell::new(vec![lock("1, 2").await]));
+    let mut sent = Vec::new();
+    let mut receive = |message: Message| -> Answer {
+        sent.push(message.seq);
+        if message.seq != 6 {
+            return answer(true);
+        }
+        let holders = holders.clone();
+        let locked = lock("6");
+        Box::pin(async move {
+            let holder = locked.await;
+            holders.borrow_mut().push(holder);
+            Ok(())
+        })
+    };
+    while round(&mut worker, &mut receive).await.unwrap().pause.is_zero() {}
+    assert_eq!(sent, [3, 6]);
+
+    for holder in holders.take() {
+        holder.commit().await.unwrap();
+    }
+    stopped.advance(1000);
+    let (mut accepted, failures) = drain(&mut worker, &[]).await;
+    accepted.sort_by_key(|seq| [0, 1, 2, 3, 1, 2, 4][usize::try_from(*seq).unwrap()]);
+    assert_eq!((accepted, failures), (vec![1, 4, 2, 5, 6], vec![]));
+    assert_nothing_is_left(&pool).await;
+}
+
 async fn a_send_that_hangs_has_failed<B: Backend>(pool: Pool<B>) {
     let mut worker = Stopped::open(&pool).await.database.outbox().with_timeout(Duration::from_millis(1));
     emit(&pool, &[1, 2, 1]).await;
@@ -119,6 +170,7 @@ async fn only_the_messages_that_kill_their_workers_are_set_aside<B: Backend>(poo
     while dies(&stopped, &deadly, &mut accepted).await {
         deaths += 1;
         assert!(deaths <= 1 + 2 * deadly.len(), "they share the first death, and each causes two more");
+        assert!(deaths == 1 || stopped.database.status().await.unwrap().failing > 0, "an operator sees the suspects");
         stopped.advance(60_000);
     }
     assert_eq!(accepted, BTreeSet::from([3, 4, 5, 9, 10]));

@@ -71,21 +71,23 @@ async fn commands_follow_the_function_and_take_effect_together<B: Backend>(pool:
 }
 
 #[tokio::test]
-async fn a_message_whose_commands_lack_a_privilege_is_tried_again() {
+async fn a_message_whose_commands_the_database_refuses_is_tried_again() {
     let Some(server) = Server::start() else { return };
     let pool = sqlx::PgPool::connect(&server.url()).await.unwrap();
     open_relay(&pool, &[(1, 11)]).await;
-    sql(
-        &pool,
-        "CREATE ROLE app LOGIN; GRANT ALL ON ALL TABLES IN SCHEMA public TO app; REVOKE INSERT ON flag FROM app",
-    )
-    .await;
+    sql(&pool, "CREATE ROLE app LOGIN; GRANT ALL ON ALL TABLES IN SCHEMA public TO app").await;
 
     let own = sqlx::PgPool::connect(&server.url().replace("user=test", "user=app")).await.unwrap();
     let mut worker = Database::<RelayStore, _>::open(own).await.unwrap().outbox().with_first_pause(Duration::ZERO);
-    assert!(!round(&mut worker, &mut |_| answer(true)).await.failures[0].is_set_aside);
-
-    sql(&pool, "GRANT INSERT ON flag TO app").await;
+    for (fault, repair) in [
+        ("REVOKE INSERT ON flag FROM app", "GRANT INSERT ON flag TO app"),
+        ("ALTER TABLE flag RENAME TO other", "ALTER TABLE other RENAME TO flag"),
+        ("ALTER TABLE flag ADD CONSTRAINT never CHECK (false)", "ALTER TABLE flag DROP CONSTRAINT never"),
+    ] {
+        sql(&pool, fault).await;
+        assert!(!round(&mut worker, &mut |_| answer(true)).await.failures[0].is_set_aside, "{fault}");
+        sql(&pool, repair).await;
+    }
     assert_eq!(round(&mut worker, &mut |_| answer(true)).await.sent, 1);
 }
 
