@@ -24,10 +24,18 @@ impl<'a> Union<'a> {
         [new, named(self.old, new.map(|bound| bound.name.as_str()))]
     }
 
-    /// The skew of each actor of the union.
+    /// The skew of each actor of the union. A proof names no bound, so without a declared one this is the greatest of all.
     pub(super) fn skews(&self, choice: BoundChoice) -> Vec<i64> {
-        let versions = [self.new, self.old].into_iter().zip(self.assuming_bounds(choice));
-        versions.flat_map(|(system, bound)| bound.map_or(vec![0; system.actors.len()], |it| it.skew.clone())).collect()
+        let mut skews = Vec::new();
+        for (system, chosen) in [self.new, self.old].into_iter().zip(self.assuming_bounds(choice)) {
+            let bounds: Vec<_> = match choice {
+                BoundChoice::Declared(_) => chosen.into_iter().collect(),
+                BoundChoice::Small(_) => system.bounds.iter().collect(),
+            };
+            let greatest = |actor: usize| bounds.iter().map(|bound| bound.skew[actor]).max().unwrap_or(0);
+            skews.extend((0..system.actors.len()).map(greatest));
+        }
+        skews
     }
 
     /// The timers that have a `delay`: the index of each command, its timer, and that delay.
@@ -47,11 +55,15 @@ impl<'a> Union<'a> {
         let is_timed = command.reads_clock() || command.from.is_some();
         let bounds = version.bounds.iter().filter(|_| is_timed);
         let skew = |bound: &Bound| command.actor.map_or(0, |actor| bound.skew[actor.0]);
-        let mut assumed: Vec<_> = bounds.map(|bound| (bound.delay[own], skew(bound))).collect();
-        // Without a bound nothing is assumed.
-        assumed.extend((assumed.is_empty() && is_timed).then_some((None, 0)));
+        let mut assumed: Vec<_> = bounds.map(|bound| (bound.name.as_str(), (bound.delay[own], skew(bound)))).collect();
         assumed.sort_unstable();
-        assumed.dedup();
+
+        // A rule can rest on the assumptions that stand together in one bound, so the names matter unless all agree.
+        // Without a bound nothing is assumed.
+        let first = assumed.first().map_or((None, 0), |(_, first)| *first);
+        if is_timed && assumed.iter().all(|(_, other)| *other == first) {
+            assumed = vec![("", first)];
+        }
         format!("{} {assumed:?}", command.due.is_some())
     }
 }

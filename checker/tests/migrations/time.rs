@@ -31,6 +31,31 @@ fn a_changed_assumption_touches_the_rules_that_depend_on_its_command() {
 }
 
 #[test]
+fn the_assumptions_of_every_bound_count() {
+    let skewed =
+        next(LOANS, &[("never early", "bound skewed { Loan: 1; Recall.delay: 1h; desk.skew: 1s; } never early")]);
+    let options =
+        if has_z3() { options(&["skip late", "skip ends"]) } else { without_solver(&["skip late", "skip ends"]) };
+    expect(LOANS, &skewed, &options, Exit::Violated, &["`early`: violated", "ahead"]);
+
+    // Each command keeps its two delays, but the long ones now stand together.
+    let steps = r#"context test.steps @ "1" {
+        entity Job { key id: Int; start: Timestamp; at: Timestamp; states initial A, B, final C; move one: A -> B; move two: B -> C; }
+        command Start(id: Int) on Job[id] { new when absent => create, set { start = now, at = now }; known otherwise => keep; }
+        command One(id: Int) on Job[id] due self.at when in A { done otherwise => move one, set { at = now }; }
+        command Two(id: Int) on Job[id] due self.at when in B { done otherwise => move two; }
+        bound x { Job: 1; Two.delay: 10min; One.delay: 1min; }
+        bound y { Job: 1; Two.delay: 1min; One.delay: 10min; }
+        always quick: all j in Job: j in {A, B} implies now <= j.start + 12min;
+    }"#;
+    let swapped = next(
+        steps,
+        &[("10min; One.delay: 1min", "10min; One.delay: 600s"), ("1min; One.delay: 10min", "1min; One.delay: 1min")],
+    );
+    expect(steps, &swapped, &without_solver(&[]), Exit::Violated, &["`quick`: violated"]);
+}
+
+#[test]
 fn a_migration_starts_before_the_instants_of_both_versions() {
     let postdated = ("lent = now", r#"lent = max(now, "2026-06-01T00:00:00Z")"#);
     let new = next(LOANS, &[postdated, ("l in Recalled && now < l.lent + 14d", "now < l.lent")]);
