@@ -3,7 +3,8 @@
 use super::claims::Notes;
 use super::timers::runs_unasked;
 use super::{Paired, Versions, paired};
-use selvedge_spec::ir::{Field, Path, Query, Step, System, View};
+use selvedge_spec::internal::PathRoots;
+use selvedge_spec::ir::{Expr, Field, Literal, Path, Query, Step, System, TypeKind, View};
 use selvedge_spec::print::Printer;
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
@@ -108,6 +109,22 @@ impl WireForm<'_> {
         let condition = self.query.related.as_ref()?;
         let mut names = Vec::new();
         condition.visit_paths(&mut |path| names.extend(self.path(path)));
+
+        // Two states can swap their declared names, and keep those on the wire.
+        let roots = PathRoots::new(Some(self.view.entity), None);
+        condition.visit(&mut |part| match part {
+            Expr::In(root, states) => {
+                let entity = self.system.entity(roots.entity_of(root));
+                names.extend(states.iter().map(|state| entity.state(*state).wire.as_str()));
+            }
+            Expr::Literal(Literal::Variant(id, index)) => {
+                if let TypeKind::Enum(variants) = &self.system.type_def(*id).kind {
+                    names.push(&variants[*index].1);
+                }
+            }
+            _ => {}
+        });
+
         Some((
             Printer::new(self.system).on(self.view.entity).with_inputs(&self.query.parameters).expr(condition),
             names,

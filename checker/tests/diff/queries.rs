@@ -80,3 +80,29 @@ fn an_event_that_leaves_or_enters_the_responses_breaks_clients() {
         assert!(compared.exit() == Exit::Violated && text.contains(words), "{text}");
     }
 }
+
+#[test]
+fn a_condition_on_another_row_is_compared_by_wire_names() {
+    let with = |first: &str, second: &str, condition: &str| {
+        let text = format!(
+            r#"context a.b {{
+                entity Shelf {{ key id: Int; states initial final {first} as "x", initial final {second} as "y"; }}
+                entity Book {{ key id: Int; shelf: ref Shelf; states initial final Kept; }}
+                command Build(id: Int) on Shelf[id] {{
+                    low when absent && input.id < 0 => create in {first};
+                    high when absent => create in {second};
+                    known otherwise => keep;
+                }}
+                command Put(id: Int, shelf: ref Shelf) on Book[id] {{ ok when absent => create, set {{ shelf }}; known otherwise => keep; }}
+                view Books of Book {{ rows when {condition}; order by id; fresh read_your_writes; show all; }}
+            }}"#
+        );
+        parse(&text).unwrap()
+    };
+
+    for condition in ["Shelf[self.shelf] in Near", "!(Shelf[self.shelf] in Far)"] {
+        let old = with("Near", "Far", condition);
+        assert_eq!(compare(&old, &with("Near", "Far", condition), false, 2_000).exit(), Exit::Holds);
+        assert_ne!(compare(&old, &with("Far", "Near", condition), false, 2_000).exit(), Exit::Holds, "{condition}");
+    }
+}
