@@ -50,6 +50,7 @@ impl Outline<'_> {
             add(&command.name, "command", SymbolKind::FUNCTION, outcomes.collect());
         }
 
+        system.supplied.iter().for_each(|it| add(&it.field.name, "supplied", SymbolKind::VARIABLE, Vec::new()));
         system.events.iter().for_each(|it| add(&it.name, "event", SymbolKind::EVENT, Vec::new()));
         system.errors.iter().for_each(|it| add(&it.name, "error", SymbolKind::STRUCT, Vec::new()));
         system.views.iter().for_each(|it| add(&it.name, "view", SymbolKind::INTERFACE, Vec::new()));

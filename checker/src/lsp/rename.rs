@@ -45,8 +45,22 @@ pub(super) fn rename(document: &Document, position: Position, to: &str) -> Resul
         None if shape(&names) != shape(&renamed.names()) || !document.sources().eq(renamed.sources()) => {
             Err(format!("renaming to `{to}` would change what a name refers to"))
         }
+        // An input is supplied because it has the name of a supplied value. With another, any client could choose it.
+        None if !supplied(document).eq(supplied(&renamed)) => Err(format!(
+            "renaming to `{to}` would change which inputs the server supplies: rename the `supplied` value and all inputs \
+             of its name together, by hand"
+        )),
         None => Ok(edits),
     }
+}
+
+/// For each input of a command and each parameter of a view, true if the server supplies it.
+fn supplied(document: &Document) -> impl Iterator<Item = bool> {
+    document.analyses().filter_map(|declared| declared.system.as_ref()).flat_map(|system| {
+        let inputs = system.commands.iter().flat_map(|command| command.declared_inputs().to_vec());
+        let parameters = system.views.iter().flat_map(|view| &view.query).flat_map(|query| query.parameters.clone());
+        inputs.chain(parameters).map(|input| system.supplier(&input).is_some())
+    })
 }
 
 fn is_name(text: &str) -> bool {

@@ -80,3 +80,20 @@ fn references_and_rename_find_each_place_once() {
     }
     assert_eq!(renamed(&text, "storey"), Ok(TEXT.replace("floor", "storey")));
 }
+
+#[test]
+fn no_rename_hands_a_supplied_value_to_the_client_or_takes_an_input_from_it() {
+    let text = "context a.b {
+        #[allow(no_isolation, reason = \"there is one tenant\")]
+        supplied user: String;
+        entity Note { key id: Int; owner: String; states initial final Kept; }
+        command Write(id: Int, user: String, hint: String) on Note[id] { ok when absent => create, set { owner = input.user }; no otherwise => keep; }
+        command Touch(id: Int, cause: String) on Note[id] { unknown when absent => keep; ok otherwise => keep; }
+        view Mine(user: String) of Note { rows when self.owner == input.user; order by id; fresh read_your_writes; show all; }
+    }";
+    for (place, to) in [("supplied us|er", "me"), ("Int, us|er", "me"), ("Mine(us|er", "me"), ("cau|se", "user")] {
+        let error = renamed(&text.replace(&place.replace('|', ""), place), to).expect_err(place);
+        assert!(error.contains("which inputs the server supplies"), "{place}: {error}");
+    }
+    assert!(renamed(&text.replace("hint", "hi|nt"), "remark").is_ok());
+}
