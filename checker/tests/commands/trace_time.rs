@@ -113,3 +113,33 @@ fn the_logs_of_a_generated_store_are_explained() {
         assert_eq!(verdict, Verdict::Holds, "{text}");
     }
 }
+
+#[test]
+fn only_an_instant_that_falls_is_blamed_on_the_clock() {
+    let source =
+        HOLDS.replace("expires: Timestamp;", "expires: Timestamp; cents: Int;").replace("+ 1h }", "+ 1h, cents = 50 }");
+    let placed = command("10:00:00", "Place", 1, "placed");
+    let mut changed = row("10:00:00", "Pending");
+    changed["row"]["cents"] = 0.into();
+
+    let (verdict, text) = traced(&source, &[placed, changed], TraceOptions::default());
+    assert!(verdict == Verdict::Violated && !text.contains("--tolerance"), "{text}");
+}
+
+#[test]
+fn a_text_that_no_line_shows_has_one_length_within_its_limit() {
+    let source = "context notes {
+        newtype Title(String in 1..=3);
+        entity Note { key id: Int; size: Int; is_long: Bool; states initial final Kept; }
+        command Write(id: Int, title: Title) on Note[id] {
+            written when absent => create, set { size = len(input.title), is_long = len(input.title) > 1 };
+            again otherwise => keep;
+        }
+    }";
+    for (size, is_long) in (0..5).flat_map(|size| [(size, false), (size, true)]) {
+        let line = json!({"row": {"id": 1, "state": "Kept", "size": size, "is_long": is_long}});
+        let is_possible = (1..=3).contains(&size) && is_long == (size > 1);
+        let (verdict, text) = traced(source, &[line], TraceOptions::default());
+        assert_eq!(verdict, if is_possible { Verdict::Holds } else { Verdict::Violated }, "{text}");
+    }
+}

@@ -8,7 +8,7 @@ use super::timeline::instant;
 use selvedge_spec::interpret::wire::{self, Reply};
 use selvedge_spec::interpret::{self, Row, Scope, Value};
 use selvedge_spec::ir::{
-    Change, Command, CommandId, EntityId, Expr, Field, OutcomeId, Presence, Root, StateId, System,
+    Change, Command, CommandId, EntityId, Expr, Field, OutcomeId, Presence, Root, StateId, System, Type,
 };
 use selvedge_spec::print::{Printer, duration};
 use serde::Serialize;
@@ -126,11 +126,10 @@ pub(super) fn no_step(explainer: &Explainer, knowledge: &Knowledge, seen: &Obser
             let _ = write!(deviation.why.found, "; `{}` was {old} and is now {new}", field.name);
         }
 
-        let millis = |row: &Row, index: usize| row.fields[index].as_ref()?.millis();
         let is_early = |index: &usize| {
-            millis(old, *index)
-                .zip(millis(new, *index))
-                .is_some_and(|(old, new)| (1..=USUAL_LAG).contains(&(old - new)))
+            let is_instant = *system.underlying_type(&system.entity(entity).fields[*index].ty) == Type::Timestamp;
+            let [old, new] = [old, new].map(|row| row.fields[*index].as_ref().and_then(Value::millis));
+            is_instant && old.zip(new).is_some_and(|(old, new)| (1..=USUAL_LAG).contains(&(old - new)))
         };
         deviation.is_slightly_early =
             most == 0 && system.reads_clock() && !fields.is_empty() && fields.iter().all(is_early);

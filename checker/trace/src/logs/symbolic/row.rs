@@ -165,11 +165,16 @@ impl<'a> Variables<'a> {
 
     fn value(&mut self, ty: &Type) -> Term {
         let system = self.system;
+        if let Some(length) = system.text_length(ty) {
+            return self.variable(VariableDomain::Text(length.low, length.high));
+        }
+
         let domain = match ty {
             Type::Bool => VariableDomain::Bool,
             Type::Int => VariableDomain::Int(i64::MIN, i64::MAX),
             Type::Timestamp => VariableDomain::Instant,
-            Type::String | Type::Json | Type::List(_) | Type::Set(_) => VariableDomain::Opaque,
+            Type::String => VariableDomain::Text(0, i64::MAX),
+            Type::Json | Type::List(_) | Type::Set(_) => VariableDomain::Opaque,
             Type::Ref(entity) => return self.value(system.identity(*entity)),
             Type::Named(id) => match &system.type_def(*id).kind {
                 TypeKind::Newtype(_, Some(range)) => VariableDomain::Int(range.low, range.high),

@@ -104,7 +104,7 @@ fn is_finite(variable: Variable) -> bool {
     match variable.domain {
         VariableDomain::Bool | VariableDomain::Enum(_) => true,
         VariableDomain::Int(low, high) => low.abs_diff(high) < SMALL_RANGE,
-        VariableDomain::Instant | VariableDomain::Opaque => false,
+        VariableDomain::Instant | VariableDomain::Text(..) | VariableDomain::Opaque => false,
     }
 }
 
@@ -184,7 +184,7 @@ fn values(condition: &Term, variable: Variable, reach: i128, combines: bool) -> 
             let instants = around(&instants, reach).filter_map(|own| Timestamp::from_nanosecond(own).ok());
             instants.map(|instant| Term::Constant(Value::Timestamp(instant))).collect()
         }
-        VariableDomain::Opaque => {
+        VariableDomain::Text(..) | VariableDomain::Opaque => {
             // Only equality applies to these types, so one value stands for all that the condition does not name.
             let mut others = (0..=opaque.len()).map(|number| Value::text(&number.to_string()));
             let other = others.find(|other| !opaque.contains(other));

@@ -37,7 +37,9 @@ pub(super) enum VariableDomain {
     /// An inclusive range.
     Int(i64, i64),
     Instant,
-    /// Strings, lists or JSON values.
+    /// Strings whose length is in an inclusive range.
+    Text(i64, i64),
+    /// Lists or JSON values.
     Opaque,
 }
 

@@ -1,12 +1,21 @@
 //! Operations on lists and sets. Terms have no operators for them, so the result for an unknown list is unknown.
 
 use super::{Evaluator, Term};
+use crate::logs::symbolic::term::{Variable, VariableDomain};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{Elements, ListEdit, ListQuery, ValueExpr};
 
+/// The length of an unknown text is a variable of its own, whose number is greater by this.
+const FIRST_LENGTH: u32 = 1 << 31;
+
 impl Evaluator<'_> {
     pub(super) fn over_elements(&self, over: &Elements) -> Term {
-        let Some(items) = self.path(&over.list).value().and_then(|list| list.elements()) else { return Term::Unknown };
+        let list = self.path(&over.list);
+        if let Term::Variable(Variable { id, domain: VariableDomain::Text(shortest, longest) }) = list {
+            return Term::Variable(Variable { id: id + FIRST_LENGTH, domain: VariableDomain::Int(shortest, longest) });
+        }
+
+        let Some(items) = list.value().and_then(|list| list.elements()) else { return Term::Unknown };
         let results = items.iter().map(|item| {
             let inner = Evaluator { elements: &[self.elements, &[item]].concat(), ..*self };
             match inner.holds(&over.condition) {
