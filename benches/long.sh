@@ -2,10 +2,10 @@
 # Long versions of tests that run briefly after every change. Prints a row for each: subject, number of runs,
 # result, name, seed, date, commit. A run that finds a fault fails and prints it.
 #
-#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|timed-logs|diff|clients|values|outbox|tables|rollout|kills|charges|operator|operator-histories|agent|host|unbounded|trades|migrations|keys|classes|zones|without-clocks|timed-proofs|messages|running|proofs|pages|faults|service]...     (all of them, if none is named)
+#   benches/long.sh [texts|schema|commands|declarations|sizes|random|related|compiled|fuzz|threads|crashes|requests|logs|timed-logs|diff|clients|values|outbox|tables|rollout|kills|charges|operator|operator-histories|agent|host|unbounded|trades|services|migrations|keys|classes|zones|without-clocks|timed-proofs|messages|running|proofs|pages|faults|service]...     (all of them, if none is named)
 set -euo pipefail
 cd "$(dirname "$0")/.."
-known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs timed-logs diff clients values outbox tables rollout kills charges operator operator-histories agent host unbounded trades migrations keys classes zones without-clocks timed-proofs messages running proofs pages faults service)
+known=(texts schema commands declarations sizes random related compiled fuzz threads crashes requests logs timed-logs diff clients values outbox tables rollout kills charges operator operator-histories agent host unbounded trades services migrations keys classes zones without-clocks timed-proofs messages running proofs pages faults service)
 asked=("${@:-${known[@]}}")
 for name in "${asked[@]}"; do
     [[ " ${known[*]} " == *" $name "* ]] || { echo "error: no long run is called \`$name\`; known are ${known[*]}" >&2; exit 2; }
@@ -145,6 +145,11 @@ for name in "${asked[@]}"; do
         variable=SELVEDGE_TRADES
         found=$(tried 24 selvedge-checker checker unbounded::inference::the_rules) || { echo "$found"; exit 1; }
         row "declarations without auxiliary rules, each with a faulty twin" "24" "all hold, all twins violated ($(sed -n 's/.*proved: //p' <<<"$found"))" fixed
+        ;;
+    services)
+        variable=SELVEDGE_SERVICES
+        found=$(tried 6 selvedge-checker checker unbounded::services::the_rules_of_other) || { echo "$found"; exit 1; }
+        row "services with tenants, a timer and a provider, without lemmas" "6" "all 30 rules are proved" fixed
         ;;
     migrations)
         variable=SELVEDGE_MIGRATIONS

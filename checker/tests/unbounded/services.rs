@@ -5,6 +5,7 @@ use selvedge_checker::mutants::{self, Case, Fate};
 use selvedge_engine::check::Options;
 use selvedge_engine::report::{Extent, Report};
 use selvedge_engine::verdict::Verdict;
+use selvedge_tests::asked_or;
 use std::collections::BTreeSet;
 
 const TICKETS: &str = include_str!("../../../examples/tickets/src/lifecycle.life");
@@ -80,6 +81,27 @@ fn a_fault_that_needs_two_refunds_is_found() {
 fn each_planted_fault_of_the_tickets_gets_a_path() {
     if has_z3() {
         assert_violated(&FAULTS[1..]);
+    }
+}
+
+/// Services of six trades, each with five true rules and no lemma. The first two need a sum and a count.
+const TRADES: [&str; 6] = [
+    include_str!("services/lab.life"),
+    include_str!("services/rental.life"),
+    include_str!("services/payroll.life"),
+    include_str!("services/lockers.life"),
+    include_str!("services/domains.life"),
+    include_str!("services/subs.life"),
+];
+
+#[test]
+#[ignore = "slow: infers the invariants of whole services"]
+fn the_rules_of_other_trades_are_proved() {
+    if has_z3() {
+        for text in TRADES.iter().take(asked_or("SELVEDGE_SERVICES", 2)) {
+            let shown = shown(&check(text));
+            assert!(shown.contains("5 of 5 declared safety rules are proved"), "{shown}");
+        }
     }
 }
 

@@ -157,6 +157,20 @@ impl Restatement {
     }
 }
 
+/// Collects the values that are copied into a field, or into the fields of a record that is built there.
+fn add_copies(value: &ValueExpr, field: Path, known: &mut Vec<(Path, Path)>) {
+    match value {
+        ValueExpr::Path(value) => known.push((value.clone(), field)),
+        ValueExpr::Record(_, parts) => {
+            for (index, part) in parts.iter().enumerate() {
+                let steps = [field.steps.as_slice(), &[Step::Field(index)]].concat();
+                add_copies(part, Path { root: ROW, steps }, known);
+            }
+        }
+        _ => {}
+    }
+}
+
 fn is_now(value: &ValueExpr) -> bool {
     matches!(value, ValueExpr::Number(number) if **number == Expr::Time(Time::Instant(Expr::Time(Time::Now).into())))
 }
@@ -174,12 +188,9 @@ impl Viewpoint {
     fn new(entity: EntityId, root: Root, key: Path, sets: &[Assignment]) -> Self {
         let mut known = vec![(key, column(ROW, Slot::Key))];
         for set in sets {
-            if let ValueExpr::Path(value) = &set.value
-                && value.root != root
-            {
-                known.push((value.clone(), column(ROW, Slot::Field(set.field))));
-            }
+            add_copies(&set.value, column(ROW, Slot::Field(set.field)), &mut known);
         }
+        known.retain(|(value, _)| value.root != root);
         Self { entity, root, known }
     }
 

@@ -4,11 +4,12 @@
 //! invariant among them needs a proof in turn. These questions are about any number of rows.
 
 use super::terms::is_aggregate;
+use crate::unbounded::fixed_rows::EntityReads;
 use crate::unbounded::places::ValuePlaces;
 use crate::unbounded::smt::induction::{InductiveClaim, steps_of};
 use crate::unbounded::smt::script::SmtScript;
 use crate::unbounded::smt::session::SmtSession;
-use selvedge_spec::ir::{Comparison, Expr};
+use selvedge_spec::ir::{Comparison, EntityId, Expr};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The work for one question.
@@ -16,6 +17,9 @@ const WORK: u64 = 300_000;
 
 /// The invariants with counts or sums that one question adds. The laws for sums grow with the square of their number.
 const AGGREGATES: usize = 4;
+
+/// The most such invariants that get a question of their own first, and the most plain ones in that question.
+const ALONE: (usize, usize) = (8, 24);
 
 /// Indices of claims.
 type ClaimSet = BTreeSet<usize>;
@@ -42,10 +46,11 @@ pub(super) fn select<'a>(
     let own = claims.len();
     let inferred = invariants.iter().map(|it| InductiveClaim::invariant(String::new(), it.clone()));
     let all: Vec<_> = claims.drain(..).chain(inferred).collect();
-    let batches: Vec<Vec<_>> =
-        batches(invariants).into_iter().map(|batch| batch.into_iter().map(|it| it + own).collect()).collect();
     let mut selection = Selection { places, claims: &all, own, failed: ClaimSet::new(), uses: BTreeMap::new() };
     while let Some(claim) = selection.needed().into_iter().find(|claim| !selection.uses.contains_key(claim)) {
+        let mut batches = batches(invariants, &all[claim]);
+        batches.iter_mut().flatten().for_each(|index| *index += own);
+
         if let Some(used) = selection.support(session, claim, &batches)? {
             selection.uses.insert(claim, used);
         } else {
@@ -60,20 +65,40 @@ pub(super) fn select<'a>(
     Ok(selection.needed().range(own..).map(|claim| invariants[claim - own].clone()).collect())
 }
 
-/// Divides the invariants into sets for one question each, cheap ones first: none, all without counts and sums, and then
-/// those together with a few others.
-fn batches(invariants: &[Expr]) -> Vec<Vec<usize>> {
+/// Divides the invariants into sets for one question each about a claim, cheap ones first: none; all without counts and
+/// sums; each of the likeliest others, with a few of those about its entities; and then all of those with a few others.
+fn batches(invariants: &[Expr], claim: &InductiveClaim<'_>) -> Vec<Vec<usize>> {
     let is_equation = |part: &Expr| matches!(part, Expr::Compare(Comparison::Eq, ..)) && part.contains(is_aggregate);
     let asks_for_row = |part: &Expr| matches!(part, Expr::Quantified { all: false, .. });
     let (plain, mut others): (Vec<_>, Vec<_>) = (0..invariants.len())
         .partition(|it| !invariants[*it].contains(|part| is_aggregate(part) || asks_for_row(part)));
-    others.sort_by_key(|it| !invariants[*it].contains(is_equation));
+    let entities: Vec<_> = invariants.iter().map(entities_of).collect();
+
+    // An equation about the rows in one state is mostly an accident, or follows from one about all.
+    let is_conditional = |it: &Expr| matches!(it, Expr::Quantified { body, .. } if matches!(**body, Expr::Implies(..)));
+    let read = claim.condition().as_ref().map(entities_of);
+    others.sort_by_cached_key(|index| {
+        let invariant = &invariants[*index];
+        (Some(&entities[*index]) != read.as_ref(), is_conditional(invariant), !invariant.contains(is_equation))
+    });
+
     let mut batches = vec![Vec::new(), plain.clone()];
+    for other in others.iter().take(ALONE.0) {
+        let near = plain.iter().filter(|it| entities[**it].is_subset(&entities[*other])).take(ALONE.1);
+        batches.push(near.chain([other]).copied().collect());
+    }
+
     let first = &others[..others.len().min(AGGREGATES)];
     for (index, chunk) in others.chunks(AGGREGATES).enumerate() {
         batches.push([plain.as_slice(), if index == 0 { &[] } else { first }, chunk].concat());
     }
     batches
+}
+
+fn entities_of(condition: &Expr) -> BTreeSet<EntityId> {
+    let mut reads = EntityReads::default();
+    reads.expr(condition);
+    reads.0
 }
 
 impl Selection<'_, '_> {

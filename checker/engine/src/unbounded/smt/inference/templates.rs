@@ -343,7 +343,7 @@ impl<'s> Vocabulary<'s> {
         }));
     }
 
-    /// Guesses that some row names this one, and that a field limits such rows. Equations have a module of their own.
+    /// Guesses that some row names this one, and that a field or a constant limits such rows. Equations have a module of their own.
     fn guess_aggregate(&self, aggregate: &Aggregate, breadth: Breadth, guesses: &mut Guesses) {
         let system = self.row.system;
         let total = aggregate.term(system);
@@ -358,6 +358,21 @@ impl<'s> Vocabulary<'s> {
             guesses.add([Comparison::Eq, Comparison::Le].map(|order| compare(order, &total.expr, &term.expr)));
             if breadth == Breadth::Wide {
                 self.guess_total(&total, term, guesses);
+            }
+        }
+
+        // The limit of a rule often holds for the rows in earlier states too, which the guards count.
+        for condition in &self.restated.of_rules {
+            let Expr::Compare(order, limited, limit) = condition else { continue };
+            let is_alike = match (&**limited, &total.expr) {
+                (Expr::Count(one), Expr::Count(other)) => one.entity == other.entity,
+                (Expr::Sum(path, one), Expr::Sum(summand, other)) => one.entity == other.entity && path == summand,
+                _ => false,
+            };
+            // A `never` states the opposite of its limit.
+            let order = if matches!(order, Comparison::Lt | Comparison::Ge) { Comparison::Lt } else { Comparison::Le };
+            if is_alike && matches!(**limit, Expr::Literal(_)) {
+                guesses.add([compare(order, &total.expr, limit)]);
             }
         }
     }
