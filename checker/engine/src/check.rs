@@ -6,8 +6,8 @@ use crate::beyond_bound;
 use crate::bounded::check_within_bound;
 use crate::declaration::{CommandError, Declaration};
 use crate::report::Report;
-use crate::subject::{Interpreted, Opaque, Subject};
-use crate::unbounded::{MakeSubject, check_unbounded};
+use crate::subject::{Opaque, Subject};
+use crate::unbounded::{MakeSubject, check_unbounded, interpreter};
 use selvedge_spec::interpret::Input;
 use selvedge_spec::ir::{CommandId, System};
 use std::sync::Arc;
@@ -17,9 +17,7 @@ use std::sync::Arc;
 /// # Errors
 /// If the bound is unknown or too large, or this build lacks the engine.
 pub fn check_interpreted(declaration: &Declaration, options: &Options) -> Result<Report, CommandError> {
-    check_any(declaration, options, &|system, commands| {
-        Ok(Opaque::new(Interpreted::new(Arc::clone(system), commands.into())))
-    })
+    check_any(declaration, options, &interpreter)
 }
 
 /// Checks within a bound or without one, as the options and the declaration say.

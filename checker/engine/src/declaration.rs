@@ -82,6 +82,11 @@ impl Declaration {
         Ok(Self::analyse(path, text, colour)?)
     }
 
+    /// Wraps a system for a caller that prints no report.
+    pub(crate) fn without_text(system: System) -> Self {
+        Self { system: Arc::new(system), path: String::new(), text: "".into(), positions: [].into() }
+    }
+
     fn analyse(path: &str, text: &str, colour: bool) -> Result<Self, RefusedDeclaration> {
         let is_rust = is_rust(path);
         let found = source::declarations(text, is_rust);
@@ -202,10 +207,21 @@ impl Declaration {
         let mut rest = self.text_from(at);
         let mut statement = String::new();
         let mut depth = 0_usize;
+        // A `due` has no semicolon. It ends before the first block that has one, which is that of the outcomes.
+        let is_due = rest.starts_with("due ");
+        let mut block = 0;
+
         while !rest.is_empty() {
             let (token, after) = rest.split_at(token_length(rest));
             match token {
-                "{" => depth += 1,
+                "{" => {
+                    block = if depth == 0 { statement.len() } else { block };
+                    depth += 1;
+                }
+                ";" if is_due && depth > 0 => {
+                    statement.truncate(block);
+                    break;
+                }
                 "}" if depth == 0 => break,
                 "}" => depth -= 1,
                 _ => {}

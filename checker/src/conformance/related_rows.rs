@@ -1,8 +1,9 @@
-//! Test vectors with several rows, found by exploring the bounds.
+//! Test vectors with several rows, found by exploring the bounds, or else by random runs.
 
 use super::instants::{TimedStep, shape, steps};
 use super::vectors::VectorSet;
 use selvedge_core::internal::deliveries;
+use selvedge_engine::unbounded::internal::example_steps;
 use selvedge_spec::interpret::{self, EvalError, Input, RowChange, Scope, World};
 use selvedge_spec::ir::{Bound, Command, CommandId, Comparison, Expr, Literal, Outcome, System, Target, Type};
 use std::cmp::Ordering;
@@ -19,13 +20,28 @@ const MOST_DELIVERIES: usize = 200;
 /// within the other bounds, and within the first bound with more values for each input.
 pub(super) fn find_vectors(system: &System, kept: &mut VectorSet) {
     let whole = system.as_declared();
-    let Some(first) = whole.bounds.first() else { return };
+    let Some(first) = whole.bounds.first() else { return from_runs(system, kept) };
     // Instants multiply the worlds, but hardly the ways in which a guard is evaluated.
     let most = if kept.has_time { MOST_STEPS / 20 } else { MOST_STEPS };
 
     within(system, first, most, kept);
     whole.bounds[1..].iter().for_each(|bound| within(system, bound, most / 4, kept));
     within(system, &widened(whole, first), most / 4, kept);
+}
+
+/// Takes the steps of the runs with which a check without a bound reaches the outcomes.
+fn from_runs(service: &System, kept: &mut VectorSet) {
+    for (world, command, input) in example_steps(service) {
+        if command.0 >= service.commands.len() {
+            continue;
+        }
+
+        let own_rows = rows_of(service, &world);
+        for timed in steps(service, kept.has_time, &own_rows, command, &input) {
+            let evaluation = evaluation(service, &own_rows, (command, &input), &timed);
+            kept.keep((command, &input), &own_rows, timed, evaluation);
+        }
+    }
 }
 
 /// Explores the worlds of a bound, in turn from the oldest and from the newest. So near worlds are complete, and some

@@ -248,3 +248,16 @@ fn a_service_with_time_and_messages_conforms_unless_it_is_off_by_a_millisecond()
         assert!(exit == 1 && out.contains("does not conform") && out.contains(cell), "{fault}: {out}");
     }
 }
+
+#[test]
+fn related_rows_get_their_vectors_without_a_bound() {
+    let service = include_str!("../unbounded/services/lockers.life");
+    let declaration = selvedge_engine::declaration::Declaration::parse("lockers.life", service, false).unwrap();
+    let found = vectors(&declaration.system);
+
+    let missing: Vec<_> = found.missing.iter().map(ToString::to_string).collect();
+    // These need a parcel without its locker, which no run has.
+    let cells: Vec<_> = missing.iter().filter_map(|words| words.split(':').next()).collect();
+    assert_eq!(cells, ["TakeBack.no in Overdue", "Closed.again in Opening"]);
+    assert!(found.all.iter().any(|vector| vector.world.all_rows().count() > 2));
+}

@@ -1,11 +1,10 @@
 //! Induction without the searches, for callers that search in their own way.
 
 use super::fixed_rows::EntityReads;
-use super::{UnboundedCheck, with_check};
+use super::{UnboundedCheck, interpreter, with_check};
 use crate::declaration::{CommandError, Declaration};
 use crate::options::Options;
 use crate::rules::RuleId;
-use crate::subject::{Interpreted, Opaque};
 use selvedge_spec::ir::{Expr, Name, Rule, RuleBody, RuleKind, SpanId, System};
 use selvedge_spec::print::Printer;
 use std::sync::Arc;
@@ -127,9 +126,6 @@ fn with_interpreter<T>(
     options: &Options,
     work: impl FnOnce(UnboundedCheck<'_>) -> T,
 ) -> Result<T, CommandError> {
-    let interpreter =
-        |system: &Arc<_>, commands: &[_]| Ok(Opaque::new(Interpreted::new(Arc::clone(system), commands.into())));
-
     with_check(declaration, options, &interpreter, |mut check| {
         check.has_report = false;
         work(check)

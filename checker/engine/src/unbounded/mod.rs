@@ -18,7 +18,7 @@
 //! | `smt` | induction for the remaining rules, inference of invariants, paths, and certificates (feature `solver`) |
 //! | `induction_only` | the induction without the searches, for `selvedge migrate` |
 //! | `derived_bound` | a bound for the liveness rules of a declaration that has none |
-//! | `runs_only` | the runs without the rest, for `selvedge mutants` |
+//! | `runs_only` | the runs without the rest, for `selvedge mutants` and the test vectors |
 //! | `fixed_rows`, `verdicts` | the scope of each verdict, and the report |
 //!
 //! `docs/internals/soundness.md` lists the assumptions of these proofs.
@@ -64,7 +64,7 @@ use crate::progress::Stage;
 use crate::report::{Report, UnboundedReport};
 use crate::rules::{Builtin, Ruling, rules_of};
 use crate::search::{Explored, Method};
-use crate::subject::Opaque;
+use crate::subject::{Interpreted, Opaque};
 use crate::support::numbers::plural;
 use evidence::RuleEvidence;
 use message_log::MessageLogs;
@@ -79,12 +79,12 @@ use std::time::Instant;
 #[cfg(feature = "solver")]
 pub use induction_only::{Induction, prove_by_induction};
 
-/// What `selvedge migrate` and `selvedge mutants` need. It can change in any release.
+/// What `selvedge migrate`, `selvedge mutants` and the test vectors need. It can change in any release.
 #[doc(hidden)]
 pub mod internal {
     #[cfg(feature = "solver")]
     pub use super::induction_only::{Inference, ProofTask, Proofs, all_invariants, prove_with_invariants};
-    pub use super::runs_only::{ChangedCommands, RunEffort, seek_violation, seek_violations_together};
+    pub use super::runs_only::{ChangedCommands, RunEffort, example_steps, seek_violation, seek_violations_together};
 }
 
 /// The reason why no search decides a rule of a declaration with time or messages.
@@ -93,6 +93,12 @@ const TIME_OR_MESSAGES: &str = "no search without a bound covers time, messages 
 /// A function that creates the system under check for some commands. All its subjects must support
 /// [`Subject::restore`](crate::subject::Subject::restore).
 pub type MakeSubject<'a> = &'a dyn Fn(&Arc<System>, &[(CommandId, Input)]) -> Result<Opaque, String>;
+
+/// The [`MakeSubject`] for a check without generated code.
+#[expect(clippy::unnecessary_wraps, reason = "other such functions can fail")]
+pub(crate) fn interpreter(system: &Arc<System>, commands: &[(CommandId, Input)]) -> Result<Opaque, String> {
+    Ok(Opaque::new(Interpreted::new(Arc::clone(system), commands.into())))
+}
 
 /// A check in progress.
 #[expect(clippy::struct_excessive_bools, reason = "they are independent facts about the declaration and the caller")]

@@ -1,16 +1,14 @@
-//! Random runs without searches and proofs, for callers that only ask whether faulty code is caught.
+//! Random runs without searches and proofs, for callers that only ask whether faulty code is caught, or need examples.
 
 use super::runs::{FOUND_BY_RUN, Run};
 use super::simulation::RunStep;
-use super::{MakeSubject, UnboundedCheck, with_check};
+use super::{MakeSubject, UnboundedCheck, interpreter, with_check};
 use crate::declaration::{CommandError, Declaration};
 use crate::options::Options;
 use crate::report::Report;
-use crate::subject::{Interpreted, Opaque};
-use selvedge_spec::interpret::step_at;
+use selvedge_spec::interpret::{Input, World, step_at};
 use selvedge_spec::ir::{CommandId, System};
-use std::collections::BTreeSet;
-use std::sync::Arc;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The runs that all mutants share, for each short run.
 const SHARED_RUNS: usize = 100;
@@ -82,8 +80,6 @@ pub fn seek_violations_together(
             check.into_report("the mutant")
         })?
     };
-    let interpreter =
-        |system: &Arc<_>, commands: &[_]| Ok(Opaque::new(Interpreted::new(Arc::clone(system), commands.into())));
 
     with_check(declaration, options, &interpreter, |mut check| {
         check.seek_only(is_sought);
@@ -109,6 +105,44 @@ pub fn seek_violations_together(
         }
         Ok(())
     })?
+}
+
+/// Returns the commands of some runs that together reach as many cells as they can, each with the world before it, and
+/// each command for each row at their ends. These worlds also have rows of hidden entities, after those of the declared ones.
+#[must_use]
+pub fn example_steps(system: &System) -> Vec<(World, CommandId, Input)> {
+    let declaration = Declaration::without_text(system.as_declared().clone());
+    let collect = |mut check: UnboundedCheck<'_>| {
+        check.seek_only(&|_| false);
+        check.run_randomly();
+
+        let mut steps = BTreeSet::new();
+        let mut ends = Vec::new();
+        for run in &check.runs.beginnings {
+            let mut simulation = check.simulation(run.first);
+            for step in &run.steps {
+                if let RunStep::Command(id, input) = step {
+                    steps.insert((simulation.world.clone(), *id, input.clone()));
+                }
+                simulation.take(step);
+            }
+
+            ends.push(simulation.world);
+        }
+
+        // No run sends a message to a row that cannot have caused it, but the command has an answer for that too.
+        let inputs: BTreeMap<_, _> = steps.iter().map(|(_, id, input)| (*id, input.clone())).collect();
+        for (world, (id, input)) in ends.iter().flat_map(|world| inputs.iter().map(move |sent| (world, sent))) {
+            let command = check.system().command(*id);
+            for row in world.rows(command.entity) {
+                let mut input = input.clone();
+                input.0[command.key_input] = Some(row.key.clone());
+                steps.insert((world.clone(), *id, input));
+            }
+        }
+        steps.into_iter().collect()
+    };
+    with_check(&declaration, &Options::default(), &interpreter, collect).unwrap_or_default()
 }
 
 impl UnboundedCheck<'_> {

@@ -328,7 +328,8 @@ impl<'a> ZoneCheck<'a> {
             }
         }
         best.into_iter().for_each(|(search, doubts)| self.adopt(search, doubts));
-        if matches!(self.stop, Some(Stop::Memory | Stop::Time)) {
+        // A search that only pauses can be the last, if the one without clocks then reaches a limit.
+        if self.stop.is_some() {
             self.contents.extend(model.shapes.contents());
         }
         for (total, own) in self.exercised.iter_mut().zip(&prober.exercised) {

@@ -113,7 +113,12 @@ impl Page {
         }
         if rule.verdict == Verdict::Vacuous && REACH_OUTCOMES.map(Builtin::name).contains(&rule.name.as_str()) {
             let allow = "`#[allow(every_outcome_reached, reason = \"...\")]`";
-            self.line(indent, &format!("Widen the bound, or write {allow} before the outcome."));
+            let first = if report.left_out_commands().is_empty() {
+                "Widen the bound"
+            } else {
+                "Some bound has to send the commands after `without`. Add one, widen this one"
+            };
+            self.line(indent, &format!("{first}, or write {allow} before the outcome."));
         }
 
         if !rule.start.is_empty() {

@@ -233,6 +233,7 @@ impl Outline {
             return check.finish();
         }
 
+        let contents = if contents.is_empty() { std::mem::take(&mut check.contents) } else { contents };
         check.forget_zones();
         check.zones = worlds;
         check.stop = stop;
