@@ -35,10 +35,13 @@ pub(crate) fn operator(word: &str) -> Option<Advice> {
     })
 }
 
+/// The advice for a default value, in any spelling.
+pub(crate) const NO_DEFAULT: &str = "a field has no default: set it in each outcome that creates a row";
+
 /// Returns the advice for a word that continues a field or a condition in another language.
 pub(crate) fn clause(word: &str) -> Option<Advice> {
     Some(match word {
-        "default" | "DEFAULT" => explain("a field has no default: set it in each outcome that creates a row"),
+        "default" | "DEFAULT" => explain(NO_DEFAULT),
         "unique" | "UNIQUE" => explain("state it as a rule: `always name: unique(x.field for x in Entity);`"),
         "references" | "REFERENCES" => explain("the type of a reference is `ref Entity`"),
         "like" | "LIKE" => explain("a text is only compared as a whole, by `==` or `!=`"),

@@ -228,7 +228,11 @@ impl WrittenNumber<'_> {
              answer where the result leaves it"
                 .to_owned()
         } else {
-            format!("let an outcome above answer `when {value} {symbol} {end}`")
+            let mut reads_row = false;
+            self.value.visit_paths(&mut |path| reads_row |= path.root == Root::Row);
+            let may_be_absent = known.command.answers.at(None).iter().any(|other| *other >= self.outcome);
+            let test = if reads_row && may_be_absent { "present && " } else { "" };
+            format!("let an outcome above answer `when {test}{value} {symbol} {end}`")
         };
         scope.report(Diagnostic::new(Code::OutOfRange, self.at, message).help(help));
         true

@@ -30,7 +30,7 @@ pub(super) fn command(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed
     } else {
         KeyDecl::Input(inside.name("the input that names the row")?)
     };
-    inside.end("`]`")?;
+    inside.end_of_key()?;
 
     let actor = match cursor.take_word("by") {
         Some(_) => Some(cursor.name("the actor that issues it")?),

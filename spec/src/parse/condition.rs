@@ -66,7 +66,7 @@ fn negation(cursor: &mut Cursor<'_>) -> Parsed<ConditionDecl> {
         let inner = cursor.parser().nested(cursor, negation)?;
         return Ok(ConditionDecl::Not(Box::new(inner)));
     }
-    atom(cursor)
+    foreign::exists(cursor)?.map_or_else(|| atom(cursor), Ok)
 }
 
 /// `(condition)`, `absent`, `present`, `elsewhere`, `in {A, B}`, `all row in Entity: condition` or a comparison
@@ -117,7 +117,7 @@ pub(super) fn quantifier(cursor: &mut Cursor<'_>) -> Parsed<Option<Quantifier>> 
     }
     cursor.word("in")?;
     let collection = collection(cursor)?;
-    take_colon(cursor).ok_or_else(|| cursor.expected("`:`"))?;
+    take_colon(cursor).ok_or_else(|| foreign::missing_colon(cursor, &query))?;
     Ok(Some(Quantifier { query, name, collection }))
 }
 

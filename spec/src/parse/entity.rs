@@ -43,7 +43,8 @@ fn member(cursor: &mut Cursor<'_>, entity: &mut EntityDecl) -> Parsed<()> {
         let mut key = types::field(cursor)?;
         key.attributes = attributes;
         if let Some(first) = &entity.key {
-            let problem = Diagnostic::new(Code::DuplicateName, at, "an entity has one key");
+            let problem = Diagnostic::new(Code::DuplicateName, at, "an entity has one key")
+                .help("a key of several values is a record: `record Id { a: Int, b: Int }` and `key id: Id;`");
             return Err(problem.related(first.name.at, "the first one").into());
         }
         entity.key = Some(key);

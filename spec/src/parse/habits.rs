@@ -3,8 +3,8 @@
 //! Where the grammar allows nothing else, the parser reads such a spelling as what its author meant. It reports an error
 //! with the right form and goes on, so the same run also finds the errors behind it.
 
-use super::Parser;
 use super::cursor::Cursor;
+use super::{Parsed, Parser};
 use crate::code::Code;
 use crate::diagnostics::{Diagnostic, Edit};
 use crate::ir::SpanId;
@@ -56,6 +56,15 @@ impl Cursor<'_> {
             self.parser().correct(at, "expected `=`, found `:`", "field = value", vec![Edit::replace(at, at, " =")]);
             Some(at)
         })
+    }
+
+    /// Fails unless this is the end of the brackets around a key.
+    pub(super) fn end_of_key(&self) -> Parsed<()> {
+        if self.peek_comma() {
+            let help = "a key of several values is a record: `Entity[Id { a = input.a, b = input.b }]`";
+            return Err(self.expected("`]`").help(help).into());
+        }
+        self.end("`]`")
     }
 
     /// Returns true if a call such as `.len()` is next.

@@ -252,6 +252,6 @@ pub(super) fn path(cursor: &mut Cursor<'_>) -> Parsed<PathDecl> {
 pub(super) fn row_key(cursor: &mut Cursor<'_>, group: &Group) -> Parsed<Operand> {
     let mut inside = Cursor::inside(cursor.parser(), group);
     let key = cursor.parser().nested(&mut inside, operand)?;
-    inside.end("`]`")?;
+    inside.end_of_key()?;
     Ok(key)
 }

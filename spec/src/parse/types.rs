@@ -73,6 +73,13 @@ pub(super) fn field(cursor: &mut Cursor<'_>) -> Parsed<FieldDecl> {
         Some(_) => Some(cursor.text("a wire name in quotes")?),
         None => None,
     };
+
+    // The field stays, so that its uses are checked in the same run.
+    if let Some(at) = cursor.take_punct("=") {
+        let problem = Diagnostic::new(Code::Syntax, at, "a field ends after its type");
+        cursor.parser().sink.report(problem.help(foreign_words::NO_DEFAULT));
+        while cursor.next().is_some() {}
+    }
     Ok(FieldDecl { attributes, name, ty, optional, wire })
 }
 

@@ -46,7 +46,7 @@ fn the_fix_of_each_guess_gives_the_right_form() {
     }
 }
 
-/// Only `some a, b` keeps the rest of its rule from being read, and that has no other guess.
+/// Only a comma in a quantifier keeps the rest of its rule from being read, and those rules have no other guess.
 #[test]
 fn one_run_reports_all_guesses() {
     let found = analysed(&with_guesses(|_| true)).diagnostics;
@@ -66,6 +66,10 @@ fn a_guess_without_a_fix_is_told_what_to_write() {
         ("until: Timestamp;", "until: Timestamp; timer expiry: after 7d => move lose;", "due self."),
         ("view Books", "timer Expiry after 7d; view Books", "due self."),
         ("renewals: Count;", "renewals: Count default 0;", "set it in each outcome"),
+        ("renewals: Count;", "renewals: Count = 0;", "set it in each outcome"),
+        ("key id: Int;", "key id: Int; key day: Int;", "is a record"),
+        ("on Show[id]", "on Show[id, id]", "is a record"),
+        ("full when Show[input.show]", "full when Show[input.show, 1]", "is a record"),
         ("0..=100", "0..100", "includes both of its ends"),
         ("reader = input.member,", "reader = reader,", "`input.reader` or `self.reader`"),
     ] {
@@ -73,6 +77,31 @@ fn a_guess_without_a_fix_is_told_what_to_write() {
         assert!(text.contains(right), "{right}");
         let first = analysed(&text.replace(right, guess)).diagnostics.remove(0);
         assert!(first.fix.is_empty() && first.help.as_ref().is_some_and(|help| help.contains(advice)), "{first:?}");
+    }
+}
+
+#[test]
+fn the_guard_that_a_range_asks_for_is_accepted_as_it_is() {
+    for first in ["", "unknown when absent => reject Refused;"] {
+        let with = |guard: &str| {
+            format!(
+                "context bank {{
+                    newtype Money(Int in 0..=1000);
+                    entity Account {{ key id: Int; balance: Money; states initial final Open; }}
+                    error Refused {{}}
+                    command Make(id: Int) on Account[id] {{ ok when absent => create, set {{ balance = 0 }}; no otherwise => keep; }}
+                    command Add(id: Int, amount: Money) on Account[id] {{
+                        {first} {guard}
+                        ok when present && input.amount > 0 => set {{ balance = self.balance + input.amount }};
+                        no otherwise => reject Refused;
+                    }}
+                }}"
+            )
+        };
+        let help = analysed(&with("")).diagnostics.remove(0).help.expect("a help");
+        let guard = help.split('`').nth(1).expect("a guard");
+        assert_eq!(guard.contains("present"), first.is_empty());
+        assert_eq!(analysed(&with(&format!("full {guard} => reject Refused;"))).diagnostics, []);
     }
 }
 

@@ -72,6 +72,40 @@ pub(super) fn several_names(cursor: &Cursor<'_>, query: &ListQuery, first: &Name
     problem.help(format!("write `{word} {first} in {entity}: {word} {second} in {entity}:`")).fix(vec![edit])
 }
 
+/// The error for a quantifier without its `:`, as in `all a in A, b in B`.
+pub(super) fn missing_colon(cursor: &Cursor<'_>, query: &ListQuery) -> Diagnostic {
+    let problem = cursor.expected("`:`");
+    let word = match query {
+        ListQuery::All if cursor.peek_comma() => "all",
+        ListQuery::Some if cursor.peek_comma() => "some",
+        _ => return problem,
+    };
+
+    let edit = Edit::replace(problem.at, problem.at, format!(": {word}"));
+    problem.help(format!("each row has its own `{word}`: `{word} a in A: {word} b in B:`")).fix(vec![edit])
+}
+
+/// `exists Entity[key]`
+pub(super) fn exists(cursor: &mut Cursor<'_>) -> Parsed<Option<ConditionDecl>> {
+    let [TokenTree::Ident(word), TokenTree::Ident(_), TokenTree::Group(key), ..] = cursor.rest() else {
+        return Ok(None);
+    };
+    if !word.to_string().eq_ignore_ascii_case("exists")
+        || key.delimiter() != Delimiter::Bracket
+        || !is_before_new_word(cursor)
+    {
+        return Ok(None);
+    }
+
+    let at = cursor.location();
+    cursor.next();
+    let row = operand::path(cursor)?;
+    let edits =
+        vec![Edit::replace(at, row.first().at, row.first().as_str()), Edit::after(cursor.last_location(), " is some")];
+    cursor.parser().correct(at, "a row `is some` or `is none`", &format!("{row} is some"), edits);
+    Ok(Some(ConditionDecl::Is(row, true)))
+}
+
 /// `(A, B)` or `[A, B]` after `in`
 pub(super) fn states(cursor: &mut Cursor<'_>) -> Option<Group> {
     let group = cursor.take_group(Delimiter::Parenthesis).or_else(|| cursor.take_group(Delimiter::Bracket))?;
