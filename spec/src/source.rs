@@ -142,6 +142,11 @@ fn calls(text: &str) -> Result<Vec<Group>, LexError> {
 /// starts with neither.
 #[must_use]
 pub fn opaque_length(text: &str) -> usize {
+    // Callers ask at every character, and this crate is not optimised.
+    if !matches!(text.as_bytes(), [b'/' | b'r' | b'"', ..]) {
+        return 0;
+    }
+
     if text.starts_with("//") {
         return text.find('\n').unwrap_or(text.len());
     }

@@ -15,17 +15,18 @@ pub(super) fn check(text: &str, range: Range<usize>) -> Result<(), LexError> {
     // True if a `;`, a `,` or a `}` is the last token so far, and is in this line.
     let mut ends_item = false;
     for (offset, piece) in pieces(text, range) {
-        let found = match piece {
-            _ if piece.starts_with("//") => hidden_line(piece).or_else(|| trailing_docs(piece, ends_item)),
-            _ if piece.starts_with('"') => wrong_quote(piece).filter(|(at, _)| piece[*at..].contains('“')),
-            "," => thousands(&text[..offset], &text[offset + 1..]),
+        let bytes = piece.as_bytes();
+        let found = match bytes {
+            [b'/', b'/', ..] => hidden_line(piece).or_else(|| trailing_docs(piece, ends_item)),
+            [b'"', ..] => wrong_quote(piece).filter(|(at, _)| piece[*at..].contains('“')),
+            [b','] => thousands(&text[..offset], &text[offset + 1..]),
             _ => None,
         };
         if let Some((at, message)) = found {
             return Err(LexError { offset: offset + at, message });
         }
-        if !matches!(piece, " " | "\t") {
-            ends_item = matches!(piece, ";" | "," | "}");
+        if !matches!(bytes, [b' ' | b'\t', ..]) {
+            ends_item = matches!(bytes, [b';' | b',' | b'}']);
         }
     }
     Ok(())
@@ -49,15 +50,33 @@ pub(super) fn cause(text: &str, offset: usize) -> Option<LexError> {
     })
 }
 
-/// The comments, the strings and the other characters in a range, each with its offset.
+/// The comments, the strings, the runs of spaces or letters, and the other characters in a range, each with its offset.
 fn pieces(text: &str, range: Range<usize>) -> impl Iterator<Item = (usize, &str)> {
     let mut offset = range.start;
     std::iter::from_fn(move || {
         let rest = &text[offset..range.end];
-        let length = opaque_length(rest).max(rest.chars().next()?.len_utf8());
+        let length = match run_length(rest.as_bytes()) {
+            0 => opaque_length(rest).max(rest.chars().next()?.len_utf8()),
+            run => run,
+        };
         offset += length;
         Some((offset - length, &rest[..length]))
     })
+}
+
+/// The number of spaces or of letters at the start. An `r` is none of those, because it can begin a string.
+fn run_length(bytes: &[u8]) -> usize {
+    let mut rest = bytes;
+    if let [b' ', ..] = bytes {
+        while let [b' ', later @ ..] = rest {
+            rest = later;
+        }
+    } else {
+        while let [b'a'..=b'q' | b's'..=b'z' | b'A'..=b'Z', later @ ..] = rest {
+            rest = later;
+        }
+    }
+    bytes.len() - rest.len()
 }
 
 /// A slip: its offset in a piece, and the message.
