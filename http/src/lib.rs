@@ -21,6 +21,7 @@ mod health;
 mod identity;
 mod log_limit;
 mod metrics;
+mod origins;
 mod parameters;
 mod pools;
 mod problem;

@@ -4,7 +4,7 @@ use crate::database::with_database;
 use crate::start_error::{StartError, variable};
 use crate::threads::Threads;
 use crate::workers::{self, SendError};
-use crate::{AnyDatabase, connections, health, metrics, run_timers, subcommands};
+use crate::{AnyDatabase, connections, health, metrics, origins, run_timers, subcommands};
 use axum::Router;
 use futures_util::FutureExt;
 use futures_util::future::BoxFuture;
@@ -124,14 +124,16 @@ impl<S: Persistent<Reply: Decode> + 'static> Service<S> {
 
     /// Serves on the address in the environment variable `ADDRESS`, by default `127.0.0.1:3000`, until `SIGINT` or
     /// `SIGTERM`. If `METRICS_ADDRESS` is set, it serves `GET /metrics` there. It prints the addresses to stdout.
+    /// Pages of the origins in `SELVEDGE_CORS_ORIGINS`, separated by commas, may call your routes from a browser.
     ///
     /// # Errors
     /// If an address is wrong or in use, or a setting cannot work.
     ///
     /// # Panics
     /// As [`run_until`](Self::run_until).
-    pub async fn run(self) -> Result<(), StartError> {
+    pub async fn run(mut self) -> Result<(), StartError> {
         self.check_settings()?;
+        self.routes = origins::allow_listed(self.routes)?;
 
         let signal = stop_signal().map_err(|error| StartError::new("wait for signals", error))?;
         let (listener, address) = listen("ADDRESS", &variable("ADDRESS", "127.0.0.1:3000")?).await?;

@@ -2,6 +2,7 @@
 
 mod bad_input;
 mod bookings;
+mod browsers;
 mod description;
 mod faults;
 mod internal_events;

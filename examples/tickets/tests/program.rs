@@ -22,6 +22,8 @@ const PADDED: &str = env!("CARGO_BIN_EXE_padded-tickets");
 /// The program with a database of its own. Dropping it kills the process.
 pub(crate) struct Program {
     executable: &'static str,
+    /// The origins whose pages may call it.
+    origins: &'static str,
     process: Running,
     pub(crate) address: String,
     metrics_url: String,
@@ -146,9 +148,16 @@ fn command_of(executable: &str, folder: &Path) -> Command {
 }
 
 /// Starts a process. Returns it with its address and the URL of its metrics.
-fn spawn(executable: &str, folder: &Path, url: Option<&str>, reader: Reader) -> (Running, String, String) {
+fn spawn(
+    executable: &str,
+    origins: &str,
+    folder: &Path,
+    url: Option<&str>,
+    reader: Reader,
+) -> (Running, String, String) {
     let mut command = command_of(executable, folder);
     command.env("METRICS_ADDRESS", "127.0.0.1:0").envs(url.map(|url| ("DATABASE_URL", url)));
+    command.env("SELVEDGE_CORS_ORIGINS", origins);
     let log = File::options().create(true).append(true).open(folder.join("log")).unwrap();
     let mut process = Running::start(command.stdout(Stdio::piped()).stderr(log));
 
@@ -164,25 +173,31 @@ fn spawn(executable: &str, folder: &Path, url: Option<&str>, reader: Reader) -> 
 impl Program {
     /// Starts the program on the database at a URL, or on its default one.
     pub(crate) fn start(given_url: Option<String>) -> Self {
-        Self::launch(TEMPLATE, given_url)
+        Self::launch(TEMPLATE, "", given_url)
+    }
+
+    pub(crate) fn start_for_origins(origins: &'static str) -> Self {
+        Self::launch(TEMPLATE, origins, None)
     }
 
     /// Starts the program of `padded.rs`, for which [`stall_at`](Self::stall_at) works.
     pub(crate) fn start_padded(given_url: Option<String>) -> Self {
-        Self::launch(PADDED, given_url)
+        Self::launch(PADDED, "", given_url)
     }
 
-    fn launch(executable: &'static str, given_url: Option<String>) -> Self {
+    fn launch(executable: &'static str, origins: &'static str, given_url: Option<String>) -> Self {
         let folder = tempfile::tempdir().unwrap();
         let (event_sender, events) = channel();
         let (stall_sender, stalls) = channel();
         let reader = Reader { events: event_sender, stalls: stall_sender, trigger: Arc::default() };
-        let (process, address, metrics_url) = spawn(executable, folder.path(), given_url.as_deref(), reader.clone());
+        let (process, address, metrics_url) =
+            spawn(executable, origins, folder.path(), given_url.as_deref(), reader.clone());
 
         let url = given_url.clone().unwrap_or_else(|| format!("sqlite:{}", folder.path().join("tickets.db").display()));
         let events = (events, Vec::new()).into();
         Self {
             executable,
+            origins,
             process,
             address,
             metrics_url,
@@ -206,7 +221,7 @@ impl Program {
         self.process.kill().and_then(|()| self.process.wait()).unwrap();
         self.sql(meanwhile);
         (self.process, self.address, self.metrics_url) =
-            spawn(self.executable, self.folder.path(), self.given_url.as_deref(), self.reader.clone());
+            spawn(self.executable, self.origins, self.folder.path(), self.given_url.as_deref(), self.reader.clone());
     }
 
     /// Runs a subcommand on the same database.
