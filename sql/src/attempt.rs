@@ -6,6 +6,7 @@ use crate::clock::Clock;
 use crate::filter::{Filter, is_indexed};
 use crate::locks::{self, LockCall, Locks};
 use crate::read::{Query, REQUEST, RowLock, VERSION, tag_index};
+use crate::readiness::OpenedFile;
 use crate::statement::MOST_PARTS;
 use crate::timers;
 use crate::transaction::{Guard, Owner};
@@ -51,6 +52,7 @@ pub(crate) struct Request<'a, S: Persistent> {
     pub(crate) history: History,
     pub(crate) has_history_index: bool,
     pub(crate) faults: &'a WriteFaults,
+    pub(crate) file: Option<&'a OpenedFile>,
     pub(crate) owner: Owner,
     /// True if the written rows are to be read again and compared.
     pub(crate) reads_back: bool,
@@ -100,7 +102,10 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
             // Every exit but the commit drops the guard. That rolls back, and frees the locks of the attempt.
             let mut guard = Guard::<B>::begin(connection, self.owner, &first).await?;
             match self.attempt::<B>(guard.connection(), &mut locks, execution, selections).await {
-                Ok(executed) => return guard.commit().await.map(|()| executed),
+                Ok(executed) => {
+                    self.file.map(OpenedFile::check_cheaply).transpose()?;
+                    return guard.commit().await.map(|()| executed);
+                }
                 Err(Stop::Failed(error)) => {
                     if error.is_forbidden() {
                         self.faults.note_refused(self.accesses_for_options());

@@ -92,6 +92,7 @@ impl<T: Schema> InSqlite<T> {
             keys: Self::SYSTEM,
             key: None,
             history: History::Off,
+            file: None,
             owner: Owner::Caller,
             reads_back: false,
         };

@@ -255,6 +255,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
             history: self.history,
             has_history_index: self.has_history_index,
             faults: &self.pool.faults,
+            file: self.file.as_deref(),
             owner,
             reads_back: self.reads_back,
         }

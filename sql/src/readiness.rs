@@ -9,6 +9,7 @@ use crate::{Database, Error, mapping, schema};
 use selvedge::storage::Persistent;
 use selvedge::wire::Decode;
 use std::path::PathBuf;
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::{fs, io};
 
 impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
@@ -110,6 +111,9 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
 pub(crate) struct OpenedFile {
     path: String,
     inode: u64,
+    log: String,
+    /// The inode of the write-ahead log at the last check that has passed, or 0 if there was none.
+    log_inode: AtomicU64,
 }
 
 impl OpenedFile {
@@ -121,15 +125,27 @@ impl OpenedFile {
 
         let select = "SELECT file FROM pragma_database_list WHERE name = 'main'";
         let path = B::fetch(connection, select.to_owned(), Vec::new()).await.ok()?.concat().pop()??;
-        Some(Self { inode: inode(&path)?, path })
+        let log = format!("{path}-wal");
+        let log_inode = inode(&log).unwrap_or_default().into();
+        Some(Self { inode: inode(&path)?, path, log, log_inode })
+    }
+
+    /// Like [`check`](Self::check), for each command. Listing the open files would take longer than the command, so
+    /// this does it only after an inode has changed: no other file can get that of a log which is still open.
+    pub(crate) fn check_cheaply(&self) -> Result<(), Error> {
+        let log_inode = inode(&self.log).unwrap_or_default();
+        if inode(&self.path) != Some(self.inode) || log_inode != self.log_inode.load(Ordering::Relaxed) {
+            self.check()?;
+            self.log_inode.store(log_inode, Ordering::Relaxed);
+        }
+        Ok(())
     }
 
     fn check(&self) -> Result<(), Error> {
-        let log = format!("{}-wal", self.path);
         let lost = if inode(&self.path) != Some(self.inode) {
             &self.path
-        } else if is_open_and_deleted(&log) {
-            &log
+        } else if is_open_and_deleted(&self.log) {
+            &self.log
         } else {
             return Ok(());
         };

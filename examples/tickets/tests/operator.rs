@@ -200,6 +200,23 @@ fn a_file_that_cannot_keep_commands_is_reported() {
 }
 
 #[test]
+fn no_command_succeeds_on_a_file_that_is_gone() {
+    for name in ["file", "file-wal"] {
+        let folder = tempfile::tempdir().unwrap();
+        let program = Program::start(Some(format!("sqlite:{}", folder.path().join("file").display())));
+        let ann = program.client("a", "ann", "customer");
+        program.open_show("a", 9);
+
+        fs::remove_file(folder.path().join(name)).unwrap();
+        let answers = std::iter::repeat_with(|| ann.post("/commands/Book", &one_seat("b")));
+        let answer = answers.take(20).find(|answer| answer.status != 503).unwrap();
+
+        answer.assert_problem(500, "its log has the cause");
+        assert!(program.log().contains(&format!("{name}` was deleted")), "{}", program.log());
+    }
+}
+
+#[test]
 fn the_log_counts_a_flood_of_failures_in_a_few_lines() {
     let mut program = Program::start(None);
     let rows: Vec<_> = (0..300).map(|key| format!("('acme.tickets', 'Show', '{key}', '')")).collect();
