@@ -36,6 +36,29 @@ pub(crate) fn idempotency_key(headers: &HeaderMap) -> Result<Option<String>, Pro
     }
 }
 
+/// The other way to write an idempotency key: as a String of structured fields (RFC 9651) if it is bare, and bare if it
+/// is such a String. One whose content is empty or a String itself has no other.
+pub(crate) fn other_spelling(key: &str) -> Option<String> {
+    match unquoted(key) {
+        Some(bare) => (!bare.is_empty() && unquoted(&bare).is_none()).then_some(bare),
+        None => Some(format!("\"{}\"", key.replace('\\', r"\\").replace('"', "\\\""))),
+    }
+}
+
+/// The content of a String of structured fields.
+fn unquoted(text: &str) -> Option<String> {
+    let mut letters = text.strip_prefix('"')?.strip_suffix('"')?.chars();
+    let mut content = String::new();
+    while let Some(letter) = letters.next() {
+        content.push(match letter {
+            '\\' => letters.next().filter(|escaped| matches!(escaped, '\\' | '"'))?,
+            '"' => return None,
+            _ => letter,
+        });
+    }
+    Some(content)
+}
+
 /// Reads a body of at most `limit` bytes.
 pub(crate) async fn text(body: Body, limit: usize) -> Result<String, Problem> {
     let too_large = || Problem::new(StatusCode::PAYLOAD_TOO_LARGE, format!("a body has at most {limit} bytes"));

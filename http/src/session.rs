@@ -1,12 +1,14 @@
 //! The part of the router that depends on the store. The rest is compiled once for all stores.
 
+use crate::database::with_database;
 use crate::parameters::Parameters;
-use crate::{AnyDatabase, Identity, Problem};
+use crate::{AnyDatabase, Identity, Problem, request};
 use axum::http::StatusCode;
 use futures_util::future::BoxFuture;
 use selvedge::serve::{self, Action, Operation, Served};
 use selvedge::wire::{self, Decode};
 use selvedge::{Json, Store};
+use selvedge_sql::internal::run_once_with_alias;
 use serde_json::{Value, json};
 
 /// The JSON of a response, or the reason why there is none.
@@ -53,12 +55,12 @@ impl<S: Served<Reply: Decode>> Session for (AnyDatabase<S>, Identity<S>) {
         let (database, identity) = self;
         Box::pin(async move {
             let command = serve::command::<S>(&identity.supplied, operation.name, inputs).map_err(Problem::of_body)?;
-            let reply = match (key, &identity.name) {
-                (None, _) => database.run(command).await,
-                (Some(key), None) => database.run_once(key, command).await,
-                (Some(key), Some(name)) => {
-                    database.run_once_as(&(name, self.actor(operation), &identity.supplied), key, command).await
-                }
+            let reply = if let Some(key) = key {
+                let who = identity.name.as_ref().map(|name| (name, self.actor(operation), &identity.supplied));
+                let alias = request::other_spelling(key);
+                with_database!(database, it => run_once_with_alias(it, who.as_ref(), key, alias.as_deref(), command).await)
+            } else {
+                database.run(command).await
             }?;
             serve::reply::<S>(&reply).map_err(|error| Problem::internal(&error))
         })

@@ -49,6 +49,8 @@ pub(crate) struct Request<'a, S: Persistent> {
     pub(crate) keys: &'a str,
     /// The idempotency key.
     pub(crate) key: Option<&'a str>,
+    /// Another spelling of that key, under which the command may be stored.
+    pub(crate) alias: Option<&'a str>,
     pub(crate) history: History,
     pub(crate) has_history_index: bool,
     pub(crate) faults: &'a WriteFaults,
@@ -90,6 +92,7 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
             });
         }
         let mut locks = Locks::new(B::DIALECT, S::SYSTEM, S::layout(), self.key.map(|key| [self.keys, key]));
+        self.alias.inspect(|alias| locks.want_request(self.keys, alias));
         let mut was_key_taken = false;
         loop {
             let mut execution = Execution::<S>::new(self.command.clone());
@@ -139,7 +142,7 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
                 let mut query = Query::new(B::DIALECT, S::layout());
                 if is_first {
                     query.versions(S::SYSTEM, self.owner);
-                    self.key.inspect(|key| query.request(self.keys, key));
+                    self.key.inspect(|key| query.request(self.keys, key, self.alias));
                 }
                 let mut query = Self::select(query, chunk)?;
                 if S::READS_CLOCK {

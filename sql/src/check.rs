@@ -91,6 +91,7 @@ impl<T: Schema> InSqlite<T> {
             lock_wait: None,
             keys: Self::SYSTEM,
             key: None,
+            alias: None,
             history: History::Off,
             file: None,
             owner: Owner::Caller,

@@ -23,7 +23,7 @@ pub(crate) const RETRIES: usize = 8;
 /// The text under which the idempotency keys of a caller are stored, in the place of the system's name.
 ///
 /// No name of a system contains a space, and JSON keeps the parts of a value apart. So two callers never share it.
-fn keys_of<S: Persistent>(who: &impl Serialize) -> Result<String, Error> {
+pub(crate) fn keys_of<S: Persistent>(who: &impl Serialize) -> Result<String, Error> {
     let json = wire::to_value(who).ok().map(|who| cell::canonical(&who)).filter(|json| json.len() <= MOST_KEY_BYTES);
     let problem = "the caller of an idempotency key is JSON of at most 1000 bytes";
     json.map(|json| format!("{} {json}", S::SYSTEM)).ok_or(Error::Value { column: "caller", problem })
@@ -252,6 +252,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
             lock_wait: None,
             keys: S::SYSTEM,
             key,
+            alias: None,
             history: self.history,
             has_history_index: self.has_history_index,
             faults: &self.pool.faults,
@@ -261,7 +262,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
         }
     }
 
-    async fn run_alone(&self, request: Request<'_, S>) -> Result<S::Reply, Error> {
+    pub(crate) async fn run_alone(&self, request: Request<'_, S>) -> Result<S::Reply, Error> {
         self.pool.in_time(Error::CommitUnknown, self.run_with_retries(request)).await
     }
 

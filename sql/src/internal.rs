@@ -1,9 +1,13 @@
-//! What the subcommands of `selvedge-http` need. It can change in any release.
+//! What the routes and subcommands of `selvedge-http` need. It can change in any release.
 
+use crate::attempt::Request;
+use crate::database::keys_of;
 use crate::outbox::Failed;
+use crate::transaction::Owner;
 use crate::{Backend, Database, Error, SetAsideMessage};
 use selvedge::storage::Persistent;
 use selvedge::wire::Decode;
+use serde_core::Serialize;
 
 pub use crate::outbox::Remedy;
 
@@ -11,6 +15,25 @@ pub use crate::outbox::Remedy;
 #[must_use]
 pub fn is_new<S, B: Backend>(database: &Database<S, B>) -> bool {
     database.is_new
+}
+
+/// Like [`Database::run_once_as`], or without `who` like [`Database::run_once`]. If only `alias` is stored, it counts as
+/// the key.
+///
+/// The command is stored under `key`, because that is where a process of an earlier release looks for it.
+///
+/// # Errors
+/// As these methods.
+pub async fn run_once_with_alias<S: Persistent<Reply: Decode>, B: Backend>(
+    database: &Database<S, B>,
+    who: Option<&(impl Serialize + Sync)>,
+    key: &str,
+    alias: Option<&str>,
+    command: S::Command,
+) -> Result<S::Reply, Error> {
+    let of_caller = who.map(keys_of::<S>).transpose()?;
+    let keys = of_caller.as_deref().unwrap_or(S::SYSTEM);
+    database.run_alone(Request { keys, alias, ..database.request(Owner::Call, Some(key), command) }).await
 }
 
 /// Lists messages that have failed, each with true if it is set aside.

@@ -3,7 +3,7 @@
 //! | a command | locks | mode |
 //! |---|---|---|
 //! | always | the system | shared; exclusive while a backfill asks for that |
-//! | has an idempotency key | that key | exclusive |
+//! | has an idempotency key | that key, and its alias | exclusive |
 //! | reads a row by key, present or not | the key | exclusive if it may change the row, else shared |
 //! | reads a set | the table, column and value | exclusive |
 //! | changes a row | its key | exclusive |
@@ -137,11 +137,18 @@ impl Locks {
         layout: &'static StorageLayout,
         request: Option<[&str; 2]>,
     ) -> Self {
-        let request =
-            request.map(|[owner, key]| Lock { rank: Rank::Request, number: lock_number(&["request", owner, key]) });
         let system = Lock { rank: Rank::System, number: lock_number(&["system", system]) };
-        let wanted = request.map(|lock| (lock, Mode::Exclusive)).into_iter().chain([(system, Mode::Shared)]).collect();
-        Self { dialect, layout, system, wanted, held: BTreeMap::new(), starts: 0 }
+        let wanted = [(system, Mode::Shared)].into();
+        let mut locks = Self { dialect, layout, system, wanted, held: BTreeMap::new(), starts: 0 };
+        if let Some([owner, key]) = request {
+            locks.want_request(owner, key);
+        }
+        locks
+    }
+
+    pub(crate) fn want_request(&mut self, owner: &str, key: &str) {
+        let lock = Lock { rank: Rank::Request, number: lock_number(&["request", owner, key]) };
+        self.wanted.insert(lock, Mode::Exclusive);
     }
 
     /// Starts an attempt. It holds no locks, because the rollback of the last one has freed them.

@@ -51,9 +51,17 @@ impl Query {
         self.pad(2).push(" FROM selvedge_schema WHERE system = ").bind(system);
     }
 
-    pub(crate) fn request(&mut self, system: &str, key: &str) {
+    pub(crate) fn request(&mut self, system: &str, key: &str, alias: Option<&str>) {
         self.select().push(REQUEST).push("', command, reply");
-        self.pad(2).push(" FROM selvedge_requests WHERE system = ").bind(system).push(" AND key = ").bind(key);
+        self.pad(2).push(" FROM selvedge_requests WHERE system = ").bind(system).push(" AND key = ");
+        let Some(alias) = alias else {
+            self.statement.bind(key);
+            return;
+        };
+
+        // An earlier release can have stored both spellings, each with a command of its own.
+        self.statement.push("coalesce((SELECT key FROM selvedge_requests WHERE system = ").bind(system);
+        self.statement.push(" AND key = ").bind(key).push("), ").bind(alias).push(")");
     }
 
     /// Selects the clock of `PostgreSQL`. Its `now()` would be the start of the transaction, before the wait for locks.

@@ -5,6 +5,7 @@ mod bookings;
 mod browsers;
 mod description;
 mod faults;
+mod idempotency;
 mod internal_events;
 mod lifecycle;
 mod operator;
