@@ -31,6 +31,15 @@ fn traced(system: &System, lines: &[Line], options: TraceOptions) -> (Traced, St
     (trace(system, log.as_bytes(), options).expect("the log can be read"), log)
 }
 
+/// A line in the wire format is decoded in one pass, and one behind a prefix by the general reader. Both must read the same.
+fn assert_same_behind_prefix(system: &System, log: &str, options: TraceOptions, found: &Traced) {
+    let prefixed: String = log.lines().map(|line| format!("INFO {line}\n")).collect();
+    let general = trace(system, prefixed.as_bytes(), options).expect("the log can be read");
+
+    let findings = |it: &Traced| format!("{:?}", (it.read, &it.unexplained, &it.broken, &it.unreadable, &it.checklist));
+    assert_eq!(findings(&general), findings(found), "{log}");
+}
+
 #[derive(Debug, Default)]
 struct Counts {
     declarations: usize,
@@ -68,7 +77,7 @@ fn compare(declarations: &mut dyn Iterator<Item = Drawn>) -> Counts {
         let mut brute_force = BruteForce::new(service);
         counts.declarations += 1;
 
-        for _ in 0..RUNS {
+        for round in 0..RUNS {
             let run = Run::draw(&drawn.system, random, 10);
             for (of_rows, kept) in Kept::ALL {
                 let (mut lines, options) = run.log(service, random, of_rows, kept);
@@ -92,6 +101,10 @@ fn compare(declarations: &mut dyn Iterator<Item = Drawn>) -> Counts {
                 plant_fault(service, random, &mut lines);
                 let Some(is_explainable) = brute_force.explains_keeping(&lines, options, &[]) else { continue };
                 let (found, log) = traced(service, &lines, options);
+                if round == 0 {
+                    assert_same_behind_prefix(service, &log, options, &found);
+                }
+
                 let is_refused = found.unexplained.is_some();
                 let is_undecided = !is_refused && !found.unreadable.is_empty();
                 assert!(is_undecided || is_refused != is_explainable, "planted: {options:?}\n{found:?}\n{log}{drawn}");

@@ -8,7 +8,8 @@ use super::members::{Member, Members};
 use super::parse::{Decoder, EXPECTED, Shape};
 use super::precision::ComputedInstants;
 use super::spelling::is_same_name;
-use super::table;
+use super::{plain, table};
+use jiff::Timestamp;
 use selvedge_spec::ir::{Entity, EntityId, Expr, Step, System};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -83,7 +84,12 @@ impl<'a> LineReader<'a> {
 
     /// Reads a line of a file without a header.
     pub(super) fn read(&mut self, number: u64, text: &str) -> LineRecord {
-        self.read_within(number, text, 0, &Members::default())
+        let Some((record, at)) = plain::read(self.reading, text) else {
+            return self.read_within(number, text, 0, &Members::default());
+        };
+
+        self.has_keyed_records = true;
+        Ok(Some(self.line(number, record, at)))
     }
 
     /// Reads the cells of a line of CSV.
@@ -214,15 +220,18 @@ impl<'a> LineReader<'a> {
         let may_be_count = self.may_count_deletions(&members);
 
         let mut decoder = Decoder::new(self.reading);
-        let (mut record, at) =
-            decoder.line(members, shape).map_err(|words| Problem { words, row: decoder.row.take() })?;
+        let (record, at) = decoder.line(members, shape).map_err(|words| Problem { words, row: decoder.row.take() })?;
         self.has_bare_rows |= is_bare;
         self.passed_over.add(&decoder.passed_over);
-        self.computed.round(&mut record);
 
-        let lag = self.reading.mapping.tolerance.unwrap_or(0);
         let may_be_count = may_be_count && matches!(&record, LogRecord::Row(seen) if seen.row.is_none());
-        Ok(Some(LogLine { at, lag, may_be_count, ..LogLine::new(number, record) }))
+        Ok(Some(LogLine { may_be_count, ..self.line(number, record, at) }))
+    }
+
+    fn line(&self, number: u64, mut record: LogRecord, at: Option<Timestamp>) -> LogLine {
+        self.computed.round(&mut record);
+        let lag = self.reading.mapping.tolerance.unwrap_or(0);
+        LogLine { at, lag, ..LogLine::new(number, record) }
     }
 
     /// Returns true if a number under `deleted` stands beside a logger's message, and nothing says whose key it is.

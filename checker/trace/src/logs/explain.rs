@@ -23,6 +23,8 @@ pub(super) struct Explainer<'a> {
     pub(super) relates: Vec<bool>,
     /// For each command, true if its guards use indexes and it changes only the addressed row.
     pub(super) is_indexed: Vec<bool>,
+    /// For each command, true if it reads `now`.
+    pub(super) reads_clock: Vec<bool>,
     /// True if some step changes several rows.
     pub(super) has_also: bool,
     /// The instants of the steps that lead to the current line.
@@ -56,6 +58,7 @@ impl<'a> Explainer<'a> {
             }
         }
         let relates = system.commands.iter().map(|command| command.outcomes.iter().any(Outcome::relates_rows));
+        let reads_clock = system.commands.iter().map(Command::reads_clock).collect();
         let has_also = causes.iter().flatten().any(|cause| cause.also.is_some());
         let is_indexed = system.commands.iter().map(|command| {
             let guards = command.outcomes.iter().filter_map(|outcome| outcome.guard.as_ref());
@@ -67,6 +70,7 @@ impl<'a> Explainer<'a> {
             causes,
             relates: relates.collect(),
             is_indexed: is_indexed.collect(),
+            reads_clock,
             has_also,
             window: Cell::default(),
         }

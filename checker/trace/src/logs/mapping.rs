@@ -92,6 +92,11 @@ impl Mapping {
         self.values.is_empty() && self.columns.iter().all(|pair| is_line_key(&pair.name))
     }
 
+    /// Returns true if no option renames or selects anything.
+    pub(super) fn takes_lines_as_they_are(&self) -> bool {
+        self.values.is_empty() && self.columns.is_empty() && self.conditions.is_empty()
+    }
+
     /// The column that the user has named for a declared name.
     pub(super) fn column(&self, name: &str) -> Option<&str> {
         self.columns.iter().find(|pair| is_same_name(&pair.name, name)).map(|pair| &*pair.text)

@@ -30,6 +30,7 @@ mod members;
 mod messages;
 mod order;
 mod parse;
+mod plain;
 mod precision;
 pub(crate) mod reader;
 mod records;

@@ -3,13 +3,14 @@
 use crate::internal::with_built_key;
 use crate::ir::{Command, Literal, Slot, StateId};
 use std::borrow::Cow;
+use std::cmp::Ordering;
 use std::sync::Arc;
 
 /// A value of a declared type. A newtype is represented by its base value, a state by its variant.
 ///
 /// Cloning is cheap, because strings, records and lists are shared. Values of one type are totally ordered; the order
 /// between types has no meaning.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Value {
     /// A Boolean.
     Bool(bool),
@@ -42,6 +43,53 @@ impl Value {
         let mut sorted = value.clone();
         sorted.sort_all_objects();
         Self::Json(sorted.to_string().into())
+    }
+
+    /// The order of the kinds of values: that of their declaration.
+    fn kind(&self) -> u8 {
+        match self {
+            Self::Bool(_) => 0,
+            Self::Int(_) => 1,
+            Self::Text(_) => 2,
+            Self::Timestamp(_) => 3,
+            Self::Json(_) => 4,
+            Self::Variant(_) => 5,
+            Self::Record(_) => 6,
+            Self::List(_) => 7,
+        }
+    }
+
+    #[inline(never)]
+    fn compare_any(&self, other: &Self) -> Ordering {
+        match (self, other) {
+            (Self::Bool(own), Self::Bool(other)) => own.cmp(other),
+            (Self::Int(own), Self::Int(other)) => own.cmp(other),
+            (Self::Text(own), Self::Text(other)) | (Self::Json(own), Self::Json(other)) => own.cmp(other),
+            (Self::Timestamp(own), Self::Timestamp(other)) => own.cmp(other),
+            (Self::Variant(own), Self::Variant(other)) => own.cmp(other),
+            (Self::Record(own), Self::Record(other)) => own.cmp(other),
+            (Self::List(own), Self::List(other)) => own.cmp(other),
+            _ => self.kind().cmp(&other.kind()),
+        }
+    }
+}
+
+// The order is the derived one. But the derived function is recursive, so it is never inlined, and most keys are integers or texts.
+impl Ord for Value {
+    #[inline]
+    fn cmp(&self, other: &Self) -> Ordering {
+        match (self, other) {
+            (Self::Int(own), Self::Int(other)) => own.cmp(other),
+            (Self::Text(own), Self::Text(other)) => own.cmp(other),
+            _ => self.compare_any(other),
+        }
+    }
+}
+
+impl PartialOrd for Value {
+    #[inline]
+    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
+        Some(self.cmp(other))
     }
 }
 

@@ -52,7 +52,7 @@ impl<'a> Tracker<'a> {
         let without_effect = branches.then(|| Box::new(self.clone()));
         let is_optional = exchange.is_uncertain && !branches;
         let knows_now =
-            setup.explainer.window.get().exact().is_some() || !system.command(exchange.command).reads_clock();
+            setup.explainer.window.get().exact().is_some() || !setup.explainer.reads_clock[exchange.command.0];
         let is_known = self.knows_all_for(exchange) && knows_now && !is_optional;
 
         let transactions = self.transactions.clone();
