@@ -31,8 +31,8 @@ chmod +x "$place/compile" "$place/run"
 # testers PACKAGE: the packages whose tests count for it
 testers() {
     case $1 in
-    selvedge-engine) echo "$1" selvedge-checker ;;
-    selvedge | selvedge-spec) echo "$1" selvedge-tests ;;
+    selvedge-engine | selvedge-report | selvedge-smt) echo "$1" selvedge-checker ;;
+    selvedge | selvedge-core | selvedge-spec) echo "$1" selvedge-tests ;;
     *) echo "$1" ;;
     esac
 }

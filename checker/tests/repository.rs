@@ -275,9 +275,10 @@ fn shared_state_uses_replaceable_types() {
         "checker/src/web/session.rs",
     ];
     let root = Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/..")).canonicalize().expect("it is there");
-    let sources = ["checker/engine/src", "checker/src", "checker/systems/src", "checker/trace/src", "runtime/src"]
-        .map(|folder| sources(&root.join(folder)))
-        .concat();
+    let sources =
+        ["checker", "checker/engine", "checker/report", "checker/smt", "checker/systems", "checker/trace", "runtime"]
+            .map(|folder| sources(&root.join(folder).join("src")))
+            .concat();
     assert!(sources.len() > 200, "all of them are looked at");
     let shared = sources.iter().filter(|path| shares(&std::fs::read_to_string(path).expect("it is text")));
     let shared: BTreeSet<&Path> = shared.map(|path| path.strip_prefix(&root).expect("below it")).collect();
@@ -316,6 +317,8 @@ fn type_names_are_unique_within_a_crate() {
         "daemons/reconcile",
         "checker",
         "checker/engine",
+        "checker/report",
+        "checker/smt",
         "checker/systems",
         "checker/trace",
         "sql",

@@ -15,7 +15,8 @@ fn the_public_items_are_the_listed_ones() {
     let output = cargo.args(["metadata", "--no-deps", "--format-version", "1"]).output().expect("cargo runs");
     let metadata: Value = serde_json::from_slice(&output.stdout).expect("it prints JSON");
     let packages = metadata["packages"].as_array().expect("packages").iter();
-    let published = packages.filter(|package| package["publish"].is_null());
+    // All of `selvedge-smt` is internal.
+    let published = packages.filter(|package| package["publish"].is_null() && package["name"] != "selvedge-smt");
     let targets = published.flat_map(|package| package["targets"].as_array().expect("targets"));
     let libraries: Vec<&Value> =
         targets.filter(|target| target["kind"][0] == "lib" || target["kind"][0] == "proc-macro").collect();

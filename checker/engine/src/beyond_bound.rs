@@ -4,6 +4,7 @@ use crate::bounded::check_within_bound;
 use crate::limits::{Limits, Stop};
 use crate::options::{EngineChoice, Options};
 use crate::report::Report;
+use crate::report::internal::add_coverage;
 use crate::rules::Kind;
 use crate::support::numbers::grouped;
 use crate::unbounded::{MakeSubject, check_unbounded};
@@ -64,7 +65,7 @@ fn add_other_bounds(report: &mut Report, options: &Options, make: MakeSubject<'_
             return;
         }
 
-        let has_added = report.add_coverage(&other);
+        let has_added = add_coverage(report, &other);
         if other.incomplete.is_some() {
             let worlds = grouped(other.worlds);
             report.method +=

@@ -22,15 +22,13 @@
 //! | `liveness` | rules over infinite runs: fair cycles, lasso counterexamples |
 //! | `zones` | the search for declarations with time |
 //! | [`unbounded`] | checks for every value and any number of rows |
-//! | [`checklist`], [`verdict`], [`report`] | the result, and one file for each format |
+//! | [`checklist`], [`verdict`], [`report`] | the result, and its formats |
 //! | [`interactive`] | a session in which a person chooses the steps |
 //! | [`random_testing`] | generated code driven by random commands, beyond every bound |
 
 mod beyond_bound;
 mod bounded;
 pub mod check;
-pub mod checklist;
-pub mod declaration;
 mod generated_system;
 pub mod interactive;
 #[doc(hidden)]
@@ -45,14 +43,14 @@ mod random_values;
 pub mod report;
 pub mod rules;
 pub mod search;
-mod slicing;
 pub mod state_graph;
 pub mod subject;
 #[doc(hidden)]
 pub mod support;
 pub mod task;
 pub mod unbounded;
-pub mod verdict;
 mod zones;
 
 pub use generated_system::GeneratedSystem;
+#[doc(inline)]
+pub use selvedge_report::{checklist, declaration, verdict};

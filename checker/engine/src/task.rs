@@ -2,9 +2,9 @@
 
 use crate::limits::{Limits, Stop};
 use crate::progress::Watch;
-use crate::slicing::Slicing;
 use crate::state_graph::SystemState;
 use crate::subject::{Opaque, OpaqueWorld};
+use selvedge_report::slicing::Slicing;
 use selvedge_spec::interpret::Input;
 use selvedge_spec::ir::{CommandId, System};
 use std::sync::Arc;

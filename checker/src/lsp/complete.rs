@@ -2,13 +2,13 @@
 //! there.
 
 use super::document::Document;
-use lsp_types::{CompletionItem, Position};
+use super::protocol::Position;
 
 /// A name that no declaration contains.
 const UNKNOWN: &str = "selvedge_completes_here";
 
 /// The valid names at the cursor, in place of the word that it is in.
-pub(super) fn complete(document: &Document, position: Position) -> Vec<CompletionItem> {
+pub(super) fn complete(document: &Document, position: Position) -> Vec<String> {
     let is_letter = |letter: char| letter.is_alphanumeric() || letter == '_';
     let cursor = document.offset(position);
     let before = &document.text[..cursor];
@@ -20,6 +20,5 @@ pub(super) fn complete(document: &Document, position: Position) -> Vec<Completio
     let text = [&document.text[..start], UNKNOWN, &document.text[end..]].concat();
     let begun = u32::try_from(document.text[start..cursor].encode_utf16().count()).unwrap_or(0);
     let start = Position { character: position.character.saturating_sub(begun), ..position };
-    let names = Document::new(text, document.is_rust).candidates(start);
-    names.into_iter().map(|name| CompletionItem { label: name, ..CompletionItem::default() }).collect()
+    Document::new(text, document.is_rust).candidates(start)
 }

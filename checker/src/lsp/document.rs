@@ -1,9 +1,7 @@
 //! An open document: its declarations, diagnostics and names, with the positions that editors use.
 
 use super::definitions::{Definition, definitions};
-use lsp_types::{
-    Diagnostic, DiagnosticRelatedInformation, DiagnosticSeverity, Location, NumberOrString, Position, Range, Uri,
-};
+use super::protocol::{Diagnostic, ERROR, Location, Position, Range, RelatedInformation};
 use selvedge_spec::ir::{At, Outcome, Source};
 use selvedge_spec::{Declared, declare, declare_model, source};
 use std::collections::{BTreeMap, BTreeSet};
@@ -71,7 +69,7 @@ impl Document {
     }
 
     /// The diagnostics of all declarations.
-    pub(super) fn diagnostics(&self, uri: &Uri) -> Vec<Diagnostic> {
+    pub(super) fn diagnostics<'a>(&self, uri: &'a str) -> Vec<Diagnostic<'a>> {
         let lexed = self.lex_error.iter().map(|(offset, message)| {
             let start = self.position_of(*offset);
             diagnostic(Range { start, end: Position { character: start.character + 1, ..start } }, message.clone())
@@ -83,15 +81,20 @@ impl Document {
     }
 
     /// A problem of a declaration, as an editor gets it.
-    pub(super) fn published(&self, declared: &Declared, problem: &selvedge_spec::Diagnostic, uri: &Uri) -> Diagnostic {
+    pub(super) fn published<'a>(
+        &self,
+        declared: &Declared,
+        problem: &selvedge_spec::Diagnostic,
+        uri: &'a str,
+    ) -> Diagnostic<'a> {
         let help = problem.help.as_ref().map_or(String::new(), |help| format!("\nhelp: {help}"));
-        let related = problem.related.as_ref().map(|(at, label)| DiagnosticRelatedInformation {
-            location: Location { uri: uri.clone(), range: self.range(declared, *at) },
+        let related = problem.related.as_ref().map(|(at, label)| RelatedInformation {
+            location: Location { uri, range: self.range(declared, *at) },
             message: label.clone(),
         });
         Diagnostic {
-            code: Some(NumberOrString::String(problem.code.name().to_owned())),
-            related_information: related.map(|related| vec![related]),
+            code: Some(problem.code.name()),
+            related_information: Vec::from_iter(related),
             ..diagnostic(self.range(declared, problem.at), format!("{}{help}", problem.message))
         }
     }
@@ -193,9 +196,8 @@ impl Document {
     }
 }
 
-fn diagnostic(range: Range, message: String) -> Diagnostic {
-    let (severity, source) = (Some(DiagnosticSeverity::ERROR), Some("selvedge".to_owned()));
-    Diagnostic { range, severity, source, message, ..Diagnostic::default() }
+fn diagnostic(range: Range, message: String) -> Diagnostic<'static> {
+    Diagnostic { range, severity: ERROR, code: None, source: "selvedge", message, related_information: Vec::new() }
 }
 
 fn place(line: usize, character: usize) -> Position {

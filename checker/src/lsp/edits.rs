@@ -1,13 +1,12 @@
 //! The edits that the server offers besides renaming: quick fixes, and formatting.
 
 use super::document::Document;
-use lsp_types::{CodeAction, CodeActionKind, Range, TextEdit, Uri, WorkspaceEdit};
+use super::protocol::{Range, TextEdit};
 use selvedge_spec::format;
+use serde_json::{Value, json};
 
 /// A quick fix for each diagnostic that touches the range and has one.
-// The protocol's type for edits is a hash map. Its key is a URI, which does not change.
-#[allow(clippy::disallowed_types, clippy::mutable_key_type)]
-pub(super) fn quick_fixes(document: &Document, uri: &Uri, range: Range) -> Vec<CodeAction> {
+pub(super) fn quick_fixes(document: &Document, uri: &str, range: Range) -> Vec<Value> {
     let mut actions = Vec::new();
     for declared in document.analyses() {
         for problem in declared.diagnostics.iter().filter(|problem| !problem.fix.is_empty()) {
@@ -17,14 +16,12 @@ pub(super) fn quick_fixes(document: &Document, uri: &Uri, range: Range) -> Vec<C
             }
 
             let edits = problem.fix.iter().map(|edit| replacement(document, edit.bytes(&declared.spans), edit.text()));
-            let changes = [(uri.clone(), edits.collect())].into_iter().collect();
-            actions.push(CodeAction {
-                title: problem.help.clone().unwrap_or_else(|| problem.message.clone()),
-                kind: Some(CodeActionKind::QUICKFIX),
-                diagnostics: Some(vec![diagnostic]),
-                edit: Some(WorkspaceEdit { changes: Some(changes), ..WorkspaceEdit::default() }),
-                ..CodeAction::default()
-            });
+            actions.push(json!({
+                "title": problem.help.as_ref().unwrap_or(&problem.message),
+                "kind": "quickfix",
+                "diagnostics": [diagnostic],
+                "edit": { "changes": { uri: edits.collect::<Vec<_>>() } },
+            }));
         }
     }
     actions

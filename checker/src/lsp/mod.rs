@@ -7,13 +7,13 @@
 //!
 //! All of it uses the parser and the analysis of `selvedge-spec`; nothing here knows the grammar.
 
-mod addresses;
 mod complete;
 mod definitions;
 mod document;
 mod edits;
 mod frames;
 mod outline;
+mod protocol;
 mod rename;
 mod serve;
 

@@ -1,7 +1,7 @@
 //! The outline of a document: its items, with the members of entities and the outcomes of commands.
 
 use super::document::Document;
-use lsp_types::{DocumentSymbol, Range, SymbolKind};
+use super::protocol::{DocumentSymbol, Range, SymbolKind};
 use selvedge_spec::Declared;
 use selvedge_spec::ir::{Name, TypeKind};
 
@@ -60,8 +60,6 @@ impl Outline<'_> {
     }
 
     /// A symbol that reaches from its name to that of its last member.
-    // The protocol's type has a deprecated field, and no default.
-    #[allow(deprecated)]
     fn symbol(&self, name: &Name, keyword: &str, kind: SymbolKind, mut members: Vec<DocumentSymbol>) -> DocumentSymbol {
         let own = self.document.range(self.declared, name.at);
         members.sort_by_key(|member| member.range.start);
@@ -69,13 +67,11 @@ impl Outline<'_> {
 
         DocumentSymbol {
             name: name.text.clone(),
-            detail: Some(keyword.to_owned()),
+            detail: keyword.to_owned(),
             kind,
-            tags: None,
-            deprecated: None,
             range: Range { start: own.start, end },
             selection_range: own,
-            children: (!members.is_empty()).then_some(members),
+            children: members,
         }
     }
 }

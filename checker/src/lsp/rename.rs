@@ -1,7 +1,7 @@
 //! Renames a declared item, unless that would change the meaning of the declaration.
 
 use super::document::{Document, Name};
-use lsp_types::{Position, Range, TextEdit};
+use super::protocol::{Position, Range, TextEdit};
 
 /// The edits that rename the item at the position.
 ///

@@ -29,6 +29,7 @@ impl fmt::Display for Remark {
 impl Policy {
     /// Lists the problems that the plan of this round does not solve. `memory` is the one returned with the plan.
     #[must_use]
+    #[inline]
     pub fn remarks(self, desired: &DesiredState, listed: &[Container], memory: &Memory) -> Vec<Remark> {
         let mut remarks = Vec::new();
         for spec in desired.distinct() {
@@ -60,6 +61,7 @@ impl Policy {
 
     /// Counts the containers that are missing, surplus or not as desired. The desired state is reached if there is none.
     #[must_use]
+    #[inline]
     pub fn differences(self, desired: &DesiredState, listed: &[Container]) -> usize {
         let grouping = Grouping::new(desired, listed);
         let of_workload = |spec: &WorkloadSpec| {

@@ -8,6 +8,11 @@ mod earlier_names;
 #[cfg(feature = "interpreter")]
 pub mod interpret;
 pub mod ir;
+#[cfg(feature = "interpreter")]
+#[doc(hidden)]
+mod places;
+#[cfg(feature = "interpreter")]
+mod proof_scope;
 mod sort;
 
 /// Items for the other crates of Selvedge. They may change in any release.
@@ -25,7 +30,18 @@ pub mod internal {
     pub use crate::ir::records::RecordComparison;
     pub use crate::ir::text::{Lengths, made_up};
     pub use crate::ir::types::range;
-    pub use crate::sort::{sort, sort_by};
+    #[cfg(feature = "interpreter")]
+    pub use crate::proof_scope::{CLOCK_END, behaviour_reads_elements, has_list_operations, searched_condition};
+    pub use crate::sort::{inserted, sort, sort_by, sort_by_key};
+
+    /// The numbered places of all values in rows and inputs.
+    #[cfg(feature = "interpreter")]
+    pub mod places {
+        pub use crate::places::{
+            EXAMPLE_INSTANT, FlatValues, MAX_PLACES, NOT_SEARCHED, PRESENT, PerPlace, PlaceId, PlaceRange, SECOND,
+            ValuePlace, ValuePlaces, ValueSort, example, is_within, number, sort_of,
+        };
+    }
 
     /// Gives a command a last outcome that [stands for no step](crate::ir::Command::lacks_message).
     pub fn add_idle_outcome(command: &mut crate::ir::Command) {

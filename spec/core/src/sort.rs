@@ -1,13 +1,30 @@
 //! A stable sort that compiles quickly.
 //!
-//! The macro compiles this crate for every user, and the standard library's sort adds dozens of functions for each type
-//! and comparison. Here all of them share one sort of indices.
+//! The standard library's sort adds dozens of functions for each type and comparison, which take a fifth of a second to
+//! optimise. Here all of them share one sort of indices. It is slower, so a step of a search does not use it.
 
 use std::cmp::Ordering;
 
 /// Sorts items in ascending order.
 pub fn sort<T: Ord>(items: &mut [T]) {
     sort_by(items, T::cmp);
+}
+
+/// Sorts items by a key. Equal items keep their order.
+pub fn sort_by_key<T, K: Ord>(items: &mut [T], key: impl Fn(&T) -> K) {
+    if items.len() > 1 {
+        let keys: Vec<K> = items.iter().map(key).collect();
+        swaps(keys.len(), &|left, right| keys[left].cmp(&keys[right]))
+            .into_iter()
+            .for_each(|(left, right)| items.swap(left, right));
+    }
+}
+
+/// Collects items into an ordered set or map one by one, whereas `collect` would sort them first.
+pub fn inserted<T, C: Default + Extend<T>>(items: impl IntoIterator<Item = T>) -> C {
+    let mut all = C::default();
+    all.extend(items);
+    all
 }
 
 /// Sorts items by a comparison. Equal items keep their order.

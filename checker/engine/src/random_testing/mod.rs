@@ -16,6 +16,7 @@ mod driven_store;
 use draw::Draw;
 use driven_store::DrivenStore;
 use selvedge::Store;
+use selvedge_spec::internal::{inserted, sort};
 use selvedge_spec::interpret::wire::{self as oracle, Reply};
 use selvedge_spec::interpret::{Input, World, apply, commands, first_worlds, step, view_rows};
 use selvedge_spec::ir::{Bound, CommandId, System};
@@ -207,7 +208,7 @@ fn store_contents(store: &dyn DrivenStore) -> StoreContents {
     let rows = store.rows().into_iter().map(|(entity, row)| format!("{entity} {row}"));
     let views = store.views().into_iter();
     let views = views.map(|(view, rows)| (view.to_owned(), sorted(rows.iter().map(Value::to_string))));
-    (sorted(rows), views.collect())
+    (sorted(rows), inserted(views))
 }
 
 fn expected_contents(system: &System, world: &World) -> StoreContents {
@@ -217,11 +218,11 @@ fn expected_contents(system: &System, world: &World) -> StoreContents {
         let rows = rows.iter().map(|row| oracle::encode_view_row(system, view, row).to_string());
         (view.name.text.clone(), sorted(rows))
     });
-    (sorted(world.all_rows().map(row)), views.collect())
+    (sorted(world.all_rows().map(row)), inserted(views))
 }
 
 fn sorted(texts: impl Iterator<Item = String>) -> Vec<String> {
     let mut texts: Vec<_> = texts.collect();
-    texts.sort_unstable();
+    sort(&mut texts);
     texts
 }

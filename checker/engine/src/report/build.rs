@@ -4,12 +4,11 @@ use crate::declaration::Declaration;
 use crate::limits::Stop;
 use crate::memory::peak_bytes;
 use crate::options::EngineChoice;
-use crate::report::coverage::coverage_within;
 use crate::report::incomplete::incomplete_reason;
+use crate::report::internal::{PermanentRows, coverage_within, judged};
 use crate::report::messages::{
     blocked_messages, merged_reason, overflow_reason, uncounted_reason, undone_reason, without_lost_messages,
 };
-use crate::report::permanent_rows::PermanentRows;
 use crate::report::{CellReport, Coverage, FirstRowReport, FoundHazard, Report, RuleReport, StepReport, describe_path};
 use crate::rules::{Builtin, Kind, RuleInfo, rules_of};
 use crate::rules::{RuleId, RuleRef, Ruling, TimerRule};
@@ -17,6 +16,7 @@ use crate::search::{Explored, Method, ZoneSummary};
 use crate::state_graph::PathStep;
 use crate::support::numbers::grouped;
 use crate::verdict::Verdict;
+use selvedge_spec::internal::inserted;
 use selvedge_spec::interpret::{self, Input};
 use selvedge_spec::ir::{Bound, CommandId, Expr, RuleBody, System};
 use std::collections::BTreeSet;
@@ -78,7 +78,7 @@ impl CheckRun<'_> {
         });
         let unreal = (0..explored.rulings.len()).filter_map(|index| verdicts.inexact_messages(index));
         let unreal: BTreeSet<_> =
-            unreal.filter(|reason| overflow.as_ref().is_none_or(|it| !it.contains(reason))).collect();
+            inserted(unreal.filter(|reason| overflow.as_ref().is_none_or(|it| !it.contains(reason))));
         let incomplete =
             incomplete.into_iter().chain(overflow).chain(unreal).reduce(|one, other| format!("{one}; {other}"));
 
@@ -113,7 +113,7 @@ impl CheckRun<'_> {
             peak_bytes: peak_bytes(),
             unbounded: None,
         };
-        report.judged()
+        judged(report)
     }
 
     /// The reason why symmetry reduction had no effect or less than it might, if it was asked for or tried.

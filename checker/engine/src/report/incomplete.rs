@@ -2,6 +2,7 @@
 
 use crate::limits::Stop;
 use crate::support::numbers::grouped;
+use selvedge_spec::internal::sort_by_key;
 use selvedge_spec::ir::{Bound, Command, EntityId, ListEdit, System, ValueExpr};
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -34,7 +35,7 @@ pub(super) fn incomplete_reason(system: &System, bound: &Bound, stop: Stop, cont
 fn by_factor(contents: &[(EntityId, usize)]) -> Vec<&[(EntityId, usize)]> {
     let factor = |rows: &[(EntityId, usize)]| rows.iter().map(|it| it.1 as u128).fold(1, u128::saturating_mul);
     let mut entities: Vec<_> = contents.chunk_by(|one, other| one.0 == other.0).filter(|it| factor(it) > 1).collect();
-    entities.sort_by_key(|rows| Reverse(factor(rows)));
+    sort_by_key(&mut entities, |rows| Reverse(factor(rows)));
     entities
 }
 

@@ -11,7 +11,7 @@ use crate::state_graph::{InFlightCommand, StateGraph, Witness, WorldId};
 use crate::subject::{Opaque, OpaqueWorld, ViewRows};
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{self, EvalError, Input, OtherChange, Scope, World};
-use selvedge_spec::ir::{CommandId, RuleBody, RuleKind, StepBody, System, View};
+use selvedge_spec::ir::{CommandId, Freshness, RuleBody, RuleKind, StepBody, System, View};
 
 /// The result of a declared rule on one world or one step.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -89,7 +89,7 @@ impl Evaluator<'_> {
 
     /// Compares a view with the rows that it must show.
     fn view(&mut self, witness: Witness, view: &View, rows: &World, found: Option<&ViewRows>) {
-        let rule = Builtin::of_views(view.freshness);
+        let rule = rule_of_views(view.freshness);
         let is_current = match interpret::view_rows_at(self.system, view, rows, self.now) {
             Ok(mut expected) => {
                 expected.sort();
@@ -217,5 +217,13 @@ impl Evaluator<'_> {
         let scope = Scope::step(self.system, step.after, body.entity, Some(before), Some(after)).at(self.now);
         let premise = &self.rules.premises[index];
         self.declared(index, step.witness, scope.holds(&body.condition), || scope.holds(premise));
+    }
+}
+
+/// The rule that compares views of this freshness with the rows.
+pub(crate) fn rule_of_views(freshness: Freshness) -> Builtin {
+    match freshness {
+        Freshness::ReadYourWrites => Builtin::ReadYourWrites,
+        Freshness::Eventual => Builtin::EventualViewsConverge,
     }
 }

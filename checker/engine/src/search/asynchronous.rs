@@ -6,6 +6,7 @@
 use crate::rules::Builtin;
 use crate::search::lockstep::{Lockstep, Successor, record_fault};
 use crate::state_graph::{Action, Delivery, Edge, InFlightCommand, SystemState, Witness, WorldId};
+use selvedge_spec::internal::inserted;
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{self, RowChange, Value, World};
 use selvedge_spec::ir::{Effect, EntityId};
@@ -79,7 +80,7 @@ impl Lockstep {
         let outcome = self.system.command(reply.command).outcome(reply.outcome);
         let (entity, key) = self.addressed_row(action.command as usize);
         let addressed = key.filter(|_| matches!(outcome.effect, Effect::Delete)).map(|key| (entity, key.clone()));
-        let mut deleted: BTreeSet<_> = addressed.into_iter().collect();
+        let mut deleted: BTreeSet<_> = inserted(addressed);
         if outcome.also.iter().any(|also| matches!(also.effect, Effect::Delete)) {
             let (id, input) = &self.commands[action.command as usize];
             let expected = rows.map(|rows| interpret::step_at(&self.system, rows, *id, input, now));

@@ -6,13 +6,14 @@
 //! Without time, the worlds of the system are therefore all combinations of those of the groups.
 
 use crate::limits::{Limits, Stop};
-use crate::report::{coverage, is_overflow};
+use crate::report::{Coverage, coverage, is_overflow};
 use crate::rules::{RuleId, RuleRef, Ruling};
 use crate::search::{Engine, Explored, Method, ZoneSummary};
 use crate::state_graph::{Delivery, world_id};
 use crate::task::Task;
 use crate::unbounded::fixed_rows::EntityReads;
 use crate::unbounded::groups::{join, related_groups};
+use selvedge_spec::internal::sort;
 use selvedge_spec::interpret::internal::has_transactions;
 use selvedge_spec::ir::{EntityId, Fairness, Rule, RuleBody, System};
 use std::collections::BTreeSet;
@@ -105,7 +106,7 @@ fn groups(task: &Task) -> Vec<Group> {
     let rules = system.rules.iter().enumerate().filter(|(_, rule)| rule.is_decided_within(task.bound));
     let rules: Vec<_> = rules.map(|(index, rule)| (RuleId::declared(index), entities_of(system, rule))).collect();
     rules.iter().for_each(|(_, entities)| join(&mut groups, entities.clone()));
-    groups.sort();
+    sort(&mut groups);
 
     let groups = groups.iter().map(|entities| {
         let is_own = |index: &usize| entities.contains(&system.command(task.commands[*index].0).entity);
@@ -175,7 +176,7 @@ fn combine(task: &Task, groups: &[Group], parts: &[Explored], mut all: Explored)
             zones.open.extend(own.open.clone().into_iter().filter(|(rule, _)| decides(index, *rule)));
         }
     }
-    if coverage(&task.system, &all.cells, &all.moves, &all.states).is_complete() {
+    if is_complete(&coverage(&task.system, &all.cells, &all.moves, &all.states)) {
         zones.open_coverage = None;
     }
 
@@ -248,4 +249,11 @@ impl Sizes<'_> {
         let depths = self.parts.iter().map(|part| part.depth);
         if self.is_product { depths.sum() } else { depths.max().unwrap_or(0) }
     }
+}
+
+/// Returns true if nothing is missing.
+fn is_complete(coverage: &Coverage) -> bool {
+    [&coverage.outcomes, &coverage.moves, &coverage.states, &coverage.cells]
+        .iter()
+        .all(|share| share.missing.is_empty())
 }

@@ -8,7 +8,7 @@ use crate::memory::MemoryGrowth;
 use crate::progress::Watch;
 use crate::rules::Builtin;
 use crate::rules::compiled::CompiledRules;
-use crate::rules::evaluate::Evaluator;
+use crate::rules::evaluate::{Evaluator, rule_of_views};
 use crate::state_graph::{Action, Delivery, Edge, InFlightCommand, StateGraph, SystemState, Witness, WorldId};
 use crate::subject::{Fault, Opaque, eventual_views};
 use crate::support::sync::Mutex;
@@ -287,7 +287,7 @@ pub(super) fn record_fault(graph: &mut StateGraph, witness: Witness, fault: Faul
     let (rule, detail) = match fault {
         Fault::NoAnswer(detail) => (Builtin::OneOutcome, detail),
         Fault::Wire(detail) => (Builtin::WireAsDeclared, detail),
-        Fault::Pages(freshness, detail) => (Builtin::of_views(freshness), detail),
+        Fault::Pages(freshness, detail) => (rule_of_views(freshness), detail),
     };
     graph.exercise(rule, witness.world);
     graph.decide(rule, witness, || detail);

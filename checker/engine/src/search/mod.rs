@@ -24,7 +24,6 @@ mod schedules;
 #[cfg(feature = "stateright")]
 mod stateright;
 
-pub use crate::slicing::{Sliced, Slicing};
 pub use crate::zones::ZoneSummary;
 pub use bfs::BreadthFirst;
 pub use explored::{Explored, Method};
@@ -34,6 +33,7 @@ pub use independent_rows::{Exact, product};
 pub use lockstep::{Lockstep, Successor};
 pub(crate) use related_rows::{ExampleSearch, ExampleWorld, Examples, Goal, RowSorter, have_same_symmetries, nearest};
 pub use related_rows::{ReachableRows, StepAt};
+pub use selvedge_report::slicing::{Sliced, Slicing};
 #[cfg(feature = "stateright")]
 pub use stateright::Stateright;
 

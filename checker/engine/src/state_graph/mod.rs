@@ -4,8 +4,8 @@ mod path;
 mod released_names;
 mod system_state;
 
-pub use path::PathStep;
-pub use system_state::{Action, Clock, Delivery, InFlightCommand, SystemState};
+pub use selvedge_report::steps::{Action, Cell, Delivery, PathStep};
+pub use system_state::{Clock, InFlightCommand, SystemState};
 
 use crate::rules::{RuleId, RuleSet};
 use crate::support::fast_map::Map;
@@ -59,9 +59,6 @@ pub struct Edge {
     /// The outcome that answered, if the step changed a row.
     pub answer: Option<(CommandId, OutcomeId)>,
 }
-
-/// A triple of command, state of the addressed row (`None` if it is absent) and outcome. Coverage counts them.
-pub type Cell = (CommandId, Option<StateId>, OutcomeId);
 
 /// A world of the graph.
 #[derive(Debug)]

@@ -1,19 +1,6 @@
 //! Paths through the state graph.
 
-use crate::state_graph::{Action, StateGraph, Witness, WorldId};
-use selvedge_spec::interpret::World;
-use std::sync::Arc;
-
-/// One step of a path, with the rows before and after it.
-#[derive(Clone, Debug)]
-pub struct PathStep {
-    /// The rows before the step.
-    pub before: Arc<World>,
-    /// The step.
-    pub act: Action,
-    /// The rows after the step; `None` if the path ends with the step itself as the witness.
-    pub after: Option<Arc<World>>,
-}
+use crate::state_graph::{Action, PathStep, StateGraph, Witness, WorldId};
 
 impl StateGraph {
     /// Returns the steps of a shortest path from a first world to a witness, each with the world before it.

@@ -40,64 +40,6 @@ pub struct InFlightCommand {
     pub is_gone: bool,
 }
 
-/// A possible step: a command and its delivery.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Action {
-    /// The command's index in the bound; for [`Delivery::Projected`], the index of the view; for [`Delivery::Start`],
-    /// that of the first world.
-    pub command: u32,
-    /// The delivery of the command.
-    pub way: Delivery,
-}
-
-/// The delivery of a command: synchronous, or asynchronous in two steps.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Delivery {
-    /// Issues and executes the command in one step.
-    AtOnce,
-    /// Issues the command, which is in flight from then on.
-    Issued,
-    /// Executes the command at this index of [`SystemState::flights`].
-    Late(usize),
-    /// Executes no command: chooses the world in which a path starts, by its index. Only an interactive session has this
-    /// step, before all others, if a bound has several first worlds.
-    Start,
-    /// Executes no command: updates a view that lags behind the rows, by one step of its projection.
-    Projected,
-    /// Executes no command: this number of milliseconds passes.
-    Wait(i64),
-    /// As [`Delivery::AtOnce`], but the clock of the command's actor is this number of milliseconds ahead.
-    Skewed(i64),
-}
-
-impl Delivery {
-    /// Returns the delivery of a command that is executed at once, with a clock that is so far ahead.
-    #[must_use]
-    pub fn with_skew(ahead: i64) -> Self {
-        if ahead == 0 { Self::AtOnce } else { Self::Skewed(ahead) }
-    }
-}
-
-impl Action {
-    /// Creates the step in which this number of milliseconds passes.
-    #[must_use]
-    pub fn wait(time: i64) -> Self {
-        Self { command: 0, way: Delivery::Wait(time) }
-    }
-
-    /// Returns the instant that the command of this step reads, given the true time.
-    #[must_use]
-    pub fn reading(self, now: i64) -> i64 {
-        if let Delivery::Skewed(ahead) = self.way { now.saturating_add(ahead) } else { now }
-    }
-
-    /// Returns the true time after this step, given that before it.
-    #[must_use]
-    pub fn time_after(self, now: i64) -> i64 {
-        if let Delivery::Wait(time) = self.way { now.saturating_add(time) } else { now }
-    }
-}
-
 impl SystemState {
     /// Creates a world with no command in flight.
     #[must_use]

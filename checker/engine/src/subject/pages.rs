@@ -8,7 +8,7 @@ use crate::support::fast_map::Set;
 use crate::support::sync::RwLock;
 use selvedge::Store;
 use selvedge::query::{Page, PageRequest};
-use selvedge_spec::internal::{MadeUp, RelatedTest};
+use selvedge_spec::internal::{MadeUp, RelatedTest, inserted};
 use selvedge_spec::interpret::{self, Input, Row, Scope, Value, World, wire as reference};
 use selvedge_spec::ir::{EntityId, Expr, Field, Freshness, Path, Query, Step, System, Type, TypeKind, View};
 use selvedge_spec::storage;
@@ -141,7 +141,7 @@ fn inputs(system: &System, view: &View, query: &Query, world: &World) -> BTreeSe
         Input(each.map(|(index, it)| Some(value(system, &it.ty, &mut vec![Step::Input(index)], &part))).collect())
     };
     let choices = world.rows(view.entity).flat_map(|row| (0..related.len().max(1)).map(move |first| (row, first)));
-    let matching: BTreeSet<Input> = choices.map(matching).collect();
+    let matching: BTreeSet<Input> = inserted(choices.map(matching));
 
     let mut all = matching.clone();
     let without = |input: &Input| {
@@ -149,7 +149,7 @@ fn inputs(system: &System, view: &View, query: &Query, world: &World) -> BTreeSe
     };
     for (index, parameter) in query.parameters.iter().enumerate() {
         let values: BTreeSet<_> =
-            matching.iter().map(|it| &it.0[index]).chain(parameter.optional.then_some(&None)).collect();
+            inserted(matching.iter().map(|it| &it.0[index]).chain(parameter.optional.then_some(&None)));
         for mut input in matching.iter().flat_map(|it| [it.clone(), without(it)]) {
             for value in &values {
                 input.0[index].clone_from(value);

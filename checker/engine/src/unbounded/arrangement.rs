@@ -1,9 +1,9 @@
 //! Arrangements: one world stands for all whose values relate in the same way to each other and to the constants.
 
 use super::classes::{ValueClasses, insert_sorted};
-use super::place_id::PlaceId;
-use super::places::{FlatValues, PRESENT};
 use super::usage::ValueUse;
+use selvedge_spec::internal::places::PlaceId;
+use selvedge_spec::internal::places::{FlatValues, PRESENT};
 use selvedge_spec::interpret::{Value, World};
 use selvedge_spec::ir::{EntityId, StateId};
 

@@ -1,10 +1,10 @@
 //! Classes of places, and the inputs that stand for all values of a class.
 
 use super::arrangement::FlatRow;
-use super::place_id::{PerPlace, PlaceId, PlaceRange};
-use super::places::{FlatValues, PRESENT, ValuePlaces, ValueSort, is_within, number};
 use super::plan::{ComputedInputs, SearchPlan};
 use super::usage::{PlaceUsage, ValueUse};
+use selvedge_spec::internal::places::{FlatValues, PRESENT, ValuePlaces, ValueSort, is_within, number};
+use selvedge_spec::internal::places::{PerPlace, PlaceId, PlaceRange};
 use selvedge_spec::interpret::{Value, World};
 use selvedge_spec::ir::{CommandId, EntityId, Rule};
 
@@ -101,7 +101,7 @@ impl<'a> ValueClasses<'a> {
                 }
             }
         }
-        let mut classes = Self { places, index: PerPlace::new(), all: Vec::new(), sampled: Vec::new() };
+        let mut classes = Self { places, index: PerPlace::default(), all: Vec::new(), sampled: Vec::new() };
         for at in places.all.ids().iter() {
             let place = &places.all[at];
             let leader = usage.leader(at);

@@ -9,8 +9,8 @@
 
 use super::arrangement::RenamedValue;
 use super::classes::{ValueClasses, ValueGap};
-use super::places::{EXAMPLE_INSTANT, FlatValues, SECOND, ValueSort};
 use super::usage::ValueUse;
+use selvedge_spec::internal::places::{EXAMPLE_INSTANT, FlatValues, SECOND, ValueSort};
 use selvedge_spec::interpret::{Input, Value};
 use selvedge_spec::ir::CommandId;
 

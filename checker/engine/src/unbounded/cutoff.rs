@@ -4,8 +4,8 @@
 //! breaks the rule too, if each guard and the rule keep their values without the other rows. The *support* of a
 //! condition is the rows that have to stay for that.
 
-use super::places::ValuePlaces;
 use selvedge_spec::internal::PathRoots;
+use selvedge_spec::internal::places::ValuePlaces;
 use selvedge_spec::ir::{
     Command, CommandId, Comparison, Effect, EntityId, Expr, FieldId, Literal, Lookup, Outcome, Path, Root, Rows, Rule,
     RuleBody, RuleKind, Slot, Step, ValueExpr,

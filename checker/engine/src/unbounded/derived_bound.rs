@@ -5,12 +5,13 @@
 //! entity, so a wider one has a second row, which can get in the way of the first.
 
 use super::UnboundedCheck;
-use super::places::{example, sort_of};
 use super::runs::Run;
 use super::simulation::RunStep;
 use crate::declaration::Declaration;
+use crate::report::internal::with_bound;
 use fastrand::Rng;
 use selvedge_spec::internal::not;
+use selvedge_spec::internal::places::{example, sort_of};
 use selvedge_spec::interpret::{Input, Scope, Value, World};
 use selvedge_spec::ir::{CommandId, EntityId, Expr, Fairness, Field, RuleBody, RunBody, System, Type, TypeKind};
 use selvedge_spec::print::{Printer, duration};
@@ -62,7 +63,7 @@ impl UnboundedCheck<'_> {
         texts.push(domains.text());
         texts.dedup();
 
-        let declared = |text: String| Some(DerivedBound { declaration: self.declaration.with_bound(&text)?, text });
+        let declared = |text: String| Some(DerivedBound { declaration: with_bound(self.declaration, &text)?, text });
         texts.into_iter().map_while(declared).collect()
     }
 

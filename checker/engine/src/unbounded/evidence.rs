@@ -2,13 +2,13 @@
 
 use super::UnboundedCheck;
 use super::classes::{ValueClasses, insert_sorted};
-use super::place_id::{PlaceId, PlaceRange};
-use super::places::ValueSort;
 use super::plan::{ComputedInputs, SearchPlan};
 use super::search::{ArrangementSearch, ReachedArrangement, SearchBreak};
 use super::usage::ValueUse;
 use crate::support::fast_map::Set;
 use crate::support::numbers::plural;
+use selvedge_spec::internal::places::ValueSort;
+use selvedge_spec::internal::places::{PlaceId, PlaceRange};
 use selvedge_spec::ir::System;
 use std::sync::Arc;
 

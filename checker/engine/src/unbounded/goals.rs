@@ -1,10 +1,10 @@
 //! What a path could still show after the searches.
 
 use super::UnboundedCheck;
-use super::plan::searched_condition;
-use crate::report::is_exempt_from_coverage;
+use crate::report::internal::is_exempt_from_coverage;
 use crate::rules::{Builtin, Kind, RuleId};
 use crate::state_graph::Cell;
+use selvedge_spec::internal::searched_condition;
 use selvedge_spec::ir::{CommandId, Effect, EntityId, MoveId, OutcomeId};
 
 /// Something that a path can reach.

@@ -4,6 +4,7 @@ use super::fixed_rows::EntityReads;
 use super::{UnboundedCheck, interpreter, with_check};
 use crate::declaration::{CommandError, Declaration};
 use crate::options::Options;
+use crate::report::internal::with_system;
 use crate::rules::RuleId;
 use selvedge_spec::ir::{Expr, Name, Rule, RuleBody, RuleKind, SpanId, System};
 use selvedge_spec::print::Printer;
@@ -39,7 +40,7 @@ pub fn prove_by_induction(declaration: &Declaration, options: &Options) -> Resul
         command.reads.clear();
     }
 
-    prove_with_invariants(&declaration.with_system(system), options, task).map(|proofs| proofs.rules)
+    prove_with_invariants(&with_system(declaration, system), options, task).map(|proofs| proofs.rules)
 }
 
 /// The guesses that an induction may try.

@@ -38,8 +38,6 @@ pub(crate) mod groups;
 mod induction_only;
 mod lists;
 mod message_log;
-mod place_id;
-mod places;
 mod plan;
 mod replay;
 mod run_inputs;
@@ -61,6 +59,7 @@ use crate::declaration::{CommandError, Declaration};
 use crate::limits::Stop;
 use crate::options::Options;
 use crate::progress::Stage;
+use crate::report::internal::with_system;
 use crate::report::{Report, UnboundedReport};
 use crate::rules::{Builtin, Ruling, rules_of};
 use crate::search::{Explored, Method};
@@ -68,8 +67,8 @@ use crate::subject::{Interpreted, Opaque};
 use crate::support::numbers::plural;
 use evidence::RuleEvidence;
 use message_log::MessageLogs;
-use places::{MAX_PLACES, ValuePlaces};
 use runs::RandomRuns;
+use selvedge_spec::internal::places::{MAX_PLACES, ValuePlaces};
 use selvedge_spec::interpret::{self, Input, World};
 use selvedge_spec::ir::{Bound, CommandId, System};
 use std::collections::BTreeSet;
@@ -171,7 +170,7 @@ fn with_check<T>(
 ) -> Result<T, CommandError> {
     let has_messages = lowered.system.commands.iter().any(|command| command.from.is_some());
     let declaration =
-        &if has_messages { lowered.with_system(lowered.system.as_declared().clone()) } else { lowered.clone() };
+        &if has_messages { with_system(lowered, lowered.system.as_declared().clone()) } else { lowered.clone() };
     let system = &declaration.system;
     let (logged, logs) = &MessageLogs::add_to(system);
 

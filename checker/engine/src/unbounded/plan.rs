@@ -4,8 +4,9 @@
 use super::UnboundedCheck;
 use super::cutoff::RowCutoffs;
 use super::lists::{ANY_LENGTH, depends_on_lists};
-use crate::rules::{Builtin, Kind, RuleId};
-use selvedge_spec::ir::{EntityId, Expr, Rule, RuleBody};
+use crate::rules::{Builtin, RuleId};
+use selvedge_spec::internal::searched_condition;
+use selvedge_spec::ir::{EntityId, Expr, RuleBody};
 
 /// The values that a search tries for an input with which the declaration computes.
 #[derive(Clone, Copy, Default, PartialEq)]
@@ -54,16 +55,6 @@ impl SearchPlan {
         let has_rows = || self.builtin && self.rows.iter().zip(&other.rows).all(|(own, other)| own >= other);
         (self.has_cutoff, self.basis) == (other.has_cutoff, other.basis)
             && (!self.has_cutoff || !self.computes && !other.computes && (self.rows == other.rows || has_rows()))
-    }
-}
-
-/// Returns the condition of a rule that a search can decide. A safety rule that names bounds claims nothing beyond them.
-pub(super) fn searched_condition(rule: &Rule) -> Option<&Expr> {
-    match &rule.body {
-        _ if !rule.within.is_empty() && !Kind::from(rule.kind).is_search() => None,
-        RuleBody::World(body) => Some(body),
-        RuleBody::Step(body) => Some(&body.condition),
-        RuleBody::Run(_) | RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState => None,
     }
 }
 

@@ -2,15 +2,17 @@
 
 use super::UnboundedCheck;
 use super::executed_path::{ExecutedPath, PlannedPath};
-use super::plan::searched_condition;
 use super::runs::Run;
-use super::simulation::{CLOCK_END, RunStep};
+use super::simulation::RunStep;
 use crate::limits::Limits;
 use crate::rules::{Builtin, RuleId, Ruling, TimerRule};
 use crate::search::{Lockstep, Slicing};
 use crate::state_graph::{Action, Delivery, SystemState, world_id};
 use crate::subject::{Interpreted, Opaque};
 use crate::task::Task;
+use selvedge_spec::internal::CLOCK_END;
+use selvedge_spec::internal::inserted;
+use selvedge_spec::internal::searched_condition;
 use selvedge_spec::interpret::{Input, World};
 use selvedge_spec::ir::{CommandId, System};
 use std::collections::BTreeMap;
@@ -185,7 +187,7 @@ impl UnboundedCheck<'_> {
     fn keep_worlds(&mut self, executed: &ExecutedPath) {
         let settled = executed.path.settled.iter();
         let distinct: BTreeMap<_, _> =
-            settled.filter_map(|(at, world)| Some((executed.worlds.get(*at)?, world))).collect();
+            inserted(settled.filter_map(|(at, world)| Some((executed.worlds.get(*at)?, world))));
         let distance = distinct.len().div_ceil(MAX_KEPT).max(1);
 
         for (index, (world, now)) in distinct.into_values().rev().step_by(distance).enumerate() {

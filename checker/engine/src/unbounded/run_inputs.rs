@@ -2,12 +2,12 @@
 //! change their answers. Each run has a style of its own: some have many rows, some never use a command.
 
 use super::groups::related_groups;
-use super::places::{ValueSort, example, number, sort_of};
-use super::plan::searched_condition;
 use super::simulation::{RunStep, Simulation};
 use super::text_lengths::TextLengths;
 use crate::random_values::{DrawValues, list_of};
 use fastrand::Rng;
+use selvedge_spec::internal::places::{ValueSort, example, number, sort_of};
+use selvedge_spec::internal::searched_condition;
 use selvedge_spec::internal::{Lengths, constants_in, outcome_conditions};
 use selvedge_spec::interpret::{Input, Row, Value, World, admits};
 use selvedge_spec::ir::{Command, CommandId, EntityId, Field, IntRange, Outcome, System, Type, TypeKind};

@@ -6,6 +6,8 @@ use super::{MakeSubject, UnboundedCheck, interpreter, with_check};
 use crate::declaration::{CommandError, Declaration};
 use crate::options::Options;
 use crate::report::Report;
+use crate::report::internal::without_text;
+use selvedge_spec::internal::inserted;
 use selvedge_spec::interpret::{Input, World, step_at};
 use selvedge_spec::ir::{CommandId, System};
 use std::collections::{BTreeMap, BTreeSet};
@@ -90,7 +92,7 @@ pub fn seek_violations_together(
         let mut misses = vec![0; mutants.len()];
 
         for number in 0..SHARED_RUNS * short.len() {
-            let aims: BTreeSet<_> = open.iter().flat_map(|mutant| &mutants[*mutant].commands).collect();
+            let aims: BTreeSet<&CommandId> = inserted(open.iter().flat_map(|mutant| &mutants[*mutant].commands));
             let Some(aim) = inputs.random.choice(aims).filter(|_| check.stop().is_none()) else { break };
             let aimed = if number % PLAIN_SHARE == 0 { None } else { check.aimed_run(*aim, &short, &mut inputs) };
             let run =
@@ -111,7 +113,7 @@ pub fn seek_violations_together(
 /// each command for each row at their ends. These worlds also have rows of hidden entities, after those of the declared ones.
 #[must_use]
 pub fn example_steps(system: &System) -> Vec<(World, CommandId, Input)> {
-    let declaration = Declaration::without_text(system.as_declared().clone());
+    let declaration = without_text(system.as_declared().clone());
     let collect = |mut check: UnboundedCheck<'_>| {
         check.seek_only(&|_| false);
         check.run_randomly();
@@ -131,7 +133,7 @@ pub fn example_steps(system: &System) -> Vec<(World, CommandId, Input)> {
         }
 
         // No run sends a message to a row that cannot have caused it, but the command has an answer for that too.
-        let inputs: BTreeMap<_, _> = steps.iter().map(|(_, id, input)| (*id, input.clone())).collect();
+        let inputs: BTreeMap<_, _> = inserted(steps.iter().map(|(_, id, input)| (*id, input.clone())));
         for (world, (id, input)) in ends.iter().flat_map(|world| inputs.iter().map(move |sent| (world, sent))) {
             let command = check.system().command(*id);
             for row in world.rows(command.entity) {

@@ -5,12 +5,9 @@
 
 use super::message_log::MessageLogs;
 use crate::state_graph::Cell;
-use crate::zones::LAST_CLOCK;
+use selvedge_spec::internal::CLOCK_END;
 use selvedge_spec::interpret::{self, Input, StepResult, Value, World};
-use selvedge_spec::ir::{CLOCK_START, CommandId, EntityId, EventId, System};
-
-/// The last instant about which a verdict speaks.
-pub(super) const CLOCK_END: i64 = CLOCK_START + LAST_CLOCK;
+use selvedge_spec::ir::{CommandId, EntityId, EventId, System};
 
 /// A step of a run.
 #[derive(Clone)]

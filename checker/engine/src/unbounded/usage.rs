@@ -5,12 +5,12 @@
 //!
 //! Joining too many places, or marking a use as too demanding, only makes the search larger. Missing one is unsound.
 
-use super::lists::NOT_SEARCHED;
-use super::place_id::{PerPlace, PlaceId};
-use super::places::ValuePlaces;
 use super::plan::SearchPlan;
 use crate::rules::Builtin;
 use selvedge_spec::internal::PathRoots;
+use selvedge_spec::internal::places::NOT_SEARCHED;
+use selvedge_spec::internal::places::ValuePlaces;
+use selvedge_spec::internal::places::{PerPlace, PlaceId};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{
     Arithmetic, Assignment, Command, CommandId, Comparison, EntityId, Expr, Fact, Known, Outcome, Path, Presence, Root,
@@ -99,7 +99,7 @@ impl<'a> PlaceUsage<'a> {
 
     /// Unites the classes of two places, and those of their fields.
     fn join(&mut self, one: PlaceId, other: PlaceId) {
-        for offset in 0..self.places.with_fields(one).len() {
+        for offset in 0..self.places.with_fields(one).count() {
             let one = self.leader(one.plus(offset));
             let other = self.leader(other.plus(offset));
             self.leaders[one.max(other)] = one.min(other);

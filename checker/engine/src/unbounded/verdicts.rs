@@ -3,14 +3,15 @@
 use super::UnboundedCheck;
 use super::derived_bound::has_all_fair_inputs;
 use super::fixed_rows::fixed_entity;
-use super::plan::searched_condition;
 use crate::bounded::check_within_bound;
 use crate::checklist::Finding;
 use crate::declaration::{CommandError, Declaration};
 use crate::options::Options;
+use crate::report::internal::{finding_of, judged};
 use crate::report::{CheckRun, Extent, FoundHazard, Report, RuleReport, VerdictScope};
 use crate::rules::{Builtin, Kind, RuleId, RuleRef, TimerRule, rules_of};
 use crate::verdict::Verdict;
+use selvedge_spec::internal::searched_condition;
 use selvedge_spec::ir::{Bound, Name, RuleBody, RuleKind};
 
 const METHOD: &str = "explored one world for each arrangement (order type) of the values; this assumes that the code, \
@@ -150,7 +151,7 @@ impl UnboundedCheck<'_> {
             report.bound_says += " Liveness is checked only within a small derived bound.";
         }
         report.seconds = self.started.elapsed().as_secs_f64();
-        Ok(report.judged())
+        Ok(judged(report))
     }
 
     /// Returns true if a check within a bound can say more about a rule.
@@ -268,7 +269,7 @@ impl UnboundedCheck<'_> {
 
     /// Names the limit that left a rule undecided, or else the undecided rules.
     fn incomplete(&self, report: &Report) -> Option<String> {
-        let is_open = |rule: &&RuleReport| matches!(report.finding(rule), Finding::NotExamined { .. });
+        let is_open = |rule: &&RuleReport| matches!(finding_of(report, rule), Finding::NotExamined { .. });
         let open: Vec<&RuleReport> = report.rules.iter().filter(is_open).collect();
         let rules = rules_of(self.places.system);
         let stop = rules.iter().zip(&self.evidence).find_map(|(info, evidence)| {

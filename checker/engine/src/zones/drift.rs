@@ -10,6 +10,7 @@ use super::branch::BranchOf;
 use super::model::TimedModel;
 use super::shape::ShapeId;
 use super::zone::{Constraint, FIRST_SLOT, NOW, Offset, UNLIMITED, ZERO, Zone, add};
+use selvedge_spec::internal::CLOCK_END;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{CLOCK_START, CommandId};
 use std::collections::{BTreeMap, BTreeSet};
@@ -19,8 +20,8 @@ const DAY: i64 = 86_400_000;
 /// The largest duration that may be added to a stored instant: 1,000 years.
 pub(super) const MAX_SHIFT: i64 = 1_000 * 366 * DAY;
 
-/// 4000-01-01T00:00:00Z. Verdicts are about clocks up to here: at the very end of the range every deadline is cut short.
-pub(crate) const LAST_CLOCK: i64 = 741_442 * DAY - CLOCK_START;
+/// The last instant about which a verdict speaks, counted from the start of the clock.
+pub(super) const LAST_CLOCK: i64 = CLOCK_END - CLOCK_START;
 
 /// The number of times that the distances of a shape grow exactly. After that they are rounded up, so that they settle.
 const EXACT_GROWTHS: usize = 8;

@@ -45,7 +45,6 @@ mod without_clocks;
 mod zone;
 
 pub(crate) use branch::Observation;
-pub(crate) use drift::LAST_CLOCK;
 pub(crate) use model::turning_points;
 pub use summary::ZoneSummary;
 

@@ -16,6 +16,7 @@ use crate::search::{Lockstep, RowSorter};
 use crate::state_graph::{Action, Delivery};
 use crate::support::fast_map::Map;
 use crate::task::Task;
+use selvedge_spec::internal::inserted;
 use selvedge_spec::interpret::{Scope, Value, World, is_repeat, wire};
 use selvedge_spec::ir::{CLOCK_START, Command, CommandId, EntityId, Expr, OutcomeId, RuleBody, StateId};
 use selvedge_spec::print::Printer;
@@ -80,7 +81,7 @@ impl<'a> ModelInput<'a> {
             time,
             commands,
             timers: timers.collect(),
-            timer_keys: timer_keys.collect(),
+            timer_keys: inserted(timer_keys),
             step_rules,
             world_rules,
         }

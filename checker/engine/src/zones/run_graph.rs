@@ -17,6 +17,7 @@ use crate::limits::Stop;
 use crate::progress::Stage;
 use crate::rules::RuleId;
 use crate::support::fast_map::Map;
+use selvedge_spec::internal::inserted;
 use selvedge_spec::interpret::{Scope, World};
 use selvedge_spec::ir::RunBody;
 use std::collections::{BTreeMap, BTreeSet};
@@ -306,7 +307,7 @@ impl GraphBuilder<'_, '_> {
         }
 
         // A cut and its negation split a zone in the same way, so one of them is enough.
-        let cuts = cuts.into_iter().map(|cut| cut.min(cut.negated())).collect();
+        let cuts = inserted(cuts.into_iter().map(|cut| cut.min(cut.negated())));
         Rc::clone(self.cuts.entry(id).or_insert(Rc::new(cuts)))
     }
 }

@@ -1,6 +1,7 @@
 //! Rules that every loop is checked against, hazards that a loop may permit, and claims about one loop.
 
 use super::{CommandOf, Controller};
+use selvedge_core::internal::sort_by_key;
 use selvedge_engine::rules::Kind;
 
 /// A rule for one loop.
@@ -228,6 +229,6 @@ pub(super) fn rules<C: Controller>(permits: &Permits<C>, claims: &[Claim<C>], ro
         what: What::Claim(place),
     });
     let mut rules: Vec<Rule> = common.chain(claims).collect();
-    rules.sort_by_key(|rule| rule.kind == Kind::Hazard);
+    sort_by_key(&mut rules, |rule| rule.kind == Kind::Hazard);
     rules
 }

@@ -8,6 +8,7 @@ use super::knowledge::Knowledge;
 use super::line::LogLine;
 use super::standing::Doubt;
 use super::track::{LineResult, Searched, TraceSetup, Tracker};
+use selvedge_core::internal::sort_by_key;
 use selvedge_spec::ir::System;
 use std::rc::Rc;
 
@@ -127,7 +128,7 @@ impl<'a> Histories<'a> {
         let is_for_rules = self.setup.searched == Searched::ForRules;
         if rows > MOST_ROWS || (is_for_rules && (rows > MOST_INDEPENDENT_ROWS || self.is_cut)) {
             self.is_cut = true;
-            self.all.sort_by_key(|history| history.tracker.first_breach.is_some());
+            sort_by_key(&mut self.all, |history| history.tracker.first_breach.is_some());
             self.all.truncate(1);
             self.all[0].explain_as_they_come(self.setup.system);
         } else {
@@ -174,7 +175,7 @@ impl<'a> Histories<'a> {
             }
         }
         // The histories that follow the order of the log most closely come first.
-        self.all.sort_by_key(|history| (!is_done(history), std::cmp::Reverse(history.waiting.len())));
+        sort_by_key(&mut self.all, |history| (!is_done(history), std::cmp::Reverse(history.waiting.len())));
         if self.all.get(MOST_HISTORIES / 4).is_some_and(is_done) {
             self.is_cut = true;
             self.all.truncate(MOST_HISTORIES / 4);
@@ -195,7 +196,7 @@ impl<'a> Histories<'a> {
 
     /// Reports a line that no history explains, and continues with the one that came closest.
     fn accept(&mut self, line: &LogLine, findings: &mut Vec<LogFinding>) {
-        self.all.sort_by_key(|history| (history.tracker.is_within_step(), history.waiting.len()));
+        sort_by_key(&mut self.all, |history| (history.tracker.is_within_step(), history.waiting.len()));
         self.all.truncate(1);
         let doubt = self.doubt();
         let tracker = &mut self.all[0].tracker;

@@ -5,6 +5,7 @@ use super::knowledge::{Knowledge, Moves};
 use super::line::RowId;
 use super::symbolic::RowRef;
 use super::{Broken, LogFinding};
+use selvedge_core::internal::sort_by_key;
 use selvedge_engine::support::fast_map::Map;
 use selvedge_spec::interpret::wire;
 use selvedge_spec::ir::{EntityId, StateId, System};
@@ -252,7 +253,7 @@ impl<'a> Counter<'a> {
     /// Completes the summary. `parts` have the rows after the last line, each row in one of them.
     pub(super) fn finish(self, parts: &[&Knowledge], moves: &Moves) -> LogSummary {
         let mut summary = self.summary;
-        summary.kinds.sort_by_key(|kind| (std::cmp::Reverse((kind.rows, kind.lines)), kind.example.line));
+        sort_by_key(&mut summary.kinds, |kind| (std::cmp::Reverse((kind.rows, kind.lines)), kind.example.line));
 
         for (index, entity) in self.system.entities.iter().enumerate() {
             let id = EntityId(index);

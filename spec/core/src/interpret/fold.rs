@@ -7,6 +7,7 @@
 use super::effect::{EffectError, effect};
 use super::step::outcome_name;
 use super::{FoldError, Row, RowChange, Value, arithmetic};
+use crate::internal::inserted;
 use crate::ir::{
     Change, Command, Elements, EntityId, EventId, Expr, FieldId, ListEdit, Outcome, Path, Root, Slot, Step, System,
     Target, Time, ValueExpr,
@@ -31,7 +32,7 @@ pub fn fold(
     event: EventId,
     payload: &[Option<Value>],
 ) -> Result<Option<Row>, FoldError> {
-    let everything = (0..system.entity(entity).fields.len()).map(|index| Slot::Field(FieldId(index))).collect();
+    let everything = inserted((0..system.entity(entity).fields.len()).map(|index| Slot::Field(FieldId(index))));
     fold_kept(system, entity, &everything, before, event, payload)
 }
 

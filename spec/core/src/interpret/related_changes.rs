@@ -2,6 +2,7 @@
 
 use super::step::{change_row, emit};
 use super::{EvalError, OtherChange, Row, RowEvent, Scope, Value};
+use crate::internal::inserted;
 use crate::ir::{Effect, EntityId, Outcome, RelatedChange, System, Target};
 use std::collections::BTreeSet;
 
@@ -35,7 +36,7 @@ pub(super) fn related_changes(
         }
     }
 
-    let mut seen = BTreeSet::from([own]);
+    let mut seen: BTreeSet<(EntityId, &Value)> = inserted([own]);
     match others.iter().find(|other| !seen.insert((other.entity, &other.key))) {
         None => Ok(others),
         Some(twice) => {

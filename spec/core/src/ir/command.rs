@@ -4,6 +4,7 @@ use super::{
     ActorId, Due, EntityId, ErrorId, EventId, Expr, Field, FieldId, Inbox, ListEdit, Literal, Lookup, MoveId, Name,
     OutcomeId, Path, Root, SpanId, StateId, Step, System, Trigger, Type, TypeId, TypeKind,
 };
+use crate::internal::inserted;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
@@ -343,7 +344,7 @@ pub fn key_sources<'a>(system: &'a System, command: &'a Command) -> BTreeMap<&'a
     let Some(TypeKind::Record(fields)) = system.underlying_kind(system.identity(command.entity)) else {
         return BTreeMap::new();
     };
-    fields.iter().zip(&command.key_parts).map(|(field, part)| (field.wire.as_str(), part.wire.as_str())).collect()
+    inserted(fields.iter().zip(&command.key_parts).map(|(field, part)| (field.wire.as_str(), part.wire.as_str())))
 }
 
 /// The path to each of the [declared inputs](Command::declared_inputs).

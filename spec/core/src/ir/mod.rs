@@ -56,6 +56,7 @@ pub use walk::ChildRole;
 #[doc(hidden)]
 pub use {RelatedChange as Also, SpanId as At, ValueExpr as Source};
 
+use crate::internal::inserted;
 use binders::Binder;
 use std::collections::BTreeSet;
 use std::fmt;
@@ -120,7 +121,7 @@ ids! {
 }
 
 /// A declaration: a context with its items.
-#[derive(Clone, Debug)]
+#[derive(Debug)]
 pub struct System {
     /// The context's dotted name, such as `loom.resource`.
     pub name: Name,
@@ -157,6 +158,31 @@ pub struct System {
     pub boundary: Option<Boundary>,
     /// The declaration as written, if this system is derived from it: see [`System::with_messages`].
     pub declared: Option<Arc<System>>,
+}
+
+// A derived `clone` is `#[inline]`, so each optimised crate would spend a second on a copy of its own.
+impl Clone for System {
+    fn clone(&self) -> Self {
+        Self {
+            name: self.name.clone(),
+            version: self.version.clone(),
+            docs: self.docs.clone(),
+            actors: self.actors.clone(),
+            supplied: self.supplied.clone(),
+            types: self.types.clone(),
+            entities: self.entities.clone(),
+            errors: self.errors.clone(),
+            events: self.events.clone(),
+            commands: self.commands.clone(),
+            views: self.views.clone(),
+            bounds: self.bounds.clone(),
+            rules: self.rules.clone(),
+            exemptions: self.exemptions.clone(),
+            clock_start: self.clock_start,
+            boundary: self.boundary,
+            declared: self.declared.clone(),
+        }
+    }
 }
 
 impl System {
@@ -276,6 +302,6 @@ impl System {
     #[must_use]
     pub fn legal_states(&self, command: CommandId) -> BTreeSet<StateId> {
         let count = self.entity(self.command(command).entity).states.len();
-        (0..count).map(StateId).filter(|state| self.is_legal(command, *state)).collect()
+        inserted((0..count).map(StateId).filter(|state| self.is_legal(command, *state)))
     }
 }

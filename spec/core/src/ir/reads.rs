@@ -1,6 +1,7 @@
 //! The data that conditions and outcomes read, and the dependencies between rows that follow.
 
 use super::{Expr, ListQuery, Lookup, Outcome, Root, RuleBody, System, ValueExpr};
+use crate::internal::inserted;
 use std::collections::BTreeSet;
 
 impl Expr {
@@ -56,7 +57,7 @@ impl Expr {
                 roots.push(root.clone());
             }
         });
-        roots.into_iter().filter_map(|root| if let Root::Other(lookup) = root { Some(*lookup) } else { None }).collect()
+        inserted(roots.into_iter().filter_map(|root| if let Root::Other(lookup) = root { Some(*lookup) } else { None }))
     }
 
     /// Returns true if the condition reads `basis`.

@@ -13,6 +13,7 @@ use crate::search::lockstep::Lockstep;
 use crate::state_graph::{PathStep, StateGraph, SystemState, Witness, WorldId, world_id};
 use crate::subject::{OpaqueWorld, ViewRows};
 use crate::task::Task;
+use selvedge_spec::internal::{inserted, sort};
 use selvedge_spec::interpret::World;
 use selvedge_spec::interpret::wire::Reply;
 use std::collections::{BTreeMap, BTreeSet};
@@ -117,7 +118,7 @@ impl<'a> IsolationCheck<'a> {
 fn merged_views(left: &[ViewRows], right: &[ViewRows]) -> Vec<ViewRows> {
     let merged = left.iter().zip(right).map(|(left, right)| {
         let mut rows = [left.as_slice(), right].concat();
-        rows.sort();
+        sort(&mut rows);
         rows
     });
     merged.collect()
@@ -129,7 +130,7 @@ fn companions(other: &RowStateSpace, max: usize) -> Vec<WorldId> {
     let state = |id: WorldId| other.graph.rows(id).and_then(|rows| rows.all_rows().next().map(|(_, row)| row.state));
     // Later entries replace earlier ones. The deepest world of a state is the most likely one to differ from a fresh
     // row.
-    let deepest_in_state: BTreeMap<_, WorldId> = (0..=last).filter_map(|id| Some((state(id)?, id))).collect();
+    let deepest_in_state: BTreeMap<_, WorldId> = inserted((0..=last).filter_map(|id| Some((state(id)?, id))));
     let mut selected: BTreeSet<WorldId> = deepest_in_state.into_values().chain([last]).collect();
     let stride = other.worlds.len().div_ceil(max.max(1));
     selected.extend((0..=last).rev().step_by(stride).filter(|id| max > 0 && *id > 0));

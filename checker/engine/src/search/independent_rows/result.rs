@@ -10,6 +10,7 @@ use crate::search::independent_rows::{ProductSearch, sum};
 use crate::search::{Explored, Method};
 use crate::state_graph::{PathStep, StateGraph, Witness};
 use crate::support::sync::atomic::Ordering;
+use selvedge_spec::internal::inserted;
 use selvedge_spec::interpret::World;
 use selvedge_spec::ir::System;
 use std::collections::BTreeSet;
@@ -64,7 +65,7 @@ impl ProductSearch<'_> {
     }
 
     fn union<T: Ord + Clone>(&self, part: impl Fn(&RowStateSpace) -> &BTreeSet<T>) -> BTreeSet<T> {
-        self.rows.iter().flat_map(|row| part(row).iter().cloned()).collect()
+        inserted(self.rows.iter().flat_map(|row| part(row).iter().cloned()))
     }
 
     fn ruling(&self, rule: RuleId, worlds: u64, liveness: &LivenessResult) -> Ruling {

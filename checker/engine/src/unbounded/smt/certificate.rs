@@ -1,15 +1,16 @@
 //! Writes the arrangements of one row as an inductive invariant, with the questions that confirm it.
 
-use super::formula::{Moment, TermScope};
-use super::script::{RowFunction, SmtScript};
-use super::{and, has_value, integer, question};
 use crate::unbounded::UnboundedCheck;
 use crate::unbounded::arrangement::FlatRow;
 use crate::unbounded::classes::ValueClasses;
-use crate::unbounded::places::ValueSort;
 use crate::unbounded::plan::SearchPlan;
 use crate::unbounded::search::ReachedArrangement;
 use crate::unbounded::usage::ValueUse;
+use selvedge_smt::encoding::formula::{Moment, TermScope};
+use selvedge_smt::encoding::records::components_of;
+use selvedge_smt::encoding::script::{RowFunction, SmtScript};
+use selvedge_smt::encoding::{and, has_value, integer, question};
+use selvedge_spec::internal::places::ValueSort;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{EntityId, Rule, RuleBody, RuleKind};
 
@@ -31,7 +32,7 @@ impl UnboundedCheck<'_> {
         let is_single = plan.rows.iter().sum::<usize>() == 1 && is_encoded;
         let starts_empty = self.first_row_counts().iter().all(|rows| *rows == 0);
         if let Some(entity) = plan.rows.iter().position(|rows| *rows == 1).filter(|_| is_single && starts_empty) {
-            script.define_invariant(EntityId(entity), classes, reached);
+            define_invariant(&mut script, EntityId(entity), classes, reached);
             self.ask_questions(&mut script, EntityId(entity), &rules, plan.builtin);
             if script.unsupported.is_none() {
                 self.report.certificate += &format!("(reset)\n{}", script.text);
@@ -45,18 +46,22 @@ impl UnboundedCheck<'_> {
 
     fn ask_questions(&self, script: &mut SmtScript<'_>, entity: EntityId, rules: &[&Rule], with_facts: bool) {
         let (system, key) = (self.places.system, script.named[entity.0][0].clone());
-        let invariant = script.invariant(entity, Moment::Before);
+        let invariant = invariant_at(script, entity, Moment::Before);
         let absent = has_value(script.read(entity, RowFunction::Exists, &key, Moment::Before), false);
-        script.refute(&and(&[absent, has_value(invariant.clone(), false)]), "the first world is outside the invariant");
+        refute(
+            script,
+            &and(&[absent, has_value(invariant.clone(), false)]),
+            "the first world is outside the invariant",
+        );
         script.assert(&invariant);
         if with_facts {
             let broken = script.facts(entity, false, Moment::Before);
-            script.refute(&broken, "a world of the invariant breaks facts_hold");
+            refute(script, &broken, "a world of the invariant breaks facts_hold");
         }
         for rule in rules {
             if let RuleBody::World(body) = &rule.body {
                 let broken = script.condition(body, rule.kind != RuleKind::Always, &TermScope::world(Moment::Before));
-                script.refute(&broken, &format!("a world of the invariant breaks {}", rule.name));
+                refute(script, &broken, &format!("a world of the invariant breaks {}", rule.name));
             }
         }
         let mut text = std::mem::take(&mut script.text);
@@ -69,16 +74,16 @@ impl UnboundedCheck<'_> {
                 if self.is_reached((id, outcome)) && !system.relates_rows() {
                     step.text += &question("sat", &format!("{name} answers"));
                 }
-                let leaves = has_value(step.invariant(entity, Moment::After), false);
-                step.refute(&leaves, &format!("{name} leaves the invariant"));
+                let leaves = has_value(invariant_at(&mut step, entity, Moment::After), false);
+                refute(&mut step, &leaves, &format!("{name} leaves the invariant"));
                 // The script assumes the types, and only a computed number could leave them.
                 if system.computes_numbers() {
                     let broken = step.breaks_types(entity);
-                    step.refute(&broken, &format!("{name} leaves the types"));
+                    refute(&mut step, &broken, &format!("{name} leaves the types"));
                 }
                 for rule in rules {
                     if let Some(broken) = step.breaks(rule, outcome, &scope) {
-                        step.refute(&broken, &format!("{name} breaks {}", rule.name));
+                        refute(&mut step, &broken, &format!("{name} breaks {}", rule.name));
                     }
                 }
                 script.unsupported = step.unsupported.or(step.approximated);
@@ -89,87 +94,91 @@ impl UnboundedCheck<'_> {
     }
 }
 
-impl SmtScript<'_> {
-    fn refute(&mut self, formula: &str, text: &str) {
-        self.text += &format!("(push 1)\n(assert {formula})\n{}(pop 1)\n", question("unsat", text));
-    }
+fn refute(script: &mut SmtScript<'_>, formula: &str, text: &str) {
+    script.text += &format!("(push 1)\n(assert {formula})\n{}(pop 1)\n", question("unsat", text));
+}
 
-    /// Lists the parameters of the invariant.
-    fn parameters(&self, entity: EntityId) -> Vec<RowFunction> {
-        [self.places.components(self.places.key(entity)), self.functions(entity)].concat()
-    }
+/// Lists the parameters of the invariant.
+fn parameters(script: &SmtScript<'_>, entity: EntityId) -> Vec<RowFunction> {
+    [components_of(script.places, script.places.key(entity)), script.functions(entity)].concat()
+}
 
-    fn parameter(&self, entity: EntityId, function: RowFunction) -> String {
-        format!("|row{}|", &self.name(entity, function)[self.places.system.entity(entity).name.text.len()..])
-    }
+fn parameter(script: &SmtScript<'_>, entity: EntityId, function: RowFunction) -> String {
+    format!("|row{}|", &script.name(entity, function)[script.places.system.entity(entity).name.text.len()..])
+}
 
-    /// Applies the invariant to the only row.
-    fn invariant(&mut self, entity: EntityId, moment: Moment) -> String {
-        let key = self.named[entity.0][0].clone();
-        let arguments: Vec<_> = self.parameters(entity).iter().map(|it| self.read(entity, *it, &key, moment)).collect();
-        format!("(invariant {})", arguments.join(" "))
-    }
+/// Applies the invariant to the only row.
+fn invariant_at(script: &mut SmtScript<'_>, entity: EntityId, moment: Moment) -> String {
+    let key = script.named[entity.0][0].clone();
+    let arguments: Vec<_> =
+        parameters(script, entity).iter().map(|it| script.read(entity, *it, &key, moment)).collect();
+    format!("(invariant {})", arguments.join(" "))
+}
 
-    fn define_invariant(&mut self, entity: EntityId, classes: &ValueClasses<'_>, reached: &[ReachedArrangement]) {
-        let declare = |it: &RowFunction| format!("({} {})", self.parameter(entity, *it), it.sort());
-        let parameters: Vec<_> = self.parameters(entity).iter().map(declare).collect();
-        self.text += "; One line for each arrangement. States, variants and strings are numbered from 0.\n";
-        self.text += &format!("(define-fun invariant ({}) Bool (or false\n", parameters.join(" "));
-        for arrangement in reached {
-            let exists = self.parameter(entity, RowFunction::Exists);
-            let formula = match arrangement.rows.first() {
-                None => has_value(exists, false),
-                Some(row) => and(&[vec![exists], self.arrangement(classes, row)].concat()),
+fn define_invariant(
+    script: &mut SmtScript<'_>,
+    entity: EntityId,
+    classes: &ValueClasses<'_>,
+    reached: &[ReachedArrangement],
+) {
+    let declare = |it: &RowFunction| format!("({} {})", parameter(script, entity, *it), it.sort());
+    let parameters: Vec<_> = parameters(script, entity).iter().map(declare).collect();
+    script.text += "; One line for each arrangement. States, variants and strings are numbered from 0.\n";
+    script.text += &format!("(define-fun invariant ({}) Bool (or false\n", parameters.join(" "));
+    for arrangement in reached {
+        let exists = parameter(script, entity, RowFunction::Exists);
+        let formula = match arrangement.rows.first() {
+            None => has_value(exists, false),
+            Some(row) => and(&[vec![exists], arrangement_terms(script, classes, row)].concat()),
+        };
+        script.text += &format!("  {formula}\n");
+    }
+    script.text += "))\n";
+}
+
+/// Lists the formulas that a row satisfies if this representative stands for it.
+fn arrangement_terms(script: &mut SmtScript<'_>, classes: &ValueClasses<'_>, row: &FlatRow) -> Vec<String> {
+    let (entity, first) = (row.entity, script.places.key(row.entity));
+    let mut parts = vec![format!("(= {} {})", parameter(script, entity, RowFunction::State), row.state.0)];
+    let mut earlier: Vec<(usize, &Value, String)> = Vec::new();
+    for (at, value) in first.onwards().zip(&row.values) {
+        let (place, class) = (&script.places.all[at], classes.of(at));
+
+        if place.optional
+            && !class.ignores_presence
+            && place.parent.is_none_or(|record| row.values[record.offset_from(first)].is_some())
+        {
+            parts.push(has_value(parameter(script, entity, RowFunction::Has(at)), value.is_some()));
+        }
+
+        let counts = class.usage != ValueUse::Copied && class.sort != ValueSort::Record;
+        let Some(value) = value.as_ref().filter(|_| counts) else { continue };
+        let (term, is_ordered) = (parameter(script, entity, RowFunction::At(at)), class.usage == ValueUse::Ordered);
+        if !class.is_symbolic(value) {
+            parts.push(format!("(= {term} {})", script.literal(value)));
+            continue;
+        }
+
+        if is_ordered {
+            let (low, high) = class.gap(value);
+            parts.push(format!("(< {} {term} {})", integer(low), integer(high)));
+        } else {
+            parts.extend(
+                class.constants.iter().map(|constant| format!("(distinct {term} {})", script.literal(constant))),
+            );
+        }
+
+        for (_, other, other_term) in earlier.iter().filter(|other| other.0 == classes.index[at]) {
+            let relation = match value.cmp(other) {
+                std::cmp::Ordering::Equal => "=",
+                _ if !is_ordered => "distinct",
+                std::cmp::Ordering::Less => "<",
+                std::cmp::Ordering::Greater => ">",
             };
-            self.text += &format!("  {formula}\n");
+            parts.push(format!("({relation} {term} {other_term})"));
         }
-        self.text += "))\n";
+        earlier.push((classes.index[at], value, term));
     }
 
-    /// Lists the formulas that a row satisfies if this representative stands for it.
-    fn arrangement(&mut self, classes: &ValueClasses<'_>, row: &FlatRow) -> Vec<String> {
-        let (entity, first) = (row.entity, self.places.key(row.entity));
-        let mut parts = vec![format!("(= {} {})", self.parameter(entity, RowFunction::State), row.state.0)];
-        let mut earlier: Vec<(usize, &Value, String)> = Vec::new();
-        for (at, value) in first.onwards().zip(&row.values) {
-            let (place, class) = (&self.places.all[at], classes.of(at));
-
-            if place.optional
-                && !class.ignores_presence
-                && place.parent.is_none_or(|record| row.values[record.offset_from(first)].is_some())
-            {
-                parts.push(has_value(self.parameter(entity, RowFunction::Has(at)), value.is_some()));
-            }
-
-            let counts = class.usage != ValueUse::Copied && class.sort != ValueSort::Record;
-            let Some(value) = value.as_ref().filter(|_| counts) else { continue };
-            let (term, is_ordered) = (self.parameter(entity, RowFunction::At(at)), class.usage == ValueUse::Ordered);
-            if !class.is_symbolic(value) {
-                parts.push(format!("(= {term} {})", self.literal(value)));
-                continue;
-            }
-
-            if is_ordered {
-                let (low, high) = class.gap(value);
-                parts.push(format!("(< {} {term} {})", integer(low), integer(high)));
-            } else {
-                parts.extend(
-                    class.constants.iter().map(|constant| format!("(distinct {term} {})", self.literal(constant))),
-                );
-            }
-
-            for (_, other, other_term) in earlier.iter().filter(|other| other.0 == classes.index[at]) {
-                let relation = match value.cmp(other) {
-                    std::cmp::Ordering::Equal => "=",
-                    _ if !is_ordered => "distinct",
-                    std::cmp::Ordering::Less => "<",
-                    std::cmp::Ordering::Greater => ">",
-                };
-                parts.push(format!("({relation} {term} {other_term})"));
-            }
-            earlier.push((classes.index[at], value, term));
-        }
-
-        parts
-    }
+    parts
 }

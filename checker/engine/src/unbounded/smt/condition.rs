@@ -1,12 +1,12 @@
 //! Asks whether a condition can hold in any world, reachable or not.
 
-use super::formula::Moment;
-use super::script::{RowFunction, SmtScript};
 use super::solver::SmtSolver;
 use crate::options::Options;
-use crate::unbounded::place_id::PlaceId;
-use crate::unbounded::places::{MAX_PLACES, ValuePlaces, ValueSort};
+use selvedge_smt::encoding::formula::Moment;
+use selvedge_smt::encoding::script::{RowFunction, SmtScript};
 use selvedge_spec::internal::not;
+use selvedge_spec::internal::places::PlaceId;
+use selvedge_spec::internal::places::{MAX_PLACES, ValuePlaces, ValueSort};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{Command, CommandId, EntityId, Expr, Field, OutcomeId, Path, Root, Step, System, Type};
 use std::time::Instant;

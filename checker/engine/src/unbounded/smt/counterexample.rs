@@ -1,17 +1,17 @@
 //! Finds a small world from which one step breaks a rule: a counterexample to induction.
 
-use super::apply;
-use super::clock::NOW;
-use super::formula::Moment;
-use super::induction::FailedClaim;
-use super::lists::ListTerm;
-use super::script::{RowFunction, SmtScript};
+use super::induction::{FailedClaim, assume};
 use super::solver::SmtSolver;
 use crate::report::{FirstRowReport, describe_path_from, first_rows_text, instant_text, skew_text};
 use crate::state_graph::{Action, Delivery, PathStep};
 use crate::unbounded::UnboundedCheck;
-use crate::unbounded::place_id::{PlaceId, PlaceRange};
-use crate::unbounded::places::{FlatValues, PRESENT, ValueSort, example, sort_of};
+use selvedge_smt::encoding::apply;
+use selvedge_smt::encoding::clock::NOW;
+use selvedge_smt::encoding::formula::Moment;
+use selvedge_smt::encoding::lists::ListTerm;
+use selvedge_smt::encoding::script::{RowFunction, SmtScript};
+use selvedge_spec::internal::places::{FlatValues, PRESENT, ValueSort, example, sort_of};
+use selvedge_spec::internal::places::{PlaceId, PlaceRange};
 use selvedge_spec::interpret::{Input, Value, World, admits};
 use selvedge_spec::ir::{CLOCK_START, CommandId, EntityId, StateId, System, Type};
 use std::sync::Arc;
@@ -44,7 +44,7 @@ impl UnboundedCheck<'_> {
         let Some(mut script) = script.filter(|it| it.approximated.or(it.unsupported).is_none()) else {
             return Ok(without_world(""));
         };
-        script.assume(&failure.assumed);
+        assume(&mut script, &failure.assumed);
 
         let mut counted = Vec::new();
         for (entity, keys) in script.named.clone().iter().enumerate() {

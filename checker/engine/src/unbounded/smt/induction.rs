@@ -5,9 +5,6 @@
 //! assumed of a world but the claims: even that rows have their types is one of them. So a gap in the static analysis
 //! can cost a proof, but cannot produce one.
 
-use super::formula::{Moment, TermScope};
-use super::question;
-use super::script::SmtScript;
 use super::solver::SmtSolver;
 use crate::rules::facts::{contradiction, outside_type};
 use crate::rules::{RuleId, TimerRule};
@@ -15,6 +12,9 @@ use crate::unbounded::UnboundedCheck;
 use crate::unbounded::evidence::RuleEvidence;
 use crate::unbounded::fixed_rows::EntityReads;
 use crate::unbounded::groups::related_groups;
+use selvedge_smt::encoding::formula::{Moment, TermScope};
+use selvedge_smt::encoding::question;
+use selvedge_smt::encoding::script::SmtScript;
 use selvedge_spec::internal::not;
 use selvedge_spec::interpret::{Scope, World};
 use selvedge_spec::ir::{
@@ -160,20 +160,18 @@ impl<'a> InductiveClaim<'a> {
     }
 }
 
-impl SmtScript<'_> {
-    /// Asserts that the world before the step satisfies some claims. This comes last, because they are instantiated with
-    /// the keys named so far. Leaving out one that cannot be expressed only admits more worlds.
-    pub(super) fn assume(&mut self, claims: &[InductiveClaim<'_>]) {
-        let moments: &[_] = if self.has_basis { &[Moment::Before, Moment::Issued] } else { &[Moment::Before] };
-        for claim in claims {
-            for moment in moments {
-                if let Some(formula) = self.attempt(|script| claim.assumption_at(script, *moment)).flatten() {
-                    self.assert(&formula);
-                }
+/// Asserts that the world before the step satisfies some claims. This comes last, because they are instantiated with
+/// the keys named so far. Leaving out one that cannot be expressed only admits more worlds.
+pub(super) fn assume(script: &mut SmtScript<'_>, claims: &[InductiveClaim<'_>]) {
+    let moments: &[_] = if script.has_basis { &[Moment::Before, Moment::Issued] } else { &[Moment::Before] };
+    for claim in claims {
+        for moment in moments {
+            if let Some(formula) = script.attempt(|script| claim.assumption_at(script, *moment)).flatten() {
+                script.assert(&formula);
             }
         }
-        self.relate_sums();
     }
+    script.relate_sums();
 }
 
 /// A rule that induction does not prove.
@@ -381,8 +379,8 @@ impl<'a> UnboundedCheck<'a> {
             }
             let approximated = script.approximated.map(|construct| format!(": induction does not cover {construct}"));
             match step.and_then(|step| group_of(step.0)).filter(|_| groups.len() > 1) {
-                Some(group) => script.assume(&claims_near(all, group, claim, groups)),
-                None => script.assume(all),
+                Some(group) => assume(&mut script, &claims_near(all, group, claim, groups)),
+                None => assume(&mut script, all),
             }
             // Only `unsat` is a proof; `unknown` is none.
             if !solver.is_unsatisfiable(&script.text)? {

@@ -3,9 +3,10 @@
 //! No answer from a session is a proof. Sessions only suggest invariants, which the induction confirms, and paths, which
 //! the system executes.
 
-use super::script::SmtScript;
-use super::solver::{LOGIC, SmtSolver};
+use super::solver::SmtSolver;
 use crate::options::Options;
+use selvedge_smt::encoding::LOGIC;
+use selvedge_smt::encoding::script::SmtScript;
 use std::time::Instant;
 
 /// Z3 instantiates quantifiers only with terms that occur, and a few times in a row. It then gives up at once on most

@@ -4,6 +4,7 @@ use crate::limits::Stop;
 use crate::options::Options;
 use crate::support::sync::mpsc::{Receiver, RecvTimeoutError, channel};
 use crate::support::sync::thread;
+use selvedge_smt::encoding::LOGIC;
 use std::io::{BufRead, BufReader, Write};
 use std::path::Path;
 use std::process::{Child, ChildStdin, Command, Stdio};
@@ -14,9 +15,6 @@ const MAX_WORK: u32 = 1_000_000;
 
 /// The work for a first try at a question, in a scope of a solver that has answered others.
 const FIRST_WORK: u32 = MAX_WORK / 10;
-
-/// The first line of every script. Z3 accepts it once after each reset.
-pub(super) const LOGIC: &str = "(set-logic ALL)\n";
 
 /// The milliseconds after which Z3 gives up on work that it does not count.
 const MAX_MILLISECONDS: u32 = 30_000;

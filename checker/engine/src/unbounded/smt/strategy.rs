@@ -2,11 +2,11 @@
 //! whose rules are inductive pays for nothing else.
 
 use super::induction::FailedClaim;
-use super::inference::Breadth;
 use super::solver::SmtSolver;
 use crate::rules::RuleId;
 use crate::unbounded::UnboundedCheck;
 use crate::unbounded::induction_only::{Inference, ProofTask};
+use selvedge_smt::guesses::candidates::Breadth;
 
 impl<'a> UnboundedCheck<'a> {
     /// Uses the solver if the searches left something to it.

@@ -10,7 +10,7 @@ use crate::zones::ZoneCheck;
 use crate::zones::branch::Observation;
 use crate::zones::model::ModelInput;
 use crate::zones::replay::command_count;
-use selvedge_spec::internal::WithoutClocks;
+use selvedge_spec::internal::{WithoutClocks, inserted};
 use selvedge_spec::interpret::World;
 use selvedge_spec::ir::{RuleBody, System};
 use std::collections::{BTreeMap, BTreeSet};
@@ -180,7 +180,7 @@ impl Outline {
                 None => !check.lacks(&about(Some(*rule))),
             }
         };
-        (0..self.exercised.len()).map(RuleId).filter(is_settled).collect()
+        inserted((0..self.exercised.len()).map(RuleId).filter(is_settled))
     }
 
     pub(super) fn settles_all(&self, check: &ZoneCheck<'_>) -> bool {

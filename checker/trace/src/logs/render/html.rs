@@ -15,6 +15,7 @@ const STYLE: &str = include_str!("style.css");
 
 /// A page with the lifecycles and their counts.
 #[must_use]
+#[inline]
 pub fn html(traced: &Traced, system: &System, log: &str) -> String {
     let summary = &traced.summary;
     let title = xml(&format!("{}, {log}", system.name));
@@ -45,6 +46,7 @@ pub fn html(traced: &Traced, system: &System, log: &str) -> String {
 }
 
 /// Draws the lifecycle of an entity with the counts of a log. An arrow that nobody declared links to its kind.
+#[inline]
 fn lifecycle(out: &mut String, system: &System, id: EntityId, totals: &EntityTotals, summary: &LogSummary) {
     let mut diagram = Diagram::new(system, id, AnyState::Each);
     let mut marks = DiagramMarks::default();
@@ -100,6 +102,7 @@ fn lifecycle(out: &mut String, system: &System, id: EntityId, totals: &EntityTot
 }
 
 /// The node of a state, or that of an absent row, which is added if the diagram lacks it.
+#[inline]
 fn node(diagram: &mut Diagram, state: Option<StateId>, absent: NodeKind) -> usize {
     let found = state.map(|state| state.0).or_else(|| diagram.nodes.iter().position(|node| node.kind == absent));
     found.unwrap_or_else(|| {
@@ -138,6 +141,7 @@ fn kinds<'a>(out: &mut String, title: &str, summary: &LogSummary, kinds: impl It
     out.push_str("</ul></section>\n");
 }
 
+#[inline]
 fn checks(out: &mut String, traced: &Traced) {
     out.push_str("<section><h2>Checks</h2>\n<ul>\n");
     for entry in traced.checklist.entries() {
@@ -160,6 +164,7 @@ fn checks(out: &mut String, traced: &Traced) {
 }
 
 /// A text in which backticks mark code.
+#[inline]
 fn prose(text: &str) -> String {
     let span = |(is_code, part)| if is_code { format!("<code>{}</code>", xml(part)) } else { xml(part) };
     code_spans(text).into_iter().map(span).collect()

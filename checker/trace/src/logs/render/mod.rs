@@ -10,6 +10,7 @@ use super::advice::Advice;
 use super::lenient::MOST_KEYS;
 use super::summary::{FindingReport, LogSummary};
 use super::{Broken, LogFinding, PassedOver, Traced, Why};
+use selvedge_core::internal::sort_by_key;
 use selvedge_engine::checklist::{Checklist, Finding};
 use selvedge_engine::support::numbers::{grouped, plural};
 use selvedge_engine::verdict::Verdict;
@@ -28,6 +29,7 @@ const MOST_UNCHECKED: usize = 5;
 
 /// The result as text for people.
 #[must_use]
+#[inline]
 pub fn text(traced: &Traced, system: &str, log: &str) -> String {
     let mut out = String::new();
     let lines = plural(traced.lines, "line");
@@ -72,6 +74,7 @@ pub fn text(traced: &Traced, system: &str, log: &str) -> String {
 }
 
 /// Says how many rows and lines deviate, if any do.
+#[inline]
 fn totals(summary: &LogSummary) -> Option<String> {
     let kinds = Some(summary.deviations().count()).filter(|kinds| *kinds > 0)?;
     let lines = format!("{}, of {}", plural(summary.deviating_lines, "line"), plural(kinds, "kind"));
@@ -84,6 +87,7 @@ fn totals(summary: &LogSummary) -> Option<String> {
 }
 
 /// Lists the kinds of deviations, if there is more to say than the first line and the broken rules do.
+#[inline]
 fn deviations(out: &mut String, summary: &LogSummary) -> bool {
     let is_plain = summary.deviating_rows <= 1
         && summary.deviations().filter(|kind| kind.rows > 0).map(|kind| kind.lines).sum::<u64>() <= 1;
@@ -113,10 +117,11 @@ fn deviations(out: &mut String, summary: &LogSummary) -> bool {
 }
 
 /// Lists the first line of each kind that was not checked.
+#[inline]
 fn unchecked(out: &mut String, traced: &Traced) {
     let summary = &traced.summary;
     let mut kinds: Vec<_> = summary.unchecked().take(MOST_UNCHECKED).collect();
-    kinds.sort_by_key(|kind| kind.example.line);
+    sort_by_key(&mut kinds, |kind| kind.example.line);
 
     for kind in kinds {
         let _ = writeln!(out, "  line {}: {}", kind.example.line, kind.example.detail);
@@ -132,6 +137,7 @@ fn unchecked(out: &mut String, traced: &Traced) {
     }
 }
 
+#[inline]
 fn more_kinds(out: &mut String, count: usize) {
     if count > 0 {
         let _ = writeln!(out, "    and {}; `--format csv` lists every finding", plural(count, "more kind"));
@@ -139,6 +145,7 @@ fn more_kinds(out: &mut String, count: usize) {
 }
 
 /// Lists the options that probably fit a log, and perhaps its columns.
+#[inline]
 fn proposal(out: &mut String, advice: &Advice, has_columns: bool) {
     if has_columns && !advice.columns.is_empty() {
         let shown = |text: &str| format!("{:.40}", text.escape_debug().to_string());
@@ -162,6 +169,7 @@ fn proposal(out: &mut String, advice: &Advice, has_columns: bool) {
 }
 
 /// Says how many rows end in each state, if there are several.
+#[inline]
 fn last_states(out: &mut String, summary: &LogSummary) {
     for totals in summary.entities.iter().filter(|_| summary.rows > 1) {
         let known = totals.states.iter().map(|total| (total.rows, &*total.state));
@@ -179,6 +187,7 @@ fn key_text(key: &serde_json::Value) -> String {
     key.as_str().map_or_else(|| key.to_string(), str::to_owned)
 }
 
+#[inline]
 fn headline(traced: &Traced) -> String {
     let list = &traced.checklist;
     let Some(lines) = list.entries().first().map(|entry| &entry.finding) else {
@@ -206,6 +215,7 @@ fn headline(traced: &Traced) -> String {
 }
 
 /// Lists the entries besides the lines that are neither established nor refuted. Those with one cause share a line.
+#[inline]
 fn open_entries(out: &mut String, list: &Checklist) {
     let mut groups: Vec<(&Finding, Vec<&str>)> = Vec::new();
     for entry in list.entries().iter().skip(1) {
@@ -214,7 +224,7 @@ fn open_entries(out: &mut String, list: &Checklist) {
             None => groups.push((&entry.finding, vec![&entry.subject])),
         }
     }
-    groups.sort_by_key(|(finding, _)| finding.verdict().is_none());
+    sort_by_key(&mut groups, |(finding, _)| finding.verdict().is_none());
     for (finding, subjects) in groups {
         let label = match finding {
             Finding::NotExamined { .. } => "not examined",
@@ -245,6 +255,7 @@ fn broken(Broken { line, rule, is_hazard }: &Broken) -> String {
     format!("line {line} {} `{rule}`", if *is_hazard { "meets the hazard" } else { "breaks the rule" })
 }
 
+#[inline]
 fn passed_over(passed: &PassedOver) -> String {
     let keys = unknown_keys(passed);
     let spellings =
@@ -336,6 +347,7 @@ struct Unreadable<'a> {
 
 /// The result as one JSON object.
 #[must_use]
+#[inline]
 pub fn json(traced: &Traced, system: &str, log: &str) -> String {
     let unreadable = traced.unreadable.iter();
     let further = traced.further_unexplained.iter();

@@ -10,7 +10,7 @@ use super::expressions::{
 };
 use super::hidden::{AGAIN, DONE, FREE, GO_ASTRAY, INTACT, MERGE, OVERFLOW, SEND, SEND_AGAIN, WAITING};
 use super::mailbox::{Mailbox, Outbox, Receiver};
-use crate::internal::{all, any, compare, compute, not, with_built_key};
+use crate::internal::{all, any, compare, compute, not, sort, with_built_key};
 use crate::ir::{
     Arithmetic, Command, Comparison, Effect, Emission, EntityId, EventId, Expr, Literal, Outcome, RelatedChange, Root,
     SpanId, StateId, System, Target, ValueExpr,
@@ -50,7 +50,7 @@ pub(super) fn origins(system: &System, event: EventId) -> Vec<EntityId> {
         system.commands.iter().flat_map(|command| command.outcomes.iter().flat_map(|it| events_by_row(command, it)));
     let mut origins: Vec<_> =
         rows.filter(|row| row.events.iter().any(|it| it.event == event)).map(|it| it.entity).collect();
-    origins.sort();
+    sort(&mut origins);
     origins.dedup();
     origins
 }

@@ -1,6 +1,7 @@
 //! The hidden entities, and their rows in each bound.
 
 use super::Inbox;
+use crate::internal::inserted;
 use crate::ir::{
     Bound, Command, Entity, EntityId, Fact, Facts, Field, FirstRow, Known, Literal, Move, MoveId, Name, Presence,
     SpanId, Start, State, StateId, System, Type,
@@ -100,7 +101,7 @@ fn entity(name: Name, key: Type, fields: Vec<Field>, states: &[&str], moves: &[(
         name: named(name, at),
         docs: String::new(),
         wire: (*name).into(),
-        from: from.iter().copied().collect(),
+        from: inserted(from.iter().copied()),
         to: *to,
     };
     let unknown = Facts { fields: vec![Fact { presence: Presence::Either, value: Known::Any }; fields.len()] };

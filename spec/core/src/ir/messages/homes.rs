@@ -5,6 +5,7 @@
 //! neither the runs nor the room: only the number of worlds.
 
 use super::hidden::field;
+use crate::internal::sort;
 use crate::ir::{Bound, CommandId, EntityId, Fact, Known, Literal, Presence, System, Type, TypeKind};
 
 /// The most values of an input that get homes. Homes tell them apart, and with more, symmetry reduction saves as much.
@@ -14,7 +15,7 @@ const MOST_VALUES: usize = 4;
 pub(super) fn add_to(system: &mut System, slots: EntityId, command: CommandId) -> Vec<(usize, usize)> {
     let chosen: Vec<_> = system.bounds.iter().map(|bound| choose_inputs(system, bound, command)).collect();
     let mut inputs: Vec<usize> = chosen.iter().flatten().map(|(input, _)| *input).collect();
-    inputs.sort_unstable();
+    sort(&mut inputs);
     inputs.dedup();
 
     let entity = &mut system.entities[slots.0];

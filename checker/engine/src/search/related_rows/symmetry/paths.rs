@@ -11,6 +11,7 @@ use crate::search::related_rows::cache::AnswerCache;
 use crate::search::related_rows::execute::{Executor, LocalAction};
 use crate::search::related_rows::identities::{Unfit, Unpacked};
 use crate::state_graph::PathStep;
+use selvedge_spec::internal::sort_by_key;
 use selvedge_spec::ir::RuleBody;
 use std::sync::Arc;
 
@@ -55,7 +56,7 @@ impl Reduction<'_> {
         fill_cache(cache, (RENAMED, world.contents()), true)?;
         let mut successors = cache.successors((RENAMED, world))?;
         let executor = &mut cache.answers.executor;
-        successors.sort_by_key(|(_, transition)| executor.transitions[*transition as usize].action);
+        sort_by_key(&mut successors, |(_, transition)| executor.transitions[*transition as usize].action);
         for (after, transition) in successors {
             let after = executor.identities.unpack(after.words());
             if self.learn_representative(&mut executor.identities, after.contents())? == representative {

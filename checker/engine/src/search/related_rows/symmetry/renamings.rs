@@ -10,6 +10,7 @@ use super::shapes::{Place, SortLimits, ValueShape, row_to_record};
 use super::uses::ValueUses;
 use crate::support::fast_map::{Map, Set};
 use crate::task::Task;
+use selvedge_spec::internal::sort_by_key;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{EntityId, System};
 use std::collections::BTreeMap;
@@ -68,7 +69,7 @@ impl Renamings {
             declared.map(|entity| format!("`{}`", system.entity(entity).name)).collect::<Vec<_>>().join(" and ")
         };
         let mut sorts: Vec<_> = bound.occurrences().into_iter().map(|(sort, all)| (owners(sort), sort, all)).collect();
-        sorts.sort_by_key(|(owners, ..)| owners.is_empty());
+        sort_by_key(&mut sorts, |(owners, ..)| owners.is_empty());
         let limits = uses.sorts.limits();
         let mut renamings =
             Self { rows, inputs, atoms: Map::default(), values: Vec::new(), blocks: Vec::new(), obstacles: Vec::new() };

@@ -1,10 +1,11 @@
 //! The invariants that a migration assumes of the stored rows, and therefore has to test.
 
-use super::{Breadth, MAX_WORK, selection};
+use super::{MAX_WORK, selection};
 use crate::unbounded::UnboundedCheck;
 use crate::unbounded::smt::induction::InductiveClaim;
 use crate::unbounded::smt::session::SmtSession;
 use crate::unbounded::smt::solver::SmtSolver;
+use selvedge_smt::guesses::candidates::Breadth;
 use selvedge_spec::ir::{Expr, Rule};
 
 impl UnboundedCheck<'_> {

@@ -1,16 +1,16 @@
 //! Tests guesses in the worlds of the random runs. That costs far less than a question to the solver.
 
-use super::equations;
 use super::focus::Focus;
-use super::restated::restate;
-use super::templates::{Guesses, Vocabulary};
-use super::terms::{BoundRow, conjunction, not};
 use crate::unbounded::UnboundedCheck;
-use crate::unbounded::lists::has_list_operations;
-use selvedge_spec::internal::{PathRoots, implies};
+use selvedge_smt::guesses::candidates::{Breadth, Candidate, CandidateRows, implication};
+use selvedge_smt::guesses::equations;
+use selvedge_smt::guesses::restated::restate;
+use selvedge_smt::guesses::templates::{Guesses, Vocabulary};
+use selvedge_smt::guesses::terms::{BoundRow, not};
+use selvedge_spec::internal::has_list_operations;
+use selvedge_spec::internal::{PathRoots, sort_by_key};
 use selvedge_spec::interpret::Scope;
 use selvedge_spec::ir::{EntityId, Expr, Path, Root, RuleBody, RuleKind, StateId, System};
-use std::collections::BTreeSet;
 
 /// The most candidates that the solver gets.
 pub(super) const MAX_CANDIDATES: usize = 1_500;
@@ -23,44 +23,6 @@ const MAX_MESSAGES: usize = 10_000;
 
 /// The fewest rows that satisfy a premise. With fewer, nearly every guess would hold under it.
 const MIN_SUPPORT: usize = 4;
-
-/// The range of guesses. Each has more than the one before, and is tried only if that is not enough.
-#[derive(Clone, Copy, PartialEq)]
-pub(in crate::unbounded::smt) enum Breadth {
-    /// The plain guesses that read only values in the [`Focus`].
-    Narrow,
-    Plain,
-    Wide,
-}
-
-/// A guess that no observed world refutes.
-#[derive(Clone)]
-pub(super) struct Candidate {
-    /// The rows that satisfy the condition; `None` if it is about the whole world.
-    pub(super) rows: Option<CandidateRows>,
-    pub(super) condition: Expr,
-}
-
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct CandidateRows {
-    pub(super) entity: EntityId,
-    pub(super) premise: Option<Expr>,
-    pub(super) states: BTreeSet<StateId>,
-}
-
-impl Candidate {
-    /// Returns the body of the rule that states the candidate.
-    pub(super) fn invariant(&self, system: &System) -> Expr {
-        let Some(CandidateRows { entity, premise, states }) = &self.rows else { return self.condition.clone() };
-        let row = BoundRow { system, entity: *entity, depth: 0 };
-        let selection = row.selection(states, premise.as_ref().as_slice(), Some(&self.condition));
-        Expr::Quantified { all: true, entity: *entity, body: implication(selection, &self.condition).into() }
-    }
-}
-
-fn implication(premises: Vec<Expr>, conclusion: &Expr) -> Expr {
-    if premises.is_empty() { conclusion.clone() } else { implies(conjunction(premises), conclusion.clone()) }
-}
 
 pub(super) struct Candidates {
     pub(super) list: Vec<Candidate>,
@@ -109,7 +71,7 @@ impl UnboundedCheck<'_> {
         let holds = |guess: &Expr| self.stop().is_none() && worlds[0].iter().all(|it| it.holds(guess).unwrap_or(false));
         list.extend(guesses.list.into_iter().filter(holds).map(|condition| Candidate { rows: None, condition }));
         // The budget takes those with a premise first.
-        list.sort_by_key(|candidate| candidate.rows.as_ref().is_some_and(|rows| rows.premise.is_some()));
+        sort_by_key(&mut list, |candidate| candidate.rows.as_ref().is_some_and(|rows| rows.premise.is_some()));
         is_cut |= list.len() > MAX_CANDIDATES;
         list.truncate(MAX_CANDIDATES);
         Candidates { list, is_cut }

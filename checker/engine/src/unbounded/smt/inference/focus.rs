@@ -3,10 +3,10 @@
 //! Types stand in for the flow of values: what a rule reads was copied or computed from values of the same type.
 
 use crate::unbounded::UnboundedCheck;
-use crate::unbounded::place_id::PlaceId;
-use crate::unbounded::places::ValuePlaces;
-use crate::unbounded::plan::searched_condition;
 use selvedge_spec::internal::PathRoots;
+use selvedge_spec::internal::places::PlaceId;
+use selvedge_spec::internal::places::ValuePlaces;
+use selvedge_spec::internal::searched_condition;
 use selvedge_spec::ir::{CommandId, EntityId, Expr, Path, Root, RuleBody, Type};
 
 /// Some types of values. The states of rows, and whether the rows exist that they name, are always in focus.

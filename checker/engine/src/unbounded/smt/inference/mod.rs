@@ -17,17 +17,9 @@
 
 mod assumed;
 mod candidates;
-mod equations;
 mod focus;
-mod merging;
-mod restated;
 mod screening;
 mod selection;
-mod templates;
-mod terms;
-mod units;
-
-pub(super) use candidates::Breadth;
 
 use super::induction::{FailedClaim, InductiveClaim};
 use super::session::SmtSession;
@@ -37,11 +29,13 @@ use crate::rules::RuleId;
 use crate::support::numbers::grouped;
 use crate::unbounded::UnboundedCheck;
 use candidates::MAX_CANDIDATES;
+use selvedge_smt::guesses::candidates::Breadth;
+use selvedge_smt::guesses::templates::MAX_GUESSES;
+use selvedge_smt::guesses::units;
 use selvedge_spec::internal::PathRoots;
 use selvedge_spec::interpret::{Scope, World};
 use selvedge_spec::ir::{Expr, System};
 use selvedge_spec::print::Printer;
-use templates::MAX_GUESSES;
 
 /// The work that Z3 may spend on one round of inference, in its own units.
 const MAX_WORK: u64 = 30_000_000;

@@ -3,12 +3,12 @@
 //! With few rows the formulas need no quantifiers, so the solver answers quickly, and each of its worlds refutes many
 //! candidates at once. A candidate that fails here would fail for any number of rows too.
 
-use super::candidates::Candidate;
-use super::merging::merge;
 use crate::unbounded::UnboundedCheck;
 use crate::unbounded::smt::induction::{FailedClaim, InductiveClaim, steps_of};
-use crate::unbounded::smt::script::SmtScript;
 use crate::unbounded::smt::session::SmtSession;
+use selvedge_smt::encoding::script::SmtScript;
+use selvedge_smt::guesses::candidates::Candidate;
+use selvedge_smt::guesses::merging::merge;
 use selvedge_spec::ir::{CommandId, Expr, OutcomeId};
 use std::collections::VecDeque;
 

@@ -3,12 +3,13 @@
 //! For each rule and each outcome, the solver names the assumptions that its proof uses (an unsatisfiable core). An
 //! invariant among them needs a proof in turn. These questions are about any number of rows.
 
-use super::terms::is_aggregate;
 use crate::unbounded::fixed_rows::EntityReads;
-use crate::unbounded::places::ValuePlaces;
 use crate::unbounded::smt::induction::{InductiveClaim, steps_of};
-use crate::unbounded::smt::script::SmtScript;
 use crate::unbounded::smt::session::SmtSession;
+use selvedge_smt::encoding::script::SmtScript;
+use selvedge_smt::guesses::terms::is_aggregate;
+use selvedge_spec::internal::places::ValuePlaces;
+use selvedge_spec::internal::sort_by_key;
 use selvedge_spec::ir::{Comparison, EntityId, Expr};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -77,7 +78,7 @@ fn batches(invariants: &[Expr], claim: &InductiveClaim<'_>) -> Vec<Vec<usize>> {
     // An equation about the rows in one state is mostly an accident, or follows from one about all.
     let is_conditional = |it: &Expr| matches!(it, Expr::Quantified { body, .. } if matches!(**body, Expr::Implies(..)));
     let read = claim.condition().as_ref().map(entities_of);
-    others.sort_by_cached_key(|index| {
+    sort_by_key(&mut others, |index| {
         let invariant = &invariants[*index];
         (Some(&entities[*index]) != read.as_ref(), is_conditional(invariant), !invariant.contains(is_equation))
     });

@@ -1,0 +1,246 @@
+//! A declaration with the text it was read from.
+
+pub(crate) mod derived;
+mod refusal;
+
+pub use refusal::{DeclarationError, RefusedDeclaration, utf8_text};
+
+use crate::verdict::Exit;
+use selvedge_spec::export::Unexportable;
+use selvedge_spec::ir::{At, Bound, System};
+use selvedge_spec::names::nearest;
+use selvedge_spec::{Declared, render, source};
+use std::path::Path;
+use std::sync::Arc;
+
+/// A valid declaration and its text.
+#[derive(Clone, Debug)]
+pub struct Declaration {
+    /// The checked declaration, [with its messages](System::with_messages).
+    pub system: Arc<System>,
+    /// The file name of the text, as messages and reports print it.
+    pub path: String,
+    /// The text.
+    pub text: Arc<str>,
+    /// The line and column of each source position to which the system refers. An [`At`] is an index of this list.
+    positions: Arc<[(usize, usize)]>,
+}
+
+/// The widest line in which a diagnostic shows source text.
+pub const WIDTH: usize = 140;
+
+/// The error of a command: a message for stderr and an exit code.
+#[derive(Debug)]
+pub struct CommandError {
+    /// The message for stderr.
+    pub message: String,
+    /// The exit code.
+    pub exit: Exit,
+}
+
+impl CommandError {
+    /// An error in the command line, or in reading or writing a file.
+    #[must_use]
+    pub fn usage(message: impl Into<String>) -> Self {
+        Self { message: format!("error: {}", message.into()), exit: Exit::Usage }
+    }
+}
+
+impl From<Unexportable> for CommandError {
+    fn from(error: Unexportable) -> Self {
+        Self::usage(error.to_string())
+    }
+}
+
+impl Declaration {
+    /// Reads the declaration in a `.life` file or in the `lifecycle!` of a Rust file.
+    ///
+    /// # Errors
+    /// If the file cannot be read, contains no declaration, or contains an invalid one.
+    pub fn read(path: &str, colour: bool) -> Result<Self, CommandError> {
+        Ok(Self::examine(path, colour)?)
+    }
+
+    /// Like [`Declaration::read`], with the errors as data too. A Rust file whose only declaration is
+    /// `lifecycle!(file = "...")` stands for that file.
+    ///
+    /// # Errors
+    /// As [`Declaration::read`].
+    pub fn examine(path: &str, colour: bool) -> Result<Self, RefusedDeclaration> {
+        let text = read_text(path)?;
+        match included_file(path, &text) {
+            Some(included) => Self::analyse(&included, &read_text(&included)?, colour),
+            None => Self::analyse(path, &text, colour),
+        }
+    }
+
+    /// Reads the declaration in a text. `path` names the text in messages; its extension `.rs` selects the `lifecycle!`
+    /// of a Rust file.
+    ///
+    /// # Errors
+    /// As [`Declaration::read`].
+    pub fn parse(path: &str, text: &str, colour: bool) -> Result<Self, CommandError> {
+        Ok(Self::analyse(path, text, colour)?)
+    }
+
+    fn analyse(path: &str, text: &str, colour: bool) -> Result<Self, RefusedDeclaration> {
+        let is_rust = is_rust(path);
+        let found = source::declarations(text, is_rust);
+        let mut found = found.map_err(|error| RefusedDeclaration::of_tokens(path, text, &error, colour))?;
+        let count = found.len();
+        let Some(tokens) = found.pop().filter(|_| count == 1) else {
+            let included = source::included_files(text).join("`, `");
+            let problem = match count {
+                0 if included.is_empty() => "contains no `lifecycle! { ... }`".to_owned(),
+                0 => format!("includes its declarations from `{included}`: name one of these files"),
+                _ => format!("contains {count} declarations: put each in a file of its own"),
+            };
+            return Err(RefusedDeclaration::unreadable(path, CommandError::usage(format!("`{path}` {problem}"))));
+        };
+        // A `.life` file need not become Rust. If it does, the macro reports names that collide.
+        let declared = if is_rust { selvedge_spec::declare(tokens) } else { selvedge_spec::declare_model(tokens) };
+        match declared.sound() {
+            Ok((system, spans)) => Ok(Self {
+                system: Arc::new(system.with_messages()),
+                path: path.to_owned(),
+                text: text.into(),
+                positions: spans.positions().into(),
+            }),
+            Err(declared) => Err(RefusedDeclaration::of_analysis(path, text, &declared, colour)),
+        }
+    }
+
+    /// The bound of this name, or the first declared one, with its index.
+    ///
+    /// # Errors
+    /// If the declaration has no such bound, or none at all.
+    pub fn bound(&self, name: Option<&str>) -> Result<(usize, &Bound), CommandError> {
+        let (bounds, path) = (&self.system.bounds, &self.path);
+        let Some(first) = bounds.first() else {
+            let message = format!("`{path}` declares no bound, so there is nothing finite to check");
+            return Err(CommandError::usage(format!("{message}: add `bound name {{ ... }}`")));
+        };
+        let Some(name) = name else { return Ok((0, first)) };
+        bounds.iter().enumerate().find(|(_, bound)| bound.name.text == name).ok_or_else(|| {
+            let names: Vec<&str> = bounds.iter().map(|bound| bound.name.as_str()).collect();
+            let near =
+                nearest(name, names.iter().copied()).map_or(String::new(), |near| format!(", did you mean `{near}`?"));
+            CommandError::usage(format!("`{path}` has no bound `{name}`{near} (declared: {})", names.join(", ")))
+        })
+    }
+
+    /// Refuses a declaration with time for a tool that has no clock.
+    ///
+    /// # Errors
+    /// If a command, a view or a rule reads `now` or computes with instants.
+    pub fn refuse_time(&self, tool: &str) -> Result<(), CommandError> {
+        let Some(item) = self.system.item_with_time() else { return Ok(()) };
+        let line = self.line(item.at).0;
+        Err(CommandError::usage(format!("{}:{line}: `{item}` computes with time, which {tool} cannot do", self.path)))
+    }
+
+    /// Refuses a declaration with `outside`, `from` or `reads` for a tool that sends every command with every input.
+    ///
+    /// # Errors
+    /// If a command has one of these.
+    pub fn refuse_senders(&self, tool: &str) -> Result<(), CommandError> {
+        let Some(command) = self.system.command_with_sender() else { return Ok(()) };
+        let (name, line) = (&command.name, self.line(command.name.at).0);
+        let what = match &command.from {
+            Some(from) => format!("comes from the event `{}`", from.name),
+            None if command.reads.is_empty() => "is outside the service".to_owned(),
+            None => "reads inputs from its row".to_owned(),
+        };
+        Err(CommandError::usage(format!("{}:{line}: `{name}` {what}, which {tool} cannot follow", self.path)))
+    }
+
+    /// The service alone, without outside items.
+    #[must_use]
+    pub fn service(&self) -> Self {
+        Self { system: Arc::new(self.system.service().into_owned()), ..self.clone() }
+    }
+
+    /// The line at a span: its number, from 1, and its text.
+    #[must_use]
+    pub fn line(&self, at: At) -> (usize, &str) {
+        let line = self.positions.get(at.0 as usize).map_or(1, |(line, _)| *line);
+        let text = self.text.lines().nth(line.saturating_sub(1)).unwrap_or_default();
+        (line, text.trim())
+    }
+
+    fn text_from(&self, at: At) -> &str {
+        let (line, column) = self.positions.get(at.0 as usize).copied().unwrap_or((1, 0));
+        let start: usize = self.text.split_inclusive('\n').take(line.saturating_sub(1)).map(str::len).sum();
+        let rest = &self.text[start..];
+        &rest[rest.char_indices().nth(column).map_or(rest.len(), |(index, _)| index)..]
+    }
+
+    /// Returns the text from a span to the end of its statement, on one line and without comments.
+    pub(crate) fn statement(&self, at: At) -> String {
+        let mut rest = self.text_from(at);
+        let mut statement = String::new();
+        let mut depth = 0_usize;
+        // A `due` has no semicolon. It ends before the first block that has one, which is that of the outcomes.
+        let is_due = rest.starts_with("due ");
+        let mut block = 0;
+
+        while !rest.is_empty() {
+            let (token, after) = rest.split_at(token_length(rest));
+            match token {
+                "{" => {
+                    block = if depth == 0 { statement.len() } else { block };
+                    depth += 1;
+                }
+                ";" if is_due && depth > 0 => {
+                    statement.truncate(block);
+                    break;
+                }
+                "}" if depth == 0 => break,
+                "}" => depth -= 1,
+                _ => {}
+            }
+            let is_comment = token.starts_with("//") || token.starts_with("/*");
+            statement.push_str(if is_comment { " " } else { token });
+            if token == ";" && depth == 0 {
+                break;
+            }
+            rest = after;
+        }
+        statement.split_whitespace().collect::<Vec<_>>().join(" ")
+    }
+}
+
+/// Returns the length of the comment or the string with which a text begins, or else of its first character.
+fn token_length(text: &str) -> usize {
+    source::opaque_length(text).max(text.chars().next().map_or(0, char::len_utf8))
+}
+
+fn is_rust(path: &str) -> bool {
+    Path::new(path).extension().is_some_and(|ending| ending.eq_ignore_ascii_case("rs"))
+}
+
+fn read_text(path: &str) -> Result<String, RefusedDeclaration> {
+    let bytes = std::fs::read(path).map_err(|error| format!("cannot read `{path}`: {error}"));
+    let text = bytes.and_then(|bytes| utf8_text(bytes).map_err(|problem| format!("`{path}` {problem}")));
+    text.map_err(|message| RefusedDeclaration::unreadable(path, CommandError::usage(message)))
+}
+
+/// The file with the only declaration of a Rust file, if it has one of its own. Its name is relative to the crate.
+fn included_file(path: &str, text: &str) -> Option<String> {
+    let [name] = &is_rust(path).then(|| source::included_files(text))?[..] else { return None };
+    source::lifecycles(text).ok().filter(Vec::is_empty)?;
+    let folder = Path::new(path).parent()?;
+    // The ancestors of a relative path end at the current folder.
+    let absolute = std::path::absolute(path).ok()?;
+    let mut folders = folder.ancestors().chain(absolute.ancestors());
+    let root = folders.find(|folder| folder.join("Cargo.toml").is_file()).unwrap_or(folder);
+    root.join(name).to_str().map(str::to_owned)
+}
+
+/// Renders all diagnostics, each with its source line, and their number at the end.
+pub fn render_diagnostics(path: &str, text: &str, declared: &Declared, colour: bool) -> String {
+    let problems = render(&declared.spans, &declared.diagnostics, text, path, colour, WIDTH);
+    let count = declared.diagnostics.len();
+    let noun = if count == 1 { "error" } else { "errors" };
+    format!("{}\n\n{count} {noun} in `{path}`", problems.trim_end())
+}

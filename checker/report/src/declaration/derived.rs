@@ -1,0 +1,36 @@
+//! Declarations that the checker derives from that of the user.
+
+use super::{Declaration, token_length};
+use selvedge_spec::ir::System;
+use std::sync::Arc;
+
+/// Wraps a system for a caller that prints no report.
+#[must_use]
+pub fn without_text(system: System) -> Declaration {
+    Declaration { system: Arc::new(system), path: String::new(), text: "".into(), positions: [].into() }
+}
+
+/// The same text with a system that is derived from its own.
+#[must_use]
+pub fn with_system(declaration: &Declaration, system: System) -> Declaration {
+    Declaration { system: Arc::new(system), ..declaration.clone() }
+}
+
+/// The same declaration with the bound in a text, if it has no other and the text is valid.
+#[must_use]
+pub fn with_bound(declaration: &Declaration, bound: &str) -> Option<Declaration> {
+    let mut rest = declaration.text_from(declaration.system.name.at);
+    while !rest.starts_with('{') {
+        rest = rest.get(token_length(rest).max(1)..)?;
+    }
+    let inside = declaration.text.len() - rest.len() + 1;
+    let text = format!("{} {bound} {}", &declaration.text[..inside], &declaration.text[inside..]);
+    let extended = Declaration::parse(&declaration.path, &text, false).ok()?;
+
+    // Reports quote the text that the user has, so only the bound is taken from the other.
+    let mut system = declaration.system.as_declared().clone();
+    system.bounds.clone_from(&extended.system.as_declared().bounds);
+    system.bounds.iter_mut().for_each(|bound| bound.name.at = system.name.at);
+    system.clock_start = extended.system.clock_start;
+    Some(with_system(declaration, system.with_messages()))
+}

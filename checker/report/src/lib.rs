@@ -1,0 +1,19 @@
+//! The input and the result of a check: a declaration with its text, verdicts, and the report in each format.
+//!
+//! This code runs once for a check, so a release build of the command does not optimise it. Only the few functions that
+//! searches call in every step are `#[inline]`, so that they are compiled with the engine.
+//!
+//! Use these modules through `selvedge-engine`. Only its paths are stable.
+
+pub mod checklist;
+pub mod declaration;
+mod engine_choice;
+pub mod numbers;
+pub mod report;
+pub mod rules;
+#[doc(hidden)]
+pub mod slicing;
+pub mod steps;
+pub mod verdict;
+
+pub use engine_choice::EngineChoice;

@@ -1,0 +1,128 @@
+//! The checklist of a report, from which its verdict, its headline and the exit code follow.
+
+use crate::checklist::{Checklist, Finding};
+use crate::report::phrases::reason;
+use crate::report::{Extent, Report, RuleReport, VerdictScope};
+use crate::rules::{Builtin, Kind, rules_of};
+use crate::verdict::Verdict;
+use selvedge_spec::ir::{Due, ExemptPart, System};
+
+/// The subject of the entry which claims that the search was complete.
+const EXPLORATION: &str = "the exploration";
+
+/// The engine that checks a controller in its loop. It has rules of its own.
+const LOOP: &str = "loop";
+
+impl Report {
+    /// Lists what the check had to establish: the exploration, every rule, and what `#[allow]` exempts.
+    ///
+    /// The entries come from the declaration, so a rule that the report lacks counts as not examined.
+    #[must_use]
+    pub fn checklist(&self) -> Checklist {
+        let system = &self.declaration.system;
+        let mut list = Checklist::default();
+        let names: Vec<String> = if self.engine == LOOP {
+            self.rules.iter().map(|rule| &rule.name).chain(&self.not_applicable).cloned().collect()
+        } else {
+            rules_of(system).into_iter().map(|rule| rule.name).collect()
+        };
+        let exploration = list.add(EXPLORATION);
+        list.record(exploration, self.exploration());
+        for name in names {
+            let entry = list.add(&name);
+            if let Some(rule) = self.rules.iter().find(|rule| rule.name == name) {
+                list.record(entry, finding_of(self, rule));
+            } else if self.not_applicable.contains(&name) {
+                list.record(entry, self.inapplicable(&name));
+            }
+        }
+        for (subject, cause) in exemptions(system) {
+            let entry = list.add(subject);
+            list.record(entry, Finding::LeftOut { cause });
+        }
+        for command in self.left_out_commands() {
+            let entry = list.add(format!("the command {command}"));
+            list.record(entry, Finding::LeftOut { cause: format!("`without` in the bound {}", self.bound) });
+        }
+        list
+    }
+
+    /// Returns what the headline adds to the verdict: ` (2 not examined, 1 left out)`, or nothing.
+    pub(super) fn gaps_text(&self) -> String {
+        self.checklist().gaps().map_or_else(String::new, |gaps| format!(" ({gaps})"))
+    }
+
+    fn exploration(&self) -> Finding {
+        match &self.incomplete {
+            // Without a bound, each rule has searches of its own, and its entry tells whether they were complete.
+            Some(cause) if self.unbounded.is_none() => Finding::NotExamined { cause: cause.clone() },
+            _ if self.steps == 0 => Finding::Vacuous { cause: "no command was executed".to_owned() },
+            _ => Finding::Established { scope: self.worlds_text() },
+        }
+    }
+
+    /// Returns the finding for a rule that does not apply.
+    fn inapplicable(&self, name: &str) -> Finding {
+        if self.declaration.system.rules.iter().any(|rule| rule.name.text == name && !rule.within.is_empty()) {
+            Finding::LeftOut { cause: self.not_applicable_reason(name) }
+        } else {
+            Finding::Established { scope: "no world or step that was explored has an instance of it".to_owned() }
+        }
+    }
+}
+
+/// Lists the parts of built-in rules that the declaration switches off, each with the reason.
+fn exemptions(system: &System) -> Vec<(String, String)> {
+    let mut all = Vec::new();
+    for exemption in &system.exemptions {
+        let part = match exemption.part {
+            ExemptPart::System => system.name.text.clone(),
+            ExemptPart::Event(event) => system.events[event.0].name.text.clone(),
+            // The analysis adds this outcome, so the user has left nothing out.
+            ExemptPart::Outcome(command, Due::NOT_DUE) if system.command(command).due.is_some() => continue,
+            ExemptPart::Outcome(command, outcome) => {
+                let command = system.command(command);
+                format!("{}.{}", command.name, command.outcome(outcome).name)
+            }
+        };
+        all.push((format!("{} for {part}", exemption.rule), format!("allowed: {}", exemption.reason)));
+    }
+    for entity in &system.entities {
+        for state in entity.state_ids().filter(|state| entity.facts[state.0].is_none()) {
+            let subject =
+                format!("{} for {}.{}", Builtin::EveryStateReached.name(), entity.name, entity.state(state).name);
+            all.push((subject, "allowed: unreachable_state".to_owned()));
+        }
+    }
+    all
+}
+
+/// Sets the verdict to that of the checklist.
+#[must_use]
+pub fn judged(mut report: Report) -> Report {
+    report.verdict = report.checklist().verdict();
+    report
+}
+
+/// Returns the finding for a rule of the report.
+#[must_use]
+pub fn finding_of(report: &Report, rule: &RuleReport) -> Finding {
+    let scope = report.scope(&rule.name);
+    let words = scope.map_or_else(|| format!("within the bound {}", report.bound), VerdictScope::words);
+    let grounds = scope.map_or("", |scope| &scope.reason);
+    let with_grounds = |text: String| if grounds.is_empty() { text } else { format!("{text}: {grounds}") };
+    // A safety rule claims all worlds, unless it names its bounds.
+    let claims_all = matches!(rule.kind, Kind::Always | Kind::Never)
+        && report.declared(rule).is_some_and(|declared| declared.within.is_empty());
+    let falls_short = claims_all && scope.is_some_and(|scope| matches!(scope.extent, Extent::Bound | Extent::Tried));
+    match rule.verdict {
+        Verdict::Violated => Finding::Refuted { example: reason(report, rule) },
+        Verdict::Incomplete if scope.is_some() => {
+            Finding::NotExamined { cause: with_grounds("neither proved nor refuted".to_owned()) }
+        }
+        Verdict::Incomplete => Finding::NotExamined { cause: reason(report, rule) },
+        _ if falls_short => Finding::NotExamined { cause: with_grounds(format!("examined only {words}")) },
+        Verdict::Vacuous => Finding::Vacuous { cause: reason(report, rule) },
+        Verdict::Holds => Finding::Established { scope: with_grounds(words) },
+    }
+}

@@ -1,0 +1,58 @@
+//! Messages in reports: repeated deliveries, and what a check assumes about them.
+
+use selvedge_spec::interpret::{self, Input, World, is_repeat};
+use selvedge_spec::ir::{Bound, Command, Inbox, System};
+use selvedge_spec::print::duration;
+
+/// Describes a delivery that nobody owes, to follow the name of its event.
+pub(super) fn repeat_text(command: &Command, before: &World, input: &Input) -> &'static str {
+    if interpret::internal::misses_answer(command, before, input) {
+        ", but its answer is lost"
+    } else if is_repeat(command, input) && !command.inbox.as_ref().is_some_and(Inbox::is_routed) {
+        ", again"
+    } else {
+        ""
+    }
+}
+
+/// Iterates over the other commands that the outbox executes in one transaction with this one.
+pub fn siblings<'s>(system: &'s System, command: &'s Command) -> impl Iterator<Item = &'s Command> {
+    let routed_from = |command: &Command| command.inbox.as_ref().filter(|it| it.is_routed()).map(|inbox| inbox.slots);
+    let own = routed_from(command);
+    system
+        .commands
+        .iter()
+        .filter(move |it| own.is_some() && routed_from(it) == own && it.name.text != command.name.text)
+}
+
+/// Lists what a check assumes about the messages of each command.
+pub(super) fn assumptions(system: &System, bound: &Bound) -> Vec<String> {
+    let mut assumptions = Vec::new();
+    for (command, (most, delay)) in system.commands.iter().zip(bound.messages.iter().zip(&bound.delay)) {
+        let Some((from, inbox)) = command.from.as_ref().zip(command.inbox.as_ref()) else { continue };
+        let others: Vec<_> = siblings(system, command).map(|it| it.name.as_str()).collect();
+
+        let times = if inbox.is_routed() { "once" } else { "at least once" };
+        let is_unordered = from.event.is_some_and(|event| system.events[event.0].is_unordered);
+        let order = if inbox.is_ordered() && !is_unordered { ", in the order of its row" } else { "" };
+        let joint = if others.is_empty() { String::new() } else { format!(", together with {}", others.join(" and ")) };
+        let delay = delay.map_or("with any delay".to_owned(), |delay| format!("at most {} late", duration(delay)));
+        assumptions.push(format!(
+            "{} reaches {} {times}{order}{joint}, {delay} (room for {most} messages)",
+            from.name, command.name
+        ));
+    }
+
+    let ordered = || system.commands.iter().filter_map(|it| it.inbox.as_ref()).filter(|inbox| inbox.is_ordered());
+    if ordered().any(|inbox| !inbox.is_routed()) {
+        assumptions.push("the outbox's function accepts a message only when its outside commands have".to_owned());
+    }
+    if ordered().next().is_some() {
+        assumptions.push("only a rejection keeps a message in the outbox for ever: none stays set aside".to_owned());
+    }
+
+    let readers = system.commands.iter().filter(|command| !command.reads.is_empty());
+    assumptions
+        .extend(readers.map(|command| format!("{} is sent only with values that the bound lists", command.name)));
+    assumptions
+}

@@ -1,0 +1,289 @@
+//! The report of a check, and its formats.
+
+mod cells;
+mod checklist;
+mod coverage;
+mod first_row;
+mod flow;
+mod format;
+mod github;
+mod html;
+mod json;
+mod junit;
+mod markdown;
+mod messages;
+mod other_bounds;
+mod path;
+mod permanent_rows;
+mod phrases;
+mod refused;
+mod repository;
+mod sarif;
+mod scope;
+mod source_line;
+mod text;
+mod time;
+
+pub use cells::{CellReport, CellStatus};
+pub use coverage::coverage;
+pub use first_row::{FirstRowReport, first_rows_text};
+pub use format::Format;
+pub use github::github;
+pub use html::{THEME, html};
+pub use json::json;
+pub use junit::junit;
+pub use markdown::markdown;
+pub use path::{Change, ChangedRow, Late, StepReport, describe_path, describe_path_from};
+pub use phrases::code_spans;
+pub use sarif::sarif;
+pub use scope::{Extent, UnboundedReport, VerdictScope};
+pub use text::{Style, overview, text};
+pub use time::{instant_text, skew_text};
+
+/// The name of [`FoundHazard`] in earlier releases.
+#[doc(hidden)]
+pub use FoundHazard as Finding;
+
+/// Items for the other crates of Selvedge. They may change in any release.
+#[doc(hidden)]
+pub mod internal {
+    pub use super::checklist::{finding_of, judged};
+    pub use super::coverage::{coverage_within, is_exempt_from_coverage};
+    pub use super::flow::{StepFlow, messages_in_flight};
+    pub use super::html::sequence_diagram;
+    pub use super::messages::siblings;
+    pub use super::other_bounds::add_coverage;
+    pub use super::path::command_text;
+    pub use super::permanent_rows::PermanentRows;
+    pub use crate::declaration::derived::{with_bound, with_system, without_text};
+}
+
+use crate::EngineChoice;
+use crate::declaration::Declaration;
+use crate::rules::{Builtin, Kind, rules_of};
+use crate::slicing::Sliced;
+use crate::verdict::Verdict;
+use checklist::judged;
+use selvedge_spec::ir::Bound;
+
+/// The result of one check.
+#[derive(Clone, Debug)]
+pub struct Report {
+    /// The checked declaration with its text.
+    pub declaration: Declaration,
+    /// The system's declared name.
+    pub system: String,
+    /// The path of the declaring file.
+    pub path: String,
+    /// The bound's name; `none` in a check without a bound.
+    pub bound: String,
+    /// The bound's documentation; in a check without a bound, a summary of the proofs.
+    pub bound_says: String,
+    /// The policy of the controller, if the system was checked in a loop with one.
+    pub policy: Option<&'static str>,
+    /// The engine that explored.
+    pub engine: &'static str,
+    /// The subject of the check, such as "the generated code".
+    pub subject: &'static str,
+    /// The verdict on the whole check: that of its [checklist](Report::checklist).
+    pub verdict: Verdict,
+    /// The reason why the exploration is not complete, if it is not.
+    pub incomplete: Option<String>,
+    /// The method of the exploration and its assumption, in a sentence.
+    pub method: String,
+    /// Always `None`.
+    #[doc(hidden)]
+    pub sliced: Option<Sliced>,
+    /// The number of representatives that symmetry reduction explored. Each stands for all worlds that differ from it
+    /// only by swapped identities.
+    pub orbits: Option<u64>,
+    /// The number of commands within the bound, by the command's name.
+    pub factors: Vec<(String, u128)>,
+    /// The total number of commands within the bound.
+    pub commands: usize,
+    /// The number of distinct worlds, including the initial one. See [`Report::has_saturated_counts`].
+    pub worlds: usize,
+    /// The number of executed steps: a complete exploration executes every command in every world.
+    pub steps: u128,
+    /// The greatest distance of a world from the initial one, in steps.
+    pub depth: u32,
+    /// The declared items that were reached, and those that were not.
+    pub coverage: Coverage,
+    /// The coverage of every command, state and outcome, possible or not.
+    pub cells: Vec<CellReport>,
+    /// Each rule with its verdict.
+    pub rules: Vec<RuleReport>,
+    /// Rules about which nothing is claimed: the bound has no instance of them, or they name other bounds.
+    pub not_applicable: Vec<String>,
+    /// The hazards that the declaration permits.
+    pub findings: Vec<FoundHazard>,
+    /// The duration in seconds.
+    pub seconds: f64,
+    /// The peak memory use in bytes.
+    pub peak_bytes: u64,
+    /// The scopes of the verdicts, if the check had no bound. `worlds` then counts arrangements.
+    pub unbounded: Option<UnboundedReport>,
+}
+
+/// The declared items that were reached, and those that were not.
+#[derive(Clone, Debug, Default)]
+pub struct Coverage {
+    /// Outcomes.
+    pub outcomes: Share,
+    /// Moves.
+    pub moves: Share,
+    /// States.
+    pub states: Share,
+    /// Cells: triples of command, state (or absence) and outcome.
+    pub cells: Share,
+    /// The items behind these numbers.
+    #[doc(hidden)]
+    pub reached: coverage::Reached,
+}
+
+/// The coverage of one kind of declared item.
+#[derive(Clone, Debug, Default)]
+pub struct Share {
+    /// The number of declared items.
+    pub declared: usize,
+    /// The number of reached items.
+    pub reached: usize,
+    /// The names of the unreached items.
+    pub missing: Vec<String>,
+}
+
+impl Share {
+    /// Counts one declared item.
+    pub fn count(&mut self, reached: bool, name: impl FnOnce() -> String) {
+        self.declared += 1;
+        if reached {
+            self.reached += 1;
+        } else {
+            self.missing.push(name());
+        }
+    }
+}
+
+/// One rule with its verdict.
+#[derive(Clone, Debug)]
+pub struct RuleReport {
+    /// Its name.
+    pub name: String,
+    /// The origin and the form of the rule.
+    pub kind: Kind,
+    /// The rule's documentation.
+    pub says: String,
+    /// The verdict. A hazard holds if a path to it was found.
+    pub verdict: Verdict,
+    /// The number of worlds in which the rule was exercised.
+    pub worlds_exercised: u64,
+    /// An explanation of the verdict; empty if there is none.
+    pub detail: String,
+    /// The shortest counterexample, or the shortest path to a hazard or to a world that a `reach` rule asks for.
+    pub path: Option<Vec<StepReport>>,
+    /// The rows of the world in which that path starts.
+    pub start: Vec<FirstRowReport>,
+    /// The number of steps before the cycle, if the path is an infinite run. The steps after them repeat forever; if
+    /// there are none, the run stutters in the last world.
+    pub loop_from: Option<usize>,
+}
+
+/// A danger that the declaration permits.
+#[derive(Clone, Debug)]
+pub struct FoundHazard {
+    /// The hazard's name.
+    pub name: String,
+    /// The hazard's documentation.
+    pub says: String,
+    /// The shortest path to it.
+    pub path: Vec<StepReport>,
+    /// The rows of the world in which that path starts.
+    pub start: Vec<FirstRowReport>,
+}
+
+impl FoundHazard {
+    /// The finding for a hazard rule whose condition was reached.
+    #[must_use]
+    pub fn of(rule: &RuleReport) -> Self {
+        Self {
+            name: rule.name.clone(),
+            says: rule.says.clone(),
+            path: rule.path.clone().unwrap_or_default(),
+            start: rule.start.clone(),
+        }
+    }
+}
+
+impl Report {
+    /// Returns true if there are more worlds than `worlds` can count. The numbers of worlds and steps, also those of
+    /// the rules, are then lower bounds. No verdict depends on them.
+    #[must_use]
+    pub fn has_saturated_counts(&self) -> bool {
+        self.worlds == usize::MAX
+    }
+
+    /// The report on a subject that cannot decode the commands of the bound.
+    #[must_use]
+    pub fn unusable(declaration: &Declaration, bound: &Bound, engine: EngineChoice, fault: String) -> Self {
+        let rule = RuleReport {
+            name: Builtin::WireAsDeclared.name().to_owned(),
+            kind: Kind::Builtin,
+            says: Builtin::WireAsDeclared.says().to_owned(),
+            verdict: Verdict::Violated,
+            worlds_exercised: 1,
+            detail: fault,
+            path: Some(Vec::new()),
+            start: Vec::new(),
+            loop_from: None,
+        };
+        let reason = "the system cannot decode the commands of the bound".to_owned();
+        let report = Self::unexamined(declaration, Some(bound), engine, reason);
+        judged(Self { subject: "the generated code", rules: vec![rule], ..report })
+    }
+
+    /// The report on a check that gave no results, for this reason. Without a bound, it was an unbounded check.
+    #[must_use]
+    pub fn unexamined(declaration: &Declaration, bound: Option<&Bound>, engine: EngineChoice, reason: String) -> Self {
+        let rules = rules_of(&declaration.system).into_iter().map(|rule| RuleReport {
+            name: rule.name,
+            kind: rule.kind,
+            says: rule.says,
+            verdict: Verdict::Incomplete,
+            worlds_exercised: 0,
+            detail: String::new(),
+            path: None,
+            start: Vec::new(),
+            loop_from: None,
+        });
+
+        let report = Self {
+            declaration: declaration.clone(),
+            system: declaration.system.name.text.clone(),
+            path: declaration.path.clone(),
+            bound: bound.map_or("none", |bound| bound.name.as_str()).to_owned(),
+            bound_says: bound.map_or_else(String::new, |bound| bound.docs.clone()),
+            policy: None,
+            engine: engine.word(),
+            subject: "nothing",
+            verdict: Verdict::Incomplete,
+            incomplete: Some(reason),
+            method: "none".to_owned(),
+            sliced: None,
+            orbits: None,
+            factors: Vec::new(),
+            commands: 0,
+            worlds: 0,
+            steps: 0,
+            depth: 0,
+            coverage: Coverage::default(),
+            cells: CellReport::all(&declaration.system, |_| false),
+            rules: rules.collect(),
+            not_applicable: Vec::new(),
+            findings: Vec::new(),
+            seconds: 0.0,
+            peak_bytes: 0,
+            unbounded: bound.is_none().then(UnboundedReport::default),
+        };
+        judged(report)
+    }
+}

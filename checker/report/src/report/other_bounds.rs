@@ -1,0 +1,76 @@
+//! What a bound leaves out or derives, and what other bounds reach in its place.
+
+use crate::report::coverage::coverage_within;
+use crate::report::permanent_rows::PermanentRows;
+use crate::report::{CellReport, Report};
+use crate::rules::Builtin;
+use crate::verdict::Verdict;
+use selvedge_spec::ir::{Bound, CommandId};
+
+impl Report {
+    /// Returns the bound of the check, if the declaration has it.
+    pub(super) fn declared_bound(&self) -> Option<&Bound> {
+        self.declaration.system.bounds.iter().find(|bound| bound.name.text == self.bound)
+    }
+
+    /// Lists the commands after `without`.
+    pub(super) fn left_out_commands(&self) -> Vec<&str> {
+        let system = &self.declaration.system;
+        let is_left_out = |id: &CommandId| self.declared_bound().is_some_and(|bound| bound.leaves_out(system, *id));
+        let commands = (0..system.commands.len()).map(CommandId).filter(is_left_out);
+        commands.map(|id| system.command(id).name.as_str()).collect()
+    }
+
+    pub(super) fn assumptions_about_inputs(&self) -> Vec<String> {
+        let mut assumptions = Vec::new();
+        let left_out = self.left_out_commands();
+        if !left_out.is_empty() {
+            assumptions.push(format!("nobody sends {}", left_out.join(", ")));
+        }
+        if let Some(bound) = self.declared_bound().filter(|bound| !bound.derived.is_empty()) {
+            assumptions.push(format!("the bound has the derived entries `{}`", bound.derived.join(" ")));
+        }
+        assumptions
+    }
+}
+
+/// Counts what the check within another bound has reached and exercised. Returns true if that adds something.
+pub fn add_coverage(report: &mut Report, other: &Report) -> bool {
+    let system = &report.declaration.system;
+    let Some(bound) = report.declared_bound() else { return false };
+    let mut reached = report.coverage.reached.clone();
+    reached.cells.extend(&other.coverage.reached.cells);
+    reached.moves.extend(&other.coverage.reached.moves);
+    reached.states.extend(&other.coverage.reached.states);
+
+    let permanent = PermanentRows::new(system, bound);
+    let joint = coverage_within(system, &permanent, &reached.cells, &reached.moves, &reached.states);
+    let shares = [
+        (Builtin::EveryOutcomeReached, &joint.outcomes),
+        (Builtin::EveryMoveReached, &joint.moves),
+        (Builtin::EveryStateReached, &joint.states),
+        (Builtin::EveryCellReached, &joint.cells),
+    ];
+
+    let mut has_added = false;
+    for rule in report.rules.iter_mut().filter(|rule| rule.verdict == Verdict::Vacuous) {
+        let share = shares.iter().find(|(builtin, _)| builtin.name() == rule.name);
+        let is_exercised = other.rules.iter().any(|it| it.name == rule.name && it.verdict == Verdict::Holds);
+        let (verdict, detail) = match share.map(|(_, share)| &share.missing[..]) {
+            Some([]) => (Verdict::Holds, String::new()),
+            Some(missing) => (Verdict::Vacuous, format!("never reached: {}", missing.join(", "))),
+            None if is_exercised => (Verdict::Holds, format!("exercised only within the bound {}", other.bound)),
+            None => continue,
+        };
+        has_added |= detail != rule.detail;
+        rule.verdict = verdict;
+        rule.detail = detail;
+    }
+
+    if has_added {
+        report.cells = CellReport::all(system, |cell| reached.cells.contains(cell));
+        report.coverage = joint;
+        report.verdict = report.checklist().verdict();
+    }
+    has_added
+}

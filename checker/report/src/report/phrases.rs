@@ -1,0 +1,197 @@
+//! Sentences about steps and verdicts that all formats share.
+
+use crate::numbers::plural;
+use crate::report::{Change, FirstRowReport, Late, Report, RuleReport, StepReport, first_rows_text, skew_text};
+use crate::rules::Kind;
+use crate::verdict::Verdict;
+
+/// The outcome of a step and the change of state: `running: Pending → Running by the move run`.
+pub(super) fn step_result(step: &StepReport) -> String {
+    if step.from.is_empty() {
+        return step.outcome.clone();
+    }
+    let taken = step.taken.as_ref().map_or(String::new(), |taken| format!(" by the move {taken}"));
+    let place =
+        if step.from == step.to { format!("stays {}", step.to) } else { format!("{} → {}", step.from, step.to) };
+    let late = if step.late == Some(Late::Lands) { "delivered late, " } else { "" };
+    format!("{late}{}{}: {place}{taken}", skew_text(step), step.outcome_text())
+}
+
+/// The value of a field before and after a step: `check: absent → {"exitCode":0}`.
+pub(super) fn field_change(change: &Change) -> String {
+    format!(
+        "{}: {} → {}",
+        change.field,
+        value_or_absent(change.before.as_deref()),
+        value_or_absent(change.after.as_deref())
+    )
+}
+
+/// The value, or `absent`.
+pub(super) fn value_or_absent(value: Option<&str>) -> &str {
+    value.unwrap_or("absent")
+}
+
+/// A step in two words: `RecordCheck running`, `late RecordCheck running`.
+pub(super) fn short_step(step: &StepReport) -> String {
+    if step.passes_ms.is_some() {
+        return step.command.clone();
+    }
+    let name = step.command.split('(').next().unwrap_or_default();
+    let late = if step.late == Some(Late::Lands) { "late " } else { "" };
+    format!("{late}{name} {}", step.outcome_text())
+}
+
+/// A path as numbered lines of plain text.
+pub(super) fn numbered_steps(path: &[StepReport]) -> String {
+    let steps = path.iter().enumerate().map(|(index, step)| {
+        let changes = step.all_changes().into_iter().map(|change| field_change(&change));
+        let line = format!("{}  {}", step.line, step.source);
+        let below: Vec<String> = std::iter::once(step_result(step)).chain(changes).chain([line]).collect();
+        format!("{}. {}\n   {}\n", index + 1, step.command, below.join("\n   "))
+    });
+    steps.collect()
+}
+
+/// A text on one line.
+pub(super) fn on_one_line(text: &str) -> String {
+    text.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+/// The reason for a rule's verdict, in a sentence; empty if the rule holds.
+pub(super) fn reason(report: &Report, rule: &RuleReport) -> String {
+    if !rule.detail.is_empty() && rule.verdict != Verdict::Holds {
+        return rule.detail.clone();
+    }
+    let within =
+        if report.scope(&rule.name).is_none_or(|scope| scope.bound.is_some()) { " within the bound" } else { "" };
+    match rule.verdict {
+        Verdict::Holds => String::new(),
+        Verdict::Vacuous => format!("It was never exercised{within}."),
+        Verdict::Incomplete => undecided_reason(report),
+        Verdict::Violated => {
+            let finding = match &rule.path {
+                _ if rule.loop_from.is_some() => describe_run(rule),
+                None => format!("No world and no step{within} satisfies it."),
+                Some(path) if path.is_empty() => "Violated in the initial world, before any command.".to_owned(),
+                Some(path) => format!("Violated after {}.", plural(path.len(), "step")),
+            };
+            [finding, describe_start(&rule.start)].join(" ").trim_end().to_owned()
+        }
+    }
+}
+
+/// The world in which a path starts, in a sentence; empty if it has no rows.
+pub(super) fn describe_start(start: &[FirstRowReport]) -> String {
+    if start.is_empty() { String::new() } else { format!("The initial world has {}.", first_rows_text(start)) }
+}
+
+/// The description of an infinite run: `After 2 steps, step 3 repeats forever.`; empty for a finite path.
+pub(super) fn describe_run(rule: &RuleReport) -> String {
+    let (Some(path), Some(start)) = (&rule.path, rule.loop_from) else { return String::new() };
+    let never = "This fair run never satisfies the rule:";
+    let after =
+        if start == 0 { "from the initial world on".to_owned() } else { format!("after {}", plural(start, "step")) };
+    match path.len() - start {
+        0 => format!("{never} {after}, nothing changes any more."),
+        1 => format!("{never} {after}, step {} repeats forever.", start + 1),
+        _ => format!("{never} {after}, steps {} to {} repeat forever.", start + 1, path.len()),
+    }
+}
+
+impl RuleReport {
+    /// Returns true for a hazard to which a path was found.
+    pub(super) fn is_found_hazard(&self) -> bool {
+        self.kind == Kind::Hazard && self.verdict == Verdict::Holds
+    }
+}
+
+impl Report {
+    /// The rules without the hazards that were found, which are no claims that hold.
+    pub(super) fn claims(&self) -> impl Iterator<Item = &RuleReport> {
+        self.rules.iter().filter(|rule| !rule.is_found_hazard())
+    }
+
+    /// Marks a count of worlds or steps as a lower bound if it is one.
+    pub(super) fn qualified(&self, count: String) -> String {
+        if self.has_saturated_counts() && count.starts_with(|first: char| ('1'..='9').contains(&first)) {
+            format!("at least {count}")
+        } else {
+            count
+        }
+    }
+
+    /// `227 worlds`, or `154 arrangements` in a check that searches those.
+    pub(super) fn worlds_text(&self) -> String {
+        let system = &self.declaration.system;
+        let has_arrangements =
+            self.unbounded.is_some() && !system.uses_time() && system.command_with_sender().is_none();
+        self.qualified(plural(self.worlds, if has_arrangements { "arrangement" } else { "world" }))
+    }
+
+    /// `bound small` or `unbounded`. `style` formats the bound's name.
+    pub(super) fn bound_text(&self, style: fn(&str) -> String) -> String {
+        if self.unbounded.is_some() { "unbounded".to_owned() } else { format!("bound {}", style(&self.bound)) }
+    }
+
+    /// The violated rules, then the vacuous ones, the declared ones first. Each needs an explanation of its own.
+    pub(super) fn unmet(&self) -> Vec<&RuleReport> {
+        let is_unmet = |rule: &&RuleReport| matches!(rule.verdict, Verdict::Violated | Verdict::Vacuous);
+        let mut rules: Vec<&RuleReport> = self.rules.iter().filter(is_unmet).collect();
+        rules.sort_by_key(|rule| (std::cmp::Reverse(rule.verdict), rule.kind == Kind::Builtin));
+        rules
+    }
+
+    /// The names of the rules that are neither proved nor refuted. They share one reason.
+    pub(super) fn undecided(&self) -> Vec<&str> {
+        let rules = self.rules.iter().filter(|rule| rule.verdict == Verdict::Incomplete);
+        rules.map(|rule| rule.name.as_str()).collect()
+    }
+}
+
+/// The reason why rules are neither proved nor refuted.
+pub(super) fn undecided_reason(report: &Report) -> String {
+    let why = report.incomplete.as_deref().unwrap_or("the exploration is not complete");
+    format!("Neither proved nor refuted: {why}.")
+}
+
+/// Describes whether the exploration is complete, and the reason if it is not.
+pub(super) fn complete(report: &Report) -> String {
+    match &report.incomplete {
+        None if report.unbounded.is_some() => "complete".to_owned(),
+        None => "complete within the bound".to_owned(),
+        Some(reason) => format!("not complete: {reason}"),
+    }
+}
+
+/// `227 worlds · 5,675 steps · depth 5 · complete within the bound`
+pub(super) fn sizes(report: &Report) -> String {
+    if report.unbounded.is_some() {
+        let proved = report.bound_says.trim_end_matches('.');
+        return format!("{} · {} · {proved}", report.worlds_text(), complete(report));
+    }
+    let assumptions: String = report.assumptions().iter().map(|text| format!(" · assumed: {text}")).collect();
+    format!(
+        "{} · {} · depth {} · {}{assumptions}",
+        report.worlds_text(),
+        report.qualified(plural(report.steps, "step")),
+        report.depth,
+        complete(report)
+    )
+}
+
+/// Splits a text at pairs of backticks. Each part comes with true if it is code.
+#[must_use]
+pub fn code_spans(mut text: &str) -> Vec<(bool, &str)> {
+    let mut parts = Vec::new();
+    while let Some((before, rest)) = text.split_once('`')
+        && let Some((code, rest)) = rest.split_once('`')
+        && !code.trim().is_empty()
+        && !rest.starts_with('`')
+    {
+        parts.extend([(false, before), (true, code)]);
+        text = rest;
+    }
+    parts.push((false, text));
+    parts
+}

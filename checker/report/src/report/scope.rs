@@ -1,0 +1,133 @@
+//! The scope of each verdict in a check without a bound.
+
+use crate::numbers::grouped;
+use crate::report::{Report, RuleReport};
+use crate::verdict::Verdict;
+use serde::Serialize;
+
+/// The worlds about which a verdict speaks.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Extent {
+    /// Those with any values and any number of rows.
+    Unbounded,
+    /// Those of a path that decides the rule: a counterexample, or an example that the rule asks for.
+    Example,
+    /// Those of a declared bound.
+    Bound,
+    /// Those with the few rows and values that the search tried.
+    Tried,
+}
+
+/// The extent of a verdict, with its grounds.
+#[derive(Clone, Debug, Serialize)]
+pub struct VerdictScope {
+    /// The extent.
+    pub extent: Extent,
+    /// The name of the bound, for [`Extent::Bound`].
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub bound: Option<String>,
+    /// The grounds of the verdict, and the reasons why it reaches no further. For [`Extent::Example`], the origin of a
+    /// path that no search found.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub reason: String,
+}
+
+impl VerdictScope {
+    /// Returns the extent in words that can follow a verdict.
+    #[must_use]
+    pub fn words(&self) -> String {
+        match self.extent {
+            Extent::Unbounded => "for every value and any number of rows".to_owned(),
+            Extent::Example => "by example".to_owned(),
+            Extent::Bound => format!("within the bound {}", self.bound.as_deref().unwrap_or_default()),
+            Extent::Tried => "for the rows and values tried".to_owned(),
+        }
+    }
+}
+
+/// The part of a report that only a check without a bound has.
+#[derive(Clone, Debug, Default)]
+pub struct UnboundedReport {
+    /// The name of each rule with the scope of its verdict.
+    pub scopes: Vec<(String, VerdictScope)>,
+    /// Remarks on the whole check, such as a missing solver.
+    pub notes: Vec<String>,
+    /// The proofs as an SMT-LIB script, if the options asked for it. Empty if no proof has a certificate.
+    pub certificate: String,
+    /// The invariants that the checker inferred and proved, because a proof needed them. Each is the text of a rule.
+    pub invariants: Vec<String>,
+}
+
+impl Report {
+    /// Returns the scope of a rule's verdict; `None` in a check within a bound.
+    #[must_use]
+    pub fn scope(&self, rule: &str) -> Option<&VerdictScope> {
+        self.unbounded.as_ref()?.scopes.iter().find(|(name, _)| name == rule).map(|(_, scope)| scope)
+    }
+
+    /// Returns the title of a rule's path. Only a search finds the shortest.
+    pub(super) fn path_title(&self, rule: &str) -> &'static str {
+        let has_origin = self.scope(rule).is_some_and(|it| it.extent == Extent::Example && !it.reason.is_empty());
+        if has_origin { "Path" } else { "Shortest path" }
+    }
+
+    /// Returns the inferred invariants; none in a check within a bound.
+    pub(super) fn invariants(&self) -> &[String] {
+        self.unbounded.as_ref().map_or(&[], |unbounded| &unbounded.invariants)
+    }
+}
+
+/// The title of the inferred invariants.
+pub(super) const INVARIANTS: &str = "Inferred invariants, proved with the rules that need them";
+
+/// The length up to which a ground repeats a clause of an earlier one. It refers to a longer one by its number.
+const LONGEST_REPEATED: usize = 120;
+
+/// The grounds of the verdicts written so far, to which these refer by number.
+#[derive(Default)]
+pub(super) struct NumberedGrounds(Vec<String>);
+
+impl NumberedGrounds {
+    /// Describes the extent of a verdict, with the number of its ground.
+    pub(super) fn cite(&mut self, verdict: Verdict, scope: &VerdictScope) -> String {
+        if scope.reason.is_empty() {
+            return scope.words();
+        }
+        let index = self.0.iter().position(|known| *known == scope.reason).unwrap_or(self.0.len());
+        if index == self.0.len() {
+            self.0.push(scope.reason.clone());
+        }
+        let words = if verdict == Verdict::Incomplete { "see".to_owned() } else { scope.words() };
+        format!("{words} [{}]", index + 1)
+    }
+
+    /// Returns the heading of the column that [`NumberedGrounds::cell`] fills.
+    pub(super) fn column(report: &Report) -> &'static str {
+        if report.unbounded.is_some() { "Scope" } else { "Worlds" }
+    }
+
+    /// Returns the scope of a rule for a table; within a bound, the number of worlds that exercised it.
+    pub(super) fn cell(&mut self, report: &Report, rule: &RuleReport) -> String {
+        match report.scope(&rule.name) {
+            Some(scope) => self.cite(rule.verdict, scope),
+            None => report.qualified(grouped(rule.worlds_exercised)),
+        }
+    }
+
+    /// Lists the cited grounds with their numbers, and then the notes on the whole check.
+    pub(super) fn lines(&self, report: &Report) -> Vec<String> {
+        let grounds = self.0.iter().enumerate().map(|(index, ground)| {
+            let has = |earlier: &String, clause| earlier.split("; ").any(|own| own == clause);
+            let mut clauses: Vec<String> = (ground.split("; "))
+                .map(|clause| match self.0[..index].iter().position(|earlier| has(earlier, clause)) {
+                    Some(earlier) if clause.len() > LONGEST_REPEATED => format!("as in [{}]", earlier + 1),
+                    _ => clause.to_owned(),
+                })
+                .collect();
+            clauses.dedup();
+            format!("[{}] {}", index + 1, clauses.join("; "))
+        });
+        grounds.chain(report.unbounded.iter().flat_map(|unbounded| unbounded.notes.clone())).collect()
+    }
+}

@@ -1,0 +1,330 @@
+//! The report as text for people. The answer comes first: the verdict, and the rules that do not hold.
+
+mod brief;
+mod rules;
+
+use crate::numbers::{grouped, plural};
+use crate::report::phrases::{describe_start, field_change, short_step, step_result};
+use crate::report::scope::{INVARIANTS, NumberedGrounds};
+use crate::report::{Report, RuleReport, Share, StepReport};
+use crate::rules::Kind;
+use crate::verdict::Verdict;
+use std::fmt::Write as _;
+
+/// The layout of a text report.
+#[derive(Clone, Copy, Debug)]
+pub struct Style {
+    /// Uses colours.
+    pub colour: bool,
+    /// The number of columns.
+    pub width: usize,
+    /// Lists every built-in rule and the inputs of each command, and shows the paths to hazards step by step.
+    pub verbose: bool,
+}
+
+/// Indentation of what belongs to a rule.
+const INDENT: usize = 4;
+
+/// The width of the column of verdicts: the longest word and a space.
+const VERDICTS: usize = Verdict::Incomplete.word().len() + 1;
+
+/// A space at which lines are not broken.
+const NO_BREAK: char = '\u{a0}';
+
+/// All reports as text. If there are several, a summary follows at the end, where a terminal shows it.
+#[must_use]
+pub fn text(verdict: Verdict, reports: &[Report], style: Style) -> String {
+    pages(verdict, reports, style, |_| false)
+}
+
+/// Like [`text`], but a system that holds gets a few lines, without a line for each rule.
+#[must_use]
+pub fn overview(verdict: Verdict, reports: &[Report], style: Style) -> String {
+    pages(verdict, reports, style, |report| report.verdict == Verdict::Holds && report.unbounded.is_none())
+}
+
+fn pages(verdict: Verdict, reports: &[Report], style: Style, is_brief: fn(&Report) -> bool) -> String {
+    let page = || Page { style, out: String::new(), grounds: NumberedGrounds::default() };
+    let groups = reports.chunk_by(|one, next| is_brief(one) && is_brief(next) && brief::differ_in_bound(one, next));
+    let part = |group: &[Report]| if is_brief(&group[0]) { page().brief(group) } else { page().report(&group[0]) };
+    let mut parts: Vec<String> = groups.map(part).collect();
+    if reports.len() > 1 {
+        parts.push(page().summary(verdict, reports));
+    }
+    let mut hint = page();
+    let more = if style.verbose { "" } else { "`--verbose` shows more, and " };
+    hint.line(0, &hint.inked(Ink::Faint, &format!("{more}`selvedge explain WORD` defines a word of this report.")));
+    parts.push(hint.out);
+    parts.join("\n")
+}
+
+struct Page {
+    style: Style,
+    out: String,
+    grounds: NumberedGrounds,
+}
+
+#[derive(Clone, Copy)]
+enum Ink {
+    Strong,
+    Good,
+    Bad,
+    Warn,
+    Faint,
+}
+
+impl Ink {
+    fn code(self) -> &'static str {
+        match self {
+            Self::Strong => "1",
+            Self::Good => "1;32",
+            Self::Bad => "1;31",
+            Self::Warn => "1;33",
+            Self::Faint => "2",
+        }
+    }
+}
+
+fn ink(verdict: Verdict) -> Ink {
+    match verdict {
+        Verdict::Holds => Ink::Good,
+        Verdict::Violated => Ink::Bad,
+        Verdict::Incomplete | Verdict::Vacuous => Ink::Warn,
+    }
+}
+
+impl Page {
+    fn report(mut self, report: &Report) -> String {
+        self.head(report);
+        self.rules(report);
+        self.grounds(report);
+        self.hazards(report);
+        self.out.push('\n');
+        self.method(report);
+        self.out
+    }
+
+    /// Writes the title of a section after an empty line.
+    fn title(&mut self, title: &str) {
+        self.out.push('\n');
+        self.line(2, &self.inked(Ink::Strong, title));
+    }
+
+    fn inked(&self, ink: Ink, text: &str) -> String {
+        if self.style.colour { format!("\x1b[{}m{text}\x1b[0m", ink.code()) } else { text.to_owned() }
+    }
+
+    /// Writes a line at this indentation. A long one is broken between words and continued two columns further in.
+    fn line(&mut self, indent: usize, text: &str) {
+        let limit = self.style.width.max(40);
+        let mut used = indent;
+        self.out.extend(std::iter::repeat_n(' ', indent));
+        for (index, word) in text.split(' ').enumerate() {
+            let length = shown_length(word);
+            if index > 0 && used + 1 + length > limit {
+                self.out.push('\n');
+                self.out.extend(std::iter::repeat_n(' ', indent + 2));
+                used = indent + 2;
+            } else if index > 0 {
+                self.out.push(' ');
+                used += 1;
+            }
+            self.out.push_str(&word.replace(NO_BREAK, " "));
+            used += length;
+        }
+        self.out.push('\n');
+    }
+
+    fn headline(&mut self, report: &Report) {
+        let name = self.inked(Ink::Strong, &report.system);
+        let verdict = self.inked(ink(report.verdict), report.verdict.word());
+        self.line(0, &format!("{name}, {}: {verdict}{}", report.bound_text(str::to_owned), report.gaps_text()));
+    }
+
+    fn head(&mut self, report: &Report) {
+        self.headline(report);
+        if !report.bound_says.is_empty() {
+            let says = self.inked(Ink::Faint, &report.bound_says.replace('\n', " "));
+            self.line(2, &says);
+        }
+        self.line(2, &self.sizes(report));
+    }
+
+    fn sizes(&self, report: &Report) -> String {
+        let complete = match &report.incomplete {
+            None => "complete".to_owned(),
+            Some(reason) => self.inked(Ink::Warn, &format!("not complete: {reason}")),
+        };
+        format!(
+            "{} · {} · depth {} · {complete}",
+            report.worlds_text(),
+            report.qualified(plural(report.steps, "step")),
+            report.depth
+        )
+    }
+
+    /// Writes how far the check went, and on what its verdict rests.
+    fn method(&mut self, report: &Report) {
+        self.coverage(report);
+        if report.unbounded.is_some() {
+            self.line(2, &format!("on {}", report.subject));
+        } else {
+            if self.style.verbose {
+                let factors = report.factors.iter().map(|(name, count)| format!("{name}{NO_BREAK}{}", grouped(*count)));
+                let commands = plural(report.commands, "command");
+                self.line(2, &format!("{commands}, one for each input: {}", factors.collect::<Vec<_>>().join(", ")));
+            }
+            self.line(2, &format!("engine {}, on {}", report.engine, report.subject));
+        }
+        self.line(2, &format!("method: {}", report.method));
+        self.assumptions(report);
+    }
+
+    fn assumptions(&mut self, report: &Report) {
+        let assumptions = report.assumptions();
+        if !assumptions.is_empty() {
+            self.line(2, &format!("assumed: {}", assumptions.join("; ")));
+        }
+    }
+
+    fn coverage(&mut self, report: &Report) {
+        let share = |page: &Self, name: &str, share: &Share| {
+            let text = format!("{name} {}/{}", share.reached, share.declared);
+            if share.missing.is_empty() { text } else { page.inked(Ink::Warn, &text) }
+        };
+        let all = &report.coverage;
+        let parts = [
+            share(self, "outcomes", &all.outcomes),
+            share(self, "moves", &all.moves),
+            share(self, "states", &all.states),
+            share(self, "cells", &all.cells),
+        ];
+        self.line(2, &format!("reached: {}", parts.join(" · ")));
+    }
+
+    /// Writes the grounds of the verdicts and the notes of a check without a bound.
+    fn grounds(&mut self, report: &Report) {
+        if report.unbounded.is_none() {
+            return;
+        }
+        self.title("Grounds");
+        for line in self.grounds.lines(report) {
+            self.line(INDENT, &line);
+        }
+        if !report.invariants().is_empty() {
+            self.title(INVARIANTS);
+        }
+        // A break could fall into a string, and the pasted rule would then be another.
+        for invariant in report.invariants() {
+            let _ = writeln!(self.out, "{}{invariant}", " ".repeat(INDENT));
+        }
+    }
+
+    /// Writes a verdict, a name and the worlds of which it speaks, in columns if the line is wide enough.
+    fn row(&mut self, verdict: Verdict, name: &str, column: usize, worlds: &str) {
+        let word = format!("{:<VERDICTS$}", verdict.word());
+        let word = self.inked(ink(verdict), &word);
+        let length = name.chars().count();
+        let gap = column.saturating_sub(length);
+        let needed = INDENT + VERDICTS + length + gap + 1 + worlds.chars().count();
+        let worlds = self.inked(Ink::Faint, worlds);
+        if needed <= self.style.width {
+            let _ = writeln!(self.out, "{}{word}{name}{} {worlds}", " ".repeat(INDENT), " ".repeat(gap));
+        } else {
+            self.line(INDENT, &format!("{word}{name} {worlds}"));
+        }
+    }
+
+    /// The summary of all systems, with the rules that do not hold.
+    fn summary(mut self, verdict: Verdict, reports: &[Report]) -> String {
+        let word = self.inked(ink(verdict), verdict.word());
+        self.line(0, &format!("In all: {word}"));
+        let names: Vec<String> = reports.iter().map(name_and_bound).collect();
+        let column = names.iter().map(|name| name.chars().count()).max().unwrap_or_default();
+        for (report, name) in reports.iter().zip(&names) {
+            self.row(report.verdict, name, column, &format!("in {}{}", report.worlds_text(), report.gaps_text()));
+            let why: Vec<String> =
+                report.unmet().into_iter().map(kind_and_name).chain(report.incomplete.clone()).collect();
+            if !why.is_empty() {
+                self.line(INDENT + VERDICTS, &why.join(", "));
+            }
+        }
+        self.out
+    }
+
+    fn path(&mut self, indent: usize, path: &[StepReport]) {
+        for (index, step) in path.iter().enumerate() {
+            let command = self.inked(Ink::Strong, &step.command);
+            let by = step.by.as_ref().map_or(String::new(), |by| format!("{by}: "));
+            self.line(indent, &format!("{}. {by}{command}", index + 1));
+            let inner = indent + 3;
+            self.line(inner, &step_result(step));
+            for change in &step.all_changes() {
+                self.line(inner, &field_change(change));
+            }
+            if !step.line.is_empty() {
+                let source = self.inked(Ink::Faint, &format!("{}  {}", step.line, step.source));
+                self.line(inner, &source);
+            }
+        }
+    }
+
+    fn hazards(&mut self, report: &Report) {
+        if report.findings.is_empty() {
+            return;
+        }
+        self.title("Hazards: dangers that the declaration permits");
+        for finding in &report.findings {
+            let name = self.inked(Ink::Warn, &finding.name);
+            self.line(INDENT, &format!("{name}, {}", plural(finding.path.len(), "step")));
+            self.line(INDENT + 4, &finding.says.replace('\n', " "));
+            if self.style.verbose {
+                if !finding.start.is_empty() {
+                    self.line(INDENT + 4, &describe_start(&finding.start));
+                }
+                self.path(INDENT + 4, &finding.path);
+            } else {
+                let short: Vec<String> = finding.path.iter().map(short_step).collect();
+                self.line(INDENT + 4, &short.join(" → "));
+            }
+        }
+    }
+}
+
+/// The name of a system and its bound.
+fn name_and_bound(report: &Report) -> String {
+    format!("{}, {}", report.system, report.bound_text(str::to_owned))
+}
+
+/// The name of a rule, after its kind if it is declared.
+fn kind_and_name(rule: &RuleReport) -> String {
+    match rule.kind {
+        Kind::Builtin => rule.name.clone(),
+        kind => format!("{} {}", kind.word(), rule.name),
+    }
+}
+
+/// The width of a word, without colour codes.
+fn shown_length(word: &str) -> usize {
+    let mut length = 0;
+    let mut in_code = false;
+    for c in word.chars() {
+        match (in_code, c) {
+            (false, '\x1b') => in_code = true,
+            (true, 'm') => in_code = false,
+            (false, _) => length += 1,
+            (true, _) => {}
+        }
+    }
+    length
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::report::text::*;
+
+    #[test]
+    fn colours_take_no_columns() {
+        assert_eq!(shown_length("\x1b[1;32mholds\x1b[0m"), 5);
+    }
+}

@@ -1,0 +1,82 @@
+//! Time in words: instants, waits, and the assumptions of a bound.
+
+use crate::numbers::grouped;
+use crate::report::{Report, StepReport};
+use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::CLOCK_START;
+use selvedge_spec::print::duration;
+
+/// Formats milliseconds since 1970 as in RFC 3339.
+#[must_use]
+pub fn instant_text(instant: i64) -> String {
+    if let Value::Timestamp(instant) = Value::instant(instant.into()) { instant.to_string() } else { String::new() }
+}
+
+/// Formats a length of time: `59 min`, `1 h 1 ms`.
+fn length_text(mut rest: u64) -> String {
+    let mut parts = Vec::new();
+    for (unit, length) in [("d", 86_400_000), ("h", 3_600_000), ("min", 60_000), ("s", 1_000), ("ms", 1)] {
+        if rest >= length {
+            parts.push(format!("{} {unit}", rest / length));
+            rest %= length;
+        }
+    }
+    parts.join(" ")
+}
+
+/// Describes the clock of a step's actor, to precede its outcome: `its clock is 3 s ahead, `. Empty if it is right.
+#[must_use]
+pub fn skew_text(step: &StepReport) -> String {
+    let side = |skew: i64| if skew > 0 { "ahead" } else { "behind" };
+    step.skew_ms
+        .map_or_else(String::new, |skew| format!("its clock is {} {}, ", length_text(skew.unsigned_abs()), side(skew)))
+}
+
+/// The step in which time passes until `now`.
+pub(super) fn wait(time: i64, now: i64) -> StepReport {
+    let length = length_text(time.unsigned_abs());
+    let verb = if length.starts_with("1 ") && length.split(' ').count() == 2 { "passes" } else { "pass" };
+    let outcome = format!("it is now {}", instant_text(now));
+    StepReport { passes_ms: Some(time), ..StepReport::bare(format!("{length} {verb}"), serde_json::json!({}), outcome) }
+}
+
+impl Report {
+    /// Returns the method, followed by the assumptions.
+    pub(super) fn method_with_assumptions(&self) -> String {
+        self.assumptions().iter().fold(self.method.clone(), |text, assumption| format!("{text}; assumed: {assumption}"))
+    }
+
+    /// Returns the start of the clock, unless it is the usual one.
+    pub(super) fn early_clock_start(&self) -> Option<i64> {
+        Some(self.declaration.system.clock_start).filter(|start| *start != CLOCK_START)
+    }
+
+    /// Lists what the check assumed about time, messages and symmetry, and what its bound leaves out or derives.
+    #[must_use]
+    pub fn assumptions(&self) -> Vec<String> {
+        let system = &self.declaration.system;
+        let Some(bound) = self.declared_bound() else { return Vec::new() };
+        let timers = system.commands.iter().zip(&bound.delay).filter(|(command, _)| command.due.is_some());
+        let delays = timers.map(|(command, delay)| match delay {
+            None => format!("{} fires with any delay", command.name),
+            Some(0) => format!("{} fires without delay", command.name),
+            Some(delay) => format!("{} fires at most {} late", command.name, duration(*delay)),
+        });
+        let skewed = system.actors.iter().zip(&bound.skew).filter(|(_, skew)| **skew > 0);
+        let skews =
+            skewed.map(|(actor, skew)| format!("the clock of {} is off by at most {}", actor.name, duration(*skew)));
+        let symmetry = self.orbits.map(|classes| {
+            let classes = grouped(classes);
+            format!("worlds that differ only by swapped keys or values behave alike (symmetry reduction to {classes})")
+        });
+        let start = self.early_clock_start().map(|start| format!("the clock starts at {}", instant_text(start)));
+        start
+            .into_iter()
+            .chain(delays)
+            .chain(skews)
+            .chain(super::messages::assumptions(system, bound))
+            .chain(symmetry)
+            .chain(self.assumptions_about_inputs())
+            .collect()
+    }
+}

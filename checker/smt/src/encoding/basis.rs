@@ -1,0 +1,79 @@
+//! Encodes `basis`: the addressed row in the world in which its command was issued.
+//!
+//! That world is the one before the step, or an earlier one. So it satisfies the claims of the induction, and the row
+//! has since taken only declared moves, unless it is gone. Nothing else relates the two worlds, which only adds runs.
+
+use super::formula::{Moment, TermScope};
+use super::script::{RowFunction, SmtScript, is_among};
+use super::{and, or};
+use selvedge_spec::ir::{Effect, Entity, EntityId, StateId, System};
+use std::collections::BTreeSet;
+
+/// The term for `basis is gone`.
+pub(crate) const GONE: &str = "gone";
+
+/// The suffix of the functions of the world in which the command was issued.
+pub(crate) const ISSUED: &str = " when issued";
+
+impl SmtScript<'_> {
+    /// Declares the world in which the command was issued. A script without it refuses `basis`.
+    pub fn declare_basis(&mut self) {
+        self.has_basis = true;
+        self.text += &format!("(declare-const {GONE} Bool)\n");
+        self.declare_functions(ISSUED);
+    }
+
+    /// States what is known of the basis of a command, in a step to which a rule about it applies.
+    pub(crate) fn known_basis(&mut self, scope: &TermScope) -> String {
+        let places = self.places;
+        let command = places.system.command(scope.roots.command);
+        let entity = command.entity;
+        let key = &scope.key;
+
+        // The rule skips a command that was issued without a row.
+        let mut parts = vec![self.read(entity, RowFunction::Exists, key, Moment::Issued)];
+        if !deletes_rows(places.system, entity) {
+            parts.push(format!("(not {GONE})"));
+        }
+
+        let declared = places.system.entity(entity);
+        let earlier = self.read(entity, RowFunction::State, key, Moment::Issued);
+        let current = self.read(entity, RowFunction::State, key, Moment::Before);
+        let mut cases = vec![GONE.to_owned()];
+        for state in declared.state_ids() {
+            let later: Vec<_> = states_from(declared, state).iter().map(|it| it.0.to_string()).collect();
+            cases.push(and(&[format!("(= {earlier} {})", state.0), is_among(&current, &later)]));
+        }
+        parts.push(or(&cases));
+
+        for (input, field) in &command.reads {
+            let stored = places.field(entity, *field);
+            if !places.is_record(stored) {
+                let (is_sent, sent) = self.input(places.input(scope.roots.command, *input));
+                let has = self.read(entity, RowFunction::Has(stored), key, Moment::Issued);
+                let value = self.read(entity, RowFunction::At(stored), key, Moment::Issued);
+                parts.extend([format!("(= {is_sent} {has})"), format!("(=> {has} (= {sent} {value}))")]);
+            }
+        }
+        and(&parts)
+    }
+}
+
+fn deletes_rows(system: &System, entity: EntityId) -> bool {
+    system.commands.iter().any(|command| {
+        let mut changes = command.outcomes.iter().flat_map(|outcome| outcome.changes(command.entity));
+        changes.any(|change| change.entity == entity && matches!(change.effect, Effect::Delete))
+    })
+}
+
+/// Lists the states to which any number of moves lead.
+fn states_from(entity: &Entity, first: StateId) -> BTreeSet<StateId> {
+    let mut reached = BTreeSet::new();
+    let mut waiting = vec![first];
+    while let Some(state) = waiting.pop() {
+        if reached.insert(state) {
+            waiting.extend(entity.moves.iter().filter(|it| it.from.contains(&state)).map(|it| it.to));
+        }
+    }
+    reached
+}

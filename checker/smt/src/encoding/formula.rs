@@ -1,0 +1,334 @@
+//! Encodes conditions.
+//!
+//! Every real world that satisfies a condition satisfies its formula, for some values of the new constants. So `unsat`
+//! is a proof. The converse fails only for counts and sums over any number of rows.
+
+use super::basis::GONE;
+use super::clock::NOW;
+use super::records::key_sort;
+use super::script::{RowFunction, SmtScript, is_among};
+use super::{and, apply, has_value, integer, or};
+use selvedge_spec::internal::PathRoots;
+use selvedge_spec::ir::{Arithmetic, Comparison, EntityId, Expr, Path, Root, Rows};
+
+/// One of the worlds of a step.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Moment {
+    /// The world in which the command was issued.
+    Issued,
+    Before,
+    After,
+}
+
+/// The rows of which a formula is claimed.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Quantifier {
+    All,
+    /// All rows whose keys the script has named so far. That follows from [`Quantifier::All`], and needs no variable.
+    AllNamed,
+    Some,
+}
+
+impl Quantifier {
+    /// Returns the quantifier with which to state that a claim about all rows has a value.
+    pub(crate) fn of_universal(value: bool) -> Self {
+        if value { Self::All } else { Self::Some }
+    }
+}
+
+/// The terms for the rows that a condition can read.
+#[derive(Clone)]
+pub struct TermScope {
+    pub roots: PathRoots,
+    /// The key of `self`, `before` and `after`.
+    pub key: String,
+    /// The keys of the bound rows.
+    pub keys: Vec<String>,
+    /// The values of the bound elements of lists.
+    pub elements: Vec<String>,
+    /// The world that the condition reads.
+    pub moment: Moment,
+    /// The term for `now`.
+    pub clock: String,
+}
+
+impl TermScope {
+    pub fn world(moment: Moment) -> Self {
+        let (key, keys, elements) = Default::default();
+        Self { roots: PathRoots::new(None, None), key, keys, elements, moment, clock: NOW.to_owned() }
+    }
+
+    pub fn bind(&self, entity: EntityId, key: &str) -> Self {
+        let mut inner = Self { roots: self.roots.bind(entity), ..self.clone() };
+        inner.keys.push(key.to_owned());
+        inner
+    }
+}
+
+impl SmtScript<'_> {
+    /// States that a condition has a value.
+    ///
+    /// Negations are pushed down to the atoms, so each quantifier stands under none. Only there is it sound to weaken
+    /// it, or to replace its variable by a constant. Outside the scope of a variable, the result must therefore not be
+    /// negated.
+    pub fn condition(&mut self, condition: &Expr, value: bool, scope: &TermScope) -> String {
+        let combine = |both, parts: &[String]| if both { and(parts) } else { or(parts) };
+        match condition {
+            Expr::Not(inner) => self.condition(inner, !value, scope),
+            Expr::All(parts) | Expr::Any(parts) => {
+                let parts: Vec<_> = parts.iter().map(|part| self.condition(part, value, scope)).collect();
+                combine(matches!(condition, Expr::All(_)) == value, &parts)
+            }
+            Expr::Implies(premise, conclusion) => {
+                combine(!value, &[self.condition(premise, !value, scope), self.condition(conclusion, value, scope)])
+            }
+            Expr::Quantified { all, entity, body } => {
+                let mut has_sum = false;
+                body.visit(&mut |part| has_sum |= matches!(part, Expr::Count(_) | Expr::Sum(..)));
+                let quantifier = match Quantifier::of_universal(*all == value) {
+                    // A sum is a constant of the script, so it cannot depend on a variable.
+                    Quantifier::All if has_sum && self.depth == 0 => Quantifier::AllNamed,
+                    quantifier => quantifier,
+                };
+                self.quantify(*entity, quantifier, scope.moment, &|script, key| {
+                    script.condition(body, value, &scope.bind(*entity, key))
+                })
+            }
+            Expr::Unique(path, rows) => {
+                self.quantify(rows.entity, Quantifier::of_universal(value), scope.moment, &|script, one| {
+                    script.quantify(rows.entity, Quantifier::of_universal(value), scope.moment, &|script, other| {
+                        let first = scope.bind(rows.entity, one);
+                        let second = scope.bind(rows.entity, other);
+                        let equal = script.are_equal([(path, &first), (path, &second)], true);
+                        let parts = [
+                            has_value(format!("(= {one} {other})"), value),
+                            script.condition(&rows.condition, !value, &first),
+                            script.condition(&rows.condition, !value, &second),
+                            has_value(equal, !value),
+                        ];
+                        combine(!value, &parts)
+                    })
+                })
+            }
+            Expr::Elements(elements) => self.over_elements(elements, value, scope),
+            atom => has_value(self.atom(atom, scope), value),
+        }
+    }
+
+    fn atom(&mut self, atom: &Expr, scope: &TermScope) -> String {
+        match atom {
+            Expr::Compare(comparison, left, right)
+                if let (Expr::Path(left), Expr::Path(right)) = (&**left, &**right)
+                    && self.record_at(left, scope).and(self.record_at(right, scope)).is_some() =>
+            {
+                self.are_equal([(left, scope), (right, scope)], *comparison == Comparison::Eq)
+            }
+            Expr::Compare(comparison, left, right) => {
+                let operator = match comparison {
+                    Comparison::Eq => "=",
+                    Comparison::Ne => "distinct",
+                    order => order.symbol(),
+                };
+                format!("({operator} {} {})", self.operand(left, scope), self.operand(right, scope))
+            }
+            Expr::Is(path, some) => has_value(self.path(path, 0, scope).0, *some),
+            Expr::Exists(root, exists) => has_value(self.at_root(root, RowFunction::Exists, scope), *exists),
+            Expr::In(root, states) => {
+                let states: Vec<_> = states.iter().map(|state| state.0.to_string()).collect();
+                let state = self.at_root(root, RowFunction::State, scope);
+                and(&[self.at_root(root, RowFunction::Exists, scope), is_among(&state, &states)])
+            }
+            Expr::Gone if self.has_basis => GONE.to_owned(),
+            Expr::Gone => self.refuse("`basis`"),
+            operand => format!("(= 1 {})", self.operand(operand, scope)),
+        }
+    }
+
+    pub(crate) fn refuse(&mut self, construct: &'static str) -> String {
+        self.unsupported = Some(construct);
+        String::new()
+    }
+
+    /// States that all rows of an entity, or some row, satisfy a formula about their key.
+    pub(crate) fn quantify(
+        &mut self,
+        entity: EntityId,
+        quantifier: Quantifier,
+        moment: Moment,
+        body: &dyn Fn(&mut Self, &str) -> String,
+    ) -> String {
+        let all = quantifier != Quantifier::Some;
+        let instance = |script: &mut Self, key: &str| {
+            let exists = script.read(entity, RowFunction::Exists, key, moment);
+            format!("({} {exists} {})", if all { "=>" } else { "and" }, body(script, key))
+        };
+        if self.is_finite || quantifier == Quantifier::AllNamed {
+            // There may be no instance that would note the reading.
+            self.reads_changes |= moment == Moment::After;
+            let parts: Vec<_> = self.named[entity.0].clone().iter().map(|key| instance(self, key)).collect();
+            return if all { and(&parts) } else { or(&parts) };
+        }
+        // Outside all variables, the witness depends on nothing, so a new constant can name it (Skolemisation).
+        if !all && self.depth == 0 {
+            let key = self.new_key(entity);
+            self.name_key(entity, &key);
+            return instance(self, &key);
+        }
+        self.with_variable(all, &key_sort(self.places, entity), &instance)
+    }
+
+    /// States that all values of a sort, or some value, satisfy a formula.
+    pub(crate) fn with_variable(&mut self, all: bool, sort: &str, body: &dyn Fn(&mut Self, &str) -> String) -> String {
+        let variable = format!("k{}", self.depth);
+        self.depth += 1;
+        let formula = body(self, &variable);
+        self.depth -= 1;
+        format!("({} (({variable} {sort})) {formula})", if all { "forall" } else { "exists" })
+    }
+
+    pub(crate) fn operand(&mut self, operand: &Expr, scope: &TermScope) -> String {
+        let select = |order, left, right| format!("(let ((a {left}) (b {right})) (ite ({order} a b) a b))");
+        match operand {
+            Expr::Literal(literal) => self.literal(&literal.into()),
+            Expr::Path(path) => self.scalar(path, scope),
+            Expr::Convert(_, inner) => self.operand(inner, scope),
+            Expr::Time(time) if self.clock.is_some() => self.instant(time, scope),
+            Expr::Time(_) => self.refuse("time"),
+            Expr::Arithmetic(operator, left, right) => {
+                let (left, right) = (self.operand(left, scope), self.operand(right, scope));
+                match operator {
+                    Arithmetic::Min => select("<", left, right),
+                    Arithmetic::Max => select(">", left, right),
+                    // Divisors are positive, and for those SMT-LIB rounds down as the interpreter does.
+                    Arithmetic::Div => format!("(div {left} {right})"),
+                    Arithmetic::Rem => format!("(mod {left} {right})"),
+                    Arithmetic::Add | Arithmetic::Sub | Arithmetic::Mul => {
+                        format!("({} {left} {right})", operator.symbol())
+                    }
+                }
+            }
+            Expr::Count(rows) => self.sum(None, rows, scope),
+            Expr::Sum(path, rows) => {
+                let sum = self.sum(Some(path), rows, scope);
+                select("<", select(">", sum, integer(i64::MIN.into())), integer(i64::MAX.into()))
+            }
+            Expr::Elements(elements) if elements.is_number() => self.number_of_elements(elements, scope),
+            _ => self.refuse("conditions as operands"),
+        }
+    }
+
+    fn scalar(&mut self, path: &Path, scope: &TermScope) -> String {
+        if self.record_at(path, scope).is_some() {
+            return self.refuse("records as operands");
+        }
+        self.path(path, 0, scope).1
+    }
+
+    /// Returns the presence and the value at the place that is `offset` places after the end of a path.
+    pub fn path(&mut self, path: &Path, offset: usize, scope: &TermScope) -> (String, String) {
+        if let Root::Element(depth) = path.root {
+            return (and(&[]), scope.elements[depth].clone());
+        }
+        match (&path.root, self.places.of_path(path, &scope.roots).map(|place| place.plus(offset))) {
+            (Root::Key(entity, key), Some(place)) if path.built_key().is_some() => {
+                self.in_built_key(self.places.key(*entity), key, place, scope)
+            }
+            (Root::Key(_, key), _) => (and(&[]), self.operand(key, scope)),
+            (root, None) => (and(&[]), self.at_root(root, RowFunction::State, scope)),
+            (Root::Input, Some(place)) => self.input(place),
+            (root, Some(place)) => {
+                let (entity, key, moment) = self.row(root, scope);
+                (
+                    self.read(entity, RowFunction::Has(place), &key, moment),
+                    self.read(entity, RowFunction::At(place), &key, moment),
+                )
+            }
+        }
+    }
+
+    fn at_root(&mut self, root: &Root, function: RowFunction, scope: &TermScope) -> String {
+        let (entity, key, moment) = self.row(root, scope);
+        self.read(entity, function, &key, moment)
+    }
+
+    /// Returns the entity and the key of a row, and the world in which it is read.
+    pub fn row(&mut self, root: &Root, scope: &TermScope) -> (EntityId, String, Moment) {
+        let entity = scope.roots.entity_of(root);
+        let key = match root {
+            Root::Basis if self.has_basis => return (entity, scope.key.clone(), Moment::Issued),
+            Root::Basis => self.refuse("`basis`"),
+            Root::Bound(depth) => scope.keys[*depth].clone(),
+            Root::Other(lookup) => self.key_at(entity, &lookup.key, scope),
+            Root::Row | Root::Before | Root::After | Root::Input | Root::Key(..) => scope.key.clone(),
+            Root::Element(_) => unreachable!("an element is no row"),
+        };
+        self.name_key(entity, &key);
+        (entity, key, if *root == Root::Before { Moment::Before } else { scope.moment })
+    }
+
+    /// Encodes a sum, or a count if there is no path. Over any number of rows it is a constant, which
+    /// [`SmtScript::relate_sums`] restricts.
+    fn sum(&mut self, path: Option<&Path>, rows: &Rows, scope: &TermScope) -> String {
+        let term = |script: &mut Self, key: &str| {
+            let inner = scope.bind(rows.entity, key);
+            script.depth += 1;
+            let exists = script.read(rows.entity, RowFunction::Exists, key, scope.moment);
+            let counts = and(&[exists, script.condition(&rows.condition, true, &inner)]);
+            let value = path.map_or_else(|| integer(1), |path| script.scalar(path, &inner));
+            script.depth -= 1;
+            format!("(ite {counts} {value} 0)")
+        };
+        if self.is_finite {
+            let terms: Vec<_> = self.named[rows.entity.0].clone().iter().map(|key| term(self, key)).collect();
+            return apply("+", "0", &terms);
+        }
+        if self.depth > 0 {
+            return self.refuse("a count or a sum inside another, inside `unique` or inside `also each`");
+        }
+        let sum = (rows.entity, term(self, "k0"));
+        let index = self.sums.iter().position(|known| *known == sum).unwrap_or(self.sums.len());
+        if index == self.sums.len() {
+            let sort = key_sort(self.places, rows.entity);
+            self.text += &format!("(define-fun term{index} ((k0 {sort})) Int {})\n", sum.1);
+            self.text += &format!("(declare-const sum{index} Int)\n(declare-const rest{index} Int)\n");
+            if path.is_none() {
+                // No real world has more rows.
+                self.assert(&format!("(<= sum{index} {})", i64::MAX));
+            }
+            self.sums.push(sum);
+        }
+        format!("sum{index}")
+    }
+
+    /// Asserts laws of finite sums. Each sum is the terms of the named keys plus a rest. One rest exceeds another, or
+    /// differs from zero, only if the term of some other key does. Without negative terms, no term exceeds its rest.
+    ///
+    /// Each law is true of any world with finitely many rows, so it excludes no real one. The laws do not determine a
+    /// sum, so a model may be no real world.
+    pub fn relate_sums(&mut self) {
+        let entities: Vec<EntityId> = self.sums.iter().map(|sum| sum.0).collect();
+        for (one, entity) in entities.iter().enumerate() {
+            let named = self.named[entity.0].clone();
+            let mut terms = vec![format!("rest{one}")];
+            // Two terms can name the same key, whose row counts once.
+            for (index, key) in named.iter().enumerate() {
+                terms.push(format!("(ite {} 0 (term{one} {key}))", is_among(key, &named[..index])));
+            }
+            self.assert(&format!("(= sum{one} {})", apply("+", "0", &terms)));
+            let sort = key_sort(self.places, *entity);
+            let mut unless = |law: String, exception: &dyn Fn(&str) -> String| {
+                let key = self.new_key(*entity);
+                self.assert(&format!("(or {law} (and (not {}) {}))", is_among(&key, &named), exception(&key)));
+            };
+            let each = format!("(forall ((k0 {sort})) (or {} (<= (term{one} k0) rest{one})))", is_among("k0", &named));
+            unless(format!("(and (>= rest{one} 0) {each})"), &|key| format!("(< (term{one} {key}) 0)"));
+            unless(format!("(<= rest{one} 0)"), &|key| format!("(> (term{one} {key}) 0)"));
+            for other in (0..entities.len()).filter(|other| *other != one && entities[*other] == *entity) {
+                unless(format!("(<= rest{one} rest{other})"), &|key| {
+                    format!("(> (term{one} {key}) (term{other} {key}))")
+                });
+            }
+            self.limit_lengths(one, *entity);
+        }
+    }
+}

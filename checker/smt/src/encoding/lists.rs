@@ -1,0 +1,372 @@
+//! Encodes lists and sets by their lengths, and by the number of times that each value occurs in them.
+//!
+//! That decides `v in list`, `len`, `all` and `some`, and each edit. The order, the fields of elements and most sums
+//! are not encoded: such a part gets a value that the solver is free to choose, of which the real one is a choice.
+//! If the part reads nothing but the elements, it has the same value for every copy of a list.
+
+use super::formula::{Moment, TermScope};
+use super::records::key_sort;
+use super::script::{KEY, RowFunction, SmtScript, is_among};
+use super::{and, apply, between, has_value, or};
+use selvedge_spec::internal::Lengths;
+use selvedge_spec::internal::places::PlaceId;
+use selvedge_spec::internal::places::{ValueSort, sort_of};
+use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::{
+    Comparison, Elements, EntityId, Expr, IntRange, ListEdit, ListQuery, Path, Root, Step, Type, ValueExpr,
+};
+
+/// The variable for the value in the number of its occurrences.
+pub const ELEMENT: &str = "element";
+
+/// The most elements of an input in a script with finitely many rows.
+const MAX_INPUT_LENGTH: usize = 12;
+
+/// A list or a set.
+#[derive(Clone)]
+pub struct ListTerm {
+    pub(crate) length: String,
+    /// The number of occurrences of [`ELEMENT`].
+    pub(crate) occurrences: String,
+}
+
+impl ListTerm {
+    pub fn count(&self, value: &str) -> String {
+        format!("(let (({ELEMENT} {value})) {})", self.occurrences)
+    }
+
+    fn contains(&self, value: &str) -> String {
+        format!("(> {} 0)", self.count(value))
+    }
+
+    fn edited(&self, edit: ListEdit, value: &str) -> Self {
+        let Self { length, occurrences } = self;
+        let is_it = format!("(= {ELEMENT} {value})");
+        let (length, occurrences) = match edit {
+            ListEdit::Append => (format!("(+ {length} 1)"), format!("(+ {occurrences} (ite {is_it} 1 0))")),
+            ListEdit::Insert => {
+                (format!("(+ {length} (ite {} 0 1))", self.contains(value)), format!("(ite {is_it} 1 {occurrences})"))
+            }
+            ListEdit::Remove => (
+                format!("(- {length} (ite {} 1 0))", self.contains(value)),
+                format!("(let ((n {occurrences})) (ite (and {is_it} (> n 0)) (- n 1) n))"),
+            ),
+        };
+        Self { length, occurrences }
+    }
+}
+
+impl SmtScript<'_> {
+    /// Returns true if the script encodes the contents of the value at a place.
+    pub fn is_list(&self, place: PlaceId) -> bool {
+        self.has_lists && self.places.element_type(place).is_some()
+    }
+
+    /// Applies a function that counts the occurrences of [`ELEMENT`]. With finitely many rows, only the named elements
+    /// occur.
+    pub(crate) fn occurrences(&self, application: String) -> String {
+        if self.is_finite {
+            format!("(ite {} {application} 0)", is_among(ELEMENT, &self.elements))
+        } else {
+            application
+        }
+    }
+
+    pub fn stored_list(&mut self, entity: EntityId, place: PlaceId, key: &str, moment: Moment) -> ListTerm {
+        ListTerm {
+            length: self.read(entity, RowFunction::Length(place), key, moment),
+            occurrences: self.read(entity, RowFunction::Occurrences(place), key, moment),
+        }
+    }
+
+    pub fn input_list(&self, place: PlaceId) -> ListTerm {
+        let name = self.input_name(place);
+        let occurrences = self.occurrences(format!("(|{name} occurrences| {ELEMENT})"));
+        ListTerm { length: format!("|{name} length|"), occurrences }
+    }
+
+    pub(crate) fn declare_input_list(&mut self, place: PlaceId) {
+        let name = self.input_name(place);
+        self.text += &format!("(declare-const |{name} length| Int)\n(declare-fun |{name} occurrences| (Int) Int)\n");
+        let list = self.input_list(place);
+        // The decoder and the interpreter refuse an input with an element outside its type.
+        let laws = self.list_laws(place, &list, true);
+        self.assert(&laws);
+        if self.is_finite {
+            self.assert(&format!("(<= {} {MAX_INPUT_LENGTH})", list.length));
+        }
+    }
+
+    /// Asserts the laws of all stored lists. A row that does not exist has empty ones, which obey them too.
+    pub(crate) fn assert_list_laws(&mut self) {
+        for entity in (0..self.places.entities.len()).map(EntityId) {
+            for place in self.places.entities[entity.0].iter() {
+                if !self.is_list(place) {
+                    continue;
+                }
+                for key in if self.is_finite { self.named[entity.0].clone() } else { vec![KEY.to_owned()] } {
+                    let list = self.stored_list(entity, place, &key, Moment::Before);
+                    let laws = self.list_laws(place, &list, self.is_finite);
+                    let sort = key_sort(self.places, entity);
+                    self.assert(&if self.is_finite { laws } else { format!("(forall (({KEY} {sort})) {laws})") });
+                }
+            }
+        }
+    }
+
+    /// States what is true of every real list: no count is negative or exceeds the length, and in a set none exceeds 1.
+    fn list_laws(&self, place: PlaceId, list: &ListTerm, is_typed: bool) -> String {
+        let system = self.places.system;
+        let is_set = matches!(system.underlying_type(&self.places.all[place].ty), Type::Set(_));
+        let (sort, range) = self.element_sort(place);
+        let law = |element: &str| {
+            let count = list.count(element);
+            let mut parts = vec![format!("(<= 0 {count} {})", list.length)];
+            parts.extend(is_set.then(|| format!("(<= {count} 1)")));
+            if is_typed && !matches!(sort, ValueSort::Unordered | ValueSort::Record) {
+                parts.push(format!("(=> (> {count} 0) {})", between(element, range)));
+            }
+            and(&parts)
+        };
+        if self.is_finite {
+            let counts: Vec<_> = self.elements.iter().map(|element| list.count(element)).collect();
+            let mut parts: Vec<_> = self.elements.iter().map(|element| law(element)).collect();
+            parts.push(format!("(= {} {})", list.length, apply("+", "0", &counts)));
+            return and(&parts);
+        }
+        and(&[between(&list.length, (0, i64::MAX.into())), format!("(forall ((any Int)) {})", law("any"))])
+    }
+
+    /// Asserts the pigeonhole principle for a sum over an entity, and the lists of its keys in named rows. A length is the
+    /// sum of all occurrences, so it exceeds another sum only if some value occurs more often than its term says.
+    pub(crate) fn limit_lengths(&mut self, sum: usize, summed: EntityId) {
+        let places = self.places;
+        if !self.has_lists || places.is_record(places.key(summed)) {
+            return;
+        }
+        let is_key = |ty: &Type| places.system.are_interchangeable(ty, places.system.identity(summed));
+
+        let mut lists = Vec::new();
+        for (entity, keys) in self.named.clone().iter().enumerate() {
+            for place in places.entities[entity].iter().filter(|it| places.element_type(*it).is_some_and(is_key)) {
+                for key in keys {
+                    let moments = [Moment::Before, Moment::After];
+                    lists.extend(moments.map(|moment| self.stored_list(EntityId(entity), place, key, moment)));
+                }
+            }
+        }
+        lists.dedup_by(|one, other| one.length == other.length);
+
+        for list in lists {
+            let value = self.constant();
+            self.assert(&format!("(or (<= {} sum{sum}) (> {} (term{sum} {value})))", list.length, list.count(&value)));
+        }
+    }
+
+    fn element_sort(&self, place: PlaceId) -> (ValueSort, (i128, i128)) {
+        sort_of(self.places.system, self.places.element_type(place).expect("the place of a list"))
+    }
+
+    /// Returns the list at the place that is `offset` places after the end of a path.
+    pub(crate) fn list_at(&mut self, path: &Path, offset: usize, scope: &TermScope) -> ListTerm {
+        let place = self.places.of_path(path, &scope.roots).expect("a list is no state").plus(offset);
+        if path.root == Root::Input {
+            return self.input_list(place);
+        }
+        let (entity, key, moment) = self.row(&path.root, scope);
+        self.stored_list(entity, place, &key, moment)
+    }
+
+    /// Returns a constant list.
+    pub(crate) fn constant_list(&mut self, list: &Value) -> ListTerm {
+        let items: &[Value] = if let Value::List(items) = list { items } else { &[] };
+        let ones: Vec<_> = items.iter().map(|item| format!("(ite (= {ELEMENT} {}) 1 0)", self.literal(item))).collect();
+        ListTerm { length: items.len().to_string(), occurrences: apply("+", "0", &ones) }
+    }
+
+    /// Returns the list that an assignment stores at a place.
+    pub(crate) fn assigned_list(&mut self, place: PlaceId, source: &ValueExpr, scope: &TermScope) -> ListTerm {
+        let (list, edits) = match source {
+            ValueExpr::Path(path) => return self.list_at(path, 0, scope),
+            ValueExpr::Literal(literal) => return self.constant_list(&literal.into()),
+            ValueExpr::List(list, edits) => (list, edits),
+            ValueExpr::Record(..) | ValueExpr::Number(_) | ValueExpr::Absent => unreachable!("the value is a list"),
+        };
+        let mut list = self.assigned_list(place, list, scope);
+        for (edit, element) in edits {
+            let value = match element {
+                // Number all records: the solver can choose the number of this one.
+                _ if self.element_sort(place).0 == ValueSort::Record => self.any_for_each_row(place),
+                ValueExpr::Literal(literal) => self.literal(&literal.into()),
+                ValueExpr::Path(path) => self.path(path, 0, scope).1,
+                ValueExpr::Number(number) => self.operand(number, scope),
+                ValueExpr::Record(..) | ValueExpr::List(..) | ValueExpr::Absent => self.any_for_each_row(place),
+            };
+            let is_chosen = self.element_sort(place).0 == ValueSort::Record || matches!(element, ValueExpr::List(..));
+            if self.is_finite && self.depth == 0 && !is_chosen {
+                self.assert_if_taken(&is_among(&value, &self.elements));
+            }
+            list = list.edited(*edit, &value);
+        }
+        list
+    }
+
+    /// Returns a value for an assignment to a place, which the solver can choose for each changed row.
+    pub(crate) fn any_for_each_row(&mut self, place: PlaceId) -> String {
+        let entity = self.places.entities.iter().position(|places| places.contains(place));
+        let sort = key_sort(self.places, EntityId(entity.expect("an assignment is to a field")));
+        let name = self.new_name();
+        self.text += &format!("(declare-fun {name} ({sort}) Int)\n");
+        format!("({name} {KEY})")
+    }
+
+    /// Returns any integer for a question about a list that has no encoding.
+    fn any_value(&mut self, elements: &Elements, construct: &'static str, scope: &TermScope) -> String {
+        if !scope.elements.is_empty() || !reads_only_elements(elements) {
+            self.approximate(construct, scope);
+            return self.constant();
+        }
+
+        // Number all lists: the real answer is then some function of that number, and the solver can choose any.
+        self.approximated = Some(construct);
+        let query = (elements.query.clone(), elements.condition.clone());
+        let index = self.list_queries.iter().position(|known| *known == query).unwrap_or(self.list_queries.len());
+        if index == self.list_queries.len() {
+            self.text += &format!("(declare-fun query{index} (Int) Int)\n");
+            if elements.is_number() {
+                let empty = self.literal(&Value::List([].into()));
+                self.assert(&format!("(= (query{index} {empty}) 0)"));
+            }
+            self.list_queries.push(query);
+        }
+        format!("(query{index} {})", self.path(&elements.list, 0, scope).1)
+    }
+
+    /// Notes that a part gets a constant of the solver's choice. That cannot stand for a part that depends on a variable.
+    fn approximate(&mut self, construct: &'static str, scope: &TermScope) {
+        if self.depth > 0 {
+            self.unsupported = Some(construct);
+        }
+        self.approximated = Some(construct);
+        // The part may read what the step changes.
+        self.reads_changes |= scope.moment == Moment::After;
+    }
+
+    /// States that `all`, `some` or `first` has a value. Like [`SmtScript::condition`], the result may be weaker.
+    pub(crate) fn over_elements(&mut self, elements: &Elements, value: bool, scope: &TermScope) -> String {
+        if reads_inside_elements(elements) {
+            let answer = self.any_value(elements, "the fields of elements of a list", scope);
+            return has_value(format!("(= 1 {answer})"), value);
+        }
+        let list = self.list_at(&elements.list, 0, scope);
+        if let Some(sought) = sought_value(elements, scope).filter(|_| elements.query == ListQuery::Some) {
+            return has_value(list.contains(&self.operand(sought, scope)), value);
+        }
+        let is_first = elements.query == ListQuery::First;
+        if is_first {
+            // The first element is some element.
+            self.approximate("the order of a list", scope);
+        }
+        let all = !is_first && (elements.query == ListQuery::All) == value;
+        let instance = |script: &mut Self, element: &str| {
+            let mut inner = scope.clone();
+            inner.elements.push(element.to_owned());
+            let body = script.condition(&elements.condition, value, &inner);
+            format!("({} {} {body})", if all { "=>" } else { "and" }, list.contains(element))
+        };
+        let formula = if self.is_finite {
+            let parts: Vec<_> = self.elements.clone().iter().map(|element| instance(self, element)).collect();
+            if all { and(&parts) } else { or(&parts) }
+        } else if !all && self.depth == 0 {
+            let witness = self.constant();
+            instance(self, &witness)
+        } else {
+            self.with_variable(all, "Int", &instance)
+        };
+        if is_first && !value { or(&[format!("(= {} 0)", list.length), formula]) } else { formula }
+    }
+
+    /// Encodes a count or a sum over elements.
+    pub(crate) fn number_of_elements(&mut self, elements: &Elements, scope: &TermScope) -> String {
+        if elements.query == ListQuery::Count && !reads_inside_elements(elements) {
+            let place = self.places.of_path(&elements.list, &scope.roots).expect("a list is no state");
+            if self.places.element_type(place).is_none() {
+                return self.length_of_text(elements, place, scope);
+            }
+
+            let list = self.list_at(&elements.list, 0, scope);
+            if elements.condition == Expr::All(Vec::new()) {
+                return list.length;
+            }
+            if let Some(sought) = sought_value(elements, scope) {
+                return list.count(&self.operand(sought, scope));
+            }
+        }
+        self.any_value(elements, "sums and counts over the elements of a list", scope)
+    }
+
+    /// Encodes the length of a text as any function of the text, within the limits of its type. The real length is one
+    /// of these functions, because only a decoder or a checked constant makes a text of that type.
+    fn length_of_text(&mut self, elements: &Elements, place: PlaceId, scope: &TermScope) -> String {
+        let IntRange { low, high } =
+            self.places.system.text_length(&self.places.all[place].ty).unwrap_or(IntRange::ANY_LENGTH);
+        let any = self.any_value(elements, "the lengths of texts", scope);
+        format!("(ite (<= {low} {any} {high}) {any} {low})")
+    }
+
+    /// Names the values that the lists of a script with finitely many rows can contain.
+    pub(crate) fn name_elements(&mut self, count: usize) {
+        while self.has_lists && self.elements.len() < count {
+            let element = self.constant();
+            self.assert(&format!("(not {})", is_among(&element, &self.elements)));
+            self.elements.push(element);
+        }
+    }
+}
+
+/// Returns true if the list is an element itself, or the condition reads a field of an element.
+fn reads_inside_elements(elements: &Elements) -> bool {
+    let mut reads = matches!(elements.list.root, Root::Element(_));
+    Expr::from(elements.clone())
+        .visit_paths(&mut |path| reads |= matches!(path.root, Root::Element(_)) && path.steps != [Step::Element]);
+    reads
+}
+
+/// Returns true if the answer to a question about a list depends on nothing but its elements.
+fn reads_only_elements(elements: &Elements) -> bool {
+    let is_element = |path: &Path| matches!(path.root, Root::Element(_));
+    let reads_more = elements.condition.contains(|part| match part {
+        Expr::Path(path) | Expr::Is(path, _) => !is_element(path),
+        Expr::Literal(_)
+        | Expr::Compare(..)
+        | Expr::Not(_)
+        | Expr::All(_)
+        | Expr::Any(_)
+        | Expr::Implies(..)
+        | Expr::Arithmetic(..)
+        | Expr::Convert(..) => false,
+        Expr::In(..)
+        | Expr::Exists(..)
+        | Expr::Gone
+        | Expr::Record(..)
+        | Expr::Quantified { .. }
+        | Expr::Count(_)
+        | Expr::Sum(..)
+        | Expr::Unique(..)
+        | Expr::Elements(_)
+        | Expr::Time(_) => true,
+    });
+    let adds_more = matches!(&elements.query, ListQuery::Sum(summand) if !is_element(summand));
+    !reads_more && !adds_more
+}
+
+/// Returns `v` if the condition is that the element equals `v`.
+fn sought_value<'e>(elements: &'e Elements, scope: &TermScope) -> Option<&'e Expr> {
+    let Expr::Compare(Comparison::Eq, left, right) = &elements.condition else { return None };
+    let root = Root::Element(scope.elements.len());
+    let is_element = |side: &Expr| matches!(side, Expr::Path(path) if path.root == root);
+    let value = if is_element(left) { right } else { Some(left).filter(|_| is_element(right))? };
+    let mut is_fixed = !value.reads_elements();
+    value.visit_paths(&mut |path| is_fixed &= path.root != root);
+    is_fixed.then_some(value)
+}

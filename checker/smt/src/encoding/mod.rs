@@ -1,0 +1,53 @@
+//! Encodes worlds, steps and conditions in SMT-LIB.
+//!
+//! A world is a set of functions from keys to integers, one for each place. The encoding shares no code with the
+//! interpreter, so a solver that confirms a certificate confirms the search independently.
+
+pub mod basis;
+pub mod clock;
+pub mod formula;
+pub mod lists;
+pub mod paths;
+pub mod records;
+pub mod rows;
+pub mod script;
+pub mod step;
+
+/// The first line of every script. Z3 accepts it once after each reset.
+pub const LOGIC: &str = "(set-logic ALL)\n";
+
+pub fn and(parts: &[String]) -> String {
+    apply("and", "true", parts)
+}
+
+pub fn or(parts: &[String]) -> String {
+    apply("or", "false", parts)
+}
+
+/// Applies an associative operator with this neutral element.
+pub fn apply(operator: &str, neutral: &str, parts: &[String]) -> String {
+    let parts: Vec<&str> = parts.iter().map(String::as_str).filter(|part| *part != neutral).collect();
+    match parts[..] {
+        [] => neutral.to_owned(),
+        [only] => only.to_owned(),
+        _ => format!("({operator} {})", parts.join(" ")),
+    }
+}
+
+/// States that a formula has a value.
+pub fn has_value(formula: String, value: bool) -> String {
+    if value { formula } else { format!("(not {formula})") }
+}
+
+pub fn integer(number: i128) -> String {
+    if number < 0 { format!("(- {})", number.unsigned_abs()) } else { number.to_string() }
+}
+
+pub fn between(term: &str, (low, high): (i128, i128)) -> String {
+    format!("(<= {} {term} {})", integer(low), integer(high))
+}
+
+/// Asks whether the assertions so far can be satisfied, after printing the answer that a valid proof gives.
+pub fn question(expected: &str, text: &str) -> String {
+    format!("(echo \"expect {expected}: {text}\")\n(check-sat)\n")
+}

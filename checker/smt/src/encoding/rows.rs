@@ -1,0 +1,100 @@
+//! Encodes what is known of every row without a rule: its types, and the facts of its state.
+
+use super::formula::{Moment, Quantifier};
+use super::script::{RowFunction, SmtScript, is_among};
+use super::{and, between, has_value, or};
+use selvedge_spec::internal::places::PlaceId;
+use selvedge_spec::ir::{EntityId, Fact, FieldId, Known, Presence};
+
+/// A row in one world.
+#[derive(Clone, Copy)]
+struct RowTerm<'k> {
+    entity: EntityId,
+    key: &'k str,
+    moment: Moment,
+}
+
+impl SmtScript<'_> {
+    fn of_row(&mut self, row: RowTerm<'_>, function: RowFunction) -> String {
+        self.read(row.entity, function, row.key, row.moment)
+    }
+
+    /// States that all rows of an entity have their types.
+    ///
+    /// This restricts absent values too. It excludes no real world: nothing reads them, and no range is empty.
+    pub fn types(&mut self, entity: EntityId, moment: Moment) -> String {
+        self.quantify(entity, Quantifier::All, moment, &|script, key| {
+            let row = RowTerm { entity, key, moment };
+            let states = script.places.system.entity(entity).states.len() as i128;
+            let mut parts = vec![between(&script.of_row(row, RowFunction::State), (0, states - 1))];
+            for place in script.places.entities[entity.0].iter() {
+                let value = script.of_row(row, RowFunction::At(place));
+                parts.push(script.typed(place, &value));
+            }
+            and(&parts)
+        })
+    }
+
+    /// States that after the step some row has a key or a value outside its type. A state is always a declared one,
+    /// because steps write only those.
+    pub fn breaks_types(&mut self, entity: EntityId) -> String {
+        self.quantify(entity, Quantifier::Some, Moment::After, &|script, key| {
+            let row = RowTerm { entity, key, moment: Moment::After };
+            let mut cases = Vec::new();
+            for place in script.places.entities[entity.0].iter() {
+                let value = script.of_row(row, RowFunction::At(place));
+                let mut parts = vec![has_value(script.typed(place, &value), false)];
+                // A value is present only if the records around it are.
+                let mut enclosing = Some(place);
+                while let Some(place) = enclosing {
+                    parts.push(script.of_row(row, RowFunction::Has(place)));
+                    enclosing = script.places.all[place].parent;
+                }
+                cases.push(and(&parts));
+            }
+            or(&cases)
+        })
+    }
+
+    /// States that all rows of an entity satisfy the facts of their states, or that one does not.
+    pub fn facts(&mut self, entity: EntityId, value: bool, moment: Moment) -> String {
+        let first = self.places.field(entity, FieldId(0));
+        self.quantify(entity, Quantifier::of_universal(value), moment, &|script, key| {
+            let row = RowTerm { entity, key, moment };
+            let state = script.of_row(row, RowFunction::State);
+            let mut cases = Vec::new();
+            for (index, facts) in script.places.system.entity(entity).facts.iter().enumerate() {
+                if let Some(facts) = facts {
+                    cases.push(and(&[format!("(= {state} {index})"), script.fields(row, first, &facts.fields)]));
+                }
+            }
+            has_value(or(&cases), value)
+        })
+    }
+
+    fn fields(&mut self, row: RowTerm<'_>, first: PlaceId, facts: &[Fact]) -> String {
+        let mut parts = Vec::new();
+        for (index, fact) in facts.iter().enumerate() {
+            let place = self.places.sibling(first, index);
+            let has = self.of_row(row, RowFunction::Has(place));
+            let value = self.of_row(row, RowFunction::At(place));
+            let known = match &fact.value {
+                Known::Any => and(&[]),
+                Known::Bool(known) => format!("(= {value} {})", u8::from(*known)),
+                Known::Int(set) => or(&set
+                    .ranges
+                    .iter()
+                    .map(|&(low, high)| between(&value, (low.into(), high.into())))
+                    .collect::<Vec<_>>()),
+                Known::Enum(variants) => is_among(&value, &variants.iter().map(usize::to_string).collect::<Vec<_>>()),
+                Known::Record(fields) => self.fields(row, place.plus(1), fields),
+            };
+            parts.push(match fact.presence {
+                Presence::Absent => has_value(has, false),
+                Presence::Present => and(&[has, known]),
+                Presence::Either => format!("(=> {has} {known})"),
+            });
+        }
+        and(&parts)
+    }
+}

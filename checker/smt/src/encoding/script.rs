@@ -1,0 +1,294 @@
+//! A script under construction, and its encoding of a world.
+
+use super::basis::ISSUED;
+use super::formula::Moment;
+use super::lists::ELEMENT;
+use super::records::key_sort;
+use super::step::EncodedChange;
+use super::{and, between, integer, or};
+use selvedge_spec::internal::has_list_operations;
+use selvedge_spec::internal::places::PlaceId;
+use selvedge_spec::internal::places::{ValuePlaces, ValueSort, number};
+use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::{EntityId, Expr, ListQuery};
+
+/// A function from the keys of an entity.
+#[derive(Clone, Copy, PartialEq)]
+pub enum RowFunction {
+    Exists,
+    State,
+    /// The presence of the value at a place.
+    Has(PlaceId),
+    /// The value at a place. It is arbitrary if the value is absent.
+    At(PlaceId),
+    /// The length of the list at a place.
+    Length(PlaceId),
+    /// The number of times that a value occurs in that list. This function has the value as a second argument.
+    Occurrences(PlaceId),
+}
+
+impl RowFunction {
+    pub fn sort(self) -> &'static str {
+        if matches!(self, Self::Exists | Self::Has(_)) { "Bool" } else { "Int" }
+    }
+}
+
+/// The variable for the key in definitions of functions.
+pub(crate) const KEY: &str = "key";
+
+/// An SMT-LIB script under construction.
+#[derive(Clone)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent facts about the encoding")]
+pub struct SmtScript<'a> {
+    pub places: &'a ValuePlaces<'a>,
+    pub text: String,
+    /// True if only the `named` keys can have rows. Every formula is then exact and without quantifiers.
+    pub(crate) is_finite: bool,
+    /// For each entity, the terms for keys that the script speaks about.
+    pub named: Vec<Vec<String>>,
+    /// The strings that occur. Each is encoded as its index, so no text of a user enters the script.
+    pub strings: Vec<Value>,
+    /// The sums over rows, each with the term that it adds up.
+    pub sums: Vec<(EntityId, String)>,
+    /// The number of variables in scope.
+    pub depth: usize,
+    /// True if a formula may depend on the changes of the step.
+    pub reads_changes: bool,
+    /// A construct that the script cannot express. The script is then meaningless.
+    pub unsupported: Option<&'static str>,
+    /// A construct for which the script admits too many values. Only `unsat` has a meaning then.
+    pub approximated: Option<&'static str>,
+    /// True if the script encodes the contents of lists.
+    pub has_lists: bool,
+    /// True if it encodes the world in which the command was issued.
+    pub has_basis: bool,
+    /// The term for the time that the command of the step reads; `None` if the script encodes no time.
+    pub clock: Option<String>,
+    /// With finitely many rows, the only values that lists can contain.
+    pub elements: Vec<String>,
+    /// The questions about lists that are encoded as functions of the list alone.
+    pub(crate) list_queries: Vec<(ListQuery, Expr)>,
+    /// The number of steps before the current one.
+    pub time: usize,
+    /// The condition under which the outcome answers that is being encoded, if the script has several.
+    pub taken: String,
+    pub(crate) changes: Vec<EncodedChange>,
+    constants: usize,
+}
+
+impl<'a> SmtScript<'a> {
+    /// Declares a world whose rows have their types: any, or one with at most these numbers of rows.
+    pub fn new(places: &'a ValuePlaces<'a>, rows: Option<&[usize]>) -> Self {
+        let mut script = Self::untyped(places, rows);
+        for entity in (0..places.entities.len()).map(EntityId) {
+            let typed = script.types(entity, Moment::Before);
+            script.assert(&typed);
+        }
+        script
+    }
+
+    /// Declares a world without any assumption about the values of its rows.
+    pub fn untyped(places: &'a ValuePlaces<'a>, rows: Option<&[usize]>) -> Self {
+        let mut script = Self {
+            places,
+            text: super::LOGIC.to_owned(),
+            is_finite: rows.is_some(),
+            named: vec![Vec::new(); places.entities.len()],
+            strings: Vec::new(),
+            sums: Vec::new(),
+            depth: 0,
+            reads_changes: false,
+            unsupported: None,
+            approximated: None,
+            has_lists: has_list_operations(places.system),
+            has_basis: false,
+            clock: None,
+            elements: Vec::new(),
+            list_queries: Vec::new(),
+            time: 0,
+            taken: and(&[]),
+            changes: Vec::new(),
+            constants: 0,
+        };
+
+        script.declare_tuples();
+        script.declare_world();
+        if places.system.uses_time() {
+            script.declare_clock();
+        }
+
+        for entity in (0..places.entities.len()).map(EntityId) {
+            (0..rows.map_or(0, |rows| rows[entity.0])).for_each(|_| script.name_new_key(entity));
+        }
+        script.name_elements(rows.and_then(|rows| rows.iter().max()).map_or(0, |rows| rows + 1));
+        script.assert_list_laws();
+        script
+    }
+
+    /// Declares the functions of the world before the step.
+    pub(crate) fn declare_world(&mut self) {
+        self.declare_functions("");
+    }
+
+    /// Declares the functions of a world, with a suffix to their names.
+    pub(crate) fn declare_functions(&mut self, suffix: &str) {
+        for entity in (0..self.places.entities.len()).map(EntityId) {
+            let key = key_sort(self.places, entity);
+            for function in self.functions(entity) {
+                let name = self.name(entity, function);
+                let element = if matches!(function, RowFunction::Occurrences(_)) { " Int" } else { "" };
+                self.text += &format!("(declare-fun |{name}{suffix}| ({key}{element}) {})\n", function.sort());
+            }
+        }
+    }
+
+    /// Adds a key that can have a row, to a script with finitely many.
+    pub(crate) fn name_new_key(&mut self, entity: EntityId) {
+        let key = self.new_key(entity);
+        self.assert(&format!("(not {})", is_among(&key, &self.named[entity.0])));
+        self.named[entity.0].push(key);
+    }
+
+    /// Adds to the script what `encode` does, unless that needs a construct without an encoding.
+    pub fn attempt<T>(&mut self, encode: impl FnOnce(&mut Self) -> T) -> Option<T> {
+        let mut text = std::mem::take(&mut self.text);
+        let mut attempt = self.clone();
+        let result = Some(encode(&mut attempt)).filter(|_| attempt.unsupported.is_none());
+        if result.is_some() {
+            text += &attempt.text;
+            *self = attempt;
+        }
+        self.text = text;
+        result
+    }
+
+    /// States that a term is in the range of a place.
+    pub(crate) fn typed(&self, place: PlaceId, term: &str) -> String {
+        let place = &self.places.all[place];
+        if matches!(place.sort, ValueSort::Unordered | ValueSort::Record) {
+            and(&[])
+        } else {
+            between(term, place.range)
+        }
+    }
+
+    pub fn assert(&mut self, formula: &str) {
+        self.text += &format!("(assert {formula})\n");
+    }
+
+    pub(crate) fn new_name(&mut self) -> String {
+        self.constants += 1;
+        format!("c{}", self.constants)
+    }
+
+    /// Declares a new integer.
+    pub fn constant(&mut self) -> String {
+        let name = self.new_name();
+        self.text += &format!("(declare-const {name} Int)\n");
+        name
+    }
+
+    /// Declares a new Boolean that implies a formula.
+    pub fn implying(&mut self, formula: &str) -> String {
+        let name = self.new_name();
+        self.text += &format!("(declare-const {name} Bool)\n(assert (=> {name} {formula}))\n");
+        name
+    }
+
+    pub fn literal(&mut self, value: &Value) -> String {
+        if let Some(number) = number(value) {
+            return integer(number);
+        }
+        let index = self.strings.iter().position(|known| known == value).unwrap_or(self.strings.len());
+        if index == self.strings.len() {
+            self.strings.push(value.clone());
+        }
+        index.to_string()
+    }
+
+    /// Lists the functions that describe the rows of an entity, beyond what their keys say.
+    pub fn functions(&self, entity: EntityId) -> Vec<RowFunction> {
+        let mut functions = vec![RowFunction::Exists, RowFunction::State];
+        let key = self.places.with_fields(self.places.key(entity));
+        for place in self.places.entities[entity.0].iter() {
+            if !key.contains(place) {
+                functions.extend(self.places.all[place].optional.then_some(RowFunction::Has(place)));
+                functions.extend((!self.places.is_record(place)).then_some(RowFunction::At(place)));
+            }
+            if self.is_list(place) {
+                functions.extend([RowFunction::Length(place), RowFunction::Occurrences(place)]);
+            }
+        }
+        functions
+    }
+
+    pub fn name(&self, entity: EntityId, function: RowFunction) -> String {
+        self.at_time(match function {
+            RowFunction::Exists => format!("{} exists", self.places.system.entity(entity).name),
+            RowFunction::State => format!("{} state", self.places.system.entity(entity).name),
+            RowFunction::Has(place) => format!("{} is some", self.places.all[place].name),
+            RowFunction::At(place) => format!("{} value", self.places.all[place].name),
+            RowFunction::Length(place) => format!("{} length", self.places.all[place].name),
+            RowFunction::Occurrences(place) => format!("{} occurrences", self.places.all[place].name),
+        })
+    }
+
+    pub(crate) fn input_name(&self, place: PlaceId) -> String {
+        self.at_time(format!("input {}", self.places.all[place].name))
+    }
+
+    fn at_time(&self, name: String) -> String {
+        if self.time == 0 { name } else { format!("{name} {}", self.time) }
+    }
+
+    /// Applies a function to a key, before or after the step.
+    pub fn read(&mut self, entity: EntityId, function: RowFunction, key: &str, moment: Moment) -> String {
+        if let Some(part) = self.part_of_key(entity, function, key) {
+            return part;
+        }
+
+        let writes =
+            |change: &EncodedChange| change.entity == entity && change.writes.iter().any(|write| write.0 == function);
+        let name = self.name(entity, function);
+        let element =
+            if matches!(function, RowFunction::Occurrences(_)) { format!(" {ELEMENT}") } else { String::new() };
+        match function {
+            // The fields of a record have places of their own.
+            RowFunction::At(place) if self.places.is_record(place) => integer(1),
+            RowFunction::Has(place) if !self.places.all[place].optional => and(&[]),
+            _ if moment == Moment::Issued => format!("(|{name}{ISSUED}| {key}{element})"),
+            _ if moment == Moment::After && self.changes.iter().any(writes) => {
+                self.reads_changes = true;
+                format!("(|{name} after| {key}{element})")
+            }
+            RowFunction::Exists if self.is_finite => {
+                and(&[is_among(key, &self.named[entity.0]), format!("(|{name}| {key})")])
+            }
+            RowFunction::Occurrences(_) => self.occurrences(format!("(|{name}| {key}{element})")),
+            _ => format!("(|{name}| {key})"),
+        }
+    }
+
+    /// Returns the presence and the value of an input.
+    pub fn input(&self, place: PlaceId) -> (String, String) {
+        let name = self.input_name(place);
+        let has = if self.places.all[place].optional { format!("|{name} is some|") } else { and(&[]) };
+        (has, format!("|{name}|"))
+    }
+
+    /// Remembers a key, so that quantifiers and sums treat its row on its own.
+    pub(crate) fn name_key(&mut self, entity: EntityId, key: &str) {
+        if !self.is_finite && self.depth == 0 && !self.named[entity.0].iter().any(|known| known == key) {
+            self.named[entity.0].push(key.to_owned());
+        }
+    }
+}
+
+/// States that a key is one of some keys.
+pub fn is_among(key: &str, keys: &[String]) -> String {
+    // This case would be much of the text of a script with finitely many rows, and Z3 reads slowly.
+    if keys.iter().any(|other| other == key) {
+        return and(&[]);
+    }
+    or(&keys.iter().map(|other| format!("(= {key} {other})")).collect::<Vec<_>>())
+}

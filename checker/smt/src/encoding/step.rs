@@ -1,0 +1,243 @@
+//! Encodes a step: the inputs of a command, the guards and changes of an outcome, and the world after them.
+
+use super::formula::{Moment, Quantifier, TermScope};
+use super::lists::ELEMENT;
+use super::records::key_sort;
+use super::script::{KEY, RowFunction, SmtScript, is_among};
+use super::{and, or};
+use selvedge_spec::internal::PathRoots;
+use selvedge_spec::internal::places::PlaceId;
+use selvedge_spec::ir::{
+    Change, CommandId, Effect, EntityId, OutcomeId, Path, Root, Rule, RuleBody, RuleKind, Step, Target, ValueExpr,
+};
+
+/// A change of the rows whose key satisfies a formula.
+#[derive(Clone)]
+pub(crate) struct EncodedChange {
+    answer: (CommandId, OutcomeId),
+    pub entity: EntityId,
+    selects: String,
+    pub writes: Vec<(RowFunction, String)>,
+}
+
+impl SmtScript<'_> {
+    /// Declares the inputs of a command and defines the world after an outcome. Returns the scope of the guards.
+    pub fn step(&mut self, (id, outcome): (CommandId, OutcomeId)) -> TermScope {
+        let scope = self.declare_inputs(id);
+        self.add_changes(outcome, &scope);
+        self.define_world_after();
+        scope
+    }
+
+    /// Declares the inputs of a command. Returns the scope of its guards.
+    pub(crate) fn declare_inputs(&mut self, id: CommandId) -> TermScope {
+        let places = self.places;
+        let command = places.system.command(id);
+        for place in places.commands[id.0].iter() {
+            let (has, value) = self.input(place);
+            if places.all[place].optional {
+                self.text += &format!("(declare-const {has} Bool)\n");
+            }
+            self.text += &format!("(declare-const {value} Int)\n");
+            // The decoder and the interpreter refuse any other input.
+            self.assert(&self.typed(place, &value));
+            if self.is_list(place) {
+                self.declare_input_list(place);
+            }
+        }
+        let roots = PathRoots::new(Some(command.entity), Some(id));
+        let scope = TermScope { roots, clock: self.clock_of(command), ..TermScope::world(Moment::Before) };
+        let key = Path { root: Root::Input, steps: vec![Step::Input(command.key_input)] };
+        TermScope { key: self.key_at(command.entity, &key, &scope), ..scope }
+    }
+
+    /// Encodes the changes of an outcome.
+    pub(crate) fn add_changes(&mut self, id: OutcomeId, scope: &TermScope) {
+        let command = self.places.system.command(scope.roots.command);
+        let answer = (scope.roots.command, id);
+        let outcome = command.outcome(id);
+        let own =
+            Change { entity: command.entity, effect: &outcome.effect, sets: &outcome.sets, clears: &outcome.clears };
+        self.change_one(answer, own, &scope.key, scope);
+        for also in &outcome.also {
+            match &also.target {
+                Target::One(lookup) => {
+                    let key = self.key_at(lookup.entity, &lookup.key, scope);
+                    self.change_one(answer, also.change(), &key, scope);
+                }
+                Target::Each { entity, condition } => {
+                    let inner = scope.bind(*entity, KEY);
+                    self.depth += 1;
+                    let exists = self.read(*entity, RowFunction::Exists, KEY, Moment::Before);
+                    let selects = and(&[exists, self.condition(condition, true, &inner)]);
+                    self.change(answer, also.change(), selects, &inner);
+                    self.depth -= 1;
+                }
+            }
+        }
+    }
+
+    pub(crate) fn define_world_after(&mut self) {
+        (0..self.places.entities.len()).for_each(|entity| self.define_after(EntityId(entity)));
+    }
+
+    /// Asserts a formula for the case that the outcome answers which is being encoded.
+    pub(crate) fn assert_if_taken(&mut self, formula: &str) {
+        let is_only = self.taken == and(&[]);
+        self.assert(&if is_only { formula.to_owned() } else { format!("(=> {} {formula})", self.taken) });
+    }
+
+    fn change_one(&mut self, answer: (CommandId, OutcomeId), change: Change<'_>, key: &str, scope: &TermScope) {
+        self.name_key(change.entity, key);
+        if self.is_finite {
+            self.assert_if_taken(&is_among(key, &self.named[change.entity.0]));
+        }
+        self.change(answer, change, format!("(= {KEY} {key})"), scope);
+    }
+
+    fn change(&mut self, answer: (CommandId, OutcomeId), change: Change<'_>, selects: String, scope: &TermScope) {
+        let places = self.places;
+        let entity = change.entity;
+        let declared = places.system.entity(entity);
+        let mut writes = Vec::new();
+        match change.effect {
+            Effect::Create | Effect::CreateIn(_) => {
+                writes.extend([
+                    (RowFunction::Exists, and(&[])),
+                    (RowFunction::State, declared.created_in(change.effect).0.to_string()),
+                ]);
+                writes.extend(places.entities[entity.0].iter().map(|place| (RowFunction::Has(place), or(&[]))));
+            }
+            Effect::Move(id) => writes.push((RowFunction::State, declared.move_(*id).to.0.to_string())),
+            Effect::Delete => writes.push((RowFunction::Exists, or(&[]))),
+            Effect::Update | Effect::Keep | Effect::Reject { .. } => {}
+        }
+        for field in change.clears {
+            self.write(places.field(entity, *field), &ValueExpr::Absent, scope, &mut writes);
+        }
+        for set in change.sets {
+            self.write(places.field(entity, set.field), &set.value, scope, &mut writes);
+        }
+        self.changes.push(EncodedChange { answer, entity, selects: and(&[self.taken.clone(), selects]), writes });
+    }
+
+    fn write(
+        &mut self,
+        place: PlaceId,
+        source: &ValueExpr,
+        scope: &TermScope,
+        writes: &mut Vec<(RowFunction, String)>,
+    ) {
+        writes.push((RowFunction::Has(place), (*source != ValueExpr::Absent).to_string()));
+        if self.is_list(place) && *source != ValueExpr::Absent {
+            let list = self.assigned_list(place, source, scope);
+            writes.extend([
+                (RowFunction::Length(place), list.length),
+                (RowFunction::Occurrences(place), list.occurrences),
+            ]);
+        }
+        match source {
+            // Number all lists: the solver can choose the number of this one.
+            ValueExpr::List(..) => writes.push((RowFunction::At(place), self.any_for_each_row(place))),
+            ValueExpr::Absent => {}
+            ValueExpr::Literal(literal) => writes.push((RowFunction::At(place), self.literal(&literal.into()))),
+            ValueExpr::Number(condition) if condition.is_condition() => {
+                // It has no quantifier, so its formula is false exactly if it is.
+                writes.push((RowFunction::At(place), format!("(ite {} 1 0)", self.condition(condition, true, scope))));
+            }
+            ValueExpr::Number(number) => writes.push((RowFunction::At(place), self.operand(number, scope))),
+            ValueExpr::Path(path) => {
+                for inner in self.places.with_fields(place).iter() {
+                    let (has, value) = self.path(path, inner.offset_from(place), scope);
+                    writes.extend([(RowFunction::Has(inner), has), (RowFunction::At(inner), value)]);
+                    if inner != place && self.is_list(inner) {
+                        let list = self.list_at(path, inner.offset_from(place), scope);
+                        writes.push((RowFunction::Length(inner), list.length));
+                        writes.push((RowFunction::Occurrences(inner), list.occurrences));
+                    }
+                }
+            }
+            ValueExpr::Record(_, fields) => {
+                for (index, field) in fields.iter().enumerate() {
+                    self.write(self.places.record_field(place, index), field, scope, writes);
+                }
+            }
+        }
+    }
+
+    /// Defines the functions that the step changes. The last write of a change counts.
+    ///
+    /// The order of the changes does not matter: the static analysis lets no step change a row twice, and the
+    /// interpreter refuses such a step.
+    fn define_after(&mut self, entity: EntityId) {
+        for function in self.functions(entity) {
+            let before = self.read(entity, function, KEY, Moment::Before);
+            let mut after = before.clone();
+            for change in self.changes.iter().filter(|change| change.entity == entity) {
+                if let Some((_, value)) = change.writes.iter().rfind(|write| write.0 == function) {
+                    after = format!("(ite {} {value} {after})", change.selects);
+                }
+            }
+            if after != before {
+                let (name, sort) = (self.name(entity, function), function.sort());
+                let is_binary = matches!(function, RowFunction::Occurrences(_));
+                let element = if is_binary { format!(" ({ELEMENT} Int)") } else { String::new() };
+                let key = key_sort(self.places, entity);
+                self.text += &format!("(define-fun |{name} after| (({KEY} {key}){element}) {sort} {after})\n");
+            }
+        }
+    }
+
+    /// Asserts that an outcome answers: its guard holds, and none above it. Leaving out a guard without an encoding only
+    /// admits more steps.
+    pub fn assert_answers(&mut self, outcome: OutcomeId, scope: &TermScope) {
+        for (index, above) in self.places.system.command(scope.roots.command).outcomes[..=outcome.0].iter().enumerate()
+        {
+            let Some(guard) = &above.guard else { continue };
+            let mut construct = None;
+            let formula = self.attempt(|script| {
+                let formula = script.condition(guard, index == outcome.0, scope);
+                construct = script.unsupported;
+                formula
+            });
+            match formula {
+                Some(formula) => self.assert_if_taken(&formula),
+                None => self.approximated = construct,
+            }
+        }
+    }
+
+    /// States that the step breaks a rule over steps; `None` if the rule does not apply to the step.
+    pub fn breaks(&mut self, rule: &Rule, outcome: OutcomeId, scope: &TermScope) -> Option<String> {
+        let RuleBody::Step(body) = &rule.body else { return None };
+        if body.command.is_some_and(|only| only != scope.roots.command)
+            || body.outcome.is_some_and(|only| only != outcome)
+        {
+            return None;
+        }
+        // The change of the addressed row comes first.
+        let changes = self.changes.iter().filter(|change| change.answer == (scope.roots.command, outcome));
+        let changes = changes
+            .take(if body.command.is_some() || body.reads_basis() { 1 } else { usize::MAX })
+            .filter(|change| change.entity == body.entity);
+        let selects: Vec<String> = changes.map(|change| change.selects.clone()).collect();
+        if selects.is_empty() {
+            return None;
+        }
+        if self.has_basis {
+            let known = self.known_basis(scope);
+            self.assert(&known);
+        }
+
+        Some(self.quantify(body.entity, Quantifier::Some, Moment::After, &|script, key| {
+            let roots = PathRoots::new(Some(body.entity), body.command);
+            let clock = Self::time_of_step(script.time);
+            let scope = TermScope { roots, key: key.to_owned(), clock, ..TermScope::world(Moment::After) };
+            and(&[
+                format!("(let (({KEY} {key})) {})", or(&selects)),
+                script.read(body.entity, RowFunction::Exists, key, Moment::Before),
+                script.condition(&body.condition, rule.kind != RuleKind::Always, &scope),
+            ])
+        }))
+    }
+}

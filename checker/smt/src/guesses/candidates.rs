@@ -1,0 +1,44 @@
+//! Guesses that have passed their tests, and the range from which they come.
+
+use super::terms::{BoundRow, conjunction};
+use selvedge_spec::internal::implies;
+use selvedge_spec::ir::{EntityId, Expr, StateId, System};
+use std::collections::BTreeSet;
+
+/// The range of guesses. Each has more than the one before, and is tried only if that is not enough.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Breadth {
+    /// The plain guesses that read only values that matter most to the open rules.
+    Narrow,
+    Plain,
+    Wide,
+}
+
+/// A guess that no observed world refutes.
+#[derive(Clone)]
+pub struct Candidate {
+    /// The rows that satisfy the condition; `None` if it is about the whole world.
+    pub rows: Option<CandidateRows>,
+    pub condition: Expr,
+}
+
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub struct CandidateRows {
+    pub entity: EntityId,
+    pub premise: Option<Expr>,
+    pub states: BTreeSet<StateId>,
+}
+
+impl Candidate {
+    /// Returns the body of the rule that states the candidate.
+    pub fn invariant(&self, system: &System) -> Expr {
+        let Some(CandidateRows { entity, premise, states }) = &self.rows else { return self.condition.clone() };
+        let row = BoundRow { system, entity: *entity, depth: 0 };
+        let selection = row.selection(states, premise.as_ref().as_slice(), Some(&self.condition));
+        Expr::Quantified { all: true, entity: *entity, body: implication(selection, &self.condition).into() }
+    }
+}
+
+pub fn implication(premises: Vec<Expr>, conclusion: &Expr) -> Expr {
+    if premises.is_empty() { conclusion.clone() } else { implies(conjunction(premises), conclusion.clone()) }
+}

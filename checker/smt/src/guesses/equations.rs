@@ -1,0 +1,214 @@
+//! Finds the linear equations that some numbers satisfy in all observed worlds.
+//!
+//! Each observation is a vector of these numbers, and the equations are the null space of the vectors. So no template
+//! limits their factors or the number of their terms.
+//!
+//! Spacer, the invariant finder of Z3, cannot express a sum over rows, which most counters need.
+
+use super::templates::{Guesses, MAX_FACTOR, Vocabulary, times};
+use super::terms::{Aggregate, RowValue, add_new, compare, flags_of, int, is_aggregate, terms_of};
+use selvedge_spec::internal::{compute, sort_by_key};
+use selvedge_spec::interpret::Scope;
+use selvedge_spec::ir::{Arithmetic, Comparison, Expr, Root, System};
+
+/// The most numbers among which one search looks for equations.
+const MAX_COLUMNS: usize = 48;
+
+/// The most terms of an equation. Longer ones are mostly accidents of too few observations.
+const MAX_TERMS: usize = 8;
+
+/// A number that can occur in an equation.
+#[derive(Clone)]
+enum Column {
+    RowValue(RowValue),
+    Aggregate(Aggregate),
+}
+
+/// Guesses equations between the numbers of a row and the aggregates over the rows that name it. `states` has the
+/// observations for each state.
+pub fn guess_for_rows(own: &Vocabulary<'_>, all: &[Vocabulary<'_>], states: &[Vec<Scope<'_>>], guesses: &mut Guesses) {
+    let system = own.row.system;
+    let terms: Vec<_> = own.numbers().cloned().map(Column::RowValue).collect();
+    let referrers = own.referrers(all);
+    let mut declared = Vec::new();
+    for condition in &own.restated.conditions {
+        outermost_aggregates(condition, &mut declared);
+    }
+    let declared = declared.into_iter().filter_map(|number| {
+        let Expr::Sum(path, rows) = &number else { return Some(Column::RowValue(RowValue::count(number))) };
+        let summands = terms_of(system, rows.entity, &Root::Bound(1), false);
+        let summand = summands.into_iter().find(|term| term.path() == Some(path))?;
+        Some(Column::RowValue(RowValue { expr: number, ..summand }))
+    });
+    // An equation expresses a column by earlier ones, so their order decides which of the equivalent forms it takes.
+    let mut tables = vec![terms.clone()];
+    tables.push([by_state(&referrers), terms.clone()].concat());
+    tables.push(terms.iter().cloned().chain(declared).collect());
+    for counted in referrers.chunk_by(|one, other| (one.entity, &one.conditions) == (other.entity, &other.conditions)) {
+        for flag in flags_of(system, counted[0].entity, &Root::Bound(1)) {
+            let kinds = flag.iter().flat_map(|value| {
+                counted.iter().map(|it| Aggregate {
+                    conditions: [&it.conditions[..], std::slice::from_ref(value)].concat(),
+                    ..it.clone()
+                })
+            });
+            tables.extend(
+                (tables.len() < MAX_COLUMNS).then(|| [by_state(&kinds.collect::<Vec<_>>()), terms.clone()].concat()),
+            );
+        }
+    }
+    for columns in tables.iter().enumerate().filter(|(index, it)| *index == 0 || it.len() > terms.len()).map(|it| it.1)
+    {
+        guesses.add(equations(own, columns, states));
+    }
+}
+
+/// Guesses equations between the counts and sums over whole entities.
+pub fn guess_for_worlds(all: &[Vocabulary<'_>], worlds: &[Vec<Scope<'_>>], guesses: &mut Guesses) {
+    let aggregates: Vec<_> = all.iter().flat_map(|entity| entity.aggregates(0, None)).collect();
+    guesses.add(all.first().into_iter().flat_map(|any| equations(any, &by_state(&aggregates), worlds)));
+}
+
+fn outermost_aggregates(expr: &Expr, found: &mut Vec<Expr>) {
+    if is_aggregate(expr) {
+        add_new(found, expr.clone());
+    } else if matches!(expr, Expr::Compare(..) | Expr::Arithmetic(..) | Expr::Convert(..)) {
+        expr.for_each_child(|child, _| outermost_aggregates(child, found));
+    }
+}
+
+/// Splits each aggregate into one for each state.
+fn by_state(aggregates: &[Aggregate]) -> Vec<Column> {
+    let parts = aggregates
+        .iter()
+        .flat_map(|it| it.states.iter().map(|state| Aggregate { states: [*state].into(), ..it.clone() }));
+    parts.take(MAX_COLUMNS / 2).map(Column::Aggregate).collect()
+}
+
+/// Returns the equations of all observations, and then the further ones of each group of them.
+fn equations(vocabulary: &Vocabulary<'_>, columns: &[Column], groups: &[Vec<Scope<'_>>]) -> Vec<Expr> {
+    let system = vocabulary.row.system;
+    let columns = &columns[..columns.len().min(MAX_COLUMNS)];
+    let numbers: Vec<_> = columns.iter().map(|column| column.term(system).expr).collect();
+    let observe = |scope: &Scope<'_>| {
+        let values = numbers.iter().map(|number| scope.number(number).ok().map(i128::from));
+        std::iter::once(Some(1)).chain(values).collect()
+    };
+    let groups: Vec<Vec<Vec<Option<i128>>>> = groups.iter().map(|group| group.iter().map(observe).collect()).collect();
+    let mut found = null_space(groups.concat());
+    let solved: Vec<_> = found.iter().map(|factors| last_column(factors)).collect();
+    for group in groups.iter().filter(|_| groups.len() > 1) {
+        found.extend(null_space(group.clone()).into_iter().filter(|factors| !solved.contains(&last_column(factors))));
+    }
+    found.iter().filter_map(|factors| equation(vocabulary, columns, factors)).collect()
+}
+
+fn last_column(factors: &[i128]) -> Option<usize> {
+    factors.iter().rposition(|factor| *factor != 0)
+}
+
+/// Returns a basis of the vectors of factors whose product with each observation is 0. Columns with an absent value take
+/// no part. Each vector of the basis has a last column that no other has.
+fn null_space(mut observations: Vec<Vec<Option<i128>>>) -> Vec<Vec<i128>> {
+    let width = observations.first().map_or(0, Vec::len);
+    let is_present = |column: &usize| observations.iter().all(|it| it[*column].is_some());
+    let unit = |column| (0..width).map(|index| i128::from(index == column)).collect();
+    let mut basis: Vec<Vec<i128>> = (0..width).filter(is_present).map(unit).collect();
+    // Small numbers first: they remove most vectors before a product can overflow.
+    sort_by_key(&mut observations, |it| it.iter().flatten().map(|value| value.unsigned_abs()).max());
+    for observation in &observations {
+        let product = |factors: &Vec<i128>| {
+            let mut terms = factors.iter().zip(observation).filter(|(factor, _)| **factor != 0);
+            terms.try_fold(0_i128, |sum, (factor, value)| sum.checked_add(factor.checked_mul((*value)?)?))
+        };
+        let Some(products) = basis.iter().map(product).collect::<Option<Vec<_>>>() else { continue };
+        let Some(pivot) = products.iter().position(|product| *product != 0) else { continue };
+        let others = (0..basis.len()).filter(|index| *index != pivot);
+        let next = others.map(|index| combine((&basis[index], products[pivot]), (&basis[pivot], products[index])));
+        // After an overflow the equations are those of the other observations, and are tested like any guess.
+        basis = next.collect::<Option<_>>().unwrap_or(basis);
+    }
+    basis
+}
+
+/// Returns `one * a - other * b`, divided by the greatest common divisor; `None` after an overflow.
+fn combine((one, a): (&[i128], i128), (other, b): (&[i128], i128)) -> Option<Vec<i128>> {
+    let entries = one.iter().zip(other).map(|(x, y)| x.checked_mul(a)?.checked_sub(y.checked_mul(b)?));
+    let entries: Vec<i128> = entries.collect::<Option<_>>()?;
+    let mut divisor = 0;
+    for entry in &entries {
+        let mut rest = entry.checked_abs()?;
+        while rest != 0 {
+            (divisor, rest) = (rest, divisor % rest);
+        }
+    }
+    Some(entries.iter().map(|entry| entry / divisor.max(1)).collect())
+}
+
+/// Writes an equation with positive factors on both sides, and its last column on the left. The first factor is the
+/// constant. Returns `None` for an equation that is too large, or that has a single term.
+fn equation(vocabulary: &Vocabulary<'_>, columns: &[Column], factors: &[i128]) -> Option<Expr> {
+    let sign = factors[last_column(factors)?].signum();
+    let mut parts: Vec<(i64, Column)> = Vec::new();
+    for (factor, column) in factors[1..].iter().zip(columns).rev().filter(|(factor, _)| **factor != 0) {
+        let factor = i64::try_from(factor * sign).ok().filter(|it| (-MAX_FACTOR..=MAX_FACTOR).contains(it))?;
+        if !parts.iter_mut().any(|(known, part)| *known == factor && part.absorb(column)) {
+            parts.push((factor, column.clone()));
+        }
+    }
+    let terms: Vec<_> = parts.iter().map(|(factor, column)| (*factor, column.term(vocabulary.row.system))).collect();
+    if !(2..=MAX_TERMS).contains(&terms.len()) {
+        return None;
+    }
+    let constant = i64::try_from(factors[0] * sign).ok()?;
+    let is_plain = terms.len() == 2 && constant == 0 && terms[0].0 == 1 && terms[1].0 == -1;
+    let needs_no_conversion = terms.iter().all(|(_, term)| term.ty == terms[0].1.ty)
+        || is_plain && terms.iter().any(|(_, term)| term.ty.is_none());
+    let side = |sign: i64| {
+        let numbers = terms.iter().filter(|(factor, _)| factor.signum() == sign).map(|(factor, term)| {
+            times(factor.abs(), if needs_no_conversion { term.expr.clone() } else { vocabulary.as_int(&term.expr) })
+        });
+        let constant = constant.checked_abs().filter(|_| constant.signum() == sign).map(int);
+        numbers.chain(constant).reduce(|sum, number| compute(Arithmetic::Add, sum, number)).unwrap_or(int(0))
+    };
+    Some(compare(Comparison::Eq, &side(1), &side(-1)))
+}
+
+impl Column {
+    fn term(&self, system: &System) -> RowValue {
+        match self {
+            Self::RowValue(term) => term.clone(),
+            Self::Aggregate(aggregate) => aggregate.term(system),
+        }
+    }
+
+    /// Adds the rows of an aggregate that differs only in its states. Returns false for any other column.
+    fn absorb(&mut self, other: &Self) -> bool {
+        let (Self::Aggregate(own), Self::Aggregate(other)) = (self, other) else { return false };
+        let is_alike = (own.entity, &own.conditions, &own.summand) == (other.entity, &other.conditions, &other.summand);
+        if is_alike {
+            own.states.extend(&other.states);
+        }
+        is_alike
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::null_space;
+
+    #[test]
+    fn the_null_space_has_exactly_the_planted_equations() {
+        let mut random = fastrand::Rng::with_seed(1);
+        for largest in [3, 1000, i128::from(i32::MAX)] {
+            let observe = |_| {
+                let [a, b, c] = [0; 3].map(|_| random.i128(0..=largest));
+                vec![Some(1), Some(a), Some(b), Some(3 * a - 2 * b + 7), (c % 2 == 0).then_some(a), Some(c)]
+            };
+            let basis = null_space((0..40).map(observe).collect());
+            let signed: Vec<Vec<_>> =
+                basis.iter().map(|it| it.iter().map(|factor| factor * it[3].signum()).collect()).collect();
+            assert_eq!(signed, [[-7, -3, 2, 1, 0, 0]], "{largest}");
+        }
+    }
+}

@@ -1,0 +1,252 @@
+//! Restates the guards, effects and rules of the declaration as conditions on one row.
+//!
+//! A guard that lets a row be stored often holds for that row ever after, in some form: `input.amount <= self.limit`
+//! with `set { amount }` suggests `a.amount <= a.limit`.
+
+use super::terms::{ROW, add_new, column, compare, lookup, millis};
+use selvedge_spec::internal::compute;
+use selvedge_spec::internal::searched_condition;
+use selvedge_spec::ir::{
+    Arithmetic, Assignment, Command, Comparison, Elements, EntityId, Expr, ListQuery, Outcome, Path, Root, RuleBody,
+    Slot, StateId, Step, System, Target, Time, ValueExpr,
+};
+use std::collections::BTreeSet;
+
+/// What the declaration says about the rows of one entity.
+#[derive(Clone, Default)]
+pub struct Restated {
+    /// Conditions without `&&`, `||` and `!` at the top, which read the row as [`ROW`].
+    pub conditions: BTreeSet<Expr>,
+    /// Those of them that come from rules.
+    pub(crate) of_rules: BTreeSet<Expr>,
+    /// The sets of states that the declaration tests.
+    pub(crate) state_sets: BTreeSet<BTreeSet<StateId>>,
+}
+
+/// One row among those that an expression can read.
+#[derive(Clone)]
+struct Viewpoint {
+    entity: EntityId,
+    root: Root,
+    /// Values that the row has or gets, each with its field.
+    known: Vec<(Path, Path)>,
+}
+
+/// Restates the declaration for each entity.
+pub fn restate(system: &System) -> Vec<Restated> {
+    let mut found = Restatement { entities: vec![Restated::default(); system.entities.len()], is_rule: false };
+    for command in &system.commands {
+        for (index, outcome) in command.outcomes.iter().enumerate() {
+            // The guards above an outcome decide when it answers, as much as its own.
+            let is_last = index + 1 == command.outcomes.len();
+            if is_last || !outcome.sets.is_empty() || !outcome.also.is_empty() {
+                found.outcome(command, outcome, &command.outcomes[..=index]);
+            }
+        }
+    }
+    found.is_rule = true;
+    for rule in &system.rules {
+        let roots = if let RuleBody::Step(body) = &rule.body {
+            [Root::Before, Root::After].map(|root| Viewpoint { entity: body.entity, root, known: Vec::new() }).into()
+        } else {
+            Vec::new()
+        };
+        searched_condition(rule).into_iter().for_each(|condition| found.condition(condition, &roots, 0));
+    }
+    found.entities
+}
+
+struct Restatement {
+    entities: Vec<Restated>,
+    is_rule: bool,
+}
+
+impl Restatement {
+    fn outcome(&mut self, command: &Command, outcome: &Outcome, guarded: &[Outcome]) {
+        let key = Path { root: Root::Input, steps: vec![Step::Input(command.key_input)] };
+        let mut viewpoints = vec![Viewpoint::new(command.entity, Root::Row, key, &outcome.sets)];
+        self.assignments(&viewpoints[0], &outcome.sets);
+        for also in &outcome.also {
+            match &also.target {
+                Target::One(row) => {
+                    let viewpoint =
+                        Viewpoint::new(row.entity, lookup(row.entity, &row.key), row.key.clone(), &also.sets);
+                    self.assignments(&viewpoint, &also.sets);
+                    viewpoints.push(viewpoint);
+                }
+                Target::Each { entity, condition } => {
+                    let each = Viewpoint { entity: *entity, root: Root::Bound(0), known: Vec::new() };
+                    self.condition(condition, &[viewpoints[0].clone(), each], 1);
+                }
+            }
+        }
+        for guard in guarded.iter().filter_map(|outcome| outcome.guard.as_ref()) {
+            self.condition(guard, &viewpoints, 0);
+        }
+    }
+
+    /// Guesses that a field keeps the value that it gets.
+    fn assignments(&mut self, viewpoint: &Viewpoint, sets: &[Assignment]) {
+        for set in sets {
+            let field = Expr::Path(column(ROW, Slot::Field(set.field)));
+            let value = match &set.value {
+                ValueExpr::Number(condition) if condition.is_condition() => {
+                    if let Some(condition) = viewpoint.expr(condition, 0) {
+                        let implies = |a: &Expr, b: &Expr| Expr::Implies(a.clone().into(), b.clone().into());
+                        let conditions = &mut self.entities[viewpoint.entity.0].conditions;
+                        conditions.extend([implies(&field, &condition), implies(&condition, &field)]);
+                    }
+                    continue;
+                }
+                ValueExpr::Literal(literal) => Some(Expr::Literal(literal.clone())),
+                ValueExpr::Number(number) => viewpoint.expr(number, 0),
+                _ => None,
+            };
+            let conditions = &mut self.entities[viewpoint.entity.0].conditions;
+            conditions.extend(value.as_ref().map(|value| compare(Comparison::Eq, &field, value)));
+            // `set { issued = now, ends = now + 8h }` suggests `a.ends == a.issued + 8h`.
+            let Some(Expr::Time(Time::Instant(instant))) = value.filter(Expr::reads_clock) else { continue };
+            for other in sets.iter().filter(|other| other.field != set.field && is_now(&other.value)) {
+                let stored = millis(Expr::Path(column(ROW, Slot::Field(other.field))));
+                conditions.insert(compare(Comparison::Eq, &millis(field.clone()), &with_now(&instant, &stored)));
+            }
+        }
+    }
+
+    /// Restates each part of a condition that stands inside `depth` quantifiers, for each row that it reads.
+    fn condition(&mut self, condition: &Expr, viewpoints: &[Viewpoint], depth: usize) {
+        if !matches!(condition, Expr::Not(_) | Expr::All(_) | Expr::Any(_) | Expr::Implies(..)) {
+            self.atom(condition, viewpoints, depth);
+        }
+        self.children(condition, viewpoints, depth);
+    }
+
+    fn children(&mut self, parent: &Expr, viewpoints: &[Viewpoint], depth: usize) {
+        if matches!(parent, Expr::Elements(_)) {
+            return;
+        }
+        parent.for_each_child(|child, role| {
+            let mut inner = viewpoints.to_vec();
+            inner.extend(role.bound.map(|entity| Viewpoint { entity, root: Root::Bound(depth), known: Vec::new() }));
+            let depth = depth + usize::from(role.bound.is_some());
+            if role.is_condition { self.condition(child, &inner, depth) } else { self.children(child, &inner, depth) }
+        });
+    }
+
+    fn atom(&mut self, atom: &Expr, viewpoints: &[Viewpoint], depth: usize) {
+        let mut looked_up = Vec::new();
+        atom.visit_paths(&mut |path| add_new(&mut looked_up, path.root.clone()));
+        if let Expr::In(root, _) = atom {
+            add_new(&mut looked_up, root.clone());
+        }
+        let looked_up = looked_up.into_iter().filter_map(|root| {
+            let Root::Other(row) = &root else { return None };
+            Some(Viewpoint::new(row.entity, root.clone(), row.key.clone(), &[]))
+        });
+        for viewpoint in viewpoints.iter().cloned().chain(looked_up) {
+            let restated = &mut self.entities[viewpoint.entity.0];
+            match viewpoint.expr(atom, depth) {
+                Some(Expr::In(ROW, states)) => _ = restated.state_sets.insert(states),
+                Some(Expr::Exists(ROW, _)) | None => {}
+                Some(condition) => {
+                    restated.of_rules.extend(self.is_rule.then(|| condition.clone()));
+                    restated.conditions.insert(condition);
+                }
+            }
+        }
+    }
+}
+
+/// Collects the values that are copied into a field, or into the fields of a record that is built there.
+fn add_copies(value: &ValueExpr, field: Path, known: &mut Vec<(Path, Path)>) {
+    match value {
+        ValueExpr::Path(value) => known.push((value.clone(), field)),
+        ValueExpr::Record(_, parts) => {
+            for (index, part) in parts.iter().enumerate() {
+                let steps = [field.steps.as_slice(), &[Step::Field(index)]].concat();
+                add_copies(part, Path { root: ROW, steps }, known);
+            }
+        }
+        _ => {}
+    }
+}
+
+fn is_now(value: &ValueExpr) -> bool {
+    matches!(value, ValueExpr::Number(number) if **number == Expr::Time(Time::Instant(Expr::Time(Time::Now).into())))
+}
+
+/// Replaces `now` by another instant.
+fn with_now(expr: &Expr, instant: &Expr) -> Expr {
+    if *expr == Expr::Time(Time::Now) {
+        instant.clone()
+    } else {
+        expr.map_children(|child, _| with_now(child, instant))
+    }
+}
+
+impl Viewpoint {
+    fn new(entity: EntityId, root: Root, key: Path, sets: &[Assignment]) -> Self {
+        let mut known = vec![(key, column(ROW, Slot::Key))];
+        for set in sets {
+            add_copies(&set.value, column(ROW, Slot::Field(set.field)), &mut known);
+        }
+        known.retain(|(value, _)| value.root != root);
+        Self { entity, root, known }
+    }
+
+    /// Rewrites an expression that stands inside `depth` quantifiers. Returns `None` if it needs more than this row leads
+    /// to. A summand that does so is left out: `self.used + input.more <= self.limit` suggests `a.used <= a.limit`.
+    fn expr(&self, expr: &Expr, depth: usize) -> Option<Expr> {
+        if let Expr::Arithmetic(operator @ (Arithmetic::Add | Arithmetic::Sub), left, right) = expr {
+            return match (self.expr(left, depth), self.expr(right, depth)) {
+                (Some(left), Some(right)) => Some(compute(*operator, left, right)),
+                (None, right) => right.filter(|_| *operator == Arithmetic::Add),
+                (left, None) => left,
+            };
+        }
+
+        let mut is_complete = true;
+        let mut result = expr.map_children(|child, _| {
+            self.expr(child, depth).unwrap_or_else(|| {
+                is_complete = false;
+                child.clone()
+            })
+        });
+
+        match &mut result {
+            Expr::Path(path) | Expr::Is(path, _) | Expr::Sum(path, _) | Expr::Unique(path, _) => {
+                *path = self.path(path, depth)?;
+            }
+            Expr::In(root, _) | Expr::Exists(root, _) => *root = self.root(root, depth)?,
+            Expr::Elements(elements) => {
+                let Elements { query, list, .. } = &mut **elements;
+                is_complete &= !matches!(query, ListQuery::Sum(_) | ListQuery::First);
+                *list = self.path(list, depth)?;
+            }
+            Expr::Gone => return None,
+            _ => {}
+        }
+
+        is_complete.then_some(result)
+    }
+
+    fn path(&self, path: &Path, depth: usize) -> Option<Path> {
+        for (value, field) in &self.known {
+            if let Some(rest) = path.steps.strip_prefix(value.steps.as_slice()).filter(|_| path.root == value.root) {
+                return Some(Path { root: ROW, steps: [&field.steps, rest].concat() });
+            }
+        }
+        Some(Path { root: self.root(&path.root, depth)?, steps: path.steps.clone() })
+    }
+
+    fn root(&self, root: &Root, depth: usize) -> Option<Root> {
+        match root {
+            _ if *root == self.root => Some(ROW),
+            Root::Bound(inner) => Some(Root::Bound(inner.checked_sub(depth)? + 1)),
+            Root::Other(row) => Some(lookup(row.entity, &self.path(&row.key, depth)?)),
+            Root::Key(_, key) if matches!(**key, Expr::Literal(_)) => Some(root.clone()),
+            Root::Element(_) => Some(root.clone()),
+            _ => None,
+        }
+    }
+}

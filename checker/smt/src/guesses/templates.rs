@@ -1,0 +1,479 @@
+//! Guesses conditions on one row: on its values, on the rows that it names, and on the rows that name it.
+
+use super::candidates::Breadth;
+use super::restated::Restated;
+use super::terms::{
+    Aggregate, BoundRow, COMPARISONS, ROW, RowValue, add_new, column, compare, conjunction, element, fields_of,
+    flags_of, int, is_aggregate, lookup, millis, moved, not, over, terms_of,
+};
+use selvedge_spec::internal::places::{ValueSort, number, sort_of};
+use selvedge_spec::internal::{compute, sort_by_key};
+use selvedge_spec::ir::{
+    Arithmetic, Comparison, EntityId, Expr, ListQuery, Literal, Lookup, Path, Root, Slot, StateId, System, Time, Type,
+};
+use std::collections::BTreeSet;
+
+/// The most guesses about the rows of one entity.
+pub const MAX_GUESSES: usize = 5_000;
+
+/// The largest constant factor of a guess. With it, no guess needs more than 128 bits.
+pub(crate) const MAX_FACTOR: i64 = 1_000_000;
+
+/// The most pairs of numbers of one entity that are treated as versions.
+const MAX_VERSIONS: usize = 4;
+
+/// What guesses can say about the rows of one entity.
+pub struct Vocabulary<'s> {
+    pub row: BoundRow<'s>,
+    pub(crate) terms: Vec<RowValue>,
+    /// The rows that a row names.
+    pub links: Vec<Lookup>,
+    pub(crate) restated: Restated,
+    has_lists: bool,
+}
+
+/// Different conditions, in the order in which a proof should prefer them.
+#[derive(Default)]
+pub struct Guesses {
+    pub list: Vec<Expr>,
+    known: BTreeSet<Expr>,
+}
+
+impl Guesses {
+    pub fn is_full(&self) -> bool {
+        self.list.len() >= MAX_GUESSES
+    }
+
+    /// Takes conditions while there is room. The iterators that make them can be very long.
+    pub fn add(&mut self, conditions: impl IntoIterator<Item = Expr>) {
+        for condition in conditions {
+            if self.is_full() {
+                return;
+            }
+            if self.known.insert(condition.clone()) {
+                self.list.push(condition);
+            }
+        }
+    }
+
+    fn add_comparisons(&mut self, system: &System, one: &RowValue, others: &[RowValue]) {
+        for other in others {
+            self.add(one.comparisons(other, system).iter().map(|order| compare(*order, &one.expr, &other.expr)));
+        }
+    }
+}
+
+impl<'s> Vocabulary<'s> {
+    pub fn new(system: &'s System, entity: EntityId, restated: Restated, has_lists: bool) -> Self {
+        let terms = terms_of(system, entity, &ROW, has_lists);
+        let mut links = Vec::new();
+        for (key, field) in fields_of(system, entity, &ROW) {
+            for (index, target) in system.entities.iter().enumerate() {
+                if system.is_hidden(EntityId(index)) {
+                    continue;
+                }
+                // The fields of a message often have other names than the keys of its sender and its receiver.
+                let is_namesake = field.name.text == target.key.name.text
+                    || matches!(field.ty, Type::Named(_))
+                    || system.is_hidden(entity);
+                let is_own_key = index == entity.0 && key == column(ROW, Slot::Key);
+                if field.ty == Type::Ref(EntityId(index)) || field.ty == target.key.ty && is_namesake && !is_own_key {
+                    links.push(Lookup { entity: EntityId(index), key: key.clone() });
+                }
+            }
+        }
+        for condition in &restated.conditions {
+            if let Expr::In(Root::Other(link), _) | Expr::Exists(Root::Other(link), _) = condition
+                && link.key.root == ROW
+            {
+                add_new(&mut links, (**link).clone());
+            }
+        }
+        Self { row: BoundRow { system, entity, depth: 0 }, terms, links, restated, has_lists }
+    }
+
+    /// Returns true if the rows are emitted messages.
+    pub(crate) fn is_log(&self) -> bool {
+        self.row.system.is_hidden(self.row.entity)
+    }
+
+    fn has_logs(&self) -> bool {
+        let system = self.row.system;
+        system.entities.len() > system.as_declared().entities.len()
+    }
+
+    /// Lists the numbers of a row, each with one of the same type in a row that it names. Where there are
+    /// messages, such a pair is often a version, and how far the other side has got.
+    fn versions(&self) -> Vec<(Expr, Expr)> {
+        let system = self.row.system;
+        let mut pairs = Vec::new();
+        for link in self.links.iter().filter(|_| self.has_logs()) {
+            let linked = terms_of(system, link.entity, &lookup(link.entity, &link.key), false);
+            for own in self.numbers() {
+                let alike = linked.iter().filter(|other| other.is_number() && other.ty == own.ty);
+                pairs.extend(alike.map(|other| (own.expr.clone(), other.expr.clone())));
+            }
+        }
+        pairs.truncate(MAX_VERSIONS);
+        pairs
+    }
+
+    pub(crate) fn numbers(&self) -> impl Iterator<Item = &RowValue> + Clone {
+        self.terms.iter().filter(|term| term.is_number())
+    }
+
+    /// Lists the sets of states that are worth a guess about several rows, the largest first.
+    pub(crate) fn state_sets(&self) -> Vec<BTreeSet<StateId>> {
+        let entity = self.row.system.entity(self.row.entity);
+        let mut sets = self.restated.state_sets.clone();
+        sets.insert(entity.state_ids().collect());
+        sets.insert(entity.state_ids().filter(|state| !entity.state(*state).is_final).collect());
+        sets.extend(entity.groups.iter().map(|group| group.states.clone()));
+        sets.extend(entity.state_ids().map(|state| [state].into()));
+        let mut sets: Vec<_> = sets.into_iter().filter(|set| !set.is_empty()).collect();
+        sort_by_key(&mut sets, |set| std::cmp::Reverse(set.len()));
+        sets
+    }
+
+    /// Lists a count, and a sum of each number, over all rows that satisfy a condition.
+    pub(crate) fn aggregates(&self, depth: usize, condition: Option<&Expr>) -> Vec<Aggregate> {
+        let BoundRow { system, entity, .. } = self.row;
+        let summands = terms_of(system, entity, &Root::Bound(depth), false).into_iter().filter(RowValue::is_number);
+        let states: BTreeSet<_> = system.entity(entity).state_ids().collect();
+        let conditions: Vec<_> = condition.into_iter().cloned().collect();
+        let aggregate =
+            |summand| Aggregate { entity, depth, states: states.clone(), conditions: conditions.clone(), summand };
+        [None].into_iter().chain(summands.map(Some)).map(aggregate).collect()
+    }
+
+    /// Lists the aggregates over the rows that name a row of this entity.
+    pub(crate) fn referrers(&self, all: &[Self]) -> Vec<Aggregate> {
+        let mut aggregates = Vec::new();
+        // A log may lack any message, so nothing follows from their number.
+        for other in all.iter().filter(|other| !other.is_log()) {
+            for link in other.links.iter().filter(|link| link.entity == self.row.entity) {
+                // A row with the same key is one of the links of this row.
+                if link.key != column(ROW, Slot::Key) {
+                    let key = Expr::Path(moved(&link.key, Root::Bound(1)));
+                    let names_row = compare(Comparison::Eq, &key, &Expr::Path(column(ROW, Slot::Key)));
+                    aggregates.extend(other.aggregates(1, Some(&names_row)));
+                }
+            }
+        }
+        aggregates
+    }
+
+    /// Lists the conditions under which a guess may hold if it does not hold for all rows of a state.
+    pub fn premises(&self, breadth: Breadth) -> Vec<Expr> {
+        let mut premises = flags_of(self.row.system, self.row.entity, &ROW).concat();
+        premises.retain(|premise| breadth == Breadth::Wide || !matches!(premise, Expr::Is(..)));
+        if breadth == Breadth::Narrow {
+            let flags = premises.clone();
+            for (own, other) in self.versions() {
+                let is_current = compare(Comparison::Eq, &own, &other);
+                premises.extend(flags.iter().map(|flag| Expr::All(vec![is_current.clone(), flag.clone()])));
+                premises.extend([is_current, compare(Comparison::Gt, &own, &other)]);
+            }
+        }
+        if self.is_log() {
+            // A message that is on its way to a new row knows more than a repeat.
+            premises.extend(self.links.iter().map(|link| Expr::Exists(lookup(link.entity, &link.key), false)));
+        }
+        if breadth == Breadth::Wide {
+            for link in &self.links {
+                let states = self.row.system.entity(link.entity).state_ids();
+                premises.extend(states.map(|state| Expr::In(lookup(link.entity, &link.key), [state].into())));
+            }
+            let is_simple =
+                |it: &&Expr| !it.contains(|part| is_aggregate(part) || matches!(part, Expr::Quantified { .. }));
+            for condition in
+                self.restated.conditions.iter().filter(is_simple).filter(|it| !matches!(it, Expr::Exists(..)))
+            {
+                let conditions = match condition {
+                    Expr::Compare(order, left, right) => [condition.clone(), compare(order.negated(), left, right)],
+                    _ => [condition.clone(), not(condition.clone())],
+                };
+                conditions.into_iter().for_each(|condition| add_new(&mut premises, condition));
+            }
+        }
+        premises
+    }
+
+    pub fn guess(&self, all: &[Self], breadth: Breadth, guesses: &mut Guesses) {
+        let BoundRow { system, entity, .. } = self.row;
+        for flag in flags_of(system, entity, &ROW) {
+            let excluded = flag.iter().filter(|_| flag.len() > 2).filter_map(|value| match value {
+                Expr::Compare(_, field, variant) => Some(compare(Comparison::Ne, field, variant)),
+                _ => None,
+            });
+            guesses.add(flag.iter().cloned().chain(excluded));
+        }
+        self.links.iter().for_each(|link| self.guess_link(link, guesses));
+        self.numbers().for_each(|term| guess_constant(term, 0, guesses));
+        for (own, other) in self.versions() {
+            guesses.add([compare(Comparison::Le, &own, &compute(Arithmetic::Add, other, int(1)))]);
+        }
+        if self.has_logs() {
+            // A message can fix the key of the row that it creates, as an idempotency key does.
+            let keys = self.terms.iter().filter(|term| term.sort == ValueSort::Int && term.is_identity);
+            keys.filter(|key| key.range.0 >= 0).for_each(|key| guess_constant(key, 0, guesses));
+        }
+        // A stored instant lies in the past.
+        for term in self.terms.iter().filter(|term| term.sort == ValueSort::Instant && system.reads_clock()) {
+            guesses.add([compare(Comparison::Le, &millis(term.expr.clone()), &Expr::Time(Time::Now))]);
+        }
+        self.restated.conditions.iter().for_each(|condition| self.guess_restated(condition, guesses));
+        self.restated.of_rules.iter().for_each(|condition| self.guess_stronger(condition, guesses));
+        for (index, term) in self.terms.iter().enumerate() {
+            if !guesses.is_full() {
+                guesses.add_comparisons(system, term, &self.terms[index + 1..]);
+            }
+        }
+        if self.has_lists {
+            self.guess_lists(guesses);
+        }
+        for aggregate in self.referrers(all) {
+            for states in all[aggregate.entity.0].state_sets() {
+                self.guess_aggregate(&Aggregate { states, ..aggregate.clone() }, breadth, guesses);
+            }
+        }
+        if breadth == Breadth::Wide {
+            for (index, one) in self.numbers().enumerate() {
+                self.numbers().skip(index + 1).for_each(|other| self.guess_total(one, other, guesses));
+            }
+        }
+    }
+
+    /// Guesses the existence, the state and the values of a row that this one names.
+    fn guess_link(&self, link: &Lookup, guesses: &mut Guesses) {
+        let system = self.row.system;
+        let target = lookup(link.entity, &link.key);
+        guesses.add([true, false].map(|exists| Expr::Exists(target.clone(), exists)));
+        let states = system.entity(link.entity).state_ids();
+        guesses.add(states.map(|state| not(Expr::In(target.clone(), [state].into()))));
+        guesses.add(flags_of(system, link.entity, &target).concat());
+        for term in &terms_of(system, link.entity, &target, self.has_lists) {
+            if term.expr != Expr::Path(column(target.clone(), Slot::Key)) && !guesses.is_full() {
+                guesses.add_comparisons(system, term, &self.terms);
+            }
+        }
+        if self.has_lists {
+            self.guess_members(link.entity, &target, guesses);
+        }
+    }
+
+    /// Guesses a condition of the declaration, its negation, and its operands in every order.
+    fn guess_restated(&self, condition: &Expr, guesses: &mut Guesses) {
+        let Expr::Compare(order, left, right) = condition else {
+            return guesses.add([condition.clone(), not(condition.clone())]);
+        };
+        let term = |side: &Expr| self.terms.iter().find(|term| term.expr == *side);
+        let is_computed = |side: &Expr| is_aggregate(side) || matches!(side, Expr::Arithmetic(..) | Expr::Convert(..));
+        match (term(left), term(right), &**right) {
+            // The comparisons of two values are guessed anyway.
+            (Some(_), Some(_), _)
+            | (_, _, Expr::Literal(Literal::List(_) | Literal::Json(_) | Literal::Record(..))) => {}
+            (Some(term), _, Expr::Literal(_)) if term.is_number() => {}
+            _ if is_computed(left) || is_computed(right) || !COMPARISONS[..2].contains(order) => {
+                // `a < b + 1` is only a clumsy form of another guess.
+                let adds_one = condition
+                    .contains(|part| matches!(part, Expr::Arithmetic(_, _, one) if small_factor(one) == Some(1)));
+                guesses
+                    .add(COMPARISONS[..if adds_one { 4 } else { 6 }].iter().map(|order| compare(*order, left, right)));
+            }
+            _ => guesses.add([condition.clone(), compare(order.negated(), left, right)]),
+        }
+        let mut constants = Vec::new();
+        let mut numbers = Vec::new();
+        condition.visit(&mut |part| match part {
+            Expr::Literal(literal) => constants.extend(number(&literal.into()).and_then(|it| i64::try_from(it).ok())),
+            _ => numbers.extend(term(part).filter(|term| term.is_number())),
+        });
+        for term in numbers {
+            constants.iter().for_each(|constant| guess_constant(term, *constant, guesses));
+        }
+    }
+
+    /// Guesses that a computed comparison of a rule leaves room for another number: a client has been served at most its
+    /// rate, *including* the tokens that it still has.
+    fn guess_stronger(&self, condition: &Expr, guesses: &mut Guesses) {
+        let Expr::Compare(_, left, right) = condition else { return };
+        let mut factors = vec![1];
+        let mut products = 0;
+        condition.visit(&mut |part| {
+            if let Expr::Arithmetic(Arithmetic::Mul, one, other) = part {
+                products += 1;
+                factors.extend([one, other].into_iter().find_map(|side| small_factor(side)));
+            }
+        });
+        let computes = condition.contains(|part| is_aggregate(part) || matches!(part, Expr::Arithmetic(..)));
+        if !computes || condition.uses_time() || products > 2 || factors.len() <= products {
+            return;
+        }
+        for (low, high) in [(left, right), (right, left)] {
+            for (term, factor) in self.numbers().flat_map(|term| factors.iter().map(move |factor| (term, *factor))) {
+                let sum = compute(Arithmetic::Add, self.as_int(low), times(factor, self.as_int(&term.expr)));
+                guesses.add([compare(Comparison::Le, &sum, &self.as_int(high))]);
+            }
+        }
+    }
+
+    /// Converts a number to `Int`, so that it can be added to any other.
+    pub(crate) fn as_int(&self, number: &Expr) -> Expr {
+        match number {
+            Expr::Literal(Literal::Newtype(_, base)) => Expr::Literal((**base).clone()),
+            Expr::Literal(_) | Expr::Count(_) | Expr::Elements(_) | Expr::Convert(None, _) => number.clone(),
+            Expr::Arithmetic(..) => number.map_children(|part, _| self.as_int(part)),
+            Expr::Convert(_, inner) => self.as_int(inner),
+            _ if self.terms.iter().any(|term| term.expr == *number && term.ty == Some(Type::Int)) => number.clone(),
+            _ => Expr::Convert(None, number.clone().into()),
+        }
+    }
+
+    /// Guesses that two numbers together are at most a third.
+    fn guess_total(&self, one: &RowValue, other: &RowValue, guesses: &mut Guesses) {
+        if guesses.is_full() || one.ty.is_some() && other.ty.is_some() && one.ty != other.ty {
+            return;
+        }
+        let is_limit = |it: &&RowValue| ![one, other].contains(it) && it.ty == other.ty;
+        guesses.add(self.numbers().filter(is_limit).map(|limit| {
+            let [one, other, limit] =
+                [one, other, limit].map(|it| if one.ty == other.ty { it.expr.clone() } else { self.as_int(&it.expr) });
+            compare(Comparison::Le, &compute(Arithmetic::Add, one, other), &limit)
+        }));
+    }
+
+    /// Guesses that some row names this one, and that a field or a constant limits such rows. Equations have a module of their own.
+    fn guess_aggregate(&self, aggregate: &Aggregate, breadth: Breadth, guesses: &mut Guesses) {
+        let system = self.row.system;
+        let total = aggregate.term(system);
+        if aggregate.summand.is_none() && breadth == Breadth::Wide {
+            guesses.add([Expr::Quantified {
+                all: false,
+                entity: aggregate.entity,
+                body: aggregate.rows(system).condition,
+            }]);
+        }
+        for term in self.numbers().filter(|term| !total.comparisons(term, system).is_empty()) {
+            guesses.add([Comparison::Eq, Comparison::Le].map(|order| compare(order, &total.expr, &term.expr)));
+            if breadth == Breadth::Wide {
+                self.guess_total(&total, term, guesses);
+            }
+        }
+
+        // The limit of a rule often holds for the rows in earlier states too, which the guards count.
+        for condition in &self.restated.of_rules {
+            let Expr::Compare(order, limited, limit) = condition else { continue };
+            let is_alike = match (&**limited, &total.expr) {
+                (Expr::Count(one), Expr::Count(other)) => one.entity == other.entity,
+                (Expr::Sum(path, one), Expr::Sum(summand, other)) => one.entity == other.entity && path == summand,
+                _ => false,
+            };
+            // A `never` states the opposite of its limit.
+            let order = if matches!(order, Comparison::Lt | Comparison::Ge) { Comparison::Lt } else { Comparison::Le };
+            if is_alike && matches!(**limit, Expr::Literal(_)) {
+                guesses.add([compare(order, &total.expr, limit)]);
+            }
+        }
+    }
+
+    /// Guesses that a list of a row contains a value of this row, or lacks it.
+    fn guess_members(&self, entity: EntityId, root: &Root, guesses: &mut Guesses) {
+        let system = self.row.system;
+        for (list, item) in lists_of(system, entity, root) {
+            for term in
+                self.terms.iter().filter(|it| it.ty.as_ref().is_some_and(|ty| system.are_interchangeable(ty, item)))
+            {
+                guesses.add([contains(&list, 0, &term.expr), not(contains(&list, 0, &term.expr))]);
+            }
+        }
+    }
+
+    /// Guesses conditions on each element of a list: it occurs once, another list has it, or the row that it names is in
+    /// some states and names this row.
+    fn guess_lists(&self, guesses: &mut Guesses) {
+        let BoundRow { system, entity, .. } = self.row;
+        self.guess_members(entity, &ROW, guesses);
+        let lists = lists_of(system, entity, &ROW);
+        let each = Expr::Path(element(0));
+        for (list, item) in &lists {
+            let equals = compare(Comparison::Eq, &Expr::Path(element(1)), &each);
+            let mut conditions = vec![compare(Comparison::Le, &over(ListQuery::Count, list, equals), &int(1))];
+            for (other, _) in lists.iter().filter(|other| other.0 != *list && other.1 == *item) {
+                conditions.extend([contains(other, 1, &each), not(contains(other, 1, &each))]);
+            }
+            if let Type::Ref(target) = item {
+                let row = lookup(*target, &element(0));
+                conditions.push(Expr::Exists(row.clone(), true));
+                conditions.extend(system.entity(*target).state_ids().map(|it| not(Expr::In(row.clone(), [it].into()))));
+                for (path, field) in fields_of(system, *target, &row) {
+                    if field.ty == Type::Ref(entity) && path.steps.len() == 1 {
+                        let mut parts = vec![Expr::Exists(row.clone(), true)];
+                        parts.extend(field.optional.then(|| Expr::Is(path.clone(), true)));
+                        parts.push(compare(Comparison::Eq, &Expr::Path(path), &Expr::Path(column(ROW, Slot::Key))));
+                        conditions.push(conjunction(parts));
+                    }
+                }
+            } else {
+                // The service cannot have a `ref` to a row of an outside system.
+                let declared = (0..system.as_declared().entities.len()).map(EntityId);
+                let targets = declared.filter(|it| system.is_outside(*it) && system.identity(*it) == *item);
+                conditions.extend(targets.map(|target| Expr::Exists(lookup(target, &element(0)), true)));
+            }
+            guesses.add(conditions.into_iter().map(|condition| over(ListQuery::All, list, condition)));
+        }
+    }
+
+    /// Guesses that no two rows in some states have the same value.
+    pub fn guess_unique(&self, guesses: &mut Guesses) {
+        if self.is_log() {
+            return;
+        }
+        for term in self.terms.iter().filter(|term| !matches!(term.sort, ValueSort::Bool | ValueSort::Enum)) {
+            let Some(path) = term.path().filter(|path| **path != column(ROW, Slot::Key)) else { continue };
+            let sets = self.state_sets();
+            guesses.add(
+                sets.iter().map(|states| Expr::Unique(path.clone(), self.row.rows(states, &[], Some(&term.expr)))),
+            );
+        }
+    }
+}
+
+/// Guesses each order of a number and a constant that the range of the number does not decide.
+fn guess_constant(term: &RowValue, constant: i64, guesses: &mut Guesses) {
+    let (low, high) = term.range;
+    let orders: &[Comparison] = match i128::from(constant) {
+        constant if constant == low => &[Comparison::Eq, Comparison::Gt],
+        constant if constant == high => &[Comparison::Eq, Comparison::Lt],
+        constant if low < constant && constant < high => &COMPARISONS,
+        _ => &[],
+    };
+    guesses.add(orders.iter().map(|order| compare(*order, &term.expr, &int(constant))));
+}
+
+fn small_factor(side: &Expr) -> Option<i64> {
+    let Expr::Literal(literal) = side else { return None };
+    i64::try_from(number(&literal.into())?).ok().filter(|factor| (1..=MAX_FACTOR).contains(factor))
+}
+
+pub fn times(factor: i64, number: Expr) -> Expr {
+    if factor == 1 { number } else { compute(Arithmetic::Mul, int(factor), number) }
+}
+
+/// States `value in list` inside `depth` conditions on elements.
+fn contains(list: &Path, depth: usize, value: &Expr) -> Expr {
+    over(ListQuery::Some, list, compare(Comparison::Eq, &Expr::Path(element(depth)), value))
+}
+
+/// Lists the lists of a row whose elements can be compared as a whole, each with their type.
+fn lists_of<'s>(system: &'s System, entity: EntityId, root: &Root) -> Vec<(Path, &'s Type)> {
+    let lists = fields_of(system, entity, root).into_iter().filter_map(|(path, field)| {
+        let (Type::List(item) | Type::Set(item)) = system.underlying_type(&field.ty) else { return None };
+        let is_scalar = match sort_of(system, item).0 {
+            ValueSort::Record | ValueSort::Unordered => *system.underlying_type(item) == Type::String,
+            _ => true,
+        };
+        is_scalar.then_some((path, &**item))
+    });
+    lists.collect()
+}

@@ -1,0 +1,295 @@
+//! The values of a row as expressions, and the conditions under which an expression can be read.
+//!
+//! The constructors are not inlined: the guesses call them in many places, which would take seconds to optimise.
+
+use selvedge_spec::internal::places::{ValueSort, sort_of};
+use selvedge_spec::ir::{
+    Comparison, Elements, Entity, EntityId, Expr, Field, FieldId, ListQuery, Literal, Lookup, Path, Root, Rows, Slot,
+    StateId, Step, System, Time, Type, TypeKind,
+};
+use std::collections::BTreeSet;
+
+/// The row about which a guess speaks.
+pub(crate) const ROW: Root = Root::Bound(0);
+
+/// A value that conditions can compare.
+#[derive(Clone, PartialEq)]
+pub(crate) struct RowValue {
+    pub expr: Expr,
+    /// The type; `None` for a count, which can be compared with every number.
+    pub ty: Option<Type>,
+    pub sort: ValueSort,
+    pub range: (i128, i128),
+    /// True for a key or a reference, with which nothing computes.
+    pub(crate) is_identity: bool,
+}
+
+impl RowValue {
+    pub(crate) fn count(expr: Expr) -> Self {
+        Self { expr, ty: None, sort: ValueSort::Int, range: (0, i64::MAX.into()), is_identity: false }
+    }
+
+    pub(crate) fn is_number(&self) -> bool {
+        self.sort == ValueSort::Int && !self.is_identity
+    }
+
+    pub(crate) fn path(&self) -> Option<&Path> {
+        if let Expr::Path(path) = &self.expr { Some(path) } else { None }
+    }
+
+    /// Lists the comparisons that the language allows between two terms, the strongest first.
+    pub(crate) fn comparisons(&self, other: &Self, system: &System) -> &'static [Comparison] {
+        match (&self.ty, &other.ty) {
+            _ if self.expr == other.expr => &[],
+            (Some(one), Some(two)) if !system.are_interchangeable(one, two) => &[],
+            (Some(Type::Ref(_)), Some(_)) | (Some(_), Some(Type::Ref(_))) => &COMPARISONS[..2],
+            (Some(_), Some(_)) if matches!(self.sort, ValueSort::Int | ValueSort::Instant) => &COMPARISONS,
+            (Some(_), Some(_)) => &COMPARISONS[..2],
+            _ if self.is_number() && other.is_number() => &COMPARISONS,
+            _ => &[],
+        }
+    }
+}
+
+pub(crate) const COMPARISONS: [Comparison; 6] =
+    [Comparison::Eq, Comparison::Ne, Comparison::Le, Comparison::Ge, Comparison::Lt, Comparison::Gt];
+
+#[inline(never)]
+pub(crate) fn compare(comparison: Comparison, left: &Expr, right: &Expr) -> Expr {
+    Expr::Compare(comparison, left.clone().into(), right.clone().into())
+}
+
+pub(crate) fn int(number: i64) -> Expr {
+    Expr::Literal(Literal::Int(number))
+}
+
+/// Returns a `Timestamp` as an instant with which a condition can compute.
+#[inline(never)]
+pub(crate) fn millis(timestamp: Expr) -> Expr {
+    Expr::Time(Time::Millis(timestamp.into()))
+}
+
+#[inline(never)]
+pub fn not(condition: Expr) -> Expr {
+    if let Expr::Not(inner) = condition { *inner } else { Expr::Not(condition.into()) }
+}
+
+#[inline(never)]
+pub fn conjunction(mut parts: Vec<Expr>) -> Expr {
+    if parts.len() == 1 { parts.remove(0) } else { Expr::All(parts) }
+}
+
+#[inline(never)]
+pub(crate) fn lookup(entity: EntityId, key: &Path) -> Root {
+    Root::Other(Lookup { entity, key: key.clone() }.into())
+}
+
+#[inline(never)]
+pub(crate) fn column(root: Root, slot: Slot) -> Path {
+    Path { root, steps: vec![Step::Slot(slot)] }
+}
+
+pub fn is_aggregate(expr: &Expr) -> bool {
+    matches!(expr, Expr::Count(_) | Expr::Sum(..))
+}
+
+/// Lists the key and the fields of a row, and the fields of the records among them.
+pub(crate) fn fields_of<'s>(system: &'s System, entity: EntityId, root: &Root) -> Vec<(Path, &'s Field)> {
+    let declared = system.entity(entity);
+    // The key of a logged message has no meaning.
+    let key = (!system.is_hidden(entity)).then(|| (column(root.clone(), Slot::Key), &declared.key));
+    let mut all = Vec::from_iter(key);
+    let fields = declared.fields.iter().enumerate();
+    all.extend(fields.map(|(index, field)| (column(root.clone(), Slot::Field(FieldId(index))), field)));
+    let mut next = 0;
+    while let Some((path, field)) = all.get(next).cloned() {
+        if let Some(TypeKind::Record(fields)) = system.underlying_kind(&field.ty) {
+            for (index, field) in fields.iter().enumerate() {
+                let steps = [path.steps.as_slice(), &[Step::Field(index)]].concat();
+                all.push((Path { root: root.clone(), steps }, field));
+            }
+        }
+        next += 1;
+    }
+    all
+}
+
+/// Lists the values of a row that conditions can compare, and the lengths of its lists if the script encodes them.
+pub(crate) fn terms_of(system: &System, entity: EntityId, root: &Root, has_lists: bool) -> Vec<RowValue> {
+    let fields = fields_of(system, entity, root);
+    let is_record_key = |field: &Field| {
+        let is_key = |entity: &Entity| system.are_interchangeable(&entity.key.ty, &field.ty);
+        sort_of(system, &field.ty).0 == ValueSort::Record && system.entities.iter().any(is_key)
+    };
+    let record_keys: Vec<Path> = fields.iter().filter(|it| is_record_key(it.1)).map(|it| it.0.clone()).collect();
+
+    let mut terms = Vec::new();
+    for (path, field) in fields {
+        let (sort, range) = sort_of(system, &field.ty);
+        let is_in_key = record_keys.iter().any(|key| path != *key && path.steps.starts_with(&key.steps));
+        match (system.underlying_type(&field.ty), sort) {
+            // A key is compared as a whole. Guesses about each of its strings would be many, and mostly say the same.
+            (_, ValueSort::Record) if record_keys.contains(&path) => {
+                let ty = Some(field.ty.clone());
+                terms.push(RowValue { expr: Expr::Path(path), ty, sort, range, is_identity: true });
+            }
+            (_, ValueSort::Unordered) if is_in_key => {}
+            (Type::List(_) | Type::Set(_), _) => {
+                terms.extend(has_lists.then(|| RowValue::count(Elements::length(path).into())));
+            }
+            (ty, ValueSort::Record | ValueSort::Unordered) if *ty != Type::String => {}
+            _ => {
+                let is_identity = matches!(field.ty, Type::Ref(_)) || path.steps[0] == Step::Slot(Slot::Key);
+                terms.push(RowValue { expr: Expr::Path(path), ty: Some(field.ty.clone()), sort, range, is_identity });
+            }
+        }
+    }
+    terms
+}
+
+/// Lists the conditions that divide rows into kinds: the value of each Boolean and enum, and the presence of each
+/// optional field. The conditions of one list exclude each other.
+pub(crate) fn flags_of(system: &System, entity: EntityId, root: &Root) -> Vec<Vec<Expr>> {
+    let mut flags = Vec::new();
+    for (path, field) in fields_of(system, entity, root) {
+        let value = Expr::Path(path.clone());
+        let equals = |literal| compare(Comparison::Eq, &value, &Expr::Literal(literal));
+        if field.optional {
+            flags.push(vec![Expr::Is(path.clone(), true), Expr::Is(path, false)]);
+        }
+        match (system.underlying_type(&field.ty), system.underlying_kind(&field.ty)) {
+            (Type::Bool, _) if field.ty == Type::Bool => flags.push(vec![value.clone(), not(value)]),
+            (Type::Bool, _) => flags.push(vec![equals(Literal::Bool(true)), equals(Literal::Bool(false))]),
+            (Type::Named(id), Some(TypeKind::Enum(variants))) => {
+                flags.push((0..variants.len()).map(|index| equals(Literal::Variant(*id, index))).collect());
+            }
+            _ => {}
+        }
+    }
+    flags
+}
+
+/// A condition on the elements of a list, which reads each as [`element`].
+#[inline(never)]
+pub fn over(query: ListQuery, list: &Path, condition: Expr) -> Expr {
+    Elements { query, list: list.clone(), condition }.into()
+}
+
+#[inline(never)]
+pub fn element(depth: usize) -> Path {
+    Path { root: Root::Element(depth), steps: vec![Step::Element] }
+}
+
+/// Returns the same path from another row.
+#[inline(never)]
+pub(crate) fn moved(path: &Path, root: Root) -> Path {
+    Path { root, steps: path.steps.clone() }
+}
+
+/// A bound row, for which expressions are built.
+#[derive(Clone, Copy)]
+pub struct BoundRow<'s> {
+    pub system: &'s System,
+    pub entity: EntityId,
+    pub depth: usize,
+}
+
+impl BoundRow<'_> {
+    pub fn root(self) -> Root {
+        Root::Bound(self.depth)
+    }
+
+    /// Returns the conjunction that the row is in some states and satisfies some conditions, with the tests that make
+    /// these conditions and `read` readable.
+    pub fn selection(self, states: &BTreeSet<StateId>, conditions: &[&Expr], read: Option<&Expr>) -> Vec<Expr> {
+        let mut parts = Vec::new();
+        if states.len() < self.system.entity(self.entity).states.len() {
+            parts.push(Expr::In(self.root(), states.clone()));
+        }
+        for condition in conditions {
+            self.require(condition, &mut parts);
+            add_new(&mut parts, (*condition).clone());
+        }
+        read.into_iter().for_each(|read| self.require(read, &mut parts));
+        parts
+    }
+
+    pub fn rows(self, states: &BTreeSet<StateId>, conditions: &[&Expr], read: Option<&Expr>) -> Rows {
+        Rows { entity: self.entity, condition: conjunction(self.selection(states, conditions, read)).into() }
+    }
+
+    /// Adds the tests that the optional values and other rows are present which an expression reads through this row.
+    pub(crate) fn require(self, expr: &Expr, tests: &mut Vec<Expr>) {
+        expr.visit(&mut |part| match part {
+            Expr::Path(path) | Expr::Sum(path, _) | Expr::Unique(path, _) => _ = self.require_path(path, true, tests),
+            Expr::Is(path, _) => _ = self.require_path(path, false, tests),
+            Expr::In(Root::Other(lookup), _) | Expr::Exists(Root::Other(lookup), _) => {
+                self.require_path(&lookup.key, true, tests);
+            }
+            Expr::Elements(elements) => _ = self.require_path(&elements.list, true, tests),
+            _ => {}
+        });
+    }
+
+    /// Adds the tests for the way to a value, and for the value itself if it `is_read`. Returns false if the path starts
+    /// at another variable, whose quantifier has its own tests.
+    fn require_path(self, path: &Path, is_read: bool, tests: &mut Vec<Expr>) -> bool {
+        let entity = match &path.root {
+            Root::Key(..) => return true,
+            Root::Other(lookup) if self.require_path(&lookup.key, true, tests) => {
+                add_new(tests, Expr::Exists(path.root.clone(), true));
+                lookup.entity
+            }
+            root if *root == self.root() => self.entity,
+            _ => return false,
+        };
+        let entity = self.system.entity(entity);
+        let mut field = &entity.key;
+        for (index, step) in path.steps.iter().enumerate() {
+            field = match (step, self.system.underlying_kind(&field.ty)) {
+                (Step::Slot(Slot::Field(id)), _) => entity.field(*id),
+                (Step::Field(index), Some(TypeKind::Record(fields))) => &fields[*index],
+                _ => field,
+            };
+            if field.optional && (is_read || index + 1 < path.steps.len()) {
+                add_new(tests, Expr::Is(Path { root: path.root.clone(), steps: path.steps[..=index].to_vec() }, true));
+            }
+        }
+        true
+    }
+}
+
+pub(crate) fn add_new<T: PartialEq>(list: &mut Vec<T>, item: T) {
+    if !list.contains(&item) {
+        list.push(item);
+    }
+}
+
+/// A count or a sum over some rows of an entity.
+#[derive(Clone, PartialEq)]
+pub(crate) struct Aggregate {
+    pub entity: EntityId,
+    /// The depth of its variable: 1 inside a guess about a row, and 0 in one about the world.
+    pub depth: usize,
+    pub states: BTreeSet<StateId>,
+    /// Further conditions: that the row names the one of the guess, and a flag.
+    pub conditions: Vec<Expr>,
+    /// The value to add up; `None` for a count.
+    pub(crate) summand: Option<RowValue>,
+}
+
+impl Aggregate {
+    pub(crate) fn rows(&self, system: &System) -> Rows {
+        let row = BoundRow { system, entity: self.entity, depth: self.depth };
+        let conditions: Vec<_> = self.conditions.iter().collect();
+        row.rows(&self.states, &conditions, self.summand.as_ref().map(|summand| &summand.expr))
+    }
+
+    pub(crate) fn term(&self, system: &System) -> RowValue {
+        let rows = self.rows(system);
+        match self.summand.as_ref().and_then(|summand| Some((summand, summand.path()?))) {
+            Some((summand, path)) => RowValue { expr: Expr::Sum(path.clone(), rows), ..summand.clone() },
+            None => RowValue::count(Expr::Count(rows)),
+        }
+    }
+}

@@ -1,0 +1,43 @@
+//! Gives the constants of an invariant their units, so that it is a valid rule. Guesses treat a duration as an integer.
+
+use selvedge_spec::internal::places::ValuePlaces;
+use selvedge_spec::internal::{PathRoots, compute};
+use selvedge_spec::ir::{Arithmetic, Expr, Literal, Root, Type, TypeId};
+
+/// Returns the same condition, in which a duration is compared only with durations.
+pub fn with_units(places: &ValuePlaces<'_>, condition: &Expr, roots: &PathRoots) -> Expr {
+    let inner = condition.map_children(|child, role| with_units(places, child, &roots.bind(role.bound)));
+    let Expr::Compare(_, left, right) = &inner else { return inner };
+    match duration_type(places, left, roots).or_else(|| duration_type(places, right, roots)) {
+        Some(ty) => inner.map_children(|side, _| as_duration(side, ty)),
+        None => inner,
+    }
+}
+
+/// Returns the type of a duration from which a number is computed without a conversion.
+fn duration_type(places: &ValuePlaces<'_>, number: &Expr, roots: &PathRoots) -> Option<TypeId> {
+    let place = match number {
+        Expr::Arithmetic(_, left, right) => {
+            return duration_type(places, left, roots).or_else(|| duration_type(places, right, roots));
+        }
+        Expr::Path(path) if matches!(path.root, Root::Bound(_) | Root::Other(_)) => places.of_path(path, roots),
+        Expr::Sum(path, rows) => places.of_path(path, &roots.bind(rows.entity)),
+        _ => None,
+    };
+    let ty = &places.all[place?].ty;
+    if let (Type::Named(id), true) = (ty, places.system.is_duration(ty)) { Some(*id) } else { None }
+}
+
+fn as_duration(number: &Expr, ty: TypeId) -> Expr {
+    use Arithmetic::{Add, Div, Max, Min, Mul, Rem, Sub};
+    let millis = |count| Expr::Literal(Literal::Newtype(ty, Literal::Int(count).into()));
+    match number {
+        Expr::Literal(Literal::Int(count)) => millis(*count),
+        Expr::Arithmetic(operation, ..) => match operation {
+            Add | Sub | Min | Max => number.map_children(|part, _| as_duration(part, ty)),
+            Mul | Div | Rem => number.clone(),
+        },
+        Expr::Count(_) => compute(Mul, number.clone(), millis(1)),
+        _ => number.clone(),
+    }
+}
