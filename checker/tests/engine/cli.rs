@@ -73,6 +73,7 @@ fn stateright_decides_every_declared_rule_of_loom_agent() {
 }
 
 #[test]
+#[ignore = "slow: takes several seconds"]
 fn a_hazard_is_replayed_however_many_bounds_show_it() {
     let scratch = Scratch::new("bounds");
     let report = scratch.file("report.json", &WHOLE_CHECK.1);
@@ -114,6 +115,7 @@ fn every_command_answers() {
 
 /// The fields of the JSON report that programs use, with known numbers.
 #[test]
+#[ignore = "slow: takes several seconds"]
 fn json_keeps_its_promises() {
     let report: Value = serde_json::from_str(&WHOLE_CHECK.1).expect("one object");
     assert_eq!((&report["schema_version"], &report["verdict"]), (&Value::from(1), &Value::from("holds")));

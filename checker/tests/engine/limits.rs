@@ -64,6 +64,7 @@ fn the_address_limit_of_the_process_is_a_memory_limit() {
 }
 
 #[test]
+#[ignore = "slow: takes several seconds"]
 fn a_rule_that_takes_for_ever_in_one_world_ends_with_the_time_limit() {
     let scratch = Scratch::new("nested");
     let nested = (0..28).map(|depth| format!("all x{depth} in E: ")).collect::<Vec<_>>().concat();

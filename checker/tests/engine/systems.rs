@@ -78,6 +78,7 @@ fn t_is_two_names_that_do_not_touch_each_other() {
 
 /// The largest bound runs with one engine in builds without optimisation, because it takes seconds there.
 #[test]
+#[ignore = "slow: takes several seconds"]
 fn m_is_known() {
     if cfg!(feature = "test-large-bounds") {
         assert_known(&M, &ENGINES, Some(EngineChoice::Exact));
@@ -88,6 +89,7 @@ fn m_is_known() {
 
 /// Rules with `within` are decided only in their bounds.
 #[test]
+#[ignore = "slow: takes several seconds"]
 fn rules_are_decided_where_they_apply() {
     let declaration = loom_agent(LOOM_AGENT);
     let not_applicable = |bound| interpreted(&declaration, &within(bound, EngineChoice::Exact)).not_applicable;

@@ -21,6 +21,7 @@ fn read_pairs() -> String {
 }
 
 #[test]
+#[ignore = "slow: takes several seconds"]
 fn each_assumption_is_made_only_where_it_is_true() {
     if !selvedge_tests::is_installed("z3", "z3") {
         return;

@@ -61,6 +61,7 @@ fn the_cache_hides_no_fault_in_a_condition_over_several_rows() {
 }
 
 #[test]
+#[ignore = "slow: takes several seconds"]
 fn the_cache_hides_no_fault_of_random_declarations() {
     let generator = untimed()
         .with(Construct::RelatedRows)

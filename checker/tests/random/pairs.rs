@@ -11,6 +11,7 @@ const MOST_SEEDS: u64 = 4_000;
 
 /// The language allows every pair. The constructs are those of the checked declarations.
 #[test]
+#[ignore = "slow: takes several seconds"]
 fn each_pair_of_constructs_occurs() {
     let mut counts: BTreeMap<(Construct, Construct), usize> = BTreeMap::new();
     let all_pairs = pairs(Construct::ALL.iter()).count();

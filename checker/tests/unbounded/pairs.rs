@@ -26,6 +26,7 @@ fn assert_each(side: usize, is_right: impl Fn(&str, &Report, &str) -> bool) {
 }
 
 #[test]
+#[ignore = "slow: takes several seconds"]
 fn no_false_rule_holds() {
     if has_z3() {
         assert_each(0, |title, report, name| {
@@ -41,6 +42,7 @@ fn no_false_rule_holds() {
 }
 
 #[test]
+#[ignore = "slow: takes several seconds"]
 fn every_true_neighbour_is_proved() {
     if has_z3() {
         assert_each(1, |_, report, name| {

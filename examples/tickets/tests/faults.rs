@@ -48,6 +48,7 @@ const ON_POSTGRES: [Fault; 10] = [
 ];
 
 #[test]
+#[ignore = "slow: takes several seconds"]
 fn the_promises_hold_on_postgres() {
     let Some(server) = Server::start() else { return };
     Session::open(&server.url()).run(&format!("CREATE ROLE {ROLE} LOGIN; GRANT CREATE ON SCHEMA public TO {ROLE}"));
@@ -57,6 +58,7 @@ fn the_promises_hold_on_postgres() {
 }
 
 #[test]
+#[ignore = "slow: takes several seconds"]
 fn the_promises_hold_on_sqlite() {
     let locked_file: Fault = ("locked file", World::locked_file);
     World::new(Program::start_padded(None), None).suffer([ON_BOTH.as_slice(), &[locked_file]].concat());

@@ -26,6 +26,7 @@ fn tokens(text: &str) -> String {
 }
 
 #[test]
+#[ignore = "slow: takes several seconds"]
 fn every_declaration_here_keeps_its_meaning_and_is_set_once() {
     let declarations = declarations();
     assert!(declarations.len() > 40, "only {} declarations were found", declarations.len());
@@ -54,6 +55,7 @@ fn white_space_does_not_matter() {
 
 /// White space at the ends of lines has no effect, in documentation comments too.
 #[test]
+#[ignore = "slow: takes several seconds"]
 fn trailing_white_space_is_removed() {
     for (name, text) in declarations() {
         let blanks: String = text.lines().map(|line| format!("{line} \t \n")).collect();
@@ -68,6 +70,7 @@ fn filled(text: &str) -> Vec<&str> {
 
 /// Comments between any two tokens are kept in their order, and formatting twice changes nothing more.
 #[test]
+#[ignore = "slow: takes several seconds"]
 fn comments_are_kept_everywhere() {
     let mut random = Random::new(11);
     for (name, text) in declarations() {

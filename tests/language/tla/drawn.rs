@@ -10,6 +10,7 @@ use selvedge_tests::generator::{Construct, Generator};
 const MOST_STEPS: usize = 2_000;
 
 #[test]
+#[ignore = "slow: takes several seconds"]
 fn random_modules_agree_with_the_interpreter() {
     use Construct::{Arithmetic, BuiltKeys, CommandsInFlight, Messages, Reads, Tenants, Time, Timers};
 

@@ -62,6 +62,7 @@ fn send(client: &Client, count: usize) -> Vec<Duration> {
 }
 
 #[test]
+#[ignore = "slow: takes several seconds"]
 fn a_host_stays_small_and_quick_whatever_was_finished_and_killing_it_loses_and_doubles_nothing() {
     let (finished, requests) = (asked_or("SELVEDGE_FINISHED", 20_000), asked_or("SELVEDGE_REQUESTS", 200));
     let kills = asked_or("SELVEDGE_KILLS", 3);

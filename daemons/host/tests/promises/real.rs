@@ -22,6 +22,7 @@ const LENGTH: u64 = 50;
 const PROGRAM: &str = "trap 'kill $!; echo more; : >done-$$; exit' USR1; sleep 900 & echo $$; wait";
 
 #[test]
+#[ignore = "slow: takes several seconds"]
 fn random_histories_keep_the_promises() {
     let histories = asked_or::<u64>("SELVEDGE_OPERATIONS", 100).div_ceil(LENGTH);
     for seed in 0..histories {

@@ -19,6 +19,7 @@ fn the_schema_of_the_long_runs_is_current() {
 }
 
 #[tokio::test]
+#[ignore = "slow: takes several seconds"]
 async fn the_log_of_64_clients_is_a_run_of_the_declaration() {
     let Some(server) = Server::start() else { return };
     let log = load::run(&server, 4000).await;

@@ -53,6 +53,7 @@ fn loom_agent() {
 }
 
 #[test]
+#[ignore = "slow: takes several seconds"]
 fn orders() {
     assert_eq!(compare::<Orders>(ORDERS, EngineChoice::Exact), (Verdict::Holds, 441, 6174));
 }

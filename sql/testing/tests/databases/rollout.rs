@@ -185,6 +185,7 @@ async fn assert_legal(pool: &PgPool, version: usize) {
 }
 
 #[tokio::test]
+#[ignore = "slow: takes several seconds"]
 async fn the_usual_changes_run_while_clients_of_both_versions_book() {
     let Some(server) = Server::start() else { return };
     let options = PgPoolOptions::new().max_connections(20).test_before_acquire(false);

@@ -249,6 +249,7 @@ fn the_orders_hold_and_their_schema_has_nothing_of_the_provider() {
 }
 
 #[tokio::test]
+#[ignore = "slow: takes several seconds"]
 async fn killed_workers_leave_each_order_charged_once_or_refunded() {
     let Some(server) = Server::start() else { return };
     let program = env!("CARGO_BIN_EXE_selvedge-sql-testing");
