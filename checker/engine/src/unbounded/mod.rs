@@ -7,7 +7,7 @@
 //! | modules | job |
 //! |---|---|
 //! | `lists` | find the rules that no search can decide, because they depend on a list |
-//! | `places`, `place_id`, `usage`, `classes` | find the distinctions between values that the declaration makes |
+//! | `usage`, `classes` | find the distinctions that the declaration makes between the values at its places |
 //! | `cutoff`, `plan` | find the number of rows that each rule needs |
 //! | `arrangement`, `search`, `evidence` | explore one representative of each arrangement |
 //! | `concrete`, `replay`, `executed_path` | turn a path into a real one, and execute it |

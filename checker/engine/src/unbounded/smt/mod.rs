@@ -1,4 +1,6 @@
 //! Questions for an SMT solver: induction, inference of invariants, paths, and certificates of searches.
+//!
+//! `selvedge_smt::encoding` writes their worlds, steps and conditions.
 
 mod certificate;
 mod condition;

@@ -1,4 +1,6 @@
 //! The result of checking a log as text and as JSON, and in the modules as CSV and HTML.
+//!
+//! What only the command calls is `#[inline]`, so that it is compiled with the command, which is not optimised.
 
 mod csv;
 mod html;

@@ -2,15 +2,12 @@
 //!
 //! | module | job |
 //! |---|---|
-//! | `terms` | the values and links of a row, and the conditions under which they can be read |
-//! | `restated`, `templates`, `equations` | guess conditions: from the declaration's own, from templates, and from worlds |
+//! | `selvedge_smt::guesses` | guess conditions, and join those that are kept |
 //! | `focus` | the values that matter most to the open rules |
 //! | `candidates` | keep the guesses that hold in the worlds of the random runs |
 //! | `screening` | keep those that are inductive in small worlds |
-//! | `merging` | join them into fewer and stronger invariants |
 //! | `selection` | choose the few that the open rules need |
 //! | `assumed` | find those that a migration has to test |
-//! | `units` | make them valid text where they read a duration |
 //!
 //! None of this has to be right. Its result is a list of further claims for [`UnboundedCheck::prove_all`], which proves
 //! them like declared rules, or drops them.
