@@ -150,7 +150,6 @@ impl Reference {
 }
 
 #[test]
-#[ignore = "slow: takes several seconds"]
 fn ha_16_a_crash_at_any_point_loses_and_duplicates_nothing() {
     let reference = Reference::new();
     let runs = asked_or("SELVEDGE_CRASHES", reference.writes);
