@@ -6,6 +6,7 @@ use crate::ir::{Expr, Outcome, Rule, RuleBody, RuleKind, System, Target, ValueEx
 pub const CLOCK_END: i64 = 741_442 * 24 * 60 * 60 * 1000;
 
 /// Returns the condition of a rule that a search can decide. A safety rule that names bounds claims nothing beyond them.
+#[must_use]
 pub fn searched_condition(rule: &Rule) -> Option<&Expr> {
     match &rule.body {
         _ if !rule.within.is_empty() && !matches!(rule.kind, RuleKind::Reach | RuleKind::Hazard) => None,
@@ -16,6 +17,7 @@ pub fn searched_condition(rule: &Rule) -> Option<&Expr> {
 }
 
 /// Returns true if a command, a view or a rule reads or edits the elements of a list or a set.
+#[must_use]
 pub fn has_list_operations(system: &System) -> bool {
     let mut sources = system.commands.iter().flat_map(|command| &command.outcomes).flat_map(Outcome::sources);
     sources.any(|source| has_part(source, &|part| matches!(part, ValueExpr::List(..))))
@@ -24,6 +26,7 @@ pub fn has_list_operations(system: &System) -> bool {
 }
 
 /// Returns true if a command or a view reads the elements of a list or a set.
+#[must_use]
 pub fn behaviour_reads_elements(system: &System) -> bool {
     system.commands.iter().flat_map(|command| &command.outcomes).any(reads_elements)
         || system.views.iter().filter_map(|view| view.filter.as_ref()).any(Expr::reads_elements)
