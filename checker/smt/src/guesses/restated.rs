@@ -15,7 +15,7 @@ use std::collections::BTreeSet;
 /// What the declaration says about the rows of one entity.
 #[derive(Clone, Default)]
 pub struct Restated {
-    /// Conditions without `&&`, `||` and `!` at the top, which read the row as [`ROW`].
+    /// Conditions without `&&`, `||` and `!` at the top, which read the row as `ROW`.
     pub conditions: BTreeSet<Expr>,
     /// Those of them that come from rules.
     pub(crate) of_rules: BTreeSet<Expr>,
