@@ -23,6 +23,7 @@ pub(crate) use set_aside::Failed;
 pub use set_aside::{Remedy, SetAsideMessage};
 pub use worker::{Outbox, OutboxFailure, OutboxRound};
 
+use crate::backend::driver::Dialect;
 use crate::backend::{Cells, integer};
 use crate::locks::lock_number;
 use crate::{Error, cell};
@@ -110,6 +111,15 @@ fn illegal(seq: i64, problem: &dyn Display) -> Error {
 /// The items with commas in between.
 fn list(items: impl IntoIterator<Item = impl ToString>) -> String {
     items.into_iter().map(|item| item.to_string()).collect::<Vec<_>>().join(", ")
+}
+
+/// The condition that a message `o` has one of these numbers.
+fn is_one_of(dialect: Dialect, numbers: impl IntoIterator<Item = i64>) -> String {
+    match dialect {
+        // The server parses one array much faster than a thousand constants.
+        Dialect::Postgres => format!("o.seq = ANY ('{{{}}}')", list(numbers)),
+        Dialect::Sqlite => format!("o.seq IN ({})", list(numbers)),
+    }
 }
 
 /// The number of the lock that `deliver` of the first release holds, exclusively.

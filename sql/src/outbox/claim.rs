@@ -4,7 +4,7 @@ use super::batch::{Batch, RowBatch};
 use super::deaths::Backlog;
 use super::queue::{Queue, Waiting};
 use super::worker::Policy;
-use super::{StoredMessage, illegal, list};
+use super::{StoredMessage, illegal, is_one_of, list};
 use crate::Error;
 use crate::backend::{Backend, integer};
 use std::collections::{BTreeMap, BTreeSet};
@@ -28,6 +28,13 @@ struct FromBacklogs {
     is_any_due: bool,
     /// True if the rows have just one message, which is a suspect and so must stay alone.
     is_suspect: bool,
+}
+
+/// A message that a claim has read.
+struct Candidate {
+    message: StoredMessage,
+    backlog: i64,
+    is_locked: bool,
 }
 
 impl<B: Backend> Queue<'_, B> {
@@ -82,7 +89,7 @@ impl<B: Backend> Queue<'_, B> {
 
     /// Takes the first messages of the backlogs that are due, or one suspect among them. Removes those that are empty.
     async fn due_backlogs(&mut self, size: usize, until: i64, is_spare: bool) -> Result<FromBacklogs, Error> {
-        let Self { system, unordered, now, .. } = *self;
+        let Self { system, now, .. } = *self;
         let filter = if is_spare { format!("AND {}", Backlog::has_seen_no_death()) } else { String::new() };
         let select = format!(
             "SELECT {} FROM selvedge_backlogs b WHERE system = '{system}' AND due <= {now} {filter}
@@ -96,27 +103,24 @@ impl<B: Backend> Queue<'_, B> {
         }
 
         let share = size / entries.len();
-        let selects: Vec<_> = entries.iter().map(|it| select_messages(system, it.row, "", share)).collect();
-        let found = self.run(selects.join("; ")).await?;
-        let locked = self.locked(&found.iter().map(|cells| integer(cells, 0)).collect::<Vec<_>>()).await?;
-        let mut found =
-            found.into_iter().map(|it| (integer(&it, 4), StoredMessage::new(system, unordered, it))).peekable();
+        let selects: Vec<_> = entries.iter().map(|it| self.select_candidates(it.row, "", share)).collect();
+        let mut found = self.candidates(selects.join("; ")).await?.into_iter().peekable();
 
         let mut taken = FromBacklogs { is_any_due: true, ..FromBacklogs::default() };
         let mut empty = Vec::new();
         let mut postponed = Vec::new();
         for entry in &entries {
-            let own = std::iter::from_fn(|| found.next_if(|(backlog, _)| *backlog == entry.row));
-            let messages: Vec<_> = own.map(|(_, message)| message).collect();
-            let Some(first) = messages.first().map(|message| message.seq) else {
+            let own: Vec<_> = std::iter::from_fn(|| found.next_if(|it| it.backlog == entry.row)).collect();
+            let Some(first) = own.first().map(|it| it.message.seq) else {
                 empty.push(entry.row);
                 continue;
             };
-            if messages.iter().any(|message| locked.contains(&message.seq)) {
+            if own.iter().any(|it| it.is_locked) {
                 postponed.push(entry.row);
                 continue;
             }
 
+            let messages = own.into_iter().map(|it| it.message).collect();
             let mut row = RowBatch::new(entry.row, messages, entry.attempts_of(first));
             if entry.suspects(first) {
                 row.messages.truncate(1);
@@ -140,32 +144,30 @@ impl<B: Backend> Queue<'_, B> {
     /// Takes the oldest fresh messages, and holds back those whose row has a backlog or is in a lease. It passes over
     /// each row that has a locked message. The flag is true if there were any others.
     async fn fresh(&mut self, size: usize, leased: &[Waiting]) -> Result<(Vec<RowBatch>, bool), Error> {
-        let Self { system, unordered, .. } = *self;
         let mut filter = String::new();
         if !leased.is_empty() {
-            filter = format!("AND o.seq NOT IN ({})", list(leased.iter().map(|it| it.seq)));
+            filter = format!("AND NOT {}", is_one_of(B::DIALECT, leased.iter().map(|it| it.seq)));
         }
-        let window = self.run(select_messages(system, 0, &filter, WINDOW)).await?;
-        let mut window: Vec<_> = window.into_iter().map(|cells| StoredMessage::new(system, unordered, cells)).collect();
+        let mut window = self.candidates(self.select_candidates(0, &filter, WINDOW)).await?;
+        let mut met: BTreeSet<_> = window.iter().map(|it| it.message.row).collect();
+        // The leased messages of a row are its earliest, so they enter its backlog too.
+        let mut waiting: Vec<_> = leased.iter().copied().filter(|it| met.contains(&it.row)).collect();
 
-        let mut row_of: BTreeMap<_, _> = window.iter().map(|it| (it.seq, it.row)).collect();
-        row_of.extend(leased.iter().map(|it| (it.seq, it.row)));
-        let locked = self.locked(&row_of.keys().copied().collect::<Vec<_>>()).await?;
-        let passed: BTreeSet<_> = locked.iter().map(|seq| row_of[seq]).collect();
-        window.retain(|message| !passed.contains(&message.row));
+        let mut passed = self.with_locks(&waiting).await?;
+        passed.extend(window.iter().filter(|it| it.is_locked).map(|it| it.message.row));
+        window.retain(|it| !passed.contains(&it.message.row));
+        waiting.retain(|it| !passed.contains(&it.row));
+        met.retain(|row| !passed.contains(row));
         if window.is_empty() {
             return Ok((Vec::new(), false));
         }
 
-        let met: BTreeSet<_> = window.iter().map(|it| it.row).collect();
-        // The leased messages of a row are its earliest, so they enter its backlog too.
-        let mut waiting: Vec<_> = leased.iter().copied().filter(|it| met.contains(&it.row)).collect();
         let mut blocked = self.with_backlogs(&met).await?;
         blocked.extend(waiting.iter().map(|it| it.row));
         let mut rows: Vec<RowBatch> = Vec::new();
         let mut places = BTreeMap::new();
         let mut room = size;
-        for message in window {
+        for Candidate { message, .. } in window {
             let row = message.row;
             if blocked.contains(&row) {
                 waiting.push(Waiting { seq: message.seq, row, due: self.now });
@@ -180,6 +182,42 @@ impl<B: Backend> Queue<'_, B> {
         }
         self.hold_back(&waiting).await?;
         Ok((rows, true))
+    }
+
+    /// The query for the first messages of a backlog, or for the first fresh ones.
+    fn select_candidates(&self, backlog: i64, filter: &str, limit: usize) -> String {
+        // With `=`, the order would be that of the primary key too, whose scan passes the messages of all backlogs.
+        format!(
+            "SELECT {}, CAST(o.backlog AS text), CASE WHEN {} THEN 'locked' END FROM selvedge_outbox o
+             WHERE o.system = '{}' AND o.backlog BETWEEN {backlog} AND {backlog} {filter}
+             ORDER BY o.backlog, o.seq LIMIT {limit}",
+            StoredMessage::COLUMNS,
+            Self::IS_LOCKED,
+            self.system
+        )
+    }
+
+    /// Runs queries of [`select_candidates`](Self::select_candidates).
+    async fn candidates(&mut self, script: String) -> Result<Vec<Candidate>, Error> {
+        let found = self.run(script).await?.into_iter().map(|cells| Candidate {
+            backlog: integer(&cells, 4),
+            is_locked: cells[5].is_some(),
+            message: StoredMessage::new(self.system, self.unordered, cells),
+        });
+        Ok(found.collect())
+    }
+
+    /// The rows of those messages that are locked.
+    async fn with_locks(&mut self, messages: &[Waiting]) -> Result<BTreeSet<i64>, Error> {
+        if messages.is_empty() {
+            return Ok(BTreeSet::new());
+        }
+
+        let is_meant = is_one_of(B::DIALECT, messages.iter().map(|it| it.seq));
+        let select =
+            format!("SELECT CAST(o.seq AS text) FROM selvedge_outbox o WHERE {is_meant} AND {}", Self::IS_LOCKED);
+        let locked: BTreeSet<_> = self.run(select).await?.iter().map(|cells| integer(cells, 0)).collect();
+        Ok(messages.iter().filter(|it| locked.contains(&it.seq)).map(|it| it.row).collect())
     }
 
     /// Those of the rows that have a backlog.
@@ -199,11 +237,11 @@ impl<B: Backend> Queue<'_, B> {
         let Self { system, now, .. } = *self;
 
         // A message that was locked during its send stays, and is repeated.
-        let accepted: Vec<_> = batch.rows.iter().flat_map(|it| &it.messages[..it.accepted]).map(|it| it.seq).collect();
-        let locked = self.locked(&accepted).await?;
-        let accepted = list(accepted.iter().filter(|seq| !locked.contains(seq)));
-        if !accepted.is_empty() {
-            self.run(format!("DELETE FROM selvedge_outbox WHERE seq IN ({accepted})")).await?;
+        if batch.rows.iter().any(|it| it.accepted > 0) {
+            let accepted = batch.rows.iter().flat_map(|it| &it.messages[..it.accepted]);
+            let is_accepted = is_one_of(B::DIALECT, accepted.map(|it| it.seq));
+            let delete = format!("DELETE FROM selvedge_outbox AS o WHERE {is_accepted} AND NOT {}", Self::IS_LOCKED);
+            self.run(delete).await?;
         }
         let end =
             format!("DELETE FROM selvedge_leases WHERE system = '{system}' AND id = {} RETURNING system", batch.lease);
@@ -238,17 +276,6 @@ impl<B: Backend> Queue<'_, B> {
         }
         Ok(true)
     }
-}
-
-/// The query for the first messages of a backlog, or for the first fresh ones. Its last column is `backlog`.
-fn select_messages(system: &str, backlog: i64, filter: &str, limit: usize) -> String {
-    // With `=`, the order would be that of the primary key too, whose scan passes the messages of all backlogs.
-    format!(
-        "SELECT {}, CAST(o.backlog AS text) FROM selvedge_outbox o
-         WHERE o.system = '{system}' AND o.backlog BETWEEN {backlog} AND {backlog} {filter}
-         ORDER BY o.backlog, o.seq LIMIT {limit}",
-        StoredMessage::COLUMNS
-    )
 }
 
 /// An error with its sources, as a text that both databases store.

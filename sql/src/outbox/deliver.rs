@@ -1,6 +1,6 @@
 //! `deliver`: one sender at a time, which stores nothing and so works with the tables and privileges of every release.
 
-use super::{Message, StoredMessage, exclude_deliver, list};
+use super::{Message, StoredMessage, exclude_deliver, is_one_of};
 use crate::backend::driver::Dialect;
 use crate::backend::{Backend, fetch};
 use crate::statement::Statement;
@@ -106,7 +106,8 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
             *self.failed_rows.lock().unwrap_or_else(PoisonError::into_inner) = delivery.skipped;
         }
         if !delivery.accepted.is_empty() {
-            let delete = format!("DELETE FROM selvedge_outbox WHERE seq IN ({})", list(&delivery.accepted));
+            let is_accepted = is_one_of(B::DIALECT, delivery.accepted.iter().copied());
+            let delete = format!("DELETE FROM selvedge_outbox AS o WHERE {is_accepted}");
             let own = match &mut transaction {
                 Some(own) => own,
                 None => transaction.insert(self.begin().await?),

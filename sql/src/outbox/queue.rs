@@ -16,7 +16,7 @@
 
 use super::list;
 use crate::backend::driver::Dialect;
-use crate::backend::{Backend, Cells, integer};
+use crate::backend::{Backend, Cells};
 use crate::locks::lock_number;
 use crate::transaction::{Guard, Owner};
 use crate::{Database, Error};
@@ -50,6 +50,17 @@ pub(super) struct Waiting {
 }
 
 impl<'c, B: Backend> Queue<'c, B> {
+    /// The condition that another transaction has locked a message `o`, as an operator does who corrects one. A worker
+    /// that waited for it would keep all others waiting.
+    pub(super) const IS_LOCKED: &'static str = match B::DIALECT {
+        // A lock sets `xmax`. Testing that first saves a write to each of the other messages.
+        Dialect::Postgres => {
+            "CASE WHEN o.xmax = '0' THEN FALSE
+             ELSE NOT EXISTS (SELECT FROM selvedge_outbox free WHERE free.seq = o.seq FOR UPDATE SKIP LOCKED) END"
+        }
+        Dialect::Sqlite => "FALSE",
+    };
+
     pub(super) async fn lock<S: Persistent<Reply: Decode>>(
         database: &Database<S, B>,
         connection: &'c mut B::Connection,
@@ -99,22 +110,6 @@ impl<'c, B: Backend> Queue<'c, B> {
              WHERE seq IN ({numbers}) AND seq = v.column1 AND backlog != v.column2"
         );
         self.run(script).await.map(drop)
-    }
-
-    /// Those of the messages that another transaction has locked, as an operator does who corrects one. A worker that
-    /// waited for them would keep all others waiting.
-    pub(super) async fn locked(&mut self, messages: &[i64]) -> Result<BTreeSet<i64>, Error> {
-        let numbers = list(messages);
-        if B::DIALECT == Dialect::Sqlite || numbers.is_empty() {
-            return Ok(BTreeSet::new());
-        }
-
-        // A lock sets `xmax`. Testing that first saves a write to each of the other messages.
-        let select = format!(
-            "SELECT CAST(o.seq AS text) FROM selvedge_outbox o WHERE o.seq IN ({numbers}) AND NOT (o.xmax = '0'
-             OR EXISTS (SELECT FROM selvedge_outbox free WHERE free.seq = o.seq FOR UPDATE SKIP LOCKED))"
-        );
-        Ok(self.run(select).await?.iter().map(|cells| integer(cells, 0)).collect())
     }
 
     pub(super) async fn set_due(&mut self, rows: &[i64], due: i64) -> Result<(), Error> {

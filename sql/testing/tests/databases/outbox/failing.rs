@@ -124,6 +124,39 @@ async fn a_locked_message_holds_back_only_its_row() {
     assert_nothing_is_left(&pool).await;
 }
 
+#[tokio::test]
+async fn a_lock_of_any_kind_on_a_leased_message_stops_no_other_worker_and_counts_only_while_it_lasts() {
+    let Some(server) = Server::start() else { return };
+    let pool = sqlx::PgPool::connect(&server.url()).await.unwrap();
+    let database = Stopped::open(&pool).await.database.with_timeout(Duration::from_secs(30));
+    let mut worker = database.outbox();
+    let locks = [
+        "SELECT FROM selvedge_outbox WHERE seq = $1 FOR KEY SHARE",
+        "SELECT FROM selvedge_outbox WHERE seq = $1 FOR UPDATE",
+        "UPDATE selvedge_outbox SET event = event WHERE seq = $1",
+        "DELETE FROM selvedge_outbox WHERE seq = $1",
+    ];
+
+    for (leased, lock) in (1..).step_by(3).zip(locks) {
+        emit(&pool, &[1]).await;
+        let mut meanwhile = |_| -> Answer {
+            let database = database.clone();
+            Box::pin(async move {
+                emit(database.pool(), &[1, 2]).await;
+                let mut holder = database.pool().begin().await.unwrap();
+                sqlx::query(lock).bind(leased).execute(&mut *holder).await.unwrap();
+                assert_eq!(drain(&mut database.outbox(), &[]).await, (vec![leased + 2], vec![]), "{lock}");
+                holder.rollback().await.unwrap();
+                Ok(())
+            })
+        };
+        assert_eq!(round(&mut worker, &mut meanwhile).await.unwrap().sent, 1, "{lock}");
+
+        assert_eq!(drain(&mut worker, &[]).await, (vec![leased + 1], vec![]), "{lock}");
+        assert_nothing_is_left(&pool).await;
+    }
+}
+
 async fn a_send_that_hangs_has_failed<B: Backend>(pool: Pool<B>) {
     let mut worker = Stopped::open(&pool).await.database.outbox().with_timeout(Duration::from_millis(1));
     emit(&pool, &[1, 2, 1]).await;
