@@ -9,5 +9,6 @@ export MALLOC_CONF=thp:always,metadata_thp:always
 step() {
     local TIMEFORMAT='-- %0R s; CPU: %0U s user, %0S s system'
     printf '\n== %s\n' "$*"
-    time "$@"
+    # Without the subshell, a job in the background that ends meanwhile would be counted too.
+    (time "$@")
 }
