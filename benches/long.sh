@@ -150,6 +150,9 @@ for name in "${asked[@]}"; do
         variable=SELVEDGE_SERVICES
         found=$(tried 6 selvedge-checker checker unbounded::services::the_rules_of_other) || { echo "$found"; exit 1; }
         row "services with tenants, a timer and a provider, without lemmas" "6" "all 30 rules are proved" fixed
+        variable=SELVEDGE_PLANTED
+        found=$(tried 11 selvedge-checker checker unbounded::services::each_planted) || { echo "$found"; exit 1; }
+        row "faults planted in the tickets, checked without a bound" "11" "each gets a path" fixed
         ;;
     migrations)
         variable=SELVEDGE_MIGRATIONS

@@ -140,6 +140,10 @@ fn json_keeps_its_promises() {
     assert_eq!(steps, [3, 3, 4, 4, 3, 3, 4, 4]);
     assert!(findings.iter().all(|finding| finding["kind"] == "hazard" && finding["name"].is_string()));
     assert_eq!(findings[0]["path"][2]["move"], "degrade");
+
+    let late = report["systems"].as_array().into_iter().flatten().find(|it| it["bound"] == "late").expect("the bound");
+    assert_eq!(late["engine"], "stateright");
+    assert_eq!(["worlds", "steps", "depth"].map(|key| late[key].as_u64()), [45_347, 726_210, 12].map(Some));
 }
 
 #[test]

@@ -211,7 +211,8 @@ fn every_engine_finds_the_same_worlds_and_hazards() {
     assert!(declared.map(|rule| rule.name.as_str()).eq(HAZARDS.map(|(_, name, _)| name)));
     for engine in ENGINES {
         let sizes = [("s", (227, 5_675, 5)), ("late", (45_347, 726_210, 12)), ("times", (115, 2_415, 5))];
-        for (bound, sizes) in sizes {
+        // `cli::json_keeps_its_promises` has the numbers of stateright in the large bound.
+        for (bound, sizes) in sizes.into_iter().filter(|(bound, _)| *bound != "late" || engine == EngineChoice::Exact) {
             let report = generated::<LoomAgents>(&declaration, &within(bound, engine));
             assert_eq!((report.worlds, report.steps, report.depth), sizes, "{bound} {}", report.engine);
             assert_eq!(report.verdict, Verdict::Holds, "{bound} {}", report.engine);

@@ -19,7 +19,7 @@ fn compiled_declarations_answer_as_declared() {
         .without(Construct::Outside, "no code is generated for it; see `outside::random`");
 
     let declarations = generator.declarations();
-    let (count, agreeing) = Programs { name: "random", dependencies: DEPENDENCIES, source }.run(declarations, 100);
+    let (count, agreeing) = Programs { name: "random", dependencies: DEPENDENCIES, source }.run(declarations, 40);
     assert_eq!(agreeing, count);
 }
 

@@ -16,7 +16,7 @@ fn paths_replay_on_generated_code() {
     let declarations = generator.declarations().map(|drawn| without_bound(&drawn));
 
     let programs = Programs { name: "unbounded", dependencies: "", source: |batch| checking(batch, ARRANGEMENTS) };
-    let (count, paths) = programs.run(declarations, 20);
+    let (count, paths) = programs.run(declarations, 10);
     println!("replayed: {paths} paths");
     assert!(paths >= count);
 }

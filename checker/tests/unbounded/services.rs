@@ -10,19 +10,19 @@ use std::collections::BTreeSet;
 
 const TICKETS: &str = include_str!("../../../examples/tickets/src/lifecycle.life");
 
-/// Faults of the tickets: the rule that breaks, and the edits.
+/// Faults of the tickets: the rule that breaks, and the edits. The first five break different rules.
 const FAULTS: [(&str, &[(&str, &str)]); 11] = [
     ("no_over_refund", &[("input.booking && r in {Requested, Done}", "input.booking && r in {Done}")]),
     ("never_oversold", &[("b in Occupying) + input.seats", "b in Occupying) + 1")]),
+    ("charged_once", &[("set { booking, stray = true }", "set { booking, stray = false }")]),
+    ("kept_charge_is_paid", &[("expire: Unpaid", "expire: Occupying"), ("when in Unpaid {", "when in Occupying {")]),
+    ("paid_has_charge", &[("{ set { refunded = Booking", "{ clear { charge }, set { refunded = Booking")]),
     ("never_oversold", &[("b in Occupying) + self.seats", "b in Occupying) + 1")]),
     ("never_oversold", &[("input.show && b in Occupying", "input.show && b in {Held, Paid}")]),
     ("never_oversold", &[("self.show && b in Occupying", "self.show && b in {Held, Paid}")]),
     ("never_oversold", &[("self.show && b in Occupying", "self.show && b in Unpaid")]),
     ("never_oversold", &[("known  otherwise   => keep;", "known otherwise => set { capacity };")]),
     ("no_over_refund", &[("r in {Requested, Done}) + input.amount", "r in {Requested}) + input.amount")]),
-    ("charged_once", &[("set { booking, stray = true }", "set { booking, stray = false }")]),
-    ("kept_charge_is_paid", &[("expire: Unpaid", "expire: Occupying"), ("when in Unpaid {", "when in Occupying {")]),
-    ("paid_has_charge", &[("{ set { refunded = Booking", "{ clear { charge }, set { refunded = Booking")]),
 ];
 
 fn edited(text: &str, edits: &[(&str, &str)]) -> String {
@@ -77,10 +77,10 @@ fn a_fault_that_needs_two_refunds_is_found() {
 }
 
 #[test]
-#[ignore = "slow: checks ten faulty services"]
+#[ignore = "slow: checks faulty services"]
 fn each_planted_fault_of_the_tickets_gets_a_path() {
     if has_z3() {
-        assert_violated(&FAULTS[1..]);
+        assert_violated(&FAULTS[1..asked_or("SELVEDGE_PLANTED", 5).clamp(1, FAULTS.len())]);
     }
 }
 

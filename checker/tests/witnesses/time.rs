@@ -10,19 +10,17 @@ use selvedge_tests::asked_or;
 use selvedge_tests::generator::{Construct, Generator};
 use std::sync::Arc;
 
-/// Checks the system without clocks within its first bound. `None` if there is no such system.
-fn checked_without_clocks(declaration: &Declaration, most_worlds: usize) -> Option<Report> {
+/// Checks the system without clocks. `None` if there is no such system.
+fn checked_without_clocks(declaration: &Declaration, bound: &str, most_worlds: usize) -> Option<Report> {
     let mut untimed = declaration.clone();
     untimed.system = Arc::new(WithoutClocks::new(&declaration.system).ok()?.system);
 
-    let bound = Some(untimed.system.bounds[0].name.text.clone());
-    let mut options = Options { bound, engine: EngineChoice::Exact, ..Options::default() };
+    let mut options = Options { bound: Some(bound.to_owned()), engine: EngineChoice::Exact, ..Options::default() };
     options.limits.worlds = Some(most_worlds);
     Some(check_interpreted(&untimed, &options).unwrap_or_else(|refused| panic!("{}", refused.message)))
 }
 
-fn assert_agreement(witnesses: &Witnesses, declaration: &Declaration, report: &Report) {
-    let bound = declaration.system.bounds[0].name.as_str();
+fn assert_agreement(witnesses: &Witnesses, declaration: &Declaration, bound: &str, report: &Report) {
     for found in [witnesses.spin(declaration, bound), witnesses.rumur(declaration, bound)] {
         assert_eq!(
             (found.worlds, found.steps, found.broken),
@@ -33,13 +31,14 @@ fn assert_agreement(witnesses: &Witnesses, declaration: &Declaration, report: &R
     }
 }
 
+/// `benches/peers.sh` makes this comparison with two bookings.
 #[test]
 #[ignore = "slow: needs SPIN and rumur"]
 fn the_tickets() {
     let Some(witnesses) = Witnesses::installed() else { return };
     let declaration = declared(include_str!("../../../examples/tickets/src/lifecycle.life"));
-    let report = checked_without_clocks(&declaration, 100_000).expect("no effect needs the clocks");
-    assert_agreement(&witnesses, &declaration, &report);
+    let report = checked_without_clocks(&declaration, "refunds", 100_000).expect("no effect needs the clocks");
+    assert_agreement(&witnesses, &declaration, "refunds", &report);
 }
 
 #[test]
@@ -63,13 +62,13 @@ fn random_declarations() {
             return None;
         }
 
-        let report = checked_without_clocks(&declaration, MOST_WORLDS)?;
+        let report = checked_without_clocks(&declaration, declaration.system.bounds[0].name.as_str(), MOST_WORLDS)?;
         (10..MOST_WORLDS).contains(&report.worlds).then_some((declaration, report))
     });
     let small: Vec<_> = small.take(wanted).collect();
     assert_eq!(small.len(), wanted);
 
     for (declaration, report) in small {
-        assert_agreement(&witnesses, &declaration, &report);
+        assert_agreement(&witnesses, &declaration, declaration.system.bounds[0].name.as_str(), &report);
     }
 }

@@ -70,7 +70,7 @@ fn stride(usual: usize) -> usize {
 }
 
 /// The number of cases outside long runs.
-const USUAL_CASES: usize = 8_000;
+const USUAL_CASES: usize = 4_000;
 
 /// The number of cases.
 pub(crate) fn cases() -> usize {

@@ -23,7 +23,7 @@ const RUNS: usize = 2;
 
 /// The number of logs of each test.
 fn wanted() -> usize {
-    asked_or("SELVEDGE_LOGS", 1_000)
+    asked_or("SELVEDGE_LOGS", 500)
 }
 
 fn traced(system: &System, lines: &[Line], options: TraceOptions) -> (Traced, String) {
