@@ -3,7 +3,8 @@
 use crate::expand::{self, compile_error};
 use proc_macro2::{Literal, TokenStream, fallback};
 use quote::quote;
-use selvedge_spec::{Declared, Spans, declare, plain, plain_lex_error, source};
+use selvedge_spec::internal::{Extras, declare_with_extras};
+use selvedge_spec::{Analysis, Spans, plain, plain_lex_error, source};
 use std::path::Path;
 use std::{env, fs};
 
@@ -39,15 +40,15 @@ fn expand_text(path: &str, text: &str, name: &Literal, krate: &TokenStream) -> T
     let expand_errors = |messages: Vec<String>| -> TokenStream {
         messages.iter().map(|message| compile_error(name.span(), message)).collect()
     };
-    let (system, messages) = match with_line_numbers(|| check(path, text)) {
+    let (system, extras, messages) = match with_line_numbers(|| check(path, text)) {
         Ok(checked) => checked,
         Err(message) => return expand_errors(vec![message]),
     };
     // The compiler does not know locations in the file, so all names get the location of the macro call.
     let spans = Spans::default();
     let expanded = match &system {
-        Some(system) if messages.is_empty() => expand::expand(system, &spans, krate),
-        Some(system) => expand::expand_skeleton(system, &spans, krate),
+        Some(system) if messages.is_empty() => expand::expand(system, &extras, &spans, krate),
+        Some(system) => expand::expand_skeleton(system, &extras, &spans, krate),
         None => TokenStream::new(),
     };
     let errors = expand_errors(messages);
@@ -58,10 +59,10 @@ fn expand_text(path: &str, text: &str, name: &Literal, krate: &TokenStream) -> T
 /// the file.
 ///
 /// The result contains no tokens, which would not outlive [`with_line_numbers`].
-fn check(path: &str, text: &str) -> Result<(Option<selvedge_spec::ir::System>, Vec<String>), String> {
+fn check(path: &str, text: &str) -> Result<(Option<selvedge_spec::ir::System>, Extras, Vec<String>), String> {
     let found = source::declarations(text, false).map_err(|error| plain_lex_error(&error, text, path))?;
-    let Declared { system, spans, diagnostics, .. } = declare(found.into_iter().collect());
-    Ok((system, diagnostics.iter().map(|problem| plain(problem, &spans, text, path)).collect()))
+    let (Analysis { system, spans, diagnostics, .. }, extras) = declare_with_extras(found.into_iter().collect());
+    Ok((system, extras, diagnostics.iter().map(|problem| plain(problem, &spans, text, path)).collect()))
 }
 
 /// Runs a function with the tokens of `proc_macro2` instead of the compiler's. Only they have line numbers for a text

@@ -3,18 +3,19 @@
 use crate::expand::{self, compile_error};
 use proc_macro2::TokenStream;
 use quote::quote;
-use selvedge_spec::{Declared, Diagnostic, Spans, declare};
+use selvedge_spec::internal::declare_with_extras;
+use selvedge_spec::{Analysis, Diagnostic, Spans};
 
 /// Expands a correct declaration in full. Otherwise emits an error for each problem, and the types, so that code which
 /// uses them causes no further errors.
 pub(crate) fn expand_inline(declaration: TokenStream, krate: &TokenStream) -> TokenStream {
-    let Declared { system, spans, diagnostics, .. } = declare(declaration);
+    let (Analysis { system, spans, diagnostics, .. }, extras) = declare_with_extras(declaration);
     let expand_error = |error: &Diagnostic| compile_error(spans.span(error.at), &render_message(error, &spans));
     let errors: TokenStream = diagnostics.iter().map(expand_error).collect();
     match &system {
-        Some(system) if diagnostics.is_empty() => expand::expand(system, &spans, krate),
+        Some(system) if diagnostics.is_empty() => expand::expand(system, &extras, &spans, krate),
         Some(system) => {
-            let skeleton = expand::expand_skeleton(system, &spans, krate);
+            let skeleton = expand::expand_skeleton(system, &extras, &spans, krate);
             quote!(#errors #skeleton)
         }
         None => errors,

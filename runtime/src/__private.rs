@@ -6,6 +6,7 @@ pub mod time;
 pub use crate::hold::KeyChecked;
 pub use crate::rows::{Keyed, Rows, collect, collect_sorted, count, every, some, sum, unique};
 pub use crate::store::{RowVisitor, TypedRow};
+pub use crate::wire::shape::{Shape, Shapes};
 pub use crate::wire::{StructEncoder, encode_variant};
 pub use crate::{
     __selvedge_any_state as any_state, __selvedge_illegal as illegal, __selvedge_limited_text as limited_text,
@@ -86,6 +87,19 @@ pub fn text(text: &str) -> String {
 /// Never for generated types, whose keys are strings.
 pub fn encode<T: Serialize>(value: &T) -> Value {
     serde_json::to_value(value).expect("generated types always encode")
+}
+
+/// Begins to encode a struct. `present` has a flag for each field.
+///
+/// # Errors
+/// Those of the serializer.
+#[inline]
+pub fn begin_struct<S: Serializer>(
+    serializer: S,
+    name: &'static str,
+    present: &[bool],
+) -> Result<StructEncoder<S>, S::Error> {
+    StructEncoder::with_length(serializer, name, present.iter().copied().map(usize::from).sum())
 }
 
 /// Checks that JSON is a value of a type, and returns its one form on the wire.

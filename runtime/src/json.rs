@@ -1,6 +1,8 @@
 //! JSON values without a declared structure.
 
+use crate::wire::shape::Shape;
 use crate::wire::{Decode, Doc, WireError};
+use alloc::string::ToString;
 use core::fmt;
 use serde_core::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::Value;
@@ -27,11 +29,19 @@ impl Decode for Json {
     fn decode(doc: Doc) -> Result<Self, WireError> {
         doc.into_value().map(Self)
     }
+
+    fn shape() -> Shape {
+        Shape::Json
+    }
 }
 
 impl Serialize for Json {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        self.0.serialize(serializer)
+        if serializer.is_human_readable() {
+            return self.0.serialize(serializer);
+        }
+        // bincode and postcard would write the value without its structure, and serde cannot tell them from CBOR.
+        serializer.serialize_bytes(self.0.to_string().as_bytes())
     }
 }
 

@@ -1,5 +1,6 @@
 //! An event with its row.
 
+use crate::wire::shape::Shapes;
 use crate::wire::{Decode, FieldSource, Record, StructEncoder};
 use serde_core::{Serialize, Serializer};
 
@@ -14,6 +15,7 @@ pub struct RowEvent<K, E> {
 
 impl<K: Decode, E: Decode> Record for RowEvent<K, E> {
     const KEYS: &'static [&'static str] = &["row", "event"];
+    const SHAPES: Shapes = &[K::shape, E::shape];
 
     fn from_fields<S: FieldSource>(fields: &mut S) -> Result<Self, S::Error> {
         Ok(Self { row: fields.optional("row")?, event: fields.required("event")? })
@@ -22,7 +24,7 @@ impl<K: Decode, E: Decode> Record for RowEvent<K, E> {
 
 impl<K: Decode + Serialize, E: Decode + Serialize> Serialize for RowEvent<K, E> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let mut fields = StructEncoder::new::<Self>(serializer, "RowEvent")?;
+        let mut fields = StructEncoder::with_length(serializer, "RowEvent", 1 + usize::from(self.row.is_some()))?;
         fields.optional("row", &self.row)?;
         fields.required("event", &self.event)?;
         fields.end()

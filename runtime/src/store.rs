@@ -126,6 +126,8 @@ pub trait Store: Clone + Default + Eq + Hash + Debug + Send + Sync {
 
     /// Inserts a row of the named entity from JSON. It replaces a row with the same key.
     ///
+    /// This is loading, not a command: it verifies no declared rule, and no check covers it.
+    ///
     /// # Errors
     /// If no entity has the name, if the value does not have the form of its rows, or if the row lacks something that
     /// the declaration proves for every row in its state.

@@ -1,5 +1,6 @@
 //! Durations, timers, and the clock of a store.
 
+use crate::wire::shape::Shape;
 use crate::wire::{Decode, Doc, NotCanonical, Reader, WireError};
 use crate::{OutOfRange, Timestamp};
 use core::fmt;
@@ -85,6 +86,10 @@ impl Decode for Duration {
     #[inline]
     fn read(from: &mut Reader<'_>) -> Result<Self, NotCanonical> {
         Self::from_millis(from.int()?).map_err(|_| NotCanonical)
+    }
+
+    fn shape() -> Shape {
+        Shape::I64
     }
 }
 

@@ -1,5 +1,6 @@
 //! Points in time, written as RFC 3339.
 
+use crate::wire::shape::Shape;
 use crate::wire::{Decode, Doc, NotCanonical, Reader, WireError};
 use alloc::format;
 use core::error::Error;
@@ -111,6 +112,10 @@ impl Decode for Timestamp {
 
     fn read(from: &mut Reader<'_>) -> Result<Self, NotCanonical> {
         from.text()?.parse().map_err(|_: NoTimestamp| NotCanonical)
+    }
+
+    fn shape() -> Shape {
+        Shape::Text
     }
 }
 

@@ -13,6 +13,7 @@ pub(crate) use condition::{
 pub(crate) use rule::{FairDecl, RuleBodyDecl, RuleDecl, RunDecl, StepDecl};
 pub(crate) use table::{ColumnDecl, ColumnTypeDecl, SpellingDecl, TableDecl};
 
+use crate::extras::Extras;
 use crate::ir::{Boundary, ListEdit, Name, SpanId};
 use std::cell::Cell;
 use std::fmt;
@@ -40,6 +41,7 @@ pub(crate) struct Context {
     pub(crate) bounds: Vec<BoundDecl>,
     pub(crate) rules: Vec<RuleDecl>,
     pub(crate) outside: Option<OutsideItems>,
+    pub(crate) extras: Extras,
 }
 
 /// The items of all `outside` blocks. They follow those of the service in each list, and are parsed after them.

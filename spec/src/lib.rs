@@ -31,6 +31,7 @@ pub mod docgen;
 mod earlier_names;
 #[cfg(feature = "tools")]
 pub mod export;
+mod extras;
 mod foreign_words;
 #[cfg(feature = "tools")]
 pub mod format;
@@ -76,12 +77,20 @@ pub use selvedge_core::ir;
 /// Items for the other crates of Selvedge. They may change in any release.
 #[doc(hidden)]
 pub mod internal {
+    pub use crate::extras::Extras;
     pub use crate::storage::related::RelatedTest;
     #[cfg(feature = "checks")]
     pub use crate::without_clocks::{NeedsClocks, WithoutClocks};
     pub use selvedge_core::internal::*;
+
+    /// Does the same as [`declare`](crate::declare), and also returns the facts that the system does not have.
+    #[must_use]
+    pub fn declare_with_extras(tokens: proc_macro2::TokenStream) -> (crate::Analysis, Extras) {
+        crate::declare_for(tokens, true)
+    }
 }
 
+use extras::Extras;
 use proc_macro2::TokenStream;
 
 /// The result of reading a declaration: the system as far as it could be resolved, and all problems.
@@ -114,19 +123,20 @@ impl Analysis {
 /// Parses and checks a declaration.
 #[must_use]
 pub fn declare(tokens: TokenStream) -> Analysis {
-    declare_for(tokens, true)
+    declare_for(tokens, true).0
 }
 
 /// Parses and checks a declaration of which no Rust is made. Its names may collide in Rust.
 #[must_use]
 pub fn declare_model(tokens: TokenStream) -> Analysis {
-    declare_for(tokens, false)
+    declare_for(tokens, false).0
 }
 
-fn declare_for(tokens: TokenStream, is_expanded: bool) -> Analysis {
+fn declare_for(tokens: TokenStream, is_expanded: bool) -> (Analysis, Extras) {
     let spans = Spans::default();
     let sink = Sink::default();
     let parsed = parse::parse(tokens, &spans, &sink);
+    let extras = parsed.as_ref().map(|(context, _)| context.extras.clone()).unwrap_or_default();
     let checked = parsed.map(|(context, skipped_words)| analysis::check(&context, skipped_words, &sink, is_expanded));
     let (system, uses) = match checked {
         Some((system, references)) => (Some(system), references),
@@ -136,5 +146,5 @@ fn declare_for(tokens: TokenStream, is_expanded: bool) -> Analysis {
     diagnostics.sort_by_cached_key(|diagnostic| spans.position(diagnostic.at));
     // An error in a constant is found again wherever the constant is used.
     diagnostics.dedup_by(|later, first| (later.at, &later.message) == (first.at, &first.message));
-    Analysis { system, spans, uses, diagnostics }
+    (Analysis { system, spans, uses, diagnostics }, extras)
 }

@@ -6,8 +6,8 @@
 //! | module | emits |
 //! |---|---|
 //! | `store` | the store: dispatcher, access to rows, views, `impl Store` |
-//! | `commands` | typed methods, their outcomes and errors, `Outcome`, and the compile errors for illegal calls |
-//! | `states` | rows, a type for each state, typed rows, getters, bare moves |
+//! | `commands` | typed methods, their outcomes and errors, `Outcome`, bare moves, and the compile errors for illegal calls |
+//! | `states` | rows, a type for each state, typed rows, getters |
 //! | `types` | declared types, inputs, events and errors, with their wire forms |
 //! | `expressions` | guards, paths and constants inside function bodies |
 //! | `scope` | nothing by itself: identifiers, paths and documentation for all of the above |
@@ -18,6 +18,7 @@
 //! shadows the prelude, in a crate without `std`, and in one that renames the runtime crate.
 
 mod commands;
+mod exports;
 mod expressions;
 mod scope;
 mod skeleton;
@@ -31,19 +32,20 @@ pub(crate) use skeleton::expand_skeleton;
 use commands::illegal_calls::{IllegalCalls, expand_accepts_traits, expand_calls_in_any_state};
 use commands::state_modules::StateModules;
 use commands::touched_rows::is_multi_row;
-use commands::{effects, replies, typed_methods};
+use commands::{bare_moves, effects, replies, typed_methods};
 use proc_macro2::TokenStream;
 use quote::quote;
 use scope::Scope;
 use selvedge_spec::Spans;
+use selvedge_spec::internal::Extras;
 use selvedge_spec::ir::{EntityId, System};
-use states::{any_state, moves, row, state_types, typed_row};
+use states::{any_state, may_become, row, state_types, typed_row};
 use types::payloads;
 
 /// Expands a declaration without errors. `krate` is the path to the runtime crate.
-pub(crate) fn expand(system: &System, spans: &Spans, krate: &TokenStream) -> TokenStream {
+pub(crate) fn expand(system: &System, extras: &Extras, spans: &Spans, krate: &TokenStream) -> TokenStream {
     let system = &*system.service();
-    let scope = Scope::new(system, spans, krate);
+    let scope = Scope::new(system, extras, spans, krate);
 
     let data = expand_data(&scope);
     let command_enum = payloads::expand_command_enum(&scope);
@@ -57,7 +59,7 @@ pub(crate) fn expand(system: &System, spans: &Spans, krate: &TokenStream) -> Tok
     let entities = (0..system.entities.len()).map(|index| expand_entity(EntityId(index), &scope));
     let store = store::expand_store(&scope);
     let view_rows = system.views.iter().map(|view| store::views::expand_view_row(view, &scope));
-    quote! {
+    let items = quote! {
         #data
         #command_enum
         #event_enum
@@ -69,6 +71,14 @@ pub(crate) fn expand(system: &System, spans: &Spans, krate: &TokenStream) -> Tok
         #(#entities)*
         #store
         #(#view_rows)*
+    };
+
+    // A macro of the runtime defines `Reply`, so the module does not find it among the items.
+    let module = exports::expand_private_module(&items, &scope);
+    quote! {
+        #module
+        #[allow(unused_imports, unreachable_pub)]
+        pub use self::__lifecycle::Reply;
     }
 }
 
@@ -94,14 +104,14 @@ fn expand_entity(id: EntityId, scope: &Scope<'_>) -> TokenStream {
     let state_types = state_types::expand_state_types(entity, scope);
     let state_modules = modules.expand_modules(scope);
     let accepts_traits = expand_accepts_traits(id, scope);
-    let may_become = moves::expand_may_become(entity, scope);
+    let may_become = may_become::expand_may_become(entity, scope);
     let illegal_traits = illegal.expand_traits();
     let entity_module = scope
         .expand_entity_module(entity, &quote!(#state_types #state_modules #accepts_traits #may_become #illegal_traits));
 
     let state_methods = entity.state_ids().map(|state| typed_methods::expand_state_methods(id, state, scope));
     let reply_conversions = modules.expand_reply_conversions(scope);
-    let moves = moves::expand_moves(entity, scope);
+    let moves = bare_moves::expand_bare_moves(id, scope);
     let illegal_methods = illegal.expand_methods(scope);
     let methods_in_any_state = store::any_row::expand_methods(id, scope);
     let calls_in_any_state = expand_calls_in_any_state(id, scope);

@@ -1,26 +1,28 @@
 //! The expansion of a declaration with errors: its types only. Code that names them then causes no further errors.
 
 use super::expand_data;
+use super::exports::expand_private_module;
 use super::scope::Scope;
 use super::states::state_types::expand_state_types;
 use proc_macro2::TokenStream;
 use quote::quote;
+use selvedge_spec::internal::Extras;
 use selvedge_spec::ir::{Field, Name, System, TypeKind};
 use selvedge_spec::{NameSet, Spans};
 use std::collections::BTreeSet;
 
 /// Expands the data types and the states. `krate` is the path to the runtime crate.
-pub(crate) fn expand_skeleton(system: &System, spans: &Spans, krate: &TokenStream) -> TokenStream {
+pub(crate) fn expand_skeleton(system: &System, extras: &Extras, spans: &Spans, krate: &TokenStream) -> TokenStream {
     let mut system = system.clone();
     let duplicates = drop_duplicates(&mut system);
-    let mut scope = Scope::new(&system, spans, krate);
+    let mut scope = Scope::new(&system, extras, spans, krate);
     scope.duplicates = duplicates;
     let states = system.entities.iter().map(|entity| {
         let state_types = expand_state_types(entity, &scope);
         scope.expand_entity_module(entity, &state_types)
     });
     let data = expand_data(&scope);
-    quote!(#data #(#states)*)
+    expand_private_module(&quote!(#data #(#states)*), &scope)
 }
 
 /// Drops the items that repeat a name. The error has been reported, and rustc would report it again for each derived

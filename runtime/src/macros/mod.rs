@@ -7,5 +7,6 @@
 //! Generated code implements `Eq` without the derive, whose hidden method takes time to compile.
 
 mod data;
+mod newtypes;
 mod replies;
 mod states;

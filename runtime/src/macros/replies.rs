@@ -45,11 +45,11 @@ macro_rules! __selvedge_outcomes {
 
 /// Defines `Reply`, which contains the `Outcome`, `Event` and `Error` of the same expansion.
 ///
-/// The argument `more_events` adds that field. Without it, programs can write a `Reply` with three fields.
+/// `more_events RowKey` adds that field. Without it, programs can write a `Reply` with three fields.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __selvedge_reply {
-    ($($more:ident)?) => {
+    ($($more:ident $key:ident)?) => {
         /// The result of a command: exactly one outcome, with its event or error.
         #[derive(::core::clone::Clone, ::core::fmt::Debug, ::core::cmp::PartialEq, ::core::hash::Hash)]
         #[must_use]
@@ -100,7 +100,8 @@ macro_rules! __selvedge_reply {
                 &self,
                 serializer: Encoder,
             ) -> ::core::result::Result<Encoder::Ok, Encoder::Error> {
-                let mut fields = $crate::__private::StructEncoder::new::<Self>(serializer, "Reply")?;
+                let present = [true, true, self.event.is_some(), self.error.is_some(), $(!self.$more.is_empty())?];
+                let mut fields = $crate::__private::begin_struct(serializer, "Reply", &present)?;
                 fields.required("command", self.outcome.command())?;
                 fields.required("outcome", self.outcome.name())?;
                 fields.optional("event", &self.event)?;
@@ -114,6 +115,13 @@ macro_rules! __selvedge_reply {
         impl $crate::wire::Record for Reply {
             const KEYS: &'static [&'static ::core::primitive::str] =
                 &["command", "outcome", "event", "error", $(::core::stringify!($more))?];
+            const SHAPES: $crate::__private::Shapes = &[
+                <$crate::__private::String as $crate::wire::Decode>::shape,
+                <$crate::__private::String as $crate::wire::Decode>::shape,
+                <Event as $crate::wire::Decode>::shape,
+                <Error as $crate::wire::Decode>::shape,
+                $(<$crate::__private::Vec<$crate::RowEvent<$key, Event>> as $crate::wire::Decode>::shape)?
+            ];
 
             fn from_fields<Source: $crate::wire::FieldSource>(
                 fields: &mut Source,
@@ -138,7 +146,7 @@ macro_rules! __selvedge_reply {
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __selvedge_row_key {
-    ($($index:literal $variant:ident $name:literal,)*) => {
+    ($($index:literal $variant:ident $name:literal $key:ty,)*) => {
         #[automatically_derived]
         impl $crate::__private::Serialize for RowKey {
             fn serialize<Encoder: $crate::__private::Serializer>(
@@ -152,7 +160,7 @@ macro_rules! __selvedge_row_key {
         }
 
         $crate::__selvedge_tagged_enum_form! {
-            RowKey { $($name),* }
+            RowKey { $($name $key),* }
             |index, data| match index {
                 $($index => data.decode().map(Self::$variant),)*
                 _ => $crate::__private::no_variant(index),

@@ -117,6 +117,11 @@ macro_rules! __selvedge_any_state {
             fn read(from: &mut $crate::wire::Reader<'_>) -> ::core::result::Result<Self, $crate::wire::NotCanonical> {
                 $crate::wire::Decode::read(from).map(|row: $row| Self::of($crate::__private::Box::new(row)))
             }
+
+            #[inline]
+            fn shape() -> $crate::__private::Shape {
+                <$row as $crate::wire::Decode>::shape()
+            }
         }
 
         $crate::__selvedge_deserialize! { $name }

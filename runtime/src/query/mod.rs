@@ -16,7 +16,7 @@ use crate::wire::{self, Decode, WireError};
 use alloc::string::String;
 use alloc::vec::Vec;
 use core::fmt;
-use serde_core::ser::{Serialize, SerializeStruct, Serializer};
+use serde_core::ser::{Serialize, Serializer};
 use serde_json::Value;
 
 /// The most rows of one page.
@@ -70,11 +70,9 @@ impl Page<Value> {
 
 impl<R: Serialize> Serialize for Page<R> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let mut page = serializer.serialize_struct("Page", 1 + usize::from(self.next.is_some()))?;
-        page.serialize_field("rows", self.rows.as_slice())?;
-        if let Some(next) = &self.next {
-            page.serialize_field("next", next.as_str())?;
-        }
+        let mut page = wire::StructEncoder::with_length(serializer, "Page", 1 + usize::from(self.next.is_some()))?;
+        page.required("rows", self.rows.as_slice())?;
+        page.optional("next", &self.next.as_deref())?;
         page.end()
     }
 }

@@ -1,6 +1,6 @@
 //! Decoding of Booleans, integers, strings, lists and sets.
 
-use super::{Decode, Doc, NotCanonical, Reader, WireError};
+use super::{Decode, Doc, NotCanonical, Reader, Shape, WireError};
 use alloc::borrow::ToOwned;
 use alloc::collections::BTreeSet;
 use alloc::string::String;
@@ -17,6 +17,10 @@ impl Decode for bool {
     fn read(from: &mut Reader<'_>) -> Result<Self, NotCanonical> {
         from.bool()
     }
+
+    fn shape() -> Shape {
+        Shape::Bool
+    }
 }
 
 impl Decode for i64 {
@@ -30,6 +34,10 @@ impl Decode for i64 {
     fn read(from: &mut Reader<'_>) -> Result<Self, NotCanonical> {
         from.int()
     }
+
+    fn shape() -> Shape {
+        Shape::I64
+    }
 }
 
 impl Decode for String {
@@ -42,6 +50,10 @@ impl Decode for String {
 
     fn read(from: &mut Reader<'_>) -> Result<Self, NotCanonical> {
         from.text().map(ToOwned::to_owned)
+    }
+
+    fn shape() -> Shape {
+        Shape::Text
     }
 }
 
@@ -60,6 +72,10 @@ impl<T: Decode> Decode for Vec<T> {
     fn read(from: &mut Reader<'_>) -> Result<Self, NotCanonical> {
         from.list()
     }
+
+    fn shape() -> Shape {
+        Shape::List(T::shape)
+    }
 }
 
 /// A set is a list in any order, without equal elements.
@@ -70,6 +86,10 @@ impl<T: Decode + Ord> Decode for BTreeSet<T> {
 
     fn read(from: &mut Reader<'_>) -> Result<Self, NotCanonical> {
         Ok(distinct(from.list()?)?)
+    }
+
+    fn shape() -> Shape {
+        Shape::List(T::shape)
     }
 }
 

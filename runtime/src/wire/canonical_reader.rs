@@ -19,7 +19,7 @@ impl From<WireError> for NotCanonical {
 }
 
 /// The nesting depth that the general decoder accepts.
-const MAX_DEPTH: u8 = 127;
+pub(super) const MAX_DEPTH: u8 = 127;
 
 /// A reader of canonical text.
 #[derive(Debug)]

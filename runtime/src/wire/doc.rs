@@ -104,7 +104,7 @@ impl<'de> Deserialize<'de> for Doc {
     }
 }
 
-struct DocVisitor;
+pub(super) struct DocVisitor;
 
 impl<'de> Visitor<'de> for DocVisitor {
     type Value = Doc;
@@ -114,6 +114,11 @@ impl<'de> Visitor<'de> for DocVisitor {
     }
 
     fn visit_unit<E: Error>(self) -> Result<Doc, E> {
+        Ok(Doc::Null)
+    }
+
+    // CBOR reports `null` in this way.
+    fn visit_none<E: Error>(self) -> Result<Doc, E> {
         Ok(Doc::Null)
     }
 

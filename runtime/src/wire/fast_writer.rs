@@ -76,6 +76,8 @@ macro_rules! unsupported {
     };
 }
 
+pub(super) use unsupported;
+
 impl<'t> Serializer for Writer<'t> {
     type Ok = ();
     type Error = Unsupported;

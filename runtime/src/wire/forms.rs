@@ -4,6 +4,7 @@
 //! from canonical text.
 
 use super::fields::{list_names, unknown_name};
+use super::shape::{Shape, Shapes};
 use super::{Decode, Doc, Fields, NotCanonical, Reader, WireError};
 use alloc::format;
 use alloc::vec::Vec;
@@ -30,6 +31,8 @@ pub trait FieldSource {
 pub trait Record: Sized {
     /// The keys, in declared order.
     const KEYS: &'static [&'static str];
+    /// The shape of each key's value.
+    const SHAPES: Shapes = &[];
 
     /// Decodes the struct from its fields.
     ///
@@ -46,6 +49,10 @@ impl<T: Record> Decode for T {
     #[inline]
     fn read(from: &mut Reader<'_>) -> Result<Self, NotCanonical> {
         from.record()
+    }
+
+    fn shape() -> Shape {
+        Shape::Record(T::KEYS, T::SHAPES)
     }
 }
 

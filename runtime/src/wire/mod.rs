@@ -21,7 +21,9 @@ mod error;
 mod fast_writer;
 mod fields;
 mod forms;
+pub(crate) mod probe;
 mod scan;
+pub(crate) mod shape;
 mod struct_encoder;
 #[cfg(test)]
 mod tests;
@@ -45,6 +47,7 @@ pub use struct_encoder::{StructEncoder, encode_variant};
 use alloc::string::{String, ToString};
 use serde_core::{Deserialize, Deserializer, Serialize, de};
 use serde_json::Value;
+use shape::Shape;
 
 /// A type that can be decoded from its one form on the wire.
 pub trait Decode: Sized {
@@ -63,6 +66,13 @@ pub trait Decode: Sized {
     fn read(from: &mut Reader<'_>) -> Result<Self, NotCanonical> {
         let _ = from;
         Err(NotCanonical)
+    }
+
+    /// Returns the hint that a serde format gets for this type.
+    #[doc(hidden)]
+    #[must_use]
+    fn shape() -> Shape {
+        Shape::Unknown
     }
 }
 
@@ -120,5 +130,5 @@ pub fn to_value<T: Serialize + ?Sized>(value: &T) -> Result<Value, WireError> {
 /// Those of the deserializer and of [`Decode::decode`].
 #[doc(hidden)]
 pub fn deserialize<'de, T: Decode, D: Deserializer<'de>>(deserializer: D) -> Result<T, D::Error> {
-    T::decode(Doc::deserialize(deserializer)?).map_err(de::Error::custom)
+    T::decode(shape::read(T::shape(), deserializer)?).map_err(de::Error::custom)
 }

@@ -1,19 +1,39 @@
 //! Encoding of generated types with any serde serializer.
 
 use super::Record;
-use serde_core::ser::{Serialize, SerializeStruct, Serializer};
+use super::probe::probe;
+use serde_core::ser::{Error, Serialize, SerializeMap, SerializeStruct, Serializer};
 
 /// Encodes a struct field by field, and leaves absent fields out.
-pub struct StructEncoder<S: Serializer>(S::SerializeStruct);
+pub struct StructEncoder<S: Serializer>(Form<S>);
+
+/// A binary format gets a map, because it may write a struct without keys. Nobody could then tell which fields are absent.
+enum Form<S: Serializer> {
+    Struct(S::SerializeStruct),
+    Map(S::SerializeMap),
+}
 
 impl<S: Serializer> StructEncoder<S> {
-    /// Begins a struct with this name. It has at most the fields of the record.
+    /// Begins a struct with this name that has all fields of the record.
     ///
     /// # Errors
     /// Those of the serializer.
     #[inline]
     pub fn new<T: Record>(serializer: S, name: &'static str) -> Result<Self, S::Error> {
-        serializer.serialize_struct(name, T::KEYS.len()).map(Self)
+        Self::with_length(serializer, name, T::KEYS.len())
+    }
+
+    /// Begins a struct with this name and this number of present fields.
+    ///
+    /// # Errors
+    /// Those of the serializer.
+    #[inline]
+    pub fn with_length(serializer: S, name: &'static str, length: usize) -> Result<Self, S::Error> {
+        Ok(Self(if serializer.is_human_readable() {
+            Form::Struct(serializer.serialize_struct(name, length)?)
+        } else {
+            Form::Map(serializer.serialize_map(Some(length))?)
+        }))
     }
 
     /// Encodes a required field.
@@ -22,7 +42,10 @@ impl<S: Serializer> StructEncoder<S> {
     /// Those of the serializer.
     #[inline]
     pub fn required<T: Serialize + ?Sized>(&mut self, key: &'static str, value: &T) -> Result<(), S::Error> {
-        self.0.serialize_field(key, value)
+        match &mut self.0 {
+            Form::Struct(fields) => fields.serialize_field(key, value),
+            Form::Map(entries) => entries.serialize_entry(key, value),
+        }
     }
 
     /// Encodes an optional field if it is present.
@@ -31,9 +54,13 @@ impl<S: Serializer> StructEncoder<S> {
     /// Those of the serializer.
     #[inline]
     pub fn optional<T: Serialize>(&mut self, key: &'static str, value: &Option<T>) -> Result<(), S::Error> {
-        match value {
-            Some(value) => self.0.serialize_field(key, value),
-            None => self.0.skip_field(key),
+        match (value, &mut self.0) {
+            (Some(value), Form::Map(_)) if probe(value, |text| text.is_none()) == Some(true) => {
+                Err(Error::custom(format_args!("the optional field `{key}` is `null`: leave an absent field out")))
+            }
+            (Some(value), _) => self.required(key, value),
+            (None, Form::Struct(fields)) => fields.skip_field(key),
+            (None, Form::Map(_)) => Ok(()),
         }
     }
 
@@ -43,7 +70,10 @@ impl<S: Serializer> StructEncoder<S> {
     /// Those of the serializer.
     #[inline]
     pub fn end(self) -> Result<S::Ok, S::Error> {
-        self.0.end()
+        match self.0 {
+            Form::Struct(fields) => fields.end(),
+            Form::Map(entries) => entries.end(),
+        }
     }
 }
 

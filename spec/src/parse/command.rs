@@ -2,6 +2,7 @@
 
 mod foreign;
 
+use super::attributes::attributes;
 use super::cursor::Cursor;
 use super::{Parsed, condition, entity, operand, types, unknown_word};
 use crate::ast::{
@@ -74,7 +75,7 @@ fn reads(cursor: &mut Cursor<'_>) -> Parsed<Vec<Name>> {
 
 /// `name when guard => effects` or `name otherwise => effects`
 fn outcome(cursor: &mut Cursor<'_>) -> Parsed<OutcomeDecl> {
-    let attributes = types::attributes(cursor)?;
+    let attributes = attributes(cursor)?;
     let name = cursor.name("an outcome")?;
     let parser = cursor.parser();
     let (guard, guard_at) = match guard(cursor) {

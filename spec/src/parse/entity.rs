@@ -1,5 +1,6 @@
 //! Entities: key, fields, states and moves.
 
+use super::attributes::attributes;
 use super::cursor::Cursor;
 use super::{Parsed, condition, table, types};
 use crate::ast::{Attributes, EntityDecl, FromStates, GroupDecl, MoveDecl, StateDecl};
@@ -36,7 +37,7 @@ pub(super) fn entity(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<
 }
 
 fn member(cursor: &mut Cursor<'_>, entity: &mut EntityDecl) -> Parsed<()> {
-    let attributes = types::attributes(cursor)?;
+    let attributes = attributes(cursor)?;
     // Before a colon, each keyword is the name of a field.
     if cursor.peek_word("key") && !cursor.is_followed_by(':') {
         let at = cursor.word("key")?;
@@ -86,7 +87,7 @@ fn member(cursor: &mut Cursor<'_>, entity: &mut EntityDecl) -> Parsed<()> {
 
 /// `initial Pending`, `Running as "running"`, `final Gone`
 fn state(cursor: &mut Cursor<'_>) -> Parsed<StateDecl> {
-    let attributes = types::attributes(cursor)?;
+    let attributes = attributes(cursor)?;
     let mut first = cursor.name("a state")?;
     let (mut is_initial, mut is_final) = (false, false);
     while !cursor.is_empty() && !starts_wire_name(cursor) && matches!(first.text.as_str(), "initial" | "final") {

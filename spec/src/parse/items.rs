@@ -1,5 +1,6 @@
 //! The items of a context. The first word selects the production.
 
+use super::attributes::attributes;
 use super::cursor::Cursor;
 use super::{Parsed, bound, command, entity, literal, rule, table, types, unknown_word, view, wire};
 use crate::ast::{ActorDecl, Attributes, Context, FieldDecl, SuppliedDecl};
@@ -69,7 +70,7 @@ fn synonym(word: &str) -> Option<&'static str> {
 
 /// Parses one item and adds it to the context.
 pub(super) fn item(cursor: &mut Cursor<'_>, context: &mut Context) -> Parsed<()> {
-    let attributes = types::attributes(cursor)?;
+    let attributes = attributes(cursor)?;
     let Some(word) = cursor.peek_any_word() else {
         return Err(cursor.expected("an item such as `entity` or `command`").into());
     };

@@ -24,6 +24,7 @@
 //! report these names as unknown. Nodes with a field `whole` tell whether all of their elements could be parsed, so that
 //! the analysis does not report a missing element that was only skipped.
 
+mod attributes;
 mod bound;
 mod command;
 mod condition;
@@ -45,6 +46,7 @@ mod wire;
 use crate::ast::{Context, Operand};
 use crate::code::Code;
 use crate::diagnostics::{Diagnostic, Sink, Spans};
+use crate::extras::Extras;
 use crate::ir::{Name, SpanId};
 use crate::name_map::{NameMap, NameSet};
 use crate::spelling::nearest;
@@ -179,7 +181,7 @@ fn unknown_word(word: &str, at: SpanId, message: String, what: &str, known: &[&s
 
 /// `context name @ "version" { items }`
 fn context(cursor: &mut Cursor<'_>) -> Parsed<Context> {
-    let attributes = types::attributes(cursor)?;
+    let (attributes, rust) = attributes::with_rust(cursor)?;
     cursor.word("context")?;
     let name = context_name(cursor)?;
     let version = match cursor.take_punct("@") {
@@ -206,6 +208,7 @@ fn context(cursor: &mut Cursor<'_>) -> Parsed<Context> {
         bounds: Vec::new(),
         rules: Vec::new(),
         outside: None,
+        extras: Extras { no_bare_moves: rust.no_bare_moves.is_some() },
     };
     let parser = cursor.parser();
     outside::all_items(Cursor::inside(parser, &body), &mut context);

@@ -1,7 +1,8 @@
 //! `outside` blocks, and the order in which the items of a context are parsed.
 
+use super::attributes::attributes;
 use super::cursor::Cursor;
-use super::{Parsed, items, types};
+use super::{Parsed, items};
 use crate::ast::{Context, OutsideItems};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
@@ -69,7 +70,7 @@ pub(super) fn all_items(mut cursor: Cursor<'_>, context: &mut Context) {
 
 /// `outside name { items }`. Returns the items, which are parsed later.
 fn outside<'a>(cursor: &mut Cursor<'a>) -> Parsed<Vec<Cursor<'a>>> {
-    if let Some(allow) = types::attributes(cursor)?.allows.first() {
+    if let Some(allow) = attributes(cursor)?.allows.first() {
         let problem = Diagnostic::new(Code::UnknownLint, allow.code.at, "a whole block cannot allow a lint");
         cursor.parser().sink.report(problem.help("put the attribute before an item of the block"));
     }

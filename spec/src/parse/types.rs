@@ -1,60 +1,15 @@
-//! Types, fields, events, errors and attributes.
+//! Types, fields, events and errors.
 
 use super::Parsed;
+use super::attributes::attributes;
 use super::cursor::Cursor;
 use super::literal::{Quantity, quantity};
-use crate::ast::{Allow, Attributes, FieldDecl, PayloadDecl, RangeDecl, TypeDecl, TypeDeclKind, TypeRef};
+use crate::ast::{Attributes, FieldDecl, PayloadDecl, RangeDecl, TypeDecl, TypeDeclKind, TypeRef};
 use crate::code::Code;
 use crate::diagnostics::{Diagnostic, Edit, TokenEdge};
 use crate::foreign_words;
 use crate::ir::Name;
 use proc_macro2::{Delimiter, TokenTree};
-use std::cell::Cell;
-
-/// `/// documentation` and `#[allow(code, reason = "...")]`.
-pub(super) fn attributes(cursor: &mut Cursor<'_>) -> Parsed<Attributes> {
-    let mut attributes = Attributes::default();
-    while let Some(at) = cursor.take_punct("#") {
-        if cursor.take_punct("!").is_some() {
-            let problem = Diagnostic::new(Code::Syntax, at, "inner documentation is not allowed here");
-            return Err(problem.help("write `///` before the thing itself").into());
-        }
-        let group = cursor.group(Delimiter::Bracket, "`[` of an attribute")?;
-        let mut inside = Cursor::inside(cursor.parser(), &group);
-        if inside.take_word("doc").is_some() {
-            inside.punct("=")?;
-            let line = inside.text("documentation text")?;
-            push_doc_line(&mut attributes.docs, &line);
-        } else if inside.take_word("allow").is_some() {
-            let list = inside.group(Delimiter::Parenthesis, "`(code, reason = \"...\")`")?;
-            attributes.allows.push(allow(&mut Cursor::inside(cursor.parser(), &list))?);
-        } else {
-            return Err(inside.expected("`allow` or documentation").into());
-        }
-        inside.end("`]`")?;
-    }
-    Ok(attributes)
-}
-
-fn push_doc_line(docs: &mut String, line: &str) {
-    if !docs.is_empty() {
-        docs.push('\n');
-    }
-    // The formatter removes trailing white space, so it must not be part of the documentation.
-    docs.push_str(line.strip_prefix(' ').unwrap_or(line).trim_end());
-}
-
-fn allow(cursor: &mut Cursor<'_>) -> Parsed<Allow> {
-    let code = cursor.name("a lint")?;
-    let mut reason = None;
-    if cursor.take_punct(",").is_some() {
-        cursor.word("reason")?;
-        cursor.punct("=")?;
-        reason = Some(cursor.text("the reason in quotes")?);
-    }
-    cursor.end("`)`")?;
-    Ok(Allow { code, reason, used: Cell::new(false) })
-}
 
 /// `name: Type?` or `name: Type as "wireName"`
 pub(super) fn field(cursor: &mut Cursor<'_>) -> Parsed<FieldDecl> {

@@ -5,9 +5,9 @@
 //! `for<'illegal>` in front of the bound defers its check to the caller, so that the method itself compiles. The bound
 //! has the span of the declared name, and the compiler points there.
 
+use super::bare_moves::move_method;
 use super::touched_rows::{describe_touched_rows, is_multi_row};
 use crate::expand::scope::{Scope, docs, list_names};
-use crate::expand::states::moves::move_method;
 use proc_macro2::{Ident, TokenStream, TokenTree};
 use quote::{format_ident, quote, quote_spanned};
 use selvedge_spec::ir::{Command, CommandId, Entity, EntityId, MoveId, StateId};
@@ -74,6 +74,10 @@ impl<'a> IllegalCalls<'a> {
         for state in entity.state_ids() {
             let commands = scope.system.commands_on(id);
             methods.extend(commands.filter_map(|(id, command)| illegal_command(id, command, state, scope)));
+            if scope.extras.no_bare_moves {
+                continue;
+            }
+
             let moves = (0..entity.moves.len()).map(MoveId).filter(|mv| !entity.move_(*mv).from.contains(&state));
             methods.extend(moves.map(|mv| illegal_move(entity, mv, state, scope)));
         }

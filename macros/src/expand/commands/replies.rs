@@ -38,15 +38,15 @@ pub(crate) fn expand_reply(scope: &Scope<'_>) -> TokenStream {
     }
     let variants: Vec<_> = entities.iter().map(|entity| scope.ident(&entity.name)).collect();
     let variant_docs = entities.iter().map(|entity| docs("", &format!("The key of a `{}`.", entity.name)));
-    let keys = entities.iter().map(|entity| scope.ty(&entity.key.ty));
+    let keys: Vec<_> = entities.iter().map(|entity| scope.ty(&entity.key.ty)).collect();
     let names = entities.iter().map(|entity| entity.name.as_str());
     let indices = (0..entities.len()).map(Literal::usize_unsuffixed);
     quote! {
         /// The entity and the key of a row.
         #[derive(#derives)]
         pub enum RowKey { #(#variant_docs #variants(#keys),)* }
-        #private::row_key! { #(#indices #variants #names,)* }
-        #private::reply! { more_events }
+        #private::row_key! { #(#indices #variants #names #keys,)* }
+        #private::reply! { more_events RowKey }
     }
 }
 

@@ -14,6 +14,7 @@ use ordered_types::ordered_types;
 use proc_macro2::{Ident, Span, TokenStream, TokenTree};
 use quote::{ToTokens, quote, quote_spanned};
 use selvedge_spec::Spans;
+use selvedge_spec::internal::Extras;
 use selvedge_spec::ir::{At, Command, Entity, Field, Name, Outcome, System, Type, TypeId, TypeKind};
 use selvedge_spec::names::{pascal, snake};
 use std::collections::BTreeSet;
@@ -21,6 +22,7 @@ use std::collections::BTreeSet;
 /// The declaration, the source locations of its names, and the path to the runtime crate.
 pub(crate) struct Scope<'a> {
     pub(crate) system: &'a System,
+    pub(crate) extras: &'a Extras,
     krate: CachedTokens,
     private: CachedTokens,
     derives: CachedTokens,
@@ -31,10 +33,11 @@ pub(crate) struct Scope<'a> {
 }
 
 impl<'a> Scope<'a> {
-    pub(crate) fn new(system: &'a System, spans: &'a Spans, krate: &'a TokenStream) -> Self {
+    pub(crate) fn new(system: &'a System, extras: &'a Extras, spans: &'a Spans, krate: &'a TokenStream) -> Self {
         let derives = quote!(::core::clone::Clone, ::core::fmt::Debug, ::core::cmp::PartialEq, ::core::hash::Hash);
         Self {
             system,
+            extras,
             krate: CachedTokens::new(krate.clone()),
             private: CachedTokens::new(quote!(#krate::__private)),
             derives: CachedTokens::new(derives),

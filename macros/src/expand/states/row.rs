@@ -9,6 +9,9 @@ use proc_macro2::TokenStream;
 use quote::quote;
 use selvedge_spec::ir::Entity;
 
+const DECODING: &str = "Decoding a row is loading: it verifies the types of the fields and what the declaration \
+    implies for each single field in the state, but no declared rule.";
+
 /// `pub struct LoomAgentRow` with private fields, getters, and `Keyed`.
 pub(crate) fn expand_row(entity: &Entity, scope: &Scope<'_>) -> TokenStream {
     let ident = scope.row_type(entity);
@@ -17,10 +20,7 @@ pub(crate) fn expand_row(entity: &Entity, scope: &Scope<'_>) -> TokenStream {
     let derives = scope.derives();
     let key = scope.ident(&entity.key.name);
     let key_type = scope.ty(&entity.key.ty);
-    let docs = docs(
-        &entity.docs,
-        &format!("The stored data of a `{}`. Anyone can read it; only commands change it.", entity.name),
-    );
+    let docs = docs(&entity.docs, &format!("The stored data of a `{}`.\n\n{DECODING}", entity.name));
     let fields = StructField::list_of_row(entity, scope);
     let members = fields.iter().map(|StructField { ident, ty, .. }| quote!(#ident: #ty,));
     let getters = std::iter::once(&entity.key).chain(&entity.fields).map(|field| expand_row_getter(field, scope));

@@ -6,6 +6,8 @@ use quote::quote;
 use selvedge_spec::ir::Entity;
 use selvedge_spec::names::snake;
 
+const LOADING: &str = "This is loading, not a command: it verifies no declared rule, and no check covers it.";
+
 /// Expands the methods. With several entities, each name ends with the entity's: `get_order`, `get_order_mut`.
 pub(super) fn expand_row_access(entity: &Entity, scope: &Scope<'_>) -> TokenStream {
     let rows = scope.rows_field(entity);
@@ -21,8 +23,8 @@ pub(super) fn expand_row_access(entity: &Entity, scope: &Scope<'_>) -> TokenStre
     let name = if scope.has_entity_modules() { format!("`{}`", entity.name) } else { "row".to_owned() };
     let get_docs = docs("", &format!("Returns the stored {name} with the key."));
     let get_mut_docs = docs("", &format!("Returns the {name} with the key, typed by its state."));
-    let insert_docs = docs("", &format!("Inserts a {name} and returns the one that had the same key."));
-    let remove_docs = docs("", &format!("Removes the {name} with the key and returns it."));
+    let insert_docs = docs("", &format!("Inserts a {name} and returns the one that had the same key.\n\n{LOADING}"));
+    let remove_docs = docs("", &format!("Removes the {name} with the key and returns it.\n\n{LOADING}"));
     let iter_docs = docs("", &format!("Iterates over each stored {name}, sorted by key."));
     let slot_docs = docs("", &format!("Returns the slot of the {name} with the key. Access by slot needs no look-up."));
     let at_docs = docs("", &format!("Returns the stored {name} in a slot, or `None` after it has been deleted."));

@@ -32,6 +32,8 @@ fn expand_type(id: TypeId, def: &TypeDef, scope: &Scope<'_>) -> TokenStream {
 }
 
 /// `pub struct ResourceName(String)` with `new`, `into_inner`, and `as_str` or `get`.
+///
+/// Every value is valid, so the module that calls the macro may use the field.
 fn expand_newtype(id: TypeId, def: &TypeDef, base: &Type, scope: &Scope<'_>) -> TokenStream {
     let ident = scope.ident(&def.name);
     let ty = scope.ty(base);
@@ -41,11 +43,11 @@ fn expand_newtype(id: TypeId, def: &TypeDef, base: &Type, scope: &Scope<'_>) -> 
     let order = scope.is_ordered(id).then(order_derives);
     let methods = expand_newtype_methods(base, &ty, scope);
     let display = has_display(base, scope).then(|| expand_newtype_display(&ident));
-    let wire_form = wire_form::expand_newtype_form(&ident, scope);
+    let wire_form = wire_form::expand_newtype_form(&ident, &ty, scope);
     quote! {
         #docs
         #[derive(#derives, #copy #order)]
-        pub struct #ident(#ty);
+        pub struct #ident(pub(super) #ty);
 
         impl #ident { #methods }
 
@@ -211,7 +213,7 @@ fn expand_external_type(def: &TypeDef, path: &str, scope: &Scope<'_>) -> TokenSt
     let ident = scope.ident(&def.name);
     let derives = scope.derives();
     let docs = docs(&def.docs, &format!("`{path}` of another context, as any JSON value."));
-    let wire_form = wire_form::expand_newtype_form(&ident, scope);
+    let wire_form = wire_form::expand_newtype_form(&ident, &scope.ty(&Type::Json), scope);
     quote! {
         #docs
         #[derive(#derives)]

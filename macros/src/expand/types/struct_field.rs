@@ -10,6 +10,8 @@ pub(crate) struct StructField {
     pub(crate) ident: Ident,
     /// The type; an `Option` if the field may be absent.
     pub(crate) ty: TokenStream,
+    /// The type of the value, if it is present.
+    pub(super) value_type: TokenStream,
     pub(crate) optional: bool,
     pub(crate) wire: String,
     pub(crate) docs: Docs,
@@ -22,6 +24,7 @@ impl StructField {
         Self {
             ident: scope.ident(&field.name),
             ty: scope.field_type(field),
+            value_type: scope.ty(&field.ty),
             optional: field.optional,
             wire: field.wire.clone(),
             docs: docs_or(&field.docs, &format!("`{}` on the wire{absent}.", field.wire)),
@@ -39,6 +42,7 @@ impl StructField {
         Self {
             ident: Ident::new("state", Span::call_site()),
             ty: quote!(#ty),
+            value_type: quote!(#ty),
             optional: false,
             wire: "state".to_owned(),
             docs: docs("", "The state of the row."),

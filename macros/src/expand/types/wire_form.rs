@@ -25,9 +25,10 @@ fn expand_checked_record_form(
     let idents = fields.iter().map(|field| &field.ident);
     let keys = fields.iter().map(|field| &field.wire);
     let methods = fields.iter().map(StructField::wire_method);
+    let types = fields.iter().map(|field| &field.value_type);
     quote! {
         #private::record! {
-            #ident #check { #(#methods #idents #keys,)* }
+            #ident #check { #(#methods #idents #keys #types,)* }
         }
     }
 }
@@ -53,7 +54,7 @@ pub(super) fn expand_tagged_form(ty: &TokenStream, variants: &[(Ident, &str)], s
 }
 
 /// The wire form of a newtype: that of the value it wraps.
-pub(super) fn expand_newtype_form(ident: &Ident, scope: &Scope<'_>) -> TokenStream {
+pub(super) fn expand_newtype_form(ident: &Ident, base: &TokenStream, scope: &Scope<'_>) -> TokenStream {
     let private = scope.private();
-    quote!(#private::newtype! { #ident })
+    quote!(#private::newtype! { #ident(#base) })
 }
