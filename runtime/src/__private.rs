@@ -1,18 +1,22 @@
 //! The functions and macros that generated code calls. They can change with every release.
 
 pub mod elements;
+pub mod rust_value;
 pub mod time;
+pub mod typed;
 
 pub use crate::hold::KeyChecked;
 pub use crate::rows::{Keyed, Rows, collect, collect_sorted, count, every, some, sum, unique};
 pub use crate::store::{RowVisitor, TypedRow};
+pub use crate::wire::integers::Integer;
 pub use crate::wire::shape::{Shape, Shapes};
 pub use crate::wire::{StructEncoder, encode_variant};
 pub use crate::{
-    __selvedge_any_state as any_state, __selvedge_illegal as illegal, __selvedge_limited_text as limited_text,
-    __selvedge_moves as moves, __selvedge_newtype as newtype, __selvedge_outcomes as outcomes,
-    __selvedge_ranged_duration as ranged_duration, __selvedge_ranged_int as ranged_int, __selvedge_record as record,
-    __selvedge_reply as reply, __selvedge_reply_from as reply_from, __selvedge_row_key as row_key,
+    __selvedge_any_state as any_state, __selvedge_carrier as carrier, __selvedge_illegal as illegal,
+    __selvedge_limited_text as limited_text, __selvedge_moves as moves, __selvedge_newtype as newtype,
+    __selvedge_outcomes as outcomes, __selvedge_ranged_duration as ranged_duration,
+    __selvedge_ranged_int as ranged_int, __selvedge_record as record, __selvedge_reply as reply,
+    __selvedge_reply_from as reply_from, __selvedge_row_key as row_key, __selvedge_rust_type as rust_type,
     __selvedge_store_only as store_only, __selvedge_tagged_enum as tagged_enum, __selvedge_typed_row as typed_row,
     __selvedge_unit_enum as unit_enum,
 };

@@ -1,11 +1,12 @@
-//! The two ways in which a typed row holds its stored row: in a box, or borrowed from a store.
+//! The ways in which a typed row holds its stored row: in a box, borrowed from a store, or next to a carried value.
 //!
-//! A typed row never contains the stored row by value, because every transition would then copy it.
+//! The box is the default, because a transition may copy a row that is held by value.
 
 use alloc::boxed::Box;
+use core::fmt;
 use core::ops::{Deref, DerefMut};
 
-/// A pointer to a stored row: `Box<Row>` if the typed row owns it, `&mut Row` if a store does. Sealed.
+/// The holder of a stored row: `Box<Row>` or [`With`] if the typed row owns it, `&mut Row` if a store does. Sealed.
 #[diagnostic::on_unimplemented(
     message = "`{Self}` does not hold a `{Row}`",
     note = "a row is held as `Box<{Row}>` or as `&mut {Row}`"
@@ -25,9 +26,57 @@ impl<Row> Hold<Row> for &mut Row {}
     label = "the store still keeps this row",
     note = "take the row out of the store with `remove`, or send the command to the store with `execute`"
 )]
-pub trait Owned<Row>: Hold<Row> {}
+pub trait Owned<Row>: Hold<Row> {
+    /// Hands the row to a store, which returns it unless it has deleted it.
+    #[doc(hidden)]
+    fn lend<T>(self, store: impl FnOnce(Box<Row>) -> (Option<Box<Row>>, T)) -> (Option<Self>, T)
+    where
+        Self: Sized;
+}
 
-impl<Row> Owned<Row> for Box<Row> {}
+impl<Row> Owned<Row> for Box<Row> {
+    fn lend<T>(self, store: impl FnOnce(Self) -> (Option<Self>, T)) -> (Option<Self>, T) {
+        store(self)
+    }
+}
+
+/// A row without a box, and a value of the program that moves with it through every transition.
+#[derive(Clone, PartialEq, Eq, Hash)]
+pub struct With<Row, T> {
+    pub(crate) row: Row,
+    pub(crate) value: T,
+}
+
+/// Leaves the value out, so that `unwrap` works whatever a row carries.
+impl<Row: fmt::Debug, T> fmt::Debug for With<Row, T> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_tuple("With").field(&self.row).finish_non_exhaustive()
+    }
+}
+
+impl<Row, T> Deref for With<Row, T> {
+    type Target = Row;
+
+    fn deref(&self) -> &Row {
+        &self.row
+    }
+}
+
+impl<Row, T> DerefMut for With<Row, T> {
+    fn deref_mut(&mut self) -> &mut Row {
+        &mut self.row
+    }
+}
+
+impl<Row, T> Hold<Row> for With<Row, T> {}
+
+#[diagnostic::do_not_recommend]
+impl<Row, V> Owned<Row> for With<Row, V> {
+    fn lend<T>(self, store: impl FnOnce(Box<Row>) -> (Option<Box<Row>>, T)) -> (Option<Self>, T) {
+        let (row, result) = store(Box::new(self.row));
+        (row.map(|row| Self { row: *row, value: self.value }), result)
+    }
+}
 
 /// A row that the dispatcher looked up by the key in the command.
 #[doc(hidden)]
@@ -53,7 +102,12 @@ impl<Row, H: Hold<Row>> Hold<Row> for KeyChecked<H> {
 }
 
 #[diagnostic::do_not_recommend]
-impl<Row, H: Owned<Row>> Owned<Row> for KeyChecked<H> {}
+impl<Row, H: Owned<Row>> Owned<Row> for KeyChecked<H> {
+    fn lend<T>(self, store: impl FnOnce(Box<Row>) -> (Option<Box<Row>>, T)) -> (Option<Self>, T) {
+        let (row, result) = self.0.lend(store);
+        (row.map(Self), result)
+    }
+}
 
 mod sealed {
     use alloc::boxed::Box;
@@ -62,5 +116,6 @@ mod sealed {
 
     impl<Row> Hold<Row> for Box<Row> {}
     impl<Row> Hold<Row> for &mut Row {}
+    impl<Row, T> Hold<Row> for super::With<Row, T> {}
     impl<Row, H: super::Hold<Row>> Hold<Row> for super::KeyChecked<H> {}
 }

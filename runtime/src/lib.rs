@@ -45,10 +45,11 @@
 //! | [`Store`] | trait of all generated stores |
 #![cfg_attr(feature = "std", doc = "| [`Shared`] | a store for several threads |")]
 //! | [`Slot`] | access to a row without a look-up by key |
-//! | [`Rejected`], [`Unmet`] | errors of typed methods, with the unchanged row |
+//! | [`Rejected`], [`RefusedTransition`], [`OtherState`], [`NeedsStore`], [`Unmet`] | errors of typed methods, with the unchanged row |
 //! | [`Timestamp`], [`Duration`], [`Json`], [`OutOfRange`] | field types and their errors |
 //! | [`Timer`] | a command that is due at an instant |
 //! | [`Hold`], [`Owned`] | bounds for code that is generic over owned and borrowed rows |
+//! | [`With`] | a row that carries a value of the program |
 //! | [`RowEvent`] | an event with its row |
 //! | [`Authorize`], [`ActorOf`], [`Forbidden`] | the actor of a command |
 //! | [`wire`] | strict JSON |
@@ -89,10 +90,10 @@ pub mod wire;
 mod wrong_length;
 
 pub use authorize::{ActorOf, Authorize, Forbidden};
-pub use hold::{Hold, Owned};
+pub use hold::{Hold, Owned, With};
 pub use json::Json;
 pub use out_of_range::OutOfRange;
-pub use rejected::{Rejected, Unmet};
+pub use rejected::{NeedsStore, OtherState, RefusedTransition, Rejected, Unmet};
 pub use row_event::RowEvent;
 pub use rows::Slot;
 #[cfg(feature = "std")]

@@ -42,3 +42,52 @@ impl fmt::Display for Unmet {
 }
 
 impl Error for Unmet {}
+
+/// A row is in another state than the one that was asked for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[non_exhaustive]
+pub struct OtherState {
+    /// The state that was asked for.
+    pub expected: &'static str,
+    /// The state of the row.
+    pub found: &'static str,
+}
+
+impl fmt::Display for OtherState {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "expected the state `{}`, found `{}`", self.expected, self.found)
+    }
+}
+
+impl Error for OtherState {}
+
+/// A single row cannot execute a command: it addresses, reads or changes another row, or may delete this one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[non_exhaustive]
+pub struct NeedsStore;
+
+impl fmt::Display for NeedsStore {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("this command needs another row or may delete this one: send it to the store")
+    }
+}
+
+impl Error for NeedsStore {}
+
+/// A machine has no such transition in its state, or none whose guard holds.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[non_exhaustive]
+pub struct RefusedTransition {
+    /// The name of the transition.
+    pub transition: &'static str,
+    /// The state of the machine.
+    pub state: &'static str,
+}
+
+impl fmt::Display for RefusedTransition {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "`{}` is refused in state `{}`", self.transition, self.state)
+    }
+}
+
+impl Error for RefusedTransition {}

@@ -111,7 +111,7 @@ pub(crate) struct FieldDecl {
 }
 
 /// A reference to a type.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) enum TypeRef {
     Named(Name),
     List(Box<TypeRef>),

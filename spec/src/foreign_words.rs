@@ -62,7 +62,7 @@ pub(crate) fn base_type(word: &str) -> Option<Advice> {
             write("Int", "write `Int`; `newtype Name(Int in 0..=100)` restricts it to a range")
         }
         "f32" | "f64" | "float" | "double" | "decimal" | "numeric" => {
-            explain("there are no fractions: count in a smaller unit, as an `Int`")
+            explain("count in a smaller unit, as an `Int`; `type Name = f64;` declares a fraction that is only copied")
         }
         "bool" | "boolean" => write("Bool", "write `Bool`"),
         "str" | "string" | "text" | "char" | "varchar" | "uuid" => write("String", "write `String`"),

@@ -3,6 +3,7 @@
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
 use crate::ir::{Expr, RuleBody, SpanId};
+use crate::parse::with_self_as;
 use crate::source;
 use proc_macro2::{Group, Ident, Punct, Spacing, Span, TokenStream, TokenTree};
 
@@ -33,15 +34,6 @@ pub fn parse_row_condition(declaration: TokenStream, entity: &str, text: &str) -
         Expr::Quantified { body, .. } => Ok(*body),
         _ => Err(wrong("expected one condition")),
     }
-}
-
-fn with_self_as(name: &str, tokens: TokenStream) -> TokenStream {
-    let each = tokens.into_iter().map(|token| match token {
-        TokenTree::Ident(word) if word == "self" => TokenTree::Ident(Ident::new(name, word.span())),
-        TokenTree::Group(group) => Group::new(group.delimiter(), with_self_as(name, group.stream())).into(),
-        other => other,
-    });
-    each.collect()
 }
 
 fn wrong(message: &str) -> Vec<Diagnostic> {

@@ -1,10 +1,12 @@
 //! Tests of generated code: typed calls, stores, views and the wire format.
 
 mod checkout;
+mod formats;
 mod forum;
 mod generated_api;
 mod loom_agent_typed;
 mod loom_agent_wire;
+mod machines;
 mod messages;
 mod rows;
 mod schema;

@@ -6,6 +6,7 @@
 use super::claims::Notes;
 use super::samples::samples;
 use super::{Paired, Versions, paired};
+use selvedge_spec::internal::RustType;
 use selvedge_spec::internal::key_sources;
 use selvedge_spec::interpret::wire;
 use selvedge_spec::ir::{Command, Entity, Field, Payload, System, Type, TypeKind};
@@ -182,7 +183,7 @@ fn refused((writer, written): (&System, &Field), (reader, read): (&System, &Fiel
 }
 
 /// Finds a place at which two types can have equal values with different meanings: references to different entities,
-/// different external types, or a number and a duration. Returns both types in words.
+/// different external or Rust types, or a number and a duration. Returns both types in words.
 pub(crate) fn exchanged_meaning(
     (one, first): (&System, &Type),
     (other, second): (&System, &Type),
@@ -198,6 +199,12 @@ pub(crate) fn exchanged_meaning(
         (one.underlying_type(first), other.underlying_type(second))
     {
         return exchanged_meaning((one, first), (other, second));
+    }
+
+    // Only a Rust type knows its values, so no sample can show that another type has the same.
+    let paths = [RustType::of(one, first), RustType::of(other, second)].map(|rust| rust.map(|rust| rust.path));
+    if paths[0] != paths[1] {
+        return Some(paths.map(|path| path.map_or("a declared type".to_owned(), |path| format!("`{path}`"))).into());
     }
 
     let units = [one.is_duration(first), other.is_duration(second)];

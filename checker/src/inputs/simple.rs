@@ -18,7 +18,7 @@ pub(crate) fn default(system: &System, ty: &Type) -> Value {
             TypeKind::Newtype(_, Some(range)) => Value::Int(0.clamp(range.low, range.high)),
             TypeKind::Newtype(base, None) => default(system, base).fitted(system, ty),
             TypeKind::Enum(_) => Value::Variant(0),
-            TypeKind::External(_) => Value::json(&serde_json::Value::Null),
+            TypeKind::External(_) => Value::json(&serde_json::Value::Null).fitted(system, ty),
             TypeKind::Record(fields) => {
                 let fields = fields.iter().map(|field| (!field.optional).then(|| default(system, &field.ty)));
                 Value::Record(fields.collect())
@@ -45,7 +45,7 @@ pub(crate) fn sample(system: &System, ty: &Type, way: &[Step]) -> Value {
             TypeKind::Newtype(_, Some(range)) => Value::Int(number.clamp(range.low, range.high)),
             TypeKind::Newtype(base, None) => sample(system, base, way).fitted(system, ty),
             TypeKind::Enum(variants) => Value::Variant(variants.len().saturating_sub(1)),
-            TypeKind::External(_) => Value::json(&serde_json::json!({ "any": number })),
+            TypeKind::External(_) => Value::json(&serde_json::json!({ "any": number })).fitted(system, ty),
             TypeKind::Record(fields) => {
                 let fields = fields.iter().enumerate();
                 let values = fields.map(|(index, field)| {

@@ -1,6 +1,7 @@
 //! The definitions of a declaration, by the position of their names.
 
 use selvedge_spec::Uses;
+use selvedge_spec::internal::RustType;
 use selvedge_spec::ir::{At, Command, Entity, EntityId, Field, Name, System, TypeKind};
 use selvedge_spec::print::Printer;
 use std::collections::BTreeMap;
@@ -88,6 +89,7 @@ impl DefinitionCollector<'_> {
         for def in system.types.iter().filter(|def| !def.is_built_in() && def.states_of.is_none()) {
             let name = &def.name;
             let signature = match &def.kind {
+                _ if let Some(rust) = RustType::of_def(def) => format!("type {name} = {};", rust.path),
                 TypeKind::Newtype(base, range) => {
                     format!("newtype {name}({});", self.printer.base_of(def, base, *range))
                 }

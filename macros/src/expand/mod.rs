@@ -7,7 +7,7 @@
 //! |---|---|
 //! | `store` | the store: dispatcher, access to rows, views, `impl Store` |
 //! | `commands` | typed methods, their outcomes and errors, `Outcome`, bare moves, and the compile errors for illegal calls |
-//! | `states` | rows, a type for each state, typed rows, getters |
+//! | `states` | rows, a type for each state, typed rows, getters, carried values |
 //! | `types` | declared types, inputs, events and errors, with their wire forms |
 //! | `expressions` | guards, paths and constants inside function bodies |
 //! | `scope` | nothing by itself: identifiers, paths and documentation for all of the above |
@@ -32,14 +32,14 @@ pub(crate) use skeleton::expand_skeleton;
 use commands::illegal_calls::{IllegalCalls, expand_accepts_traits, expand_calls_in_any_state};
 use commands::state_modules::StateModules;
 use commands::touched_rows::is_multi_row;
-use commands::{bare_moves, effects, replies, typed_methods};
+use commands::{bare_moves, describe, effects, replies, typed_methods};
 use proc_macro2::TokenStream;
 use quote::quote;
 use scope::Scope;
 use selvedge_spec::Spans;
 use selvedge_spec::internal::Extras;
 use selvedge_spec::ir::{EntityId, System};
-use states::{any_state, may_become, row, state_types, typed_row};
+use states::{any_state, carried, may_become, row, state_types, typed_row};
 use types::payloads;
 
 /// Expands a declaration without errors. `krate` is the path to the runtime crate.
@@ -73,13 +73,14 @@ pub(crate) fn expand(system: &System, extras: &Extras, spans: &Spans, krate: &To
         #(#view_rows)*
     };
 
-    // A macro of the runtime defines `Reply`, so the module does not find it among the items.
-    let module = exports::expand_private_module(&items, &scope);
-    quote! {
-        #module
-        #[allow(unused_imports, unreachable_pub)]
-        pub use self::__lifecycle::Reply;
+    let mut module = exports::Module::new(items);
+    module.export("Reply");
+    for (index, entity) in system.entities.iter().enumerate() {
+        module.add_unreserved(carried::expand_typed_alias(entity, &scope));
+        module.add_unreserved(carried::expand_any_alias(entity, &scope));
+        module.add_unreserved(store::generic_calls::expand_generic_trait(EntityId(index), &scope));
     }
+    module.expand(&scope)
 }
 
 /// Expands the types that are data only: declared types, inputs, events, errors, and the enums of states.
@@ -96,7 +97,8 @@ fn expand_data(scope: &Scope<'_>) -> TokenStream {
 fn expand_entity(id: EntityId, scope: &Scope<'_>) -> TokenStream {
     let entity = scope.system.entity(id);
     let row = row::expand_row(entity, scope);
-    let typed_row = typed_row::expand_typed_row(entity, scope);
+    let typed_row = typed_row::expand_typed_row(entity, &describe::transition_table(id, scope), scope);
+    let carrying_methods = carried::expand_methods(entity, scope);
     let any_enum = any_state::expand_any_enum(entity, scope);
     let modules = StateModules::new(id, scope);
     let illegal = IllegalCalls::new(id, scope);
@@ -109,7 +111,7 @@ fn expand_entity(id: EntityId, scope: &Scope<'_>) -> TokenStream {
     let entity_module = scope
         .expand_entity_module(entity, &quote!(#state_types #state_modules #accepts_traits #may_become #illegal_traits));
 
-    let state_methods = entity.state_ids().map(|state| typed_methods::expand_state_methods(id, state, scope));
+    let state_methods = typed_methods::expand_typed_methods(id, scope);
     let reply_conversions = modules.expand_reply_conversions(scope);
     let moves = bare_moves::expand_bare_moves(id, scope);
     let illegal_methods = illegal.expand_methods(scope);
@@ -120,7 +122,8 @@ fn expand_entity(id: EntityId, scope: &Scope<'_>) -> TokenStream {
         #typed_row
         #any_enum
         #entity_module
-        #(#state_methods)*
+        #state_methods
+        #carrying_methods
         #reply_conversions
         #moves
         #illegal_methods

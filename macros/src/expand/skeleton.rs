@@ -1,7 +1,7 @@
 //! The expansion of a declaration with errors: its types only. Code that names them then causes no further errors.
 
 use super::expand_data;
-use super::exports::expand_private_module;
+use super::exports::Module;
 use super::scope::Scope;
 use super::states::state_types::expand_state_types;
 use proc_macro2::TokenStream;
@@ -14,6 +14,10 @@ use std::collections::BTreeSet;
 /// Expands the data types and the states. `krate` is the path to the runtime crate.
 pub(crate) fn expand_skeleton(system: &System, extras: &Extras, spans: &Spans, krate: &TokenStream) -> TokenStream {
     let mut system = system.clone();
+    if extras.machine.is_some() {
+        // Its inputs are rarely named, and would displace the states of the same names.
+        system.commands.clear();
+    }
     let duplicates = drop_duplicates(&mut system);
     let mut scope = Scope::new(&system, extras, spans, krate);
     scope.duplicates = duplicates;
@@ -22,7 +26,7 @@ pub(crate) fn expand_skeleton(system: &System, extras: &Extras, spans: &Spans, k
         scope.expand_entity_module(entity, &state_types)
     });
     let data = expand_data(&scope);
-    expand_private_module(&quote!(#data #(#states)*), &scope)
+    Module::new(quote!(#data #(#states)*)).expand(&scope)
 }
 
 /// Drops the items that repeat a name. The error has been reported, and rustc would report it again for each derived

@@ -9,4 +9,5 @@
 mod data;
 mod newtypes;
 mod replies;
+mod rust_type;
 mod states;

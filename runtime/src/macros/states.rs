@@ -1,10 +1,53 @@
 //! Typed rows, and their methods for illegal calls and bare moves.
 
-/// Implements `Clone`, `Debug`, `Eq`, `Hash` and `Serialize` of a typed row, all with those of its stored row.
+/// Implements `Clone`, `Debug`, `Eq`, `Hash` and the wire form of a typed row, all with those of its stored row, and
+/// its conversions.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __selvedge_typed_row {
-    ($name:ident<$row:ident>) => {
+    ($name:ident<$row:ident, $any:ident, $state:path>) => {
+        #[automatically_derived]
+        impl<S: $state, R: $crate::Hold<$row>> ::core::convert::TryFrom<$any<R>> for $name<S, R> {
+            type Error = $crate::Rejected<$any<R>, $crate::OtherState>;
+
+            fn try_from(any: $any<R>) -> ::core::result::Result<Self, Self::Error> {
+                if any.state() == S::STATE {
+                    return ::core::result::Result::Ok(Self::of(any.into_row()));
+                }
+                let error = $crate::__private::typed::other_state(S::STATE.name(), any.state().name());
+                ::core::result::Result::Err($crate::Rejected { subject: any, error })
+            }
+        }
+
+        #[automatically_derived]
+        impl<S> ::core::convert::From<$name<S>> for $row {
+            fn from(typed: $name<S>) -> Self {
+                *typed.row
+            }
+        }
+
+        #[automatically_derived]
+        impl<S: $state> $crate::wire::Decode for $name<S> {
+            fn decode(doc: $crate::wire::Doc) -> ::core::result::Result<Self, $crate::wire::WireError> {
+                let any: $any = $crate::wire::Decode::decode(doc)?;
+                <Self as ::core::convert::TryFrom<$any>>::try_from(any)
+                    .map_err(|other| ::core::convert::From::from(other.error))
+            }
+
+            fn shape() -> $crate::__private::Shape {
+                <$row as $crate::wire::Decode>::shape()
+            }
+        }
+
+        #[automatically_derived]
+        impl<'de, S: $state> $crate::__private::Deserialize<'de> for $name<S> {
+            fn deserialize<Decoder: $crate::__private::Deserializer<'de>>(
+                deserializer: Decoder,
+            ) -> ::core::result::Result<Self, Decoder::Error> {
+                $crate::wire::deserialize(deserializer)
+            }
+        }
+
         #[automatically_derived]
         impl<S, R: ::core::clone::Clone> ::core::clone::Clone for $name<S, R> {
             fn clone(&self) -> Self {
@@ -80,12 +123,41 @@ macro_rules! __selvedge_any_state {
             /// Borrows the stored data.
             #[must_use]
             pub fn row(&self) -> &$row {
-                match self { $(Self::$state(typed) => typed.row(),)* }
+                self.__holder()
             }
 
             /// Unwraps the row.
             fn into_row(self) -> R {
                 match self { $(Self::$state(typed) => typed.row,)* }
+            }
+
+            fn __holder(&self) -> &R {
+                match self { $(Self::$state(typed) => &typed.row,)* }
+            }
+
+            /// Borrows the holder. Whoever changes the state must call `__rewrap`.
+            fn __holder_mut(&mut self) -> &mut R {
+                match self { $(Self::$state(typed) => &mut typed.row,)* }
+            }
+
+            /// Moves the row to the variant of its new state.
+            #[inline]
+            fn __rewrap(&mut self) {
+                $crate::__private::typed::replace(self, |any| Self::of(any.into_row()));
+            }
+        }
+
+        #[automatically_derived]
+        impl ::core::convert::From<$row> for $name {
+            fn from(row: $row) -> Self {
+                Self::of($crate::__private::Box::new(row))
+            }
+        }
+
+        #[automatically_derived]
+        impl ::core::convert::From<$name> for $row {
+            fn from(any: $name) -> Self {
+                *any.into_row()
             }
         }
 
@@ -128,6 +200,50 @@ macro_rules! __selvedge_any_state {
     };
 }
 
+/// Defines the methods by which a typed row, and a row in any state, carry a value.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! __selvedge_carrier {
+    ($typed_row:ident<$row:ident, $any:ident> $($names:ident)*) => {
+        $crate::__selvedge_carrier! { @$typed_row<S> $row, self self.row, &self.row, &mut self.row, $($names)* }
+        $crate::__selvedge_carrier! { @$any<> $row, self self.into_row(), self.__holder(), self.__holder_mut(), $($names)* }
+    };
+    (
+        @$name:ident<$($state:ident)?> $row:ident, $this:ident $owned:expr, $shared:expr, $unique:expr,
+        $carry:ident $carried:ident $carried_mut:ident $into_carried:ident $into_parts:ident
+    ) => {
+        impl<$($state)?> $name<$($state)?> {
+            /// Adds a value that moves with the row through every transition. No check and no wire form sees it.
+            pub fn $carry<R>($this, value: R) -> $name<$($state,)? $crate::With<$row, R>> {
+                $name::of($crate::__private::typed::with(*$owned, value))
+            }
+        }
+
+        impl<$($state,)? R> $name<$($state,)? $crate::With<$row, R>> {
+            /// Borrows the carried value.
+            pub fn $carried(&$this) -> &R {
+                $crate::__private::typed::carried($shared)
+            }
+
+            /// Borrows the carried value for changes.
+            pub fn $carried_mut(&mut $this) -> &mut R {
+                $crate::__private::typed::carried_mut($unique)
+            }
+
+            /// Drops the row and returns the carried value.
+            pub fn $into_carried($this) -> R {
+                $crate::__private::typed::into_parts($owned).1
+            }
+
+            /// Separates the row, which gets a box, and the carried value.
+            pub fn $into_parts($this) -> ($name<$($state)?>, R) {
+                let (row, value) = $crate::__private::typed::into_parts($owned);
+                ($name::of($crate::__private::Box::new(row)), value)
+            }
+        }
+    };
+}
+
 /// Defines the hidden methods for the illegal commands and moves of a state. Calling one is a compile error.
 ///
 /// Each method has a bound that no type satisfies. `for<'illegal>` defers the check to the caller, so that the method
@@ -136,13 +252,14 @@ macro_rules! __selvedge_any_state {
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __selvedge_illegal {
-    ($typed_row:ident<$state:ty> { $($method:ident($($input:ident $(, $now:ty)?)?) [$($bound:tt)+];)* }) => {
+    ($typed_row:ident<$state:ty> { $($method:ident($($input:ty),*) [$($bound:tt)+];)* }) => {
         #[doc(hidden)]
         #[allow(unused_lifetimes, clippy::unused_self, clippy::needless_pass_by_value, clippy::extra_unused_lifetimes)]
+        #[allow(clippy::too_many_arguments)]
         impl<R> $typed_row<$state, R> {
             $(
                 #[doc(hidden)]
-                pub fn $method(self $(, _: $input $(, _: $now)?)?) -> $crate::__private::Illegal
+                pub fn $method(self $(, _: $input)*) -> $crate::__private::Illegal
                 where
                     for<'illegal> $($bound)+,
                 {
@@ -157,13 +274,14 @@ macro_rules! __selvedge_illegal {
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __selvedge_store_only {
-    ($any_row:ident { $($method:ident($input:ident);)* }) => {
+    ($any_row:ident { $($method:ident($($parameter:ty),*) $input:ident;)* }) => {
         #[doc(hidden)]
         #[allow(unused_lifetimes, clippy::unused_self, clippy::needless_pass_by_value, clippy::extra_unused_lifetimes)]
+        #[allow(clippy::too_many_arguments)]
         impl<R> $any_row<R> {
             $(
                 #[doc(hidden)]
-                pub fn $method(self, _: $input) -> $crate::__private::Illegal
+                pub fn $method(self $(, _: $parameter)*) -> $crate::__private::Illegal
                 where
                     for<'illegal> $input: $crate::__private::NeedsNoStore,
                 {

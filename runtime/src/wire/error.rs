@@ -81,3 +81,9 @@ impl From<crate::Unmet> for WireError {
         Self { path: unmet.path.to_string(), message, place: None }
     }
 }
+
+impl From<crate::OtherState> for WireError {
+    fn from(other: crate::OtherState) -> Self {
+        Self::new(other.to_string()).under("state")
+    }
+}

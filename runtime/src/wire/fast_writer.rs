@@ -78,6 +78,12 @@ macro_rules! unsupported {
 
 pub(super) use unsupported;
 
+macro_rules! as_i64 {
+    ($($method:ident($type:ty);)*) => {
+        $(fn $method(self, value: $type) -> Result<(), Unsupported> { self.serialize_i64(value.into()) })*
+    };
+}
+
 impl<'t> Serializer for Writer<'t> {
     type Ok = ();
     type Error = Unsupported;
@@ -97,6 +103,15 @@ impl<'t> Serializer for Writer<'t> {
     fn serialize_i64(self, value: i64) -> Result<(), Unsupported> {
         self.0.push_str(itoa::Buffer::new().format(value));
         Ok(())
+    }
+
+    as_i64! {
+        serialize_u8(u8);
+        serialize_u16(u16);
+        serialize_u32(u32);
+        serialize_i8(i8);
+        serialize_i16(i16);
+        serialize_i32(i32);
     }
 
     fn serialize_str(mut self, value: &str) -> Result<(), Unsupported> {
@@ -135,12 +150,6 @@ impl<'t> Serializer for Writer<'t> {
     }
 
     unsupported! {
-        serialize_i8(i8) -> ();
-        serialize_i16(i16) -> ();
-        serialize_i32(i32) -> ();
-        serialize_u8(u8) -> ();
-        serialize_u16(u16) -> ();
-        serialize_u32(u32) -> ();
         serialize_u64(u64) -> ();
         serialize_f32(f32) -> ();
         serialize_f64(f64) -> ();

@@ -21,6 +21,7 @@ mod error;
 mod fast_writer;
 mod fields;
 mod forms;
+pub(crate) mod integers;
 pub(crate) mod probe;
 mod scan;
 pub(crate) mod shape;

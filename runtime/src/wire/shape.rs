@@ -29,6 +29,18 @@ pub enum Shape {
     Json,
     /// `bool`
     Bool,
+    /// `u8`
+    U8,
+    /// `u16`
+    U16,
+    /// `u32`
+    U32,
+    /// `i8`
+    I8,
+    /// `i16`
+    I16,
+    /// `i32`
+    I32,
     /// `i64`
     I64,
     /// A string.
@@ -101,6 +113,12 @@ impl<'de> DeserializeSeed<'de> for Expected<'_> {
         self.is_self_describing |= deserializer.is_human_readable();
         match self.shape {
             Shape::Bool => deserializer.deserialize_bool(self),
+            Shape::U8 => deserializer.deserialize_u8(self),
+            Shape::U16 => deserializer.deserialize_u16(self),
+            Shape::U32 => deserializer.deserialize_u32(self),
+            Shape::I8 => deserializer.deserialize_i8(self),
+            Shape::I16 => deserializer.deserialize_i16(self),
+            Shape::I32 => deserializer.deserialize_i32(self),
             Shape::I64 => deserializer.deserialize_i64(self),
             Shape::Unknown => Doc::deserialize(deserializer),
             _ if self.is_self_describing => deserializer.deserialize_any(self),
@@ -129,7 +147,7 @@ impl<'de> Visitor<'de> for Expected<'_> {
         let kind = match self.shape {
             Shape::Unknown | Shape::Json => "a JSON value",
             Shape::Bool => "`true` or `false`",
-            Shape::I64 => "an integer",
+            Shape::U8 | Shape::U16 | Shape::U32 | Shape::I8 | Shape::I16 | Shape::I32 | Shape::I64 => "an integer",
             Shape::Text => "a text",
             Shape::List(_) => "a list",
             Shape::Record(..) | Shape::Variant(..) => "a map",

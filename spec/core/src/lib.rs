@@ -28,6 +28,7 @@ pub mod internal {
     pub use crate::ir::constants::{constants_in, outcome_conditions, rule_conditions};
     pub use crate::ir::lifecycle::initial_names;
     pub use crate::ir::records::RecordComparison;
+    pub use crate::ir::rust_type::RustType;
     pub use crate::ir::text::{Lengths, made_up};
     pub use crate::ir::types::range;
     #[cfg(feature = "interpreter")]

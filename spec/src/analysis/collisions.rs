@@ -8,6 +8,7 @@
 use super::scope::GlobalScope;
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
+use crate::extras::Extras;
 use crate::ir::{CommandId, Entity, Name, SpanId, System};
 use crate::name_map::NameMap;
 use crate::spelling::{pascal, snake};
@@ -66,14 +67,15 @@ impl<'a> Namespace<'a> {
         let problem = Diagnostic::new(Code::NameCollision, name.at, message);
         self.scope.report(match at {
             Some(at) => problem.related(*at, "the other one").help("rename one of them"),
+            None if rust == "Error" => problem.help("rename the declared one, for example to `Failed`"),
             None => problem.help("rename the declared one"),
         });
     }
 }
 
 /// Reports all collisions.
-pub(super) fn check(system: &System, by_entity: &[Vec<CommandId>], scope: &GlobalScope<'_>) {
-    items(system, by_entity, scope);
+pub(super) fn check(system: &System, extras: &Extras, by_entity: &[Vec<CommandId>], scope: &GlobalScope<'_>) {
+    items(system, extras, by_entity, scope);
     for (entity, commands) in system.entities.iter().zip(by_entity) {
         row_methods(entity, commands.iter().map(|id| &system.command(*id).name), scope);
     }
@@ -82,7 +84,7 @@ pub(super) fn check(system: &System, by_entity: &[Vec<CommandId>], scope: &Globa
 }
 
 /// Items at the top of the module. Modules share their namespace.
-fn items(system: &System, by_entity: &[Vec<CommandId>], scope: &GlobalScope<'_>) {
+fn items(system: &System, extras: &Extras, by_entity: &[Vec<CommandId>], scope: &GlobalScope<'_>) {
     let mut space = Namespace::new(scope, &ITEMS, "the expansion's own");
     if system.has_more_events() {
         space.reserve(&["RowKey"], "the expansion's own");
@@ -115,7 +117,11 @@ fn items(system: &System, by_entity: &[Vec<CommandId>], scope: &GlobalScope<'_>)
         space.add(error.name.text.clone(), "error", &error.name);
     }
     for command in &system.commands {
-        space.add(command.name.text.clone(), "command", &command.name);
+        // The inputs of a machine have a module of their own, because `open` often leads to `Open`.
+        let has_state = |entity: &Entity| entity.states.iter().any(|state| state.name.text == command.name.text);
+        if extras.machine.is_none() || !system.entities.iter().any(has_state) {
+            space.add(command.name.text.clone(), "command", &command.name);
+        }
     }
     for view in &system.views {
         // The store of a single entity has the name of its first view.

@@ -226,6 +226,9 @@ fn unused_types(context: &Context, system: &System, scope: &GlobalScope<'_>) {
     let added = context.service_types()..=context.service_types() + scope.state_types.len();
     let declared = named.iter().enumerate().filter(|(index, _)| !added.contains(index));
     for (decl, _) in context.types.iter().zip(declared).filter(|(_, (_, named))| !**named) {
+        if context.extras.is_rust_integer(&decl.name) {
+            continue;
+        }
         let message = format!("nothing in the system names the type `{}`", decl.name);
         lint(scope, &decl.attributes, Code::UnusedType, &decl.name, message);
     }

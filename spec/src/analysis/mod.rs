@@ -18,12 +18,14 @@ mod isolation;
 mod lifecycle;
 mod lints;
 mod liveness;
+mod machine;
 mod members;
 mod messages;
 mod overflow;
 mod queries;
 mod ranges;
 mod rules;
+mod rust_types;
 mod scope;
 mod state_names;
 mod supplied;
@@ -84,6 +86,10 @@ pub(crate) fn check(context: &Context, poisoned: NameSet, sink: &Sink, is_expand
         commands::commands(context, &scope, &styles, &system, &members).into_iter().unzip();
     system.commands = commands;
     types::check_sets(&system, &scope);
+    rust_types::check(&system, &scope);
+    if context.extras.machine.is_some() {
+        machine::check(&system, &scope);
+    }
     let by_entity = commands_by_entity(&system);
     facts::assume_first_rows(context, &mut system);
     facts::analyse(context, &mut system, &sound, &by_entity, &scope);
@@ -106,7 +112,7 @@ pub(crate) fn check(context: &Context, poisoned: NameSet, sink: &Sink, is_expand
     // With errors, the ids of the service may point outside it.
     if is_expanded && (system.boundary.is_none() || sink.count() == 0) {
         let service = system.service();
-        collisions::check(&service, &commands_by_entity(&service), &scope);
+        collisions::check(&service, &context.extras, &commands_by_entity(&service), &scope);
     }
     // Unused declarations can only be determined if there are no errors.
     let clean = sink.count() == 0;

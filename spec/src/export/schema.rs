@@ -1,5 +1,6 @@
 //! JSON Schema of the wire format. It is as strict as the decoders, except for the points listed in `docs/reference/exports.md`.
 
+use crate::internal::RustType;
 use crate::ir::{
     Command, Entity, Fact, Facts, Field, IntRange, IntSet, Known, Payload, Presence, Slot, StateId, System, Type,
     TypeDef, TypeKind, View,
@@ -74,6 +75,7 @@ impl Schema<'_> {
     pub(super) fn definition(&self, def: &TypeDef) -> Value {
         match &def.kind {
             _ if let Some(length) = def.length => limited_text(length),
+            _ if let Some(rust) = RustType::of_def(def) => rust_type(&rust),
             TypeKind::Newtype(_, Some(IntRange { low, high })) => {
                 json!({ "type": "integer", "minimum": low, "maximum": high })
             }
@@ -281,4 +283,23 @@ fn integers(set: &IntSet) -> Value {
 /// The schema of a text with these lengths.
 pub(super) fn limited_text(IntRange { low, high }: IntRange) -> Value {
     json!({ "type": "string", "minLength": low, "maxLength": high })
+}
+
+/// The schema of a Rust type. Only the type itself knows all its values, so the schema may accept more.
+fn rust_type(rust: &RustType<'_>) -> Value {
+    let mut schema = if rust.is_comparable() {
+        json!({ "type": "string", "examples": [rust.fitted_text("a")] })
+    } else {
+        let examples: Vec<Value> = rust.examples.iter().filter_map(|text| text.parse().ok()).collect();
+        json!({ "examples": examples })
+    };
+
+    match rust.path.trim_start_matches("::") {
+        "uuid::Uuid" => schema["format"] = json!("uuid"),
+        "rust_decimal::Decimal" => schema["type"] = json!(["string", "number"]),
+        "f32" | "f64" => schema["type"] = json!("number"),
+        "u64" | "usize" => schema["type"] = json!("integer"),
+        _ => {}
+    }
+    schema
 }

@@ -47,7 +47,7 @@ impl<'n, 't> Spaces<'n, 't> {
                         (angles[start], angles[index]) = (true, true);
                     }
                 }
-                SyntaxKind::Word(_) | SyntaxKind::Operator("," | "?") => {}
+                SyntaxKind::Word(_) | SyntaxKind::Operator("," | "?" | "::") => {}
                 _ => open.clear(),
             }
         }
@@ -76,7 +76,7 @@ impl<'n, 't> Spaces<'n, 't> {
         match &self.nodes[index].kind {
             SyntaxKind::Operator("," | ";" | ":" | "?" | "." | ".." | "..=" | "::") => true,
             SyntaxKind::Operator("<" | ">") => self.angles[index],
-            SyntaxKind::Group("[", ..) => matches!(left, SyntaxKind::Word(_)),
+            SyntaxKind::Group("[", ..) => matches!(left, SyntaxKind::Word(word) if *word != "like"),
             SyntaxKind::Group("(", ..) => match left {
                 SyntaxKind::Word(word) => !KEYWORDS.contains(word),
                 _ => false,

@@ -11,7 +11,7 @@ pub(super) const WIDTH: usize = 120;
 const STEP: usize = 4;
 
 /// Items whose braces always span several lines.
-const TALL: [&str; 5] = ["context", "outside", "entity", "table", "command"];
+const TALL: [&str; 6] = ["context", "machine", "outside", "entity", "table", "command"];
 
 /// Formats a sequence of statements on indented lines. Every line ends with a line break.
 pub(super) fn block(nodes: &[SyntaxNode], indent: usize, ends: Ends) -> String {
@@ -68,7 +68,7 @@ fn item(nodes: &[SyntaxNode], indent: usize) -> String {
         return line;
     }
     let ends = match word {
-        Some("context") => Ends::Items,
+        Some("context" | "machine") => Ends::Items,
         Some("outside") if is_tall => Ends::Items,
         _ if is_tall && word.is_some_and(|word| TALL.contains(&word)) => Ends::Members,
         _ if body.iter().any(|node| node.is_operator(";")) => Ends::Members,

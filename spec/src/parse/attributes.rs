@@ -2,10 +2,12 @@
 
 use super::Parsed;
 use super::cursor::Cursor;
+use super::rust_types::rust_path;
 use crate::ast::{Allow, Attributes};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
-use crate::ir::SpanId;
+use crate::extras::Extras;
+use crate::ir::{Name, SpanId};
 use proc_macro2::Delimiter;
 use std::cell::Cell;
 
@@ -13,14 +15,28 @@ use std::cell::Cell;
 #[derive(Default)]
 pub(super) struct RustAttributes {
     pub(super) no_bare_moves: Option<SpanId>,
+    pub(super) derives: Vec<Name>,
 }
 
 impl RustAttributes {
+    /// Gives the derives to the generated type of this name.
+    pub(super) fn derive_for(&mut self, name: &str, extras: &mut Extras) {
+        for path in std::mem::take(&mut self.derives) {
+            extras.derives.push((name.to_owned(), path));
+        }
+    }
+
     /// Reports the attributes that are left.
     pub(super) fn refuse(self, cursor: &Cursor<'_>) {
         if let Some(at) = self.no_bare_moves {
             let problem = Diagnostic::new(Code::Syntax, at, "`no_bare_moves` applies to a whole declaration");
             cursor.parser().sink.report(problem.help("put it before `context`"));
+        }
+        if let Some(path) = self.derives.first() {
+            let problem = Diagnostic::new(Code::Syntax, path.at, "`derive` is not allowed here");
+            let help = "put it before an enum, record, event, error, command, entity, machine, or newtype without a \
+                range; for other types, implement the trait by hand";
+            cursor.parser().sink.report(problem.help(help));
         }
     }
 }
@@ -32,7 +48,7 @@ pub(super) fn attributes(cursor: &mut Cursor<'_>) -> Parsed<Attributes> {
     Ok(attributes)
 }
 
-/// The same, and `#[no_bare_moves]`.
+/// The same, `#[no_bare_moves]` and `#[derive(Trait, ...)]`.
 pub(super) fn with_rust(cursor: &mut Cursor<'_>) -> Parsed<(Attributes, RustAttributes)> {
     let mut attributes = Attributes::default();
     let mut rust = RustAttributes::default();
@@ -52,8 +68,14 @@ pub(super) fn with_rust(cursor: &mut Cursor<'_>) -> Parsed<(Attributes, RustAttr
             attributes.allows.push(allow(&mut Cursor::inside(cursor.parser(), &list))?);
         } else if let Some(at) = inside.take_word("no_bare_moves") {
             rust.no_bare_moves = Some(at);
+        } else if inside.take_word("derive").is_some() {
+            let list = inside.group(Delimiter::Parenthesis, "`(` and the traits")?;
+            for mut piece in Cursor::inside(cursor.parser(), &list).split(',') {
+                rust.derives.push(rust_path(&mut piece)?);
+                piece.finish()?;
+            }
         } else {
-            return Err(inside.expected("`allow` or documentation").into());
+            return Err(inside.expected("`allow`, `derive`, `no_bare_moves` or documentation").into());
         }
         inside.end("`]`")?;
     }

@@ -114,7 +114,7 @@ fn guard(cursor: &mut Cursor<'_>) -> Parsed<(Option<ConditionDecl>, SpanId)> {
 }
 
 /// One effect. `row` is how a value reads the row that the effect changes.
-fn effect(cursor: &mut Cursor<'_>, row: &PathDecl) -> Parsed<EffectDecl> {
+pub(super) fn effect(cursor: &mut Cursor<'_>, row: &PathDecl) -> Parsed<EffectDecl> {
     if let Some(update) = foreign::update(cursor)? {
         return Ok(update);
     }
@@ -215,7 +215,7 @@ fn is_condition(tokens: &[TokenTree]) -> bool {
 }
 
 /// `{ a, b = input.c }`, `[a, b]`, `append(list, a)`, `none` or an operand
-fn value(cursor: &mut Cursor<'_>) -> Parsed<ValueDecl> {
+pub(super) fn value(cursor: &mut Cursor<'_>) -> Parsed<ValueDecl> {
     let at = cursor.location();
     if cursor.take_word("none").is_some() {
         return Ok(ValueDecl::None(at));

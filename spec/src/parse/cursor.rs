@@ -88,6 +88,12 @@ impl<'a> Cursor<'a> {
         &self.tokens[self.position..]
     }
 
+    /// Replaces the tokens that have not been consumed.
+    pub(super) fn replace_rest(&mut self, tokens: Vec<TokenTree>) {
+        self.tokens = tokens;
+        self.position = 0;
+    }
+
     /// Returns true if the last token is a pair of braces.
     pub(super) fn ends_with_braces(&self) -> bool {
         matches!(self.tokens.last(), Some(TokenTree::Group(group)) if group.delimiter() == Delimiter::Brace)

@@ -16,17 +16,7 @@ pub(super) fn entity(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<
     let before = cursor.parser().problems();
     let name = cursor.name("an entity")?;
     let body = cursor.group(Delimiter::Brace, "`{` and the entity's members")?;
-    let mut entity = EntityDecl {
-        attributes,
-        name,
-        key: None,
-        fields: Vec::new(),
-        states: Vec::new(),
-        groups: Vec::new(),
-        moves: Vec::new(),
-        resettable: None,
-        whole: true,
-    };
+    let mut entity = without_members(name, attributes);
     let parser = cursor.parser();
     for mut piece in Cursor::inside(parser, &body).split(';') {
         let parsed = member(&mut piece, &mut entity).and_then(|()| piece.finish());
@@ -36,7 +26,21 @@ pub(super) fn entity(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<
     Ok(entity)
 }
 
-fn member(cursor: &mut Cursor<'_>, entity: &mut EntityDecl) -> Parsed<()> {
+pub(super) fn without_members(name: Name, attributes: Attributes) -> EntityDecl {
+    EntityDecl {
+        attributes,
+        name,
+        key: None,
+        fields: Vec::new(),
+        states: Vec::new(),
+        groups: Vec::new(),
+        moves: Vec::new(),
+        resettable: None,
+        whole: true,
+    }
+}
+
+pub(super) fn member(cursor: &mut Cursor<'_>, entity: &mut EntityDecl) -> Parsed<()> {
     let attributes = attributes(cursor)?;
     // Before a colon, each keyword is the name of a field.
     if cursor.peek_word("key") && !cursor.is_followed_by(':') {
@@ -117,7 +121,7 @@ fn move_(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<MoveDecl> {
 }
 
 /// `A`, `{A, B}` or `any`
-fn from(cursor: &mut Cursor<'_>) -> Parsed<FromStates> {
+pub(super) fn from(cursor: &mut Cursor<'_>) -> Parsed<FromStates> {
     if let Some(group) = cursor.take_group(Delimiter::Brace) {
         return Ok(FromStates::Named(names(&mut Cursor::inside(cursor.parser(), &group), "a state")));
     }

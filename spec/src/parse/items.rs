@@ -1,9 +1,9 @@
 //! The items of a context. The first word selects the production.
 
-use super::attributes::attributes;
+use super::attributes::with_rust;
 use super::cursor::Cursor;
-use super::{Parsed, bound, command, entity, literal, rule, table, types, unknown_word, view, wire};
-use crate::ast::{ActorDecl, Attributes, Context, FieldDecl, SuppliedDecl};
+use super::{Parsed, bound, command, entity, literal, rule, rust_types, table, types, unknown_word, view, wire};
+use crate::ast::{ActorDecl, Attributes, Context, FieldDecl, SuppliedDecl, TypeDeclKind};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
 use crate::foreign_words;
@@ -11,7 +11,7 @@ use crate::ir::RuleKind;
 use crate::spelling::nearest;
 
 /// The keywords of all items.
-pub(super) const ALL: [&str; 21] = [
+pub(super) const ALL: [&str; 22] = [
     "wire",
     "const",
     "actor",
@@ -20,6 +20,7 @@ pub(super) const ALL: [&str; 21] = [
     "enum",
     "record",
     "external",
+    "type",
     "entity",
     "table",
     "error",
@@ -38,7 +39,7 @@ pub(super) const ALL: [&str; 21] = [
 /// Returns true if an item with this keyword ends with `;` instead of a closing brace. A misspelled keyword counts as
 /// the most similar one.
 pub(super) fn ends_at_semicolon(word: &str) -> bool {
-    if matches!(word, "type" | "timer") {
+    if word == "timer" {
         return true;
     }
     let meant = if ALL.contains(&word) { Some(word) } else { synonym(word).or_else(|| nearest(word, ALL)) };
@@ -50,6 +51,7 @@ pub(super) fn ends_at_semicolon(word: &str) -> bool {
                 | "supplied"
                 | "newtype"
                 | "external"
+                | "type"
                 | "always"
                 | "never"
                 | "reach"
@@ -70,7 +72,7 @@ fn synonym(word: &str) -> Option<&'static str> {
 
 /// Parses one item and adds it to the context.
 pub(super) fn item(cursor: &mut Cursor<'_>, context: &mut Context) -> Parsed<()> {
-    let attributes = attributes(cursor)?;
+    let (attributes, mut rust) = with_rust(cursor)?;
     let Some(word) = cursor.peek_any_word() else {
         return Err(cursor.expected("an item such as `entity` or `command`").into());
     };
@@ -90,6 +92,7 @@ pub(super) fn item(cursor: &mut Cursor<'_>, context: &mut Context) -> Parsed<()>
         "enum" => context.types.push(types::enum_(cursor, attributes)?),
         "record" => context.types.push(types::record(cursor, attributes)?),
         "external" => context.types.push(types::external(cursor, attributes)?),
+        "type" => rust_types::rust_type(cursor, attributes, context)?,
         "entity" => context.entities.push(entity::entity(cursor, attributes)?),
         "table" => context.tables.push(table::table(cursor)?),
         "error" => context.errors.push(types::error(cursor, attributes)?),
@@ -106,14 +109,33 @@ pub(super) fn item(cursor: &mut Cursor<'_>, context: &mut Context) -> Parsed<()>
             let message = format!("no item of a context starts with `{word}`");
             let help = match word.as_str() {
                 "timer" | "timeout" | "after" => foreign_words::TIMER,
-                "type" => "declare `enum Name { A, B }`, `newtype Name(Int);` or `record Name { field: Int }`",
                 _ => return Err(unknown_word(&word, at, message, "items", &ALL).into()),
             };
             return Err(Diagnostic::new(Code::Syntax, at, message).help(help).into());
         }
     }
 
+    if let Some(name) = derivable_type(meant.unwrap_or(&word), context) {
+        rust.derive_for(&name, &mut context.extras);
+    }
+    rust.refuse(cursor);
     Ok(())
+}
+
+/// The generated type that gets the derives of the last item with this keyword.
+///
+/// Rows and types with restricted values get none, because derived code sees their private fields.
+fn derivable_type(keyword: &str, context: &Context) -> Option<String> {
+    let name = match keyword {
+        "newtype" if matches!(context.types.last()?.kind, TypeDeclKind::Newtype(_, Some(_))) => return None,
+        "newtype" | "enum" | "record" => &context.types.last()?.name,
+        "event" => &context.events.last()?.name,
+        "error" => &context.errors.last()?.name,
+        "command" => &context.commands.last()?.name,
+        "entity" => return Some(format!("{}State", context.entities.last()?.name)),
+        _ => return None,
+    };
+    Some(name.text.clone())
 }
 
 /// `supplied name: Type;` or `supplied name: Type isolates;`

@@ -33,12 +33,15 @@ mod entity;
 mod habits;
 mod items;
 mod literal;
+mod machine;
 mod operand;
 mod outside;
 mod recovery;
 mod rule;
+mod rust_types;
 mod table;
 mod token;
+mod transition;
 mod types;
 mod view;
 mod wire;
@@ -53,6 +56,9 @@ use crate::spelling::nearest;
 use cursor::Cursor;
 use proc_macro2::{Delimiter, Span, TokenStream, TokenTree};
 use std::cell::{Cell, RefCell};
+
+#[cfg(feature = "checks")]
+pub(crate) use token::with_self_as;
 
 /// The result of a parsing function: the syntax node, or the first error in it.
 type Parsed<T> = Result<T, Box<Diagnostic>>;
@@ -73,6 +79,10 @@ struct Parser<'a> {
     constant_uses: RefCell<Vec<(Name, SpanId)>>,
     /// The names of all newtypes.
     newtypes: RefCell<NameSet>,
+    /// The names of all declared types, and of the Rust integers so far.
+    type_names: RefCell<NameSet>,
+    /// The Rust integers for which no newtype has been declared yet.
+    new_integers: RefCell<Vec<Name>>,
     /// The number of reported problems after which the text was read as it was meant.
     corrections: Cell<usize>,
 }
@@ -132,6 +142,8 @@ pub(crate) fn parse(tokens: TokenStream, spans: &Spans, sink: &Sink) -> Option<(
         constants: RefCell::default(),
         constant_uses: RefCell::default(),
         newtypes: RefCell::default(),
+        type_names: RefCell::default(),
+        new_integers: RefCell::default(),
         corrections: Cell::new(0),
     };
     let mut cursor = Cursor::over_text(&parser, tokens);
@@ -179,11 +191,14 @@ fn unknown_word(word: &str, at: SpanId, message: String, what: &str, known: &[&s
     Diagnostic::new(Code::Syntax, at, message).help(help).replacing(near)
 }
 
-/// `context name @ "version" { items }`
+/// `context name @ "version" { items }` or `machine Name @ "version" { parts }`
 fn context(cursor: &mut Cursor<'_>) -> Parsed<Context> {
-    let (attributes, rust) = attributes::with_rust(cursor)?;
-    cursor.word("context")?;
-    let name = context_name(cursor)?;
+    let (attributes, mut rust) = attributes::with_rust(cursor)?;
+    let is_machine = cursor.take_word("machine").is_some();
+    if !is_machine && cursor.take_word("context").is_none() {
+        return Err(cursor.expected("`context` or `machine`").into());
+    }
+    let name = if is_machine { cursor.name("a machine")? } else { context_name(cursor)? };
     let version = match cursor.take_punct("@") {
         Some(_) => Some(cursor.text("a version in quotes")?),
         None => None,
@@ -208,10 +223,19 @@ fn context(cursor: &mut Cursor<'_>) -> Parsed<Context> {
         bounds: Vec::new(),
         rules: Vec::new(),
         outside: None,
-        extras: Extras { no_bare_moves: rust.no_bare_moves.is_some() },
+        extras: Extras { no_bare_moves: rust.no_bare_moves.take().is_some() || is_machine, ..Extras::default() },
     };
+
     let parser = cursor.parser();
-    outside::all_items(Cursor::inside(parser, &body), &mut context);
+    let mut inside = Cursor::inside(parser, &body);
+    if is_machine {
+        rust.derive_for(&format!("{}State", context.name), &mut context.extras);
+        machine::machine(&mut inside, &mut context);
+    } else {
+        let items = std::iter::from_fn(|| inside.next_item()).collect();
+        outside::all_items(&inside, items, &mut context);
+    }
+    rust.refuse(cursor);
     context.constant_uses = parser.constant_uses.take();
     // Text after the context is an error of its own. The context stays valid.
     if !cursor.is_empty() {

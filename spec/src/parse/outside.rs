@@ -16,14 +16,18 @@ const CHECKS: [&str; 6] = ["bound", "always", "never", "reach", "hazard", "event
 const SERVICE_ONLY: [&str; 5] = ["wire", "table", "view", "supplied", "outside"];
 
 /// Parses the items of a context: the constants, because any item can use them, then the service, then the rest.
-pub(super) fn all_items(mut cursor: Cursor<'_>, context: &mut Context) {
+pub(super) fn all_items<'a>(cursor: &Cursor<'a>, items: Vec<Cursor<'a>>, context: &mut Context) {
     let parser = cursor.parser();
-    let (blocks, own): (Vec<_>, Vec<_>) =
-        std::iter::from_fn(|| cursor.next_item()).partition(|item| item.has_keyword("outside"));
+    let (blocks, own): (Vec<_>, Vec<_>) = items.into_iter().partition(|item| item.has_keyword("outside"));
     let has_blocks = !blocks.is_empty();
     let foreign: Vec<_> = parser.parse_each(blocks, outside).into_iter().flatten().collect();
     for name in own.iter().chain(&foreign).filter_map(|item| item.name_after_keyword("newtype")) {
         parser.newtypes.borrow_mut().insert(name);
+    }
+    for keyword in ["newtype", "enum", "record", "external", "type"] {
+        for name in own.iter().chain(&foreign).filter_map(|item| item.name_after_keyword(keyword)) {
+            parser.type_names.borrow_mut().insert(name);
+        }
     }
 
     let (foreign_constants, foreign): (Vec<_>, Vec<_>) =
@@ -32,6 +36,7 @@ pub(super) fn all_items(mut cursor: Cursor<'_>, context: &mut Context) {
     let parse = |mut item: Cursor<'_>, context: &mut Context| {
         let parsed = items::item(&mut item, context).and_then(|()| item.finish());
         parser.recover(&item, parsed);
+        parser.declare_integers(context);
     };
     // A record can contain every other constant, and the records above it.
     let (records, literals): (Vec<_>, Vec<_>) =

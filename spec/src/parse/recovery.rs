@@ -45,6 +45,18 @@ impl<'a> Cursor<'a> {
         Some(if is_closed { item } else { item.without_separator() })
     }
 
+    /// Consumes the tokens up to the next `separator`, which must come.
+    pub(super) fn take_until(&mut self, separator: char) -> Cursor<'a> {
+        let mut taken = Vec::new();
+        while let Some(token) = self.next() {
+            if is_punct(&token, separator) {
+                return Cursor::over_tokens(self.parser(), taken, End::before(&token)).followed_by(separator, None);
+            }
+            taken.push(token);
+        }
+        Cursor::over_tokens(self.parser(), taken, self.end.clone()).followed_by(separator, None).without_separator()
+    }
+
     /// Returns true if the next tokens can only start an item: an attribute, or an item keyword followed by a name.
     fn starts_item(&self) -> bool {
         match (self.peek(), self.peek_second()) {
@@ -54,7 +66,7 @@ impl<'a> Cursor<'a> {
                     .iter()
                     .any(|word| name == word);
                 // Earlier releases allow these as names before any word.
-                let is_keyword = !["table", "const", "outside", "supplied"].iter().any(|name| word == name);
+                let is_keyword = !["table", "const", "outside", "supplied", "type"].iter().any(|name| word == name);
                 is_name && is_keyword && items::ALL.iter().any(|item| word == item)
             }
             _ => false,
@@ -124,7 +136,7 @@ impl<'a> Cursor<'a> {
     }
 }
 
-fn is_punct(token: &TokenTree, character: char) -> bool {
+pub(super) fn is_punct(token: &TokenTree, character: char) -> bool {
     matches!(token, TokenTree::Punct(punct) if punct.as_char() == character)
 }
 

@@ -1,7 +1,7 @@
 //! Locations and descriptions of tokens for error messages.
 
 use crate::source::SINGLE_QUOTED;
-use proc_macro2::{Delimiter, Group, Span, TokenTree};
+use proc_macro2::{Delimiter, Group, Ident, Span, TokenStream, TokenTree};
 
 /// The token after a sequence: its location and its description.
 #[derive(Clone)]
@@ -66,4 +66,18 @@ fn brackets(delimiter: Delimiter) -> (&'static str, &'static str) {
         Delimiter::Bracket => ("`[`", "`]`"),
         Delimiter::None => ("nothing", "nothing"),
     }
+}
+
+/// Replaces each `self` by a name.
+pub(crate) fn with_self_as(name: &str, tokens: TokenStream) -> TokenStream {
+    let each = tokens.into_iter().map(|token| match token {
+        TokenTree::Ident(word) if word == "self" => TokenTree::Ident(Ident::new(name, word.span())),
+        TokenTree::Group(group) => {
+            let mut renamed = Group::new(group.delimiter(), with_self_as(name, group.stream()));
+            renamed.set_span(group.span());
+            renamed.into()
+        }
+        other => other,
+    });
+    each.collect()
 }

@@ -18,6 +18,7 @@ pub(super) fn field(cursor: &mut Cursor<'_>) -> Parsed<FieldDecl> {
     let early_mark = if cursor.is_followed_by(':') { cursor.take_punct("?") } else { None };
     cursor.punct(":")?;
     let (ty, mut optional) = optional_type(cursor)?;
+    cursor.parser().note_integer(&ty);
     if let Some(at) = early_mark {
         let edits =
             vec![Edit::replace(at, at, ""), Edit::after(cursor.last_location(), if optional { "" } else { "?" })];
@@ -78,6 +79,16 @@ pub(super) fn type_(cursor: &mut Cursor<'_>) -> Parsed<TypeRef> {
     let mut name = cursor.name("a type")?;
     if name.text == "ref" {
         return Ok(TypeRef::Ref(cursor.name("the entity whose rows it names")?));
+    }
+    if cursor.take_punct("::").is_some() {
+        let mut last = cursor.name("a type")?;
+        let mut path = format!("{name}::{last}");
+        while cursor.take_punct("::").is_some() {
+            last = cursor.name("a type")?;
+            path = format!("{path}::{last}");
+        }
+        let problem = Diagnostic::new(Code::Syntax, name.at, "a Rust type needs a name in the declaration");
+        return Err(problem.help(format!("declare `type {last} = {path};`, and write `{last}` here")).into());
     }
     if matches!(cursor.peek(), Some(TokenTree::Group(it)) if it.delimiter() == Delimiter::Bracket && it.stream().is_empty())
     {

@@ -104,7 +104,7 @@ impl Draw {
                 TypeKind::Record(fields) => {
                     Value::Record(fields.iter().map(|field| self.field(system, field)).collect())
                 }
-                TypeKind::External(_) => Value::json(&json!({"any": 1})),
+                TypeKind::External(_) => Value::json(&json!({"any": 1})).fitted(system, ty),
             },
         }
     }

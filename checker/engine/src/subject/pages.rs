@@ -171,7 +171,7 @@ fn value(system: &System, ty: &Type, steps: &mut Vec<Step>, part: &dyn Fn(&[Step
             TypeKind::Newtype(_, Some(range)) => Value::Int(range.low),
             TypeKind::Newtype(base, None) => value(system, base, steps, part).fitted(system, ty),
             TypeKind::Enum(_) => Value::Variant(0),
-            TypeKind::External(_) => Value::json(&Json::Bool(false)),
+            TypeKind::External(_) => Value::json(&Json::Bool(false)).fitted(system, ty),
             TypeKind::Record(fields) => {
                 let field = |(index, field): (usize, &Field)| {
                     steps.push(Step::Field(index));

@@ -8,7 +8,7 @@ use crate::random_values::{DrawValues, list_of};
 use fastrand::Rng;
 use selvedge_spec::internal::places::{ValueSort, example, number, sort_of};
 use selvedge_spec::internal::searched_condition;
-use selvedge_spec::internal::{Lengths, constants_in, outcome_conditions};
+use selvedge_spec::internal::{Lengths, RustType, constants_in, outcome_conditions};
 use selvedge_spec::interpret::{Input, Row, Value, World, admits};
 use selvedge_spec::ir::{Command, CommandId, EntityId, Field, IntRange, Outcome, System, Type, TypeKind};
 use std::collections::BTreeSet;
@@ -319,6 +319,9 @@ impl<'a> DrawValues<'a> for RandomInputs<'a> {
             Type::Int => sort.value(self.number((low, high), world).clamp(low, high)),
             _ => {
                 let word = example(system, ty, self.random.usize(..self.words * 2), false);
+                if RustType::of(system, ty).is_some() {
+                    return word;
+                }
                 if let Some(text) = self.with_compared_length(&word, ty) {
                     return text;
                 }

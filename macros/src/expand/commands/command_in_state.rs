@@ -48,6 +48,13 @@ impl<'a> CommandInState<'a> {
         !self.accepting().is_empty()
     }
 
+    /// True if both have the same outcomes under the same guards.
+    pub(super) fn does_the_same_as(&self, other: &Self) -> bool {
+        let mut pairs = self.outcomes.iter().zip(&other.outcomes);
+        self.outcomes.len() == other.outcomes.len()
+            && pairs.all(|(own, its)| std::ptr::eq(own.0, its.0) && own.1 == its.1)
+    }
+
     pub(crate) fn may_delete(&self) -> bool {
         self.accepting().iter().any(|outcome| matches!(outcome.effect, Effect::Delete))
     }

@@ -6,6 +6,7 @@
 //! has the span of the declared name, and the compiler points there.
 
 use super::bare_moves::move_method;
+use super::signatures::Signature;
 use super::touched_rows::{describe_touched_rows, is_multi_row};
 use crate::expand::scope::{Scope, docs, list_names};
 use proc_macro2::{Ident, TokenStream, TokenTree};
@@ -53,11 +54,9 @@ impl UnimplementedTrait {
     }
 }
 
-/// A method that exists only for its compile error.
+/// The methods of a command or move that exist only for their compile error.
 struct IllegalMethod {
-    ident: Ident,
-    /// The types of the parameters.
-    input: TokenStream,
+    signatures: Vec<Signature>,
     bound: UnimplementedTrait,
 }
 
@@ -116,9 +115,10 @@ fn expand_methods_of_state(
     let private = scope.private();
     let typed_row = scope.ident(&entity.name);
     let state_type = scope.state_type(entity, state);
-    let expand_method = |IllegalMethod { ident, input, bound }: &&IllegalMethod| {
+    let expand_method = |IllegalMethod { signatures, bound }: &&IllegalMethod| {
         let bound = bound.expand_bound(entity, scope);
-        quote!(#ident(#input) [#bound];)
+        let methods = signatures.iter().map(|Signature { method, types, .. }| quote!(#method(#(#types),*) [#bound];));
+        methods.collect::<TokenStream>()
     };
     let methods: TokenStream = methods.iter().map(expand_method).collect();
     quote! {
@@ -135,9 +135,7 @@ fn illegal_command(id: CommandId, command: &Command, state: StateId, scope: &Sco
         (true, true) => command_needs_store(id, command, state, scope),
         (true, false) => return None,
     };
-    let (krate, input) = (scope.krate(), scope.ident(&command.name));
-    let now = command.reads_clock().then(|| quote!(, #krate::Timestamp));
-    Some(IllegalMethod { ident: scope.snake(&command.name), input: quote!(#input #now), bound })
+    Some(IllegalMethod { signatures: Signature::all(command, scope), bound })
 }
 
 /// The error for a command that is legal in the state, but touches other rows.
@@ -157,13 +155,15 @@ fn command_is_illegal(id: CommandId, command: &Command, state: StateId, scope: &
     let state_name = &entity.state(state).name.text;
     let described = scope.describe_state(entity, state);
     let legal = scope.system.commands_on(command.entity).filter(|(id, _)| scope.system.is_legal(*id, state));
-    let legal = list_names(legal.map(|(_, command)| command.name.as_str()));
+    let legal = list_names(legal.map(|(_, command)| scope.written_name(command)));
+    let name = scope.written_name(command);
+    let noun = scope.command_noun();
     UnimplementedTrait {
         state,
         ident: scope.derived(&format!("{}In{state_name}", command.name), &command.name),
-        message: format!("`{}` is not a legal command in state {described}", command.name),
-        label: format!("in state {described}, `{}` can only be rejected", command.name),
-        notes: vec![describe_legal_states(id, command, scope), format!("legal commands in {described}: {legal}")],
+        message: format!("`{name}` is not a legal {noun} in state {described}"),
+        label: format!("in state {described}, `{name}` can only be rejected"),
+        notes: vec![describe_legal_states(id, command, scope), format!("legal {noun}s in {described}: {legal}")],
     }
 }
 
@@ -177,11 +177,12 @@ fn describe_legal_states(id: CommandId, command: &Command, scope: &Scope<'_>) ->
         let creates = first.effect.creates() || accepting.any(|one| one.effect.creates());
         if creates { "where there is no row yet" } else { "where there is no row" }
     });
+    let name = scope.written_name(command);
     match (states.is_empty(), absent) {
-        (false, None) => format!("`{}` is legal in {names}", command.name),
-        (false, Some(absent)) => format!("`{}` is legal in {names}, and {absent}", command.name),
-        (true, Some(absent)) => format!("`{}` is legal only {absent}", command.name),
-        (true, None) => format!("`{}` is legal in no state", command.name),
+        (false, None) => format!("`{name}` is legal in {names}"),
+        (false, Some(absent)) => format!("`{name}` is legal in {names}, and {absent}"),
+        (true, Some(absent)) => format!("`{name}` is legal only {absent}"),
+        (true, None) => format!("`{name}` is legal in no state"),
     }
 }
 
@@ -202,7 +203,8 @@ fn illegal_move(entity: &Entity, id: MoveId, state: StateId, scope: &Scope<'_>) 
             format!("legal moves from {described}: {legal}"),
         ],
     };
-    IllegalMethod { ident: move_method(entity, id, scope), input: TokenStream::new(), bound }
+    let signature = Signature { method: move_method(entity, id, scope), names: Vec::new(), types: Vec::new() };
+    IllegalMethod { signatures: vec![signature], bound }
 }
 
 /// Expands the hidden methods of a row in any state, which name the remedy in their compile error.
@@ -215,9 +217,9 @@ pub(crate) fn expand_calls_in_any_state(id: EntityId, scope: &Scope<'_>) -> Toke
         .commands_on(id)
         .filter(|(_, command)| is_multi_row(command) && snake(&command.name.text) != "state");
     let methods = commands.map(|(_, command)| {
-        let method = scope.snake(&command.name);
         let input = scope.ident(&command.name);
-        quote!(#method(#input);)
+        let signatures = Signature::all(command, scope).into_iter();
+        signatures.map(|Signature { method, types, .. }| quote!(#method(#(#types),*) #input;)).collect::<TokenStream>()
     });
     quote!(#private::store_only! { #any_row { #(#methods)* } })
 }
@@ -250,9 +252,11 @@ pub(super) fn expand_absent_calls(id: EntityId, scope: &Scope<'_>) -> TokenStrea
 pub(crate) fn expand_accepts_traits(id: EntityId, scope: &Scope<'_>) -> TokenStream {
     let entity = scope.system.entity(id);
     let expand_trait = |(id, command): (CommandId, &Command)| {
-        let ident = scope.derived(&format!("Accepts{}", command.name), &command.name);
-        let docs = docs("", &format!("A state in which `{}` is a legal command. Sealed.", command.name));
-        let message = format!("`{}` is not a legal command in state `{{Self}}`", command.name);
+        let ident = scope.accepts_trait(command);
+        let name = scope.written_name(command);
+        let noun = scope.command_noun();
+        let docs = docs("", &format!("A state in which `{name}` is a legal {noun}. Sealed."));
+        let message = format!("`{name}` is not a legal {noun} in state `{{Self}}`");
         let note = describe_legal_states(id, command, scope);
         let states = scope.system.legal_states(id).into_iter().map(|state| scope.ident(&entity.state(state).name));
         // The compiler lists the states that implement the trait, each at its declaration.
@@ -265,5 +269,5 @@ pub(crate) fn expand_accepts_traits(id: EntityId, scope: &Scope<'_>) -> TokenStr
             #(#impls)*
         }
     };
-    scope.system.commands_on(id).map(expand_trait).collect()
+    scope.system.commands_on(id).filter(|(_, command)| !scope.is_constructor(command)).map(expand_trait).collect()
 }

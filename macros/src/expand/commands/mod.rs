@@ -2,11 +2,13 @@
 
 pub(crate) mod bare_moves;
 pub(crate) mod command_in_state;
+pub(crate) mod describe;
 pub(crate) mod effects;
 pub(crate) mod illegal_calls;
-pub(crate) mod keyless;
+pub(crate) mod machine;
 mod outcome_enums;
 pub(crate) mod replies;
+pub(crate) mod signatures;
 pub(crate) mod state_modules;
 pub(crate) mod touched_rows;
 pub(crate) mod typed_methods;

@@ -58,9 +58,10 @@ impl<'a> StateModules<'a> {
         let enums = legal.iter().map(|command| self.expand_enums(command, scope));
         let functions =
             legal.iter().filter(|command| command.state.is_none()).map(|command| expand_function(command, scope));
+        let integers = scope.expand_integer_import();
         quote! {
             #docs
-            pub mod #module { #(#enums)* #(#functions)* #hidden }
+            pub mod #module { #integers #(#enums)* #(#functions)* #hidden }
         }
     }
 

@@ -1,34 +1,66 @@
 //! Typed methods: a command is a method of the states in which it is legal, and a function where it needs no row.
 
 use super::command_in_state::{CommandInState, error_struct};
+use super::describe::outcome_list;
 use super::effects::{effect_method, expand_error_struct, now_argument, payload_reads_row};
-use super::keyless::expand_keyless_method;
+use super::machine::{expand_constructors, expand_transition};
 use super::outcome_enums::describe_states;
 use super::replies::event_member;
+use super::signatures::expand_keyless_method;
 use super::touched_rows::is_multi_row;
 use crate::expand::expressions::place::Roots;
-use crate::expand::scope::{Docs, Now, Scope, docs, list_names};
+use crate::expand::scope::{Docs, Now, Scope, docs};
 use crate::expand::states::getters::expand_state_getters;
 use proc_macro2::TokenStream;
 use quote::quote;
-use selvedge_spec::ir::{Effect, EntityId, Outcome, StateId};
+use selvedge_spec::ir::{CommandId, Effect, EntityId, Outcome, StateId};
 
-/// `impl LoomAgent<Pending, R>` with the getters and commands of the state.
-pub(crate) fn expand_state_methods(id: EntityId, state: StateId, scope: &Scope<'_>) -> TokenStream {
+/// `impl LoomAgent<Pending, R>` with the getters and commands of each state.
+///
+/// A command that does the same wherever it is legal has one method for all `S: AcceptsCommand` instead, which generic
+/// code can call too.
+pub(crate) fn expand_typed_methods(id: EntityId, scope: &Scope<'_>) -> TokenStream {
     let entity = scope.system.entity(id);
-    let legal = legal_commands(id, Some(state), scope);
+    let krate = scope.krate();
     let typed_row = scope.ident(&entity.name);
     let row = scope.row_type(entity);
-    let state_type = scope.state_type(entity, state);
-    let krate = scope.krate();
-    let getters = expand_state_getters(entity, state, scope);
-    let methods = legal.iter().map(|command| expand_method(command, scope));
-    quote! {
-        impl<R: #krate::Hold<#row>> #typed_row<#state_type, R> {
-            #getters
-            #(#methods)*
+    let state_types = scope.state_types(entity);
+
+    let mut tokens = expand_constructors(scope).unwrap_or_default();
+    let mut methods: Vec<_> = entity.state_ids().map(|state| expand_state_getters(entity, state, scope)).collect();
+    for (command_id, command) in scope.system.commands_on(id) {
+        let states = in_legal_states(command_id, scope);
+        if differs_by_state(&states) {
+            for one in &states {
+                let Some(state) = one.state else { continue };
+                methods[state.0].extend(expand_method(&[one], &state_types[state.0], scope));
+            }
+        } else if !states.is_empty() {
+            let accepts = scope.entity_path(entity, &scope.accepts_trait(command));
+            let method = expand_method(&states.iter().collect::<Vec<_>>(), &quote!(S), scope);
+            tokens.extend(quote!(impl<S: #accepts, R: #krate::Hold<#row>> #typed_row<S, R> { #method }));
         }
     }
+
+    for (state_type, methods) in state_types.iter().zip(methods) {
+        if !methods.is_empty() {
+            tokens.extend(quote!(impl<R: #krate::Hold<#row>> #typed_row<#state_type, R> { #methods }));
+        }
+    }
+    tokens
+}
+
+/// The command in each state in which a typed row can execute it.
+pub(crate) fn in_legal_states<'a>(id: CommandId, scope: &Scope<'a>) -> Vec<CommandInState<'a>> {
+    if is_multi_row(scope.system.command(id)) {
+        return Vec::new();
+    }
+    scope.system.legal_states(id).into_iter().map(|state| CommandInState::new(scope.system, id, Some(state))).collect()
+}
+
+/// True if a command has other outcomes or guards in one of these states than in another.
+pub(crate) fn differs_by_state(states: &[CommandInState<'_>]) -> bool {
+    states.windows(2).any(|pair| !pair[0].does_the_same_as(&pair[1]))
 }
 
 /// The commands that a typed row in the state can execute, or those that need no row.
@@ -40,36 +72,37 @@ pub(super) fn legal_commands<'a>(id: EntityId, state: Option<StateId>, scope: &S
 }
 
 /// The documentation from the declaration, then the possible outcomes.
-fn method_docs(command: &CommandInState<'_>) -> Docs {
-    let names = |outcomes: Vec<&Outcome>| list_names(outcomes.iter().map(|outcome| outcome.wire.as_str()));
-    let name = &command.command.name;
-    let place = describe_states(&[command]);
-    let accepting = names(command.accepting());
+fn method_docs(states: &[&CommandInState<'_>], scope: &Scope<'_>) -> Docs {
+    let command = states[0];
+    let name = scope.written_name(command.command);
+    let place = describe_states(states);
+    let outcomes = outcome_list(command, scope);
     let has_errors = !command.rejecting().is_empty();
-    let rejecting =
-        if has_errors { format!(", or rejects with {}", names(command.rejecting())) } else { String::new() };
     let errors = match (has_errors, command.state) {
         (false, _) => "",
         (true, Some(_)) => "\n\n# Errors\nThe rejection, together with the unchanged row.",
         (true, None) => "\n\n# Errors\nThe rejection.",
     };
-    let panics = command.state.map_or("", |_| "\n\n# Panics\nIf the input has the key of another row.");
-    let description = format!("Executes `{name}` {place}: accepts with {accepting}{rejecting}.{errors}{panics}");
+    let takes_key = command.state.is_some() && !scope.is_machine();
+    let panics = if takes_key { "\n\n# Panics\nIf the input has the key of another row." } else { "" };
+    let description = format!(
+        "Executes `{name}` {place}. The first outcome whose guard holds gives the result:\n{outcomes}{errors}{panics}"
+    );
     docs(&command.command.docs, &description)
 }
 
 /// `pub fn record_check(mut self, input: RecordCheck) -> Result<RecordCheckOutcome<R>, Rejected<Self,
 /// RecordCheckRejection>>`.
-fn expand_method(command: &CommandInState<'_>, scope: &Scope<'_>) -> TokenStream {
+fn expand_method(states: &[&CommandInState<'_>], state_type: &TokenStream, scope: &Scope<'_>) -> TokenStream {
+    let command = states[0];
     let krate = scope.krate();
     let private = scope.private();
     let declared = command.command;
-    let method = scope.snake(&declared.name);
+    let method = scope.typed_method(declared);
     let input = scope.ident(&declared.name);
-    let docs = method_docs(command);
+    let docs = method_docs(states, scope);
     let outcome_enum = command.outcome_enum_path(scope);
-    let arguments =
-        command.state.and_then(|state| command.outcome_enum_arguments(&scope.state_type(command.entity, state)));
+    let arguments = command.outcome_enum_arguments(state_type);
     let accepted = quote!(#outcome_enum #arguments);
     let return_type = match command.error_type(scope) {
         Some(error) => quote!(::core::result::Result<#accepted, #krate::Rejected<Self, #error>>),
@@ -85,7 +118,12 @@ fn expand_method(command: &CommandInState<'_>, scope: &Scope<'_>) -> TokenStream
     let name = &declared.name.text;
     let roots = Roots::new(command.entity, quote!(self.row), Some((declared, quote!(input))));
     let body = command.expand_outcomes(&roots, scope, |outcome| expand_method_outcome(outcome, command, scope));
-    let keyless = expand_keyless_method(declared, &quote!(#return_type #owned), scope);
+
+    let (visibility, keyless) = if scope.is_machine() {
+        (quote!(), Some(expand_transition(command, &docs, scope)))
+    } else {
+        (quote!(pub), expand_keyless_method(declared, &quote!(#return_type #owned), scope))
+    };
     let Now { parameter, allow_unused, .. } = scope.now(declared.reads_clock());
     quote! {
         #docs
@@ -93,7 +131,7 @@ fn expand_method(command: &CommandInState<'_>, scope: &Scope<'_>) -> TokenStream
         #[inline]
         #[track_caller]
         #[allow(clippy::needless_pass_by_value, clippy::result_large_err)]
-        pub fn #method(#mutable self, input: #input #parameter) -> #return_type #owned {
+        #visibility fn #method(#mutable self, input: #input #parameter) -> #return_type #owned {
             #private::check_key(&self.row, &input.#key, #name);
             #body
         }
@@ -149,7 +187,7 @@ pub(super) fn expand_function(command: &CommandInState<'_>, scope: &Scope<'_>) -
     let declared = command.command;
     let name = scope.snake(&declared.name);
     let input = scope.ident(&declared.name);
-    let docs = method_docs(command);
+    let docs = method_docs(&[command], scope);
     let outcome_enum = command.outcome_enum(scope);
     let root = scope.root_from_state();
     let return_type = match command.rejecting().as_slice() {

@@ -48,11 +48,17 @@ pub(super) fn expand_wrapping(id: TypeId, value: &TokenStream, scope: &Scope<'_>
     let def = scope.system.type_def(id);
     let private = scope.private();
     let ident = scope.ident(&def.name);
+    if scope.is_rust_integer(id) {
+        return quote!(<::core::primitive::#ident as #private::Integer>::from_int(#value));
+    }
     if def.is_built_in() { quote!(#private::time::duration(#value)) } else { quote!(#ident(#value)) }
 }
 
 /// The tokens after a value of a newtype that unwrap it.
 pub(super) fn expand_unwrapping(id: TypeId, scope: &Scope<'_>) -> TokenStream {
+    if scope.is_rust_integer(id) {
+        return quote!(.to_int());
+    }
     if scope.system.type_def(id).is_built_in() { quote!(.as_millis()) } else { quote!(.0) }
 }
 

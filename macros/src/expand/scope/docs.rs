@@ -41,3 +41,12 @@ pub(crate) fn list_names<'n>(names: impl IntoIterator<Item = &'n str>) -> String
         Some(last) => format!("{} and {last}", names.join(", ")),
     }
 }
+
+/// Formats any text as code in Markdown.
+pub(crate) fn code(text: &str) -> String {
+    let mut fence = "`".to_owned();
+    while text.contains(&fence) {
+        fence.push('`');
+    }
+    if fence.len() == 1 { format!("`{text}`") } else { format!("{fence} {text} {fence}") }
+}

@@ -5,9 +5,10 @@ mod docs;
 mod ident;
 mod modules;
 mod ordered_types;
+mod rust_names;
 
 pub(crate) use clock::Now;
-pub(crate) use docs::{Docs, docs, docs_or, list_names};
+pub(crate) use docs::{Docs, code, docs, docs_or, list_names};
 
 use ident::identifier;
 use ordered_types::ordered_types;
@@ -112,6 +113,10 @@ impl<'a> Scope<'a> {
             }
             Type::Ref(entity) => self.ty(self.system.identity(*entity)),
             Type::Named(id) if self.system.type_def(*id).is_built_in() => quote!(#krate::Duration),
+            Type::Named(id) if self.is_rust_integer(*id) => {
+                let ident = self.ident(&self.system.type_def(*id).name);
+                quote!(::core::primitive::#ident)
+            }
             Type::Named(id) => {
                 let ident = self.ident(&self.system.type_def(*id).name);
                 quote!(#ident)
@@ -166,7 +171,7 @@ impl<'a> Scope<'a> {
 
     /// The store's method for rows of an entity: `get`, or `get_order` if there are several entities.
     pub(crate) fn store_method(&self, verb: &str, entity: &Entity) -> Ident {
-        let suffix = if self.has_entity_modules() { format!("_{}", snake(&entity.name.text)) } else { String::new() };
+        let suffix = if self.has_several_entities() { format!("_{}", snake(&entity.name.text)) } else { String::new() };
         self.derived(&format!("{verb}{suffix}"), &entity.name)
     }
 }

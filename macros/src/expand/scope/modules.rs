@@ -2,23 +2,30 @@
 //!
 //! With one entity, its states are at the root of the expansion. With several, each entity has a module for its
 //! states, because two entities may both have a state `Active`. Items that carry the entity's name are always at the
-//! root.
+//! root. The states of a machine have a module too, because its transitions may have their names.
 
 use super::{Scope, docs};
 use proc_macro2::{Ident, TokenStream};
-use quote::quote;
+use quote::{format_ident, quote};
 use selvedge_spec::ir::{Entity, StateId};
 
 impl Scope<'_> {
-    /// True if each entity has a module of its own.
-    pub(crate) fn has_entity_modules(&self) -> bool {
+    pub(crate) fn has_several_entities(&self) -> bool {
         self.system.entities.len() > 1
+    }
+
+    fn has_entity_modules(&self) -> bool {
+        self.has_several_entities() || self.is_machine()
+    }
+
+    fn entity_module(&self, entity: &Entity) -> Ident {
+        if self.is_machine() { format_ident!("__states") } else { self.snake(&entity.name) }
     }
 
     /// The path from the root to an item in the entity's module.
     pub(crate) fn entity_path(&self, entity: &Entity, item: &Ident) -> TokenStream {
         if self.has_entity_modules() {
-            let module = self.snake(&entity.name);
+            let module = self.entity_module(entity);
             quote!(#module::#item)
         } else {
             quote!(#item)
@@ -51,7 +58,7 @@ impl Scope<'_> {
         if !self.has_entity_modules() {
             return quote!(#items);
         }
-        let module = self.snake(&entity.name);
+        let module = self.entity_module(entity);
         let docs = docs("", &format!("The states of `{}`, and the outcomes of commands in each.", entity.name));
         quote! {
             #docs
@@ -62,6 +69,6 @@ impl Scope<'_> {
     /// Names a state in a message, with its entity if there are several.
     pub(crate) fn describe_state(&self, entity: &Entity, state: StateId) -> String {
         let state = &entity.state(state).name;
-        if self.has_entity_modules() { format!("`{state}` of `{}`", entity.name) } else { format!("`{state}`") }
+        if self.has_several_entities() { format!("`{state}` of `{}`", entity.name) } else { format!("`{state}`") }
     }
 }

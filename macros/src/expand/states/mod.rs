@@ -1,6 +1,7 @@
 //! Rows and their states: the stored row, a type for each state, and the typed row.
 
 pub(crate) mod any_state;
+pub(crate) mod carried;
 mod facts;
 pub(crate) mod getters;
 pub(crate) mod may_become;

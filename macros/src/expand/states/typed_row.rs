@@ -5,11 +5,11 @@
 use super::getters::expand_common_getters;
 use crate::expand::scope::{Scope, docs};
 use proc_macro2::TokenStream;
-use quote::quote;
+use quote::{format_ident, quote};
 use selvedge_spec::ir::Entity;
 
 /// `pub struct LoomAgent<S, R = Box<LoomAgentRow>>`, and `LoomAgentMut<'a, S>` for a row that a store owns.
-pub(crate) fn expand_typed_row(entity: &Entity, scope: &Scope<'_>) -> TokenStream {
+pub(crate) fn expand_typed_row(entity: &Entity, transition_table: &str, scope: &Scope<'_>) -> TokenStream {
     let ident = scope.ident(&entity.name);
     let row = scope.row_type(entity);
     let krate = scope.krate();
@@ -18,9 +18,13 @@ pub(crate) fn expand_typed_row(entity: &Entity, scope: &Scope<'_>) -> TokenStrea
     let borrowed = scope.derived(&format!("{}Mut", entity.name), &entity.name);
     let owned_docs = docs(
         &entity.docs,
-        &format!("A `{}` in the state `S`. It owns its row; [`{borrowed}`] borrows the row from a store.", entity.name),
+        &format!(
+            "A `{}` in the state `S`. It owns its row; [`{borrowed}`] borrows the row from a store.\n\n{transition_table}",
+            entity.name
+        ),
     );
     let borrowed_docs = docs("", &format!("A `{}` in the state `S`, borrowed from its store.", entity.name));
+    let state_trait = scope.entity_path(entity, &format_ident!("State"));
     let getters = expand_common_getters(entity, scope);
     quote! {
         #owned_docs
@@ -53,6 +57,6 @@ pub(crate) fn expand_typed_row(entity: &Entity, scope: &Scope<'_>) -> TokenStrea
             }
         }
 
-        #private::typed_row! { #ident<#row> }
+        #private::typed_row! { #ident<#row, #any, #state_trait> }
     }
 }

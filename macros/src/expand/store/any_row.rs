@@ -3,66 +3,160 @@
 use super::single_row::{may_delete, on_row_function};
 use super::state_match::execute_method;
 use super::store_ident;
-use crate::expand::commands::keyless::expand_keyless_method;
+use crate::expand::commands::signatures::{Signature, expand_keyless_method, expand_own_input};
 use crate::expand::commands::touched_rows::is_multi_row;
 use crate::expand::scope::{Now, Scope, docs};
 use proc_macro2::TokenStream;
 use quote::quote;
 use selvedge_spec::ir::{Command, EntityId};
-use selvedge_spec::names::snake;
+use selvedge_spec::spelling::snake;
 
-/// `impl AnyLoomAgent` with a method for each command that needs no other row.
+/// `impl AnyLoomAgent` with `execute`, and a method for each command that needs no other row.
 pub(crate) fn expand_methods(id: EntityId, scope: &Scope<'_>) -> TokenStream {
     let entity = scope.system.entity(id);
-    let (krate, any, row) = (scope.krate(), scope.any_type(entity), scope.row_type(entity));
-    let commands = scope.system.commands_on(id).map(|(_, command)| command);
+    let krate = scope.krate();
+    let any = scope.any_type(entity);
+    let row = scope.row_type(entity);
+
+    let mut methods = expand_execute(id, scope);
+    for (_, command) in scope.system.commands_on(id).filter(|(_, command)| has_method(command, scope)) {
+        methods.extend(if scope.is_machine() {
+            expand_transition(command, scope)
+        } else {
+            expand_method(command, scope)
+        });
+    }
+    quote!(impl<R: #krate::Hold<#row>> #any<R> { #methods })
+}
+
+pub(super) fn has_method(command: &Command, scope: &Scope<'_>) -> bool {
     // The method `state` returns the state, also if a command is called `State`.
-    let commands: Vec<_> =
-        commands.filter(|command| !is_multi_row(command) && snake(&command.name.text) != "state").collect();
-    let [keeping, deleting] = [false, true].map(|deletes| {
-        commands
-            .iter()
-            .filter(move |command| may_delete(command) == deletes)
-            .map(|command| expand_method(command, scope))
-    });
+    !is_multi_row(command) && !scope.is_constructor(command) && snake(&command.name.text) != "state"
+}
+
+/// `pub fn execute(&mut self, command: Command) -> Result<Reply, Rejected<Command, NeedsStore>>`.
+fn expand_execute(id: EntityId, scope: &Scope<'_>) -> TokenStream {
+    let entity = scope.system.entity(id);
+    let krate = scope.krate();
+    let private = scope.private();
+    let store = store_ident(scope);
+    let key = scope.ident(&entity.key.name);
+
+    let mut arms = TokenStream::new();
+    for (_, command) in scope.system.commands_on(id).filter(|(_, it)| !is_multi_row(it) && !may_delete(it)) {
+        let variant = scope.ident(&command.name);
+        let key_input = scope.ident(&command.inputs[command.key_input].name);
+        let function = on_row_function(command);
+        let now = scope.now(command.reads_clock()).argument;
+        arms.extend(
+            quote!(Command::#variant(input) if input.#key_input == row.#key => #store::#function(row, input #now),),
+        );
+    }
+    if arms.is_empty() {
+        return arms;
+    }
+
+    let method = scope.unreserved_method(entity, "execute");
+    let Now { parameter, allow_unused, .. } = scope.now(scope.system.reads_clock());
     quote! {
-        impl<R: #krate::Hold<#row>> #any<R> { #(#keeping)* }
-        impl #any { #(#deleting)* }
+        /// Executes a command in place.
+        ///
+        /// # Errors
+        /// Returns the command if it addresses, reads or changes another row, or may delete this one.
+        #allow_unused
+        #[inline]
+        #[allow(clippy::result_large_err)]
+        pub fn #method(
+            &mut self,
+            command: Command #parameter
+        ) -> ::core::result::Result<Reply, #krate::Rejected<Command, #krate::NeedsStore>> {
+            let row = &mut **self.__holder_mut();
+            let reply = match command {
+                #arms
+                command => return ::core::result::Result::Err(#private::typed::needs_store(command)),
+            };
+            self.__rewrap();
+            ::core::result::Result::Ok(reply)
+        }
     }
 }
 
-/// `pub fn record_check(self, input: RecordCheck) -> (Self, Reply)`. The row is an `Option` if it may be deleted.
+/// `pub fn transmit(&mut self, channel: u8) -> Result<(), RefusedTransition>` of a machine.
+fn expand_transition(command: &Command, scope: &Scope<'_>) -> TokenStream {
+    let krate = scope.krate();
+    let private = scope.private();
+    let store = store_ident(scope);
+    let function = on_row_function(command);
+    let name = scope.written_name(command);
+    let Signature { method, names, types } = Signature::of_transition(command, scope);
+    let input = expand_own_input(command, scope);
+    let now = scope.now(command.reads_clock()).argument;
+    let errors = "# Errors\nIf the state has no such transition, or its guard fails. Nothing changes then.";
+    let docs = docs(&command.docs, &format!("Takes the transition `{name}` in place.\n\n{errors}"));
+
+    quote! {
+        #docs
+        #[inline]
+        #[allow(clippy::too_many_arguments)]
+        pub fn #method(&mut self #(, #names: #types)*) -> ::core::result::Result<(), #krate::RefusedTransition> {
+            let input = #input;
+            if #store::#function(self.__holder_mut(), input #now).error.is_some() {
+                return ::core::result::Result::Err(#private::typed::refused(#name, self.state().name()));
+            }
+            self.__rewrap();
+            ::core::result::Result::Ok(())
+        }
+    }
+}
+
+/// `(AnyLoomAgent<R>, Reply) where`, with an `Option` and a bound if the command may delete the row.
+pub(super) fn expand_result(command: &Command, scope: &Scope<'_>) -> TokenStream {
+    let entity = scope.system.entity(command.entity);
+    let krate = scope.krate();
+    let any = scope.any_type(entity);
+    let row = scope.row_type(entity);
+    if may_delete(command) {
+        quote!((::core::option::Option<#any<R>>, Reply) where R: #krate::Owned<#row>,)
+    } else {
+        quote!((#any<R>, Reply) where)
+    }
+}
+
+/// `pub fn record_check(self, input: RecordCheck) -> (Self, Reply)`.
 fn expand_method(command: &Command, scope: &Scope<'_>) -> TokenStream {
-    let (private, store, name) = (scope.private(), store_ident(scope), command.name.as_str());
-    let (method, input) = (scope.snake(&command.name), scope.ident(&command.name));
+    let private = scope.private();
+    let store = store_ident(scope);
+    let name = command.name.as_str();
+    let method = scope.typed_method(command);
+    let input = scope.ident(&command.name);
     let key = scope.ident(&command.inputs[command.key_input].name);
     let Now { parameter, argument, .. } = scope.now(command.reads_clock());
 
-    let (result, body) = if may_delete(command) {
-        let (rows, execute) = (scope.rows_field(scope.system.entity(command.entity)), execute_method(command));
-        let body = quote! {
-            let (mut store, key) = (#store::new(), ::core::clone::Clone::clone(&input.#key));
-            store.#rows.insert(row);
-            let reply = store.#execute(input #argument);
-            (store.#rows.remove(&key).map(Self::of), reply)
-        };
-        (quote!((::core::option::Option<Self>, Reply)), body)
+    let body = if may_delete(command) {
+        let rows = scope.rows_field(scope.system.entity(command.entity));
+        let execute = execute_method(command);
+        quote! {
+            let key = ::core::clone::Clone::clone(&input.#key);
+            let (row, reply) = row.lend(|row| {
+                let mut store = #store::new();
+                store.#rows.insert(row);
+                let reply = store.#execute(input #argument);
+                (store.#rows.remove(&key), reply)
+            });
+            (row.map(Self::of), reply)
+        }
     } else {
         let function = on_row_function(command);
-        let body = quote! {
+        quote! {
             let mut row = row;
             let reply = #store::#function(&mut row, input #argument);
             (Self::of(row), reply)
-        };
-        (quote!((Self, Reply)), body)
+        }
     };
 
-    let docs = docs(
-        "",
-        &format!(
-            "Executes `{name}`, and returns the row after it with the reply.\n\n# Panics\nIf the input has the key of another row."
-        ),
-    );
+    let panics = "# Panics\nIf the input has the key of another row.";
+    let docs = docs("", &format!("Executes `{name}`, and returns the row after it with the reply.\n\n{panics}"));
+    let result = expand_result(command, scope);
     let keyless = expand_keyless_method(command, &result, scope);
     quote! {
         #docs

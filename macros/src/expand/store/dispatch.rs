@@ -40,6 +40,7 @@ pub(super) fn expand_dispatcher(scope: &Scope<'_>) -> TokenStream {
         /// Executes a command. All views are up to date when this returns.
         #docs
         #allow_unused
+        #[inline]
         pub fn execute(&mut self, command: Command #parameter) -> Reply {
             #advance
             #body

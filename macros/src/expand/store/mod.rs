@@ -3,6 +3,7 @@
 pub(crate) mod any_row;
 mod clock;
 mod dispatch;
+pub(crate) mod generic_calls;
 mod layout;
 mod messages;
 mod multi_row;

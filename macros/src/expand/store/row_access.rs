@@ -17,10 +17,10 @@ pub(super) fn expand_row_access(entity: &Entity, scope: &Scope<'_>) -> TokenStre
     let krate = scope.krate();
     let [get, insert, remove, iter, slot, at] =
         ["get", "insert", "remove", "iter", "slot", "at"].map(|verb| scope.store_method(verb, entity));
-    let suffix = if scope.has_entity_modules() { format!("_{}", snake(&entity.name.text)) } else { String::new() };
+    let suffix = if scope.has_several_entities() { format!("_{}", snake(&entity.name.text)) } else { String::new() };
     let get_mut = scope.derived(&format!("get{suffix}_mut"), &entity.name);
     let at_mut = scope.derived(&format!("at{suffix}_mut"), &entity.name);
-    let name = if scope.has_entity_modules() { format!("`{}`", entity.name) } else { "row".to_owned() };
+    let name = if scope.has_several_entities() { format!("`{}`", entity.name) } else { "row".to_owned() };
     let get_docs = docs("", &format!("Returns the stored {name} with the key."));
     let get_mut_docs = docs("", &format!("Returns the {name} with the key, typed by its state."));
     let insert_docs = docs("", &format!("Inserts a {name} and returns the one that had the same key.\n\n{LOADING}"));

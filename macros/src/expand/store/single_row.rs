@@ -76,7 +76,7 @@ fn expand_legal(command: &CommandInState<'_>, state: StateId, takes_row: bool, s
     let private = scope.private();
     let typed_row = scope.ident(&command.entity.name);
     let state_type = scope.state_type(command.entity, state);
-    let method = scope.snake(&command.command.name);
+    let method = scope.typed_method(command.command);
     let now = scope.now(command.command.reads_clock()).argument;
     let call = quote!(#typed_row::<#state_type, _>::of(#private::KeyChecked(row)).#method(input #now));
     let rows = scope.rows_field(command.entity);

@@ -13,7 +13,7 @@ use selvedge_spec::ir::{Field, Slot, View};
 /// The views of the system, each with the store's method that returns it. The view that a store is named after has the
 /// method `view`.
 pub(super) fn view_methods<'a>(scope: &Scope<'a>) -> Vec<(&'a View, Ident)> {
-    let names_store = |index: usize| index == 0 && !scope.has_entity_modules();
+    let names_store = |index: usize| index == 0 && !scope.has_several_entities();
     let views = scope.system.views.iter().enumerate();
     views
         .map(|(index, view)| (view, if names_store(index) { format_ident!("view") } else { scope.snake(&view.name) }))

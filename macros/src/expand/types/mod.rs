@@ -3,12 +3,14 @@
 pub(crate) mod actors;
 pub(crate) mod payloads;
 mod ranged_int;
+pub(crate) mod rust_type;
 pub(crate) mod struct_field;
 pub(crate) mod wire_form;
 
 use crate::expand::scope::{Docs, Scope, docs, docs_or, order_derives};
 use proc_macro2::{Ident, Literal, TokenStream};
 use quote::{ToTokens, quote};
+use selvedge_spec::internal::RustType;
 use selvedge_spec::ir::{Field, IntRange, Name, Type, TypeDef, TypeId, TypeKind};
 use struct_field::StructField;
 
@@ -20,7 +22,8 @@ pub(crate) fn expand_types(scope: &Scope<'_>) -> TokenStream {
 
 fn expand_type(id: TypeId, def: &TypeDef, scope: &Scope<'_>) -> TokenStream {
     match &def.kind {
-        _ if def.is_built_in() || def.states_of.is_some() => TokenStream::new(),
+        _ if def.is_built_in() || def.states_of.is_some() || scope.is_rust_integer(id) => TokenStream::new(),
+        _ if let Some(rust) = RustType::of_def(def) => rust_type::expand_wrapper(def, &rust, scope),
         _ if let Some(length) = def.length => expand_limited_text(id, def, length, scope),
         TypeKind::Newtype(_, Some(range)) if def.is_duration => ranged_int::expand_ranged_duration(def, *range, scope),
         TypeKind::Newtype(base, None) => expand_newtype(id, def, base, scope),
@@ -44,9 +47,11 @@ fn expand_newtype(id: TypeId, def: &TypeDef, base: &Type, scope: &Scope<'_>) -> 
     let methods = expand_newtype_methods(base, &ty, scope);
     let display = has_display(base, scope).then(|| expand_newtype_display(&ident));
     let wire_form = wire_form::expand_newtype_form(&ident, &ty, scope);
+    let declared = scope.declared_derives(&ident, scope.is_copy(base), scope.is_ordered(id));
     quote! {
         #docs
         #[derive(#derives, #copy #order)]
+        #declared
         pub struct #ident(pub(super) #ty);
 
         impl #ident { #methods }
@@ -167,9 +172,11 @@ pub(crate) fn expand_unit_enum(
     let idents: Vec<_> = variants.iter().map(|(ident, ..)| ident).collect();
     let names = variants.iter().map(|(_, name, _)| name);
     let variant_docs = variants.iter().map(|(_, name, docs)| docs_or(docs, &format!("`{name}`")));
+    let declared = scope.declared_derives(ident, true, true);
     quote! {
         #docs
         #[derive(#derives, ::core::marker::Copy, #order)]
+        #declared
         pub enum #ident { #(#variant_docs #idents,)* }
 
         #private::unit_enum! {
@@ -184,7 +191,9 @@ fn expand_record(id: TypeId, def: &TypeDef, fields: &[Field], scope: &Scope<'_>)
         quote!(#[derive(#order)])
     });
     let docs = docs_or(&def.docs, &format!("The declared record `{}`.", def.name));
-    expand_struct(&scope.ident(&def.name), &quote!(#docs #order), &StructField::list(fields, scope), scope)
+    let ident = scope.ident(&def.name);
+    let declared = scope.declared_derives(&ident, false, scope.is_ordered(id));
+    expand_struct(&ident, &quote!(#docs #order #declared), &StructField::list(fields, scope), scope)
 }
 
 /// A struct with public fields: a record, an input, an event, an error, or a row of a view.

@@ -29,7 +29,9 @@ fn expand_payload(
     scope: &Scope<'_>,
 ) -> TokenStream {
     let docs = docs(declared_docs, description);
-    expand_struct(&scope.ident(name), &docs, &StructField::list(fields, scope), scope)
+    let ident = scope.ident(name);
+    let derives = scope.declared_derives(&ident, false, false);
+    expand_struct(&ident, &quote!(#docs #derives), &StructField::list(fields, scope), scope)
 }
 
 /// Expands every event.

@@ -21,6 +21,7 @@ mod query;
 mod reads;
 pub(crate) mod records;
 mod rule;
+pub(crate) mod rust_type;
 mod start;
 mod supplied;
 mod table;

@@ -1,5 +1,6 @@
 //! Texts of limited length. A character is a Unicode scalar value, as in JSON Schema, `PostgreSQL` and `SQLite`.
 
+use super::rust_type::RustType;
 use super::{IntRange, Literal, System, Type, TypeId};
 
 /// The first of the 20,992 ideographs that stand for texts which are too long.
@@ -53,8 +54,7 @@ impl Lengths for IntRange {
     fn fitted(self, text: &str) -> String {
         let mut fitted = text.to_owned();
         if Self::length_of(text) > self.high {
-            let number = text.chars().fold(0, |number, letter| (number * 31 + u32::from(letter)) % 20_992);
-            fitted = char::from_u32(FIRST_IDEOGRAPH + number).into_iter().filter(|_| self.high > 0).collect();
+            fitted = char::from_u32(FIRST_IDEOGRAPH + number_of(text)).into_iter().filter(|_| self.high > 0).collect();
         }
 
         fitted.extend((Self::length_of(&fitted)..self.low).map(|_| '.'));
@@ -67,11 +67,19 @@ impl Lengths for IntRange {
     }
 }
 
+/// Hashes a made-up text to a number below 20,992.
+pub(super) fn number_of(text: &str) -> u32 {
+    text.chars().fold(0, |number, letter| (number * 31 + u32::from(letter)) % 20_992)
+}
+
 /// Makes a constant of a newtype from one that a tool has made up for its base type.
 #[must_use]
 pub fn made_up(system: &System, id: TypeId, base: Literal) -> Literal {
     let base = match (system.type_def(id).length, base) {
         (Some(length), Literal::Text(text)) => Literal::Text(length.fitted(&text)),
+        (_, Literal::Text(text)) if let Some(rust) = RustType::of_def(system.type_def(id)) => {
+            Literal::Text(rust.fitted_text(&text))
+        }
         (_, base) => base,
     };
     Literal::Newtype(id, Box::new(base))

@@ -233,7 +233,7 @@ pub fn example(system: &System, ty: &Type, seed: usize, is_in_list: bool) -> Val
         (Type::String, _) if seed < 26 => Value::text(&"abcdefghijklmnopqrstuvwxyz"[seed..=seed]).fitted(system, ty),
         (Type::String, _) => Value::text(&format!("a{seed}")).fitted(system, ty),
         (Type::Timestamp, _) => sort.value(EXAMPLE_INSTANT + seed as i128 * SECOND),
-        _ if sort == ValueSort::Unordered => Value::Json(seed.to_string().into()),
+        _ if sort == ValueSort::Unordered => Value::Json(seed.to_string().into()).fitted(system, ty),
         _ => sort.value(low + (1.clamp(low, high) - low + seed as i128) % (high - low + 1)),
     }
 }

@@ -3,8 +3,8 @@
 use super::BoundResolver;
 use crate::ast::{ConstantDecl, LiteralDecl, Operand};
 use crate::ir::{Literal, Name, SpanId, Type, TypeId, TypeKind};
+use crate::spelling::quoted;
 use selvedge_core::internal::sort_by;
-use std::fmt::Write as _;
 
 impl BoundResolver<'_> {
     /// Resolves a constant of the expected type.
@@ -133,24 +133,4 @@ impl BoundResolver<'_> {
         self.report(at, "this is no JSON value".to_owned(), help);
         None
     }
-}
-
-/// A JSON string, escaped as `serde_json` does it: the interpreter compares texts.
-fn quoted(text: &str) -> String {
-    let mut out = String::from("\"");
-    for character in text.chars() {
-        match character {
-            '"' => out.push_str("\\\""),
-            '\\' => out.push_str("\\\\"),
-            '\u{8}' => out.push_str("\\b"),
-            '\t' => out.push_str("\\t"),
-            '\n' => out.push_str("\\n"),
-            '\u{c}' => out.push_str("\\f"),
-            '\r' => out.push_str("\\r"),
-            control if control < ' ' => _ = write!(out, "\\u{:04x}", u32::from(control)),
-            other => out.push(other),
-        }
-    }
-    out.push('"');
-    out
 }

@@ -1,7 +1,7 @@
 //! Keys and values for the entities and inputs that a bound does not name.
 
 use super::{BoundResolver, Values, with_absence};
-use crate::internal::{Lengths, range};
+use crate::internal::{Lengths, RustType, range};
 use crate::ir::{Comparison, Field, IntRange, Literal, Type, TypeKind};
 use selvedge_instant::Instant;
 
@@ -71,7 +71,8 @@ impl<'a> BoundResolver<'a> {
         let field = field.filter(|_| !system.is_tenant(ty));
         let values = match (base, system.underlying_kind(ty)) {
             (Type::Int | Type::Timestamp, _) => self.derive_numbers(ty, field),
-            (Type::String, _) => self.derive_texts(field, system.text_length(ty).unwrap_or(IntRange::ANY_LENGTH)),
+            (Type::String, _) => self.derive_texts(ty, field),
+            _ if let Some(rust) = RustType::of(system, ty) => vec![Literal::Json(rust.examples[0].to_owned())],
             (Type::Json, _) | (_, Some(TypeKind::External(_))) => {
                 (1..=self.fewest_values(field)).map(|number| Literal::Json(number.to_string())).collect()
             }
@@ -133,7 +134,13 @@ impl<'a> BoundResolver<'a> {
     }
 
     /// Derives texts: each constant with which the field is compared, others, and each length that decides a comparison.
-    fn derive_texts(&self, field: Option<&Field>, length: IntRange) -> Vec<Literal> {
+    fn derive_texts(&self, ty: &Type, field: Option<&Field>) -> Vec<Literal> {
+        let length = self.system.text_length(ty).unwrap_or(IntRange::ANY_LENGTH);
+        let fitted = |text: &str| match RustType::of(self.system, ty) {
+            Some(rust) => rust.fitted_text(text),
+            None => length.fitted(text),
+        };
+
         let is_text = |value: &Literal| matches!(value, Literal::Text(text) if length.admits(text));
         let compared = field.iter().flat_map(|field| self.comparisons.about(field));
         let constants = distinct(compared.filter_map(|it| it.1).map(unwrapped).filter(|it| is_text(it)).cloned());
@@ -141,7 +148,7 @@ impl<'a> BoundResolver<'a> {
         let is_other = |value: &Literal| is_text(value) && !constants.contains(value);
         let linked = distinct(self.linked_values(field).into_iter().filter(is_other));
         let count = linked.len().clamp(self.fewest_values(field), MOST_DERIVED);
-        let letters = ('a'..='z').map(|letter| Literal::Text(length.fitted(&letter.to_string()))).filter(is_other);
+        let letters = ('a'..='z').map(|letter| Literal::Text(fitted(&letter.to_string()))).filter(is_other);
 
         let mut texts = distinct(linked.into_iter().chain(letters));
         texts.truncate(count);

@@ -3,10 +3,12 @@
 use super::LocalScope;
 use super::numbers::is_computed;
 use super::paths::TypedPath;
+use crate::analysis::rust_types::HOW_TO_COMPARE;
 use crate::ast::{LiteralDecl, Operand, PathDecl, RecordDecl};
 use crate::code::Code;
 use crate::diagnostics::{Diagnostic, Edit};
 use crate::foreign_words;
+use crate::internal::RustType;
 use crate::ir::{Comparison, Expr, Name, Path, Root, Slot, SpanId, Step, Type, TypeDef, TypeKind};
 
 /// The most fields of two records that are compared, with those of inner records. Nesting can double them at each level.
@@ -251,6 +253,8 @@ impl LocalScope<'_> {
                 format!("`{name}` has no order"),
                 "only `Int`, `Timestamp` and newtypes of them have one: use `==` or `!=`",
             )
+        } else if RustType::of(self.system, ty).is_some() {
+            (format!("the Rust type `{name}` can only be copied"), HOW_TO_COMPARE)
         } else if matches!(ty, Type::List(_) | Type::Set(_)) {
             (format!("`{name}` cannot be compared"), "compare its `len(...)`, or ask `all x in one: x in other`")
         } else {

@@ -4,7 +4,7 @@ use super::LocalScope;
 use crate::ast::{LiteralDecl, Operand};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
-use crate::internal::Lengths;
+use crate::internal::{Lengths, RustType};
 use crate::ir::{IntRange, Literal, Name, SpanId, Type, TypeId, TypeKind};
 use crate::print::duration;
 use selvedge_instant::Instant;
@@ -22,6 +22,10 @@ impl LocalScope<'_> {
             (Operand::Calendar(call), _) => self.no_constant(call.name.at, "a computed instant"),
             (Operand::Record(_), _) => self.mismatch(operand, ty),
             (_, Type::Ref(entity)) => self.literal(operand, self.system.identity(*entity)),
+            (Operand::Literal(at, _), _) if RustType::of(self.system, ty).is_some() => {
+                let message = format!("the Rust type `{}` has no constants", self.type_name(ty));
+                self.wrong_place(*at, &message, "take the value from an input or a field, or declare a `newtype`")
+            }
             (_, Type::Named(id)) => match &self.system.type_def(*id).kind {
                 TypeKind::Enum(variants) => self.variant(operand, *id, variants),
                 TypeKind::Newtype(_, Some(range)) if self.system.is_duration(ty) => {

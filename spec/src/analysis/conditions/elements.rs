@@ -4,6 +4,7 @@ use super::LocalScope;
 use crate::ast::{Aggregate, AggregateDecl, ConditionDecl, Operand, PathDecl, Quantifier};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
+use crate::internal::RustType;
 use crate::ir::{Comparison, Elements, Expr, Field, ListQuery, Name, Path, SpanId, Type};
 use selvedge_core::internal::Binder;
 
@@ -67,6 +68,11 @@ impl LocalScope<'_> {
             return self.wrong_place(at, "this value has no length", "name a `List`, a `Set` or a text");
         };
         let typed = self.present_path(list)?;
+        if RustType::of(self.system, &typed.ty).is_some() {
+            let message = format!("the Rust type `{}` has no length", self.type_name(&typed.ty));
+            return self.wrong_place(at, &message, "keep the length in a field of its own");
+        }
+
         let is_text = *self.system.underlying_type(&typed.ty) == Type::String;
         let path = if is_text { typed.path } else { self.scope.resolve_again(|| self.list(list))?.0 };
         Some(Elements::length(path).into())

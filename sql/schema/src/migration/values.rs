@@ -3,7 +3,7 @@
 use crate::condition::Place;
 use crate::solver::Model;
 use crate::table::{Table, variants};
-use selvedge_spec::internal::{Lengths, range};
+use selvedge_spec::internal::{Lengths, RustType, range};
 use selvedge_spec::ir::{Field, IntRange, System, Type, TypeKind};
 use selvedge_spec::storage::record_fields;
 use serde_json::{Value, json};
@@ -34,6 +34,8 @@ pub(super) fn simple(system: &System, ty: &Type) -> Value {
     match (system.underlying_type(ty), system.underlying_kind(ty)) {
         (Type::Bool, _) => false.into(),
         (Type::Int, _) => 1.clamp(range(system, ty).low, range(system, ty).high).into(),
+        (Type::String, _) if let Some(rust) = RustType::of(system, ty) => rust.fitted_text("a").into(),
+        _ if let Some(rust) = RustType::of(system, ty) => rust.examples[0].parse().unwrap_or_default(),
         (Type::String, _) => lengths(system, ty).fitted("a b").into(),
         (Type::Timestamp, _) => "1970-01-01T00:00:00Z".into(),
         (Type::List(_) | Type::Set(_), _) => json!([]),
@@ -68,6 +70,11 @@ struct Misfits<'a> {
 impl<'a> Misfits<'a> {
     fn of_type(&mut self, old: &'a Type, new: &'a Type) -> Option<Value> {
         let [from, to] = self.systems;
+        // Only a Rust type knows its values, so it may refuse any value of another type.
+        if RustType::of(to, new).is_some_and(|new| RustType::of(from, old).is_none_or(|old| old.path != new.path)) {
+            return Some(simple(from, old));
+        }
+
         let refused =
             |texts: Vec<String>| texts.into_iter().find(|text| !lengths(to, new).admits(text)).map(Value::from);
         match (from.underlying_type(old), from.underlying_kind(old), to.underlying_type(new), to.underlying_kind(new)) {

@@ -10,6 +10,7 @@ use selvedge_smt::encoding::clock::NOW;
 use selvedge_smt::encoding::formula::Moment;
 use selvedge_smt::encoding::lists::ListTerm;
 use selvedge_smt::encoding::script::{RowFunction, SmtScript};
+use selvedge_spec::internal::RustType;
 use selvedge_spec::internal::places::{FlatValues, PRESENT, ValueSort, example, sort_of};
 use selvedge_spec::internal::places::{PlaceId, PlaceRange};
 use selvedge_spec::interpret::{Input, Value, World, admits};
@@ -209,6 +210,7 @@ impl<'m, 's, 'p> SolverModel<'m, 's, 'p> {
         // The number can be that of a constant of another type, which has other lengths.
         if let (Some(text @ Value::Text(_)), Type::String) = (constant, system.underlying_type(ty))
             && admits(system, ty, text)
+            && RustType::of(system, ty).is_none()
         {
             return constant.cloned();
         }

@@ -1,0 +1,97 @@
+//! Names that depend on more than the checked declaration: those of machines, of Rust types and of derives.
+
+use super::Scope;
+use proc_macro2::{Ident, TokenStream};
+use quote::{format_ident, quote};
+use selvedge_spec::ir::{Command, Entity, SpanId, TypeId};
+use selvedge_spec::spelling::{pascal, snake};
+
+/// The traits that every generated data type has without being asked.
+const IMPLEMENTED: [&str; 7] = ["Clone", "Debug", "PartialEq", "Eq", "Hash", "Serialize", "Deserialize"];
+
+impl Scope<'_> {
+    /// True if the declaration has the short form.
+    pub(crate) fn is_machine(&self) -> bool {
+        self.extras.machine.is_some()
+    }
+
+    /// The word for a command in messages and documentation.
+    pub(crate) fn command_noun(&self) -> &'static str {
+        if self.is_machine() { "transition" } else { "command" }
+    }
+
+    /// The name of a command as its author wrote it.
+    pub(crate) fn written_name<'n>(&'n self, command: &'n Command) -> &'n str {
+        let Some(machine) = &self.extras.machine else { return command.name.as_str() };
+        machine.transitions.iter().find(|name| pascal(name) == command.name.text).map_or("new", String::as_str)
+    }
+
+    /// True for the command that creates a machine.
+    pub(crate) fn is_constructor(&self, command: &Command) -> bool {
+        self.is_machine() && command.outcomes[0].effect.creates()
+    }
+
+    /// The typed method that takes the input of a command. That of a machine is private.
+    pub(crate) fn typed_method(&self, command: &Command) -> Ident {
+        let prefix = if self.is_machine() { "__" } else { "" };
+        self.derived(&format!("{prefix}{}", snake(&command.name.text)), &command.name)
+    }
+
+    /// The trait of the states in which a command is legal: `AcceptsShip`.
+    pub(crate) fn accepts_trait(&self, command: &Command) -> Ident {
+        self.derived(&format!("Accepts{}", command.name), &command.name)
+    }
+
+    /// A method of rows whose name is not reserved. It gets a `_` if a field or a command has that name.
+    pub(crate) fn unreserved_method(&self, entity: &Entity, name: &str) -> Ident {
+        let is_taken = |name: &str| {
+            let is_own = |command: &Command| self.system.entity(command.entity).name.text == entity.name.text;
+            let is_command = self.system.commands.iter().any(|it| is_own(it) && snake(&it.name.text) == name);
+            is_command || entity.key.name.text == name || entity.fields.iter().any(|field| field.name.text == name)
+        };
+
+        let mut name = name.to_owned();
+        while is_taken(&name) {
+            name.push('_');
+        }
+        format_ident!("{name}")
+    }
+
+    /// True for a type that stands for a Rust integer, such as `u8`.
+    pub(crate) fn is_rust_integer(&self, id: TypeId) -> bool {
+        self.extras.is_rust_integer(&self.system.type_def(id).name)
+    }
+
+    /// The import that a module needs to read Rust integers.
+    pub(crate) fn expand_integer_import(&self) -> TokenStream {
+        let private = self.private();
+        if self.extras.rust_integers.is_empty() { quote!() } else { quote!(use #private::Integer as _;) }
+    }
+
+    /// The tokens of a Rust path in the declaration, at its location.
+    pub(crate) fn rust_path(&self, text: &str, at: SpanId) -> TokenStream {
+        let mut tokens = TokenStream::new();
+        for mut token in text.parse::<TokenStream>().unwrap_or_default() {
+            token.set_span(self.span(at));
+            tokens.extend([token]);
+        }
+        tokens
+    }
+
+    /// The declared derives of a generated type, without the traits that it has anyway.
+    pub(crate) fn declared_derives(&self, ty: &Ident, is_copy: bool, is_ordered: bool) -> TokenStream {
+        let mut tokens = TokenStream::new();
+        for (name, path) in &self.extras.derives {
+            let is_implemented = match path.text.rsplit(':').next().unwrap_or_default() {
+                "Copy" => is_copy,
+                "PartialOrd" | "Ord" => is_ordered,
+                last => IMPLEMENTED.contains(&last),
+            };
+            if !is_implemented && ty.to_string().trim_start_matches("r#") == name {
+                let path = self.rust_path(&path.text, path.at);
+                tokens.extend(quote!(#[derive(#path)]));
+            }
+        }
+        tokens
+    }
+}

@@ -1,0 +1,197 @@
+//! Rust types in a declaration. They are translated to newtypes and external types.
+
+use super::cursor::Cursor;
+use super::{Parsed, Parser};
+use crate::ast::{Attributes, Context, RangeDecl, TypeDecl, TypeDeclKind, TypeRef};
+use crate::code::Code;
+use crate::diagnostics::Diagnostic;
+use crate::internal::{RustType, sort};
+use crate::ir::{Name, SpanId};
+use crate::spelling::quoted;
+use proc_macro2::{Delimiter, TokenTree};
+
+/// The range of a Rust integer whose values all fit an `Int`.
+fn integer_range(name: &str) -> Option<(i64, i64)> {
+    Some(match name {
+        "u8" => (0, u8::MAX.into()),
+        "u16" => (0, u16::MAX.into()),
+        "u32" => (0, u32::MAX.into()),
+        "i8" => (i8::MIN.into(), i8::MAX.into()),
+        "i16" => (i16::MIN.into(), i16::MAX.into()),
+        "i32" => (i32::MIN.into(), i32::MAX.into()),
+        _ => return None,
+    })
+}
+
+impl Parser<'_> {
+    /// Notes the first use of a Rust integer, unless the declaration has a type of that name.
+    pub(super) fn note_integer(&self, ty: &TypeRef) {
+        match ty {
+            TypeRef::List(item) | TypeRef::Set(item) => self.note_integer(item),
+            TypeRef::Named(name) if integer_range(&name.text).is_some() => {
+                if self.type_names.borrow_mut().insert(name.as_str()) {
+                    self.new_integers.borrow_mut().push(name.clone());
+                }
+            }
+            TypeRef::Named(_) | TypeRef::Ref(_) => {}
+        }
+    }
+
+    /// Declares a newtype with a range for each integer that was noted.
+    pub(super) fn declare_integers(&self, context: &mut Context) {
+        for name in self.new_integers.take() {
+            let range = integer_range(&name.text);
+            let range = range.map(|(low, high)| RangeDecl { at: name.at, low, high, is_duration: false });
+            let kind = TypeDeclKind::Newtype(named_type("Int", name.at), range);
+            context.extras.rust_integers.push(name.text.clone());
+            context.types.push(TypeDecl { attributes: Attributes::default(), name, kind });
+        }
+    }
+}
+
+/// A reference to a type that the text does not name.
+pub(super) fn named_type(name: &str, at: SpanId) -> TypeRef {
+    TypeRef::Named(Name { text: name.to_owned(), at })
+}
+
+/// `type Name = path::Type;` or `type Name = path::Type like "example", "example";`
+pub(super) fn rust_type(cursor: &mut Cursor<'_>, mut attributes: Attributes, context: &mut Context) -> Parsed<()> {
+    let name = cursor.name("a type")?;
+    cursor.punct("=")?;
+    let path = rust_path(cursor)?;
+
+    let mut declared = Vec::new();
+    let mut has_more = cursor.take_word("like").is_some();
+    while has_more {
+        declared.push(json(cursor)?);
+        has_more = cursor.take_punct(",").is_some();
+    }
+
+    let mut rust = RustType { path: &path.text, examples: declared.iter().map(String::as_str).collect() };
+    if declared.is_empty() {
+        rust.examples = known_examples(&path)?.to_vec();
+        if !matches!(rust.path, "f32" | "f64") {
+            context.extras.infallible_types.push(name.text.clone());
+        }
+    }
+    check_examples(&rust, path.at)?;
+
+    let kind = if rust.is_comparable() {
+        TypeDeclKind::Newtype(named_type("String", path.at), None)
+    } else {
+        TypeDeclKind::External(path.text.clone())
+    };
+    attributes.docs = format!("{}\n\n{rust}", attributes.docs).trim_start().to_owned();
+    context.types.push(TypeDecl { attributes, name, kind });
+    Ok(())
+}
+
+/// The tokens of a Rust type or trait, up to `like`. Only the Rust compiler gives them a meaning.
+pub(super) fn rust_path(cursor: &mut Cursor<'_>) -> Parsed<Name> {
+    let at = cursor.location();
+    if cursor.is_empty()
+        || cursor.peek_word("like")
+        || cursor.peek_group(Delimiter::Brace)
+        || cursor.peek_literal().is_some()
+    {
+        let help = "or declare `enum Name { A, B }`, `newtype Name(Int);` or `record Name { field: Int }`";
+        return Err(cursor.expected("a path of Rust").help(help).into());
+    }
+
+    let mut text = String::new();
+    while let Some(token) = cursor.peek() {
+        // Two words in a row are no path: the second is `like`, or a mistake.
+        let follows_type = text.ends_with(|last: char| last.is_alphanumeric() || "_>)]".contains(last));
+        if follows_type && matches!(token, TokenTree::Ident(_) | TokenTree::Literal(_)) {
+            break;
+        }
+        text.extend(token.to_string().split_whitespace());
+        cursor.next();
+    }
+
+    if !text.chars().all(|letter| letter.is_alphanumeric() || "_:<>,;()[]#".contains(letter)) {
+        let problem = Diagnostic::new(Code::Syntax, at, "a field cannot have this Rust type");
+        return Err(problem.help("name an owned type; a typed row can `carry` any other value").into());
+    }
+    Ok(Name { text, at })
+}
+
+/// The examples of a type whose JSON is well known. A check of the generated code decodes them.
+fn known_examples(path: &Name) -> Parsed<&'static [&'static str]> {
+    Ok(match path.text.trim_start_matches("::") {
+        "uuid::Uuid" => &["\"00000000-0000-4000-8000-0000000#####\""],
+        "rust_decimal::Decimal" => &["\"0.50\"", "\"-12\""],
+        "f32" | "f64" => &["0.5", "-12.25"],
+        "u64" | "usize" => &["1", "2"],
+        _ => {
+            let message = format!("a check needs an example of `{path}`");
+            let help = "add its JSON after `like`; a typed row can `carry` a value without JSON, such as a socket";
+            return Err(Diagnostic::new(Code::Syntax, path.at, message).help(help).into());
+        }
+    })
+}
+
+fn check_examples(rust: &RustType<'_>, at: SpanId) -> Parsed<()> {
+    let has_digits = rust.examples.iter().any(|example| example.contains(RustType::DIGITS));
+    let has_other_equality = ["Decimal", "f32", "f64"].iter().any(|name| rust.path.ends_with(name));
+
+    let (message, help) = if rust.examples.iter().any(|example| example.contains('`') || *example == "null") {
+        ("an example cannot be `null`, or contain a backquote", "choose another value")
+    } else if has_digits && has_other_equality {
+        ("equal fractions can have different JSON, so this type can only be copied", "write digits in place of `#####`")
+    } else if has_digits && !rust.is_comparable() {
+        ("`#####` stands in a single text without escapes", "write one example, such as `like \"user-#####\"`")
+    } else {
+        return Ok(());
+    };
+    Err(Diagnostic::new(Code::Syntax, at, message).help(help).into())
+}
+
+/// A JSON value. Returns the text that `serde_json` writes for it, because the interpreter compares texts.
+fn json(cursor: &mut Cursor<'_>) -> Parsed<String> {
+    if let Some(group) = cursor.take_group(Delimiter::Bracket).or_else(|| cursor.take_group(Delimiter::Brace)) {
+        let is_object = group.delimiter() == Delimiter::Brace;
+        let mut members = Vec::new();
+        for mut piece in Cursor::inside(cursor.parser(), &group).split(',') {
+            let mut key = String::new();
+            if is_object {
+                key = piece.text("a key in quotes")?;
+                piece.punct(":")?;
+            }
+            members.push((key, json(&mut piece)?));
+            piece.finish()?;
+        }
+        return Ok(joined(members, is_object));
+    }
+    if let Some(word) = ["true", "false", "null"].iter().find(|word| cursor.take_word(word).is_some()) {
+        return Ok((*word).to_owned());
+    }
+
+    let sign = if cursor.take_punct("-").is_some() { "-" } else { "" };
+    let digits = match cursor.peek_literal() {
+        Some(syn::Lit::Str(_)) if sign.is_empty() => return Ok(quoted(&cursor.text("a text")?)),
+        Some(syn::Lit::Int(number)) => number.base10_digits().parse().ok().map(|number: u64| number.to_string()),
+        Some(syn::Lit::Float(number)) => number.base10_digits().parse().ok().map(|number: f64| format!("{number:?}")),
+        _ => None,
+    };
+    match digits {
+        Some(digits) if !digits.contains(char::is_alphabetic) => {
+            cursor.next();
+            Ok(format!("{sign}{digits}"))
+        }
+        _ => Err(cursor.expected("JSON, with numbers that need no exponent").into()),
+    }
+}
+
+/// Writes an object with sorted keys, or an array of the values.
+fn joined(mut members: Vec<(String, String)>, is_object: bool) -> String {
+    if is_object {
+        sort(&mut members);
+    }
+
+    let mut texts = Vec::new();
+    for (key, value) in members {
+        texts.push(if is_object { format!("{}:{value}", quoted(&key)) } else { value });
+    }
+    if is_object { format!("{{{}}}", texts.join(",")) } else { format!("[{}]", texts.join(",")) }
+}

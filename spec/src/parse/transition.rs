@@ -1,0 +1,113 @@
+//! The transitions of a machine.
+
+use super::attributes::attributes;
+use super::cursor::Cursor;
+use super::{Parsed, command, condition, entity, types};
+use crate::ast::{AssignDecl, Attributes, ConditionDecl, EffectDecl, EntityDecl, FieldDecl, FromStates, PathDecl};
+use crate::code::Code;
+use crate::diagnostics::{Diagnostic, Edit};
+use crate::ir::Name;
+use proc_macro2::Delimiter;
+
+/// The methods of every machine that a transition could be named after.
+const METHODS: [&str; 4] = ["new", "new_with", "state", "into_any"];
+
+pub(super) struct Transition {
+    pub(super) attributes: Attributes,
+    pub(super) name: Name,
+    pub(super) inputs: Vec<FieldDecl>,
+    pub(super) from: FromStates,
+    /// `None` if the state stays.
+    pub(super) to: Option<Name>,
+    pub(super) guard: Option<ConditionDecl>,
+    pub(super) effects: Vec<EffectDecl>,
+}
+
+/// `name(inputs): From -> To when guard => effects`
+pub(super) fn transition(cursor: &mut Cursor<'_>, machine: &EntityDecl) -> Parsed<Transition> {
+    let attributes = attributes(cursor)?;
+    let name = transition_name(cursor)?;
+
+    let mut inputs = Vec::new();
+    let mut stored = Vec::new();
+    if let Some(group) = cursor.take_group(Delimiter::Parenthesis) {
+        for mut piece in Cursor::inside(cursor.parser(), &group).split(',') {
+            inputs.push(input(&mut piece, machine, &mut stored)?);
+            piece.finish()?;
+        }
+    }
+
+    cursor.punct(":")?;
+    let from = entity::from(cursor)?;
+    let to = cursor.take_punct("->").map(|_| cursor.name("the state the transition ends in")).transpose()?;
+    let when = cursor.take_word("when").or_else(|| cursor.take_foreign_word(&["if", "where"], "when"));
+    let guard = when.map(|_| condition::condition(cursor)).transpose()?;
+    let effects = writes(cursor, &name, stored)?;
+    Ok(Transition { attributes, name, inputs, from, to, guard, effects })
+}
+
+fn transition_name(cursor: &mut Cursor<'_>) -> Parsed<Name> {
+    let mut name = cursor.name("a transition")?;
+    if name.text == "move" && cursor.peek_any_word().is_some() {
+        let keyword = std::mem::replace(&mut name, cursor.name("a transition")?);
+        let edit = Edit::replace(keyword.at, name.at, name.as_str());
+        cursor.parser().correct(keyword.at, "a transition has no keyword", &format!("{name}: ..."), vec![edit]);
+    }
+
+    if METHODS.contains(&name.as_str()) || !name.text.starts_with(char::is_alphabetic) {
+        let problem = Diagnostic::new(Code::ReservedName, name.at, format!("no transition can be called `{name}`"));
+        return Err(problem.help("choose a name that begins with a letter and is no method of every machine").into());
+    }
+    Ok(name)
+}
+
+/// `name: Type`, or the name of a field in which the input is stored.
+fn input(cursor: &mut Cursor<'_>, machine: &EntityDecl, stored: &mut Vec<AssignDecl>) -> Parsed<FieldDecl> {
+    if cursor.peek_second().is_some() {
+        return types::field(cursor);
+    }
+
+    let name = cursor.name("an input")?;
+    stored.push(AssignDecl { field: name.clone(), value: None });
+    if let Some(field) = machine.fields.iter().find(|field| field.name.text == name.text) {
+        return Ok(input_for(field, name));
+    }
+    if cursor.parser().skipped_words.borrow().contains(&name.text) {
+        // The field had an error. A skipped word as the type leaves the input out without a second one.
+        let ty = crate::ast::TypeRef::Named(name.clone());
+        return Ok(FieldDecl { attributes: Attributes::default(), name, ty, optional: false, wire: None });
+    }
+
+    let problem = Diagnostic::new(Code::UnknownName, name.at, format!("no field is called `{name}`"));
+    Err(problem.help(format!("declare the field, or write `{name}: Type` for an input that is not stored")).into())
+}
+
+/// A required input with the type of a field.
+pub(super) fn input_for(field: &FieldDecl, name: Name) -> FieldDecl {
+    let attributes = Attributes { docs: field.attributes.docs.clone(), allows: Vec::new() };
+    FieldDecl { attributes, name, ty: field.ty.clone(), optional: false, wire: field.wire.clone() }
+}
+
+/// `=> set { ... }, clear { ... }`, if it is next. `values` are set too.
+fn writes(cursor: &mut Cursor<'_>, transition: &Name, mut values: Vec<AssignDecl>) -> Parsed<Vec<EffectDecl>> {
+    let row = PathDecl { key: None, names: vec![Name { text: "self".to_owned(), at: transition.at }] };
+    let pieces = if cursor.take_punct("=>").is_some() { cursor.split(',') } else { Vec::new() };
+
+    let mut effects = Vec::new();
+    for mut piece in pieces {
+        if !piece.peek_word("set") && !piece.peek_word("clear") {
+            let help = "the next state follows `->`; other effects need a `context` with commands";
+            return Err(piece.expected("`set` or `clear`").help(help).into());
+        }
+        match command::effect(&mut piece, &row)? {
+            EffectDecl::Set(_, more) => values.extend(more),
+            clear => effects.push(clear),
+        }
+        piece.finish()?;
+    }
+
+    if !values.is_empty() {
+        effects.insert(0, EffectDecl::Set(transition.at, values));
+    }
+    Ok(effects)
+}
