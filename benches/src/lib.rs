@@ -8,4 +8,5 @@ pub mod host;
 pub mod known_answers;
 pub mod pump;
 pub mod script;
+pub mod single_pump;
 pub mod two_phase;

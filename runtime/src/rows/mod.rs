@@ -1,6 +1,9 @@
 //! The rows of one entity in a store.
 //!
 //! A hash table maps keys to slots. The order of the slots depends only on the executed commands, and not on hashes.
+//!
+//! The table chains the slots of each bucket. A general table of slot numbers needs twice the instructions for a
+//! look-up, because it does not know that it can find keys and links in the slots.
 
 mod queries;
 mod slot;
@@ -17,7 +20,6 @@ use core::fmt;
 use core::hash::{BuildHasher, Hash, Hasher};
 use foldhash::SharedSeed;
 use foldhash::fast::{FixedState, SeedableRandomState};
-use hashbrown::HashTable;
 
 /// A row with a key.
 pub trait Keyed {
@@ -38,8 +40,10 @@ pub struct Rows<R> {
     slots: Vec<Entry<R>>,
     /// The numbers of the empty slots.
     free: Vec<u32>,
-    /// The numbers of the occupied slots, hashed by key. Empty up to `FEW` slots.
-    index: HashTable<u32>,
+    /// The first slot of each chain. There are none up to `FEW` slots, and otherwise a power of two.
+    buckets: Vec<u32>,
+    /// Random for each process once there are buckets, so that nobody can choose colliding keys.
+    seed: &'static SharedSeed,
 }
 
 fn sorted_by_key<'r, R: Keyed>(rows: &[&'r R]) -> Vec<&'r R> {
@@ -57,12 +61,17 @@ fn sorted_by_key<'r, R: Keyed>(rows: &[&'r R]) -> Vec<&'r R> {
 }
 
 /// The number of slots up to which a linear search is as fast as a hash table.
-const FEW: usize = 8;
+const FEW: usize = 4;
+
+/// The end of a chain. No slot has this number.
+const END: u32 = u32::MAX;
 
 #[derive(Clone)]
 struct Entry<R> {
     /// The number of rows that have been deleted from this slot.
     generation: u32,
+    /// The next slot in the chain, if this one is in one.
+    next: u32,
     row: Option<Box<R>>,
 }
 
@@ -71,15 +80,15 @@ struct Entry<R> {
 #[must_use = "the row must be restored, or its slot released"]
 pub struct ReservedSlot {
     number: u32,
-    /// The hash of the row's key, or 0 without an index.
-    hash: u64,
+    /// The bucket of the row's key, or 0 without buckets.
+    bucket: usize,
 }
 
 impl<R> Rows<R> {
     /// Creates an empty collection.
     #[must_use]
     pub const fn new() -> Self {
-        Self { slots: Vec::new(), free: Vec::new(), index: HashTable::new() }
+        Self { slots: Vec::new(), free: Vec::new(), buckets: Vec::new(), seed: SharedSeed::global_fixed() }
     }
 
     /// Returns the number of rows.
@@ -119,10 +128,29 @@ impl<R> Rows<R> {
 impl<R: Keyed> Rows<R> {
     /// Finds the number of the slot that contains the row with the key.
     fn find(&self, key: &R::Key) -> Option<u32> {
-        if self.slots.len() <= FEW {
+        if self.buckets.is_empty() {
             return (0..).zip(&self.slots).find(|(_, entry)| entry.has_key(key)).map(|(number, _)| number);
         }
-        self.index.find(hash(key), |number| self.slots[*number as usize].has_key(key)).copied()
+        self.find_in_index(key)
+    }
+
+    #[inline(always)]
+    #[allow(clippy::inline_always, reason = "a call costs as much as the search")]
+    fn find_in_index(&self, key: &R::Key) -> Option<u32> {
+        let mut number = *self.buckets.get(self.bucket(key))?;
+        loop {
+            let entry = self.slots.get(number as usize)?;
+            if entry.has_key(key) {
+                return Some(number);
+            }
+            number = entry.next;
+        }
+    }
+
+    #[inline]
+    #[allow(clippy::cast_possible_truncation, reason = "only the low bits count")]
+    fn bucket(&self, key: &R::Key) -> usize {
+        SeedableRandomState::with_seed(0, self.seed).hash_one(key) as usize & (self.buckets.len() - 1)
     }
 
     /// Returns the slot of the row with the key.
@@ -139,8 +167,13 @@ impl<R: Keyed> Rows<R> {
 
     /// Returns the row with the key for changes.
     #[must_use]
+    #[inline(always)]
+    #[allow(clippy::inline_always, reason = "a call costs as much as the search")]
     pub fn get_mut(&mut self, key: &R::Key) -> Option<&mut R> {
-        let number = self.find(key)?;
+        if self.buckets.is_empty() {
+            return self.slots.iter_mut().filter_map(|entry| entry.row.as_deref_mut()).find(|row| row.key() == key);
+        }
+        let number = self.find_in_index(key)?;
         self.entry(number).row.as_deref_mut()
     }
 
@@ -159,18 +192,16 @@ impl<R: Keyed> Rows<R> {
     /// Inserts a row. It replaces a row with the same key, takes over its slot, and returns it.
     ///
     /// # Panics
-    /// If there are 4,294,967,296 rows.
+    /// If there are 4,294,967,295 rows.
     pub fn insert(&mut self, row: Box<R>) -> Option<Box<R>> {
         if let Some(number) = self.find(row.key()) {
             return self.entry(number).row.replace(row);
         }
-        let (number, first_unindexed) = match self.free.pop() {
-            Some(number) => (number, number),
-            None => self.new_slot(),
-        };
+
+        let number = self.free.pop().unwrap_or_else(|| self.new_slot());
         self.entry(number).row = Some(row);
-        if self.slots.len() > FEW {
-            (first_unindexed..=number).for_each(|number| self.add_to_index(number));
+        if !self.buckets.is_empty() {
+            self.add_to_index(number);
         }
         None
     }
@@ -183,21 +214,38 @@ impl<R: Keyed> Rows<R> {
         value.downcast_ref::<R>().map(|row| self.insert(Box::new(row.clone()))).is_some()
     }
 
-    /// Adds a slot. Returns its number and that of the first slot missing in the index: 0 if the index begins with this
-    /// slot.
-    fn new_slot(&mut self) -> (u32, u32) {
-        let number = u32::try_from(self.slots.len()).expect("a store has fewer than 4,294,967,296 rows");
-        self.slots.push(Entry { generation: 0, row: None });
-        (number, if self.slots.len() == FEW + 1 { 0 } else { number })
+    /// Adds an empty slot, and returns its number.
+    fn new_slot(&mut self) -> u32 {
+        let number = u32::try_from(self.slots.len()).unwrap_or(END);
+        assert!(number != END, "a store has at most 4,294,967,295 rows");
+        self.slots.push(Entry { generation: 0, next: END, row: None });
+
+        // Each step along a chain reads a row, so chains must be short.
+        let needed = 2 * self.slots.len();
+        if self.slots.len() > FEW && self.buckets.len() < needed {
+            self.seed = SharedSeed::global_random();
+            self.buckets = alloc::vec![END; 2 * needed.next_power_of_two()];
+            (0..number).for_each(|number| self.add_to_index(number));
+        }
+        number
     }
 
-    /// Adds an occupied slot to the index.
+    /// Puts a slot at the start of its chain, if it is occupied.
     fn add_to_index(&mut self, number: u32) {
-        let slots = &self.slots;
-        let hash_of = |number: &u32| slots[*number as usize].row.as_ref().map_or(0, |row| hash(row.key()));
-        if slots[number as usize].row.is_some() {
-            self.index.insert_unique(hash_of(&number), number, hash_of);
+        if let Some(row) = &self.slots[number as usize].row {
+            let bucket = self.bucket(row.key());
+            self.entry(number).next = core::mem::replace(&mut self.buckets[bucket], number);
         }
+    }
+
+    fn remove_from_index(&mut self, number: u32, bucket: usize) {
+        let next = self.entry(number).next;
+        let mut link = &mut self.buckets[bucket];
+        while *link != number {
+            let before = *link as usize;
+            link = &mut self.slots[before].next;
+        }
+        *link = next;
     }
 
     /// Removes the row with the key.
@@ -211,8 +259,8 @@ impl<R: Keyed> Rows<R> {
     /// [`release`](Self::release) before any other method that changes the rows.
     pub fn take(&mut self, key: &R::Key) -> Option<(ReservedSlot, Box<R>)> {
         let number = self.find(key)?;
-        let hash = if self.slots.len() > FEW { hash(key) } else { 0 };
-        self.entry(number).row.take().map(|row| (ReservedSlot { number, hash }, row))
+        let bucket = if self.buckets.is_empty() { 0 } else { self.bucket(key) };
+        self.entry(number).row.take().map(|row| (ReservedSlot { number, bucket }, row))
     }
 
     /// Puts a row back into its reserved slot.
@@ -224,11 +272,9 @@ impl<R: Keyed> Rows<R> {
     /// Frees the reserved slot of a deleted row.
     #[allow(clippy::needless_pass_by_value, reason = "a reserved slot is used once")]
     pub fn release(&mut self, slot: ReservedSlot) {
-        let ReservedSlot { number, hash } = slot;
-        if self.slots.len() > FEW
-            && let Ok(found) = self.index.find_entry(hash, |other| *other == number)
-        {
-            found.remove();
+        let ReservedSlot { number, bucket } = slot;
+        if !self.buckets.is_empty() {
+            self.remove_from_index(number, bucket);
         }
         self.free.push(number);
         let entry = self.entry(number);
@@ -241,11 +287,6 @@ impl<R: Keyed> Entry<R> {
     fn has_key(&self, key: &R::Key) -> bool {
         self.row.as_ref().is_some_and(|row| row.key() == key)
     }
-}
-
-/// Hashes a key for the index. The seed is random for each process, so that nobody can choose colliding keys.
-fn hash<K: Hash>(key: &K) -> u64 {
-    SeedableRandomState::with_seed(0, SharedSeed::global_random()).hash_one(key)
 }
 
 impl<R> Default for Rows<R> {

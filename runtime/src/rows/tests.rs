@@ -1,7 +1,7 @@
 //! Tests of the index, which public methods do not show, and of the queries.
 
 use super::queries::{collect, count, every, some, sum, unique};
-use super::{FEW, Keyed, Rows, Slot};
+use super::{END, FEW, Keyed, Rows, Slot};
 use alloc::boxed::Box;
 use alloc::collections::BTreeSet;
 use alloc::format;
@@ -22,11 +22,17 @@ impl Keyed for Number {
 /// Compares the index with the slots.
 fn check(rows: &Rows<Number>, known: &BTreeSet<u64>) {
     assert_eq!((rows.len(), rows.is_empty()), (known.len(), known.is_empty()));
-    let listed: BTreeSet<u32> = rows.index.iter().copied().collect();
+    let mut listed = BTreeSet::new();
+    for mut number in rows.buckets.iter().copied() {
+        while number != END {
+            assert!(listed.insert(number), "a slot is in one chain, once");
+            number = rows.slots[number as usize].next;
+        }
+    }
     let filled = (0..).zip(&rows.slots).filter(|(_, entry)| entry.row.is_some()).map(|(number, _)| number);
     let filled: BTreeSet<u32> = if rows.slots.len() > FEW { filled.collect() } else { BTreeSet::new() };
-    assert_eq!((rows.index.len(), listed), (filled.len(), filled), "the index contains each occupied slot once");
-    for key in 0..3 * FEW as u64 {
+    assert_eq!(listed, filled, "the index contains each occupied slot once");
+    for key in 0..25 * FEW as u64 {
         assert_eq!(rows.contains_key(&key), known.contains(&key));
         assert_eq!(rows.get(&key).map(|row| row.0), known.get(&key).copied());
     }
@@ -34,7 +40,7 @@ fn check(rows: &Rows<Number>, known: &BTreeSet<u64>) {
 
 #[test]
 fn the_index_contains_each_row_once() {
-    for most in [1, FEW as u64, FEW as u64 + 1, 3 * FEW as u64] {
+    for most in [1, FEW as u64, FEW as u64 + 1, 25 * FEW as u64] {
         let (mut rows, mut known) = (Rows::new(), BTreeSet::new());
         for turn in 0..2_000_u64 {
             let key = turn.wrapping_mul(0x9E37_79B9_7F4A_7C15).rotate_left(23) % most;

@@ -9,6 +9,8 @@ use quote::quote;
 use selvedge_spec::ir::CommandId;
 
 /// `pub fn execute(&mut self, command: Command) -> Reply` and the methods that it calls.
+///
+/// `execute` is only a `match`, which disappears where the caller knows the command. So it is always inlined.
 pub(super) fn expand_dispatcher(scope: &Scope<'_>) -> TokenStream {
     let commands = &scope.system.commands;
     let idents: Vec<_> = commands.iter().map(|command| scope.ident(&command.name)).collect();
@@ -40,7 +42,8 @@ pub(super) fn expand_dispatcher(scope: &Scope<'_>) -> TokenStream {
         /// Executes a command. All views are up to date when this returns.
         #docs
         #allow_unused
-        #[inline]
+        #[inline(always)]
+        #[allow(clippy::inline_always)]
         pub fn execute(&mut self, command: Command #parameter) -> Reply {
             #advance
             #body
