@@ -49,17 +49,30 @@ fn a_file_of_no_tokens_is_drawn() {
 
 /// Runs clippy on the crates in `tests/downstream`. Returns its success and its output.
 fn clippy(arguments: &[&str]) -> (bool, String) {
+    let output = cargo("clippy").args(arguments).output().expect("cargo runs");
+    (output.status.success(), String::from_utf8_lossy(&output.stderr).into_owned())
+}
+
+/// Returns the source of one of these crates after the expansion of all macros.
+pub(crate) fn expansion(package: &str) -> String {
+    // Printing it is an unstable option, which `cargo expand` enables in the same way.
+    let arguments = ["--package", package, "--profile=check", "--", "-Zunpretty=expanded"];
+    let mut cargo = cargo("rustc");
+    let output = cargo.args(arguments).env("RUSTC_BOOTSTRAP", package).output().expect("cargo runs");
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    String::from_utf8_lossy(&output.stdout).into_owned()
+}
+
+fn cargo(subcommand: &str) -> Command {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let folder = root.join("tests/downstream");
     // The versions that this workspace has, so that nothing is downloaded.
     fs::copy(root.join("../Cargo.lock"), folder.join("Cargo.lock")).expect("the workspace has a lock file");
-    let output = Command::new(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()))
-        .args(["clippy", "--offline", "--quiet", "--color=never"])
-        .args(arguments)
+    let mut cargo = Command::new(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
+    cargo
+        .args([subcommand, "--offline", "--quiet", "--color=never"])
         .current_dir(&folder)
         .env("CARGO_TARGET_DIR", Path::new(env!("CARGO_TARGET_TMPDIR")).join("downstream"))
-        .env_remove("RUSTFLAGS")
-        .output()
-        .expect("cargo runs");
-    (output.status.success(), String::from_utf8_lossy(&output.stderr).into_owned())
+        .env_remove("RUSTFLAGS");
+    cargo
 }

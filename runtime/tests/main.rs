@@ -3,6 +3,7 @@
 mod downstream;
 mod illegal;
 mod legal;
+mod ways;
 
 /// The compiler refuses each case with the recorded errors, which `TRYBUILD=overwrite` renews.
 #[test]

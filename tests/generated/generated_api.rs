@@ -143,6 +143,7 @@ fn slots() {
 }
 
 #[test]
+#[expect(deprecated, reason = "the commands do more than these moves")]
 fn bare_moves() {
     let rejected = packed_parcel().take_ship().unwrap_err();
     assert_eq!(rejected.to_string(), "`courier` must be present in state `Shipped`");
@@ -297,4 +298,38 @@ fn an_actor_may_issue_its_own_commands_and_those_of_nobody() {
     for command in [review::Command::from(review::Submit { document: 1 }), review::Discard { document: 1 }.into()] {
         assert_eq!(command.clone().issued_by(ActorOf::<review::Command>::Author), Ok(command));
     }
+}
+
+#[test]
+fn the_forms_of_a_row_convert_to_each_other() {
+    let mut parcel = AnyParcel::from(ParcelRow::from(packed_parcel()));
+    let reply = parcel.execute(ship().into()).expect("`Ship` needs only this row");
+    let parcel: Parcel<Shipped> = parcel.try_into().expect("it is shipped");
+    assert_eq!((reply.outcome, &parcel), (Outcome::ShipShipped, &shipped_parcel()));
+
+    let text = wire::to_string(&parcel).unwrap();
+    let error = wire::from_str::<Parcel<Packed>>(&text).unwrap_err();
+    assert_eq!(error.to_string(), "at `state`: expected the state `Packed`, found `Shipped`");
+    assert_eq!(serde_json::from_str::<Parcel<Shipped>>(&text).unwrap(), parcel);
+}
+
+#[test]
+fn a_single_row_returns_the_commands_that_need_a_store() {
+    let mut parcel = packed_parcel().into_any();
+    for command in [Command::from(Ship { id: ParcelId::new("p2"), ..ship() }), Discard { id: ship().id }.into()] {
+        assert_eq!(parcel.execute(command.clone()).unwrap_err().subject, command);
+    }
+    assert_eq!(parcel, packed_parcel().into_any());
+}
+
+#[test]
+fn generic_code_calls_commands_on_a_row_with_a_carried_value() {
+    fn hand_over<S: AcceptsShip, R: Hold<ParcelRow>>(parcel: Parcel<S, R>) -> Parcel<Shipped, R> {
+        let packed::ShipOutcome::Shipped { parcel, .. } = parcel.ship(ship());
+        parcel
+    }
+
+    let parcel: ParcelWith<Shipped, char> = hand_over(packed_parcel().carry('a'));
+    let (kept, _) = parcel.into_any().do_discard();
+    assert_eq!(kept.unwrap().into_parts(), (shipped_parcel().into_any(), 'a'));
 }

@@ -67,6 +67,7 @@ fn a_refused_check_returns_another_type() {
 }
 
 #[test]
+#[expect(deprecated, reason = "the commands do more than these moves")]
 fn a_bare_move_checks_the_facts_of_its_target() {
     let agent = running().take_observe_running().expect("a running agent has what a running agent has");
     let rejected = agent.take_complete().unwrap_err();

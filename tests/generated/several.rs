@@ -36,6 +36,7 @@ fn states_of_one_name_are_types_of_their_entities() {
 }
 
 #[test]
+#[expect(deprecated, reason = "the command does more than its move")]
 fn one_store_holds_the_rows_of_all() {
     let mut store = ShopStore::new();
     assert!(store.is_empty());

@@ -16,6 +16,7 @@ mod log_cases;
 mod log_exports;
 mod log_forms;
 mod log_rules;
+mod machines;
 mod migrate;
 mod no_target;
 mod released;

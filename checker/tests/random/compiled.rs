@@ -1,4 +1,5 @@
 //! Compiles random declarations: every expansion compiles, and its code agrees with the interpreter.
+//! Its commands, replies and rows are read back from five formats.
 
 use crate::random::programs::{Programs, store_of};
 use selvedge_tests::generator::{Construct, Drawn, Generator};
@@ -6,7 +7,8 @@ use std::fmt::Write;
 
 /// They ask for no feature that the engine lacks, so that all compiled tests share one build of it.
 const DEPENDENCIES: &str = concat!(
-    "fastrand = '2'\n",
+    "fastrand = '2'\nbincode = '1'\nciborium = '0.2'\nrmp-serde = '1'\nserde = { version = '1', default-features = false }\n",
+    "postcard = { version = '1', default-features = false, features = ['alloc'] }\n",
     "serde_json = { version = '1', default-features = false, features = ['std'] }\n",
     concat!("selvedge-spec = { path = '", env!("CARGO_MANIFEST_DIR"), "/../spec', default-features = false }\n"),
 );
@@ -31,9 +33,13 @@ fn source(declarations: &[Drawn]) -> String {
         let Drawn { seed: number, text, .. } = drawn;
         let store = store_of(drawn);
         write!(program, "\nmod drawn{index} {{\n    selvedge::lifecycle! {{\n{text}\n    }}\n}}\n").expect("a text");
-        writeln!(calls, "    compare::<drawn{index}::{store}>({number}, {text:?}),").expect("a text");
+        // Each format compiles an encoder for each type, so one declaration in four takes the round trips.
+        let observe =
+            if index % 4 == 0 { format!("round_trips::<_, drawn{index}::AnyLamp>") } else { "|_, _, _| ()".to_owned() };
+        writeln!(calls, "    compare::<drawn{index}::{store}>({number}, {text:?}, |store, command| execute(store, command, {observe})),").expect("a text");
     }
-    program.push_str(DRIVER);
+    let round_trip = include_str!("../../../tests/generated/formats/round_trip.rs");
+    write!(program, "mod formats {{\n{round_trip}}}\n{DRIVER}").expect("a text");
     program + &format!("fn main() {{ print!(\"{{}}\", [{calls}].len()); }}\n")
 }
 
@@ -56,8 +62,18 @@ fn assert_changes(layout: &StorageLayout, mut rows: Rows, changes: Vec<RowChange
     assert!(rows.len() == after.len() && after.iter().all(|row| rows.contains(row)), "{rows:?} instead of {after:?}");
 }
 
+fn round_trips<S: Persistent, Lamp>(store: &S, command: &S::Command, reply: &S::Reply)
+where
+    (S::Command, S::Reply, Vec<Lamp>): serde::Serialize + serde::de::DeserializeOwned + PartialEq + std::fmt::Debug,
+    Lamp: selvedge::wire::Decode,
+{
+    let rows = store.rows().into_iter().filter(|row| row.0 == "Lamp");
+    let lamps: Vec<Lamp> = rows.map(|row| selvedge::wire::from_value(&row.1).expect("a lamp")).collect();
+    formats::assert_round_trips(&(command.clone(), reply.clone(), lamps));
+}
+
 /// Executes one command in ten a second time, on only the rows of its footprint.
-fn execute<S: Persistent>(store: &mut S, command: S::Command) -> S::Reply {
+fn execute<S: Persistent>(store: &mut S, command: S::Command, observe: fn(&S, &S::Command, &S::Reply)) -> S::Reply {
     if fastrand::u8(..10) > 0 {
         return store.execute(command);
     }
@@ -70,17 +86,18 @@ fn execute<S: Persistent>(store: &mut S, command: S::Command) -> S::Reply {
         }
     }
     let (reply, changes) = execution.finish();
-    assert!(store.execute(command) == reply, "the footprint lacks a row in {}", std::any::type_name::<S>());
+    assert!(store.execute(command.clone()) == reply, "the footprint lacks a row in {}", std::any::type_name::<S>());
     assert_changes(S::LAYOUT, rows, changes, store.rows());
+    observe(store, &command, &reply);
     reply
 }
 
-fn compare<S: Persistent>(number: u64, text: &str) {
+fn compare<S: Persistent>(number: u64, text: &str, execute: fn(&mut S, S::Command) -> S::Reply) {
     let tokens = selvedge_spec::source::tokens(text).expect("tokens");
     let (system, _) = selvedge_spec::declare(tokens).sound().expect("it is sound");
     let how = drive::Drive { commands: 2_000, life: 100, seed: number, bound: Some(system.bounds[0].name.text.clone()) };
     fastrand::seed(number);
-    if let Err(difference) = drive::drive_by::<S>(&system, &how, execute::<S>) {
+    if let Err(difference) = drive::drive_by::<S>(&system, &how, execute) {
         panic!("declaration {number}:\n{text}\n{difference}");
     }
 }

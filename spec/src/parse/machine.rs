@@ -12,7 +12,7 @@ use super::recovery::is_punct;
 use super::rust_types::named_type;
 use super::token::with_self_as;
 use super::transition::{Transition, input_for, transition};
-use super::{Parsed, command, entity, items, outside};
+use super::{Parsed, Parser, command, entity, items, outside};
 use crate::ast::{
     AssignDecl, Attributes, CommandDecl, ConditionDecl, Context, EffectDecl, EntityDecl, FieldDecl, FromStates,
     KeyDecl, MoveDecl, OutcomeDecl, PayloadDecl,
@@ -47,6 +47,7 @@ pub(super) fn machine(cursor: &mut Cursor<'_>, context: &mut Context) {
         let parsed = part(&mut piece, &mut entity, &mut initial_values).and_then(|()| piece.finish());
         parser.recover(&piece, parsed);
     }
+    keep_one_initial_state(&mut entity, parser);
     let transitions = parser.parse_each(transitions, |piece| transition(piece, &entity));
     parser.declare_integers(context);
     entity.whole = parser.problems() == before;
@@ -170,6 +171,14 @@ fn part(cursor: &mut Cursor<'_>, entity: &mut EntityDecl, initial_values: &mut V
     initial_values.push(AssignDecl { field: field.name.clone(), value: Some(command::value(cursor)?) });
     entity.fields.push(field);
     Ok(())
+}
+
+fn keep_one_initial_state(entity: &mut EntityDecl, parser: &Parser<'_>) {
+    for state in entity.states.iter_mut().filter(|state| state.is_initial).skip(1) {
+        let problem = Diagnostic::new(Code::Syntax, state.name.at, "a machine has one initial state");
+        parser.sink.report(problem.help("remove this `initial`, and add a transition to the state"));
+        state.is_initial = false;
+    }
 }
 
 fn name(text: impl Into<String>, at: SpanId) -> Name {

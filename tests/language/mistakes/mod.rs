@@ -2,6 +2,7 @@
 
 mod alone;
 mod habits;
+mod machines;
 mod outside;
 mod queries;
 mod several;

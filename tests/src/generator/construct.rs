@@ -120,12 +120,14 @@ constructs! {
     FollowedReferences needs Queries, References, RelatedRows;
     /// A key that is built after `on`.
     BuiltAddresses needs RecordKeys;
+    /// A Rust type that is compared or only copied.
+    RustTypes;
 }
 
 impl Construct {
     /// The constructs that are edits of a finished outline. They are chosen last, so a new one leaves the rest of each
     /// declaration as it is.
-    pub(super) const EDITS: [Self; 8] = [
+    pub(super) const EDITS: [Self; 9] = [
         Self::InternalEvents,
         Self::UnorderedMessages,
         Self::InitialStates,
@@ -134,6 +136,7 @@ impl Construct {
         Self::StateParameters,
         Self::FollowedReferences,
         Self::BuiltAddresses,
+        Self::RustTypes,
     ];
 
     /// The construct with all that it needs, directly or not.

@@ -7,8 +7,8 @@ use fastrand::Rng;
 /// An edit is tried on one in so many outlines.
 pub(super) fn rarity(outline: &Outline, edit: Construct) -> u8 {
     match edit {
-        // Unlike the others, it applies to every outline.
-        Construct::InitialStates => 10,
+        // Unlike the others, they apply to every outline.
+        Construct::InitialStates | Construct::RustTypes => 10,
         // Few outlines have both a list and a reference, so this would hardly ever meet `len` of a text.
         Construct::FollowedReferences if outline.bounds[0].entries.iter().any(|(name, _)| name == "word") => 1,
         _ => 3,
@@ -24,6 +24,7 @@ pub(super) fn apply(outline: &mut Outline, edit: Construct, random: &mut Rng) {
         Construct::StateParameters => select_by_state(outline, random),
         Construct::FollowedReferences => follow_reference(outline, random),
         Construct::BuiltAddresses => build_addresses(outline, random),
+        Construct::RustTypes => use_rust_types(outline, random),
         mark => parts::mark_events(outline, mark, random),
     }
 }
@@ -67,15 +68,42 @@ fn limit_texts(outline: &mut Outline, random: &mut Rng) {
 
     if outline.entities[0].fields.iter().any(|field| field.name == "label") {
         outline.definitions.push(format!("newtype Label{limited};"));
-        let stored = outline.entities.iter_mut().flat_map(|entity| &mut entity.fields);
-        let emitted = outline.events.iter_mut().flat_map(|event| &mut event.fields);
-        let sent = outline.commands.iter_mut().flat_map(|command| &mut command.inputs);
-        stored
-            .chain(emitted)
-            .chain(sent)
-            .filter(|field| field.name == "label")
-            .for_each(|field| field.ty = String::from("Label"));
-        outline.views.iter_mut().for_each(|view| *view = view.replace("label: String", "label: Label"));
+        retype(outline, "label", "String", "Label");
+    }
+}
+
+/// Gives all fields, inputs and parameters of this name another type.
+fn retype(outline: &mut Outline, name: &str, old: &str, new: &str) {
+    let stored = outline.entities.iter_mut().flat_map(|entity| &mut entity.fields);
+    let emitted = outline.events.iter_mut().flat_map(|event| &mut event.fields);
+    let sent = outline.commands.iter_mut().flat_map(|command| &mut command.inputs);
+    for field in stored.chain(emitted).chain(sent).filter(|field| field.name == name) {
+        field.ty = field.ty.replace(old, new);
+    }
+    for view in &mut outline.views {
+        *view = view.replace(&format!("{name}: {old}"), &format!("{name}: {new}"));
+    }
+}
+
+/// Turns texts and JSON into Rust types with the same values, and gives `Make` an input of a Rust type.
+fn use_rust_types(outline: &mut Outline, random: &mut Rng) {
+    let text = outline.to_string();
+    let has_constant = ["=", "==", "!="].iter().any(|operator| text.contains(&format!("label {operator} \"")));
+    if text.contains("label: String") && !has_constant {
+        outline.definitions.push("type Label = std::string::String like \"l#####\";".to_owned());
+        retype(outline, "label", "String", "Label");
+    }
+    if text.contains("note: Json") && !text.contains("null") {
+        outline.definitions.push("type Note = selvedge::Json like { \"b\": [0.5], \"a\": -1 }, 2;".to_owned());
+        retype(outline, "note", "Json", "Note");
+    }
+
+    // These refuse nearly all values that a tool could make up for a text or for JSON.
+    let strict = ["std::net::SocketAddr like \"127.0.0.1:#####\"", "f64", "[u8; 2] like [0, 255]"];
+    if let Some(make) = outline.commands.iter_mut().find(|it| it.name == "Make" && it.sender == Sender::Client) {
+        let after_key = usize::from(make.inputs[0].name == "id");
+        make.inputs.insert(after_key, Field::new("token", "Token"));
+        outline.definitions.push(format!("type Token = {};", one_of(random, &strict)));
     }
 }
 

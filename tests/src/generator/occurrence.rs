@@ -1,6 +1,7 @@
 //! Finds the constructs in a checked declaration. It knows nothing of how the generator writes them.
 
 use super::Construct;
+use selvedge_spec::internal::RustType;
 use selvedge_spec::ir::{
     Arithmetic, Command, Comparison, Effect, EntityId, Expr, Field, Literal, Outcome, Path, RelatedChange, Root,
     RuleBody, RunBody, Slot, Step, System, Target, Type, TypeKind, ValueExpr,
@@ -70,9 +71,12 @@ impl<'a> Survey<'a> {
             Construct::Scalars => self.stores(|ty| {
                 matches!(ty, Type::Bool | Type::String)
                     || system.text_length(ty).is_some()
+                    || RustType::of(system, ty).is_some_and(|rust| rust.is_comparable())
                     || matches!(self.kind(ty), Some(TypeKind::Enum(_)))
             }),
-            Construct::Documents => self.stores(|ty| *ty == Type::Json || self.is_record(ty)),
+            Construct::Documents => self.stores(|ty| {
+                *ty == Type::Json || matches!(self.kind(ty), Some(TypeKind::Record(_) | TypeKind::External(_)))
+            }),
             Construct::WideNumbers => self.stores(|ty| self.is_wide(ty)),
             Construct::Arithmetic => self.in_commands.iter().any(|it| it.contains(is_arithmetic)),
             Construct::Lists => self.stores(|ty| matches!(ty, Type::List(_) | Type::Set(_))),
@@ -113,6 +117,7 @@ impl<'a> Survey<'a> {
             Construct::StateParameters => system.types.iter().any(|def| def.states_of.is_some()),
             Construct::FollowedReferences => system.views.iter().any(|view| view.related().is_some()),
             Construct::BuiltAddresses => commands.any(|command| !command.key_parts.is_empty()),
+            Construct::RustTypes => system.types.iter().any(|def| RustType::of_def(def).is_some()),
             Construct::Outside => system.boundary.is_some(),
             Construct::Liveness => self.liveness_rules().next().is_some(),
             Construct::AdvancedLiveness => self.liveness_rules().any(is_advanced),

@@ -17,6 +17,7 @@ mod outbox;
 mod premises;
 mod queries;
 mod rollout;
+mod rust_types;
 mod steps;
 mod support;
 mod tenant_keys;

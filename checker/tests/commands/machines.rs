@@ -1,0 +1,74 @@
+//! The short form and Rust types in the commands, and in checks of generated code.
+
+use super::support::{ROOT, Scratch, run_in};
+use selvedge_engine::check::Options;
+use selvedge_engine::verdict::Verdict;
+
+mod radio {
+    selvedge::lifecycle!(file = "../examples/machines/radio.life");
+}
+mod order {
+    selvedge::lifecycle!(file = "../examples/machines/order.life");
+}
+
+fn example(name: &str) -> String {
+    std::fs::read_to_string(format!("{ROOT}/examples/machines/{name}.life")).unwrap()
+}
+
+fn assert_exit(scratch: &Scratch, line: &str, exit: i32) {
+    let ran = run_in(scratch.directory(), &line.split(' ').collect::<Vec<_>>());
+    assert_eq!(ran.exit, exit, "{line}\n{}{}", ran.out, ran.err);
+}
+
+#[test]
+fn each_example_is_proved_and_a_fault_in_it_is_found() {
+    if !selvedge_tests::is_installed("z3", "z3") {
+        return;
+    }
+
+    let faults = [
+        ("radio", "Standby => clear { channel }", "Standby"),
+        ("stream", "length <= self.window", "length <= 4_000_000_000"),
+        ("order", " when input.payer == self.buyer", ""),
+    ];
+    for (name, right, wrong) in faults {
+        let scratch = Scratch::new("machines");
+        scratch.file("right.life", example(name));
+        scratch.file("wrong.life", example(name).replace(right, wrong));
+
+        assert_exit(&scratch, "check wrong.life", 1);
+        for command in ["check", "fmt --check", "doc", "graph", "export openapi", "export sql --dialect postgres"] {
+            assert_exit(&scratch, &format!("{command} right.life"), 0);
+        }
+    }
+}
+
+#[test]
+fn generated_machines_are_checked_in_lock_step() {
+    let radio = selvedge_engine::system!("radio", radio::RadioStore, "../examples/machines/radio.life");
+    let order = selvedge_engine::system!("order", order::OrderStore, "../examples/machines/order.life");
+    for system in [radio, order] {
+        let report = system.check(&system.declaration(false).unwrap(), &Options::default()).unwrap();
+        assert_eq!(report.verdict, Verdict::Holds, "{:?}", report.rules);
+    }
+}
+
+#[test]
+fn old_values_are_not_assumed_to_fit_a_rust_type() {
+    let version = |text: &str, number: u8| text.replace("machine Order", &format!("machine Order @ \"{number}\""));
+    let new = example("order");
+    let changes = [
+        ("type Id = uuid::Uuid;", "type Id = uuid::Uuid;", 0),
+        ("type Id = uuid::Uuid;", "newtype Id(String);", 1),
+        ("type Weight = f64;", "newtype Weight(Json);", 1),
+        ("type Weight = f64;", "type Weight = String like \"a\";", 1),
+    ];
+
+    for (now, before, exit) in changes {
+        let scratch = Scratch::new("rust-types");
+        scratch.file("old.life", version(&new.replace(now, before), 1));
+        scratch.file("new.life", version(&new, 2));
+        assert_exit(&scratch, "diff old.life new.life", exit);
+        assert_exit(&scratch, "migrate old.life new.life --offline", exit);
+    }
+}
