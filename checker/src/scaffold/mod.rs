@@ -115,7 +115,7 @@ tracing-subscriber = { version = "0.3", default-features = false, features = ["f
 
 fn manifest(name: &str, source: &Source, is_nested: bool, is_service: bool) -> String {
     let selvedge = source.dependency("runtime");
-    let engine = source.dependency_with("checker/engine", is_service.then_some("solver"));
+    let engine = source.dependency_with("checker/engine", Some(if is_service { "solver" } else { "shared-spec" }));
     let workspace = if is_nested { OWN_WORKSPACE } else { "" };
     let (mut for_service, mut for_its_tests) = (String::new(), String::new());
     if is_service {
@@ -135,12 +135,13 @@ selvedge = {selvedge}
 [dev-dependencies]
 selvedge-engine = {engine}
 {for_its_tests}
-# Test builds without debug information for the dependencies, which take a third less time.
+# Dependencies compile faster without debug information. They do not change, so incremental builds would not pay.
 [profile.dev]
 debug = "line-tables-only"
 
 [profile.dev.package."*"]
 debug = false
+incremental = false
 {workspace}"#
     )
 }

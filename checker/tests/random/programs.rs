@@ -57,7 +57,7 @@ impl<T> Programs<'_, T> {
         let manifest = format!(
             "[package]\nname = '{name}'\nedition = '2024'\n[workspace]\n[profile.dev]\ndebug = false\n{profile}\
              [dependencies]\nselvedge.path = '{checker}/../runtime'\nselvedge-engine.path = '{checker}/engine'\n\
-             {dependencies}"
+             selvedge-engine.features = ['shared-spec']\n{dependencies}"
         );
         fs::write(folder.join("Cargo.toml"), manifest).expect("it can be written");
         let mut programs = Vec::new();

@@ -63,7 +63,7 @@ error[unknown_name]: no type is called `C`
 #[test]
 fn an_empty_text_has_a_first_line() {
     let expected = "\
-error[syntax]: expected `context`, found the end of the text
+error[syntax]: expected `context` or `machine`, found the end of the text
  --> a.life:1:1
   |
 1 |
