@@ -7,6 +7,8 @@
 //! Commands do the same if they have the same text within the cone, or if `diff` proves it. A client's command that only
 //! rejects more takes runs away, so it keeps each rule about worlds.
 
+#![deny(clippy::wildcard_enum_match_arm)]
+
 use super::legal::all_rows;
 use super::renumber::Renumber;
 use super::union::Union;
@@ -294,7 +296,7 @@ impl<'a> Cone<'a> {
                 format!("Create {:?}", self.union.system.entity(change.entity).created_in(change.effect))
             }
             Effect::Update | Effect::Reject { .. } => "Keep".to_owned(),
-            other => format!("{other:?}"),
+            other @ (Effect::Keep | Effect::Delete) => format!("{other:?}"),
         };
 
         let cleared = change.clears.iter().map(|field| (*field, &ValueExpr::Absent));

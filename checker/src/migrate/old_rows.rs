@@ -2,6 +2,8 @@
 //!
 //! Then the phase is `Old`, the new entities have no rows, and the new fields are absent. What reads them is constant.
 
+#![deny(clippy::wildcard_enum_match_arm)]
+
 use super::phases::OLD;
 use super::union::Union;
 use selvedge_spec::internal::{compare, compute, implies};
@@ -135,7 +137,11 @@ impl<'a> OldRows<'a> {
                 Some(self.old_type(*id).map_or(base.clone(), |old| Literal::Newtype(old, base.into())))
             }
             Literal::Record(..) | Literal::List(_) => None,
-            base => Some(base.clone()),
+            base @ (Literal::Bool(_)
+            | Literal::Int(_)
+            | Literal::Text(_)
+            | Literal::Timestamp(_)
+            | Literal::Json(_)) => Some(base.clone()),
         }
     }
 
@@ -193,6 +199,7 @@ impl<'a> OldRows<'a> {
         Some(if body == constant(all) { body } else { Expr::Quantified { all, entity, body: body.into() } })
     }
 
+    #[expect(clippy::wildcard_enum_match_arm, reason = "all others are declined")]
     fn aggregate(&self, expr: &Expr, rows: &Rows) -> Option<Expr> {
         let of_no_rows = if matches!(expr, Expr::Unique(..)) { TRUE } else { number(0) };
         if self.is_phase(rows.entity) {
@@ -209,10 +216,12 @@ impl<'a> OldRows<'a> {
             _ if *rows.condition == FALSE => of_no_rows,
             Expr::Sum(path, _) => Expr::Sum(inner.stored(path)?.0, rows),
             Expr::Unique(path, _) => Expr::Unique(inner.stored(path)?.0, rows),
-            _ => Expr::Count(rows),
+            Expr::Count(_) => Expr::Count(rows),
+            _ => return None,
         })
     }
 
+    #[expect(clippy::wildcard_enum_match_arm, reason = "all others are declined")]
     fn elements(&self, elements: &Elements) -> Option<Elements> {
         let (list, ty) = self.stored(&elements.list)?;
         let item = match self.union.old.underlying_type(ty) {
@@ -243,6 +252,7 @@ impl<'a> OldRows<'a> {
         })
     }
 
+    #[expect(clippy::wildcard_enum_match_arm, reason = "any expression can be a computed key")]
     fn row(&self, root: &Root) -> Option<OldRow> {
         let lookup = match root {
             Root::Bound(depth) => {
@@ -250,7 +260,9 @@ impl<'a> OldRows<'a> {
                 return Some(self.bound[*depth].map_or(OldRow::Phase(TRUE), |entity| OldRow::Stored(own, entity)));
             }
             Root::Other(lookup) => lookup,
-            _ => return None,
+            Root::Input | Root::Row | Root::Before | Root::After | Root::Basis | Root::Key(..) | Root::Element(_) => {
+                return None;
+            }
         };
         if self.is_phase(lookup.entity) {
             return self.compare(Comparison::Eq, &Expr::Path(lookup.key.clone()), &number(1)).map(OldRow::Phase);

@@ -22,6 +22,7 @@ pub mod internal {
     pub use crate::deliveries::deliveries;
     #[cfg(feature = "interpreter")]
     pub use crate::interpret::range::MadeUp;
+    pub use crate::ir::aggregate::Aggregate;
     pub use crate::ir::binders::{Binder, PathRoots};
     pub use crate::ir::build::{all, any, compare, compute, implies, not};
     pub use crate::ir::command::{declared_paths, key_sources, with_built_key};

@@ -1,5 +1,7 @@
 //! What a check without a bound reads of a declaration. Its searches and its encoding for a solver must agree on that.
 
+#![deny(clippy::wildcard_enum_match_arm)]
+
 use crate::ir::{Expr, Outcome, Rule, RuleBody, RuleKind, System, Target, ValueExpr};
 
 /// 4000-01-01T00:00:00Z. Verdicts are about clocks up to here: at the very end of the range every deadline is cut short.

@@ -12,10 +12,13 @@
 //! So nothing is tested at run time. The tenant is in the key because with shared keys, "already exists" would tell one
 //! tenant of the rows of another.
 
+#![deny(clippy::wildcard_enum_match_arm)]
+
 use super::scope::GlobalScope;
 use crate::ast::Context;
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
+use crate::internal::Aggregate;
 use crate::ir::{
     Assignment, Command, Comparison, Emission, EntityId, Expr, Literal, Outcome, Path, Root, SpanId, System, Target,
     Type, ValueExpr,
@@ -147,19 +150,33 @@ impl IsolationCheck<'_> {
                 let mut fields = values.iter().zip(record_fields(self.system, ty));
                 fields.any(|(value, field)| value.as_ref().is_some_and(|value| self.key_invents(value, &field.ty)))
             }
-            _ => self.system.contains_tenant(ty),
+            Expr::Literal(_)
+            | Expr::Compare(..)
+            | Expr::Is(..)
+            | Expr::In(..)
+            | Expr::Exists(..)
+            | Expr::Gone
+            | Expr::Not(_)
+            | Expr::All(_)
+            | Expr::Any(_)
+            | Expr::Implies(..)
+            | Expr::Quantified { .. }
+            | Expr::Count(_)
+            | Expr::Sum(..)
+            | Expr::Unique(..)
+            | Expr::Arithmetic(..)
+            | Expr::Convert(..)
+            | Expr::Elements(_)
+            | Expr::Time(_) => self.system.contains_tenant(ty),
         }
     }
 
     fn binders(&self, expr: &Expr, depth: usize) -> Option<()> {
-        let mut result = match expr {
-            // Only counterexamples influence `all`.
-            Expr::Quantified { all, entity, body } => self.bound_rows(*entity, body, !all, depth),
-            Expr::Count(rows) | Expr::Sum(_, rows) | Expr::Unique(_, rows) => {
-                self.bound_rows(rows.entity, &rows.condition, true, depth)
-            }
-            _ => Some(()),
-        };
+        if let Some(aggregate) = Aggregate::of(expr) {
+            self.bound_rows(aggregate.entity, aggregate.condition, aggregate.wanted, depth)?;
+        }
+
+        let mut result = Some(());
         expr.for_each_child(|child, role| {
             result = result.and_then(|()| self.binders(child, depth + usize::from(role.bound.is_some())));
         });

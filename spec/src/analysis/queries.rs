@@ -11,7 +11,7 @@ use super::wire_names::check_distinct_fields;
 use crate::ast::{PathDecl, SortDecl, ViewDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
-use crate::internal::{RelatedTest, not};
+use crate::internal::{Aggregate, RelatedTest, not};
 use crate::ir::{Comparison, Expr, Field, Name, Path, Query, Root, Selector, Slot, SortKey, SpanId, Step, View};
 use crate::print::Printer;
 use crate::storage::conjuncts;
@@ -301,9 +301,7 @@ fn parts(condition: &Expr) -> Vec<Expr> {
 fn beyond_an_index(condition: &Expr) -> Option<(&'static str, &'static str)> {
     if condition.reads_clock() {
         Some(("`now`", "compare with a parameter, or let a command with `due` change the state"))
-    } else if condition
-        .contains(|part| matches!(part, Expr::Quantified { .. } | Expr::Count(_) | Expr::Sum(..) | Expr::Unique(..)))
-    {
+    } else if condition.contains(|part| Aggregate::of(part).is_some()) {
         Some(("other rows", "follow a reference, as in `Entity[self.field]`, or copy the value into the row"))
     } else {
         condition

@@ -6,6 +6,8 @@
 //! The reads determine the locks, and processes of two releases exclude each other only if they derive the same. So a
 //! condition that an earlier release accepted keeps its reads: records that are compared field by field narrow nothing.
 
+#![deny(clippy::wildcard_enum_match_arm)]
+
 use super::record_fields;
 use crate::ir::{
     Arithmetic, Command, Comparison, Entity, EntityId, Expr, Field, Literal, Lookup, Path, Root, Slot, StateId, Step,
@@ -183,7 +185,7 @@ impl ReadCollector<'_> {
         match root {
             Root::Other(lookup) => _ = self.lookup(lookup),
             Root::Key(_, key) => self.visit(key),
-            _ => {}
+            Root::Input | Root::Row | Root::Before | Root::After | Root::Basis | Root::Bound(_) | Root::Element(_) => {}
         }
     }
 
@@ -253,7 +255,21 @@ impl ReadCollector<'_> {
                 }
                 Some(ReadValue::Record(fields))
             }
-            _ => None,
+            Expr::Compare(..)
+            | Expr::Is(..)
+            | Expr::In(..)
+            | Expr::Exists(..)
+            | Expr::Gone
+            | Expr::Not(_)
+            | Expr::All(_)
+            | Expr::Any(_)
+            | Expr::Implies(..)
+            | Expr::Quantified { .. }
+            | Expr::Count(_)
+            | Expr::Sum(..)
+            | Expr::Unique(..)
+            | Expr::Elements(_)
+            | Expr::Time(_) => None,
         }
     }
 
@@ -275,7 +291,7 @@ impl ReadCollector<'_> {
         let field = match path.steps[0] {
             Step::Slot(Slot::Key) => &entity.key,
             Step::Slot(Slot::Field(id)) => entity.field(id),
-            _ => return None,
+            Step::Slot(_) | Step::Input(_) | Step::Field(_) | Step::Element => return None,
         };
         Some(ReadValue::Row(read, self.wire_names(field, path)))
     }
@@ -307,7 +323,21 @@ pub(crate) fn is_known_before(operand: &Expr, row: &Root) -> bool {
             }
             if let Root::Key(_, key) = root { is_known_before(key, row) } else { root != row }
         }
-        _ => false,
+        Expr::Compare(..)
+        | Expr::Is(..)
+        | Expr::In(..)
+        | Expr::Exists(..)
+        | Expr::Gone
+        | Expr::Not(_)
+        | Expr::All(_)
+        | Expr::Any(_)
+        | Expr::Implies(..)
+        | Expr::Quantified { .. }
+        | Expr::Count(_)
+        | Expr::Sum(..)
+        | Expr::Unique(..)
+        | Expr::Elements(_)
+        | Expr::Time(_) => false,
     }
 }
 

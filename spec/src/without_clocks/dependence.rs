@@ -3,6 +3,8 @@
 //! A field is *timed* if some outcome computes a part of it from time, or from another timed field. Only its numbers
 //! and instants are then unknown: copies keep the presence of values and the length of lists.
 
+#![deny(clippy::wildcard_enum_match_arm)]
+
 use crate::internal::PathRoots;
 use crate::ir::{Change, EntityId, Expr, FieldId, Outcome, Path, Root, Slot, Step, System, Target, ValueExpr};
 use std::collections::BTreeSet;
@@ -108,7 +110,7 @@ impl TimeScope<'_> {
         let entity = self.roots.entity_of(&path.root);
         match path.steps[0] {
             Step::Slot(Slot::Field(field)) if self.fields.0.contains(&(entity, field)) => true,
-            _ => self.has_timed_key(&path.root),
+            Step::Slot(_) | Step::Input(_) | Step::Field(_) | Step::Element => self.has_timed_key(&path.root),
         }
     }
 

@@ -4,8 +4,10 @@
 //! breaks the rule too, if each guard and the rule keep their values without the other rows. The *support* of a
 //! condition is the rows that have to stay for that.
 
-use selvedge_spec::internal::PathRoots;
+#![deny(clippy::wildcard_enum_match_arm)]
+
 use selvedge_spec::internal::places::ValuePlaces;
+use selvedge_spec::internal::{Aggregate, PathRoots};
 use selvedge_spec::ir::{
     Command, CommandId, Comparison, Effect, EntityId, Expr, FieldId, Literal, Lookup, Outcome, Path, Root, Rows, Rule,
     RuleBody, RuleKind, Slot, Step, ValueExpr,
@@ -123,7 +125,9 @@ impl<'a> RowCutoffs<'a> {
                 PathRoots::new(Some(body.entity), body.command),
                 self.step(body.entity, body.command)?,
             ),
-            _ => return Err("the rule is about neither worlds nor steps".to_owned()),
+            RuleBody::Run(_) | RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState => {
+                return Err("the rule is about neither worlds nor steps".to_owned());
+            }
         };
         let support = self.condition(condition, rule.kind != RuleKind::Always, &roots);
         self.with_references(support.map_err(|reason| format!("the rule {reason}"))?.with(&step, true))
@@ -163,7 +167,9 @@ impl<'a> RowCutoffs<'a> {
             let replaces = match change.effect {
                 Effect::Create | Effect::CreateIn(_) => false,
                 Effect::Delete => true,
-                _ => change.sets.iter().any(|set| set.field == field),
+                Effect::Move(_) | Effect::Update | Effect::Keep | Effect::Reject { .. } => {
+                    change.sets.iter().any(|set| set.field == field)
+                }
             };
             if change.entity == entity && replaces {
                 return None;
@@ -211,6 +217,7 @@ impl<'a> RowCutoffs<'a> {
     }
 
     /// Returns the support of a condition that has this value.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "`operand` matches all others in full")]
     fn condition(&self, condition: &Expr, value: bool, roots: &PathRoots) -> Supported {
         match condition {
             Expr::Gone => Ok(self.none()),
@@ -241,9 +248,10 @@ impl<'a> RowCutoffs<'a> {
             Expr::Is(path, _) => self.root(&path.root, true),
             Expr::Compare(comparison, left, right) => {
                 let comparison = if value { *comparison } else { comparison.negated() };
-                match **right {
-                    Expr::Count(_) | Expr::Sum(..) => self.comparison(comparison.mirrored(), right, left, roots),
-                    _ => self.comparison(comparison, left, right, roots),
+                if Aggregate::is_number(right) {
+                    self.comparison(comparison.mirrored(), right, left, roots)
+                } else {
+                    self.comparison(comparison, left, right, roots)
                 }
             }
             operand => self.operand(operand),
@@ -290,7 +298,21 @@ impl<'a> RowCutoffs<'a> {
                 let mut fields = fields.iter().flatten();
                 fields.try_fold(self.none(), |support, field| Ok(support.with(&self.operand(field)?, true)))
             }
-            _ => Err(AGGREGATE),
+            Expr::Compare(..)
+            | Expr::Is(..)
+            | Expr::In(..)
+            | Expr::Exists(..)
+            | Expr::Gone
+            | Expr::Not(_)
+            | Expr::All(_)
+            | Expr::Any(_)
+            | Expr::Implies(..)
+            | Expr::Quantified { .. }
+            | Expr::Count(_)
+            | Expr::Sum(..)
+            | Expr::Unique(..)
+            | Expr::Elements(_)
+            | Expr::Time(_) => Err(AGGREGATE),
         }
     }
 
@@ -319,7 +341,9 @@ impl<'a> RowCutoffs<'a> {
                 }
                 Ok(support)
             }
-            _ => Ok(self.none()),
+            Root::Input | Root::Row | Root::Before | Root::After | Root::Basis | Root::Bound(_) | Root::Element(_) => {
+                Ok(self.none())
+            }
         }
     }
 }

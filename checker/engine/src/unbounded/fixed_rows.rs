@@ -1,6 +1,8 @@
 //! Entities whose rows no command creates. They have only the first rows of one bound, so a proof that depends on them
 //! says nothing about another number of rows.
 
+#![deny(clippy::wildcard_enum_match_arm)]
+
 use selvedge_spec::ir::{EntityId, Expr, Outcome, Path, Root, Rule, RuleBody, System, Target, ValueExpr};
 use std::collections::BTreeSet;
 
@@ -50,7 +52,9 @@ impl EntityReads {
         match value {
             ValueExpr::Path(path) => self.expr(&Expr::Path(path.clone())),
             ValueExpr::Number(number) => self.expr(number),
-            _ => value.parts().into_iter().for_each(|part| self.value(part)),
+            ValueExpr::Literal(_) | ValueExpr::Record(..) | ValueExpr::Absent | ValueExpr::List(..) => {
+                value.parts().into_iter().for_each(|part| self.value(part));
+            }
         }
     }
 

@@ -1,6 +1,8 @@
 //! An arrangement treats a list as one opaque value. So no search can decide what depends on the contents of a list;
 //! that is left to induction, to random runs and to the bound.
 
+#![deny(clippy::wildcard_enum_match_arm)]
+
 use super::plan::SearchPlan;
 use super::usage::{PlaceUsage, ValueUse};
 use selvedge_spec::internal::places::ValuePlaces;
@@ -18,7 +20,7 @@ pub(super) fn uses_elements(system: &System) -> bool {
         match &def.kind {
             TypeKind::Record(own) => fields.extend(own),
             TypeKind::Newtype(base, _) if has_set(base) => return true,
-            _ => {}
+            TypeKind::Newtype(..) | TypeKind::Enum(_) | TypeKind::External(_) => {}
         }
     }
     system.entities.iter().for_each(|entity| fields.extend(entity.fields.iter().chain([&entity.key])));

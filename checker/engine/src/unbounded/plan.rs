@@ -5,7 +5,7 @@ use super::UnboundedCheck;
 use super::cutoff::RowCutoffs;
 use super::lists::{ANY_LENGTH, depends_on_lists};
 use crate::rules::{Builtin, RuleId};
-use selvedge_spec::internal::searched_condition;
+use selvedge_spec::internal::{Aggregate, searched_condition};
 use selvedge_spec::ir::{EntityId, Expr, RuleBody};
 
 /// The values that a search tries for an input with which the declaration computes.
@@ -89,7 +89,7 @@ impl UnboundedCheck<'_> {
             }
 
             condition.visit(&mut |part| {
-                plan.computes |= matches!(part, Expr::Arithmetic(..) | Expr::Count(_) | Expr::Sum(..));
+                plan.computes |= matches!(part, Expr::Arithmetic(..)) || Aggregate::is_number(part);
             });
             if let RuleBody::Step(body) = &rule.body
                 && body.reads_basis()

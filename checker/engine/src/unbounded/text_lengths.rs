@@ -1,6 +1,8 @@
 //! The lengths at which a condition on `len(text)` can change its answer. Random runs draw texts of these lengths,
 //! because nothing else does: for Z3 a length is any function of the text.
 
+#![deny(clippy::wildcard_enum_match_arm)]
+
 use selvedge_spec::internal::{Lengths, PathRoots, constants_in};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{CommandId, Expr, IntRange, Path, Root, RuleBody, Slot, Step, System, Target, Type, ValueExpr};
@@ -65,7 +67,11 @@ impl<'a> TextLengths<'a> {
     fn add_value(&mut self, value: &ValueExpr, roots: &PathRoots) {
         match value {
             ValueExpr::Number(number) => self.add(number, roots),
-            _ => value.parts().into_iter().for_each(|part| self.add_value(part, roots)),
+            ValueExpr::Literal(_)
+            | ValueExpr::Path(_)
+            | ValueExpr::Record(..)
+            | ValueExpr::Absent
+            | ValueExpr::List(..) => value.parts().into_iter().for_each(|part| self.add_value(part, roots)),
         }
     }
 
@@ -85,7 +91,7 @@ impl<'a> TextLengths<'a> {
             match self.system.underlying_type(ty) {
                 Type::List(item) | Type::Set(item) => inner.push(item),
                 Type::String => self.add_text(ty, comparison),
-                _ => {}
+                Type::Bool | Type::Int | Type::Timestamp | Type::Json | Type::Named(_) | Type::Ref(_) => {}
             }
         }
 

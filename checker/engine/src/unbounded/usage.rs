@@ -5,6 +5,8 @@
 //!
 //! Joining too many places, or marking a use as too demanding, only makes the search larger. Missing one is unsound.
 
+#![deny(clippy::wildcard_enum_match_arm)]
+
 use super::plan::SearchPlan;
 use crate::rules::Builtin;
 use selvedge_spec::internal::PathRoots;
@@ -217,6 +219,7 @@ impl<'a> PlaceUsage<'a> {
         self.constants[first].append(&mut found.constants);
     }
 
+    #[expect(clippy::wildcard_enum_match_arm, reason = "`condition` matches all others in full")]
     fn operand(&mut self, operand: &Expr, roots: &PathRoots, found: &mut Operands) {
         match operand {
             Expr::Literal(literal) => found.constants.push(literal.into()),

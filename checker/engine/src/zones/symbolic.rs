@@ -3,6 +3,8 @@
 //! Paths are read by the interpreter, and parts are evaluated in its order. Instants count from [`CLOCK_START`]:
 //! the language only adds durations to them and subtracts them from each other, so their origin does not matter.
 
+#![deny(clippy::wildcard_enum_match_arm)]
+
 use super::cases::{NoValue, TimeCase, Unknown};
 use super::drift::{LAST_CLOCK, MAX_SHIFT, RangeEnd};
 use super::linear::Linear;
@@ -119,6 +121,7 @@ impl<'a, 'c> Symbolic<'a, 'c> {
     }
 
     /// Evaluates a number or an instant.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "all others end in the full match of `holds`")]
     pub(super) fn number(&mut self, number: &Expr, at: &Surroundings<'_>) -> Result<Linear, NoValue> {
         match number {
             Expr::Arithmetic(operator, left, right) => {
@@ -241,6 +244,7 @@ impl<'a, 'c> Symbolic<'a, 'c> {
     }
 
     /// Makes sure that a constant, computed or built key does not depend on the clock.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "all others end in the full match of `holds`")]
     fn check_key(&mut self, key: &Expr, at: &Surroundings<'_>) -> Result<(), NoValue> {
         match key {
             Expr::Literal(_) => Ok(()),
@@ -270,6 +274,7 @@ impl<'a, 'c> Symbolic<'a, 'c> {
         self.find(path, at)?.ok_or(NoValue::Meaningless)
     }
 
+    #[expect(clippy::wildcard_enum_match_arm, reason = "`holds` matches all others in full")]
     fn operand(&mut self, operand: &Expr, at: &Surroundings<'_>) -> Result<Value, NoValue> {
         match operand {
             Expr::Literal(literal) => Ok(Value::from(literal)),
@@ -322,7 +327,12 @@ impl<'a, 'c> Symbolic<'a, 'c> {
                 Value::Timestamp(instant) if instant.subsec_nanosecond() % 1_000_000 != 0 => {
                     return Err(NoValue::Undecidable("it compares an instant that is no whole millisecond"));
                 }
-                _ => {}
+                Value::Bool(_)
+                | Value::Int(_)
+                | Value::Text(_)
+                | Value::Timestamp(_)
+                | Value::Json(_)
+                | Value::Variant(_) => {}
             }
         }
         self.compare_numbers(comparison, &self.as_number(left)?, &self.as_number(right)?)
@@ -415,12 +425,7 @@ pub(super) fn months(system: &System, from: i128, count: i64) -> Option<i128> {
 
 /// Returns true if an operand is a computed number.
 fn is_number(operand: &Expr) -> bool {
-    match operand {
-        Expr::Elements(elements) => elements.is_number(),
-        _ => {
-            matches!(operand, Expr::Count(_) | Expr::Sum(..) | Expr::Arithmetic(..) | Expr::Convert(..) | Expr::Time(_))
-        }
-    }
+    !operand.is_condition() && !matches!(operand, Expr::Literal(_) | Expr::Path(_) | Expr::Record(..))
 }
 
 /// Evaluates conditions until one differs from `usual`, and returns the last result.

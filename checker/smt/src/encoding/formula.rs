@@ -3,12 +3,14 @@
 //! Every real world that satisfies a condition satisfies its formula, for some values of the new constants. So `unsat`
 //! is a proof. The converse fails only for counts and sums over any number of rows.
 
+#![deny(clippy::wildcard_enum_match_arm)]
+
 use super::basis::GONE;
 use super::clock::NOW;
 use super::records::key_sort;
 use super::script::{RowFunction, SmtScript, is_among};
 use super::{and, apply, has_value, integer, or};
-use selvedge_spec::internal::PathRoots;
+use selvedge_spec::internal::{Aggregate, PathRoots};
 use selvedge_spec::ir::{Arithmetic, Comparison, EntityId, Expr, Path, Root, Rows};
 
 /// One of the worlds of a step.
@@ -71,6 +73,7 @@ impl SmtScript<'_> {
     /// Negations are pushed down to the atoms, so each quantifier stands under none. Only there is it sound to weaken
     /// it, or to replace its variable by a constant. Outside the scope of a variable, the result must therefore not be
     /// negated.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "all others end in the full match of `operand`")]
     pub fn condition(&mut self, condition: &Expr, value: bool, scope: &TermScope) -> String {
         let combine = |both, parts: &[String]| if both { and(parts) } else { or(parts) };
         match condition {
@@ -83,8 +86,7 @@ impl SmtScript<'_> {
                 combine(!value, &[self.condition(premise, !value, scope), self.condition(conclusion, value, scope)])
             }
             Expr::Quantified { all, entity, body } => {
-                let mut has_sum = false;
-                body.visit(&mut |part| has_sum |= matches!(part, Expr::Count(_) | Expr::Sum(..)));
+                let has_sum = body.contains(Aggregate::is_number);
                 let quantifier = match Quantifier::of_universal(*all == value) {
                     // A sum is a constant of the script, so it cannot depend on a variable.
                     Quantifier::All if has_sum && self.depth == 0 => Quantifier::AllNamed,
@@ -115,6 +117,7 @@ impl SmtScript<'_> {
         }
     }
 
+    #[expect(clippy::wildcard_enum_match_arm, reason = "`operand` matches all others in full")]
     fn atom(&mut self, atom: &Expr, scope: &TermScope) -> String {
         match atom {
             Expr::Compare(comparison, left, right)
@@ -213,7 +216,19 @@ impl SmtScript<'_> {
                 select("<", select(">", sum, integer(i64::MIN.into())), integer(i64::MAX.into()))
             }
             Expr::Elements(elements) if elements.is_number() => self.number_of_elements(elements, scope),
-            _ => self.refuse("conditions as operands"),
+            Expr::Compare(..)
+            | Expr::Is(..)
+            | Expr::In(..)
+            | Expr::Exists(..)
+            | Expr::Gone
+            | Expr::Not(_)
+            | Expr::All(_)
+            | Expr::Any(_)
+            | Expr::Implies(..)
+            | Expr::Quantified { .. }
+            | Expr::Unique(..)
+            | Expr::Elements(_)
+            | Expr::Record(..) => self.refuse("conditions as operands"),
         }
     }
 

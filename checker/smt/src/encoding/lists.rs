@@ -4,6 +4,8 @@
 //! are not encoded: such a part gets a value that the solver is free to choose, of which the real one is a choice.
 //! If the part reads nothing but the elements, it has the same value for every copy of a list.
 
+#![deny(clippy::wildcard_enum_match_arm)]
+
 use super::formula::{Moment, TermScope};
 use super::records::key_sort;
 use super::script::{KEY, RowFunction, SmtScript, is_among};

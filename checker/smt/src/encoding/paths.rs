@@ -1,5 +1,7 @@
 //! Encodes paths of a few steps in a world with few rows.
 
+#![deny(clippy::wildcard_enum_match_arm)]
+
 use super::formula::{Moment, TermScope};
 use super::lists::ELEMENT;
 use super::records::components_of;

@@ -1,5 +1,7 @@
 //! The rows that a command reads or changes in addition to the one that its key names.
 
+#![deny(clippy::wildcard_enum_match_arm)]
+
 use crate::expand::scope::{Scope, list_names};
 use selvedge_spec::ir::{Command, Expr, Outcome, Root, Target, ValueExpr};
 use std::collections::BTreeSet;
@@ -59,7 +61,20 @@ fn add_entities(condition: &Expr, read: &mut Entities) {
         Expr::Quantified { entity, .. } => drop(read.insert(entity.0)),
         Expr::Count(rows) | Expr::Sum(_, rows) | Expr::Unique(_, rows) => drop(read.insert(rows.entity.0)),
         Expr::In(root, _) | Expr::Exists(root, _) => add_looked_up(root, read),
-        _ => {}
+        Expr::Literal(_)
+        | Expr::Path(_)
+        | Expr::Compare(..)
+        | Expr::Is(..)
+        | Expr::Gone
+        | Expr::Not(_)
+        | Expr::All(_)
+        | Expr::Any(_)
+        | Expr::Implies(..)
+        | Expr::Arithmetic(..)
+        | Expr::Convert(..)
+        | Expr::Elements(_)
+        | Expr::Time(_)
+        | Expr::Record(..) => {}
     });
 }
 

@@ -4,6 +4,8 @@
 //! `count(y in E: y.a > 0)` outside all quantifiers, `y` is the row of depth 0, and inside `also each x` that is `x`.
 //! Before two expressions are compared, both must therefore be at one depth.
 
+#![deny(clippy::wildcard_enum_match_arm)]
+
 use super::{CommandId, EntityId, Expr, ListQuery, Path, Root};
 
 /// The meaning of the roots of paths. A checked condition uses only those that its position gives it.
@@ -99,7 +101,10 @@ impl Binder {
             }
             (Root::Other(lookup), _) => self.shift_root(&mut lookup.key.root),
             (Root::Key(_, key), _) => self.shift(key),
-            _ => {}
+            (
+                Root::Input | Root::Row | Root::Before | Root::After | Root::Basis | Root::Bound(_) | Root::Element(_),
+                _,
+            ) => {}
         }
     }
 }

@@ -1,5 +1,7 @@
 //! Edits of expressions in place.
 
+#![deny(clippy::wildcard_enum_match_arm)]
+
 use super::{Binder, Effect, Expr, ListQuery, Outcome, Path, Root, Target, ValueExpr};
 
 /// A function that edits a path. The paths in the keys of its root have been edited before.
@@ -77,7 +79,7 @@ impl ValueExpr {
         self.edit_leaves(&mut |leaf| match leaf {
             Self::Path(path) => path.edit_paths(edit),
             Self::Number(number) => number.edit_paths(edit),
-            _ => {}
+            Self::Literal(_) | Self::Record(..) | Self::Absent | Self::List(..) => {}
         });
     }
 
@@ -87,7 +89,7 @@ impl ValueExpr {
         inner.edit_leaves(&mut |leaf| match leaf {
             Self::Path(path) => Binder::Row(depth).shift_root(&mut path.root),
             Self::Number(number) => **number = Binder::Row(depth).expr(number),
-            _ => {}
+            Self::Literal(_) | Self::Record(..) | Self::Absent | Self::List(..) => {}
         });
         inner
     }

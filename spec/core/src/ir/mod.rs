@@ -4,6 +4,7 @@
 //! `Spans` table, because spans of the compiler cannot be sent to another thread. In a valid
 //! [`System`] every id is in range and every name is resolved.
 
+pub(crate) mod aggregate;
 pub(crate) mod binders;
 pub(crate) mod build;
 mod clock_start;

@@ -3,6 +3,8 @@
 //! In each list of a [`System`], the items of the service come first. So an id means the same in the whole declaration
 //! and in the service alone.
 
+#![deny(clippy::wildcard_enum_match_arm)]
+
 use super::{Command, CommandId, EntityId, EventId, ExemptPart, Expr, Fairness, Name, Root, Rule, RuleBody, System};
 use std::borrow::Cow;
 use std::sync::Arc;
@@ -126,7 +128,20 @@ impl System {
             Expr::Quantified { entity, .. } => self.is_outside(*entity),
             Expr::Count(rows) | Expr::Sum(_, rows) | Expr::Unique(_, rows) => self.is_outside(rows.entity),
             Expr::In(root, _) | Expr::Exists(root, _) => is_outside(root),
-            _ => false,
+            Expr::Literal(_)
+            | Expr::Path(_)
+            | Expr::Compare(..)
+            | Expr::Is(..)
+            | Expr::Gone
+            | Expr::Not(_)
+            | Expr::All(_)
+            | Expr::Any(_)
+            | Expr::Implies(..)
+            | Expr::Arithmetic(..)
+            | Expr::Convert(..)
+            | Expr::Elements(_)
+            | Expr::Time(_)
+            | Expr::Record(..) => false,
         });
         condition.visit_paths(&mut |path| reads |= is_outside(&path.root));
         reads

@@ -1,5 +1,7 @@
 //! The data that conditions and outcomes read, and the dependencies between rows that follow.
 
+#![deny(clippy::wildcard_enum_match_arm)]
+
 use super::{Expr, ListQuery, Lookup, Outcome, Root, RuleBody, System, ValueExpr};
 use crate::internal::inserted;
 use std::collections::BTreeSet;
@@ -77,7 +79,17 @@ impl Expr {
             Self::In(root, _) | Self::Exists(root, _) => root.is_other(),
             Self::Path(path) | Self::Is(path, _) => path.root.is_other(),
             Self::Elements(elements) => elements.paths().any(|path| path.root.is_other()),
-            _ => false,
+            Self::Literal(_)
+            | Self::Compare(..)
+            | Self::Gone
+            | Self::Not(_)
+            | Self::All(_)
+            | Self::Any(_)
+            | Self::Implies(..)
+            | Self::Arithmetic(..)
+            | Self::Convert(..)
+            | Self::Time(_)
+            | Self::Record(..) => false,
         })
     }
 
@@ -161,7 +173,7 @@ impl System {
         let rules = self.rules.iter().filter_map(|rule| match &rule.body {
             RuleBody::World(body) => Some(body),
             RuleBody::Step(body) => Some(&body.condition),
-            _ => None,
+            RuleBody::Run(_) | RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState => None,
         });
         outcomes.flat_map(Outcome::sources).any(ValueExpr::computes_numbers)
             || guards.chain(rules).any(Expr::computes_numbers)

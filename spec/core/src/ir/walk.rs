@@ -1,6 +1,8 @@
 //! Walks over expressions. Only [`Expr::for_each_child`] and [`Expr::map_children`] know where the children of an
 //! expression are, so a walk that is built on them skips nothing, also after the language has grown.
 
+#![deny(clippy::wildcard_enum_match_arm)]
+
 use super::{Elements, EntityId, Expr, ListQuery, Lookup, Path, Root, Rows};
 
 /// The use that an expression makes of one of its children.

@@ -1,6 +1,7 @@
 //! Flow-sensitive facts: conclusions from the conditions that were evaluated before.
 
 use super::premises::Premises;
+use crate::internal::Aggregate;
 use crate::ir::{Comparison, Expr, Literal, Path, Root, StateId, Step};
 use selvedge_core::internal::Binder;
 use std::collections::{BTreeMap, BTreeSet};
@@ -235,7 +236,7 @@ fn pair_fields(left: Expr, right: Expr, equal: &mut Vec<[Expr; 2]>) -> bool {
         }
         (left, right) => {
             // The keys can come from two scopes, in which the variable of a count or a sum has different depths.
-            let binds_row = |value: &Expr| value.contains(|part| matches!(part, Expr::Count(_) | Expr::Sum(..)));
+            let binds_row = |value: &Expr| value.contains(Aggregate::is_number);
             if !binds_row(&left) && !binds_row(&right) {
                 equal.push([left, right]);
             }

@@ -108,7 +108,16 @@ impl<'r> GuardReads<'r> {
             Expr::Convert(_, inner) => self.read(inner),
             Expr::Elements(elements) if elements.is_number() => Some(Read::Number(expr)),
             Expr::Quantified { .. } | Expr::Unique(..) | Expr::Elements(_) => Some(Read::Truth(expr)),
-            _ => None,
+            Expr::Literal(_)
+            | Expr::Compare(..)
+            | Expr::In(..)
+            | Expr::Exists(..)
+            | Expr::Gone
+            | Expr::Not(_)
+            | Expr::All(_)
+            | Expr::Any(_)
+            | Expr::Implies(..)
+            | Expr::Record(..) => None,
         }
     }
 

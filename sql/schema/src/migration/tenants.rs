@@ -4,6 +4,8 @@
 //! The converted rows are the base case of that induction. A value is *trusted* if the old version took it for a tenant
 //! too, because then the old induction speaks for it. An offline step tests the others.
 
+#![deny(clippy::wildcard_enum_match_arm)]
+
 use super::backfill::Dependencies;
 use super::mapping::{Mapping, TableMapping};
 use super::premises::Premise;
@@ -90,7 +92,7 @@ impl Isolation {
             let stored = table.source(&column_name(field)).map(|source| &source.ty);
             let computed = table.defaults.iter().filter_map(|default| match &default.value {
                 DefaultValue::Computed(_, ty) if slot == Slot::Field(default.field) => Some(ty),
-                _ => None,
+                DefaultValue::Constant(_) | DefaultValue::Computed(..) => None,
             });
             let mut origins = stored.into_iter().chain(computed);
             if origins.all(|ty| is_key_trusted && is_trusted(systems, ty, &field.ty, &mut Vec::new())) {

@@ -6,6 +6,8 @@
 //! generated directly, with the size of the orbit. The caller compares the sum of these sizes with the size of the
 //! product.
 
+#![deny(clippy::wildcard_enum_match_arm)]
+
 use crate::limits::Stop;
 use crate::progress::Stage;
 use crate::search::independent_rows::product::SweepLimits;
@@ -232,7 +234,26 @@ fn whole_key(value: &Expr, bound: &[EntityId]) -> Option<EntityId> {
         Expr::Path(Path { root: Root::Bound(depth), steps }) if *steps == [Step::Slot(Slot::Key)] => {
             Some(bound[*depth])
         }
-        _ => None,
+        Expr::Literal(_)
+        | Expr::Path(_)
+        | Expr::Compare(..)
+        | Expr::Is(..)
+        | Expr::In(..)
+        | Expr::Exists(..)
+        | Expr::Gone
+        | Expr::Not(_)
+        | Expr::All(_)
+        | Expr::Any(_)
+        | Expr::Implies(..)
+        | Expr::Quantified { .. }
+        | Expr::Count(_)
+        | Expr::Sum(..)
+        | Expr::Unique(..)
+        | Expr::Arithmetic(..)
+        | Expr::Convert(..)
+        | Expr::Elements(_)
+        | Expr::Time(_)
+        | Expr::Record(..) => None,
     }
 }
 

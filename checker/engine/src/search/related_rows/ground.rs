@@ -1,6 +1,8 @@
 //! Grounding: translates expressions of the declaration to terms. Inputs become constants, and a quantifier becomes a
 //! chain with one operand for each identity.
 
+#![deny(clippy::wildcard_enum_match_arm)]
+
 use crate::search::related_rows::identities::{Identities, Identity};
 use crate::search::related_rows::terms::{Combiner, Operator, Term, Terms, narrow};
 use selvedge_spec::interpret::{Input, Value};
@@ -116,7 +118,7 @@ impl<'a> Grounder<'a> {
             let summand = match &elements.query {
                 ListQuery::Count => this.terms.number(1),
                 ListQuery::Sum(path) => this.present(path),
-                _ => return holds,
+                ListQuery::All | ListQuery::Some | ListQuery::First => return holds,
             };
             this.branch(holds, summand, Term::ABSENT)
         })
@@ -228,7 +230,8 @@ impl<'a> Grounder<'a> {
                     self.branch(when, value, otherwise)
                 })
             }
-            _ => missing,
+            (Root::Row | Root::Before | Root::After | Root::Basis, None)
+            | (Root::Input | Root::Key(..) | Root::Element(_), _) => missing,
         }
     }
 

@@ -5,6 +5,8 @@
 //! these values. So if the code has another operator, constant, set of states or quantifier, and that matters in some
 //! world, it also matters in the first world with the same probe value.
 
+#![deny(clippy::wildcard_enum_match_arm)]
+
 use crate::search::related_rows::ground::Grounder;
 use crate::search::related_rows::terms::{Combiner, Operator, Term};
 use selvedge_spec::ir::{Command, Comparison, EntityId, Expr, Path, Root, Slot, Target, ValueExpr};

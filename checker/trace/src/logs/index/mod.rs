@@ -10,7 +10,7 @@ mod plan;
 mod reads;
 
 pub(super) use plan::{IndexPlan, IndexPlans, Summary};
-pub(super) use reads::{Aggregate, Reads};
+pub(super) use reads::Reads;
 
 use super::symbolic::RowRef;
 use selvedge_spec::interpret::Value;

@@ -5,7 +5,8 @@
 //! value of the row with one from outside. The index holds the rows that pass all filters, grouped by their side of the
 //! joins. An index outlives the step, so the clock is outside like an input: `now < b.until` is no filter.
 
-use super::reads::{Aggregate, Reads};
+use super::reads::Reads;
+use selvedge_spec::internal::Aggregate;
 use selvedge_spec::ir::{Comparison, EntityId, Expr, Path};
 use std::collections::BTreeMap;
 use std::ops::Range;

@@ -1,31 +1,9 @@
 //! Finds the rows and columns that a condition reads.
 
 use crate::logs::symbolic::RowRef;
+use selvedge_spec::internal::Aggregate;
 use selvedge_spec::ir::{Change, Effect, EntityId, Expr, Path, Root, Slot, Step, Time};
 use std::collections::BTreeSet;
-
-/// An expression over all rows of an entity: `all`, `some`, `count`, `sum` or `unique`.
-#[derive(Clone, Copy)]
-pub(in crate::logs) struct Aggregate<'a> {
-    pub(in crate::logs) entity: EntityId,
-    pub(in crate::logs) condition: &'a Expr,
-    /// The value of the condition for the rows that matter. It is false for `all`, which looks for exceptions.
-    pub(in crate::logs) wanted: bool,
-    /// The value that `sum` or `unique` reads from each row.
-    pub(in crate::logs) value: Option<&'a Path>,
-}
-
-impl<'a> Aggregate<'a> {
-    pub(in crate::logs) fn of(expr: &'a Expr) -> Option<Self> {
-        let (entity, condition, wanted, value) = match expr {
-            Expr::Quantified { all, entity, body } => (*entity, body, !all, None),
-            Expr::Count(rows) => (rows.entity, &rows.condition, true, None),
-            Expr::Sum(path, rows) | Expr::Unique(path, rows) => (rows.entity, &rows.condition, true, Some(path)),
-            _ => return None,
-        };
-        Some(Self { entity, condition, wanted, value })
-    }
-}
 
 /// Everything on which the value of an expression depends.
 #[derive(Default)]

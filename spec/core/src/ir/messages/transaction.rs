@@ -7,6 +7,8 @@
 //! Steps cannot be undone. So a transaction does not begin if a command is certain to reject, whatever the others do.
 //! If it has begun and fails all the same, the keys record that, and the check is incomplete.
 
+#![deny(clippy::wildcard_enum_match_arm)]
+
 use super::delivery::{Delivery, redirect_input};
 use super::expressions::{CHANGED, change_each, column, constant, has, is_in, number, read};
 use super::hidden::{BEGIN, COMMIT, FREE, INTACT, OPEN, ROLL_BACK};
@@ -136,7 +138,20 @@ fn may_change(command: &Command, condition: &Expr) -> bool {
         Expr::Count(rows) | Expr::Sum(_, rows) | Expr::Unique(_, rows) => changes(rows.entity, None),
         Expr::In(root, _) => changes_row(root, Slot::State),
         Expr::Exists(root, _) => changes_row(root, Slot::Key),
-        _ => false,
+        Expr::Literal(_)
+        | Expr::Path(_)
+        | Expr::Compare(..)
+        | Expr::Is(..)
+        | Expr::Gone
+        | Expr::Not(_)
+        | Expr::All(_)
+        | Expr::Any(_)
+        | Expr::Implies(..)
+        | Expr::Arithmetic(..)
+        | Expr::Convert(..)
+        | Expr::Elements(_)
+        | Expr::Time(_)
+        | Expr::Record(..) => false,
     });
     condition.visit_paths(&mut |path| {
         is_changed |= matches!(path.steps[0], Step::Slot(column) if changes_row(&path.root, column));

@@ -1,5 +1,7 @@
 //! The other rows that the conversion of a row reads.
 
+#![deny(clippy::wildcard_enum_match_arm)]
+
 use crate::migration::mapping::TableMapping;
 use crate::migration::rows::{DefaultValue, FieldDefault};
 use selvedge_spec::internal::compare;
@@ -105,7 +107,14 @@ impl Dependencies {
                 dependency.links.insert((lookup.key.root == OWN).then_some(link));
                 Some(dependency)
             }
-            _ => None,
+            Root::Input
+            | Root::Row
+            | Root::Before
+            | Root::After
+            | Root::Basis
+            | Root::Bound(_)
+            | Root::Key(..)
+            | Root::Element(_) => None,
         }
     }
 

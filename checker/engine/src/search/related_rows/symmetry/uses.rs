@@ -10,7 +10,10 @@
 //! module does not know fixes all sorts. Items of the declaration are taken apart without `..`, so that a new part does
 //! not compile until it has an answer here.
 
+#![deny(clippy::wildcard_enum_match_arm)]
+
 use super::shapes::{Sorts, ValueShape};
+use selvedge_spec::internal::Aggregate;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{
     Assignment, Command, CommandId, Comparison, Effect, Elements, Emission, EntityId, EventId, Expr, ListEdit,
@@ -298,7 +301,7 @@ impl<'a> ValueUses<'a> {
                 let inner = scope.bind(rows.entity);
                 self.condition(&rows.condition, &inner);
                 let values = self.path(path, &inner);
-                if matches!(expr, Expr::Sum(..)) {
+                if Aggregate::is_number(expr) {
                     self.sorts.fix(&values, &text);
                 }
             }
@@ -319,7 +322,7 @@ impl<'a> ValueUses<'a> {
         let list = self.path(list, &scope);
         scope.elements.push(match &list {
             ValueShape::List(element) | ValueShape::Set(element) => (**element).clone(),
-            _ => ValueShape::Fixed,
+            ValueShape::Fixed | ValueShape::Scalar(_) | ValueShape::Record(_) => ValueShape::Fixed,
         });
         self.condition(condition, &scope);
         match (query, &list) {

@@ -1,7 +1,8 @@
 //! Evaluates `all`, `some`, `count`, `sum` and `unique`: from an index if there is one, else row by row.
 
 use super::{Evaluator, RowRef, Term};
-use crate::logs::index::{Aggregate, Group, IndexKey, IndexPlan, IndexSource, Place, Summary};
+use crate::logs::index::{Group, IndexKey, IndexPlan, IndexSource, Place, Summary};
+use selvedge_spec::internal::Aggregate;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{EntityId, Expr, Path, Root, Slot, Step, Type, TypeKind};
 use std::collections::BTreeMap;
