@@ -1,4 +1,4 @@
-//! The memory use of this process, read from Linux's `/proc`.
+//! The memory use of this process, read from Linux's `/proc`. Without that, searches estimate their own.
 
 use selvedge_spec::interpret::{Row, Value, World};
 
@@ -51,6 +51,7 @@ pub(crate) fn list_elements(row: &Row) -> usize {
 /// The growth of this process during a search that cannot compute the size of its worlds.
 ///
 /// An estimate of that size decides only when to measure, so that large worlds are measured as often as small ones.
+/// Where nothing can be measured, the estimate counts instead.
 #[derive(Debug, Default)]
 pub(crate) struct MemoryGrowth {
     /// The resident size at the first measurement.
@@ -81,11 +82,19 @@ impl MemoryGrowth {
     /// Returns true if the process has grown by more than `limit` bytes.
     pub(crate) fn exceeds(&mut self, limit: u64) -> bool {
         if self.unmeasured >= (limit / 32).clamp(MEASUREMENT_INTERVAL.0, MEASUREMENT_INTERVAL.1) {
-            let now = bytes_in_use();
-            self.bytes = self.bytes.max(now.saturating_sub(*self.start.get_or_insert(now)));
-            self.unmeasured = 0;
+            self.measured(bytes_in_use());
         }
         self.bytes > limit
+    }
+
+    /// Notes the resident size, which is 0 if it is unknown.
+    fn measured(&mut self, resident: u64) {
+        if resident == 0 {
+            self.bytes += self.unmeasured;
+        } else {
+            self.bytes = self.bytes.max(resident.saturating_sub(*self.start.get_or_insert(resident)));
+        }
+        self.unmeasured = 0;
     }
 }
 
@@ -95,4 +104,21 @@ fn status(field: &str) -> u64 {
     let line = status.lines().find_map(|line| line.strip_prefix(field));
     let kilobytes = line.and_then(|line| line.trim().trim_end_matches("kB").trim().parse::<u64>().ok());
     kilobytes.unwrap_or(0) * 1024
+}
+
+#[cfg(test)]
+mod tests {
+    use super::MemoryGrowth;
+
+    #[test]
+    fn the_estimate_counts_only_where_nothing_is_measured() {
+        for (sizes, expected) in [([0, 0, 0], 300), ([50, 70, 60], 20)] {
+            let mut growth = MemoryGrowth::default();
+            for resident in sizes {
+                growth.unmeasured += 100;
+                growth.measured(resident);
+            }
+            assert!(growth.exceeds(expected - 1) && !growth.exceeds(expected), "{sizes:?}");
+        }
+    }
 }

@@ -78,9 +78,12 @@ pub(super) fn explore_rows(task: &Task) -> Result<Vec<RowStateSpace>, String> {
     task.watch.begin(Stage::Identities, None);
     let bytes_before = bytes_in_use();
     let mut spaces = in_parallel(task.threads, &groups, |commands| {
-        // All rows share the memory limit.
+        // All rows share the memory limit: in equal parts, if their use cannot be measured.
         let mut task = task.clone();
-        task.limits.bytes = Some(task.limits.max_bytes().saturating_sub(bytes_in_use().saturating_sub(bytes_before)));
+        task.limits.bytes = Some(match bytes_in_use() {
+            0 => task.limits.max_bytes() / groups.len() as u64,
+            in_use => task.limits.max_bytes().saturating_sub(in_use.saturating_sub(bytes_before)),
+        });
         Ok(explore_row(&task, commands.clone()))
     })?;
     // The check of isolation would repeat an incomplete search, which needs its memory a second time.
