@@ -115,6 +115,15 @@ impl GeneratedSystem {
         assert!(report.verdict == Verdict::Holds, "{}", text(report.verdict, std::slice::from_ref(&report), style));
     }
 
+    /// Creates a model of stateright for the bound of this name. `S` is the system's store.
+    ///
+    /// # Errors
+    /// As [`StoreModel::new`](crate::model::StoreModel::new).
+    #[cfg(feature = "stateright")]
+    pub fn model<S: Store + 'static>(&self, bound: &str) -> Result<crate::model::StoreModel<S>, CommandError> {
+        crate::model::StoreModel::new(&self.declaration(false)?, bound)
+    }
+
     /// Starts a session in which the caller chooses the steps of the generated code.
     ///
     /// # Errors

@@ -23,6 +23,7 @@
 //! | `zones` | the search for declarations with time |
 //! | [`unbounded`] | checks for every value and any number of rows |
 //! | [`checklist`], [`verdict`], [`report`] | the result, and its formats |
+//! | `model` | a generated store as a model of stateright (feature `stateright`) |
 //! | [`interactive`] | a session in which a person chooses the steps |
 //! | [`random_testing`] | generated code driven by random commands, beyond every bound |
 
@@ -36,6 +37,8 @@ pub mod internal;
 pub mod limits;
 mod liveness;
 pub mod memory;
+#[cfg(feature = "stateright")]
+pub mod model;
 mod options;
 pub mod progress;
 pub mod random_testing;
@@ -54,3 +57,5 @@ mod zones;
 pub use generated_system::GeneratedSystem;
 #[doc(inline)]
 pub use selvedge_report::{checklist, declaration, verdict};
+#[cfg(feature = "stateright")]
+pub use stateright;

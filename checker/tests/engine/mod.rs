@@ -14,6 +14,7 @@ mod interrupt;
 mod language;
 mod limits;
 mod lists;
+mod model;
 mod planted;
 mod related;
 mod several;

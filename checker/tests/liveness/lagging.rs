@@ -9,6 +9,8 @@ use selvedge_checker::declaration::Declaration;
 use selvedge_checker::report::Report;
 use selvedge_checker::subject::Generated;
 use selvedge_checker::verdict::Verdict;
+use selvedge_engine::model::StoreModel;
+use selvedge_engine::stateright::{Checker, Model};
 use serde_json::Value;
 use std::sync::Arc;
 
@@ -157,6 +159,18 @@ fn a_projection_that_goes_wrong_is_found() {
         let panics = report::<Lagging<{ way::PANICS }>>("two", engine);
         assert_eq!(panics.verdict, Verdict::Violated, "{}", engine.word());
     }
+}
+
+#[test]
+fn a_model_of_stateright_updates_views_and_reports_a_panic() {
+    let declaration = Declaration::parse("letters.life", include_str!("letters.life"), false).expect("it is sound");
+    let fine = StoreModel::<Lagging<{ way::FINE }>>::new(&declaration, "two").expect("it has a model");
+    let checker = fine.checker().spawn_bfs().join();
+    checker.assert_properties();
+    assert_eq!(checker.unique_state_count(), 45);
+
+    let panics = StoreModel::<Lagging<{ way::PANICS }>>::new(&declaration, "one").expect("it has a model");
+    panics.checker().spawn_bfs().join().assert_any_discovery("one_outcome");
 }
 
 /// Joins the names of rules into one text.

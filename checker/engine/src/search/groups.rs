@@ -5,6 +5,8 @@
 //! fair as before, because a rule's fair commands are in its group, and first rows have no message and no timer.
 //! Without time, the worlds of the system are therefore all combinations of those of the groups.
 
+#![deny(clippy::wildcard_enum_match_arm)]
+
 use crate::limits::{Limits, Stop};
 use crate::report::{Coverage, coverage, is_overflow};
 use crate::rules::{RuleId, RuleRef, Ruling};

@@ -268,6 +268,12 @@ impl Lockstep {
         })
     }
 
+    /// Returns the findings about each rule since the last call.
+    #[cfg(feature = "stateright")]
+    pub(crate) fn take_records(&self) -> Vec<crate::state_graph::RuleRecord> {
+        self.with_progress(|progress| progress.graph.records.iter_mut().map(std::mem::take).collect())
+    }
+
     /// Locks the mutable part. A panic during an evaluation leaves the graph usable, so a poisoned lock is accepted.
     pub(super) fn with_progress<T>(&self, work: impl FnOnce(&mut SearchProgress) -> T) -> T {
         work(&mut self.progress.lock().unwrap_or_else(PoisonError::into_inner))

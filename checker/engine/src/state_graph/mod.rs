@@ -80,7 +80,7 @@ struct Entry {
 pub struct StateGraph {
     ids: Map<Arc<SystemState>, WorldId>,
     entries: Vec<Entry>,
-    records: Vec<RuleRecord>,
+    pub(crate) records: Vec<RuleRecord>,
     /// The number of steps executed, including those that changed nothing.
     pub steps: u64,
     /// The cells covered.

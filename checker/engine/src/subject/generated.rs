@@ -37,6 +37,12 @@ impl<S: Store> Generated<S> {
         Ok(Self { system, commands, decoded: RwLock::default(), known: RwLock::default(), pages: PageCheck::default() })
     }
 
+    /// Returns the commands of the bound.
+    #[cfg(feature = "stateright")]
+    pub(crate) fn commands(&self) -> &[S::Command] {
+        &self.commands
+    }
+
     /// Decodes a command with the generated code.
     pub(super) fn typed(system: &System, command: CommandId, input: &Input) -> Result<S::Command, String> {
         let json = reference::encode_command(system, command, input);

@@ -162,7 +162,7 @@ impl OpaqueWorld {
     }
 
     /// Recovers the world's own type.
-    fn downcast<W: ErasedWorld>(&self) -> &W {
+    pub(crate) fn downcast<W: ErasedWorld>(&self) -> &W {
         (&*self.0 as &dyn Any).downcast_ref().expect("a world belongs to the subject that created it")
     }
 }
