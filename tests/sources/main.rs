@@ -1,6 +1,7 @@
 //! Rules for the files of this repository.
 
 mod copies;
+mod style;
 
 use std::fs;
 use std::path::Path;
