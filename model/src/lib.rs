@@ -1,10 +1,5 @@
-//! The systems declared in Selvedge. The daemons that run two of them are crates of their own, and are re-exported.
-//!
-//! `worker_deployment.rs` in this folder is only a link, for saved reports and command lines that name that path.
+//! The lifecycles of a `LoomAgent` and of a container, without the daemons that `selvedge-model` adds.
 
+// `worker_deployment.rs` in this folder is not compiled. Saved reports and command lines name that path.
 pub mod container;
 pub mod loom_agent;
-
-pub use selvedge_host as host;
-pub use selvedge_host::worker_deployment;
-pub use selvedge_reconcile as reconcile;
