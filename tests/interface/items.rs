@@ -1,21 +1,41 @@
-//! Reads the names of a crate's public items from its source, with all features. It does not expand macros.
+//! Reads a crate's public items from its source, with all features. It does not expand macros.
 //!
 //! The members of a type stand under its bare name. That is unique in its crate, and the lint `unreachable_pub` ensures
 //! that users can reach a type which is `pub`.
 
+use crate::signatures::{generated_enum, signatures};
+use quote::quote;
 use std::collections::BTreeSet;
 use std::path::Path;
-use syn::{Fields, Ident, ImplItem, Item, ItemImpl, ItemMod, TraitItem, Type, UseTree, Visibility};
+use syn::{Attribute, Fields, Ident, ImplItem, Item, ItemImpl, ItemMod, TraitItem, Type, UseTree, Visibility};
 
-/// The paths that a crate exports, and the members of its public types.
-pub(crate) fn public_items(root: &Path) -> BTreeSet<String> {
-    let mut found = Found::default();
-    found.module(&parsed(root), root.parent().expect("a folder"), &Reach::Public("crate".to_owned()));
+/// The public items of a crate.
+pub(crate) struct Interface {
+    /// The paths that it exports, and the members of its public types.
+    pub(crate) names: BTreeSet<String>,
+    /// The [`signatures`] of all of them, sorted.
+    pub(crate) signatures: Vec<String>,
+}
 
-    let Found { mut paths, members, internal } = found;
-    let listed = members.into_iter().filter(|(owner, _)| !internal.contains(owner));
-    paths.extend(listed.map(|(owner, member)| owner + &member));
-    paths
+impl Interface {
+    pub(crate) fn read(root: &Path) -> Self {
+        let mut found = Found::default();
+        found.module(&parsed(root), root.parent().expect("a folder"), &Reach::Public("crate".to_owned()));
+        let Found { paths: mut names, members, internal, private, mut signatures, reachable } = found;
+
+        let exported: BTreeSet<&str> = names.iter().filter_map(|path| path.rsplit("::").next()).collect();
+        let is_hidden = |name: &str| (internal.contains(name) || private.contains(name)) && !exported.contains(name);
+        for (subject, lines) in reachable {
+            if !subject.split_whitespace().any(is_hidden) {
+                signatures.extend(lines);
+            }
+        }
+        signatures.sort();
+
+        let listed = members.into_iter().filter(|(owner, _)| !internal.contains(owner));
+        names.extend(listed.map(|(owner, member)| owner + &member));
+        Self { names, signatures }
+    }
 }
 
 /// Who can name the items of a module.
@@ -34,6 +54,12 @@ struct Found {
     members: Vec<(String, String)>,
     /// The names that a module `internal` exports.
     internal: BTreeSet<String>,
+    /// The types and traits that are not `pub`.
+    private: BTreeSet<String>,
+    /// The signatures of the items in public modules.
+    signatures: Vec<String>,
+    /// Other signatures, each after the tokens that name their item. They are public unless one of those is hidden.
+    reachable: Vec<(String, Vec<String>)>,
 }
 
 impl Found {
@@ -48,6 +74,7 @@ impl Found {
         for item in items {
             let Item::Mod(module) = item else {
                 self.item(item);
+                self.describe(item, reach);
                 continue;
             };
             let inner = reach_of(module, reach, &names);
@@ -58,6 +85,25 @@ impl Found {
                 let file = [folder.with_extension("rs"), folder.join("mod.rs")].into_iter().find(|file| file.exists());
                 self.module(&parsed(&file.expect("the module has a file")), &folder, &inner);
             }
+        }
+    }
+
+    fn describe(&mut self, item: &Item, reach: &Reach) {
+        if let Item::Impl(block) = item {
+            let implemented = block.trait_.as_ref().map(|(path, _)| path);
+            let owner = &block.self_ty;
+            self.reachable.push((quote!(#implemented #owner).to_string(), signatures(item)));
+        }
+
+        let Some((visibility, name)) = declared_name(item) else { return };
+        if is_public(visibility) {
+            match reach {
+                Reach::Public(_) => self.signatures.extend(signatures(item)),
+                Reach::Private => self.reachable.push((name.to_string(), signatures(item))),
+                Reach::Internal => {}
+            }
+        } else if matches!(item, Item::Enum(_) | Item::Struct(_) | Item::Trait(_)) {
+            self.private.insert(name.to_string());
         }
     }
 
@@ -81,7 +127,8 @@ impl Found {
                 }
             }
             Item::Impl(it) => self.implementation(it),
-            Item::Macro(it) if it.attrs.iter().any(|attribute| attribute.path().is_ident("macro_export")) => {
+            Item::Macro(it) if it.ident.is_none() => self.signatures.extend(generated_enum(&it.mac)),
+            Item::Macro(it) if has_attribute(&it.attrs, "macro_export") => {
                 self.paths.extend(it.ident.iter().map(|name| format!("crate::{name}!")));
             }
             _ => {}
@@ -127,8 +174,15 @@ fn reach_of(module: &ItemMod, parent: &Reach, exported: &[String]) -> Reach {
 }
 
 fn exported_names(item: &Item) -> Vec<String> {
-    let (visibility, name) = match item {
-        Item::Use(it) if is_public(&it.vis) => return imported_names(&it.tree, ""),
+    match (item, declared_name(item)) {
+        (Item::Use(it), _) if is_public(&it.vis) => imported_names(&it.tree, ""),
+        (_, Some((visibility, name))) if is_public(visibility) => vec![name.to_string()],
+        _ => Vec::new(),
+    }
+}
+
+fn declared_name(item: &Item) -> Option<(&Visibility, &Ident)> {
+    Some(match item {
         Item::Const(it) => (&it.vis, &it.ident),
         Item::Enum(it) => (&it.vis, &it.ident),
         Item::ExternCrate(it) => (&it.vis, &it.ident),
@@ -138,9 +192,8 @@ fn exported_names(item: &Item) -> Vec<String> {
         Item::Struct(it) => (&it.vis, &it.ident),
         Item::Trait(it) => (&it.vis, &it.ident),
         Item::Type(it) => (&it.vis, &it.ident),
-        _ => return Vec::new(),
-    };
-    if is_public(visibility) { vec![name.to_string()] } else { Vec::new() }
+        _ => return None,
+    })
 }
 
 fn imported_names(tree: &UseTree, parent: &str) -> Vec<String> {
@@ -154,7 +207,11 @@ fn imported_names(tree: &UseTree, parent: &str) -> Vec<String> {
     }
 }
 
-fn is_public(visibility: &Visibility) -> bool {
+pub(crate) fn has_attribute(attributes: &[Attribute], name: &str) -> bool {
+    attributes.iter().any(|attribute| attribute.path().is_ident(name))
+}
+
+pub(crate) fn is_public(visibility: &Visibility) -> bool {
     matches!(visibility, Visibility::Public(_))
 }
 

@@ -2,15 +2,19 @@
 //! line is a decision. What only our own crates need belongs in a hidden module `internal`, which is not listed.
 
 mod items;
+mod released;
+mod signatures;
 
-use items::public_items;
+use items::Interface;
 use selvedge_tests::{Scratch, assert_expected};
 use serde_json::Value;
+use std::collections::BTreeMap;
 use std::path::Path;
 use std::process::Command;
+use std::sync::LazyLock;
 
-#[test]
-fn the_public_items_are_the_listed_ones() {
+/// The published libraries, by name.
+static CRATES: LazyLock<BTreeMap<String, Interface>> = LazyLock::new(|| {
     let mut cargo = Command::new(env!("CARGO"));
     let output = cargo.args(["metadata", "--no-deps", "--format-version", "1"]).output().expect("cargo runs");
     let metadata: Value = serde_json::from_slice(&output.stdout).expect("it prints JSON");
@@ -22,10 +26,17 @@ fn the_public_items_are_the_listed_ones() {
         targets.filter(|target| target["kind"][0] == "lib" || target["kind"][0] == "proc-macro").collect();
     assert!(libraries.len() > 15, "all of them are looked at");
 
-    for library in libraries {
+    let read = |library: &Value| {
         let name = library["name"].as_str().expect("a name");
-        let items = public_items(Path::new(library["src_path"].as_str().expect("a path")));
-        let list: String = items.iter().map(|item| format!("{item}\n")).collect();
+        (name.to_owned(), Interface::read(Path::new(library["src_path"].as_str().expect("a path"))))
+    };
+    libraries.into_iter().map(read).collect()
+});
+
+#[test]
+fn the_public_items_are_the_listed_ones() {
+    for (name, interface) in &*CRATES {
+        let list: String = interface.names.iter().map(|item| format!("{item}\n")).collect();
         assert_expected(format!("{}/interface/{name}.txt", env!("CARGO_MANIFEST_DIR")), &list);
     }
 }
@@ -46,7 +57,7 @@ fn every_kind_of_item_is_listed_unless_it_is_private_or_internal() {
         pub mod shown { pub enum Side { In { depth: u8 } } pub trait Lock { fn turn(); } pub fn knock() {} fn wait() {} }
         pub mod internal { pub use crate::parts::Tool; pub struct Key(pub u8); pub fn pick() {} }";
 
-    let found = public_items(scratch.file("lib.rs", root).as_ref());
+    let found = Interface::read(scratch.file("lib.rs", root).as_ref()).names;
     let expected = "Door.width Door::WIDE Door::open Lock::turn Side::In Side::In.depth crate::Entry crate::Gate \
         crate::door! crate::shown crate::shown::Lock crate::shown::Side crate::shown::knock crate::{old::*}";
     assert_eq!(Vec::from_iter(found).join(" "), expected);

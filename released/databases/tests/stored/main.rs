@@ -1,7 +1,9 @@
 //! What a release has stored in a database still opens whole.
 
 mod release_30538c1;
+mod release_44f54d1f;
 mod release_e58821b2;
+mod service;
 
 use selvedge_sql_testing::Server;
 use sqlx::{Connection, SqliteConnection, raw_sql};
