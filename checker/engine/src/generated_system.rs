@@ -1,6 +1,6 @@
 //! A system with the code that was generated from its declaration, ready to be checked.
 
-use crate::check::{Options, check_any};
+use crate::check::{CheckPlan, Options};
 use crate::declaration::{CommandError, Declaration};
 use crate::interactive::{DynSession, Session, SessionInput};
 use crate::report::{Report, Style, text};
@@ -23,7 +23,7 @@ pub struct GeneratedSystem {
     pub text: &'static str,
     /// The path of the generated store, as a crate that uses it writes it, such as `orders::Orders`.
     pub store: &'static str,
-    check: fn(&Declaration, &Options) -> Result<Report, CommandError>,
+    check: fn(&Declaration, &Options, CheckPlan<'_>) -> Result<Report, CommandError>,
     start_session: StartSession,
 }
 
@@ -88,12 +88,36 @@ impl GeneratedSystem {
         Declaration::parse(&self.path(), self.text, colour)
     }
 
-    /// Checks the generated code.
+    /// Checks the generated code within one bound, or else without one.
     ///
     /// # Errors
     /// If the bound is unknown or too large.
     pub fn check(&self, declaration: &Declaration, options: &Options) -> Result<Report, CommandError> {
-        (self.check)(declaration, options)
+        self.check_with(declaration, options, CheckPlan::restricted())
+    }
+
+    /// Checks the generated code with the methods of a plan.
+    ///
+    /// # Errors
+    /// If a rule is unknown, or the bound is unknown or too large.
+    pub fn check_with(
+        &self,
+        declaration: &Declaration,
+        options: &Options,
+        plan: CheckPlan<'_>,
+    ) -> Result<Report, CommandError> {
+        (self.check)(declaration, options, plan)
+    }
+
+    /// Asserts that the generated code passes every method of `selvedge check`: all bounds, random runs and proofs. If the
+    /// declaration has bounds, a missing proof does not fail it. Induction needs Z3 and the feature `solver`.
+    ///
+    /// # Panics
+    /// If the verdict is not *holds*, with the report as the message.
+    #[track_caller]
+    pub fn assert_all_hold(&self) {
+        let check = |declaration| self.check_with(&declaration, &Options::default(), CheckPlan::new());
+        assert_passed(self.declaration(false).and_then(check));
     }
 
     /// Asserts that every rule holds for the generated code within the bound of this name. For tests of the crate that
@@ -110,9 +134,7 @@ impl GeneratedSystem {
             options.bound = (!options.unbounded.enabled).then(|| bound.to_owned());
             self.check(&declaration, &options)
         });
-        let report = checked.unwrap_or_else(|error| panic!("{}", error.message));
-        let style = Style { colour: false, width: 100, verbose: false };
-        assert!(report.verdict == Verdict::Holds, "{}", text(report.verdict, std::slice::from_ref(&report), style));
+        assert_passed(checked);
     }
 
     /// Starts a session in which the caller chooses the steps of the generated code.
@@ -133,8 +155,19 @@ impl GeneratedSystem {
     }
 }
 
-fn check_generated<S: Store + 'static>(declaration: &Declaration, options: &Options) -> Result<Report, CommandError> {
-    check_any(declaration, options, &|system, commands| {
+#[track_caller]
+fn assert_passed(checked: Result<Report, CommandError>) {
+    let report = checked.unwrap_or_else(|error| panic!("{}", error.message));
+    let style = Style { colour: false, width: 100, verbose: false };
+    assert!(report.verdict == Verdict::Holds, "{}", text(report.verdict, std::slice::from_ref(&report), style));
+}
+
+fn check_generated<S: Store + 'static>(
+    declaration: &Declaration,
+    options: &Options,
+    plan: CheckPlan<'_>,
+) -> Result<Report, CommandError> {
+    plan.check(declaration, options, &|system, commands| {
         if Surrounded::<S>::is_needed(system) {
             return Surrounded::<S>::new(system, commands).map(Opaque::new);
         }

@@ -15,6 +15,7 @@
 //!
 //! | module | content |
 //! |---|---|
+//! | [`check`] | the plan, which orders the methods and joins their evidence |
 //! | [`subject`] | the system under check: generated code, or the interpreter alone |
 //! | [`search`] | breadth-first search, and two faster searches that use how rows depend on each other |
 //! | [`state_graph`] | the worlds found, with their shortest paths |
@@ -26,7 +27,6 @@
 //! | [`interactive`] | a session in which a person chooses the steps |
 //! | [`random_testing`] | generated code driven by random commands, beyond every bound |
 
-mod beyond_bound;
 mod bounded;
 pub mod check;
 mod generated_system;
@@ -37,6 +37,7 @@ pub mod limits;
 mod liveness;
 pub mod memory;
 mod options;
+mod plan;
 pub mod progress;
 pub mod random_testing;
 mod random_values;

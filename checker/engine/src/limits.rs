@@ -26,7 +26,7 @@ pub struct Limits {
     pub time: Option<Duration>,
     /// Once the worlds take this many bytes, no further world is expanded.
     pub bytes: Option<u64>,
-    /// Once a search within a bound has found a violation, no further world is expanded.
+    /// Once a violation is found, no further world is expanded, and no further method begins.
     pub fail_fast: bool,
 }
 

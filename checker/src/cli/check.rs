@@ -8,8 +8,11 @@ use super::watchdog::guarded;
 use super::{CheckArgs, ExactArgs};
 use crate::check::{CheckOptions, EngineChoice};
 use crate::controller::reconcile::Policy;
+use crate::sync::Mutex;
 use clap::ValueEnum;
+use selvedge_engine::check::{CheckPlan, PlanProgress};
 use selvedge_engine::declaration::{CommandError, RefusedDeclaration};
+use selvedge_engine::internal::require_rules;
 use selvedge_engine::limits::{Limits, Stop};
 use selvedge_engine::progress::Watch;
 use selvedge_engine::report::{Format, Report, Style, overview};
@@ -19,7 +22,7 @@ use selvedge_engine::verdict::{Exit, Verdict};
 use selvedge_spec::storage::whole_table_notes;
 use std::io::Write;
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
+use std::sync::{Arc, PoisonError};
 use std::time::Duration;
 
 /// The environment variable in which GitHub Actions names the file for a job's summary.
@@ -71,6 +74,12 @@ pub(super) fn check(args: &CheckArgs, targets: Targets<'_>, output: &Output) -> 
     if args.policy.is_some() && !targets.iter().any(Target::is_loop) {
         output::complain("warning: `--policy` has no effect, because only the target `reconcile` has policies");
     }
+    for target in &targets {
+        if target.is_loop() && !args.rule.is_empty() {
+            return Err(CommandError::usage("the loop of a controller checks all its rules: omit `--rule`"));
+        }
+        require_rules(&target.declaration, &args.rule)?;
+    }
 
     let checks =
         targets.iter().flat_map(|target| checks_of(args, target, &options).into_iter().map(move |own| (target, own)));
@@ -78,16 +87,25 @@ pub(super) fn check(args: &CheckArgs, targets: Targets<'_>, output: &Output) -> 
     let publish = |reports: &[Report]| publish(args, &files, output, reports, &options.watch);
     let mut reports = Vec::new();
     for (index, (target, options)) in checks.iter().enumerate() {
+        let so_far: Mutex<Option<Report>> = Mutex::new(None);
         let give_up = |stop: Stop| {
-            let lost = checks[index..].iter().map(|(target, options)| given_up(target, options, stop));
+            let mut lost: Vec<_> = checks[index..].iter().map(|(target, own)| given_up(target, own, stop)).collect();
+            if let Some(report) = so_far.lock().unwrap_or_else(PoisonError::into_inner).take() {
+                lost[0] = cut_short(report, stop);
+            }
             let exit = publish(&reports.iter().cloned().chain(lost).collect::<Vec<_>>()).unwrap_or_else(|error| {
                 output::complain(&error.message);
                 error.exit
             });
             std::process::exit(exit as i32);
         };
-        let _progress = ProgressReporter::start(&target.declaration.system.name.text, &options.watch, &args.progress);
-        let check = || target.check(options);
+
+        let progress = ProgressReporter::start(&target.declaration.system.name.text, &options.watch, &args.progress);
+        let observer = |state: &PlanProgress<'_>| {
+            progress.show(state, Style { colour: output.colour, width: output.width, verbose: false });
+            *so_far.lock().unwrap_or_else(PoisonError::into_inner) = state.report.cloned();
+        };
+        let check = || target.check_with(options, CheckPlan::new().only_rules(&args.rule).observed_by(&observer));
         let report = guarded(options.limits, &options.watch, check, give_up)?;
         reports.push(report);
     }
@@ -128,6 +146,13 @@ fn given_up(target: &Target, options: &CheckOptions, stop: Stop) -> Report {
         stop.reason()
     );
     Report::unexamined(declaration, bound.map(|(_, bound)| bound), options.engine, reason)
+}
+
+/// The report on the methods before one that did not end by itself.
+fn cut_short(mut report: Report, stop: Stop) -> Report {
+    let note = format!("A method did not end by itself, so its results are missing: {}.", stop.reason());
+    report.unbounded.get_or_insert_default().notes.push(note);
+    report
 }
 
 /// Prints the reports, writes all files, and returns the exit code.
@@ -181,6 +206,11 @@ fn write_certificate(path: &Path, reports: &[Report]) -> Result<(), CommandError
 fn checks_of(args: &CheckArgs, target: &Target, options: &CheckOptions) -> Vec<CheckOptions> {
     let is_main_job = args.targets.is_empty() && args.bound.is_none() && !options.unbounded.enabled;
     let bounds = target.main_bounds();
+    if is_main_job && bounds.is_empty() && target.is_example() && !target.is_loop() {
+        // The check of all examples has to be quick, and to work without Z3.
+        let bound = target.declaration.system.bounds.first().map(|bound| bound.name.text.clone());
+        return vec![CheckOptions { bound, ..options.clone() }];
+    }
     if !is_main_job || bounds.is_empty() {
         return policies(args, target).iter().map(|&policy| CheckOptions { policy, ..options.clone() }).collect();
     }

@@ -64,6 +64,7 @@ pub(super) const TERMS: &[(&[&str], &str)] = &[
     (&["induction"], "A proof that a rule holds in the initial world and that no step from any such world breaks it."),
     (&["invariant"], "A condition that holds in every world. The checker infers some if a proof needs them."),
     (&["zone"], "In a check with time, the rows together with limits on the distances between their instants and now."),
+    (&["sampled"], "The worlds are only some of all. The line of each rule says whether it is proved."),
     (
         &["complete"],
         "The search has visited every world within the bound. Otherwise the report names the limit that ended it.",
@@ -87,6 +88,10 @@ pub(super) const TERMS: &[(&[&str], &str)] = &[
         "The declaration or the bound has nothing of which the rule speaks, or the rule names other bounds.",
     ),
     (&["not examined"], "A check that was not done, or not in full. It never counts as passed."),
+    (
+        &["not proved", "not finished"],
+        "Work beyond the first bound that gave no answer. It does not change the exit code.",
+    ),
     (&["left out"], "A check that your own `within`, `#[allow]` or option excludes. It does not change the exit code."),
     (&["rule", "declared rule"], "A claim about the system: `always`, `never`, `reach` or `eventually`."),
     (

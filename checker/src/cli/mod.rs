@@ -124,19 +124,22 @@ enum Command {
 struct CheckArgs {
     /// Systems by name, or files that contain a declaration [default: all compiled systems]
     targets: Vec<String>,
-    /// The bound to check within [default: the first declared one]
+    /// Check only within this bound [default: all bounds, and proofs beyond them]
     #[arg(long, value_name = "NAME")]
     bound: Option<String>,
-    /// Check for every value and any number of rows; the default if no bound is declared
+    /// Require a proof of each safety rule, for every value and any number of rows
     #[arg(long)]
     unbounded: bool,
+    /// Check only this rule; repeatable
+    #[arg(long, value_name = "NAME")]
+    rule: Vec<String>,
     /// Output format
     #[arg(long, value_enum, default_value_t = Format::Text)]
     format: Format,
     /// Also write a report to a file in any of these formats, such as `html=report.html`; repeatable
     #[arg(long, value_name = "FORMAT=PATH")]
     report: Vec<String>,
-    /// List every built-in rule, and show the paths to hazards step by step
+    /// Add methods, grounds, coverage, every built-in rule, and the steps to hazards
     #[arg(long, short)]
     verbose: bool,
     /// Check again whenever one of the files changes
@@ -162,8 +165,8 @@ struct CheckArgs {
     /// Stop the exploration after this many seconds
     #[arg(long, value_name = "SECONDS")]
     timeout: Option<u64>,
-    /// Stop the exploration at the first violation; the rules that it has not decided by then are incomplete
-    #[arg(long, conflicts_with_all = ["unbounded", "certificate"])]
+    /// Stop at the first violation; the rules that are not decided by then are incomplete
+    #[arg(long)]
     fail_fast: bool,
     /// Number of threads [default: one for each processor]
     #[arg(long, value_name = "THREADS")]

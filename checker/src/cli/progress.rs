@@ -6,9 +6,14 @@ use crate::sync::Mutex;
 use crate::sync::mpsc::{RecvTimeoutError, Sender, channel};
 use crate::sync::thread::{self, JoinHandle};
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressFinish, ProgressStyle};
+use selvedge_engine::check::PlanProgress;
 use selvedge_engine::memory::bytes_in_use;
 use selvedge_engine::progress::{Progress, Stage, Watch};
+use selvedge_engine::report::Style;
+use selvedge_engine::report::internal::violation_text;
 use selvedge_engine::support::numbers::grouped;
+use selvedge_engine::verdict::Verdict;
+use std::collections::BTreeSet;
 use std::io::IsTerminal;
 use std::sync::{Arc, PoisonError};
 use std::time::{Duration, Instant};
@@ -16,30 +21,55 @@ use std::time::{Duration, Instant};
 /// The time between two updates on a terminal.
 const FRAME: Duration = Duration::from_millis(100);
 
+/// The time after which a terminal shows violations ahead of the report. A quick check shows them only once.
+const PATIENCE: Duration = Duration::from_secs(1);
+
+/// The most open rules that a line names.
+const MAX_NAMED: usize = 3;
+
 /// Reports the progress of a check until it is dropped.
 pub(super) struct ProgressReporter {
     /// Dropping the sender ends the thread.
     end: Option<Sender<()>>,
     thread: Option<JoinHandle<()>>,
+    news: Arc<Mutex<PlanNews>>,
+}
+
+/// What the plan has told, for the thread to show.
+#[derive(Default)]
+struct PlanNews {
+    /// The current method, with the open rules.
+    method: String,
+    /// The names of the violated rules.
+    violated: BTreeSet<String>,
+    /// The text of the violations that have not been shown yet.
+    unshown: String,
 }
 
 impl ProgressReporter {
     /// Starts to report the progress of the check of `name`, unless the options say not to.
     pub(super) fn start(name: &str, watch: &Arc<Watch>, args: &ProgressArgs) -> Self {
+        let news = Arc::new(Mutex::new(PlanNews::default()));
         if args.quiet {
-            return Self { end: None, thread: None };
+            return Self { end: None, thread: None, news };
         }
         let on_terminal = is_on_terminal();
         let every = if on_terminal { FRAME } else { Duration::from_secs(args.progress_every.get()) };
         let mut line_state = ProgressLine { name: name.to_owned(), stage: Stage::default(), since: Instant::now() };
         let (end, ended) = channel::<()>();
         let watch = Arc::clone(watch);
+        let shared = Arc::clone(&news);
         let thread = thread::spawn(move || {
+            let started = Instant::now();
             let bar = on_terminal.then(bar);
             while ended.recv_timeout(every) == Err(RecvTimeoutError::Timeout) {
-                let line = line_state.line(watch.progress(), bytes_in_use());
+                let mut news = shared.lock().unwrap_or_else(PoisonError::into_inner);
+                let line = line_state.line(&news.method, watch.progress(), bytes_in_use());
                 match &bar {
                     Some(bar) => {
+                        if started.elapsed() >= PATIENCE && !news.unshown.is_empty() {
+                            bar.suspend(|| complain(&std::mem::take(&mut news.unshown)));
+                        }
                         bar.set_message(line);
                         bar.tick();
                     }
@@ -50,7 +80,20 @@ impl ProgressReporter {
                 bar.finish_and_clear();
             }
         });
-        Self { end: Some(end), thread: Some(thread) }
+        Self { end: Some(end), thread: Some(thread), news }
+    }
+
+    /// Names the method that begins and the open rules. A terminal also gets the violations that are new.
+    pub(super) fn show(&self, state: &PlanProgress<'_>, style: Style) {
+        let mut news = self.news.lock().unwrap_or_else(PoisonError::into_inner);
+        news.method = method_text(state.method, &state.open_rules());
+
+        let Some(report) = state.report else { return };
+        for rule in report.rules.iter().filter(|rule| rule.verdict == Verdict::Violated) {
+            if news.violated.insert(rule.name.clone()) {
+                news.unshown += &violation_text(report, rule, style);
+            }
+        }
     }
 }
 
@@ -116,11 +159,27 @@ struct ProgressLine {
 }
 
 impl ProgressLine {
-    fn line(&mut self, progress: Progress, bytes: u64) -> String {
+    fn line(&mut self, method: &str, progress: Progress, bytes: u64) -> String {
         if progress.stage != self.stage {
             (self.stage, self.since) = (progress.stage, Instant::now());
         }
-        format!("{}: {}", self.name, describe(progress, self.since.elapsed(), bytes))
+
+        let counts = describe(progress, self.since.elapsed(), bytes);
+        match method {
+            "" => format!("{}: {counts}", self.name),
+            // Runs and the solver count no worlds.
+            _ if progress == Progress::default() => format!("{}: {method}", self.name),
+            _ => format!("{}: {method} · {counts}", self.name),
+        }
+    }
+}
+
+/// `inference for one, two, three and 2 more`
+fn method_text(method: &str, open: &[&str]) -> String {
+    match open.len() {
+        0 => method.to_owned(),
+        1..=MAX_NAMED => format!("{method} for {}", open.join(", ")),
+        count => format!("{method} for {} and {} more", open[..MAX_NAMED].join(", "), count - MAX_NAMED),
     }
 }
 

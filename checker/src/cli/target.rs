@@ -2,12 +2,13 @@
 
 use crate::check::{CheckOptions, check_interpreted};
 use crate::systems::{NamedSystem, start_interpreted_session};
+use selvedge_engine::check::CheckPlan;
 use selvedge_engine::declaration::{CommandError, Declaration, RefusedDeclaration};
 use selvedge_engine::interactive::{DynSession, SessionInput};
 use selvedge_engine::report::Report;
 use selvedge_spec::ir::EntityId;
 use selvedge_spec::names::nearest;
-use selvedge_systems::internal::{is_default, main_bounds};
+use selvedge_systems::internal::{is_default, is_example, main_bounds};
 use std::fmt::Write as _;
 
 /// Finds targets among the compiled systems and the files.
@@ -130,6 +131,20 @@ impl Target {
             Some(system) => system.check(&self.declaration, options),
             None => check_interpreted(&self.declaration, options),
         }
+    }
+
+    /// Checks with the methods of a plan. The loop of a controller has only its own search.
+    pub(super) fn check_with(&self, options: &CheckOptions, plan: CheckPlan<'_>) -> Result<Report, CommandError> {
+        match &self.compiled {
+            Some(system) if system.is_loop => system.check(&self.declaration, options),
+            Some(system) => system.check_with(&self.declaration, &options.for_engine(), plan),
+            None => plan.check_interpreted(&self.declaration, &options.for_engine()),
+        }
+    }
+
+    /// Returns true for a system that comes with the checker.
+    pub(super) fn is_example(&self) -> bool {
+        self.compiled.as_ref().is_some_and(is_example)
     }
 
     /// Returns true if the target is a controller in the loop with its system.

@@ -11,6 +11,12 @@ pub fn is_default(system: &NamedSystem) -> bool {
     !system.is_example || std::env::current_dir().is_ok_and(|here| here.ancestors().any(is_declared_below))
 }
 
+/// Returns true if the system is declared in the repository of Selvedge.
+#[must_use]
+pub fn is_example(system: &NamedSystem) -> bool {
+    system.is_example
+}
+
 /// The bounds for a check without a target, if the first declared one is not enough.
 #[must_use]
 pub fn main_bounds(system: &NamedSystem) -> &'static [&'static str] {

@@ -25,8 +25,8 @@ fn an_unpaid_order_is_not_shipped() {
     assert!(reply.error.is_some());
 }
 
-/// The model checker executes every command in every reachable state within the bound `small`.
+/// The model checker executes every command in every reachable state of each bound, and tries to prove the rules beyond them.
 #[test]
 fn every_interleaving_satisfies_the_rules() {
-    selvedge_engine::system!("orders", {crate}::Orders, "src/lifecycle.life").assert_holds("small");
+    selvedge_engine::system!("orders", {crate}::Orders, "src/lifecycle.life").assert_all_hold();
 }

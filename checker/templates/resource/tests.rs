@@ -27,8 +27,8 @@ fn a_deleted_resource_is_gone() {
     assert_eq!(resources.view().count(), 0);
 }
 
-/// The model checker executes every command in every reachable state within the bound `small`.
+/// The model checker executes every command in every reachable state of each bound, and tries to prove the rules beyond them.
 #[test]
 fn every_interleaving_satisfies_the_rules() {
-    selvedge_engine::system!("resources", {crate}::Resources, "src/lifecycle.life").assert_holds("small");
+    selvedge_engine::system!("resources", {crate}::Resources, "src/lifecycle.life").assert_all_hold();
 }

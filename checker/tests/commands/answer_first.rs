@@ -15,7 +15,7 @@ fn rules_that_do_not_hold_come_first_and_built_in_ones_get_one_line() {
     let rules = "always fine: count(door in Door) < 9; always idle: all d in Door: d.width == 3 implies d in Open;
         never shown: some door in Door: door in Open;
         always elsewhere within one: count(door in Door) < 9;";
-    let out = checked("first", rules, &[]);
+    let out = checked("first", rules, &["--bound", "two"]);
     let line =
         |words: &str| out.lines().position(|line| line.contains(words)).unwrap_or_else(|| panic!("{words}: {out}"));
     let order = [
@@ -27,8 +27,9 @@ fn rules_that_do_not_hold_come_first_and_built_in_ones_get_one_line() {
     ];
     let lines = order.map(line);
     assert!(lines[0] < 7 && lines.is_sorted(), "{out}");
-    assert!(!out.contains("one_outcome") && out.contains("method: "), "{out}");
-    let verbose = checked("first-verbose", rules, &["-v"]);
+    assert!(!out.contains("one_outcome") && !out.contains("method: "), "{out}");
+    let verbose = checked("first-verbose", rules, &["--bound", "two", "-v"]);
+    assert!(verbose.contains("method: "), "{verbose}");
     let built_in = verbose.split_once("  Built-in rules\n").expect("their section").1;
     let holding = built_in.lines().filter(|line| line.starts_with("    holds      ")).count();
     assert!(out.contains(&format!("Built-in rules: {holding} hold")) && !built_in.contains("elsewhere"), "{verbose}");
@@ -78,7 +79,7 @@ fn the_help_fits_one_screen_and_has_an_example() {
 /// The words come from the lines of a report that have no names of the declaration.
 #[test]
 fn explain_knows_the_words_of_a_report() {
-    let out = checked("words", "never shown: some door in Door: door in Open;", &[]);
+    let out = checked("words", "never shown: some door in Door: door in Open;", &["-v"]);
     let figures = out.lines().filter(|line| line.contains(" · "));
     let words = figures.flat_map(|line| line.split([' ', ':'])).filter(|word| word.starts_with(char::is_alphabetic));
     let words: Vec<&str> = words.collect();

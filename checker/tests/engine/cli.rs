@@ -54,9 +54,9 @@ fn without_arguments_every_system_is_checked() {
         assert!(out.contains(&format!("\n{system}: holds")), "{system}: {out}");
     }
     assert!(out.contains("\nIn all: holds\n"), "{out}");
-    let alone = run(&["loom_agent"]).out;
+    let alone = run(&["loom_agent", "--bound", "s", "-v"]).out;
     assert!(alone.contains("outcomes 28/28 · moves 9/9 · states 6/6 · cells 67/67"), "{alone}");
-    assert_eq!(run(&["check", "loom_agent", "--bound", "s"]).out, alone);
+    assert_eq!(run(&["check", "loom_agent", "--bound", "s", "-v"]).out, alone);
 }
 
 #[test]
@@ -151,7 +151,7 @@ fn exit_codes_match_the_verdict() {
     let scratch = Scratch::new("exits");
     let with = |name: &str, rule: &str| scratch.file(name, DOOR.replace("// More rules come here.", rule));
     let broken = with("broken.life", "never r: some door in Door: door in Open;");
-    let vacuous = with("vacuous.life", "always r: all door in Door: door.width == 3 implies door in Open;");
+    let vacuous = with("vacuous.life", "always r: all door in Door: door.width == 3 implies door.width > 2;");
     let fine = with("fine.life", "");
     let invalid = scratch.file("invalid.life", DOOR.replace("key number: Int;", "key number: Int"));
     let expected: [(&[&str], i32); 9] = [
@@ -185,7 +185,7 @@ fn a_file_is_checked_by_the_interpreter_alone() {
     let life = scratch.file("loom_agent.life", &LOOM_AGENT[start..end]);
     let rust = scratch.file("loom_agent.rs", LOOM_AGENT);
     for file in [&life, &rust] {
-        let Ran { exit, out, err } = run(&["check", file]);
+        let Ran { exit, out, err } = run(&["check", file, "--bound", "s", "-v"]);
         assert_eq!((exit, err.as_str()), (0, ""));
         assert!(out.contains("the interpreter alone: no generated code was checked"), "{out}");
         assert!(out.contains("227 worlds · 5,675 steps · depth 5 · complete"), "{out}");
@@ -260,7 +260,7 @@ fn options_that_make_no_sense_are_refused() {
 
 #[test]
 fn a_policy_without_effect_gets_a_warning() {
-    let output = selvedge(&["check", "container", "--policy", "steady"]).output().expect("it runs");
+    let output = selvedge(&["check", "container", "--bound", "s", "--policy", "steady"]).output().expect("it runs");
     assert!(output.status.success());
     assert!(String::from_utf8_lossy(&output.stderr).contains("`--policy` has no effect"));
 }
@@ -272,14 +272,14 @@ fn colours_are_for_terminals() {
         no_color.map(|value| command.env("NO_COLOR", value));
         Ran::of(&mut command).out.contains('\u{1b}')
     };
-    let check = ["check", "loom_agent"];
+    let check = ["check", "loom_agent", "--bound", "s"];
     let coloured = |more: &[&str], no_color| coloured(&[more, &check].concat(), no_color);
     assert!(!coloured(&[], None), "a pipe takes no colours");
     assert!(!coloured(&["--color", "auto"], Some("1")));
     assert!(!coloured(&["--color", "never"], None));
     assert!(coloured(&["--color", "always"], None));
     assert!(coloured(&["--color", "always"], Some("1")), "options take precedence over the environment");
-    let json = run(&["check", "loom_agent", "--color", "always", "--format", "json"]);
+    let json = run(&["check", "loom_agent", "--bound", "s", "--color", "always", "--format", "json"]);
     assert!(!json.out.contains('\u{1b}'), "JSON has no colours");
 }
 
@@ -289,7 +289,7 @@ fn narrow_columns_are_kept() {
     let scratch = Scratch::new("narrow");
     let broken = DOOR.replace("// More rules come here.", "never r: some door in Door: door in Bricked;");
     let broken = scratch.file("broken.life", &broken);
-    for arguments in [&["check", "--verbose", "loom_agent", "container"][..], &["check", &broken]] {
+    for arguments in [&["check", "--verbose", "loom_agent", "container", "--bound", "s"][..], &["check", &broken]] {
         let ran = Ran::of(selvedge(arguments).env("COLUMNS", "40"));
         for line in ran.out.lines().filter(|line| line.chars().count() > 40) {
             assert!(!line.trim().contains(' '), "this line could be broken: {line}");
@@ -300,7 +300,7 @@ fn narrow_columns_are_kept() {
 /// A reader may close the pipe early without an error.
 #[test]
 fn a_closed_pipe_ends_quietly() {
-    let mut child = selvedge(&["check", "loom_agent", "--format", "json", "--quiet"])
+    let mut child = selvedge(&["check", "loom_agent", "--bound", "s", "--format", "json", "--quiet"])
         .stdout(Stdio::piped())
         .stderr(Stdio::piped())
         .spawn()

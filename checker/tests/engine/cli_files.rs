@@ -73,7 +73,7 @@ fn lint_reports_the_errors_of_all_targets() {
 fn reports_are_written_whole() {
     let scratch = Scratch::new("reports");
     let (json, text) = (scratch.file("report.json", "the previous content"), scratch.path("report.txt"));
-    let arguments = ["check", "loom_agent", "--color", "always"];
+    let arguments = ["check", "loom_agent", "--bound", "s", "--color", "always"];
     let reports = ["--report", &format!("json={json}"), "--report", &format!("text={text}")];
     let Ran { exit, out, .. } = run(&[&arguments[..], &reports[..]].concat());
     assert_eq!(exit, 0);
@@ -137,7 +137,7 @@ fn links_are_followed_and_devices_kept() {
     let real = scratch.file("real.json", "");
     symlink(&real, scratch.path("link.json")).expect("a link");
     let link = format!("json={}", scratch.path("link.json"));
-    assert_eq!(run(&["check", "loom_agent", "--report", &link, "--report", "json=/dev/null"]).exit, 0);
+    assert_eq!(run(&["check", "loom_agent", "--bound", "s", "--report", &link, "--report", "json=/dev/null"]).exit, 0);
     assert!(fs::symlink_metadata(scratch.path("link.json")).expect("the link").file_type().is_symlink());
     assert!(fs::read_to_string(&real).expect("a report").starts_with('{'));
     assert!(fs::metadata("/dev/null").expect("the device").file_type().is_char_device());
@@ -148,7 +148,7 @@ fn links_are_followed_and_devices_kept() {
 #[test]
 fn a_full_disk_is_no_success() {
     let full = fs::OpenOptions::new().write(true).open("/dev/full").expect("the device");
-    let output = selvedge(&["check", "loom_agent"]).stdout(full).output().expect("the command runs");
+    let output = selvedge(&["check", "loom_agent", "--bound", "s"]).stdout(full).output().expect("the command runs");
     assert_eq!(output.status.code(), Some(2));
     assert!(String::from_utf8_lossy(&output.stderr).contains("cannot write to stdout"));
 }
@@ -159,7 +159,8 @@ fn a_full_disk_is_no_success() {
 fn a_failed_output_does_not_affect_others() {
     let scratch = Scratch::new("one-full");
     let json = format!("json={}", scratch.path("report.json"));
-    let Ran { exit, out, err } = run(&["check", "loom_agent", "--report", "text=/dev/full", "--report", &json]);
+    let Ran { exit, out, err } =
+        run(&["check", "loom_agent", "--bound", "s", "--report", "text=/dev/full", "--report", &json]);
     assert_eq!(exit, 2);
     assert!(out.starts_with("loom.resource, bound s: holds (3 left out)\n"), "{out}");
     assert!(err.contains("cannot write `/dev/full`"), "{err}");

@@ -91,7 +91,7 @@ fn a_solver_that_never_answers_ends_with_the_time_limit() {
 
 #[test]
 fn a_time_limit_beyond_the_clock_is_none() {
-    assert_eq!(run(&["check", "loom_agent", "--timeout", &u64::MAX.to_string()]).exit, 0);
+    assert_eq!(run(&["check", "container", "--timeout", &u64::MAX.to_string()]).exit, 0);
 }
 
 /// Sends a signal after the first line of progress. Returns the exit code and the output.

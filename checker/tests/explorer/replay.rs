@@ -8,7 +8,7 @@ use std::path::Path;
 const PROMOTED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/explorer/promoted.rs");
 
 fn report(scratch: &Scratch, name: &str) -> String {
-    scratch.file(name, run_in_root(&["check", "loom_agent", "--format", "json"]).out)
+    scratch.file(name, run_in_root(&["check", "loom_agent", "--bound", "s", "--format", "json"]).out)
 }
 
 fn ends(arguments: &[&str], code: i32, words: &str) {

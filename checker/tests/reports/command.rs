@@ -9,7 +9,8 @@ const FORMATS: [&str; 7] = ["text", "json", "junit", "sarif", "github", "markdow
 fn a_report_can_be_written_in_every_format_at_once() {
     let scratch = Scratch::new("every_format");
     let reports: Vec<String> = FORMATS.iter().map(|format| format!("--report={format}=report.{format}")).collect();
-    let arguments: Vec<&str> = std::iter::once("loom_agent").chain(reports.iter().map(String::as_str)).collect();
+    let arguments: Vec<&str> =
+        ["loom_agent", "--bound", "s"].into_iter().chain(reports.iter().map(String::as_str)).collect();
     let ran = run_in(scratch.directory(), &arguments);
     assert_eq!(ran.exit, 0, "{}", ran.err);
     for format in FORMATS {
@@ -49,7 +50,7 @@ fn the_summary_of_a_job_is_added_to() {
     let scratch = Scratch::new("summary");
     let summary = scratch.file("summary.md", "before\n");
     let run = |format: &str| {
-        let mut command = selvedge(scratch.directory(), &["loom_agent", "--format", format]);
+        let mut command = selvedge(scratch.directory(), &["loom_agent", "--bound", "s", "--format", format]);
         let ran = Ran::of(command.env("GITHUB_STEP_SUMMARY", &summary));
         assert_eq!(ran.exit, 0, "{}", ran.err);
         scratch.read("summary.md")

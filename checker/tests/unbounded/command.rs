@@ -59,7 +59,7 @@ fn reports_for_people_give_each_rule_its_scope_and_its_grounds() {
         always proved: all x in E: x.a > 0;\nalways few: count(x in E) < 50;\nalways wrong: all x in E: x.a != 42;";
     for format in ["text", "markdown", "html"] {
         let (_, text) =
-            run(&scratch, short, &format!("check short.life --unbounded --solver ./missing --format {format}"));
+            run(&scratch, short, &format!("check short.life --unbounded --solver ./missing -v --format {format}"));
         let text = text.replace('\\', "");
         let after = |name: &str, words: &str| {
             let rest = text.lines().find_map(|line| line.split_once(name)?.1.split_once(words));

@@ -3,7 +3,7 @@
 use crate::unbounded::support::{checked, declared, has_z3, is_proved, rule, shown, unbounded, with_rules};
 use selvedge_checker::mutants::{self, Case, Fate};
 use selvedge_engine::check::Options;
-use selvedge_engine::report::{Extent, Report};
+use selvedge_engine::report::{Extent, Format, Report, Style};
 use selvedge_engine::verdict::Verdict;
 use selvedge_tests::asked_or;
 use std::collections::BTreeSet;
@@ -57,7 +57,10 @@ fn the_tickets_are_proved_and_their_report_fits_a_screen() {
         let report = check(&without_bounds(TICKETS));
         let text = shown(&report);
         assert!(report.verdict == Verdict::Holds && text.contains("6 of 6 declared safety rules are proved"), "{text}");
-        assert!(is_proved(&report, "timers_advance") && text.lines().count() <= 30, "{text}");
+        assert!(is_proved(&report, "timers_advance"), "{text}");
+
+        let short = Format::Text.render(report.verdict, &[report], Style { colour: false, width: 100, verbose: false });
+        assert!(short.lines().count() <= 15, "{short}");
     }
 }
 

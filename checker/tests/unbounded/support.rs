@@ -68,7 +68,7 @@ pub(crate) fn checked(declaration: &Declaration, options: &Options) -> Report {
 }
 
 pub(crate) fn shown(report: &Report) -> String {
-    text(report.verdict, std::slice::from_ref(report), Style { colour: false, width: 400, verbose: false })
+    text(report.verdict, std::slice::from_ref(report), Style { colour: false, width: 400, verbose: true })
 }
 
 #[track_caller]

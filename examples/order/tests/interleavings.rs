@@ -5,7 +5,7 @@ use std::process::{Command, Output};
 
 #[test]
 fn every_interleaving_satisfies_the_rules() {
-    system!("orders", selvedge_example_order::Orders, "src/lib.rs").assert_holds("small");
+    system!("orders", selvedge_example_order::Orders, "src/lib.rs").assert_all_hold();
 }
 
 /// Runs the command of this crate in the root of the workspace, as a repository's CI does. `cargo test` builds the
@@ -20,7 +20,7 @@ fn check(arguments: &[&str]) -> Output {
 
 #[test]
 fn the_command_checks_only_the_orders() {
-    let Output { status, stdout, stderr } = check(&["check"]);
+    let Output { status, stdout, stderr } = check(&["check", "--verbose"]);
     let message = String::from_utf8_lossy(&stdout);
     assert!(status.success(), "{message}{}", String::from_utf8_lossy(&stderr));
     assert!(message.starts_with("example.orders, bound small: holds\n"), "{message}");

@@ -1,4 +1,4 @@
-//! A small bound for a declaration that has none, in which its liveness rules can be checked.
+//! A small bound in which the liveness rules can be checked.
 //!
 //! A bound with arbitrary values would rarely reach the premise of a rule. So this one has the keys and the values of
 //! a short run to each premise and on to its goal, and one value for every other input. That is mostly one row of each
@@ -7,8 +7,7 @@
 use super::UnboundedCheck;
 use super::runs::Run;
 use super::simulation::RunStep;
-use crate::declaration::Declaration;
-use crate::report::internal::with_bound;
+use super::small_bound::DerivedBound;
 use fastrand::Rng;
 use selvedge_spec::internal::not;
 use selvedge_spec::internal::places::{example, sort_of};
@@ -26,12 +25,6 @@ const RUNS_FOR_KEYS: (usize, usize) = (100, 100);
 /// The most keys of an entity that these runs add up to. A declaration can number its rows without end.
 const MAX_KEYS: usize = 4;
 
-/// A bound as text, and the declaration with it.
-pub(super) struct DerivedBound {
-    pub(super) text: String,
-    pub(super) declaration: Declaration,
-}
-
 /// The keys of each entity, and the values of each input.
 struct Domains<'a> {
     system: &'a System,
@@ -41,7 +34,7 @@ struct Domains<'a> {
 
 impl UnboundedCheck<'_> {
     /// Derives a narrow bound and a wider one; none if their values cannot be written.
-    pub(super) fn derive_bounds(&mut self) -> Vec<DerivedBound> {
+    pub(crate) fn derive_bounds(&mut self) -> Vec<DerivedBound> {
         let system = self.system();
         let mut domains = Domains::new(system);
         let mut runs = vec![Run { first: 0, steps: Vec::new() }];
@@ -63,8 +56,7 @@ impl UnboundedCheck<'_> {
         texts.push(domains.text());
         texts.dedup();
 
-        let declared = |text: String| Some(DerivedBound { declaration: with_bound(self.declaration, &text)?, text });
-        texts.into_iter().map_while(declared).collect()
+        texts.iter().map_while(|entries| self.with_entries(entries)).collect()
     }
 
     /// Returns a short run that reaches the premise of a rule, and if possible its goal afterwards.
@@ -252,7 +244,7 @@ impl<'a> Domains<'a> {
         Some(RunStep::Command(CommandId(index), Input(values)))
     }
 
-    /// Writes the bound.
+    /// Writes the entries of the bound.
     fn text(&self) -> String {
         let system = self.system;
         let mut entries = Vec::new();
@@ -271,7 +263,7 @@ impl<'a> Domains<'a> {
             let needs_entry = command.from.is_none() && !has_few_values(system, input);
             needs_entry.then(|| self.inputs[id.0][index].iter().map(text).collect::<Vec<_>>().join(", "))
         }));
-        format!("bound derived {{ {} }}", entries.join(" "))
+        entries.join(" ")
     }
 }
 

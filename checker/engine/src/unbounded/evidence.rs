@@ -5,6 +5,7 @@ use super::classes::{ValueClasses, insert_sorted};
 use super::plan::{ComputedInputs, SearchPlan};
 use super::search::{ArrangementSearch, ReachedArrangement, SearchBreak};
 use super::usage::ValueUse;
+use crate::report::RuleReport;
 use crate::support::fast_map::Set;
 use crate::support::numbers::plural;
 use selvedge_spec::internal::places::ValueSort;
@@ -16,12 +17,12 @@ use std::sync::Arc;
 const PROOF_STEPS: u128 = 2_000_000;
 
 /// The steps after which a search gives up that can only find violations.
-const TRIAL_STEPS: u128 = 100_000;
+pub(super) const TRIAL_STEPS: u128 = 100_000;
 
 /// The most rows of each entity that a search tries without a cutoff.
 const TRIAL_ROWS: usize = 3;
 
-/// Everything that is known about a rule for which no path was found.
+/// Everything that is known about a rule, besides the paths of searches and runs.
 #[derive(Clone, Default)]
 pub(super) struct RuleEvidence {
     /// The complete searches, or the induction.
@@ -36,6 +37,10 @@ pub(super) struct RuleEvidence {
     pub(super) failed_induction: Option<String>,
     /// The origin of the rule's path, unless a search found it.
     pub(super) path_origin: Option<&'static str>,
+    /// The verdict with a path that a search within a derived bound has found.
+    pub(super) adopted: Option<RuleReport>,
+    /// True if the caller needs no verdict on the rule.
+    pub(super) is_skipped: bool,
 }
 
 /// The description of a search that reached no limit of the check.
@@ -107,6 +112,8 @@ impl UnboundedCheck<'_> {
         let limits = self.options.limits;
         let max_steps = match (limits.worlds, limits.time, limits.bytes) {
             _ if !is_proof => TRIAL_STEPS,
+            // A limit is then meant for the bounds.
+            _ if self.adds_to_bounds => PROOF_STEPS,
             (None, None, None) => PROOF_STEPS,
             _ => u128::MAX,
         };

@@ -26,7 +26,9 @@ impl UnboundedCheck<'_> {
     /// rows finds the shortest path, so a rule of such a search waits for it, even if a limit has ended it.
     pub(super) fn accepts_path(&self, rule: RuleId) -> bool {
         let evidence = &self.evidence[rule.0];
-        self.path_length(rule) == usize::MAX && (evidence.stop.is_none() || !evidence.obstacles.is_empty())
+        !self.ignores(rule)
+            && self.path_length(rule) == usize::MAX
+            && (evidence.stop.is_none() || !evidence.obstacles.is_empty())
     }
 
     fn needs_path(&self, rule: RuleId) -> bool {
@@ -36,14 +38,24 @@ impl UnboundedCheck<'_> {
     /// Returns true if examples are left to the bound, which has the user's own values. With time or messages, a search
     /// within it can take far longer than the runs and the solver.
     fn leaves_examples_to_bound(&self) -> bool {
+        if self.adds_to_bounds {
+            // The worlds on the way to them help to decide an open rule, and a bound must not take that help away.
+            return !self.has_open_rule();
+        }
         self.bound.is_some() && self.has_searches
+    }
+
+    /// Returns true if some path could still add to the report.
+    pub(super) fn lacks_path(&self) -> bool {
+        self.has_open_rule() || !self.rule_goals().is_empty() || !self.coverage_goals().is_empty()
     }
 
     /// Lists what the coverage lacks.
     pub(super) fn coverage_goals(&self) -> Vec<PathGoal> {
         let system = self.system();
         let mut goals = Vec::new();
-        if self.leaves_examples_to_bound() || !self.needs_path(Builtin::EveryOutcomeReached.into()) {
+        let is_wanted = self.seeks_coverage || self.has_open_rule();
+        if !is_wanted || self.leaves_examples_to_bound() || !self.needs_path(Builtin::EveryOutcomeReached.into()) {
             return goals;
         }
 

@@ -6,18 +6,20 @@
 //!
 //! | modules | job |
 //! |---|---|
+//! | `methods` | what the plan of a check calls |
 //! | `lists` | find the rules that no search can decide, because they depend on a list |
 //! | `usage`, `classes` | find the distinctions that the declaration makes between the values at its places |
 //! | `cutoff`, `plan` | find the number of rows that each rule needs |
 //! | `arrangement`, `search`, `evidence` | explore one representative of each arrangement |
 //! | `concrete`, `replay`, `executed_path` | turn a path into a real one, and execute it |
 //! | `groups` | find the entities that have nothing to do with each other |
-//! | `goals`, `runs`, `aimed_runs`, `run_inputs`, `text_lengths` | find further paths and worlds by random runs |
+//! | `goals`, `runs`, `aimed_runs`, `deep_runs`, `run_inputs`, `text_lengths` | find further paths and worlds by random runs |
 //! | `simulation` | execute such a run with a clock and an outbox |
+//! | `skipped_steps` | try the rules over steps where they do not apply |
 //! | `message_log` | what a proof knows of messages |
 //! | `smt` | induction for the remaining rules, inference of invariants, paths, and certificates (feature `solver`) |
 //! | `induction_only` | the induction without the searches, for `selvedge migrate` |
-//! | `derived_bound` | a bound for the liveness rules of a declaration that has none |
+//! | `small_bound`, `derived_bound` | bounds with the constants of the declaration, and with the values of runs |
 //! | `runs_only` | the runs without the rest, for `selvedge mutants` and the test vectors |
 //! | `fixed_rows`, `verdicts` | the scope of each verdict, and the report |
 //!
@@ -28,6 +30,7 @@ mod arrangement;
 mod classes;
 mod concrete;
 mod cutoff;
+mod deep_runs;
 mod derived_bound;
 mod evidence;
 mod executed_path;
@@ -38,6 +41,7 @@ pub(crate) mod groups;
 mod induction_only;
 mod lists;
 mod message_log;
+mod methods;
 mod plan;
 mod replay;
 mod run_inputs;
@@ -45,6 +49,8 @@ mod runs;
 mod runs_only;
 mod search;
 mod simulation;
+mod skipped_steps;
+pub(crate) mod small_bound;
 #[cfg(feature = "solver")]
 mod smt;
 mod text_lengths;
@@ -52,26 +58,26 @@ mod usage;
 mod verdicts;
 
 pub use crate::options::UnboundedOptions;
+pub use crate::plan::check_unbounded;
+pub(crate) use runs_only::interpreter;
 #[cfg(feature = "solver")]
 pub use smt::{ConditionSolver, Satisfiability};
 
 use crate::declaration::{CommandError, Declaration};
 use crate::limits::Stop;
 use crate::options::Options;
-use crate::progress::Stage;
 use crate::report::internal::with_system;
 use crate::report::{Report, UnboundedReport};
-use crate::rules::{Builtin, Ruling, rules_of};
+use crate::rules::{RuleId, RuleRef, Ruling, rules_of};
 use crate::search::{Explored, Method};
-use crate::subject::{Interpreted, Opaque};
-use crate::support::numbers::plural;
+use crate::subject::Opaque;
 use evidence::RuleEvidence;
 use message_log::MessageLogs;
 use runs::RandomRuns;
 use selvedge_spec::internal::places::{MAX_PLACES, ValuePlaces};
 use selvedge_spec::interpret::{self, Input, World};
-use selvedge_spec::ir::{Bound, CommandId, System};
-use std::collections::BTreeSet;
+use selvedge_spec::ir::{Bound, CommandId, Rule, System};
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Instant;
 
@@ -83,7 +89,9 @@ pub use induction_only::{Induction, prove_by_induction};
 pub mod internal {
     #[cfg(feature = "solver")]
     pub use super::induction_only::{Inference, ProofTask, Proofs, all_invariants, prove_with_invariants};
-    pub use super::runs_only::{ChangedCommands, RunEffort, example_steps, seek_violation, seek_violations_together};
+    pub use super::runs_only::{
+        ChangedCommands, FEW_RUNS, RunEffort, example_steps, interpreter, seek_violation, seek_violations_together,
+    };
 }
 
 /// The reason why no search decides a rule of a declaration with time or messages.
@@ -93,22 +101,27 @@ const TIME_OR_MESSAGES: &str = "no search without a bound covers time, messages 
 /// [`Subject::restore`](crate::subject::Subject::restore).
 pub type MakeSubject<'a> = &'a dyn Fn(&Arc<System>, &[(CommandId, Input)]) -> Result<Opaque, String>;
 
-/// The [`MakeSubject`] for a check without generated code.
-#[expect(clippy::unnecessary_wraps, reason = "other such functions can fail")]
-pub(crate) fn interpreter(system: &Arc<System>, commands: &[(CommandId, Input)]) -> Result<Opaque, String> {
-    Ok(Opaque::new(Interpreted::new(Arc::clone(system), commands.into())))
-}
-
 /// A check in progress.
 #[expect(clippy::struct_excessive_bools, reason = "they are independent facts about the declaration and the caller")]
-struct UnboundedCheck<'a> {
+pub(crate) struct UnboundedCheck<'a> {
     /// The declaration for a check within a bound, in which messages are rows.
     lowered: &'a Declaration,
     /// The declaration as written.
     declaration: &'a Declaration,
     options: &'a Options,
     make: MakeSubject<'a>,
+    /// The description of what `make` creates.
+    subject: &'static str,
     bound: Option<&'a Bound>,
+    /// The search that decides the rules which need a bound.
+    bounded: Option<Report>,
+    /// True if the declared bounds have been searched, so that only proofs and counterexamples are of interest.
+    adds_to_bounds: bool,
+    seeks_coverage: bool,
+    /// The rules over steps that an outcome which they skip would break, each with that outcome.
+    false_where_skipped: BTreeMap<String, String>,
+    #[cfg(feature = "solver")]
+    solver: smt::SolverState<'a>,
     /// The places of the system about which proofs reason: the declared one with the logs of its messages.
     places: &'a ValuePlaces<'a>,
     logs: &'a MessageLogs,
@@ -118,7 +131,7 @@ struct UnboundedCheck<'a> {
     found: Explored,
     /// The commands of those paths.
     commands: Vec<(CommandId, Input)>,
-    /// The evidence for each rule, by [`RuleId`](crate::rules::RuleId).
+    /// The evidence for each rule, by [`RuleId`].
     evidence: Vec<RuleEvidence>,
     report: UnboundedReport,
     /// False if the caller takes only the results of the induction.
@@ -142,27 +155,27 @@ impl<'a> UnboundedCheck<'a> {
         &self.declaration.system
     }
 
+    fn declared_rule(&self, id: RuleId) -> Option<&'a Rule> {
+        match id.rule() {
+            RuleRef::Builtin(_) => None,
+            RuleRef::Declared(index) => self.system().rules.get(index),
+        }
+    }
+
     /// Returns the reason to start nothing more, if there is one.
     fn stop(&self) -> Option<Stop> {
+        if self.fails_fast() { Some(Stop::Violation) } else { self.stop_at_once() }
+    }
+
+    /// Returns the reason not even to shorten a path, if there is one.
+    fn stop_at_once(&self) -> Option<Stop> {
         let is_found = self.runs.sought.iter().flatten().any(|rule| self.path_length(*rule) < usize::MAX);
         self.options.limits.over(self.started, &self.options.watch).or(is_found.then_some(Stop::Violation))
     }
 }
 
-/// Checks a subject for every value and any number of rows.
-///
-/// # Errors
-/// If the options name an unknown bound, or the declaration is too large.
-pub fn check_unbounded(
-    declaration: &Declaration,
-    options: &Options,
-    make: MakeSubject<'_>,
-) -> Result<Report, CommandError> {
-    with_check(declaration, options, make, search_and_prove)?
-}
-
 /// Prepares a check, and hands it to `work`.
-fn with_check<T>(
+pub(crate) fn with_check<T>(
     lowered: &Declaration,
     options: &Options,
     make: MakeSubject<'_>,
@@ -202,7 +215,14 @@ fn with_check<T>(
         declaration,
         options,
         make,
+        subject: "nothing",
         bound,
+        bounded: None,
+        adds_to_bounds: false,
+        seeks_coverage: true,
+        false_where_skipped: BTreeMap::new(),
+        #[cfg(feature = "solver")]
+        solver: smt::SolverState::default(),
         places,
         logs,
         first,
@@ -220,60 +240,6 @@ fn with_check<T>(
         reason_for_runs,
         runs: RandomRuns::default(),
     }))
-}
-
-fn search_and_prove(mut check: UnboundedCheck<'_>) -> Result<Report, CommandError> {
-    let UnboundedCheck { declaration, options, make, .. } = check;
-    let system = &declaration.system;
-    let subject = make(system, &[]).map_err(CommandError::usage)?;
-    if subject.lags() {
-        for rule in [Builtin::EventualViewsConverge, Builtin::DeletedRowsGone] {
-            check.evidence[rule.index()].obstacles.push("views lagged by only one command".to_owned());
-        }
-    }
-    if system.has_more_events() {
-        let reason = "the arrangements do not distinguish the values in `more_events`";
-        for rule in [Builtin::EventsAsDeclared, Builtin::EventsRebuildRows] {
-            check.evidence[rule.index()].obstacles.push(reason.to_owned());
-        }
-    }
-    options.watch.begin(Stage::Worlds, None);
-    if !check.has_searches {
-        check.evidence.iter_mut().for_each(|evidence| evidence.obstacles = vec![TIME_OR_MESSAGES.to_owned()]);
-    }
-    let plans = if check.has_searches { check.plan() } else { Vec::new() };
-    for plan in &plans {
-        let result = check.carry_out(plan);
-        for (_, rule) in plan.rule_ids() {
-            match result.clone() {
-                Ok(searched) => check.evidence[rule.0].grounds.push(searched),
-                Err(stop) => check.evidence[rule.0].stop = Some(stop),
-            }
-        }
-    }
-
-    // With time or messages the induction comes first, so that a limit which ends the runs leaves its proofs.
-    if check.has_searches && check.uses_elements {
-        check.run_randomly();
-    }
-    #[cfg(feature = "solver")]
-    check.use_solver();
-    check.run_randomly();
-    if check.reason_for_runs.is_some() {
-        for rule in Builtin::ALL {
-            check.evidence[rule.index()].grounds.push(format!("tried {}", plural(check.runs.count, "random run")));
-            check.evidence[rule.index()].stop = check.runs.stop.map(|stop| stop.reason().to_owned());
-        }
-    }
-
-    #[cfg(not(feature = "solver"))]
-    if check.has_open_rule() {
-        check
-            .report
-            .notes
-            .push("Induction was not tried: enable the feature `solver` of `selvedge-engine`.".to_owned());
-    }
-    check.into_report(subject.describe())
 }
 
 fn nothing_explored(rules: usize) -> Explored {

@@ -82,6 +82,10 @@ impl UnboundedCheck<'_> {
 
         for (index, rule) in system.rules.iter().enumerate() {
             let Some(condition) = searched_condition(rule) else { continue };
+            if self.ignores(RuleId::declared(index)) {
+                continue;
+            }
+
             let mut plan = SearchPlan { rules: vec![index], ..SearchPlan::default() };
             if self.uses_elements && depends_on_lists(self.places, rule) {
                 self.obstruct(&plan, ANY_LENGTH);

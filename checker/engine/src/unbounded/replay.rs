@@ -5,6 +5,7 @@ use super::executed_path::{ExecutedPath, PlannedPath};
 use super::runs::Run;
 use super::simulation::RunStep;
 use crate::limits::Limits;
+use crate::report::RuleReport;
 use crate::rules::{Builtin, RuleId, Ruling, TimerRule};
 use crate::search::{Lockstep, Slicing};
 use crate::state_graph::{Action, Delivery, SystemState, world_id};
@@ -201,7 +202,8 @@ impl UnboundedCheck<'_> {
     fn replay_shortened(&mut self, rule: RuleId, run: Run) {
         let system = self.system();
         let run = run.shortened(|shorter| {
-            self.stop().is_none() && self.execute_run(shorter).is_some_and(|executed| executed.decides(system, rule))
+            self.stop_at_once().is_none()
+                && self.execute_run(shorter).is_some_and(|executed| executed.decides(system, rule))
         });
         if let Some(executed) = self.execute_run(&run) {
             self.record(rule, &executed);
@@ -210,6 +212,10 @@ impl UnboundedCheck<'_> {
 
     /// Returns the length of the path that decides a rule; the largest number if there is none yet.
     pub(super) fn path_length(&self, rule: RuleId) -> usize {
+        if let Some(RuleReport { path: Some(path), .. }) = &self.evidence[rule.0].adopted {
+            return path.len();
+        }
+
         let ruling = &self.found.rulings[rule.0];
         ruling.meaningless.as_ref().or(ruling.decided.as_ref()).map_or(usize::MAX, Vec::len)
     }

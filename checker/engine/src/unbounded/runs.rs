@@ -101,12 +101,7 @@ pub(super) struct RandomRuns {
 impl<'a> UnboundedCheck<'a> {
     /// Executes the first runs, unless that has happened or nothing needs them.
     pub(super) fn run_randomly(&mut self) {
-        let is_needed = |check: &Self| {
-            check.reason_for_runs.is_some()
-                || check.has_open_rule()
-                || !check.rule_goals().is_empty()
-                || !check.coverage_goals().is_empty()
-        };
+        let is_needed = |check: &Self| check.reason_for_runs.is_some() || check.lacks_path();
         if self.runs.count > 0 || !is_needed(self) {
             return;
         }
@@ -132,7 +127,12 @@ impl<'a> UnboundedCheck<'a> {
 
     /// Executes the first runs, even if no rule needs them.
     pub(super) fn run_at_least_once(&mut self) {
-        self.run_while(RUNS, &mut self.random_inputs(), &|_| true);
+        self.run_up_to(RUNS);
+    }
+
+    /// Adds runs until there are so many.
+    pub(super) fn run_up_to(&mut self, count: usize) {
+        self.run_while(count, &mut self.random_inputs(), &|_| true);
     }
 
     /// Seeks the outcomes that have not answered. A run that got one answer from their command has passed most of its
@@ -176,14 +176,13 @@ impl<'a> UnboundedCheck<'a> {
     }
 
     /// Adds more runs while they are needed.
-    #[cfg(feature = "solver")]
     pub(super) fn run_longer(&mut self, is_needed: &dyn Fn(&Self) -> bool) {
         self.run_while(4 * RUNS, &mut self.random_inputs(), is_needed);
     }
 
     /// Adds still more runs, for a caller that has no other method.
     pub(super) fn run_longest(&mut self) {
-        self.run_while(10 * RUNS, &mut self.random_inputs(), &|_| true);
+        self.run_up_to(10 * RUNS);
     }
 
     fn run_while(&mut self, most: usize, inputs: &mut RandomInputs<'_>, is_needed: &dyn Fn(&Self) -> bool) {

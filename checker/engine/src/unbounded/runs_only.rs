@@ -2,15 +2,17 @@
 
 use super::runs::{FOUND_BY_RUN, Run};
 use super::simulation::RunStep;
-use super::{MakeSubject, UnboundedCheck, interpreter, with_check};
+use super::{MakeSubject, UnboundedCheck, with_check};
 use crate::declaration::{CommandError, Declaration};
 use crate::options::Options;
 use crate::report::Report;
 use crate::report::internal::without_text;
+use crate::subject::{Interpreted, Opaque};
 use selvedge_spec::internal::inserted;
 use selvedge_spec::interpret::{Input, World, step_at};
 use selvedge_spec::ir::{CommandId, System};
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 /// The runs that all mutants share, for each short run.
 const SHARED_RUNS: usize = 100;
@@ -21,9 +23,14 @@ const PLAIN_SHARE: usize = 8;
 /// The most runs in which a mutant has another result, and yet breaks no rule.
 const MAX_MISSES: usize = 50;
 
+/// The runs of [`RunEffort::Few`].
+pub const FEW_RUNS: usize = 20;
+
 /// The number of runs for one mutant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RunEffort {
+    /// Few enough for mutants of which most break no rule.
+    Few,
     /// Those with which a check begins.
     First,
     /// About ten times as many.
@@ -41,6 +48,14 @@ pub struct ChangedCommands<'a> {
     pub make: MakeSubject<'a>,
 }
 
+/// The [`MakeSubject`] for a check without generated code.
+///
+/// # Errors
+/// Never, but other such functions can fail.
+pub fn interpreter(system: &Arc<System>, commands: &[(CommandId, Input)]) -> Result<Opaque, String> {
+    Ok(Opaque::new(Interpreted::new(Arc::clone(system), commands.into())))
+}
+
 /// Executes the random runs of a check without a bound, until one breaks a rule that `is_sought`. Only the violations of
 /// the report have a meaning.
 ///
@@ -55,12 +70,16 @@ pub fn seek_violation(
 ) -> Result<Report, CommandError> {
     with_check(declaration, options, make, |mut check| {
         check.seek_only(is_sought);
-        check.run_randomly();
+        if effort == RunEffort::Few {
+            check.run_up_to(FEW_RUNS);
+        } else {
+            check.run_randomly();
+        }
         if effort == RunEffort::Longest {
             check.run_longest();
         }
-        check.into_report("the mutant")
-    })?
+        check.report()
+    })
 }
 
 /// Seeks violations for several mutants in many further runs, which are drawn once for all. A mutant executes only those
@@ -79,8 +98,8 @@ pub fn seek_violations_together(
         with_check(declaration, options, mutants[mutant].make, |mut check| {
             check.seek_only(is_sought);
             check.follow(run.clone(), FOUND_BY_RUN);
-            check.into_report("the mutant")
-        })?
+            check.report()
+        })
     };
 
     with_check(declaration, options, &interpreter, |mut check| {
@@ -149,6 +168,7 @@ pub fn example_steps(system: &System) -> Vec<(World, CommandId, Input)> {
 
 impl UnboundedCheck<'_> {
     fn seek_only(&mut self, is_sought: &dyn Fn(&str) -> bool) {
+        self.subject = "the mutant";
         self.has_searches = false;
         self.reason_for_runs = Some("only runs were asked for");
         self.runs.sought = Some(self.safety_rules(is_sought));

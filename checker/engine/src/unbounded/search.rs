@@ -4,6 +4,7 @@ use super::UnboundedCheck;
 use super::arrangement::{FlatRow, RenamedValue, RowRole};
 use super::classes::ValueClasses;
 use super::concrete::{ConcretePath, NarrowGap};
+use super::evidence::TRIAL_STEPS;
 use super::plan::SearchPlan;
 use crate::limits::Stop;
 use crate::rules::RuleId;
@@ -65,12 +66,16 @@ impl<'s> ArrangementSearch<'s, '_> {
             if rules.iter().all(|(_, rule)| self.check.path_length(*rule) <= depth as usize) {
                 break;
             }
+            if self.check.fails_fast_within(depth as usize) {
+                return Err(SearchBreak::Limit(Stop::Violation.reason().to_owned()));
+            }
             let stop = options.limits.over(self.check.started, &options.watch);
             let stop = stop.or(options.limits.reached(depth, self.reached.len() as u64));
             if let Some(stop) = stop.or((self.bytes as u64 > options.limits.max_bytes()).then_some(Stop::Memory)) {
                 return Err(SearchBreak::Limit(stop.reason().to_owned()));
             }
-            if self.check.found.steps - steps_before > max_steps {
+            let steps = self.check.found.steps - steps_before;
+            if steps > max_steps || self.is_hopeless(next, steps, max_steps) {
                 return Err(SearchBreak::Steps(format!("the limit of {} steps was reached", grouped(max_steps))));
             }
             self.expand(next, &rules)?;
@@ -78,6 +83,15 @@ impl<'s> ArrangementSearch<'s, '_> {
             next += 1;
         }
         Ok(())
+    }
+
+    /// Returns true if no declared rule waits for a path, and the arrangements that are known already would take twice the
+    /// limit of steps.
+    fn is_hopeless(&self, expanded: usize, steps: u128, max_steps: u128) -> bool {
+        let has_path = |rule: &usize| self.check.path_length(RuleId::declared(*rule)) < usize::MAX;
+        steps > TRIAL_STEPS
+            && self.plan.rules.iter().all(has_path)
+            && steps / expanded as u128 * self.reached.len() as u128 / 2 > max_steps
     }
 
     fn insert(&mut self, mut rows: Vec<FlatRow>, parent: usize, depth: u32, command: Option<&(CommandId, FlatValues)>) {

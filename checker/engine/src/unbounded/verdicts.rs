@@ -1,15 +1,14 @@
 //! Gives each rule its verdict and its scope.
 
 use super::UnboundedCheck;
-use super::derived_bound::has_all_fair_inputs;
+use super::evidence::RuleEvidence;
 use super::fixed_rows::fixed_entity;
-use crate::bounded::check_within_bound;
 use crate::checklist::Finding;
-use crate::declaration::{CommandError, Declaration};
-use crate::options::Options;
+use crate::limits::Stop;
 use crate::report::internal::{finding_of, judged};
 use crate::report::{CheckRun, Extent, FoundHazard, Report, RuleReport, VerdictScope};
 use crate::rules::{Builtin, Kind, RuleId, RuleRef, TimerRule, rules_of};
+use crate::support::numbers::plural;
 use crate::verdict::Verdict;
 use selvedge_spec::internal::searched_condition;
 use selvedge_spec::ir::{Bound, Name, RuleBody, RuleKind};
@@ -22,15 +21,6 @@ const METHOD_WITH_LISTS: &str = "executed random runs, because lists, sets or th
 
 const METHOD_WITH_RUNS: &str = "executed random runs, with real instants and the outbox's order of delivery; the grounds \
                                 name each proof";
-
-/// The most worlds of a search within the bound that only adds to the runs as a test of the built-in rules.
-const TESTED_WORLDS: usize = 5_000;
-
-/// The most worlds of a search within a derived bound: with time, and without.
-const DERIVED_WORLDS: (usize, usize) = (10_000, 200_000);
-
-/// The wider derived bound is tried only if the limit leaves room for this many times the worlds of the narrow one.
-const WIDER_FACTOR: usize = 100;
 
 /// The kind of evidence that decides a rule.
 #[derive(Clone, Copy, PartialEq)]
@@ -50,9 +40,10 @@ impl UnboundedCheck<'_> {
         self.form(rule) == RuleForm::Safety && self.path_length(rule) == usize::MAX
     }
 
-    /// Returns true if such a rule has no proof yet.
+    /// Returns true if such a rule needs a proof, and has none yet.
     pub(super) fn is_open(&self, index: usize) -> bool {
-        self.is_unbroken(index) && !self.evidence[RuleId::declared(index).0].is_proof()
+        let evidence = &self.evidence[RuleId::declared(index).0];
+        self.is_unbroken(index) && !evidence.is_proof() && !evidence.is_skipped
     }
 
     pub(super) fn has_open_rule(&self) -> bool {
@@ -96,32 +87,71 @@ impl UnboundedCheck<'_> {
         }
     }
 
-    pub(super) fn into_report(mut self, subject: &'static str) -> Result<Report, CommandError> {
+    /// Brings the evidence up to date for the rules that share that of others, or have that of the runs.
+    fn share_evidence(&mut self) {
         let system = self.system();
+        if self.reason_for_runs.is_some() && (self.runs.count > 0 || self.runs.stop.is_some()) {
+            for rule in Builtin::ALL {
+                self.evidence[rule.index()].grounds = vec![format!("tried {}", plural(self.runs.count, "random run"))];
+                self.evidence[rule.index()].stop = self.runs.stop.map(|stop| stop.reason().to_owned());
+            }
+        }
+
         let is_resettable = system.entities.iter().any(|entity| entity.is_resettable);
         self.found.rulings[Builtin::RowsComeBack.index()].exercised = is_resettable.into();
         for (index, rule) in system.rules.iter().enumerate() {
             if matches!(rule.body, RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState) {
-                self.evidence[RuleId::declared(index).0] = self.evidence[Builtin::EveryOutcomeReached.index()].clone();
+                let coverage = self.evidence[Builtin::EveryOutcomeReached.index()].clone();
+                let own = &mut self.evidence[RuleId::declared(index).0];
+                *own = RuleEvidence { is_skipped: own.is_skipped, ..coverage };
             }
         }
-        let mut report = self.searched_report(subject);
+    }
+
+    /// Returns the verdict that a rule has without a bound, if it applies, and its scope.
+    fn verdict(&self, id: RuleId, name: &str, searched: &[RuleReport]) -> (Option<RuleReport>, VerdictScope) {
+        let adopted = self.evidence[id.0].adopted.as_ref();
+        let mut rule = adopted.or_else(|| searched.iter().find(|rule| rule.name == name)).cloned();
+        let scope = self.scope(id, rule.as_mut());
+        (rule, scope)
+    }
+
+    /// Lists the rules about which a check within a bound can say more.
+    pub(super) fn rules_for_bound(&mut self) -> Vec<RuleId> {
+        self.share_evidence();
+        let searched = self.searched_report().rules;
+
+        let mut rules = Vec::new();
+        for (index, info) in rules_of(self.system()).iter().enumerate() {
+            let (rule, scope) = self.verdict(RuleId(index), &info.name, &searched);
+            if self.needs_bound(RuleId(index), rule.as_ref(), &scope) {
+                rules.push(RuleId(index));
+            }
+        }
+        rules
+    }
+
+    /// Returns true if that check would only add to the runs as a test of the built-in rules.
+    pub(crate) fn needs_bound_only_as_test(&mut self) -> bool {
+        !self.has_searches && self.rules_for_bound().iter().all(|it| self.is_tested(*it) || self.has_no_instance(*it))
+    }
+
+    /// Reports on the evidence so far.
+    pub(crate) fn report(&mut self) -> Report {
+        self.share_evidence();
+        let mut report = self.searched_report();
+        let mut beyond = self.report.clone();
         let searched = std::mem::take(&mut report.rules);
 
-        let infos = rules_of(system);
-        let mut verdicts = Vec::new();
-        for (index, info) in infos.iter().enumerate() {
-            let mut rule = searched.iter().find(|rule| rule.name == info.name).cloned();
-            let scope = self.scope(RuleId(index), rule.as_mut());
-            let needs_bound = self.needs_bound(RuleId(index), rule.as_ref(), &scope);
-            verdicts.push((rule, scope, needs_bound));
-        }
-        let undecided: Vec<_> = (0..infos.len()).filter(|index| verdicts[*index].2).map(RuleId).collect();
-        let bounded = self.check_bound(&undecided)?;
-
-        for (index, (info, (mut rule, mut scope, needs_bound))) in infos.iter().zip(verdicts).enumerate() {
+        for (index, info) in rules_of(self.system()).iter().enumerate() {
             let id = RuleId(index);
-            if let Some(bounded) = bounded.as_ref().filter(|_| needs_bound) {
+            let (mut rule, mut scope) = self.verdict(id, &info.name, &searched);
+            if self.evidence[index].is_skipped && self.path_length(id) == usize::MAX {
+                rule = None;
+            }
+            if let Some(bounded) = &self.bounded
+                && self.needs_bound(id, rule.as_ref(), &scope)
+            {
                 let within = bounded.rules.iter().find(|rule| rule.name == info.name).cloned();
                 // A search that ended early has not shown that a built-in rule has no instance.
                 if within.is_some() || bounded.incomplete.is_none() || info.kind != Kind::Builtin {
@@ -136,110 +166,47 @@ impl UnboundedCheck<'_> {
                 report.findings.push(FoundHazard::of(&rule));
             }
             let scope = self.with_first_rows(id, scope);
-            self.report.scopes.push((rule.name.clone(), scope));
+            beyond.scopes.push((rule.name.clone(), scope));
             report.rules.push(rule);
         }
-        let bounded = bounded.filter(|_| self.bound.is_some());
-        if let Some(bounded) = bounded.filter(|bounded| bounded.coverage.cells.reached > report.coverage.cells.reached)
+
+        if let Some(bounded) = &self.bounded
+            && self.bound.is_some()
+            && bounded.coverage.cells.reached > report.coverage.cells.reached
         {
-            (report.coverage, report.cells) = (bounded.coverage, bounded.cells);
+            report.coverage.clone_from(&bounded.coverage);
+            report.cells.clone_from(&bounded.cells);
         }
-        report.unbounded = Some(std::mem::take(&mut self.report));
+        report.coverage.reached.false_where_skipped.clone_from(&self.false_where_skipped);
+        report.unbounded = Some(beyond);
         report.incomplete = self.incomplete(&report);
         report.bound_says = self.summary(&report);
         if self.bound.is_none() && liveness_rules(&report).any(|rule| rule.verdict == Verdict::Holds) {
             report.bound_says += " Liveness is checked only within a small derived bound.";
         }
         report.seconds = self.started.elapsed().as_secs_f64();
-        Ok(judged(report))
+        judged(report)
     }
 
     /// Returns true if a check within a bound can say more about a rule.
     fn needs_bound(&self, id: RuleId, rule: Option<&RuleReport>, scope: &VerdictScope) -> bool {
+        if self.evidence[id.0].is_skipped || self.evidence[id.0].adopted.is_some() {
+            return false;
+        }
         if TimerRule::of(self.system(), id) == Some(TimerRule::TimePasses) {
             return self.bound.is_some_and(|bound| bound.delay.contains(&Some(0)));
         }
         if self.bound.is_none() {
-            let declared = if let RuleRef::Declared(index) = id.rule() { self.system().rules.get(index) } else { None };
-            return declared.is_some_and(|rule| matches!(rule.body, RuleBody::Run(_)));
+            return self.declared_rule(id).is_some_and(|rule| matches!(rule.body, RuleBody::Run(_)));
         }
         scope.extent == Extent::Tried || rule.is_some_and(|rule| rule.verdict == Verdict::Incomplete)
-    }
-
-    /// Checks within the bound for the sake of some rules, in the time that is left.
-    fn check_bound(&mut self, undecided: &[RuleId]) -> Result<Option<Report>, CommandError> {
-        if undecided.is_empty() || self.runs.sought.is_some() {
-            return Ok(None);
-        }
-
-        let mut options = self.options.clone();
-        options.limits.time = options.limits.time.map(|time| time.saturating_sub(self.started.elapsed()));
-        if self.bound.is_none() {
-            return Ok(self.check_derived_bound(options));
-        }
-        if !self.has_searches && undecided.iter().all(|rule| self.is_tested(*rule) || self.has_no_instance(*rule)) {
-            options.limits.worlds = options.limits.worlds.or(Some(TESTED_WORLDS));
-        }
-        check_within_bound(self.lowered, &options, Box::new(self.make)).map(Some)
-    }
-
-    /// Checks the liveness rules within a bound that the user has not chosen: the wider one, if that decides as much.
-    fn check_derived_bound(&mut self, mut options: Options) -> Option<Report> {
-        let most = if self.uses_time { DERIVED_WORLDS.0 } else { DERIVED_WORLDS.1 };
-        let most = options.limits.worlds.unwrap_or(most);
-        options.limits.worlds = Some(most);
-
-        let mut best = None;
-        for derived in self.derive_bounds() {
-            options.limits.time = self.options.limits.time.map(|time| time.saturating_sub(self.started.elapsed()));
-            let Some(report) = self.check_in_derived(&derived.declaration, &options) else { break };
-
-            let count = |report: &Report, verdict| liveness_rules(report).filter(|it| it.verdict == verdict).count();
-            let is_violated = count(&report, Verdict::Violated) > 0;
-            let is_better =
-                |(_, known): &(_, Report)| count(&report, Verdict::Incomplete) <= count(known, Verdict::Incomplete);
-
-            let has_room = report.incomplete.is_none() && report.worlds <= most / WIDER_FACTOR;
-            if is_violated || best.as_ref().is_none_or(is_better) {
-                best = Some((derived.text, report));
-            }
-            if is_violated || !has_room {
-                break;
-            }
-        }
-
-        let (text, report) = best?;
-        self.report.notes.push(format!("The derived bound, ready to paste: {text}"));
-        Some(report)
-    }
-
-    /// Withdraws the verdicts that may be due to the choice of a derived bound.
-    fn check_in_derived(&self, declaration: &Declaration, options: &Options) -> Option<Report> {
-        let system = self.system();
-        let mut report = check_within_bound(declaration, options, Box::new(self.make)).ok()?;
-
-        for rule in &mut report.rules {
-            let declared = system.rules.iter().find(|declared| declared.name.text == rule.name);
-            let Some(RuleBody::Run(body)) = declared.map(|declared| &declared.body) else { continue };
-            rule.detail = match rule.verdict {
-                Verdict::Violated if !has_all_fair_inputs(system, body) => {
-                    "it fails in the derived bound, which may lack an input that a fair command needs".to_owned()
-                }
-                Verdict::Vacuous => "the derived bound does not reach its premise".to_owned(),
-                Verdict::Incomplete if rule.detail.is_empty() => report.incomplete.clone().unwrap_or_default(),
-                Verdict::Holds | Verdict::Violated | Verdict::Incomplete => continue,
-            };
-            rule.verdict = Verdict::Incomplete;
-            rule.path = None;
-            rule.loop_from = None;
-        }
-        Some(report)
     }
 
     /// Returns true for a built-in rule that holds if the rows and values tried do not break it.
     fn is_tested(&self, id: RuleId) -> bool {
         let is_builtin = matches!(id.rule(), RuleRef::Builtin(_));
-        is_builtin && self.form(id) == RuleForm::Safety && self.evidence[id.0].stop.is_none()
+        let evidence = &self.evidence[id.0];
+        is_builtin && self.form(id) == RuleForm::Safety && evidence.stop.is_none() && !evidence.grounds.is_empty()
     }
 
     fn has_no_instance(&self, id: RuleId) -> bool {
@@ -248,13 +215,8 @@ impl UnboundedCheck<'_> {
 
     /// Restricts the scope of a proof to the first rows from which it starts.
     fn with_first_rows(&self, id: RuleId, mut scope: VerdictScope) -> VerdictScope {
-        let system = self.system();
         let Some(bound) = self.bound.filter(|_| scope.extent == Extent::Unbounded) else { return scope };
-        let rule = match id.rule() {
-            RuleRef::Builtin(_) => None,
-            RuleRef::Declared(index) => system.rules.get(index),
-        };
-        if let Some(entity) = fixed_entity(self.places.system, rule) {
+        if let Some(entity) = fixed_entity(self.places.system, self.declared_rule(id)) {
             let entity = &self.places.system.entity(entity).name;
             scope.extent = Extent::Bound;
             scope.bound = Some(bound.name.text.clone());
@@ -271,6 +233,10 @@ impl UnboundedCheck<'_> {
     fn incomplete(&self, report: &Report) -> Option<String> {
         let is_open = |rule: &&RuleReport| matches!(finding_of(report, rule), Finding::NotExamined { .. });
         let open: Vec<&RuleReport> = report.rules.iter().filter(is_open).collect();
+        if self.fails_fast() && !open.is_empty() {
+            return Some(Stop::Violation.reason().to_owned());
+        }
+
         let rules = rules_of(self.places.system);
         let stop = rules.iter().zip(&self.evidence).find_map(|(info, evidence)| {
             let is_stopped = open.iter().any(|rule| rule.name == info.name && rule.verdict == Verdict::Incomplete);
@@ -303,7 +269,7 @@ impl UnboundedCheck<'_> {
             return "The declaration has no safety rule.".to_owned();
         } else if !declared.is_empty() && (!self.has_searches || !builtin.contains(&true)) {
             format!("{} declared safety rules are proved", share(&declared))
-        } else if all.contains(&false) || all.is_empty() {
+        } else if all.contains(&false) || all.is_empty() || self.evidence.iter().any(|it| it.is_skipped) {
             format!("{} declared safety rules and {} built-in ones are proved", share(&declared), share(&builtin))
         } else {
             "Every safety rule holds".to_owned()
@@ -317,7 +283,7 @@ impl UnboundedCheck<'_> {
     }
 
     /// Reports on each rule as if the searches had covered everything.
-    fn searched_report(&self, subject: &'static str) -> Report {
+    fn searched_report(&self) -> Report {
         let system = self.system();
         let bound = &Bound {
             name: Name { text: String::new(), at: system.name.at },
@@ -333,6 +299,7 @@ impl UnboundedCheck<'_> {
         };
 
         let declaration = self.declaration;
+        let subject = self.subject;
         let engine = self.options.engine;
         let took = self.started.elapsed();
         let method = match (self.has_searches, self.uses_elements) {
@@ -361,7 +328,9 @@ impl UnboundedCheck<'_> {
         let mut extent = if evidence.is_proof() { Extent::Unbounded } else { Extent::Tried };
         let mut reason = evidence.describe();
         let Some(rule) = rule else { return VerdictScope { extent, bound: None, reason } };
-        if let RuleForm::Bounded(why) = form {
+        if let RuleForm::Bounded(why) = form
+            && evidence.adopted.is_none()
+        {
             (rule.verdict, extent, reason) = (Verdict::Incomplete, Extent::Tried, why.to_owned());
         } else if rule.path.is_some() || form == RuleForm::Reachability && rule.verdict == Verdict::Holds {
             (extent, reason) = (Extent::Example, evidence.path_origin.unwrap_or_default().to_owned());

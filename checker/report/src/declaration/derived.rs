@@ -1,7 +1,7 @@
 //! Declarations that the checker derives from that of the user.
 
 use super::{Declaration, token_length};
-use selvedge_spec::ir::System;
+use selvedge_spec::ir::{Bound, Rule, System};
 use std::sync::Arc;
 
 /// Wraps a system for a caller that prints no report.
@@ -16,9 +16,22 @@ pub fn with_system(declaration: &Declaration, system: System) -> Declaration {
     Declaration { system: Arc::new(system), ..declaration.clone() }
 }
 
-/// The same declaration with the bound in a text, if it has no other and the text is valid.
+/// The same declaration with only some of its rules.
 #[must_use]
-pub fn with_bound(declaration: &Declaration, bound: &str) -> Option<Declaration> {
+pub fn with_rules(declaration: &Declaration, is_kept: &dyn Fn(&Rule) -> bool) -> Declaration {
+    if declaration.system.rules.iter().all(is_kept) {
+        return declaration.clone();
+    }
+
+    let mut system = declaration.system.as_declared().clone();
+    system.rules.retain(is_kept);
+    with_system(declaration, system.with_messages())
+}
+
+/// The same declaration with the bound in a text as its last, if the text is valid. That bound gets the delays and skews
+/// of `timing`.
+#[must_use]
+pub fn with_bound(declaration: &Declaration, bound: &str, timing: Option<&Bound>) -> Option<Declaration> {
     let mut rest = declaration.text_from(declaration.system.name.at);
     while !rest.starts_with('{') {
         rest = rest.get(token_length(rest).max(1)..)?;
@@ -29,8 +42,13 @@ pub fn with_bound(declaration: &Declaration, bound: &str) -> Option<Declaration>
 
     // Reports quote the text that the user has, so only the bound is taken from the other.
     let mut system = declaration.system.as_declared().clone();
-    system.bounds.clone_from(&extended.system.as_declared().bounds);
-    system.bounds.iter_mut().for_each(|bound| bound.name.at = system.name.at);
+    let mut added = extended.system.as_declared().bounds.first()?.clone();
+    added.name.at = system.name.at;
+    if let Some(timing) = timing {
+        added.delay.clone_from(&timing.delay);
+        added.skew.clone_from(&timing.skew);
+    }
+    system.bounds.push(added);
     system.clock_start = extended.system.clock_start;
     Some(with_system(declaration, system.with_messages()))
 }

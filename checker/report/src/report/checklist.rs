@@ -1,6 +1,7 @@
 //! The checklist of a report, from which its verdict, its headline and the exit code follow.
 
 use crate::checklist::{Checklist, Finding};
+use crate::numbers::plural;
 use crate::report::phrases::reason;
 use crate::report::{Extent, Report, RuleReport, VerdictScope};
 use crate::rules::{Builtin, Kind, rules_of};
@@ -49,13 +50,44 @@ impl Report {
 
     /// Returns what the headline adds to the verdict: ` (2 not examined, 1 left out)`, or nothing.
     pub(super) fn gaps_text(&self) -> String {
-        self.checklist().gaps().map_or_else(String::new, |gaps| format!(" ({gaps})"))
+        self.gaps().map_or_else(String::new, |gaps| format!(" ({gaps})"))
+    }
+
+    /// Counts the gaps of the checklist, and those of the work beyond the bound, which do not change the verdict.
+    pub(super) fn gaps(&self) -> Option<String> {
+        let mut gaps = Vec::from_iter(self.checklist().gaps());
+
+        let unproved = self.rules.iter().filter(|rule| self.lacks_proof(rule)).count();
+        if unproved > 0 && !self.has_no_bound() {
+            gaps.push(format!("{unproved} not proved"));
+        }
+        let warnings = self.warnings_of_skipped_steps().len();
+        if warnings > 0 {
+            gaps.push(format!("{warnings} false at a skipped step"));
+        }
+        let unfinished = self.coverage.reached.unfinished_bounds.len();
+        if unfinished > 0 {
+            gaps.push(format!("{} not finished", plural(unfinished, "bound")));
+        }
+        if gaps.is_empty() { None } else { Some(gaps.join(", ")) }
+    }
+
+    /// Returns true for a safety rule that claims all worlds, and has held only in some.
+    pub(super) fn lacks_proof(&self, rule: &RuleReport) -> bool {
+        matches!(rule.kind, Kind::Always | Kind::Never)
+            && rule.verdict != Verdict::Violated
+            && self.declared(rule).is_some_and(|declared| declared.within.is_empty())
+            && self.scope(&rule.name).is_some_and(|scope| matches!(scope.extent, Extent::Bound | Extent::Tried))
+    }
+
+    pub(super) fn is_unselected(&self, rule: &str) -> bool {
+        self.coverage.reached.unselected_rules.iter().any(|name| name == rule)
     }
 
     fn exploration(&self) -> Finding {
         match &self.incomplete {
             // Without a bound, each rule has searches of its own, and its entry tells whether they were complete.
-            Some(cause) if self.unbounded.is_none() => Finding::NotExamined { cause: cause.clone() },
+            Some(cause) if !self.has_no_bound() => Finding::NotExamined { cause: cause.clone() },
             _ if self.steps == 0 => Finding::Vacuous { cause: "no command was executed".to_owned() },
             _ => Finding::Established { scope: self.worlds_text() },
         }
@@ -63,7 +95,8 @@ impl Report {
 
     /// Returns the finding for a rule that does not apply.
     fn inapplicable(&self, name: &str) -> Finding {
-        if self.declaration.system.rules.iter().any(|rule| rule.name.text == name && !rule.within.is_empty()) {
+        let rules = &self.declaration.system.rules;
+        if self.is_unselected(name) || rules.iter().any(|rule| rule.name.text == name && !rule.within.is_empty()) {
             Finding::LeftOut { cause: self.not_applicable_reason(name) }
         } else {
             Finding::Established { scope: "no world or step that was explored has an instance of it".to_owned() }
@@ -104,6 +137,14 @@ pub fn judged(mut report: Report) -> Report {
     report
 }
 
+/// Lists the declared rules that are neither proved nor refuted.
+#[must_use]
+pub fn open_rules(report: &Report) -> Vec<&str> {
+    let declared = report.rules.iter().filter(|rule| rule.kind != Kind::Builtin);
+    let open = declared.filter(|rule| rule.verdict == Verdict::Incomplete || report.lacks_proof(rule));
+    open.map(|rule| rule.name.as_str()).collect()
+}
+
 /// Returns the finding for a rule of the report.
 #[must_use]
 pub fn finding_of(report: &Report, rule: &RuleReport) -> Finding {
@@ -111,10 +152,8 @@ pub fn finding_of(report: &Report, rule: &RuleReport) -> Finding {
     let words = scope.map_or_else(|| format!("within the bound {}", report.bound), VerdictScope::words);
     let grounds = scope.map_or("", |scope| &scope.reason);
     let with_grounds = |text: String| if grounds.is_empty() { text } else { format!("{text}: {grounds}") };
-    // A safety rule claims all worlds, unless it names its bounds.
-    let claims_all = matches!(rule.kind, Kind::Always | Kind::Never)
-        && report.declared(rule).is_some_and(|declared| declared.within.is_empty());
-    let falls_short = claims_all && scope.is_some_and(|scope| matches!(scope.extent, Extent::Bound | Extent::Tried));
+    // A check with a bound has to establish only that bound.
+    let falls_short = report.has_no_bound() && report.lacks_proof(rule);
     match rule.verdict {
         Verdict::Violated => Finding::Refuted { example: reason(report, rule) },
         Verdict::Incomplete if scope.is_some() => {

@@ -54,8 +54,8 @@ struct SystemEntry<'a> {
     rules_not_applicable: &'a [String],
     checklist: Checklist,
     findings: Vec<FindingEntry<'a>>,
-    #[serde(skip_serializing_if = "<[_]>::is_empty")]
-    notes: &'a [String],
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    notes: Vec<String>,
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     invariants: &'a [String],
     worlds_per_second: f64,
@@ -160,7 +160,7 @@ fn system(report: &Report) -> SystemEntry<'_> {
         rules_not_applicable: &report.not_applicable,
         checklist: report.checklist(),
         findings: report.findings.iter().map(finding).collect(),
-        notes: report.unbounded.as_ref().map_or(&[], |unbounded| &unbounded.notes),
+        notes: report.notes(),
         invariants: report.invariants(),
         worlds_per_second: rate(report),
         peak_bytes: report.peak_bytes,

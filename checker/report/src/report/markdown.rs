@@ -73,7 +73,7 @@ fn details(out: &mut String, report: &Report) {
     coverage(out, report);
     rules(out, report);
     hazards(out, report);
-    if report.unbounded.is_none() {
+    if !report.has_no_bound() {
         factors(out, report);
     }
 }

@@ -4,6 +4,8 @@ use selvedge_spec::interpret::{self, Input, World, is_repeat};
 use selvedge_spec::ir::{Bound, Command, Inbox, System};
 use selvedge_spec::print::duration;
 
+const NONE_SET_ASIDE: &str = "only a rejection keeps a message in the outbox for ever: none stays set aside";
+
 /// Describes a delivery that nobody owes, to follow the name of its event.
 pub(super) fn repeat_text(command: &Command, before: &World, input: &Input) -> &'static str {
     if interpret::internal::misses_answer(command, before, input) {
@@ -48,11 +50,26 @@ pub(super) fn assumptions(system: &System, bound: &Bound) -> Vec<String> {
         assumptions.push("the outbox's function accepts a message only when its outside commands have".to_owned());
     }
     if ordered().next().is_some() {
-        assumptions.push("only a rejection keeps a message in the outbox for ever: none stays set aside".to_owned());
+        assumptions.push(NONE_SET_ASIDE.to_owned());
     }
 
     let readers = system.commands.iter().filter(|command| !command.reads.is_empty());
     assumptions
         .extend(readers.map(|command| format!("{} is sent only with values that the bound lists", command.name)));
+    assumptions
+}
+
+/// Lists those assumptions about messages that exclude runs of a real outbox.
+pub(super) fn assumptions_of_liveness(system: &System, bound: &Bound) -> Vec<String> {
+    let mut assumptions = Vec::new();
+    for (command, delay) in system.commands.iter().zip(&bound.delay) {
+        if let (Some(from), Some(delay)) = (&command.from, delay) {
+            assumptions.push(format!("{} reaches {} at most {} late", from.name, command.name, duration(*delay)));
+        }
+    }
+
+    if system.commands.iter().filter_map(|it| it.inbox.as_ref()).any(Inbox::is_ordered) {
+        assumptions.push(NONE_SET_ASIDE.to_owned());
+    }
     assumptions
 }

@@ -20,6 +20,7 @@ mod refused;
 mod repository;
 mod sarif;
 mod scope;
+mod skipped_steps;
 mod source_line;
 mod text;
 mod time;
@@ -47,7 +48,7 @@ pub use FoundHazard as Finding;
 /// Items for the other crates of Selvedge. They may change in any release.
 #[doc(hidden)]
 pub mod internal {
-    pub use super::checklist::{finding_of, judged};
+    pub use super::checklist::{finding_of, judged, open_rules};
     pub use super::coverage::{coverage_within, is_exempt_from_coverage};
     pub use super::flow::{StepFlow, messages_in_flight};
     pub use super::html::sequence_diagram;
@@ -55,7 +56,8 @@ pub mod internal {
     pub use super::other_bounds::add_coverage;
     pub use super::path::command_text;
     pub use super::permanent_rows::PermanentRows;
-    pub use crate::declaration::derived::{with_bound, with_system, without_text};
+    pub use super::text::violation_text;
+    pub use crate::declaration::derived::{with_bound, with_rules, with_system, without_text};
 }
 
 use crate::EngineChoice;
@@ -121,7 +123,7 @@ pub struct Report {
     pub seconds: f64,
     /// The peak memory use in bytes.
     pub peak_bytes: u64,
-    /// The scopes of the verdicts, if the check had no bound. `worlds` then counts arrangements.
+    /// The scopes of the verdicts, if the check went beyond one bound. If it had none, `worlds` counts arrangements.
     pub unbounded: Option<UnboundedReport>,
 }
 

@@ -1,8 +1,8 @@
 //! Sentences about steps and verdicts that all formats share.
 
 use crate::numbers::plural;
-use crate::report::{Change, FirstRowReport, Late, Report, RuleReport, StepReport, first_rows_text, skew_text};
-use crate::rules::Kind;
+use crate::report::{Change, Extent, FirstRowReport, Late, Report, RuleReport, StepReport, first_rows_text, skew_text};
+use crate::rules::{Builtin, Kind};
 use crate::verdict::Verdict;
 
 /// The outcome of a step and the change of state: `running: Pending → Running by the move run`.
@@ -124,14 +124,20 @@ impl Report {
     /// `227 worlds`, or `154 arrangements` in a check that searches those.
     pub(super) fn worlds_text(&self) -> String {
         let system = &self.declaration.system;
-        let has_arrangements =
-            self.unbounded.is_some() && !system.uses_time() && system.command_with_sender().is_none();
+        let has_arrangements = self.has_no_bound() && !system.uses_time() && system.command_with_sender().is_none();
         self.qualified(plural(self.worlds, if has_arrangements { "arrangement" } else { "world" }))
+    }
+
+    /// Says whether the worlds of a check that reached no limit are all there are. The built-in rules apply to every step,
+    /// so without a bound they are proved just if the searches have covered everything.
+    pub(super) fn finished_text(&self) -> &'static str {
+        let is_proved = self.scope(Builtin::OneOutcome.name()).is_some_and(|scope| scope.extent == Extent::Unbounded);
+        if self.has_no_bound() && !is_proved { "sampled" } else { "complete" }
     }
 
     /// `bound small` or `unbounded`. `style` formats the bound's name.
     pub(super) fn bound_text(&self, style: fn(&str) -> String) -> String {
-        if self.unbounded.is_some() { "unbounded".to_owned() } else { format!("bound {}", style(&self.bound)) }
+        if self.has_no_bound() { "unbounded".to_owned() } else { format!("bound {}", style(&self.bound)) }
     }
 
     /// The violated rules, then the vacuous ones, the declared ones first. Each needs an explanation of its own.
@@ -158,7 +164,7 @@ pub(super) fn undecided_reason(report: &Report) -> String {
 /// Describes whether the exploration is complete, and the reason if it is not.
 pub(super) fn complete(report: &Report) -> String {
     match &report.incomplete {
-        None if report.unbounded.is_some() => "complete".to_owned(),
+        None if report.has_no_bound() => report.finished_text().to_owned(),
         None => "complete within the bound".to_owned(),
         Some(reason) => format!("not complete: {reason}"),
     }
@@ -166,7 +172,7 @@ pub(super) fn complete(report: &Report) -> String {
 
 /// `227 worlds · 5,675 steps · depth 5 · complete within the bound`
 pub(super) fn sizes(report: &Report) -> String {
-    if report.unbounded.is_some() {
+    if report.has_no_bound() {
         let proved = report.bound_says.trim_end_matches('.');
         return format!("{} · {} · {proved}", report.worlds_text(), complete(report));
     }

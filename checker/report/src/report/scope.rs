@@ -1,6 +1,6 @@
-//! The scope of each verdict in a check without a bound.
+//! The scope of each verdict in a check that goes beyond one bound.
 
-use crate::numbers::grouped;
+use crate::numbers::{grouped, plural};
 use crate::report::{Report, RuleReport};
 use crate::verdict::Verdict;
 use serde::Serialize;
@@ -46,7 +46,7 @@ impl VerdictScope {
     }
 }
 
-/// The part of a report that only a check without a bound has.
+/// The part of a report that a check within one bound lacks.
 #[derive(Clone, Debug, Default)]
 pub struct UnboundedReport {
     /// The name of each rule with the scope of its verdict.
@@ -60,10 +60,27 @@ pub struct UnboundedReport {
 }
 
 impl Report {
-    /// Returns the scope of a rule's verdict; `None` in a check within a bound.
+    /// Returns the scope of a rule's verdict; `None` if it is about the bound of the report alone.
     #[must_use]
     pub fn scope(&self, rule: &str) -> Option<&VerdictScope> {
         self.unbounded.as_ref()?.scopes.iter().find(|(name, _)| name == rule).map(|(_, scope)| scope)
+    }
+
+    /// Returns true if the sizes and the coverage are not those of a bound.
+    pub(super) fn has_no_bound(&self) -> bool {
+        self.unbounded.is_some() && self.bound == "none" && self.factors.is_empty()
+    }
+
+    /// Lists the remarks on the whole check.
+    pub(super) fn notes(&self) -> Vec<String> {
+        let mut notes = self.unbounded.as_ref().map(|unbounded| unbounded.notes.clone()).unwrap_or_default();
+        notes.extend(self.warnings_of_skipped_steps());
+
+        let unfinished = &self.coverage.reached.unfinished_bounds;
+        if !unfinished.is_empty() {
+            notes.push(format!("Not searched to the end: `--bound {}`.", unfinished.join("`, `--bound ")));
+        }
+        notes
     }
 
     /// Returns the title of a rule's path. Only a search finds the shortest.
@@ -111,6 +128,9 @@ impl NumberedGrounds {
     pub(super) fn cell(&mut self, report: &Report, rule: &RuleReport) -> String {
         match report.scope(&rule.name) {
             Some(scope) => self.cite(rule.verdict, scope),
+            None if report.unbounded.is_some() => {
+                format!("in {}", report.qualified(plural(rule.worlds_exercised, "world")))
+            }
             None => report.qualified(grouped(rule.worlds_exercised)),
         }
     }
@@ -128,6 +148,6 @@ impl NumberedGrounds {
             clauses.dedup();
             format!("[{}] {}", index + 1, clauses.join("; "))
         });
-        grounds.chain(report.unbounded.iter().flat_map(|unbounded| unbounded.notes.clone())).collect()
+        grounds.chain(report.notes()).collect()
     }
 }

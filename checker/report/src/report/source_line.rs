@@ -43,6 +43,10 @@ impl Report {
 
     /// The reason why a rule is not applicable within this bound.
     pub(super) fn not_applicable_reason(&self, name: &str) -> String {
+        if self.is_unselected(name) {
+            return "`--rule` does not name it.".to_owned();
+        }
+
         let system = &self.declaration.system;
         match system.rules.iter().find(|rule| rule.name.text == name && !rule.within.is_empty()) {
             None if self.incomplete.is_some() => "The search has found no instance of it so far.".to_owned(),

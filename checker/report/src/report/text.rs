@@ -4,7 +4,7 @@ mod brief;
 mod rules;
 
 use crate::numbers::{grouped, plural};
-use crate::report::phrases::{describe_start, field_change, short_step, step_result};
+use crate::report::phrases::{complete, describe_start, field_change, short_step, step_result};
 use crate::report::scope::{INVARIANTS, NumberedGrounds};
 use crate::report::{Report, RuleReport, Share, StepReport};
 use crate::rules::Kind;
@@ -18,7 +18,7 @@ pub struct Style {
     pub colour: bool,
     /// The number of columns.
     pub width: usize,
-    /// Lists every built-in rule and the inputs of each command, and shows the paths to hazards step by step.
+    /// Adds the methods, the grounds, the coverage and every built-in rule, and shows the paths to hazards step by step.
     pub verbose: bool,
 }
 
@@ -41,6 +41,15 @@ pub fn text(verdict: Verdict, reports: &[Report], style: Style) -> String {
 #[must_use]
 pub fn overview(verdict: Verdict, reports: &[Report], style: Style) -> String {
     pages(verdict, reports, style, |report| report.verdict == Verdict::Holds && report.unbounded.is_none())
+}
+
+/// One violated rule with its path, for a reader who waits for the rest of the report.
+#[must_use]
+pub fn violation_text(report: &Report, rule: &RuleReport, style: Style) -> String {
+    let mut page =
+        Page { style: Style { verbose: false, ..style }, out: String::new(), grounds: NumberedGrounds::default() };
+    page.rule(report, rule);
+    page.out
 }
 
 fn pages(verdict: Verdict, reports: &[Report], style: Style, is_brief: fn(&Report) -> bool) -> String {
@@ -97,10 +106,16 @@ impl Page {
     fn report(mut self, report: &Report) -> String {
         self.head(report);
         self.rules(report);
-        self.grounds(report);
-        self.hazards(report);
-        self.out.push('\n');
-        self.method(report);
+        if self.style.verbose {
+            self.grounds(report);
+            self.hazards(report);
+            self.out.push('\n');
+            self.method(report);
+        } else {
+            self.assumptions(&report.needed_assumptions());
+            report.notes().iter().for_each(|note| self.line(2, note));
+            self.hazards(report);
+        }
         self.out
     }
 
@@ -143,16 +158,24 @@ impl Page {
 
     fn head(&mut self, report: &Report) {
         self.headline(report);
-        if !report.bound_says.is_empty() {
+        // The summary of the proofs names what they take from a bound.
+        let is_needed = report.has_no_bound() && !report.declaration.system.bounds.is_empty();
+        if !report.bound_says.is_empty() && (self.style.verbose || is_needed) {
             let says = self.inked(Ink::Faint, &report.bound_says.replace('\n', " "));
             self.line(2, &says);
         }
-        self.line(2, &self.sizes(report));
+
+        // Beyond one bound, the line of each rule says how far it holds.
+        if self.style.verbose || report.unbounded.is_none() {
+            self.line(2, &self.sizes(report));
+        } else if report.incomplete.is_some() {
+            self.line(2, &self.inked(Ink::Warn, &complete(report)));
+        }
     }
 
     fn sizes(&self, report: &Report) -> String {
         let complete = match &report.incomplete {
-            None => "complete".to_owned(),
+            None => report.finished_text().to_owned(),
             Some(reason) => self.inked(Ink::Warn, &format!("not complete: {reason}")),
         };
         format!(
@@ -166,7 +189,7 @@ impl Page {
     /// Writes how far the check went, and on what its verdict rests.
     fn method(&mut self, report: &Report) {
         self.coverage(report);
-        if report.unbounded.is_some() {
+        if report.has_no_bound() {
             self.line(2, &format!("on {}", report.subject));
         } else {
             if self.style.verbose {
@@ -177,11 +200,10 @@ impl Page {
             self.line(2, &format!("engine {}, on {}", report.engine, report.subject));
         }
         self.line(2, &format!("method: {}", report.method));
-        self.assumptions(report);
+        self.assumptions(&report.assumptions());
     }
 
-    fn assumptions(&mut self, report: &Report) {
-        let assumptions = report.assumptions();
+    fn assumptions(&mut self, assumptions: &[String]) {
         if !assumptions.is_empty() {
             self.line(2, &format!("assumed: {}", assumptions.join("; ")));
         }

@@ -1,9 +1,11 @@
 //! Time in words: instants, waits, and the assumptions of a bound.
 
 use crate::numbers::grouped;
-use crate::report::{Report, StepReport};
+use crate::report::{Extent, Report, RuleReport, StepReport};
+use crate::rules::Kind;
+use crate::verdict::Verdict;
 use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::CLOCK_START;
+use selvedge_spec::ir::{Bound, CLOCK_START};
 use selvedge_spec::print::duration;
 
 /// Formats milliseconds since 1970 as in RFC 3339.
@@ -51,20 +53,61 @@ impl Report {
         Some(self.declaration.system.clock_start).filter(|start| *start != CLOCK_START)
     }
 
+    /// Describes the delay of each timer, with true if it has a limit.
+    fn timer_delays(&self, bound: &Bound) -> impl Iterator<Item = (bool, String)> {
+        let commands = self.declaration.system.commands.iter().zip(&bound.delay);
+        commands.filter(|(command, _)| command.due.is_some()).map(|(command, delay)| match delay {
+            None => (false, format!("{} fires with any delay", command.name)),
+            Some(0) => (true, format!("{} fires without delay", command.name)),
+            Some(delay) => (true, format!("{} fires at most {} late", command.name, duration(*delay))),
+        })
+    }
+
+    fn skews(&self, bound: &Bound) -> impl Iterator<Item = String> {
+        let skewed = self.declaration.system.actors.iter().zip(&bound.skew).filter(|(_, skew)| **skew > 0);
+        skewed.map(|(actor, skew)| format!("the clock of {} is off by at most {}", actor.name, duration(*skew)))
+    }
+
+    /// Lists the assumptions that the verdicts need. A path needs none, and a proof only the first rows and the skews.
+    pub(super) fn needed_assumptions(&self) -> Vec<String> {
+        let system = &self.declaration.system;
+        let Some(bound) = self.declared_bound() else { return Vec::new() };
+        let is_proved = |rule: &RuleReport| self.scope(&rule.name).is_some_and(|it| it.extent == Extent::Unbounded);
+        let needs_bound = |rule: &&RuleReport| match rule.verdict {
+            Verdict::Holds => rule.kind != Kind::Builtin && !rule.kind.is_search() && !is_proved(rule),
+            Verdict::Violated => rule.path.is_none() || rule.loop_from.is_some(),
+            Verdict::Incomplete | Verdict::Vacuous => self.verdict != Verdict::Violated,
+        };
+        let bounded: Vec<_> = self.rules.iter().filter(needs_bound).collect();
+
+        let mut needed = Vec::new();
+        if self.unbounded.is_none()
+            || bounded.iter().any(|it| it.kind != Kind::Eventually || it.verdict != Verdict::Holds)
+        {
+            needed = self.assumptions();
+        } else {
+            // A liveness rule names its bound in its line, so only what the running system has to keep is left.
+            if !bounded.is_empty() {
+                needed.extend(self.timer_delays(bound).filter(|(has_limit, _)| *has_limit).map(|(_, text)| text));
+                needed.extend(super::messages::assumptions_of_liveness(system, bound));
+            }
+            needed.extend(self.skews(bound));
+        }
+
+        let started: Vec<_> = system.as_declared().bounds.iter().filter(|it| !it.start.is_empty()).collect();
+        if self.rules.iter().any(is_proved) && !started.is_empty() {
+            let has_rows = started.iter().any(|it| it.name.text == self.bound);
+            let start = if has_rows { "the first rows of this bound" } else { "an empty store" };
+            needed.push(format!("the proofs start from {start}"));
+        }
+        needed
+    }
+
     /// Lists what the check assumed about time, messages and symmetry, and what its bound leaves out or derives.
     #[must_use]
     pub fn assumptions(&self) -> Vec<String> {
         let system = &self.declaration.system;
         let Some(bound) = self.declared_bound() else { return Vec::new() };
-        let timers = system.commands.iter().zip(&bound.delay).filter(|(command, _)| command.due.is_some());
-        let delays = timers.map(|(command, delay)| match delay {
-            None => format!("{} fires with any delay", command.name),
-            Some(0) => format!("{} fires without delay", command.name),
-            Some(delay) => format!("{} fires at most {} late", command.name, duration(*delay)),
-        });
-        let skewed = system.actors.iter().zip(&bound.skew).filter(|(_, skew)| **skew > 0);
-        let skews =
-            skewed.map(|(actor, skew)| format!("the clock of {} is off by at most {}", actor.name, duration(*skew)));
         let symmetry = self.orbits.map(|classes| {
             let classes = grouped(classes);
             format!("worlds that differ only by swapped keys or values behave alike (symmetry reduction to {classes})")
@@ -72,8 +115,8 @@ impl Report {
         let start = self.early_clock_start().map(|start| format!("the clock starts at {}", instant_text(start)));
         start
             .into_iter()
-            .chain(delays)
-            .chain(skews)
+            .chain(self.timer_delays(bound).map(|(_, text)| text))
+            .chain(self.skews(bound))
             .chain(super::messages::assumptions(system, bound))
             .chain(symmetry)
             .chain(self.assumptions_about_inputs())

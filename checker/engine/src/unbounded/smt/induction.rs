@@ -317,12 +317,11 @@ impl<'a> UnboundedCheck<'a> {
                 RuleBody::World(condition) => ClaimBody::World(condition.clone(), rule.kind == RuleKind::Always),
                 _ => ClaimBody::Step(rule),
             };
-            claims.push(InductiveClaim {
-                name: rule.name.text.clone(),
-                rule: Some(index),
-                is_proved: !self.is_open(index),
-                body,
-            });
+            // A skipped rule is a lemma: it is proved with the others, or dropped.
+            let evidence = &self.evidence[RuleId::declared(index).0];
+            let goal = if evidence.is_skipped { None } else { Some(index) };
+            let name = rule.name.text.clone();
+            claims.push(InductiveClaim { name, rule: goal, is_proved: evidence.is_proof(), body });
         }
 
         if let Some(index) = self.timer_rule().filter(|index| self.is_open(*index)) {

@@ -13,3 +13,4 @@ mod solver;
 mod strategy;
 
 pub use condition::{ConditionSolver, Satisfiability};
+pub(super) use strategy::SolverState;

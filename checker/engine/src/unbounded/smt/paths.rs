@@ -72,6 +72,9 @@ impl UnboundedCheck<'_> {
                     let mut inputs = self.random_inputs();
                     (0..FURTHER_RUNS).for_each(|_| self.continue_run(run.clone(), &mut inputs));
                 }
+                if self.fails_fast() {
+                    return Ok(());
+                }
                 let left = wanted(self);
                 goals.retain(|goal| left.contains(goal) && !claimed.contains(goal));
                 reached.retain(|(goal, _)| goals.contains(goal));

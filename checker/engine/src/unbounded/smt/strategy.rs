@@ -1,32 +1,78 @@
-//! The order in which a check uses the solver. Each stage runs only for what the earlier ones left open, so a declaration
-//! whose rules are inductive pays for nothing else.
+//! The methods that use the solver, and what they pass on to each other.
 
-use super::induction::FailedClaim;
+use super::induction::{FailedClaim, InductiveClaim};
 use super::solver::SmtSolver;
+use crate::plan::ProofMethod;
 use crate::rules::RuleId;
 use crate::unbounded::UnboundedCheck;
 use crate::unbounded::induction_only::{Inference, ProofTask};
 use selvedge_smt::guesses::candidates::Breadth;
 
+/// The results of the solver's methods so far.
+#[derive(Default)]
+pub(in crate::unbounded) struct SolverState<'a> {
+    /// The solver of the induction, once that has run.
+    solver: Option<SmtSolver<'a>>,
+    failures: Vec<FailedClaim<'a>>,
+    /// The inferred invariants that are proved.
+    proved: Vec<InductiveClaim<'a>>,
+    /// True if the plain guesses have reached the budget. The wide ones include them, so they would reach it too.
+    is_exhausted: bool,
+    /// True if the solver is missing or has failed, or a limit has ended it.
+    has_ended: bool,
+}
+
 impl<'a> UnboundedCheck<'a> {
-    /// Uses the solver if the searches left something to it.
-    pub(in crate::unbounded) fn use_solver(&mut self) {
-        if !self.has_open_rule() {
-            self.run_randomly();
-            if self.coverage_goals().is_empty() && self.rule_goals().is_empty() {
-                return;
-            }
+    /// Applies a method that needs the solver. A note tells if that fails.
+    pub(in crate::unbounded) fn use_solver(&mut self, method: ProofMethod) {
+        // The other methods have solvers of their own, so that of the induction may still answer.
+        if self.solver.has_ended && method != ProofMethod::FailingSteps {
+            return;
         }
-        match self.start_with_induction() {
-            Ok((mut solver, mut failures)) => {
-                if let Err(reason) = self.close_the_rest(&mut solver, &mut failures) {
-                    self.report.notes.push(format!("The search for invariants and paths ended early: {reason}."));
+
+        let mut state = std::mem::take(&mut self.solver);
+        if let Err(reason) = self.ask_solver(method, &mut state) {
+            state.has_ended = true;
+            self.note(match method {
+                ProofMethod::Induction => format!("Induction proved nothing: {reason}."),
+                _ => format!("The search for invariants and paths ended early: {reason}."),
+            });
+        }
+        if let Some(Err(reason)) = state.solver.as_ref().map(SmtSolver::check_time) {
+            self.note(format!("{reason}."));
+        }
+        self.solver = state;
+    }
+
+    fn ask_solver(&mut self, method: ProofMethod, state: &mut SolverState<'a>) -> Result<(), String> {
+        let SolverState { solver, failures, proved, is_exhausted, .. } = state;
+        match (method, solver) {
+            (ProofMethod::Induction, solver) => {
+                let (started, failed) = self.start_with_induction()?;
+                *solver = Some(started);
+                *failures = failed;
+            }
+            (ProofMethod::AimedRuns, _) => self.aim_at(failures),
+            (ProofMethod::PathsToOutcomes, _) => self.find_paths(Self::coverage_goals)?,
+            (ProofMethod::PathsForRules, _) => self.find_paths(Self::rule_goals)?,
+            (ProofMethod::FailingSteps, Some(solver)) => _ = self.explain(solver, failures),
+            (ProofMethod::NarrowInference, Some(solver)) => {
+                self.infer_invariants(Breadth::Narrow, solver, failures, proved)?;
+            }
+            (ProofMethod::PlainInference, Some(solver)) => {
+                *is_exhausted = !self.infer_invariants(Breadth::Plain, solver, failures, proved)?;
+            }
+            (ProofMethod::WideInference, Some(solver)) if !*is_exhausted => {
+                let goals = self.rule_goals();
+                self.infer_invariants(Breadth::Wide, solver, failures, proved)?;
+                // A rule that is proved now needs its premise, and no longer takes work from the others.
+                if self.rule_goals() != goals {
+                    self.find_paths(Self::rule_goals)?;
                 }
-                self.explain(&mut solver, &failures);
-                self.report.notes.extend(solver.check_time().err().map(|reason| format!("{reason}.")));
             }
-            Err(reason) => self.report.notes.push(format!("Induction proved nothing: {reason}.")),
+            _ => {}
         }
+        Ok(())
     }
 
     /// Runs only the induction, with inferred invariants. Returns each rule that fails, with the integers of the step
@@ -60,30 +106,6 @@ impl<'a> UnboundedCheck<'a> {
         Ok((solver, failures))
     }
 
-    fn close_the_rest(&mut self, solver: &mut SmtSolver<'_>, failures: &mut [FailedClaim<'a>]) -> Result<(), String> {
-        self.run_randomly();
-        let mut proved = Vec::new();
-        if !self.has_searches {
-            self.aim_at(failures);
-            // A service has so many guesses that the few which matter would not fit into the budget with them.
-            self.infer_invariants(Breadth::Narrow, solver, failures, &mut proved)?;
-        }
-
-        // The solver needs far longer to give up on a false rule than a run to break it.
-        self.run_longer(&Self::has_open_rule);
-        // The worlds of these paths refute the guesses that hold only because no run got there.
-        self.find_paths(Self::coverage_goals)?;
-        let has_room = self.infer_invariants(Breadth::Plain, solver, failures, &mut proved)?;
-        self.find_paths(Self::rule_goals)?;
-        let goals = self.rule_goals();
-        // The wide guesses include the plain ones, so they would reach the budget too.
-        if has_room {
-            self.infer_invariants(Breadth::Wide, solver, failures, &mut proved)?;
-        }
-        // A rule that is proved now needs its premise, and no longer takes work from the others.
-        if self.rule_goals() == goals { Ok(()) } else { self.find_paths(Self::rule_goals) }
-    }
-
     /// Aims runs at the commands that may break the open rules.
     fn aim_at(&mut self, failures: &[FailedClaim<'a>]) {
         let mut short = None;
@@ -103,11 +125,16 @@ impl<'a> UnboundedCheck<'a> {
             if evidence.is_proof() || self.has_report && !self.is_open(failure.rule) {
                 continue;
             }
-            // If the solver has ended, a note says so, and the plain reason remains.
-            let shown = self.counterexample(solver, failure).ok();
-            let reason = shown.as_ref().map_or(&failure.reason, |shown| &shown.text);
-            self.evidence[RuleId::declared(failure.rule).0].failed_induction = Some(reason.clone());
-            numbers.extend(shown.map(|shown| (failure.rule, shown.numbers)));
+
+            // If the solver has ended, a note says so. The step that it has shown before remains, or else the plain reason.
+            let shown = self.counterexample(solver, failure);
+            let reason = &mut self.evidence[RuleId::declared(failure.rule).0].failed_induction;
+            if let Ok(shown) = shown {
+                *reason = Some(shown.text);
+                numbers.push((failure.rule, shown.numbers));
+            } else if reason.is_none() {
+                *reason = Some(failure.reason.clone());
+            }
         }
         numbers
     }

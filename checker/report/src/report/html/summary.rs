@@ -50,7 +50,7 @@ fn sentence(report: &Report) -> String {
     let worlds = report.worlds_text();
     let all = report.claims().count() as u128;
     let mut parts = match report.verdict {
-        Verdict::Holds if report.unbounded.is_some() || report.has_saturated_counts() => {
+        Verdict::Holds if report.has_no_bound() || report.has_saturated_counts() => {
             vec![format!("All {} hold", plural(all, "rule"))]
         }
         Verdict::Holds => vec![format!("All {} hold in all {worlds}", plural(all, "rule"))],
@@ -79,7 +79,7 @@ pub(super) fn figures(report: &Report) -> String {
     let coverage = &report.coverage;
     let share = |share: &Share| format!("{}<small> of {}</small>", share.reached, share.declared);
     let figures = [
-        (if report.unbounded.is_some() { "Arrangements" } else { "Worlds" }, report.qualified(grouped(report.worlds))),
+        (if report.has_no_bound() { "Arrangements" } else { "Worlds" }, report.qualified(grouped(report.worlds))),
         ("Steps", report.qualified(grouped(report.steps))),
         ("Depth", report.depth.to_string()),
         (COMMANDS, grouped(report.commands)),
@@ -89,7 +89,7 @@ pub(super) fn figures(report: &Report) -> String {
         ("Cells reached", share(&coverage.cells)),
     ];
     let mut out = String::from("<dl class=\"figures\">");
-    for (name, value) in figures.into_iter().filter(|(name, _)| report.unbounded.is_none() || *name != COMMANDS) {
+    for (name, value) in figures.into_iter().filter(|(name, _)| !report.has_no_bound() || *name != COMMANDS) {
         let _ = write!(out, "<div><dt>{name}</dt><dd>{value}</dd></div>");
     }
     out.push_str("</dl>\n");

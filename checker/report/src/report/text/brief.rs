@@ -39,7 +39,7 @@ impl Page {
         }
 
         self.line(2, &format!("engine {}, on {}", first.engine, first.subject));
-        self.assumptions(first);
+        self.assumptions(&first.assumptions());
         self.out
     }
 

@@ -4,7 +4,7 @@
 use super::{INDENT, Ink, Page, ink, kind_and_name};
 use crate::numbers::plural;
 use crate::report::phrases::{describe_run, describe_start};
-use crate::report::{Report, RuleReport};
+use crate::report::{Extent, Report, RuleReport};
 use crate::rules::{Builtin, Kind};
 use crate::verdict::Verdict;
 
@@ -23,10 +23,14 @@ const REACH_OUTCOMES: [Builtin; 2] = [Builtin::EveryOutcomeReached, Builtin::Eve
 
 impl Page {
     pub(super) fn rules(&mut self, report: &Report) {
-        // A built-in rule that is open for no reason of its own shares that of the whole check.
+        // A built-in rule that is open for no reason of its own shares that of the whole check. A violation matters more
+        // than the coverage that is missing beside it.
+        let is_brief = !self.style.verbose && report.verdict == Verdict::Violated;
         let is_routine = |rule: &&RuleReport| {
             rule.verdict == Verdict::Holds
-                || rule.kind == Kind::Builtin && rule.verdict == Verdict::Incomplete && rule.detail.is_empty()
+                || rule.kind == Kind::Builtin
+                    && rule.verdict == Verdict::Incomplete
+                    && (rule.detail.is_empty() || is_brief)
         };
         let (routine, mut unmet): (Vec<_>, Vec<_>) = report.claims().partition(is_routine);
         unmet.sort_by_key(|rule| rule.kind == Kind::Builtin);
@@ -36,68 +40,83 @@ impl Page {
         }
         let (built_in, declared): (Vec<_>, Vec<_>) = routine.into_iter().partition(|rule| rule.kind == Kind::Builtin);
         let is_declared = |name: &&str| report.declaration.system.rules.iter().any(|rule| rule.name.text == *name);
-        let (idle_declared, idle_built_in): (Vec<_>, Vec<_>) =
-            report.not_applicable.iter().map(String::as_str).partition(is_declared);
+        let (idle_declared, idle_built_in): (Vec<_>, Vec<_>) = report
+            .not_applicable
+            .iter()
+            .map(String::as_str)
+            .filter(|name| !report.is_unselected(name))
+            .partition(is_declared);
         self.section(report, "Declared rules", &declared, &idle_declared);
         if self.style.verbose {
             self.section(report, "Built-in rules", &built_in, &idle_built_in);
         } else {
-            self.count_built_in(report, &built_in, idle_built_in.len());
+            self.count_built_in(report, &built_in);
         }
     }
 
     /// Writes a line for each rule, and the names of those that are not applicable.
     fn section(&mut self, report: &Report, title: &str, rules: &[&RuleReport], not_applicable: &[&str]) {
-        if !rules.is_empty() || !not_applicable.is_empty() {
+        if self.style.verbose && (!rules.is_empty() || !not_applicable.is_empty()) {
             self.title(title);
         }
         for rule in rules {
             self.rule(report, rule);
         }
         if !not_applicable.is_empty() {
-            let within = match (&report.unbounded, &report.incomplete) {
-                (Some(_), _) => "",
-                (None, Some(_)) => " so far",
-                (None, None) => " within this bound",
+            let within = match report.incomplete {
+                _ if report.has_no_bound() => "",
+                Some(_) => " so far",
+                None => " within this bound",
             };
             let names = format!("not applicable{within}: {}", not_applicable.join(", "));
             self.line(INDENT, &self.inked(Ink::Faint, &names));
         }
     }
 
-    /// `Built-in rules: 14 hold; 5 not applicable`. Rules whose verdicts reach differently far are counted apart.
-    fn count_built_in(&mut self, report: &Report, rules: &[&RuleReport], not_applicable: usize) {
-        let mut groups: Vec<((Verdict, String), usize)> = Vec::new();
-        for rule in rules {
-            let extent = report.scope(&rule.name).map(|scope| format!(" {}", self.grounds.cite(rule.verdict, scope)));
-            let key = (rule.verdict, extent.unwrap_or_default());
-            match groups.iter_mut().find(|(known, _)| *known == key) {
-                Some((_, count)) => *count += 1,
-                None => groups.push((key, 1)),
-            }
+    /// `Built-in rules: 14 hold; 2 incomplete`.
+    fn count_built_in(&mut self, report: &Report, rules: &[&RuleReport]) {
+        let is_tested = |rule: &&RuleReport| report.scope(&rule.name).is_some_and(|it| it.extent == Extent::Tried);
+        let (holding, open): (Vec<&RuleReport>, Vec<_>) = rules.iter().partition(|rule| rule.verdict == Verdict::Holds);
+
+        let mut parts = Vec::new();
+        if !holding.is_empty() {
+            let word = self.inked(Ink::Good, if holding.len() == 1 { "holds" } else { "hold" });
+            let extent = if holding.iter().any(is_tested) { " for the rows and values tried" } else { "" };
+            parts.push(format!("{} {word}{extent}", holding.len()));
         }
-        let counted = groups.iter().map(|((verdict, extent), count)| {
-            let word = if *verdict == Verdict::Holds && *count > 1 { "hold" } else { verdict.word() };
-            let comma = if *verdict == Verdict::Incomplete && !extent.is_empty() { "," } else { "" };
-            format!("{count} {}{comma}{extent}", self.inked(ink(*verdict), word))
-        });
-        let idle = (not_applicable > 0).then(|| format!("{not_applicable} not applicable"));
-        let parts: Vec<String> = counted.chain(idle).collect();
+        if !open.is_empty() {
+            parts.push(format!("{} {}", open.len(), self.inked(Ink::Warn, Verdict::Incomplete.word())));
+        }
         if !parts.is_empty() {
-            self.out.push('\n');
             self.line(2, &format!("{} {}", self.inked(Ink::Strong, "Built-in rules:"), parts.join("; ")));
         }
     }
 
-    fn rule(&mut self, report: &Report, rule: &RuleReport) {
+    pub(super) fn rule(&mut self, report: &Report, rule: &RuleReport) {
         let scope = report.scope(&rule.name);
         let extent = match scope {
-            Some(scope) => self.grounds.cite(rule.verdict, scope),
+            Some(scope) if self.style.verbose => self.grounds.cite(rule.verdict, scope),
+            Some(_) if rule.verdict == Verdict::Incomplete => "not decided".to_owned(),
+            Some(scope) => scope.words(),
             None => format!("in {}", report.qualified(plural(rule.worlds_exercised, "world"))),
         };
         self.row(rule.verdict, &kind_and_name(rule), RULES, &extent);
+
+        let skipped = report.skipped_outcomes(rule);
+        if !skipped.is_empty() && rule.path.is_none() {
+            self.line(INDENT + 4, &format!("not evaluated at {}", skipped.join(", ")));
+        }
         if rule.verdict != Verdict::Holds {
             self.explain(report, rule, scope.is_none_or(|scope| scope.bound.is_some()));
+        }
+
+        // The obstacle to a proof is the next thing to work on, unless there is a violation to mend.
+        let is_open = report.lacks_proof(rule) || rule.verdict == Verdict::Incomplete && rule.detail.is_empty();
+        if let Some(scope) = scope
+            && is_open
+            && !(self.style.verbose || scope.reason.is_empty() || report.verdict == Verdict::Violated)
+        {
+            self.line(INDENT + 4, &scope.reason);
         }
     }
 

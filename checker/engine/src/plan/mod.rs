@@ -1,0 +1,149 @@
+//! The plan of a check: which methods run, and what follows from their evidence.
+//!
+//! | module | job |
+//! |---|---|
+//! | `order` | lists the methods, the cheapest first |
+//! | `run` | applies them, and collects the evidence |
+//! | `derived` | searches bounds that the user has not declared |
+//! | `verdict` | turns the evidence into one report |
+
+mod derived;
+mod order;
+mod run;
+mod verdict;
+
+pub(crate) use order::ProofMethod;
+
+use crate::declaration::{CommandError, Declaration};
+use crate::options::Options;
+use crate::report::Report;
+use crate::report::internal::open_rules;
+use crate::rules::rules_of;
+use crate::unbounded::{MakeSubject, interpreter};
+use selvedge_spec::names::nearest;
+use std::fmt;
+
+/// A check with every method, as `selvedge check` runs it: all declared bounds, random runs, derived bounds and proofs.
+///
+/// [`Options::bound`] restricts it to one bound, and [`Options::unbounded`] to a check without one.
+///
+/// ```
+/// use selvedge_engine::check::{CheckPlan, Options};
+/// use selvedge_engine::{declaration::Declaration, verdict::Verdict};
+///
+/// let text = "context hall {
+///     entity Guest { key id: Int; states initial final Here; }
+///     command Enter(id: Int) on Guest[id] { came when absent => create; again otherwise => keep; }
+///     always alone: count(guest in Guest) <= 1;
+///     bound one { Guest: 1; }
+/// }";
+/// let declaration = Declaration::parse("hall.life", text, false).unwrap();
+/// let report = CheckPlan::new().check_interpreted(&declaration, &Options::default()).unwrap();
+/// assert_eq!(report.verdict, Verdict::Violated);
+/// ```
+#[derive(Clone, Copy, Default)]
+pub struct CheckPlan<'a> {
+    rules: &'a [String],
+    observer: Option<&'a dyn Fn(&PlanProgress<'_>)>,
+    /// Uses either a bound or the proofs, whatever the options say.
+    is_restricted: bool,
+}
+
+/// The state of a check before one of its methods.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct PlanProgress<'a> {
+    /// The name of the method, for people.
+    pub method: &'a str,
+    /// The report on the methods so far; `None` before the first.
+    pub report: Option<&'a Report>,
+}
+
+impl PlanProgress<'_> {
+    /// Lists the declared rules that the methods so far have neither proved nor refuted.
+    #[must_use]
+    pub fn open_rules(&self) -> Vec<&str> {
+        self.report.map(open_rules).unwrap_or_default()
+    }
+}
+
+impl<'a> CheckPlan<'a> {
+    /// The plan for all rules.
+    #[must_use]
+    pub fn new() -> Self {
+        Self::default()
+    }
+
+    /// The plan of the functions that take only [`Options`].
+    pub(crate) fn restricted() -> Self {
+        Self { is_restricted: true, ..Self::default() }
+    }
+
+    /// Decides only the rules of these names, unless there are none. The others can still serve a proof as lemmas.
+    #[must_use]
+    pub fn only_rules(self, rules: &'a [String]) -> Self {
+        Self { rules, ..self }
+    }
+
+    /// Calls a function before each method.
+    #[must_use]
+    pub fn observed_by(self, observer: &'a dyn Fn(&PlanProgress<'_>)) -> Self {
+        Self { observer: Some(observer), ..self }
+    }
+
+    /// Checks the declaration by interpretation alone. For generated code, see
+    /// [`GeneratedSystem::check_with`](crate::GeneratedSystem::check_with).
+    ///
+    /// # Errors
+    /// If a rule is unknown, the bound is unknown or too large, or this build lacks the engine.
+    pub fn check_interpreted(self, declaration: &Declaration, options: &Options) -> Result<Report, CommandError> {
+        self.check(declaration, options, &interpreter)
+    }
+
+    pub(crate) fn check(
+        self,
+        declaration: &Declaration,
+        options: &Options,
+        make: MakeSubject<'_>,
+    ) -> Result<Report, CommandError> {
+        require_rules(declaration, self.rules)?;
+        run::check(self, declaration, options, make)
+    }
+
+    fn selects(self, rule: &str) -> bool {
+        self.rules.is_empty() || self.rules.iter().any(|name| name == rule)
+    }
+}
+
+impl fmt::Debug for CheckPlan<'_> {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.debug_struct("CheckPlan").field("rules", &self.rules).finish_non_exhaustive()
+    }
+}
+
+/// Checks a subject for every value and any number of rows.
+///
+/// # Errors
+/// If the options name an unknown bound, or the declaration is too large.
+pub fn check_unbounded(
+    declaration: &Declaration,
+    options: &Options,
+    make: MakeSubject<'_>,
+) -> Result<Report, CommandError> {
+    let mut options = options.clone();
+    options.unbounded.enabled = true;
+    CheckPlan::restricted().check(declaration, &options, make)
+}
+
+/// Makes sure that each name is that of a declared or a built-in rule.
+///
+/// # Errors
+/// If one is not. The message has the nearest name.
+pub fn require_rules(declaration: &Declaration, names: &[String]) -> Result<(), CommandError> {
+    let rules = rules_of(&declaration.system);
+    let Some(name) = names.iter().find(|name| rules.iter().all(|rule| rule.name != **name)) else { return Ok(()) };
+
+    let near = nearest(name, rules.iter().map(|rule| rule.name.as_str()));
+    let near = near.map_or(String::new(), |near| format!(", did you mean `{near}`?"));
+    Err(CommandError::usage(format!("no rule is called `{name}`{near}")))
+}

@@ -1,0 +1,88 @@
+//! The methods of a check, in their order. Each runs only for what the earlier ones have left open.
+//!
+//! The declared bounds come before all of these. Their paths are the shortest, and a time limit must not be used up by
+//! work that the user has not asked for.
+
+/// A source of evidence that needs no declared bound.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum ProofMethod {
+    /// Searches of arrangements, which prove a rule if it has a cutoff.
+    Cutoffs,
+    Induction,
+    RandomRuns,
+    /// Runs in which one timer fires many times.
+    RepeatedTimers,
+    /// Runs that take a small counter to its end.
+    RaisedCounters,
+    /// A search with so many rows, and with the values that the analysis derives from the constants.
+    SmallBound(usize),
+    /// Runs towards the commands at which the induction has failed.
+    AimedRuns,
+    /// Asks for the worlds in which the induction fails.
+    FailingSteps,
+    NarrowInference,
+    LongerRuns,
+    PathsToOutcomes,
+    PlainInference,
+    PathsForRules,
+    WideInference,
+    /// A search for the rules that only a bound decides: in the chosen one, or else with the values of short runs.
+    RemainingInBound,
+    /// Runs that try the rules over steps at creations and deletions. They only warn.
+    SkippedSteps,
+}
+
+impl ProofMethod {
+    /// All methods, the cheapest first.
+    const ALL: [Self; 19] = [
+        Self::Cutoffs,
+        // It precedes the runs, so that a limit which ends them leaves its proofs.
+        Self::Induction,
+        Self::RandomRuns,
+        Self::RepeatedTimers,
+        Self::SmallBound(1),
+        Self::RaisedCounters,
+        Self::AimedRuns,
+        // A limit that ends the inference then leaves something to act on.
+        Self::FailingSteps,
+        // A service has so many guesses that the few which matter would not fit into the budget with them.
+        Self::NarrowInference,
+        // The solver needs far longer to give up on a false rule than these three to break it.
+        Self::LongerRuns,
+        Self::SmallBound(2),
+        Self::SmallBound(3),
+        // The worlds of these paths refute the guesses that hold only because no run got there.
+        Self::PathsToOutcomes,
+        Self::PlainInference,
+        Self::PathsForRules,
+        Self::WideInference,
+        Self::FailingSteps,
+        Self::RemainingInBound,
+        Self::SkippedSteps,
+    ];
+
+    /// Lists the methods of the whole plan, or those of `--unbounded`.
+    pub(super) fn in_order(is_whole: bool) -> impl Iterator<Item = Self> {
+        Self::ALL.into_iter().filter(move |it| {
+            is_whole || !matches!(it, Self::RepeatedTimers | Self::RaisedCounters | Self::SmallBound(_))
+        })
+    }
+
+    /// Returns the name that the progress shows.
+    pub(super) fn name(self) -> &'static str {
+        match self {
+            Self::Cutoffs => "arrangements",
+            Self::Induction | Self::FailingSteps => "induction",
+            Self::RandomRuns
+            | Self::RepeatedTimers
+            | Self::RaisedCounters
+            | Self::AimedRuns
+            | Self::LongerRuns
+            | Self::SkippedSteps => "random runs",
+            Self::SmallBound(_) => "derived bound",
+            Self::NarrowInference | Self::PlainInference | Self::WideInference => "inference",
+            Self::PathsToOutcomes | Self::PathsForRules => "paths from Z3",
+            Self::RemainingInBound => "search within a bound",
+        }
+    }
+}

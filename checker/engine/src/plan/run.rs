@@ -1,0 +1,249 @@
+//! Applies the methods of a plan, and collects their evidence.
+
+use super::verdict::Evidence;
+use super::{CheckPlan, PlanProgress, ProofMethod};
+use crate::bounded::check_within_bound;
+use crate::declaration::{CommandError, Declaration};
+use crate::limits::{Limits, Stop};
+use crate::options::{EngineChoice, Options};
+use crate::report::Report;
+use crate::report::internal::with_rules;
+use crate::rules::Kind;
+use crate::unbounded::{MakeSubject, UnboundedCheck, with_check};
+use crate::verdict::{Exit, Verdict};
+use selvedge_spec::interpret::{command_count, first_worlds};
+use selvedge_spec::ir::{Bound, Inbox, System};
+use std::time::Instant;
+
+/// The work for a search that the user has not chosen, unless `--max-worlds` is given. A check within a small bound must
+/// not turn into one within the largest.
+#[derive(Clone, Copy)]
+pub(super) struct BoundBudget {
+    pub(super) worlds_with_time: usize,
+    pub(super) worlds: usize,
+    pub(super) steps: u128,
+}
+
+/// The budget of a further bound without whose coverage the check is vacuous.
+const FOR_COVERAGE: BoundBudget = BoundBudget { worlds_with_time: 50_000, worlds: 1_000_000, steps: u128::MAX };
+
+/// The budget of any other further bound.
+const FOR_VIOLATIONS: BoundBudget = BoundBudget { worlds_with_time: 50_000, worlds: 200_000, steps: 10_000_000 };
+
+/// The most worlds of a search within the bound that only adds to the runs as a test of the built-in rules.
+const TESTED_WORLDS: usize = 5_000;
+
+/// The cost of a step that is executed, in steps that come from a cache.
+const UNCACHED_COST: u128 = 10;
+
+/// Returns true if the exact engine reuses the results of steps.
+pub(super) fn caches_steps(system: &System) -> bool {
+    system.relates_rows() || system.uses_time()
+}
+
+impl BoundBudget {
+    pub(super) fn worlds_in(self, system: &System, bound: &Bound) -> usize {
+        let worlds = if system.uses_time() { self.worlds_with_time } else { self.worlds };
+        let steps = if caches_steps(system) { self.steps } else { self.steps / UNCACHED_COST };
+        let affordable = steps / command_count(system, bound).max(1);
+        worlds.min(affordable.try_into().unwrap_or(usize::MAX))
+    }
+}
+
+/// A plan in progress.
+pub(super) struct PlanRun<'a> {
+    pub(super) plan: CheckPlan<'a>,
+    pub(super) declaration: &'a Declaration,
+    pub(super) options: &'a Options,
+    make: MakeSubject<'a>,
+    pub(super) started: Instant,
+    /// False if the caller has chosen between a bound and the proofs.
+    pub(super) is_whole: bool,
+    pub(super) evidence: Evidence,
+}
+
+pub(super) fn check(
+    plan: CheckPlan<'_>,
+    declaration: &Declaration,
+    options: &Options,
+    make: MakeSubject<'_>,
+) -> Result<Report, CommandError> {
+    let is_whole = !plan.is_restricted && options.bound.is_none() && !options.unbounded.enabled;
+    let evidence = Evidence::default();
+    let mut run = PlanRun { plan, declaration, options, make, started: Instant::now(), is_whole, evidence };
+
+    if options.unbounded.enabled || declaration.system.bounds.is_empty() {
+        run.prove(options.bound.as_deref(), false)?;
+    } else {
+        run.search_chosen_bound()?;
+        run.search_other_bounds()?;
+        run.prove_beyond_bounds()?;
+    }
+    Ok(run.report().expect("the first method has left a report"))
+}
+
+impl PlanRun<'_> {
+    fn search_chosen_bound(&mut self) -> Result<(), CommandError> {
+        let (_, bound) = self.declaration.bound(self.options.bound.as_deref())?;
+        self.announce(&format!("bound {}", bound.name));
+
+        let report = self.search(self.declaration, self.options)?;
+        self.evidence.lacks_room_for = self.command_without_room(&report);
+        self.evidence.chosen = Some(report);
+        Ok(())
+    }
+
+    fn search_other_bounds(&mut self) -> Result<(), CommandError> {
+        let system = &self.declaration.system;
+        let (chosen, _) = self.declaration.bound(self.options.bound.as_deref())?;
+
+        for (_, bound) in system.bounds.iter().enumerate().filter(|(index, _)| *index != chosen) {
+            let needs_coverage = self.needs_coverage();
+            if !(self.is_whole || needs_coverage) || self.stop().is_some() {
+                break;
+            }
+            self.announce(&format!("bound {}", bound.name));
+
+            let budget = if needs_coverage { FOR_COVERAGE } else { FOR_VIOLATIONS };
+            let mut options = self.remaining(Some(bound.name.as_str()));
+            options.limits.worlds.get_or_insert(budget.worlds_in(system, bound));
+            let report = unless_refused(self.search(self.declaration, &options))?;
+            self.evidence.others.push((bound.name.text.clone(), report));
+        }
+        Ok(())
+    }
+
+    /// Applies the methods that need no bound, once for each set of first rows and delays that some bound assumes.
+    fn prove_beyond_bounds(&mut self) -> Result<(), CommandError> {
+        let system = self.declaration.system.as_declared();
+        let lacks_room = self.evidence.lacks_room_for.is_some();
+        if (self.is_whole || lacks_room) && self.stop().is_none() {
+            unless_refused(self.prove(self.options.bound.as_deref(), !lacks_room))?;
+        }
+        if !self.is_whole {
+            return Ok(());
+        }
+
+        let assumptions = |bound: &Bound| (first_worlds(system, bound), bound.delay.clone());
+        let mut covered = vec![assumptions(&system.bounds[0])];
+        for bound in &system.bounds[1..] {
+            let own = assumptions(bound);
+            if !covered.contains(&own) && self.stop().is_none() {
+                covered.push(own);
+                unless_refused(self.prove(Some(bound.name.as_str()), true))?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Applies those methods under the assumptions of one bound. If they only `add` to the searches of the bounds, they
+    /// seek proofs and counterexamples, and no examples.
+    fn prove(&mut self, bound: Option<&str>, adds: bool) -> Result<(), CommandError> {
+        let options = self.remaining(bound);
+        let known = self.report();
+        let index = self.evidence.proofs.len();
+
+        with_check(self.declaration, &options, self.make, |mut check| {
+            check.prepare()?;
+            check.select(&|name| self.plan.selects(name));
+            if adds && let Some(known) = &known {
+                check.add_to(known);
+            }
+
+            for method in ProofMethod::in_order(self.is_whole) {
+                if !check.needs(method) {
+                    continue;
+                }
+                self.announce(method.name());
+                match method {
+                    ProofMethod::SmallBound(rows) => self.search_small_bound(&mut check, rows),
+                    ProofMethod::RemainingInBound if adds || self.declaration.system.bounds.is_empty() => {
+                        self.search_bounds_of_runs(&mut check);
+                    }
+                    ProofMethod::RemainingInBound => self.search_remaining(&mut check)?,
+                    _ => check.apply(method),
+                }
+                if self.plan.observer.is_some() {
+                    self.evidence.set_proof(index, check.report());
+                }
+            }
+            self.evidence.set_proof(index, check.report());
+            Ok(())
+        })?
+    }
+
+    /// Searches the chosen bound for the rules that no other method has decided.
+    fn search_remaining(&self, check: &mut UnboundedCheck<'_>) -> Result<(), CommandError> {
+        let mut options = self.remaining(self.options.bound.as_deref());
+        if check.needs_bound_only_as_test() {
+            options.limits.worlds.get_or_insert(TESTED_WORLDS);
+        }
+
+        check.fall_back_on(match &self.evidence.chosen {
+            Some(report) => report.clone(),
+            None => self.search(self.declaration, &options)?,
+        });
+        Ok(())
+    }
+
+    /// Searches a bound for the selected rules.
+    pub(super) fn search(&self, declaration: &Declaration, options: &Options) -> Result<Report, CommandError> {
+        let selected = with_rules(declaration, &|rule| self.plan.selects(rule.name.as_str()));
+        check_within_bound(&selected, options, Box::new(self.make))
+    }
+
+    /// Returns the options for a bound, with the time that is left.
+    pub(super) fn remaining(&self, bound: Option<&str>) -> Options {
+        let mut options = Options { bound: bound.map(str::to_owned), ..self.options.clone() };
+        options.limits.time = options.limits.time.map(|time| time.saturating_sub(self.started.elapsed()));
+        options
+    }
+
+    /// Returns the reason to start no further method, if there is one.
+    fn stop(&self) -> Option<Stop> {
+        if self.options.limits.fail_fast && self.report().is_some_and(|it| it.verdict == Verdict::Violated) {
+            return Some(Stop::Violation);
+        }
+        self.options.limits.over(self.started, &self.options.watch)
+    }
+
+    fn needs_coverage(&self) -> bool {
+        let is_vacuous = |report: &Report| report.verdict == Verdict::Vacuous && report.steps > 0;
+        self.evidence.chosen.as_ref().is_some_and(is_vacuous)
+            && self.evidence.other_reports().all(|other| other.verdict != Verdict::Violated)
+            && self.report().as_ref().is_some_and(is_vacuous)
+    }
+
+    fn announce(&self, method: &str) {
+        if let Some(observer) = self.plan.observer {
+            observer(&PlanProgress { method, report: self.report().as_ref() });
+        }
+    }
+
+    /// Names a command whose messages have found no room, if a proof may take the place of the search. A design that sends
+    /// ever new messages fills any room, and a proof needs none.
+    fn command_without_room(&self, report: &Report) -> Option<String> {
+        let options = self.options;
+        let is_allowed = (self.is_whole || options.unbounded.after_full_room) && options.engine == EngineChoice::Exact;
+        let is_limited = !matches!(options.limits, Limits { depth: None, worlds: None, .. })
+            || report.incomplete.as_ref()?.contains(Stop::Memory.reason());
+        let has_liveness = report.rules.iter().any(|rule| rule.kind == Kind::Eventually);
+        if report.verdict != Verdict::Incomplete || !is_allowed || is_limited || has_liveness {
+            return None;
+        }
+
+        let states = &report.coverage.reached.states;
+        let is_full =
+            |inbox: &Inbox| [Inbox::FULL, Inbox::MERGED].iter().any(|it| states.contains(&(inbox.keys.0, *it)));
+        let command = report.declaration.system.commands.iter().find(|it| it.inbox.as_ref().is_some_and(is_full))?;
+        Some(command.name.text.clone())
+    }
+}
+
+/// Returns `None` if a method finds the declaration too large. The report shows the gap that this leaves.
+fn unless_refused<T>(result: Result<T, CommandError>) -> Result<Option<T>, CommandError> {
+    match result {
+        Err(error) if error.exit == Exit::Internal => Err(error),
+        result => Ok(result.ok()),
+    }
+}

@@ -1,0 +1,41 @@
+//! The outcomes that a rule over steps passes over, because it needs the row before and after the step.
+
+use crate::report::{Report, RuleReport};
+use selvedge_spec::ir::{CommandId, Effect, RuleBody};
+
+impl Report {
+    /// Warns of each rule that would be violated if it did not skip an outcome.
+    pub(super) fn warnings_of_skipped_steps(&self) -> Vec<String> {
+        let mut warnings = Vec::new();
+        for rule in self.rules.iter().filter(|rule| rule.path.is_none()) {
+            if let Some(outcome) = self.coverage.reached.false_where_skipped.get(&rule.name) {
+                let reason = "a rule over steps needs the row before and after the step";
+                warnings.push(format!("`{outcome}` would break `{}`, but is skipped: {reason}.", rule.name));
+            }
+        }
+        warnings
+    }
+
+    /// Names the outcomes that a rule selects, but in which its row is created or deleted. For a rule about one command,
+    /// also those that can answer without a row.
+    pub(super) fn skipped_outcomes(&self, rule: &RuleReport) -> Vec<String> {
+        let Some(RuleBody::Step(body)) = self.declared(rule).map(|rule| &rule.body) else { return Vec::new() };
+        let commands = self.declaration.system.as_declared().commands.iter().enumerate();
+
+        let mut names = Vec::new();
+        for (_, command) in commands.filter(|(index, _)| body.command.is_none_or(|only| only == CommandId(*index))) {
+            for id in command.outcome_ids().filter(|id| body.outcome.is_none_or(|only| only == *id)) {
+                let outcome = command.outcome(id);
+                let lacks_row = body.command.is_some() && command.answers.absent.contains(&id);
+                let mut changes = outcome.changes(command.entity).filter(|change| change.entity == body.entity);
+
+                if changes.any(|change| change.effect.creates() || matches!(change.effect, Effect::Delete)) {
+                    names.push(format!("{}.{}", command.name, outcome.name));
+                } else if lacks_row {
+                    names.push(format!("{}.{} without a row", command.name, outcome.name));
+                }
+            }
+        }
+        names
+    }
+}
