@@ -5,15 +5,20 @@ use super::output::{self, OutputFormat};
 use super::progress::MutantProgress;
 use super::signals::CaughtSignals;
 use super::target::Targets;
-use crate::seeded_faults::{self, SurveyWatch};
+use crate::seeded_faults::{self, OwnRules, SurveyWatch};
 use clap::Args;
-use selvedge_engine::check::all_threads;
-use selvedge_engine::declaration::CommandError;
-use selvedge_engine::rules::rules_of;
-use selvedge_engine::verdict::Exit;
-use selvedge_spec::names::nearest;
+use selvedge_engine::check::{CheckPlan, Options, all_threads};
+use selvedge_engine::declaration::{CommandError, Declaration};
+use selvedge_engine::internal::require_rules;
+use selvedge_engine::report::Style;
+use selvedge_engine::report::internal::violation_text;
+use selvedge_engine::verdict::{Exit, Verdict};
 use std::collections::BTreeSet;
 use std::num::NonZero;
+use std::sync::Arc;
+
+/// The most worlds of each search in the check of the unchanged declaration. The survey searches its own bound to the end.
+const MAX_WORLDS: usize = 50_000;
 
 #[derive(Debug, Args)]
 pub(super) struct MutantsArgs {
@@ -44,29 +49,53 @@ pub(super) struct MutantsArgs {
 /// Seeds every fault in a system and reports which rule finds it.
 pub(super) fn mutants(args: &MutantsArgs, targets: Targets<'_>) -> Result<Exit, CommandError> {
     let declaration = targets.find(&args.target)?.declaration;
-    let names: Vec<String> = rules_of(&declaration.system).into_iter().map(|rule| rule.name).collect();
-    for name in &args.without {
-        if !names.contains(name) {
-            let near = nearest(name, names.iter().map(String::as_str));
-            let near = near.map_or(String::new(), |near| format!(", did you mean `{near}`?"));
-            return Err(CommandError::usage(format!("no rule is called `{name}`{near}")));
-        }
-    }
+    require_rules(&declaration, &args.without)?;
     let without: BTreeSet<String> = args.without.iter().cloned().collect();
     let threads = args.threads.map_or_else(all_threads, NonZero::get);
     let signals = CaughtSignals::new()?;
     let watch = &signals.watch();
     let progress = MutantProgress::start(&declaration.system.name.text, &args.progress);
     let observer = SurveyWatch { watch, progress: &|begun, all| progress.show(begun, all) };
+    if args.bound.is_none() {
+        require_no_violation(
+            &declaration,
+            Options { threads: Some(threads), watch: Arc::clone(watch), ..Options::default() },
+        )?;
+    }
+
     let survey = if args.unbounded {
         seeded_faults::run_unbounded(&declaration, &without, threads, observer)?
     } else {
         seeded_faults::run_watched(&declaration, args.bound.as_deref(), &without, threads, observer)?
     };
+    drop(progress);
+
+    let progress = MutantProgress::start("the declared rules alone", &args.progress);
+    let observer = SurveyWatch { watch, progress: &|begun, all| progress.show(begun, all) };
+    let own = OwnRules::of(&declaration, &survey, threads, observer)?;
     drop((progress, signals));
+
     output::print(&match args.format {
-        OutputFormat::Text => seeded_faults::text(&survey, args.verbose),
-        OutputFormat::Json => seeded_faults::json(&survey),
+        OutputFormat::Text => seeded_faults::text_with(&survey, own.as_ref(), args.verbose),
+        OutputFormat::Json => seeded_faults::json_with(&survey, own.as_ref()),
     })?;
     Ok(if watch.is_interrupted() { Exit::Interrupted } else { survey.exit() })
+}
+
+/// Fails with the counterexample if any method refutes a rule of the unchanged declaration.
+fn require_no_violation(declaration: &Declaration, mut options: Options) -> Result<(), CommandError> {
+    options.limits.fail_fast = true;
+    options.limits.worlds = Some(MAX_WORLDS);
+    let report = match CheckPlan::new().check_interpreted(declaration, &options) {
+        // Random runs do not mind a bound that is too large, and a survey within it says so itself.
+        Err(error) if error.exit == Exit::Usage => return Ok(()),
+        result => result?,
+    };
+    let refuted = report.rules.iter().find(|rule| rule.verdict == Verdict::Violated && rule.path.is_some());
+    let Some(rule) = refuted else { return Ok(()) };
+
+    let path = violation_text(&report, rule, Style { colour: false, width: 100, verbose: false });
+    let message =
+        format!("error: `{}` violates `{}` without any fault\n{}", declaration.path, rule.name, path.trim_end());
+    Err(CommandError { message, exit: Exit::Violated })
 }

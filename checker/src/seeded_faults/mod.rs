@@ -19,6 +19,7 @@ mod effects;
 mod guards;
 mod moves;
 mod outcomes;
+mod own_rules;
 mod planted;
 mod render;
 mod rewrite;
@@ -27,7 +28,9 @@ mod sources;
 mod subject;
 mod views;
 
+pub(crate) use own_rules::OwnRules;
 pub use render::{json, text};
+pub(crate) use render::{json_with, text_with};
 pub(crate) use run::run_unbounded;
 pub use run::{Case, MutantResult, Proof, Survey, SurveyWatch, run, run_watched};
 

@@ -213,7 +213,11 @@ fn survey(
     observer: SurveyWatch<'_>,
 ) -> Result<Survey, CommandError> {
     let mutants = mutants_of(&declaration.system);
-    let mut results = results(declaration, bounds, &mutants, without, threads, observer)?;
+    let results = for_each_mutant(declaration, &mutants, threads, observer, &|declaration, mutant| {
+        let runner = MutantRunner { declaration, without, watch: observer.watch };
+        bounds.map_or_else(|| runner.check_without_bound(mutant), |bounds| runner.check(bounds, mutant))
+    })?;
+    let mut results: Vec<_> = results.into_iter().map(|result| result.unwrap_or(MutantResult::Interrupted)).collect();
     if bounds.is_none() {
         MutantRunner { declaration, without, watch: observer.watch }.check_in_shared_runs(&mutants, &mut results)?;
     }
@@ -229,33 +233,28 @@ fn survey(
     })
 }
 
-/// The result of each mutant, in order, for any number of threads.
-fn results(
+/// The result of each mutant, in order, for any number of threads; `None` after an interruption.
+pub(super) fn for_each_mutant<T: Send>(
     declaration: &Declaration,
-    bounds: Option<&Bounds>,
     mutants: &[Mutant],
-    without: &BTreeSet<String>,
     threads: usize,
     observer: SurveyWatch<'_>,
-) -> Result<Vec<MutantResult>, CommandError> {
+    check: &(impl Fn(&Declaration, &Mutant) -> Result<T, CommandError> + Sync),
+) -> Result<Vec<Option<T>>, CommandError> {
     let next = AtomicUsize::new(0);
     let (path, text) = (&declaration.path, &declaration.text);
     let work = || {
         // The spans of a declaration cannot be sent to other threads, so each thread parses it again.
         let declaration = Declaration::parse(path, text, false)?;
-        let runner = MutantRunner { declaration: &declaration, without, watch: observer.watch };
         let mut results = Vec::new();
         while let Some((index, mutant)) = next_item(&next, mutants) {
-            let mut result = MutantResult::Interrupted;
+            let mut result = None;
             if !observer.watch.is_interrupted() {
                 (observer.progress)(index, mutants.len());
-                let found = match bounds {
-                    Some(bounds) => runner.check(bounds, mutant)?,
-                    None => runner.check_without_bound(mutant)?,
-                };
+                let found = check(&declaration, mutant)?;
                 // A search that was cut off may have missed the rule that kills the mutant.
                 if !observer.watch.is_interrupted() {
-                    result = found;
+                    result = Some(found);
                 }
             }
             results.push((index, result));
@@ -266,8 +265,7 @@ fn results(
         let running: Vec<_> = (0..threads.clamp(1, mutants.len().max(1))).map(|_| scope.spawn(work)).collect();
         running.into_iter().map(|handle| handle.join().unwrap_or_else(|_| Err(panicked()))).collect()
     });
-    let mut results: Vec<(usize, MutantResult)> =
-        done.into_iter().collect::<Result<Vec<_>, _>>()?.into_iter().flatten().collect();
+    let mut results: Vec<_> = done.into_iter().collect::<Result<Vec<_>, _>>()?.into_iter().flatten().collect();
     results.sort_by_key(|(index, _)| *index);
     Ok(results.into_iter().map(|(_, fate)| fate).collect())
 }

@@ -1,6 +1,6 @@
 //! The results of all mutants as JSON.
 
-use super::super::{Case, MutantResult, Survey};
+use super::super::{Case, MutantResult, OwnRules, Survey};
 use super::{Counts, by_operator, why};
 use serde::Serialize;
 
@@ -18,6 +18,8 @@ struct SurveyDocument<'a> {
     counts: Counts,
     operators: Vec<OperatorEntry>,
     mutants: Vec<MutantEntry<'a>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    declared_rules: Option<&'a OwnRules>,
 }
 
 #[derive(Serialize)]
@@ -68,6 +70,11 @@ struct ProofEntry<'a> {
 /// The results as one JSON object.
 #[must_use]
 pub fn json(survey: &Survey) -> String {
+    json_with(survey, None)
+}
+
+/// The same, with what the declared rules find by themselves.
+pub(crate) fn json_with(survey: &Survey, declared_rules: Option<&OwnRules>) -> String {
     let operator = |(name, says, counts)| OperatorEntry { name, says, counts };
     let document = SurveyDocument {
         schema_version: SCHEMA_VERSION,
@@ -79,6 +86,7 @@ pub fn json(survey: &Survey) -> String {
         counts: Counts::count(&survey.cases),
         operators: by_operator(survey).into_iter().map(operator).collect(),
         mutants: survey.cases.iter().map(entry).collect(),
+        declared_rules,
     };
     let mut text = serde_json::to_string_pretty(&document).unwrap_or_default();
     text.push('\n');

@@ -4,7 +4,9 @@ mod json;
 mod text;
 
 pub use json::json;
+pub(crate) use json::json_with;
 pub use text::text;
+pub(crate) use text::text_with;
 
 use super::{Case, MutantResult, OPERATORS, Survey};
 use serde::Serialize;

@@ -1,15 +1,23 @@
 //! The results of all mutants as text for people.
 
-use super::super::{Case, MutantResult, Proof, Survey};
+use super::super::{Case, MutantResult, OwnRules, Proof, Survey};
 use super::{Counts, by_operator, why};
 use crate::seeded_faults::run::NO_BOUND;
 use selvedge_engine::support::numbers::plural;
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
+/// The most faults that are listed as missed by the declared rules, unless all are asked for.
+const MAX_MISSED: usize = 20;
+
 /// The results as text; `verbose` includes the killed mutants.
 #[must_use]
 pub fn text(survey: &Survey, verbose: bool) -> String {
+    text_with(survey, None, verbose)
+}
+
+/// The same, with what the declared rules find by themselves.
+pub(crate) fn text_with(survey: &Survey, own: Option<&OwnRules>, verbose: bool) -> String {
     let mut text = format!("{} ({})\n", survey.system, survey.path);
     let scope = if survey.bounds.is_empty() { within(NO_BOUND) } else { format!("within {}", quoted(&survey.bounds)) };
     let _ = writeln!(text, "mutants of the interpreted declaration {scope}");
@@ -28,8 +36,26 @@ pub fn text(survey: &Survey, verbose: bool) -> String {
     }
     results(&mut text, survey, "undecided", undecided);
     results(&mut text, survey, "survived", survived);
+    if let Some(own) = own {
+        own_rules(&mut text, own, verbose);
+    }
     let _ = writeln!(text, "{}", summary(survey));
     text
+}
+
+fn own_rules(text: &mut String, own: &OwnRules, verbose: bool) {
+    let OwnRules { scope, found, missed } = own;
+    if !missed.is_empty() {
+        let shown = if verbose { missed.len() } else { missed.len().min(MAX_MISSED) };
+        let _ = writeln!(text, "found only by the comparison with the declaration\n  {}", missed[..shown].join("\n  "));
+        if shown < missed.len() {
+            let _ = writeln!(text, "  and {} more, which `--verbose` lists", missed.len() - shown);
+        }
+        text.push('\n');
+    }
+
+    let all = plural(found.len() + missed.len(), "fault");
+    let _ = writeln!(text, "the declared rules alone find {} of {all} in the declaration, {scope}", found.len());
 }
 
 fn quoted(names: &[String]) -> String {
@@ -131,17 +157,11 @@ fn summary(survey: &Survey) -> String {
     if planted == 0 {
         return "no mutants: there is nothing to change".to_owned();
     }
-    let are_all_found = survived == 0 && undecided == 0;
-    let verdict = if are_all_found && !survey.bounds.is_empty() {
-        "survived: the rules find every fault that this bound can show"
-    } else {
-        "survived"
-    };
     let undecided = if undecided > 0 { format!(", {undecided} undecided") } else { String::new() };
     let is_interrupted = survey.cases.iter().any(|case| case.fate == MutantResult::Interrupted);
     let interrupted = if is_interrupted { "; interrupted" } else { "" };
     format!(
-        "{}: {killed} killed, {equivalent} proved equivalent{undecided}, {survived} {verdict}{interrupted}",
+        "{}: {killed} killed, {equivalent} proved equivalent{undecided}, {survived} survived{interrupted}",
         plural(planted, "mutant")
     )
 }
