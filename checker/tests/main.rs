@@ -11,6 +11,7 @@ mod manual;
 mod migrations;
 mod mutants;
 mod outside;
+mod plan;
 mod random;
 mod reports;
 mod repository;

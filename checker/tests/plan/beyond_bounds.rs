@@ -1,0 +1,165 @@
+//! A bound adds evidence, and only a counterexample that keeps the assumptions of one makes its verdict worse.
+
+use super::{ALARM, HOTEL, PRIVATE, assert_rule, planned, with_items, without_solver};
+use crate::unbounded::support::{checked, declared, has_z3, is_proved, shown};
+use selvedge_engine::check::{CheckPlan, Options, PlanProgress};
+use selvedge_engine::verdict::Verdict::{Holds, Incomplete, Vacuous, Violated};
+use std::cell::RefCell;
+
+const ONE: &str = "bound one { Guest: 1; room: {1}; }";
+const TWO: &str = "bound two { Guest: 2; room: {1}; }";
+
+#[test]
+fn a_fault_beyond_the_bound_is_found_unless_only_the_bound_is_meant() {
+    let text = with_items(HOTEL, &[PRIVATE, ONE]);
+    let report = assert_rule(&text, "private", Violated);
+    assert!(shown(&report).contains("`within one`") && shown(&report).contains("`--bound one`"));
+
+    let chosen = planned(&text, &Options { bound: Some("one".to_owned()), ..Options::default() });
+    assert_eq!((chosen.verdict, chosen.worlds, &chosen.bound), (Holds, report.worlds, &report.bound));
+    assert_eq!(checked(&declared(&text), &Options::default()).verdict, Holds);
+    assert_rule(&text.replace("private:", "private within one:"), "private", Holds);
+}
+
+#[test]
+fn every_bound_is_searched() {
+    let text = with_items(HOTEL, &[&PRIVATE.replace(':', " within two:"), ONE, TWO]);
+    let report = assert_rule(&text, "private", Violated);
+    assert_eq!(report.scope("private").and_then(|scope| scope.bound.as_deref()), Some("two"));
+
+    assert_rule(&with_items(HOTEL, &["always few within two: count(g in Guest) < 3;", ONE, TWO]), "few", Holds);
+}
+
+#[test]
+fn a_missing_example_in_a_further_bound_is_named_and_fails_only_if_its_rule_is_selected() {
+    let text = with_items(HOTEL, &["reach pair within one: count(g in Guest) == 2;", TWO, ONE]);
+    let report = planned(&text, &without_solver());
+    assert!(report.verdict == Holds && shown(&report).contains("see `--bound one`"), "{}", shown(&report));
+
+    let rules = ["pair".to_owned()];
+    let selected = CheckPlan::new().only_rules(&rules).check_interpreted(&declared(&text), &without_solver());
+    assert_eq!(selected.expect("the rule exists").verdict, Violated);
+}
+
+#[test]
+fn a_counterexample_keeps_the_delays_of_some_bound() {
+    let rule = "always punctual: all a in Alarm: a in On implies now <= a.next + 1min;";
+    let prompt = "bound prompt { Ring.delay: 1s; }";
+    let report = assert_rule(&with_items(ALARM, &[rule, prompt]), "punctual", Holds);
+    assert_eq!(report.verdict, Holds);
+
+    assert_rule(&with_items(ALARM, &[rule, prompt, "bound slow {}"]), "punctual", Violated);
+}
+
+#[test]
+fn a_counterexample_starts_with_the_first_rows_of_some_bound() {
+    let rule = "always hosted: all g in Guest: g.room == 1 || (some h in Guest: h.room == 1);";
+    let started = "bound started { Guest: 2; room: {1, 2}; start { Guest[1] in Here { room = 1 } } }";
+    assert_rule(&with_items(HOTEL, &[rule, started]), "hosted", Holds);
+    assert_rule(&with_items(HOTEL, &[rule, started, ONE]), "hosted", Violated);
+}
+
+#[test]
+fn a_missing_proof_and_an_unfinished_bound_show_in_the_headline_and_pass() {
+    let rule = "always patient: all a in Alarm: a in Off implies a.rings >= 30;";
+    let text = with_items(ALARM, &[rule, "bound one {}"]);
+    assert!(shown(&planned(&text, &without_solver())).starts_with("alarm, bound one: holds (1 not proved)\n"));
+    assert!(!has_z3() || is_proved(&planned(&text, &Options::default()), "patient"));
+
+    let mut options = without_solver();
+    options.limits.worlds = Some(20);
+    let report = planned(&with_items(HOTEL, &[ONE, "bound many { Guest: 9; }"]), &options);
+    assert!(shown(&report).starts_with("hotel, bound one: holds (1 bound not finished)\n"), "{}", shown(&report));
+}
+
+#[test]
+fn a_proof_does_not_excuse_a_bound_that_is_too_small_or_was_cut_short() {
+    let text = with_items(HOTEL, &["always high: all g in Guest: g.room > 5 implies g.room > 3;", TWO]);
+    assert_eq!(assert_rule(&text, "high", Vacuous).verdict, Vacuous);
+
+    let mut options = without_solver();
+    options.limits.depth = Some(1);
+    assert_eq!(planned(&text, &options).verdict, Incomplete);
+}
+
+#[test]
+fn a_violation_after_the_room_for_messages_is_full_is_kept() {
+    let text = "context mirror {
+        newtype Version(Int in 0..=20);
+        entity Page { key id: Int; written: Version; copied: Version; states initial final Here; }
+        event Written { id: Int, version: Version }
+        command Write(id: Int) on Page[id] {
+            made when absent => create, set { written = 0, copied = 0 };
+            next when self.written < 20 => set { written = self.written + 1 }, emit Written { version = self.written + 1 };
+            full otherwise => keep;
+        }
+        command Mirror(id: Int, version: Version) on Page[id] from Written {
+            done when present => set { copied = input.version };
+            lost when absent => keep;
+        }
+        always close: all p in Page: p.written < p.copied + 4;
+        bound narrow { Mirror.messages: 1; }
+    }";
+    assert_eq!(checked(&declared(text), &Options::default()).verdict, Incomplete);
+    assert_rule(text, "close", Violated);
+}
+
+#[test]
+fn an_observer_sees_a_violation_before_the_later_methods_and_fail_fast_skips_them() {
+    let rules = "never twice: some a in Alarm: a.rings == 2; always few: all a in Alarm: a.rings < 31;";
+    for bound in ["", "bound one {}"] {
+        for fail_fast in [false, true] {
+            let later = RefCell::new(Vec::new());
+            let observer = |state: &PlanProgress<'_>| {
+                if state.report.is_some_and(|report| report.verdict == Violated) {
+                    later.borrow_mut().push(format!("{}: {}", state.method, state.open_rules().join(" ")));
+                }
+            };
+            let mut options = without_solver();
+            options.limits.fail_fast = fail_fast;
+
+            let declaration = declared(&with_items(ALARM, &[rules, bound]));
+            let report = CheckPlan::new().observed_by(&observer).check_interpreted(&declaration, &options);
+            assert_eq!(report.expect("it can be checked").verdict, Violated);
+
+            let later = later.into_inner();
+            assert!(
+                if fail_fast { later.is_empty() } else { later.contains(&"inference: few".to_owned()) },
+                "{later:?}"
+            );
+        }
+    }
+}
+
+#[test]
+fn an_interruption_keeps_the_verdicts_and_the_failing_steps_so_far() {
+    if !has_z3() {
+        return;
+    }
+    let rules = "always few: all a in Alarm: a.rings < 31; never odd: some a in Alarm: a.rings == 7;";
+    let text = with_items(ALARM, &[rules]).replace("self.rings + 1", "self.rings + 2").replace("< 30", "< 29");
+
+    let options = Options::default();
+    let observer = |state: &PlanProgress<'_>| {
+        if state.method == "inference" {
+            options.watch.interrupt();
+        }
+    };
+    let report = CheckPlan::new().observed_by(&observer).check_interpreted(&declared(&text), &options);
+    let report = report.expect("it can be checked");
+    assert!(is_proved(&report, "few") && shown(&report).contains("rings: 5"), "{}", shown(&report));
+}
+
+#[test]
+fn a_rule_that_is_not_selected_is_never_assumed_without_a_proof() {
+    if !has_z3() {
+        return;
+    }
+    let rules = "always lemma: all a in Alarm: a.rings < 5; never ends: some a in Alarm: a in Off;";
+    let selected = ["ends".to_owned()];
+    let plan = CheckPlan::new().only_rules(&selected);
+    let report = plan.check_interpreted(&declared(&with_items(ALARM, &[rules])), &Options::default());
+
+    let rules: Vec<_> = report.expect("the rule exists").rules.into_iter().map(|it| (it.name, it.verdict)).collect();
+    assert_eq!(rules, [("ends".to_owned(), Violated)]);
+}

@@ -1,0 +1,93 @@
+//! The plain command: its short report, `--rule`, and paths from beyond the bound.
+
+use super::{HOTEL, PRIVATE, with_items};
+use crate::commands::support::{Ran, Scratch, run_in};
+use crate::unbounded::support::has_z3;
+
+const STAYS: &str = "always stays: step of Guest: after.room == before.room;";
+
+fn run_on(text: &str, command: &str, options: &[&str]) -> Ran {
+    let scratch = Scratch::new("plan");
+    scratch.file("a.life", text);
+    run_in(scratch.directory(), &[&[command, "a.life", "--quiet"], options].concat())
+}
+
+#[test]
+fn only_the_named_rules_are_checked() {
+    for bound in ["", "bound two { Guest: 2; }"] {
+        let text = with_items(HOTEL, &[PRIVATE, STAYS, bound]);
+        let passed = run_on(&text, "check", &["--rule", "stays", "--fail-fast"]);
+        assert!(
+            passed.exit == 0 && passed.out.contains(" left out)") && !passed.out.contains("private"),
+            "{}",
+            passed.out
+        );
+        assert_eq!(run_on(&text, "check", &["--rule", "stays", "--rule", "private"]).exit, 1);
+
+        let mistyped = run_on(&text, "check", &["--rule", "privat"]);
+        assert!(mistyped.exit == 2 && mistyped.err.contains("did you mean `private`?"), "{}", mistyped.err);
+    }
+}
+
+#[test]
+fn a_rule_over_steps_names_the_outcomes_that_it_passes_over() {
+    let out = run_on(&with_items(HOTEL, &[STAYS]), "check", &[]).out;
+    assert!(out.contains("        not evaluated at Enter.came\n"), "{out}");
+
+    let moving = HOTEL.replace("when absent || present => keep", "otherwise => set { room = 1 }");
+    for bound in ["", "bound one { room: {1}; }"] {
+        let text = with_items(&moving, &["always low: step of Guest by Enter: after.room < 9;", bound]);
+        let warned = run_on(&text, "check", &[]);
+        assert!(warned.exit == 0 && warned.out.contains(": holds (1 false at a skipped step)\n"), "{}", warned.out);
+        assert!(run_on(&text.replace("{ room }", "{ room = 2 }"), "check", &[]).out.contains(": holds\n"));
+    }
+}
+
+#[test]
+fn samples_are_not_called_complete() {
+    let text = with_items(HOTEL, &[]);
+    assert!(run_on(&text, "check", &["-v"]).out.contains(" · complete\n"));
+
+    let computed = text.replace("came when absent", "came when absent && input.room % 2 == 0");
+    assert!(run_on(&computed, "check", &["-v", "--solver", "absent"]).out.contains(" · sampled\n"));
+}
+
+#[test]
+fn a_path_from_beyond_the_bound_is_replayed() {
+    let scratch = Scratch::new("plan-replay");
+    scratch.file("a.life", with_items(HOTEL, &[PRIVATE, "bound one { Guest: 1; }"]));
+    assert_eq!(run_in(scratch.directory(), &["check", "a.life", "--report", "json=a.json"]).exit, 1);
+
+    let replayed = run_in(scratch.directory(), &["replay", "a.json"]);
+    assert!(replayed.exit == 0 && replayed.out.contains("private"), "{}", replayed.text());
+}
+
+#[test]
+fn mutants_fail_if_the_unchanged_declaration_breaks_a_rule_beyond_its_bound() {
+    let ran = run_on(&with_items(HOTEL, &[PRIVATE, "bound one { Guest: 1; }"]), "mutants", &[]);
+    assert!(ran.exit == 1 && ran.err.contains("2. Enter("), "{}", ran.text());
+}
+
+#[test]
+fn mutants_tell_what_the_declared_rules_miss() {
+    let guarded = HOTEL.replace("came when absent", "came when absent && !(some g in Guest: g.room == input.room)");
+    for bound in ["", "bound two { Guest: 2; }"] {
+        for (rule, list) in [(PRIVATE, "found"), ("", "missed")] {
+            let out = run_on(&with_items(&guarded, &[rule, bound]), "mutants", &["--format", "json"]).out;
+            let survey: serde_json::Value = serde_json::from_str(&out).expect("it is JSON");
+            assert!(survey["declared_rules"][list].to_string().contains("guard-part-dropped:Enter.came"), "{out}");
+            assert_eq!(survey["declared_rules"]["found"] == serde_json::json!([]), rule.is_empty(), "{out}");
+        }
+    }
+}
+
+#[test]
+#[ignore = "slow: checks a whole service"]
+fn the_service_template_is_refuted_if_its_waiting_list_forgets_paid_seats() {
+    let template = include_str!("../../../examples/tickets/src/lifecycle.life");
+    let oversold = template.replace("self.show && b in Occupying", "self.show && b in Unpaid");
+    if has_z3() {
+        let ran = run_on(&oversold, "check", &["--fail-fast"]);
+        assert!(ran.exit == 1 && ran.out.contains("violated   always never_oversold"), "{}", ran.out);
+    }
+}

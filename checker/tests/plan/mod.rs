@@ -1,0 +1,57 @@
+//! The plain check, which uses every method.
+
+mod beyond_bounds;
+mod command;
+mod derived;
+mod laws;
+
+use crate::unbounded::support::{declared, rule, shown};
+use selvedge_engine::check::{CheckPlan, Options};
+use selvedge_engine::report::Report;
+use selvedge_engine::verdict::Verdict;
+
+/// Nothing keeps two guests from taking one room.
+const HOTEL: &str = "context hotel {
+    entity Guest { key id: Int; room: Int; states initial final Here; }
+    command Enter(id: Int, room: Int) on Guest[id] { came when absent => create, set { room }; again when absent || present => keep; }
+    ITEMS
+}";
+
+const PRIVATE: &str = "always private: unique(g.room for g in Guest);";
+
+/// A timer counts to 30.
+const ALARM: &str = "context alarm {
+    newtype Rings(Int in 0..=530);
+    entity Alarm { key id: Int; rings: Rings; next: Timestamp; states initial On, final Off; move end: On -> Off; }
+    command Set(id: Int) on Alarm[id] { made when absent => create, set { rings = 0, next = now + 1h }; again otherwise => keep; }
+    command Ring(id: Int) on Alarm[id] due self.next when in On {
+        rang when self.rings < 30 => set { rings = self.rings + 1, next = now + 1h };
+        ended otherwise => move end;
+    }
+    ITEMS
+}";
+
+fn with_items(text: &str, items: &[&str]) -> String {
+    text.replace("ITEMS", &items.join("\n"))
+}
+
+fn without_solver() -> Options {
+    let mut options = Options::default();
+    options.unbounded.solver = Some("./no-solver".into());
+    options
+}
+
+#[track_caller]
+fn planned(text: &str, options: &Options) -> Report {
+    CheckPlan::new()
+        .check_interpreted(&declared(text), options)
+        .unwrap_or_else(|error| panic!("{}\n{text}", error.message))
+}
+
+/// Asserts the verdict of a rule in a plain check without Z3.
+#[track_caller]
+fn assert_rule(text: &str, name: &str, verdict: Verdict) -> Report {
+    let report = planned(text, &without_solver());
+    assert_eq!(rule(&report, name).verdict, verdict, "{}", shown(&report));
+    report
+}
