@@ -27,11 +27,19 @@ impl<Row> Hold<Row> for &mut Row {}
     note = "take the row out of the store with `remove`, or send the command to the store with `execute`"
 )]
 pub trait Owned<Row>: Hold<Row> {
-    /// Hands the row to a store, which returns it unless it has deleted it.
+    /// Hands the row to a store, which returns it unless it has deleted it. A row without a box is copied into one.
     #[doc(hidden)]
-    fn lend<T>(self, store: impl FnOnce(Box<Row>) -> (Option<Box<Row>>, T)) -> (Option<Self>, T)
+    fn lend<T>(mut self, store: impl FnOnce(Box<Row>) -> (Option<Box<Row>>, T)) -> (Option<Self>, T)
     where
-        Self: Sized;
+        Self: Sized,
+        Row: Clone,
+    {
+        let (row, result) = store(Box::new(Row::clone(&self)));
+        let Some(row) = row else { return (None, result) };
+
+        *self = *row;
+        (Some(self), result)
+    }
 }
 
 impl<Row> Owned<Row> for Box<Row> {
@@ -71,12 +79,7 @@ impl<Row, T> DerefMut for With<Row, T> {
 impl<Row, T> Hold<Row> for With<Row, T> {}
 
 #[diagnostic::do_not_recommend]
-impl<Row, V> Owned<Row> for With<Row, V> {
-    fn lend<T>(self, store: impl FnOnce(Box<Row>) -> (Option<Box<Row>>, T)) -> (Option<Self>, T) {
-        let (row, result) = store(Box::new(self.row));
-        (row.map(|row| Self { row: *row, value: self.value }), result)
-    }
-}
+impl<Row, T> Owned<Row> for With<Row, T> {}
 
 /// A row that the dispatcher looked up by the key in the command.
 #[doc(hidden)]
@@ -102,12 +105,7 @@ impl<Row, H: Hold<Row>> Hold<Row> for KeyChecked<H> {
 }
 
 #[diagnostic::do_not_recommend]
-impl<Row, H: Owned<Row>> Owned<Row> for KeyChecked<H> {
-    fn lend<T>(self, store: impl FnOnce(Box<Row>) -> (Option<Box<Row>>, T)) -> (Option<Self>, T) {
-        let (row, result) = self.0.lend(store);
-        (row.map(Self), result)
-    }
-}
+impl<Row, H: Owned<Row>> Owned<Row> for KeyChecked<H> {}
 
 mod sealed {
     use alloc::boxed::Box;

@@ -11,7 +11,7 @@ pub struct Extras {
     /// True after `#[no_bare_moves]`, and for a machine.
     pub no_bare_moves: bool,
     /// Present if the declaration has the short form.
-    pub machine: Option<Machine>,
+    pub machine: Option<ShortForm>,
     /// Each path in a `#[derive(...)]`, after the name of the generated type that gets it.
     pub derives: Vec<(String, Name)>,
     /// The newtypes that stand for the Rust integers of the same names, such as `u8`.
@@ -31,7 +31,7 @@ impl Extras {
 /// A declaration in the short form. Its first command creates the row, and the others are its transitions.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
-pub struct Machine {
+pub struct ShortForm {
     /// False if the parser has added the key.
     pub declares_key: bool,
     /// The names of the transitions as written. Those of their commands are in Pascal case.

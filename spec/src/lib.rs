@@ -77,7 +77,7 @@ pub use selvedge_core::ir;
 /// Items for the other crates of Selvedge. They may change in any release.
 #[doc(hidden)]
 pub mod internal {
-    pub use crate::extras::{Extras, Machine};
+    pub use crate::extras::{Extras, ShortForm};
     pub use crate::storage::related::RelatedTest;
     #[cfg(feature = "checks")]
     pub use crate::without_clocks::{NeedsClocks, WithoutClocks};

@@ -5,6 +5,7 @@ mod refusal;
 
 pub use refusal::{DeclarationError, RefusedDeclaration, utf8_text};
 
+use crate::report::internal::Omissions;
 use crate::verdict::Exit;
 use selvedge_spec::export::Unexportable;
 use selvedge_spec::ir::{At, Bound, System};
@@ -24,6 +25,8 @@ pub struct Declaration {
     pub text: Arc<str>,
     /// The line and column of each source position to which the system refers. An [`At`] is an index of this list.
     positions: Arc<[(usize, usize)]>,
+    /// Empty unless this copy belongs to a report.
+    pub(crate) omissions: Omissions,
 }
 
 /// The widest line in which a diagnostic shows source text.
@@ -105,6 +108,7 @@ impl Declaration {
                 path: path.to_owned(),
                 text: text.into(),
                 positions: spans.positions().into(),
+                omissions: Omissions::default(),
             }),
             Err(declared) => Err(RefusedDeclaration::of_analysis(path, text, &declared, colour)),
         }

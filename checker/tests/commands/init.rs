@@ -142,7 +142,7 @@ fn a_crate_depends_on_the_repository_at_a_url() {
     assert_eq!(run_in(scratch.directory(), &["init", "--selvedge", url, "my-crate"]).exit, 0);
     let manifest = scratch.read("my-crate/Cargo.toml");
     assert!(manifest.contains(&format!("selvedge = {{ git = \"{url}\" }}")), "{manifest}");
-    assert!(manifest.contains(&format!("selvedge-engine = {{ git = \"{url}\" }}")), "{manifest}");
+    assert!(manifest.contains(&format!("selvedge-engine = {{ git = \"{url}\", ")), "{manifest}");
 }
 
 /// `cargo install --root` keeps its list of programs in that root, not in cargo's home.

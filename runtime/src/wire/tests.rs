@@ -237,11 +237,12 @@ fn the_fast_writer_supports_generated_types() {
     }
     assert!([true, false].iter().all(has_fast_path));
     assert!([0_i64, 1, -1, 10, i64::MAX, i64::MIN].iter().all(has_fast_path));
+    assert!(has_fast_path(&u8::MAX) && has_fast_path(&u32::MAX) && has_fast_path(&i32::MIN));
     assert!([vec![], vec![1_i64], vec![1, 2, 3]].iter().all(has_fast_path));
     assert!(has_fast_path(&vec![vec!["a"], vec![], vec!["b", "c"]]));
     assert!(has_fast_path(&WithField("")) && has_fast_path(&WithField("name")));
     // Generated types never serialize as these.
     assert!(!has_fast_path(&Some(1)) && !has_fast_path(&None::<bool>) && !has_fast_path(&Hue::Red));
-    assert!(!has_fast_path(&1.5) && !has_fast_path(&'a') && !has_fast_path(&1_u8));
+    assert!(!has_fast_path(&1.5) && !has_fast_path(&'a'));
     assert!(!has_fast_path(&WithField("a\"b")));
 }

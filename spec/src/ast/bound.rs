@@ -43,6 +43,8 @@ pub(crate) enum ConstantDecl {
     Record(Name, Vec<(Name, Option<ConstantDecl>)>),
     /// `["a", "b"]`
     List(SpanId, Vec<(SpanId, ConstantDecl)>),
+    /// A fraction or an object, which only JSON has, in its canonical text.
+    Json(SpanId, String),
 }
 
 impl From<Operand> for ConstantDecl {

@@ -91,6 +91,10 @@ fn constant(cursor: &mut Cursor<'_>) -> Parsed<ConstantDecl> {
         let item = |piece: &mut Cursor<'_>| Ok((piece.location(), parser.nested(piece, constant)?));
         return Ok(ConstantDecl::List(at, parser.parse_each(items, item)));
     }
+    if super::rust_types::is_only_json(cursor) {
+        return Ok(ConstantDecl::Json(at, super::rust_types::json(cursor)?));
+    }
+
     let is_record =
         matches!(cursor.peek_second(), Some(TokenTree::Group(group)) if group.delimiter() == Delimiter::Brace);
     if !is_record {

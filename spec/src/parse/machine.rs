@@ -19,7 +19,7 @@ use crate::ast::{
 };
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
-use crate::extras::Machine;
+use crate::extras::ShortForm;
 use crate::ir::{Name, SpanId};
 use crate::name_map::NameSet;
 use crate::spelling::{pascal, snake};
@@ -52,7 +52,7 @@ pub(super) fn machine(cursor: &mut Cursor<'_>, context: &mut Context) {
     parser.declare_integers(context);
     entity.whole = parser.problems() == before;
 
-    let mut machine = Machine { declares_key: entity.key.is_some(), transitions: Vec::new() };
+    let mut machine = ShortForm { declares_key: entity.key.is_some(), transitions: Vec::new() };
     let key = entity.key.take().unwrap_or_else(|| added_key(cursor.location()));
     context.commands.push(constructor(&entity, &key, initial_values));
     for transition in transitions {
@@ -236,7 +236,7 @@ fn add_transition(
     transition: Transition,
     key: &FieldDecl,
     entity: &mut EntityDecl,
-    machine: &mut Machine,
+    machine: &mut ShortForm,
     commands: &mut Vec<CommandDecl>,
 ) -> Parsed<()> {
     let Transition { attributes, name: written, inputs, from, to, guard, mut effects } = transition;

@@ -147,8 +147,21 @@ fn check_examples(rust: &RustType<'_>, at: SpanId) -> Parsed<()> {
     Err(Diagnostic::new(Code::Syntax, at, message).help(help).into())
 }
 
+/// Returns true if an object, a fraction or an integer beyond `Int` comes next.
+pub(super) fn is_only_json(cursor: &Cursor<'_>) -> bool {
+    let mut ahead = cursor.clone();
+    let is_negative = ahead.take_punct("-").is_some();
+    match ahead.peek_literal() {
+        Some(syn::Lit::Float(number)) => number.suffix().is_empty(),
+        Some(syn::Lit::Int(number)) => {
+            !is_negative && number.base10_parse::<u64>().is_ok_and(|number| i64::try_from(number).is_err())
+        }
+        _ => cursor.peek_group(Delimiter::Brace),
+    }
+}
+
 /// A JSON value. Returns the text that `serde_json` writes for it, because the interpreter compares texts.
-fn json(cursor: &mut Cursor<'_>) -> Parsed<String> {
+pub(super) fn json(cursor: &mut Cursor<'_>) -> Parsed<String> {
     if let Some(group) = cursor.take_group(Delimiter::Bracket).or_else(|| cursor.take_group(Delimiter::Brace)) {
         let is_object = group.delimiter() == Delimiter::Brace;
         let mut members = Vec::new();

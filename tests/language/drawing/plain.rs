@@ -44,8 +44,13 @@ fn the_other_place_is_named() {
 
 #[test]
 fn an_empty_text_has_a_first_line() {
-    let expected =
-        lines(&["expected `context` or `machine`, found the end of the text [syntax]", " --> a.life:1:1", "  |", "1 | ", "  | ^"]);
+    let expected = lines(&[
+        "expected `context` or `machine`, found the end of the text [syntax]",
+        " --> a.life:1:1",
+        "  |",
+        "1 | ",
+        "  | ^",
+    ]);
     assert_eq!(told(""), expected);
     assert_eq!(told("\n"), expected);
 }

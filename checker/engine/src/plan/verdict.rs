@@ -5,7 +5,7 @@
 
 use super::run::PlanRun;
 use crate::memory::peak_bytes;
-use crate::report::internal::{add_coverage, judged};
+use crate::report::internal::{Omissions, add_coverage, judged};
 use crate::report::{Extent, Report, RuleReport, UnboundedReport, VerdictScope};
 use crate::rules::{Builtin, Kind, rules_of};
 use crate::support::numbers::grouped;
@@ -34,6 +34,9 @@ impl PlanRun<'_> {
             Some(chosen) => evidence.proof_in_place_of(chosen).unwrap_or_else(|| self.with_joint_coverage(chosen)),
         };
         report.declaration = self.declaration.clone();
+        let false_where_skipped =
+            evidence.proofs.iter().flat_map(|it| Omissions::of(it).false_where_skipped.clone()).collect();
+        *Omissions::of_mut(&mut report) = Omissions { false_where_skipped, ..Omissions::default() };
 
         if evidence.chosen.is_some() {
             if self.is_whole {
@@ -101,7 +104,7 @@ impl PlanRun<'_> {
             report.findings.retain(|hazard| hazard.name != info.name);
             report.not_applicable.retain(|name| *name != info.name);
             report.not_applicable.push(info.name.clone());
-            report.coverage.reached.unselected_rules.push(info.name);
+            Omissions::of_mut(report).unselected_rules.push(info.name);
         }
     }
 }
@@ -137,9 +140,6 @@ impl Evidence {
             let proof = self.proofs.first();
             let beyond = proof.and_then(|proof| proof.unbounded.clone()).unwrap_or_default();
             report.unbounded = Some(UnboundedReport { scopes: Vec::new(), ..beyond });
-            if let Some(proof) = proof {
-                report.coverage.reached.false_where_skipped.clone_from(&proof.coverage.reached.false_where_skipped);
-            }
 
             // A proof speaks only about the first rows of the chosen bound, and the report may be on another.
             let starts_alike = self.chosen.as_ref().is_some_and(|chosen| chosen.bound == report.bound)
@@ -162,10 +162,11 @@ impl Evidence {
             }
         }
 
-        for bound in &report.declaration.system.bounds[1..] {
+        let system = report.declaration.system.clone();
+        for bound in &system.bounds[1..] {
             let is_complete = |other: &Report| other.bound == bound.name.text && other.incomplete.is_none();
             if !self.other_reports().any(is_complete) {
-                report.coverage.reached.unfinished_bounds.push(bound.name.text.clone());
+                Omissions::of_mut(report).unfinished_bounds.push(bound.name.text.clone());
             }
         }
     }

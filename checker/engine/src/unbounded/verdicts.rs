@@ -5,7 +5,7 @@ use super::evidence::RuleEvidence;
 use super::fixed_rows::fixed_entity;
 use crate::checklist::Finding;
 use crate::limits::Stop;
-use crate::report::internal::{finding_of, judged};
+use crate::report::internal::{Omissions, finding_of, judged};
 use crate::report::{CheckRun, Extent, FoundHazard, Report, RuleReport, VerdictScope};
 use crate::rules::{Builtin, Kind, RuleId, RuleRef, TimerRule, rules_of};
 use crate::support::numbers::plural;
@@ -177,7 +177,7 @@ impl UnboundedCheck<'_> {
             report.coverage.clone_from(&bounded.coverage);
             report.cells.clone_from(&bounded.cells);
         }
-        report.coverage.reached.false_where_skipped.clone_from(&self.false_where_skipped);
+        Omissions::of_mut(&mut report).false_where_skipped.clone_from(&self.false_where_skipped);
         report.unbounded = Some(beyond);
         report.incomplete = self.incomplete(&report);
         report.bound_says = self.summary(&report);

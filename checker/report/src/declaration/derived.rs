@@ -1,13 +1,20 @@
 //! Declarations that the checker derives from that of the user.
 
 use super::{Declaration, token_length};
+use crate::report::internal::Omissions;
 use selvedge_spec::ir::{Bound, Rule, System};
 use std::sync::Arc;
 
 /// Wraps a system for a caller that prints no report.
 #[must_use]
 pub fn without_text(system: System) -> Declaration {
-    Declaration { system: Arc::new(system), path: String::new(), text: "".into(), positions: [].into() }
+    Declaration {
+        system: Arc::new(system),
+        path: String::new(),
+        text: "".into(),
+        positions: [].into(),
+        omissions: Omissions::default(),
+    }
 }
 
 /// The same text with a system that is derived from its own.

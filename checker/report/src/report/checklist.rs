@@ -65,7 +65,7 @@ impl Report {
         if warnings > 0 {
             gaps.push(format!("{warnings} false at a skipped step"));
         }
-        let unfinished = self.coverage.reached.unfinished_bounds.len();
+        let unfinished = self.declaration.omissions.unfinished_bounds.len();
         if unfinished > 0 {
             gaps.push(format!("{} not finished", plural(unfinished, "bound")));
         }
@@ -81,7 +81,7 @@ impl Report {
     }
 
     pub(super) fn is_unselected(&self, rule: &str) -> bool {
-        self.coverage.reached.unselected_rules.iter().any(|name| name == rule)
+        self.declaration.omissions.unselected_rules.iter().any(|name| name == rule)
     }
 
     fn exploration(&self) -> Finding {

@@ -5,20 +5,14 @@ use crate::report::permanent_rows::PermanentRows;
 use crate::rules::Builtin;
 use crate::steps::Cell;
 use selvedge_spec::ir::{Command, CommandId, Effect, Entity, EventId, MoveId, OutcomeId, StateId, System};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
-/// The cells, moves and states that searches have reached, also those of hidden entities, and what a check has passed over.
+/// The cells, moves and states that searches have reached, also those of hidden entities.
 #[derive(Clone, Debug, Default)]
 pub struct Reached {
     pub cells: BTreeSet<Cell>,
     pub moves: BTreeSet<(usize, MoveId)>,
     pub states: BTreeSet<(usize, StateId)>,
-    /// The rules that `--rule` has left out.
-    pub unselected_rules: Vec<String>,
-    /// The further bounds whose search a limit has ended or prevented.
-    pub unfinished_bounds: Vec<String>,
-    /// The rules over steps that an outcome which they skip would break, each with that outcome.
-    pub false_where_skipped: BTreeMap<String, String>,
 }
 
 /// The declared items that were reached, and those that were not.
@@ -43,7 +37,7 @@ pub fn coverage_within(
 ) -> Coverage {
     let system = system.as_declared();
     let answered: BTreeSet<_> = cells.iter().map(|(command, _, outcome)| (*command, *outcome)).collect();
-    let reached = Reached { cells: cells.clone(), moves: moves.clone(), states: states.clone(), ..Reached::default() };
+    let reached = Reached { cells: cells.clone(), moves: moves.clone(), states: states.clone() };
     let mut coverage = Coverage { reached, ..Coverage::default() };
     for (index, command) in system.commands.iter().enumerate() {
         let (id, entity) = (CommandId(index), system.entity(command.entity));

@@ -12,6 +12,7 @@ mod json;
 mod junit;
 mod markdown;
 mod messages;
+mod omissions;
 mod other_bounds;
 mod path;
 mod permanent_rows;
@@ -53,6 +54,7 @@ pub mod internal {
     pub use super::flow::{StepFlow, messages_in_flight};
     pub use super::html::sequence_diagram;
     pub use super::messages::siblings;
+    pub use super::omissions::Omissions;
     pub use super::other_bounds::add_coverage;
     pub use super::path::command_text;
     pub use super::permanent_rows::PermanentRows;

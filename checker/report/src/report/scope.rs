@@ -76,7 +76,7 @@ impl Report {
         let mut notes = self.unbounded.as_ref().map(|unbounded| unbounded.notes.clone()).unwrap_or_default();
         notes.extend(self.warnings_of_skipped_steps());
 
-        let unfinished = &self.coverage.reached.unfinished_bounds;
+        let unfinished = &self.declaration.omissions.unfinished_bounds;
         if !unfinished.is_empty() {
             notes.push(format!("Not searched to the end: `--bound {}`.", unfinished.join("`, `--bound ")));
         }

@@ -8,7 +8,7 @@ impl Report {
     pub(super) fn warnings_of_skipped_steps(&self) -> Vec<String> {
         let mut warnings = Vec::new();
         for rule in self.rules.iter().filter(|rule| rule.path.is_none()) {
-            if let Some(outcome) = self.coverage.reached.false_where_skipped.get(&rule.name) {
+            if let Some(outcome) = self.declaration.omissions.false_where_skipped.get(&rule.name) {
                 let reason = "a rule over steps needs the row before and after the step";
                 warnings.push(format!("`{outcome}` would break `{}`, but is skipped: {reason}.", rule.name));
             }

@@ -55,7 +55,7 @@ impl BoundResolver<'_> {
                 operand.location()
             }
             ConstantDecl::Record(name, _) => name.at,
-            ConstantDecl::List(at, _) => *at,
+            ConstantDecl::List(at, _) | ConstantDecl::Json(at, _) => *at,
         };
 
         let help = match ty {
@@ -109,6 +109,7 @@ impl BoundResolver<'_> {
             ConstantDecl::Operand(Operand::Path(path)) if path.bare().is_some_and(|word| word.text == "null") => {
                 Some("null".to_owned())
             }
+            ConstantDecl::Json(_, text) => Some(text.clone()),
             ConstantDecl::Operand(operand) => self.no_json(operand.location()),
             ConstantDecl::List(_, items) => {
                 let items: Option<Vec<String>> = items.iter().map(|(_, item)| self.json(item)).collect();

@@ -37,5 +37,7 @@ async fn a_database_keeps_what_the_store_keeps<B: Backend>(pool: Pool<B>) {
     }
 
     assert!(store.iter().all(|row| row.state() == OrderState::Shipped));
-    assert_eq!(database.snapshot().await.unwrap(), store);
+    // `jsonb` has no negative zero.
+    let text = |store: &OrderStore| format!("{store:?}").replace("weight: -0.0,", "weight: 0.0,");
+    assert_eq!(text(&database.snapshot().await.unwrap()), text(&store));
 }
