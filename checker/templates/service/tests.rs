@@ -6,14 +6,19 @@ use selvedge_sql_schema::{Dialect, schema};
 
 const TICKETS: GeneratedSystem = system!("tickets", TicketsStore, "src/lifecycle.life");
 
-/// Z3 proves the safety rules for every value and any number of rows. The generated code is compared with the declaration in
-/// random runs, and within each bound. Without Z3, the report lists the rules that stay open.
+/// The generated code is compared with the declaration within each bound and in random runs. If Z3 is installed, it tries to
+/// prove the safety rules for every value and any number of rows.
+#[test]
+#[ignore = "slow: run it with `cargo test --release -- --ignored`"]
+fn every_rule_holds() {
+    TICKETS.assert_all_hold();
+}
+
+/// This one also fails if a proof is missing.
 #[test]
 #[ignore = "slow: needs Z3; run it with `cargo test --release -- --ignored`"]
 fn every_rule_is_proved() {
-    for bound in ["unbounded", "refunds", "waiting"] {
-        TICKETS.assert_holds(bound);
-    }
+    TICKETS.assert_holds("unbounded");
 }
 
 #[test]
