@@ -3,6 +3,7 @@
 use crate::declaration::{CommandError, Declaration};
 use crate::limits::{Limits, MAX_COMMANDS, Stop};
 use crate::options::{EngineChoice, Options, all_threads};
+use crate::report::internal::excuse_missing_way_back;
 use crate::report::{CheckRun, Report};
 use crate::search::{BreadthFirst, Engine, Exact, Explored};
 use crate::subject::Opaque;
@@ -90,7 +91,7 @@ pub(crate) fn check_with_engine(
             symmetry: options.symmetry,
             took: started.elapsed(),
         };
-        run.report(explored)
+        excuse_missing_way_back(run.report(explored))
     };
     run_engine(engine, &task, report).map_err(|fault| CommandError {
         message: format!("error: internal error of the checker, please report it: {fault}"),

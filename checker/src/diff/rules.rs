@@ -102,14 +102,14 @@ impl Meaning {
                 conditions.push(condition);
                 "world".to_owned()
             }
-            RuleBody::Step(StepBody { entity, command, outcome, condition }) => {
+            RuleBody::Step(body @ StepBody { entity, command, outcome, condition }) => {
                 translator = translator.on(*entity);
                 if let Some(command) = command {
                     translator = translator.in_command(system.command(*command))?;
                 }
                 conditions.push(condition);
                 let by = command.map(|command| step_name(system, (command, *outcome)));
-                format!("step of {} by {by:?}", system.entity(*entity).name)
+                format!("step of {} by {by:?} {}", system.entity(*entity).name, body.covers_absent_rows())
             }
             RuleBody::Run(body @ RunBody { entity, premise, nested, forever, goal: _, fair: _ }) => {
                 translator = entity.iter().fold(translator, |outer, entity| outer.bind(*entity));

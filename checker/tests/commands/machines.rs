@@ -58,17 +58,17 @@ fn old_values_are_not_assumed_to_fit_a_rust_type() {
     let version = |text: &str, number: u8| text.replace("machine Order", &format!("machine Order @ \"{number}\""));
     let new = example("order");
     let changes = [
-        ("type Id = uuid::Uuid;", "type Id = uuid::Uuid;", 0, 0),
-        ("type Id = uuid::Uuid;", "newtype Id(String);", 4, 1),
-        ("type Weight = f64;", "newtype Weight(Json);", 4, 1),
-        ("type Weight = f64;", "type Weight = String like \"a\";", 4, 1),
+        ("type Id = uuid::Uuid;", "type Id = uuid::Uuid;", 0),
+        ("type Id = uuid::Uuid;", "newtype Id(String);", 4),
+        ("type Weight = f64;", "newtype Weight(Json);", 4),
+        ("type Weight = f64;", "type Weight = String like \"a\";", 4),
     ];
 
-    for (now, before, of_diff, of_migrate) in changes {
+    for (now, before, exit) in changes {
         let scratch = Scratch::new("rust-types");
         scratch.file("old.life", version(&new.replace(now, before), 1));
         scratch.file("new.life", version(&new, 2));
-        assert_exit(&scratch, "diff old.life new.life", of_diff);
-        assert_exit(&scratch, "migrate old.life new.life --offline", of_migrate);
+        assert_exit(&scratch, "diff old.life new.life", exit);
+        assert_exit(&scratch, "migrate old.life new.life --offline", exit);
     }
 }

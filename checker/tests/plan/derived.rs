@@ -1,6 +1,8 @@
 //! Derived bounds and repeated timers find what short random runs miss, and never accuse a correct design.
 
-use super::{ALARM, assert_rule, with_items};
+use super::{ALARM, assert_rule, planned, with_items};
+use crate::unbounded::support::{has_z3, rule, shown};
+use selvedge_engine::check::Options;
 use selvedge_engine::verdict::Verdict::{Holds, Incomplete, Violated};
 
 /// Parcels that `Send` ships under a guard.
@@ -75,4 +77,69 @@ fn a_counter_that_needs_a_new_row_each_time_reaches_its_end() {
         command End(id: Int) on Student[id] due self.ends when in Sitting { failed when self.tries < 5 => move fail; barred otherwise => move bar; }
     }";
     assert_rule(text, "every_outcome_reached", Holds);
+}
+
+#[test]
+fn a_command_that_reads_its_row_gets_every_value_of_it() {
+    let text = "context wiki {
+        newtype Edits(Int in 0..=20);
+        entity Page { key id: Int; edits: Edits; states initial Draft, final Out; move publish: Draft -> Out; }
+        command Edit(id: Int) on Page[id] {
+            made when absent => create, set { edits = 0 };
+            edited when self.edits < 20 => set { edits = self.edits + 1 };
+            kept otherwise => keep;
+        }
+        command Publish(id: Int, edits: Edits) on Page[id] reads edits {
+            ok when in Draft && input.edits == self.edits => move publish;
+            kept when absent || present => keep;
+        }
+        eventually out under fair Publish: all p in Page: p in Draft leads to p in Out;
+        bound small {}
+    }";
+    assert_rule(text, "out", Holds);
+}
+
+#[test]
+fn a_field_of_a_rust_type_does_not_prevent_a_derived_bound() {
+    let text = parcels("", "type Weight = f64;").replace("grams: Int", "grams: Weight");
+    assert_rule(&text, "leaves", Holds);
+}
+
+#[test]
+fn a_search_that_is_unlikely_to_finish_waits_for_the_other_methods() {
+    let text = "context tank {
+        newtype Litres(Int in 0..=100);
+        entity Tank { key id: Int; size: Litres; level: Litres; mark: Litres; states initial final Here; }
+        command Fill(id: Int, size: Litres, mark: Litres) on Tank[id] {
+            made when absent => create, set { size, level = 0, mark };
+            raised when self.level < self.size && self.level != self.mark => set { level = self.level + 1 };
+            kept otherwise => keep;
+        }
+        always fits: all t in Tank: t.level <= t.size;
+    }";
+    if has_z3() {
+        let report = planned(text, &Options::default());
+        assert!(report.verdict == Holds && report.steps < 1_000_000, "{}", shown(&report));
+    }
+}
+
+#[test]
+fn a_world_within_a_transaction_exercises_no_rule() {
+    let receiver = |name: &str| {
+        format!(
+            "entity {name} {{ key id: Int; states initial final Here; }}
+            command Make{name}(id: Int) on {name}[id] from Hired {{ ok when absent => create; kept otherwise => keep; }}"
+        )
+    };
+    let text = "context office {
+        entity Clerk { key id: Int; states initial final Here; }
+        event Hired { id: Int }
+        command Hire(id: Int) on Clerk[id] { ok when absent => create, emit Hired; kept otherwise => keep; }
+        always r: all d in Desk: Badge[d.id] is none implies Clerk[d.id] is some;
+        ITEMS
+    }";
+    if has_z3() {
+        let report = planned(&with_items(text, &[&receiver("Desk"), &receiver("Badge")]), &Options::default());
+        assert!(rule(&report, "r").detail.ends_with("may be vacuous"), "{}", shown(&report));
+    }
 }

@@ -3,7 +3,9 @@
 mod beyond_bounds;
 mod command;
 mod derived;
+mod every_step;
 mod laws;
+mod until;
 
 use crate::unbounded::support::{declared, rule, shown};
 use selvedge_engine::check::{CheckPlan, Options};

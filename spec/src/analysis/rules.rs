@@ -8,8 +8,8 @@ use crate::ast::{Context, RuleBodyDecl, RuleDecl, StepDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
 use crate::ir::{
-    BUILTIN_RULES, Command, CommandId, EntityId, Name, OutcomeId, Rule, RuleBody, RuleKind, StepBody, System,
-    TIMER_RULES,
+    BUILTIN_RULES, Command, CommandId, Effect, EntityId, Expr, Name, Outcome, OutcomeId, Root, Rule, RuleBody,
+    RuleKind, StepBody, System, TIMER_RULES,
 };
 
 /// The rules that could be resolved.
@@ -21,7 +21,26 @@ pub(super) fn rules(context: &Context, scope: &GlobalScope<'_>, system: &System,
         let problem = Diagnostic::new(Code::ReservedName, name.at, format!("`{name}` is the name of a built-in rule"));
         scope.report(problem.help("choose another name: reports list both by name"));
     }
-    context.rules.iter().filter_map(|decl| rule(decl, scope, system, members)).collect()
+
+    let rules: Vec<Rule> = context.rules.iter().filter_map(|decl| rule(decl, scope, system, members)).collect();
+    for end in rules.iter().filter(|rule| rule.end_of_runs().is_some()) {
+        check_end_of_runs(end, &rules, scope);
+    }
+    rules
+}
+
+/// Refuses an `until` that would cut off the runs of a liveness rule, or that passing time can make false again.
+fn check_end_of_runs(end: &Rule, rules: &[Rule], scope: &GlobalScope<'_>) {
+    let report = |message: String, help| scope.report(Diagnostic::new(Code::BadBound, end.name.at, message).help(help));
+    if end.end_of_runs().is_some_and(Expr::uses_time) {
+        report("`until` cannot read the time".to_owned(), "name a row or a counter that the timer changes");
+    }
+
+    let applies = |rule: &&Rule| end.within.iter().any(|bound| rule.is_decided_within(*bound));
+    if let Some(rule) = rules.iter().filter(applies).find(|rule| rule.kind == RuleKind::Eventually) {
+        let message = format!("the rule `{}` is about runs that never end", rule.name);
+        report(message, "restrict the rule to other bounds with `within`");
+    }
 }
 
 fn rule(decl: &RuleDecl, scope: &GlobalScope<'_>, system: &System, members: &Members) -> Option<Rule> {
@@ -32,7 +51,7 @@ fn rule(decl: &RuleDecl, scope: &GlobalScope<'_>, system: &System, members: &Mem
         RuleBodyDecl::EveryMove => RuleBody::EveryMove,
         RuleBodyDecl::EveryState => RuleBody::EveryState,
         RuleBodyDecl::World(condition) => RuleBody::World(local.condition(condition)?),
-        RuleBodyDecl::Step(step) => RuleBody::Step(step_body(step, &local)?),
+        RuleBodyDecl::Step(step) => RuleBody::Step(step_body(step, decl.kind, &local)?),
         RuleBodyDecl::Run(run) => RuleBody::Run(liveness::run_body(run, &local)?),
     };
     if decl.kind == RuleKind::Hazard && decl.attributes.docs.is_empty() {
@@ -44,7 +63,7 @@ fn rule(decl: &RuleDecl, scope: &GlobalScope<'_>, system: &System, members: &Mem
 }
 
 /// Resolves a condition over steps.
-fn step_body(decl: &StepDecl, local: &LocalScope<'_>) -> Option<StepBody> {
+fn step_body(decl: &StepDecl, kind: RuleKind, local: &LocalScope<'_>) -> Option<StepBody> {
     let (scope, system) = (local.scope, local.system);
     let entity = scope.entity(&decl.entity)?;
     let command = match &decl.command {
@@ -60,7 +79,44 @@ fn step_body(decl: &StepDecl, local: &LocalScope<'_>) -> Option<StepBody> {
         .map(|it| Inputs::new(&it.inputs).with_key_parts(it.key_input, &it.key_parts));
     let mut local = local.clone();
     (local.inputs, local.step) = (inputs.as_ref(), Some(entity));
-    Some(StepBody { entity, command, outcome, condition: local.condition(&decl.condition)? })
+    if !decl.covers_absent_rows {
+        return Some(StepBody { entity, command, outcome, condition: local.condition(&decl.condition)? });
+    }
+
+    let selected = command.map(|id| match outcome {
+        Some(outcome) => std::slice::from_ref(system.command(id).outcome(outcome)),
+        None => &system.command(id).outcomes,
+    });
+    let given = certain_existence(selected);
+    local.known.step_may_lack_row = true;
+    local.known.learn(Some(&given), true);
+
+    let claim = local.condition(&decl.condition)?;
+    if claim.reads_basis() {
+        let problem = Diagnostic::new(Code::Syntax, decl.entity.at, "a rule over every step cannot read `basis`");
+        scope.report(problem.help("remove `every`: a step without a row has no basis"));
+    }
+
+    // `given` is true in each selected step. It only marks the rule as one that covers absent rows.
+    let condition = if kind == RuleKind::Always {
+        Expr::Implies(given.into(), claim.into())
+    } else {
+        Expr::All(vec![given, claim])
+    };
+    Some(StepBody { entity, command, outcome, condition })
+}
+
+/// States on which sides the row exists in all steps of some outcomes, as their effects show. `None` is any outcome.
+fn certain_existence(outcomes: Option<&[Outcome]>) -> Expr {
+    let side = |root: Root, needs_row: fn(&Effect) -> bool| {
+        let has_row = |it: &Outcome| matches!(it.effect, Effect::Move(_) | Effect::Update) || needs_row(&it.effect);
+        if outcomes.is_some_and(|outcomes| outcomes.iter().all(has_row)) {
+            Expr::Exists(root, true)
+        } else {
+            Expr::Any(vec![Expr::Exists(root.clone(), true), Expr::Exists(root, false)])
+        }
+    };
+    Expr::All(vec![side(Root::Before, |effect| matches!(effect, Effect::Delete)), side(Root::After, Effect::creates)])
 }
 
 fn find_command(name: &Name, entity: EntityId, scope: &GlobalScope<'_>, system: &System) -> Option<CommandId> {

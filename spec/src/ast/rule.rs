@@ -16,6 +16,8 @@ pub(crate) struct RuleDecl {
 /// `step of Entity by Command.outcome: condition`
 #[derive(Debug)]
 pub(crate) struct StepDecl {
+    /// True for `every step of`.
+    pub(crate) covers_absent_rows: bool,
     pub(crate) entity: Name,
     pub(crate) command: Option<Name>,
     pub(crate) outcome: Option<Name>,

@@ -42,7 +42,7 @@ impl RowStep<'_> {
 }
 
 /// The rules over steps that concern this outcome: for the addressed row, and for every other row that the step
-/// changes. The row must exist before and after the step.
+/// changes.
 pub(super) fn step_claims(
     system: &System,
     bound: usize,
@@ -62,7 +62,7 @@ pub(super) fn step_claims(
                 body.command.is_none() && !body.reads_basis()
             };
             let stays = !matches!(stepped.effect, Effect::Create | Effect::CreateIn(_) | Effect::Delete);
-            if speaks && stays && body.entity.0 == stepped.row.table {
+            if speaks && (stays || body.covers_absent_rows()) && body.entity.0 == stepped.row.table {
                 claims.extend(row_claim(rule, body, stepped, scope)?);
             }
         }
@@ -85,6 +85,7 @@ fn row_claim(
     Ok(open(
         rule,
         match each {
+            None if body.covers_absent_rows() => holds,
             None => Test::any([Test::there(Term::Cell(row.clone(), STATE, When::Before), false), holds]),
             Some(condition) => {
                 Test::each(true, (row.table, 0), When::Before, Test::any([Test::not(condition.clone()), holds]))
@@ -99,6 +100,7 @@ pub(super) fn unclaimed(source: &Source, bound: usize, with_rules: bool) -> Vec<
         _ if !with_rules => Some("left out as asked"),
         _ if !rule.is_decided_within(bound) => Some("not decided within this bound"),
         _ if source.timed_rules.contains(&index) => Some("reads time, and the export has no clocks"),
+        _ if rule.end_of_runs().is_some() => Some("the exported runs go on beyond it"),
         RuleKind::Reach | RuleKind::Hazard => Some("requires a path, which other checkers cannot express"),
         RuleKind::Eventually => Some("concerns runs, and only worlds and steps are exported"),
         RuleKind::Always | RuleKind::Never => None,

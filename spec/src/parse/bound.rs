@@ -3,12 +3,15 @@
 use super::cursor::Cursor;
 use super::literal::{Quantity, integer, quantity};
 use super::{Parsed, condition, operand, types};
-use crate::ast::{Attributes, BoundDecl, BoundEntry, ConstantDecl, DomainDecl, FirstRowDecl, Operand, StartDecl};
-use crate::ir::{Name, SpanId};
+use crate::ast::{
+    Attributes, BoundDecl, BoundEntry, ConstantDecl, DomainDecl, FirstRowDecl, Operand, RuleBodyDecl, RuleDecl,
+    StartDecl,
+};
+use crate::ir::{Name, RuleKind, SpanId};
 use proc_macro2::{Delimiter, TokenTree};
 
-/// `bound name { subject: domain; without Command; start { rows } ... }`
-pub(super) fn bound(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<BoundDecl> {
+/// `bound name { subject: domain; without Command; until condition; start { rows } ... }`
+pub(super) fn bound(cursor: &mut Cursor<'_>, attributes: Attributes, rules: &mut Vec<RuleDecl>) -> Parsed<BoundDecl> {
     let before = cursor.parser().problems();
     let name = cursor.name("a bound")?;
     let body = cursor.group(Delimiter::Brace, "`{` and the domains")?;
@@ -16,11 +19,17 @@ pub(super) fn bound(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<B
     let (blocks, domains) = Cursor::inside(parser, &body).split_blocks("start", ';');
     let starts = parser.parse_each(blocks, start);
 
-    // An input can be called `without`, too.
-    let (lists, domains) = domains.into_iter().partition(|piece: &Cursor<'_>| {
+    // An input can be called `without` or `until`, too.
+    let (lists, domains): (Vec<_>, Vec<_>) = domains.into_iter().partition(|piece: &Cursor<'_>| {
         piece.peek_word("without") && !matches!(piece.peek_second(), Some(TokenTree::Punct(_)))
     });
     let without = parser.parse_each(lists, without).concat();
+
+    let (ends, domains) = domains.into_iter().partition(|piece: &Cursor<'_>| {
+        let is_entry = matches!(piece.peek_second(), Some(TokenTree::Punct(it)) if matches!(it.as_char(), ':' | '.'));
+        piece.peek_word("until") && !is_entry
+    });
+    rules.extend(parser.parse_each(ends, |piece| until(piece, &name)));
 
     let entries = parser.parse_each(domains, |piece| {
         let mut subject = vec![piece.name("an entity, input or type")?];
@@ -32,6 +41,14 @@ pub(super) fn bound(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<B
     });
     let whole = parser.problems() == before;
     Ok(BoundDecl { attributes, name, entries, starts, without, whole })
+}
+
+/// `until condition`. It becomes a `reach` rule, so that a check also shows that some run gets there.
+fn until(cursor: &mut Cursor<'_>, bound: &Name) -> Parsed<RuleDecl> {
+    let name = Name { text: format!("{bound}.until"), at: cursor.word("until")? };
+    let body = RuleBodyDecl::World(condition::condition(cursor)?);
+    let attributes = Attributes { docs: "Some run reaches the end of the bound.".to_owned(), ..Attributes::default() };
+    Ok(RuleDecl { attributes, name, kind: RuleKind::Reach, within: vec![bound.clone()], body })
 }
 
 /// `without Hire, Leave`

@@ -12,7 +12,6 @@ use crate::spelling::nearest;
 use proc_macro2::{Delimiter, Group, Spacing, TokenStream, TokenTree};
 
 /// A sequence of tokens, consumed from left to right.
-#[derive(Clone)]
 pub(super) struct Cursor<'a> {
     parser: &'a Parser<'a>,
     tokens: Vec<TokenTree>,

@@ -99,7 +99,7 @@ pub(super) fn item(cursor: &mut Cursor<'_>, context: &mut Context) -> Parsed<()>
         "event" => context.events.push(types::event(cursor, attributes)?),
         "command" => context.commands.push(command::command(cursor, attributes)?),
         "view" => context.views.push(view::view(cursor, attributes)?),
-        "bound" => context.bounds.push(bound::bound(cursor, attributes)?),
+        "bound" => context.bounds.push(bound::bound(cursor, attributes, &mut context.rules)?),
         "always" => context.rules.push(rule::rule(cursor, attributes, RuleKind::Always)?),
         "never" => context.rules.push(rule::rule(cursor, attributes, RuleKind::Never)?),
         "hazard" => context.rules.push(rule::rule(cursor, attributes, RuleKind::Hazard)?),

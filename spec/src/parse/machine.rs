@@ -141,7 +141,7 @@ fn quantify_self(rule: &mut Cursor<'_>, quantifier: &str, machine: &Name) {
     rule.collect_words(&mut words);
     let Some(colon) = rule.rest().iter().position(|token| is_punct(token, ':')) else { return };
     let (head, body) = rule.rest().split_at(colon + 1);
-    if !words.contains("self") || matches!(body, [TokenTree::Ident(word), ..] if word == "step") {
+    if !words.contains("self") || matches!(body, [TokenTree::Ident(word), ..] if word == "step" || word == "every") {
         return;
     }
 

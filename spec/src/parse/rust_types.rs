@@ -149,14 +149,17 @@ fn check_examples(rust: &RustType<'_>, at: SpanId) -> Parsed<()> {
 
 /// Returns true if an object, a fraction or an integer beyond `Int` comes next.
 pub(super) fn is_only_json(cursor: &Cursor<'_>) -> bool {
-    let mut ahead = cursor.clone();
-    let is_negative = ahead.take_punct("-").is_some();
-    match ahead.peek_literal() {
-        Some(syn::Lit::Float(number)) => number.suffix().is_empty(),
-        Some(syn::Lit::Int(number)) => {
+    let is_negative = matches!(cursor.peek(), Some(TokenTree::Punct(sign)) if sign.as_char() == '-');
+    let Some(TokenTree::Literal(literal)) = cursor.rest().get(usize::from(is_negative)) else {
+        return cursor.peek_group(Delimiter::Brace);
+    };
+
+    match syn::Lit::new(literal.clone()) {
+        syn::Lit::Float(number) => number.suffix().is_empty(),
+        syn::Lit::Int(number) => {
             !is_negative && number.base10_parse::<u64>().is_ok_and(|number| i64::try_from(number).is_err())
         }
-        _ => cursor.peek_group(Delimiter::Brace),
+        _ => false,
     }
 }
 

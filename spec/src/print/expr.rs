@@ -143,7 +143,14 @@ impl Printer<'_> {
                 by = format!("{by}.{}", command.outcome(outcome).name);
             }
         }
-        format!("step of {}{by}: {}", self.system.entity(body.entity).name, printer.expr(&body.condition))
+
+        // The analysis has put what is certain about the row before the condition of `every step`.
+        let (every, condition) = match &body.condition {
+            Expr::Implies(_, claim) if body.covers_absent_rows() => ("every ", &**claim),
+            Expr::All(parts) if body.covers_absent_rows() && parts.len() == 2 => ("every ", &parts[1]),
+            condition => ("", condition),
+        };
+        format!("{every}step of {}{by}: {}", self.system.entity(body.entity).name, printer.expr(condition))
     }
 
     /// `all a in LoomAgent: a in {Pending} leads to a in {Running, Refused}`

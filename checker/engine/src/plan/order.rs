@@ -8,6 +8,10 @@
 pub(crate) enum ProofMethod {
     /// Searches of arrangements, which prove a rule if it has a cutoff.
     Cutoffs,
+    /// The same, but a search is put off as soon as it is unlikely to finish.
+    ShortCutoffs,
+    /// The searches that were put off.
+    LongCutoffs,
     Induction,
     RandomRuns,
     /// Runs in which one timer fires many times.
@@ -34,8 +38,9 @@ pub(crate) enum ProofMethod {
 
 impl ProofMethod {
     /// All methods, the cheapest first.
-    const ALL: [Self; 19] = [
+    const ALL: [Self; 21] = [
         Self::Cutoffs,
+        Self::ShortCutoffs,
         // It precedes the runs, so that a limit which ends them leaves its proofs.
         Self::Induction,
         Self::RandomRuns,
@@ -56,6 +61,7 @@ impl ProofMethod {
         Self::PlainInference,
         Self::PathsForRules,
         Self::WideInference,
+        Self::LongCutoffs,
         Self::FailingSteps,
         Self::RemainingInBound,
         Self::SkippedSteps,
@@ -63,15 +69,21 @@ impl ProofMethod {
 
     /// Lists the methods of the whole plan, or those of `--unbounded`.
     pub(super) fn in_order(is_whole: bool) -> impl Iterator<Item = Self> {
-        Self::ALL.into_iter().filter(move |it| {
-            is_whole || !matches!(it, Self::RepeatedTimers | Self::RaisedCounters | Self::SmallBound(_))
+        Self::ALL.into_iter().filter(move |method| match method {
+            Self::Cutoffs => !is_whole,
+            Self::ShortCutoffs
+            | Self::LongCutoffs
+            | Self::RepeatedTimers
+            | Self::RaisedCounters
+            | Self::SmallBound(_) => is_whole,
+            _ => true,
         })
     }
 
     /// Returns the name that the progress shows.
     pub(super) fn name(self) -> &'static str {
         match self {
-            Self::Cutoffs => "arrangements",
+            Self::Cutoffs | Self::ShortCutoffs | Self::LongCutoffs => "arrangements",
             Self::Induction | Self::FailingSteps => "induction",
             Self::RandomRuns
             | Self::RepeatedTimers

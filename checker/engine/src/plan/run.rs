@@ -188,7 +188,8 @@ impl PlanRun<'_> {
 
     /// Searches a bound for the selected rules.
     pub(super) fn search(&self, declaration: &Declaration, options: &Options) -> Result<Report, CommandError> {
-        let selected = with_rules(declaration, &|rule| self.plan.selects(rule.name.as_str()));
+        let selected =
+            with_rules(declaration, &|rule| self.plan.selects(rule.name.as_str()) || rule.end_of_runs().is_some());
         check_within_bound(&selected, options, Box::new(self.make))
     }
 

@@ -7,10 +7,9 @@ use super::run::PlanRun;
 use crate::memory::peak_bytes;
 use crate::report::internal::{Omissions, add_coverage, judged};
 use crate::report::{Extent, Report, RuleReport, UnboundedReport, VerdictScope};
-use crate::rules::{Builtin, Kind, rules_of};
+use crate::rules::{Kind, rules_of};
 use crate::support::numbers::grouped;
 use crate::verdict::Verdict;
-use selvedge_spec::ir::CommandId;
 
 /// The results of the methods so far.
 #[derive(Default)]
@@ -178,9 +177,8 @@ impl Evidence {
                     continue;
                 }
 
-                // A missing example may be due to the size of a bound, and a missing way back to its `without`.
-                let may_lack_way_back = rule.name == Builtin::RowsComeBack.name() && leaves_out_commands(other);
-                if is_refuted(rule) && !may_lack_way_back {
+                // A missing example may be due to the size of a bound.
+                if is_refuted(rule) {
                     set_rule(report, rule.clone(), within(&other.bound, String::new()));
                     self.advise_on_bound(report);
                 } else {
@@ -295,10 +293,4 @@ fn is_refuted(rule: &RuleReport) -> bool {
 
 fn names_bounds(report: &Report, name: &str) -> bool {
     report.declaration.system.rules.iter().any(|rule| rule.name.text == name && !rule.within.is_empty())
-}
-
-fn leaves_out_commands(report: &Report) -> bool {
-    let system = &report.declaration.system;
-    let Ok((_, bound)) = report.declaration.bound(Some(&report.bound)) else { return false };
-    (0..system.commands.len()).any(|id| bound.leaves_out(system, CommandId(id)))
 }

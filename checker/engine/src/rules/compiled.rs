@@ -14,6 +14,10 @@ pub(crate) struct CompiledRules {
     pub(crate) count: usize,
     /// For each declared rule, the [`premise`] under which it counts as exercised.
     pub(crate) premises: Vec<Expr>,
+    /// For each declared rule, true if it is over every step.
+    pub(crate) covers_absent_rows: Vec<bool>,
+    /// The condition after the `until` of the bound.
+    pub(crate) end_of_runs: Option<Expr>,
     /// The indices of the declared rules that the evaluator applies to each new world.
     pub(crate) over_worlds: Vec<usize>,
     /// For each entity, the columns that views read; `None` if it has no view.
@@ -37,9 +41,12 @@ impl CompiledRules {
         });
         let is_about_runs = |rule: &Rule| matches!(rule.body, RuleBody::Run(_)) && rule.is_decided_within(bound);
         let is_over_worlds = |index: &usize| matches!(system.rules[*index].body, RuleBody::World(_));
+        let is_over_every_step = |rule: &Rule| matches!(&rule.body, RuleBody::Step(body) if body.covers_absent_rows());
         Self {
             count: rules_of(system).len(),
             premises: premises.collect(),
+            covers_absent_rows: system.rules.iter().map(is_over_every_step).collect(),
+            end_of_runs: system.end_of_runs(bound).cloned(),
             over_worlds: (0..system.rules.len()).filter(is_over_worlds).collect(),
             view_columns: (0..system.entities.len()).map(|index| view_columns(system, EntityId(index))).collect(),
             needs_edges: system.rules.iter().any(is_about_runs)

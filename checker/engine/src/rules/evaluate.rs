@@ -188,16 +188,21 @@ impl Evaluator<'_> {
     /// Evaluates a rule over steps on the addressed row.
     fn rule_on_addressed_row(&mut self, index: usize, body: &StepBody, step: &ObservedStep<'_>) {
         let system = self.system;
-        let (Some(before), Some(after)) = (step.row_before(), step.row_after()) else { return };
+        let before = step.row_before();
+        let after = step.row_after();
+        if before.and(after).is_none() && !self.rules.covers_absent_rows[index] {
+            return;
+        }
+
         let (basis, is_gone) = match step.in_flight {
             // The command was issued in this step, so its basis is the row before the step.
-            None => (Some(before), false),
+            None => (before, false),
             Some(command) => (command.basis.as_deref(), command.is_gone),
         };
         if !step.is_subject_of(body) || (basis.is_none() && body.reads_basis()) {
             return;
         }
-        let scope = Scope::step(system, step.after, body.entity, Some(before), Some(after))
+        let scope = Scope::step(system, step.after, body.entity, before, after)
             .by(system.command(step.reply.command), step.input)
             .issued_on(basis, is_gone)
             .at(self.now);
@@ -210,11 +215,11 @@ impl Evaluator<'_> {
     fn rule_on_related_row(&mut self, index: usize, body: &StepBody, step: &ObservedStep<'_>, related: &OtherChange) {
         let before = step.before.row(related.entity, &related.key);
         let after = step.after.row(related.entity, &related.key);
-        let (Some(before), Some(after)) = (before, after) else { return };
-        if body.command.is_some() || body.reads_basis() {
+        let lacks_row = before.and(after).is_none() && !self.rules.covers_absent_rows[index];
+        if lacks_row || body.command.is_some() || body.reads_basis() {
             return;
         }
-        let scope = Scope::step(self.system, step.after, body.entity, Some(before), Some(after)).at(self.now);
+        let scope = Scope::step(self.system, step.after, body.entity, before, after).at(self.now);
         let premise = &self.rules.premises[index];
         self.declared(index, step.witness, scope.holds(&body.condition), || scope.holds(premise));
     }

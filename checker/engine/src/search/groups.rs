@@ -91,7 +91,7 @@ fn can_separate(task: &Task) -> bool {
 
     // Several first worlds need not be a product, and an open transaction lets all groups wait.
     let is_product = task.first.len() == 1 && !has_transactions(system) && !task.subject.lags();
-    is_useful && is_unlimited && is_product && !needs_steps
+    is_useful && is_unlimited && is_product && !needs_steps && system.end_of_runs(task.bound).is_none()
 }
 
 /// Lists the groups that have commands.

@@ -109,13 +109,19 @@ impl Lockstep {
     /// Lists the steps that are possible in a world, given the indices of the commands to use, in ascending order.
     ///
     /// Each command can be executed at once, if its row has the inputs that it `reads`. It can be issued if the bound allows one more command in flight to its
-    /// row. Commands in flight can be executed, and views that lag can be updated.
+    /// row. Commands in flight can be executed, and views that lag can be updated. No command follows the `until` of the bound.
     #[must_use]
     pub fn actions(&self, world: &SystemState, commands: &[usize]) -> Vec<Action> {
         let has_reads = self.system.commands.iter().any(|command| !command.reads.is_empty());
-        let observed = if has_reads { self.subject.observe_at(&world.store, world.now()).ok() } else { None };
+        let needs_rows = has_reads || self.rules.end_of_runs.is_some();
+        let observed = if needs_rows { self.subject.observe_at(&world.store, world.now()).ok() } else { None };
         let mut actions = self.command_actions(observed.as_ref().map(|it| &it.rows), &world.flights, commands);
 
+        if let Some((end, observed)) = self.rules.end_of_runs.as_ref().zip(observed)
+            && interpret::Scope::world(&self.system, &observed.rows).holds(end).is_ok_and(|holds| holds)
+        {
+            actions.clear();
+        }
         if self.subject.lags() {
             let at_once = actions.partition_point(|action| action.way == Delivery::AtOnce);
             let update = |view| Action { command: command_index(view), way: Delivery::Projected };

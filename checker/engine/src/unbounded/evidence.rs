@@ -43,6 +43,12 @@ pub(super) struct RuleEvidence {
     pub(super) is_skipped: bool,
 }
 
+/// A search that was unlikely to finish, and what was known about each rule when it was put off.
+pub(super) struct PostponedSearch {
+    pub(super) plan: SearchPlan,
+    pub(super) evidence: Vec<RuleEvidence>,
+}
+
 /// The description of a search that reached no limit of the check.
 struct FinishedSearch {
     text: String,
@@ -118,6 +124,10 @@ impl UnboundedCheck<'_> {
             _ => u128::MAX,
         };
         let sampling = SearchPlan { inputs: ComputedInputs::Samples, ..plan.clone() };
+        // Until its turn, a search with samples takes the place of one that is put off.
+        let may_be_postponed = plan.may_be_postponed && self.has_fewer_inputs(&sampling, &classes, system);
+        let plan = &SearchPlan { may_be_postponed, ..plan.clone() };
+
         loop {
             let (reached, known) = (Vec::new(), Set::default());
             let mut search =

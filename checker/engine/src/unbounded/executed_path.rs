@@ -1,6 +1,6 @@
 //! A path that the system under check has executed, and the part of it that decides a rule.
 
-use crate::rules::{RuleId, RuleRef};
+use crate::rules::{RuleId, RuleRef, premise};
 use crate::state_graph::{Action, Cell, PathStep, StateGraph, Witness, WorldId};
 use selvedge_spec::interpret::{Input, Scope, World};
 use selvedge_spec::ir::{CommandId, RuleBody, RuleKind, System};
@@ -28,6 +28,24 @@ pub(super) struct ExecutedPath {
 }
 
 impl ExecutedPath {
+    /// Returns true if the premise of a rule has held. Only a constraint sees the worlds within a transaction.
+    pub(super) fn exercises(&self, system: &System, rule: RuleId) -> bool {
+        if self.graph.record(rule).exercised == 0 {
+            return false;
+        }
+
+        if self.path.settled.len() <= self.path.actions.len()
+            && let RuleRef::Declared(index) = rule.rule()
+            && let Some(declared) = system.rules.get(index).filter(|it| it.row_constraint().is_none())
+            && let RuleBody::World(body) = &declared.body
+        {
+            let premise = premise(body, declared.kind != RuleKind::Never);
+            let mut settled = self.path.settled.values();
+            return settled.any(|(world, now)| Scope::world(system, world).at(*now).holds(&premise).ok() == Some(true));
+        }
+        true
+    }
+
     pub(super) fn decides(&self, system: &System, rule: RuleId) -> bool {
         let record = self.graph.record(rule);
         let mut witnesses = record.decided.into_iter().chain(record.meaningless);

@@ -1,5 +1,7 @@
 //! The methods without a bound as the plan sees them: when each is needed, and how it is applied.
 
+use super::evidence::{PostponedSearch, RuleEvidence};
+use super::plan::SearchPlan;
 use super::{TIME_OR_MESSAGES, UnboundedCheck};
 use crate::declaration::CommandError;
 use crate::plan::ProofMethod;
@@ -65,7 +67,8 @@ impl UnboundedCheck<'_> {
 
         let lacks_path = self.lacks_path();
         match method {
-            ProofMethod::Cutoffs => self.has_searches,
+            ProofMethod::Cutoffs | ProofMethod::ShortCutoffs => self.has_searches,
+            ProofMethod::LongCutoffs => !self.postponed.is_empty() && self.stop().is_none(),
             ProofMethod::RandomRuns => lacks_path || self.reason_for_runs.is_some(),
             ProofMethod::RepeatedTimers => lacks_path && self.system().has_timers(),
             ProofMethod::RaisedCounters => lacks_path && !self.small_counters().is_empty(),
@@ -91,7 +94,9 @@ impl UnboundedCheck<'_> {
     pub(crate) fn apply(&mut self, method: ProofMethod) {
         self.options.watch.begin(Stage::Worlds, None);
         match method {
-            ProofMethod::Cutoffs => self.search_arrangements(),
+            ProofMethod::Cutoffs => self.search_arrangements(false),
+            ProofMethod::ShortCutoffs => self.search_arrangements(true),
+            ProofMethod::LongCutoffs => self.search_postponed(),
             ProofMethod::RandomRuns => self.run_randomly(),
             ProofMethod::RepeatedTimers => self.repeat_timers(),
             ProofMethod::RaisedCounters => self.raise_counters(),
@@ -143,15 +148,40 @@ impl UnboundedCheck<'_> {
         (0..self.system().rules.len()).any(|index| self.is_open_liveness(index))
     }
 
-    fn search_arrangements(&mut self) {
-        for plan in &self.plan() {
-            let result = self.carry_out(plan);
-            for (_, rule) in plan.rule_ids() {
-                match result.clone() {
-                    Ok(searched) => self.evidence[rule.0].grounds.push(searched),
-                    Err(stop) => self.evidence[rule.0].stop = Some(stop),
-                }
+    fn search_and_record(&mut self, plan: &SearchPlan) {
+        let result = self.carry_out(plan);
+        for (_, rule) in plan.rule_ids() {
+            match result.clone() {
+                Ok(searched) => self.evidence[rule.0].grounds.push(searched),
+                Err(stop) => self.evidence[rule.0].stop = Some(stop),
             }
+        }
+    }
+
+    /// Repeats the searches that were put off with their whole budget, for the rules that have neither proof nor path.
+    fn search_postponed(&mut self) {
+        for PostponedSearch { mut plan, evidence } in std::mem::take(&mut self.postponed) {
+            plan.may_be_postponed = false;
+            plan.builtin = false;
+            plan.rules.retain(|index| {
+                let rule = RuleId::declared(*index);
+                self.accepts_path(rule) && !self.evidence[rule.0].is_proof()
+            });
+
+            // The samples that were tried in place of the search must not count against it.
+            for (_, rule) in plan.rule_ids() {
+                let failed_induction = self.evidence[rule.0].failed_induction.take();
+                self.evidence[rule.0] = RuleEvidence { failed_induction, ..evidence[rule.0].clone() };
+            }
+            if !plan.rules.is_empty() {
+                self.search_and_record(&plan);
+            }
+        }
+    }
+
+    fn search_arrangements(&mut self, may_be_postponed: bool) {
+        for plan in self.plan() {
+            self.search_and_record(&SearchPlan { may_be_postponed, ..plan });
         }
 
         // These runs take the place of the searches that lists rule out.

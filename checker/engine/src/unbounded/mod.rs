@@ -120,6 +120,7 @@ pub(crate) struct UnboundedCheck<'a> {
     seeks_coverage: bool,
     /// The rules over steps that an outcome which they skip would break, each with that outcome.
     false_where_skipped: BTreeMap<String, String>,
+    postponed: Vec<evidence::PostponedSearch>,
     #[cfg(feature = "solver")]
     solver: smt::SolverState<'a>,
     /// The places of the system about which proofs reason: the declared one with the logs of its messages.
@@ -221,6 +222,7 @@ pub(crate) fn with_check<T>(
         adds_to_bounds: false,
         seeks_coverage: true,
         false_where_skipped: BTreeMap::new(),
+        postponed: Vec::new(),
         #[cfg(feature = "solver")]
         solver: smt::SolverState::default(),
         places,

@@ -20,7 +20,10 @@ pub(super) enum ComputedInputs {
 
 /// The task of one search.
 #[derive(Clone, Default)]
+#[allow(clippy::struct_excessive_bools, reason = "they are independent")]
 pub(super) struct SearchPlan {
+    /// True if other methods go first when the search is unlikely to finish.
+    pub(super) may_be_postponed: bool,
     /// True if the search executes the system under check and decides the built-in rules. Otherwise it uses the
     /// interpreter alone, and only its paths are replayed on the system.
     pub(super) builtin: bool,

@@ -176,7 +176,7 @@ impl UnboundedCheck<'_> {
         let declared = declared.filter(|(_, rule)| searched_condition(rule).is_some()).map(|it| RuleId::declared(it.0));
         let of_timers = system.has_timers().then(|| TimerRule::TimersAdvance.id(system));
         for rule in Builtin::ALL.iter().map(|rule| RuleId::from(*rule)).chain(declared).chain(of_timers) {
-            self.found.rulings[rule.0].exercised += graph.record(rule).exercised.min(1);
+            self.found.rulings[rule.0].exercised += u64::from(executed.exercises(system, rule));
             if self.accepts_path(rule) && executed.decides(system, rule) {
                 self.replay_shortened(rule, run.clone());
                 self.evidence[rule.0].path_origin = Some(origin);

@@ -4,7 +4,7 @@ use super::UnboundedCheck;
 use super::arrangement::{FlatRow, RenamedValue, RowRole};
 use super::classes::ValueClasses;
 use super::concrete::{ConcretePath, NarrowGap};
-use super::evidence::TRIAL_STEPS;
+use super::evidence::{PostponedSearch, TRIAL_STEPS};
 use super::plan::SearchPlan;
 use crate::limits::Stop;
 use crate::rules::RuleId;
@@ -76,6 +76,10 @@ impl<'s> ArrangementSearch<'s, '_> {
             }
             let steps = self.check.found.steps - steps_before;
             if steps > max_steps || self.is_hopeless(next, steps, max_steps) {
+                if self.plan.may_be_postponed && steps <= max_steps {
+                    let evidence = self.check.evidence.clone();
+                    self.check.postponed.push(PostponedSearch { plan: self.plan.clone(), evidence });
+                }
                 return Err(SearchBreak::Steps(format!("the limit of {} steps was reached", grouped(max_steps))));
             }
             self.expand(next, &rules)?;
@@ -85,12 +89,12 @@ impl<'s> ArrangementSearch<'s, '_> {
         Ok(())
     }
 
-    /// Returns true if no declared rule waits for a path, and the arrangements that are known already would take twice the
+    /// Returns true if no declared rule needs a path now, and the arrangements that are known already would take twice the
     /// limit of steps.
     fn is_hopeless(&self, expanded: usize, steps: u128, max_steps: u128) -> bool {
         let has_path = |rule: &usize| self.check.path_length(RuleId::declared(*rule)) < usize::MAX;
         steps > TRIAL_STEPS
-            && self.plan.rules.iter().all(has_path)
+            && (self.plan.may_be_postponed || self.plan.rules.iter().all(has_path))
             && steps / expanded as u128 * self.reached.len() as u128 / 2 > max_steps
     }
 

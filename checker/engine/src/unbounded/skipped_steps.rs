@@ -19,6 +19,7 @@ impl<'a> UnboundedCheck<'a> {
             if let RuleBody::Step(body) = &rule.body
                 && self.is_unbroken(index)
                 && !body.reads_basis()
+                && !body.covers_absent_rows()
                 && !(reads(body, &Root::Before) && reads(body, &Root::After))
             {
                 rules.push((rule, body));

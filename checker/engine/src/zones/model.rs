@@ -117,7 +117,8 @@ impl<'a> ModelInput<'a> {
         };
         let key = wire::encode_value(system, &entity.key.ty, key);
         format!(
-            "the row `{}[{key}]` has the timer `{}`, which the bound does not send to it: add its key to `{entry}`",
+            "the row `{}[{key}]` has the timer `{}`, which the bound does not send to it: add its key to `{entry}`, \
+             or end the runs at that row with `until`",
             entity.name, command.name
         )
     }
@@ -318,6 +319,10 @@ impl<'a> TimedModel<'a> {
             branches.extend(self.numbered(item, Delivery::AtOnce, cases));
         }
 
+        if has_ended(input, shape, &at) {
+            return Rc::clone(self.branches.entry(id).or_insert(branches.into()));
+        }
+
         for index in input.commands.iter().filter(|index| reads_placeholder(input, shape, **index)) {
             let reason = NoValue::Undecidable("it `reads` a value that depends on the clock");
             branches.extend(self.numbered(BranchOf::Command(*index), Delivery::Issued, Err(reason)));
@@ -419,6 +424,13 @@ impl<'a> TimedModel<'a> {
         self.branch_count += cases.len();
         ids.zip(cases).map(|(id, (guard, result))| Rc::new(Branch { id, source: id, of, way, guard, result })).collect()
     }
+}
+
+/// Returns true if the `until` of the bound holds, whatever values the slots have.
+fn has_ended(input: &ModelInput<'_>, shape: &Shape, at: &Surroundings<'_>) -> bool {
+    let Some(end) = &input.rules.end_of_runs else { return false };
+    let cases = all_cases(shape.size(), |case| Symbolic::new(&input.task.system, shape, case).holds(end, at));
+    cases.is_ok_and(|cases| cases.iter().all(|(_, holds)| *holds == Ok(true)))
 }
 
 /// Returns true if the sender of a command would copy a value of a slot. No input of the bound stands for that.

@@ -253,7 +253,7 @@ impl SymbolicStep<'_, '_, '_> {
                     body.command.is_none() && !body.reads_basis()
                 };
                 if applies
-                    && old.and(new).is_some()
+                    && (old.and(new).is_some() || self.input.rules.covers_absent_rows[rule.index])
                     && let Err(reason) =
                         self.result.add_rule(&mut self.symbolic, *rule, &Surroundings { scope, rows: after })
                 {
@@ -274,6 +274,13 @@ impl SymbolicStep<'_, '_, '_> {
     /// Describes a timer of a touched row that the bound never sends. The runs after such a step would all lack it.
     fn unsent_timer(&mut self, after: &World, touched: &TouchedRows) -> Result<Option<String>, NoValue> {
         let input = self.input;
+        let at = Surroundings { scope: Scope::world(&input.task.system, after), rows: after };
+        if let Some(end) = &input.rules.end_of_runs
+            && self.symbolic.holds(end, &at)?
+        {
+            return Ok(None);
+        }
+
         for (entity, key) in touched {
             for timer in input.unsent_timers(*entity, key) {
                 if self.due(input.task.system.command(timer), key, after)?.is_some() {

@@ -55,7 +55,7 @@ pub mod internal {
     pub use super::html::sequence_diagram;
     pub use super::messages::siblings;
     pub use super::omissions::Omissions;
-    pub use super::other_bounds::add_coverage;
+    pub use super::other_bounds::{add_coverage, excuse_missing_way_back};
     pub use super::path::command_text;
     pub use super::permanent_rows::PermanentRows;
     pub use super::text::violation_text;

@@ -2,10 +2,11 @@
 
 use crate::report::coverage::coverage_within;
 use crate::report::permanent_rows::PermanentRows;
-use crate::report::{CellReport, Report};
+use crate::report::{CellReport, Report, RuleReport};
 use crate::rules::Builtin;
 use crate::verdict::Verdict;
-use selvedge_spec::ir::{Bound, CommandId};
+use selvedge_spec::ir::{Bound, CommandId, Expr};
+use selvedge_spec::print::Printer;
 
 impl Report {
     /// Returns the bound of the check, if the declaration has it.
@@ -21,8 +22,22 @@ impl Report {
         commands.map(|id| system.command(id).name.as_str()).collect()
     }
 
+    /// Returns the condition after `until`.
+    fn end_of_runs(&self) -> Option<&Expr> {
+        let system = self.declaration.system.as_declared();
+        system.end_of_runs(system.bounds.iter().position(|bound| bound.name.text == self.bound)?)
+    }
+
+    fn leaves_out_steps(&self) -> bool {
+        !self.left_out_commands().is_empty() || self.end_of_runs().is_some()
+    }
+
     pub(super) fn assumptions_about_inputs(&self) -> Vec<String> {
         let mut assumptions = Vec::new();
+        if let Some(end) = self.end_of_runs() {
+            let end = Printer::new(self.declaration.system.as_declared()).expr(end);
+            assumptions.push(format!("a run ends as soon as `{end}`"));
+        }
         let left_out = self.left_out_commands();
         if !left_out.is_empty() {
             assumptions.push(format!("nobody sends {}", left_out.join(", ")));
@@ -32,6 +47,25 @@ impl Report {
         }
         assumptions
     }
+}
+
+/// Leaves `rows_come_back` to another bound if it fails in one that may have left out the way back.
+#[must_use]
+pub fn excuse_missing_way_back(mut report: Report) -> Report {
+    let is_missing = |rule: &&mut RuleReport| is_about_way_back(rule) && rule.verdict == Verdict::Violated;
+    if report.leaves_out_steps()
+        && let Some(rule) = report.rules.iter_mut().find(is_missing)
+    {
+        rule.verdict = Verdict::Vacuous;
+        rule.path = None;
+        rule.detail += ", but only a bound that has neither `without` nor `until` can decide that";
+        report.verdict = report.checklist().verdict();
+    }
+    report
+}
+
+fn is_about_way_back(rule: &RuleReport) -> bool {
+    rule.name == Builtin::RowsComeBack.name()
 }
 
 /// Counts what the check within another bound has reached and exercised. Returns true if that adds something.
@@ -59,6 +93,7 @@ pub fn add_coverage(report: &mut Report, other: &Report) -> bool {
         let (verdict, detail) = match share.map(|(_, share)| &share.missing[..]) {
             Some([]) => (Verdict::Holds, String::new()),
             Some(missing) => (Verdict::Vacuous, format!("never reached: {}", missing.join(", "))),
+            None if is_about_way_back(rule) && other.leaves_out_steps() && rule.worlds_exercised > 0 => continue,
             None if is_exercised => (Verdict::Holds, format!("exercised only within the bound {}", other.bound)),
             None => continue,
         };

@@ -9,8 +9,8 @@ impl Report {
         let mut warnings = Vec::new();
         for rule in self.rules.iter().filter(|rule| rule.path.is_none()) {
             if let Some(outcome) = self.declaration.omissions.false_where_skipped.get(&rule.name) {
-                let reason = "a rule over steps needs the row before and after the step";
-                warnings.push(format!("`{outcome}` would break `{}`, but is skipped: {reason}.", rule.name));
+                let remedy = "write `every step of` to cover creations, deletions and steps without a row";
+                warnings.push(format!("`{outcome}` would break `{}`, but is skipped: {remedy}.", rule.name));
             }
         }
         warnings
@@ -20,6 +20,9 @@ impl Report {
     /// also those that can answer without a row.
     pub(super) fn skipped_outcomes(&self, rule: &RuleReport) -> Vec<String> {
         let Some(RuleBody::Step(body)) = self.declared(rule).map(|rule| &rule.body) else { return Vec::new() };
+        if body.covers_absent_rows() {
+            return Vec::new();
+        }
         let commands = self.declaration.system.as_declared().commands.iter().enumerate();
 
         let mut names = Vec::new();

@@ -168,6 +168,19 @@ impl SmtScript<'_> {
         if self.is_finite || quantifier == Quantifier::AllNamed {
             // There may be no instance that would note the reading.
             self.reads_changes |= moment == Moment::After;
+        }
+        self.quantify_keys(entity, quantifier, &instance)
+    }
+
+    /// States that all keys of an entity, or some key, satisfy a formula, whether they have a row or not.
+    pub(crate) fn quantify_keys(
+        &mut self,
+        entity: EntityId,
+        quantifier: Quantifier,
+        instance: &dyn Fn(&mut Self, &str) -> String,
+    ) -> String {
+        let all = quantifier != Quantifier::Some;
+        if self.is_finite || quantifier == Quantifier::AllNamed {
             let parts: Vec<_> = self.named[entity.0].clone().iter().map(|key| instance(self, key)).collect();
             return if all { and(&parts) } else { or(&parts) };
         }
@@ -177,7 +190,7 @@ impl SmtScript<'_> {
             self.name_key(entity, &key);
             return instance(self, &key);
         }
-        self.with_variable(all, &key_sort(self.places, entity), &instance)
+        self.with_variable(all, &key_sort(self.places, entity), instance)
     }
 
     /// States that all values of a sort, or some value, satisfy a formula.

@@ -229,15 +229,22 @@ impl SmtScript<'_> {
             self.assert(&known);
         }
 
-        Some(self.quantify(body.entity, Quantifier::Some, Moment::After, &|script, key| {
+        let fails_at = |script: &mut Self, key: &str| {
             let roots = PathRoots::new(Some(body.entity), body.command);
             let clock = Self::time_of_step(script.time);
             let scope = TermScope { roots, key: key.to_owned(), clock, ..TermScope::world(Moment::After) };
-            and(&[
-                format!("(let (({KEY} {key})) {})", or(&selects)),
-                script.read(body.entity, RowFunction::Exists, key, Moment::Before),
-                script.condition(&body.condition, rule.kind != RuleKind::Always, &scope),
-            ])
-        }))
+
+            let mut parts = vec![format!("(let (({KEY} {key})) {})", or(&selects))];
+            if !body.covers_absent_rows() {
+                parts.push(script.read(body.entity, RowFunction::Exists, key, Moment::Before));
+            }
+            parts.push(script.condition(&body.condition, rule.kind != RuleKind::Always, &scope));
+            and(&parts)
+        };
+        Some(if body.covers_absent_rows() {
+            self.quantify_keys(body.entity, Quantifier::Some, &fails_at)
+        } else {
+            self.quantify(body.entity, Quantifier::Some, Moment::After, &fails_at)
+        })
     }
 }

@@ -266,14 +266,14 @@ impl<'a> Judge<'a> {
         command: Option<(CommandId, OutcomeId, &Input)>,
         failures: &mut Failures<'a>,
     ) {
-        if matches!(before, RowRef::Absent) || matches!(after, RowRef::Absent) {
-            return;
-        }
+        let is_absent = |row: RowRef| matches!(row, RowRef::Absent);
+        let is_known = |row: RowRef| is_absent(row) || row.state().is_some();
 
         for rule in &self.rules {
             let Subject::Step(body) = rule.subject else { continue };
             let input: Vec<Term> = match (body.command, command) {
                 _ if body.entity != entity => continue,
+                _ if (is_absent(before) || is_absent(after)) && !body.covers_absent_rows() => continue,
                 (None, _) => Vec::new(),
                 (Some(wanted), Some((id, outcome, input)))
                     if wanted == id && body.outcome.is_none_or(|own| own == outcome) =>
@@ -283,14 +283,15 @@ impl<'a> Judge<'a> {
                 _ => continue,
             };
 
-            if before.state().is_none() || after.state().is_none() {
+            if !is_known(before) || !is_known(after) {
                 failures.push(RuleFailure::unknown(rule));
                 continue;
             }
 
             let step = Evaluator::new(self.system, Some(knowledge), &input, before).with_after(after);
             let step = step.during(self.window.get());
-            failures.extend(self.evaluate(rule, line, &step, &body.condition).map(|failure| failure.of(entity, after)));
+            let row = if is_absent(after) { before } else { after };
+            failures.extend(self.evaluate(rule, line, &step, &body.condition).map(|failure| failure.of(entity, row)));
         }
     }
 

@@ -1,6 +1,6 @@
 //! Views, bounds and rules.
 
-use super::{CommandId, EntityId, EventId, Expr, Literal, Name, OutcomeId, Slot, Start};
+use super::{CommandId, EntityId, EventId, Expr, Literal, Name, OutcomeId, Root, Slot, Start};
 
 /// The names of the checker's built-in rules, in its order. Declared rules cannot have these names.
 pub const BUILTIN_RULES: [&str; 19] = [
@@ -128,6 +128,15 @@ impl Bound {
     }
 }
 
+impl super::System {
+    /// Returns the condition at which the runs end within the bound with this index. A search may ignore it, because
+    /// longer runs are real too.
+    #[must_use]
+    pub fn end_of_runs(&self, bound: usize) -> Option<&Expr> {
+        self.rules.iter().filter(|rule| rule.within == [bound]).find_map(Rule::end_of_runs)
+    }
+}
+
 /// A declared rule.
 #[derive(Clone, Debug)]
 pub struct Rule {
@@ -166,6 +175,13 @@ impl Rule {
         self.within.is_empty() || self.within.contains(&bound)
     }
 
+    /// Returns the condition after `until`, if this is the rule `reach BOUND.until within BOUND` that stands for it.
+    #[must_use]
+    pub fn end_of_runs(&self) -> Option<&Expr> {
+        let RuleBody::World(condition) = &self.body else { return None };
+        if self.name.text.ends_with(".until") { Some(condition) } else { None }
+    }
+
     /// The entity and the condition of a rule that each row must keep by itself. A table can have a constraint for it.
     #[doc(hidden)]
     #[must_use]
@@ -191,7 +207,8 @@ impl RuleKind {
     }
 }
 
-/// A condition on steps. It is evaluated for rows that exist before and after the step.
+/// A condition on steps. It is evaluated for rows that exist before and after the step, unless it
+/// [covers absent rows](StepBody::covers_absent_rows).
 #[derive(Clone, Debug)]
 pub struct StepBody {
     /// The entity of the row.
@@ -209,6 +226,13 @@ impl StepBody {
     #[must_use]
     pub fn reads_basis(&self) -> bool {
         self.condition.reads_basis()
+    }
+
+    /// Returns true for `every step of`, which also applies if the row is absent before or after the step. The condition
+    /// of such a rule, and of no other, tests whether `before` or `after` exists.
+    #[must_use]
+    pub fn covers_absent_rows(&self) -> bool {
+        self.condition.contains(|part| matches!(part, Expr::Exists(Root::Before | Root::After, _)))
     }
 }
 

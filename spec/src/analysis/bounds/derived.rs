@@ -8,6 +8,9 @@ use selvedge_instant::Instant;
 /// A range with at most this many values gives all of them.
 const SMALL_RANGE: u64 = 3;
 
+/// The same for an input after `reads`. Only the row's value can be sent, so a missing one would disable the command.
+const READ_RANGE: u64 = 128;
+
 /// The most numbers or texts that an input gets. Each multiplies the worlds.
 const MOST_DERIVED: usize = 8;
 
@@ -93,7 +96,8 @@ impl<'a> BoundResolver<'a> {
     fn derive_numbers(&self, ty: &Type, field: Option<&Field>) -> Vec<Literal> {
         let is_instant = *self.system.underlying_type(ty) == Type::Timestamp;
         let range = range(self.system, ty);
-        if range.high.abs_diff(range.low) < SMALL_RANGE {
+        let small = if field.is_some_and(|field| self.is_read_from_row(field)) { READ_RANGE } else { SMALL_RANGE };
+        if range.high.abs_diff(range.low) < small {
             return (range.low..=range.high).map(Literal::Int).collect();
         }
         let number = |value: &Literal| match unwrapped(value) {
@@ -115,6 +119,13 @@ impl<'a> BoundResolver<'a> {
 
         let instant = |millis: i64| Literal::Timestamp(Instant::from_millis(millis.into()).to_string());
         distinct(numbers.into_iter().map(|number| if is_instant { instant(number) } else { Literal::Int(number) }))
+    }
+
+    fn is_read_from_row(&self, field: &Field) -> bool {
+        let mut commands = self.system.commands.iter();
+        commands.any(|command| {
+            command.reads.iter().any(|(input, _)| std::ptr::eq(&raw const command.inputs[*input], field))
+        })
     }
 
     /// Lists a number on each side of every comparison of a field with a constant.

@@ -145,6 +145,18 @@ impl<'a> LocalScope<'a> {
         if let ([_], Some(_)) = (path.names.as_slice(), &path.key) {
             return Some(Expr::Exists(self.root(path)?.0, some));
         }
+        if let (Some(_), Some(side)) = (self.step, path.bare())
+            && matches!(side.as_str(), "before" | "after")
+        {
+            if self.known.step_may_lack_row {
+                return Some(Expr::Exists(self.root(path)?.0, some));
+            }
+            let problem =
+                Diagnostic::new(Code::TypeMismatch, side.at, format!("`{side}` is never absent in this rule"));
+            self.report(problem.help("write `every step of` to cover creations, deletions and steps without a row"));
+            return None;
+        }
+
         let (typed, optional) = self.path(path)?;
         if !optional {
             let message = format!("`{path}` is never absent");

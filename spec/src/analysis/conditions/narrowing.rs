@@ -18,6 +18,8 @@ pub(in crate::analysis) struct Narrowing {
     constants: Vec<(Path, Literal)>,
     /// Values that are known to differ from constants.
     excluded: Vec<(Path, Literal)>,
+    /// True in a rule over every step, where `before` and `after` may be absent.
+    pub(in crate::analysis) step_may_lack_row: bool,
     in_doubt: bool,
     premises: Premises,
 }
@@ -70,7 +72,8 @@ impl Narrowing {
 
     /// Returns true if the row is known to exist.
     pub(in crate::analysis) fn is_present(&self, root: &Root) -> bool {
-        let is_given = matches!(root, Root::Bound(_) | Root::Before | Root::After | Root::Basis);
+        let is_given = matches!(root, Root::Bound(_) | Root::Basis)
+            || matches!(root, Root::Before | Root::After) && !self.step_may_lack_row;
         let is_there = |known: &Self| known.rows.get(root).is_some_and(|row| row.is_there == Some(true));
         is_given || self.in_doubt || self.implies(is_there)
     }

@@ -272,6 +272,10 @@ impl<'a> LocalScope<'a> {
                 let row = format!("{first}[{key}]");
                 (format!("there may be no `{row}` here"), format!("put `{row} is some &&` before it"))
             }
+            (Root::Before | Root::After, _) => (
+                format!("there may be no row {first} the step"),
+                format!("put `{first} is some implies` or `{first} is some &&` before it"),
+            ),
             _ => (
                 "the row may not exist here".to_owned(),
                 "let an outcome `when absent` answer before, or put `present &&` before it".to_owned(),

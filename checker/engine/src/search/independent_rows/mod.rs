@@ -35,6 +35,10 @@ const MAX_ENUMERATED: u128 = 1 << 29;
 
 impl Engine for Exact {
     fn explore(&self, task: &Task) -> Result<Explored, String> {
+        // The shortcuts never see a whole world, so they would go on beyond the end.
+        if task.system.end_of_runs(task.bound).is_some() {
+            return BreadthFirst.explore(task);
+        }
         if task.system.uses_time() {
             return zones::explore(task, Shortcuts::Usual);
         }

@@ -4,11 +4,11 @@
 //! With up to four lanes the diagram fits a phone. Its text uses a monospaced font, so that widths are known without
 //! font metrics.
 
-use crate::report::StepReport;
 use crate::report::flow::{Flight, RowName, Sender, flights};
 use crate::report::html::markup::text;
 use crate::report::html::path::{CYCLE, PathEnd};
 use crate::report::phrases::field_change;
+use crate::report::{ChangedRow, StepReport};
 use std::fmt::Write as _;
 
 /// The space for the numbers of the steps, left of the lanes.
@@ -17,6 +17,9 @@ const GUTTER: usize = 24;
 const NARROW: usize = 368;
 const FEW_LANES: usize = 4;
 const LANE: usize = 124;
+/// Many lanes shrink to share the width of the page, as far as their headings stay legible.
+const WIDE: usize = 1_100;
+const NARROWEST_LANE: usize = 72;
 /// The height of a line of text.
 const LINE: usize = 16;
 /// The least and the greatest number of characters in a line beside an arrow.
@@ -40,11 +43,16 @@ impl<'a> Lane<'a> {
     fn sender(step: &'a StepReport) -> Self {
         let is_outside = step.flow.row.as_ref().is_some_and(|row| row.is_outside);
         match step.flow.sender {
-            Sender::Client if is_outside && step.by.is_none() => Self::Actor("elsewhere"),
+            Sender::Client if is_outside && step.by.is_none() => Self::Actor("outside"),
             Sender::Client => Self::Actor(step.by.as_deref().unwrap_or("client")),
             Sender::Timer => Self::Timers,
             Sender::Message { .. } => Self::Actor("elsewhere"),
         }
+    }
+
+    fn changed_by_also(self, step: &StepReport) -> Option<&ChangedRow> {
+        let Self::Row(row) = self else { return None };
+        step.others.iter().find(|other| other.entity == row.entity && other.row == row.wire)
     }
 
     fn rank(&self) -> usize {
@@ -82,7 +90,11 @@ pub fn sequence_diagram(path: &[StepReport], title: &str) -> String {
 pub(super) fn diagram(path: &[StepReport], title: &str, ending: Option<&PathEnd>) -> String {
     let flights = &flights(path);
     let lanes = lanes(path, flights);
-    let lane_width = if lanes.len() <= FEW_LANES { NARROW / lanes.len().max(1) } else { LANE };
+    let lane_width = if lanes.len() <= FEW_LANES {
+        NARROW / lanes.len().max(1)
+    } else {
+        (WIDE / lanes.len()).clamp(NARROWEST_LANE, LANE)
+    };
     let mut drawing = SequenceDrawing {
         path,
         flights,
@@ -174,12 +186,16 @@ impl SequenceDrawing<'_> {
         self.y
     }
 
-    /// The state of each row before the path addresses it.
+    /// The state of each row before the path addresses or changes it.
     fn initial_states(&mut self) {
         self.y += 4;
         for lane in self.lanes.clone() {
-            if let Some(first) = self.path.iter().find(|step| step.flow.row.as_ref().map(Lane::Row) == Some(lane)) {
-                self.state(self.x(lane), &first.from, self.lane_width - 4);
+            let first = self.path.iter().find_map(|step| {
+                let is_addressed = step.flow.row.as_ref().map(Lane::Row) == Some(lane);
+                if is_addressed { Some(&step.from) } else { lane.changed_by_also(step).map(|other| &other.from) }
+            });
+            if let Some(first) = first {
+                self.state(self.x(lane), first, self.lane_width - 4);
             }
         }
         self.y += 20;
@@ -238,6 +254,12 @@ impl SequenceDrawing<'_> {
         if step.from != step.to || step.taken.is_some() {
             self.state(to, &step.to, STATE_WIDTH);
             self.y += 26;
+        }
+        for lane in self.lanes.clone() {
+            if let Some(other) = lane.changed_by_also(step).filter(|other| other.from != other.to) {
+                self.state(self.x(lane), &other.to, STATE_WIDTH);
+                self.y += 26;
+            }
         }
 
         self.changes(step, left);

@@ -53,8 +53,10 @@ impl<'a> Tracker<'a> {
         } else {
             self.store(seen.clone());
             let mut failures = self.judge_world();
-            let step = (entity, before.as_ref().into(), seen.row.as_ref().into());
-            setup.judge.step((self.line, &self.knowledge), step, None, &mut failures);
+            if is_step {
+                let step = (entity, before.as_ref().into(), seen.row.as_ref().into());
+                setup.judge.step((self.line, &self.knowledge), step, None, &mut failures);
+            }
             self.record(failures, Evidence::Row);
         }
         LineResult::Explained
