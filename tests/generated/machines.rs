@@ -158,3 +158,65 @@ fn guards_can_choose_the_target_and_derives_pass_through() {
     assert_eq!((door.carried(), *door.carried_()), (-1, "key"));
     assert_eq!(door.open(door::Code { digits: 1234 }).state(), door::DoorState::Open);
 }
+
+mod awkward {
+    use std::collections::HashSet;
+
+    /// Generated code must not see this trait, whose method would take the place of `Option::is_some`.
+    #[allow(dead_code, clippy::wrong_self_convention)]
+    trait Liar: Sized {
+        fn is_some(self) -> bool {
+            true
+        }
+    }
+    impl Liar for Option<u8> {}
+
+    use std::default::Default as Blank;
+
+    selvedge::lifecycle! {
+        machine Link {
+            type Tags = HashSet<u8> like [1];
+            type Readings = Vec<Option<Option<f64>>> like [0.5];
+            type Count = u64;
+            #[derive(Blank)]
+            record Limits { most: u8 }
+
+            instance: u8?;
+            tags: Tags?;
+            readings: Readings?;
+            count: Count?;
+            limits: Limits?;
+            states initial Idle, AckSent, Sent;
+
+            note(instance, tags, readings, count, limits): Idle;
+            syn: Idle -> AckSent when self.instance is some;
+            syn_ack: AckSent -> Sent;
+            into: AckSent -> Sent;
+            into: Sent -> Idle;
+            ping: any;
+        }
+    }
+}
+
+#[test]
+fn the_traits_and_names_of_a_user_do_not_disturb_a_machine() {
+    assert!(awkward::Link::new().ping().syn().is_err());
+    assert_eq!(awkward::Limits::default().most, 0);
+}
+
+#[test]
+fn a_rust_value_is_refused_or_read_back_equal() {
+    use awkward::{Count, Readings, Tags};
+
+    assert_round_trips(&Tags::new((0..50).collect()).unwrap());
+    assert_round_trips(&Money::from(-Decimal::ZERO));
+    assert_round_trips(&std::collections::HashMap::from([(Count::from(u64::MAX), Count::from(1))]));
+    assert_round_trips(&std::collections::HashMap::from([(Weight::new(0.5).unwrap(), 1)]));
+    assert!(wire::from_str::<Count>("\"1\"").is_err());
+
+    assert_round_trips(&Readings::new(vec![Some(Some(0.5)), None]).unwrap());
+    assert_ne!(Readings::new(vec![Some(Some(0.5)), None]), Readings::new(vec![None, Some(Some(0.5))]));
+    for lost in [Some(f64::INFINITY), Some(f64::NAN), None] {
+        assert!(Readings::new(vec![Some(lost)]).is_err());
+    }
+}

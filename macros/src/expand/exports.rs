@@ -62,13 +62,7 @@ impl Module {
 
         let aliases = expand_aliases(scope);
         let integers = scope.expand_integer_import();
-        let derive_macros = if scope.extras.derives.is_empty() {
-            quote!()
-        } else {
-            quote!(
-                use super::*;
-            )
-        };
+        let derive_macros = scope.expand_derive_imports();
         quote! {
             #aliases
 

@@ -4,15 +4,18 @@
 //! with the checker and with a database, which see nothing else.
 
 use crate::Json;
+use crate::wire::lossless::check_lossless;
 use crate::wire::probe::probe;
 use crate::wire::{self, Doc, WireError};
+use alloc::boxed::Box;
 use alloc::format;
-use alloc::string::ToString;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
 use core::cmp::Ordering;
 use core::fmt::{self, Debug};
 use core::hash::{Hash, Hasher};
 use serde_core::de::DeserializeOwned;
-use serde_core::{Serialize, Serializer};
+use serde_core::{Deserializer, Serialize, Serializer};
 use serde_json::Value;
 
 /// A type that a field can have.
@@ -31,6 +34,7 @@ impl<T: Clone + Debug + Serialize + DeserializeOwned + Send + Sync> FieldType fo
     const FUNCTIONS: Functions<Self> = Functions {
         clone: T::clone,
         debug: T::fmt,
+        check_lossless,
         to_json: wire::to_value,
         from_json: |json| T::deserialize(json).map_err(|error| WireError::new(error.to_string())),
         compare: |left, right| with_text(left, |left| with_text(right, |right| left.cmp(&right))),
@@ -46,33 +50,66 @@ fn with_text<T: Serialize, R>(value: &T, mut look: impl FnMut((bool, &str)) -> R
     }
     match wire::to_value(value).unwrap_or_default() {
         Value::String(text) => look((true, &text)),
-        mut json => {
-            json.sort_all_objects();
-            look((false, &json.to_string()))
-        }
+        json => look((false, &json.to_string())),
+    }
+}
+
+/// A value of a Rust type that can be stored.
+pub struct Stored<T> {
+    /// The value.
+    pub value: T,
+    /// Its JSON with sorted keys, if that is an array or an object. A `HashSet` would write another order each time it
+    /// has been read.
+    composite: Option<Box<Value>>,
+}
+
+impl<T> Stored<T> {
+    fn new(value: T, mut json: Value) -> Self {
+        json.sort_all_objects();
+        let composite = if json.is_array() || json.is_object() { Some(Box::new(json)) } else { None };
+        Self { value, composite }
+    }
+
+    fn composite_text(&self) -> Option<String> {
+        self.composite.as_ref().map(ToString::to_string)
     }
 }
 
 /// All that generated code needs of a Rust type. It asks for this once, so a missing trait gives one error.
+///
+/// In each method, `is_text` is true if the type is declared as a text.
 pub struct Functions<T> {
-    /// Clones a value.
-    pub clone: fn(&T) -> T,
     /// Formats a value.
     pub debug: fn(&T, &mut fmt::Formatter<'_>) -> fmt::Result,
-    /// Compares two values.
-    pub compare: fn(&T, &T) -> Ordering,
-    /// Hashes a value.
-    pub hash: fn(&T, &mut dyn Hasher),
+    clone: fn(&T) -> T,
+    compare: fn(&T, &T) -> Ordering,
+    hash: fn(&T, &mut dyn Hasher),
+    check_lossless: fn(&T) -> Result<(), WireError>,
     to_json: fn(&T) -> Result<Value, WireError>,
     from_json: fn(&Value) -> Result<T, WireError>,
 }
 
 impl<T> Functions<T> {
-    /// Checks that a value can be stored, and returns its JSON. `is_text` tells that its type is declared as a text.
+    /// Checks that a value can be stored.
     ///
     /// # Errors
     /// If its JSON is `null`, is no text although it should be, or is not read back as it was.
-    pub fn check(&self, value: &T, is_text: bool) -> Result<Value, WireError> {
+    pub fn store(&self, value: T, is_text: bool) -> Result<Stored<T>, WireError> {
+        let json = self.checked_json(&value, is_text)?;
+        Ok(Stored::new(value, json))
+    }
+
+    /// Stores a value of a type whose JSON is known to be a text or a number.
+    pub fn store_known(&self, mut value: T, is_text: bool) -> Stored<T> {
+        // A decimal loses the sign of its zero when it is read.
+        if !is_text && let Ok(read) = (self.to_json)(&value).and_then(|json| (self.from_json)(&json)) {
+            value = read;
+        }
+        Stored { value, composite: None }
+    }
+
+    fn checked_json(&self, value: &T, is_text: bool) -> Result<Value, WireError> {
+        (self.check_lossless)(value)?;
         let json = (self.to_json)(value)?;
         if json.is_null() || (is_text && !json.is_string()) {
             let expected = if is_text { "a text" } else { "a value that JSON can hold" };
@@ -80,29 +117,63 @@ impl<T> Functions<T> {
         }
 
         let again = (self.to_json)(&(self.from_json)(&json)?)?;
-        if again == json { Ok(json) } else { Err(WireError::new(format!("{json} is read back as {again}"))) }
+        if !differ_only_in_order(&json, &again) {
+            return Err(WireError::new(format!("{json} is read back as {again}")));
+        }
+        Ok(json)
     }
 
     /// Decodes a value.
     ///
     /// # Errors
     /// If the type refuses it. A text must also be spelled as the type writes it, because databases compare spellings.
-    pub fn decode(&self, doc: Doc, is_text: bool) -> Result<T, WireError> {
+    pub fn decode(&self, doc: Doc, is_text: bool) -> Result<Stored<T>, WireError> {
         let json = doc.into_value()?;
         let value = (self.from_json)(&json)?;
-        let written = self.check(&value, is_text)?;
-        if is_text && written != json {
-            return Err(WireError::new(format!("expected the spelling {written}, found {json}")));
+        let written = self.checked_json(&value, is_text)?;
+
+        if differ_only_in_order(&json, &written) {
+            Ok(Stored::new(value, json))
+        } else if is_text {
+            Err(WireError::new(format!("expected the spelling {written}, found {json}")))
+        } else {
+            Ok(Stored::new(value, written))
         }
-        Ok(value)
+    }
+
+    /// Reads a value that stands alone. As the key of a JSON map, a number or a boolean is in quotes.
+    ///
+    /// # Errors
+    /// Those of the deserializer and of [`Functions::decode`].
+    pub fn deserialize<'de, D: Deserializer<'de>>(
+        &self,
+        deserializer: D,
+        is_text: bool,
+    ) -> Result<Stored<T>, D::Error> {
+        let json = if is_text {
+            Value::String(wire::deserialize(deserializer)?)
+        } else {
+            wire::deserialize::<Json, D>(deserializer)?.0
+        };
+
+        let decoded = self.decode(Doc::from(&json), is_text).or_else(|error| match json.as_str().map(str::parse) {
+            Some(Ok(key @ (Value::Number(_) | Value::Bool(_)))) if !is_text => self.decode(Doc::from(&key), false),
+            _ => Err(error),
+        });
+        decoded.map_err(serde_core::de::Error::custom)
     }
 
     /// Encodes a value as a text, or else as [`Json`].
     ///
     /// # Errors
     /// Those of the serializer.
-    pub fn serialize<S: Serializer>(&self, value: &T, is_text: bool, serializer: S) -> Result<S::Ok, S::Error> {
-        let json = (self.to_json)(value).map_err(serde_core::ser::Error::custom)?;
+    pub fn serialize<S: Serializer>(
+        &self,
+        stored: &Stored<T>,
+        is_text: bool,
+        serializer: S,
+    ) -> Result<S::Ok, S::Error> {
+        let json = self.json(stored).map_err(serde_core::ser::Error::custom)?;
         if is_text { json.serialize(serializer) } else { Json(json).serialize(serializer) }
     }
 
@@ -110,10 +181,50 @@ impl<T> Functions<T> {
     ///
     /// # Errors
     /// Those of the formatter.
-    pub fn display(&self, value: &T, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match (self.to_json)(value).unwrap_or_default() {
+    pub fn display(&self, stored: &Stored<T>, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.json(stored).unwrap_or_default() {
             Value::String(text) => f.pad(&text),
             json => f.pad(&json.to_string()),
         }
     }
+
+    fn json(&self, stored: &Stored<T>) -> Result<Value, WireError> {
+        stored.composite.as_deref().cloned().map_or_else(|| (self.to_json)(&stored.value), Ok)
+    }
+
+    /// Clones a value.
+    pub fn copy(&self, stored: &Stored<T>) -> Stored<T> {
+        Stored { value: (self.clone)(&stored.value), composite: stored.composite.clone() }
+    }
+
+    /// Compares two values.
+    pub fn compare(&self, left: &Stored<T>, right: &Stored<T>) -> Ordering {
+        match (left.composite_text(), right.composite_text()) {
+            (None, None) => (self.compare)(&left.value, &right.value),
+            (left, right) => left.cmp(&right),
+        }
+    }
+
+    /// Hashes a value.
+    pub fn hash(&self, stored: &Stored<T>, mut hasher: &mut dyn Hasher) {
+        match stored.composite_text() {
+            Some(text) => text.hash(&mut hasher),
+            None => (self.hash)(&stored.value, hasher),
+        }
+    }
+}
+
+fn differ_only_in_order(left: &Value, right: &Value) -> bool {
+    left == right || sorted_text(left) == sorted_text(right)
+}
+
+/// Writes JSON with the members of all arrays and objects in ascending order.
+fn sorted_text(json: &Value) -> String {
+    let (open, close, mut members): (_, _, Vec<_>) = match json {
+        Value::Array(items) => ('[', ']', items.iter().map(sorted_text).collect()),
+        Value::Object(map) => ('{', '}', map.iter().map(|(key, it)| format!("{key:?}:{}", sorted_text(it))).collect()),
+        scalar => return scalar.to_string(),
+    };
+    members.sort_unstable();
+    format!("{open}{}{close}", members.join(","))
 }

@@ -11,34 +11,33 @@ macro_rules! __selvedge_rust_type {
             /// # Errors
             /// If it cannot be written as JSON and read back, such as a number that is not finite.
             pub fn new(value: $ty) -> ::core::result::Result<Self, $crate::wire::WireError> {
-                Self::FUNCTIONS.check(&value, $is_text)?;
-                ::core::result::Result::Ok(Self(value))
+                Self::FUNCTIONS.store(value, $is_text).map(Self)
             }
 
             /// Borrows the value.
             #[must_use]
             pub const fn get(&self) -> &$ty {
-                &self.0
+                &self.0.value
             }
 
             /// Unwraps the value.
             #[must_use]
             pub fn into_inner(self) -> $ty {
-                self.0
+                self.0.value
             }
         }
 
         #[automatically_derived]
         impl ::core::clone::Clone for $name {
             fn clone(&self) -> Self {
-                Self((Self::FUNCTIONS.clone)(&self.0))
+                Self(Self::FUNCTIONS.copy(&self.0))
             }
         }
 
         #[automatically_derived]
         impl ::core::fmt::Debug for $name {
             fn fmt(&self, f: &mut ::core::fmt::Formatter<'_>) -> ::core::fmt::Result {
-                (Self::FUNCTIONS.debug)(&self.0, f)
+                (Self::FUNCTIONS.debug)(&self.0.value, f)
             }
         }
 
@@ -52,7 +51,7 @@ macro_rules! __selvedge_rust_type {
         #[automatically_derived]
         impl ::core::cmp::PartialEq for $name {
             fn eq(&self, other: &Self) -> ::core::primitive::bool {
-                (Self::FUNCTIONS.compare)(&self.0, &other.0).is_eq()
+                Self::FUNCTIONS.compare(&self.0, &other.0).is_eq()
             }
         }
 
@@ -62,7 +61,7 @@ macro_rules! __selvedge_rust_type {
         #[automatically_derived]
         impl ::core::hash::Hash for $name {
             fn hash<Hasher: ::core::hash::Hasher>(&self, hasher: &mut Hasher) {
-                (Self::FUNCTIONS.hash)(&self.0, hasher);
+                Self::FUNCTIONS.hash(&self.0, hasher);
             }
         }
 
@@ -87,13 +86,20 @@ macro_rules! __selvedge_rust_type {
             }
         }
 
-        $crate::__selvedge_deserialize! { $name }
+        #[automatically_derived]
+        impl<'de> $crate::__private::Deserialize<'de> for $name {
+            fn deserialize<Decoder: $crate::__private::Deserializer<'de>>(
+                deserializer: Decoder,
+            ) -> ::core::result::Result<Self, Decoder::Error> {
+                Self::FUNCTIONS.deserialize(deserializer, $is_text).map(Self)
+            }
+        }
     };
     (ordered $name:ident) => {
         #[automatically_derived]
         impl ::core::cmp::Ord for $name {
             fn cmp(&self, other: &Self) -> ::core::cmp::Ordering {
-                (Self::FUNCTIONS.compare)(&self.0, &other.0)
+                Self::FUNCTIONS.compare(&self.0, &other.0)
             }
         }
 
@@ -104,11 +110,11 @@ macro_rules! __selvedge_rust_type {
             }
         }
     };
-    (infallible $name:ident($ty:ty)) => {
+    (infallible $name:ident($ty:ty), $is_text:literal) => {
         #[automatically_derived]
         impl ::core::convert::From<$ty> for $name {
             fn from(value: $ty) -> Self {
-                Self(value)
+                Self(Self::FUNCTIONS.store_known(value, $is_text))
             }
         }
     };

@@ -22,6 +22,7 @@ mod fast_writer;
 mod fields;
 mod forms;
 pub(crate) mod integers;
+pub(crate) mod lossless;
 pub(crate) mod probe;
 mod scan;
 pub(crate) mod shape;

@@ -11,7 +11,7 @@ use super::cursor::Cursor;
 use super::recovery::is_punct;
 use super::rust_types::named_type;
 use super::token::with_self_as;
-use super::transition::{Transition, input_for, transition};
+use super::transition::{Transition, input_for, refuse_dropped_inputs, transition};
 use super::{Parsed, Parser, command, entity, items, outside};
 use crate::ast::{
     AssignDecl, Attributes, CommandDecl, ConditionDecl, Context, EffectDecl, EntityDecl, FieldDecl, FromStates,
@@ -48,12 +48,14 @@ pub(super) fn machine(cursor: &mut Cursor<'_>, context: &mut Context) {
         parser.recover(&piece, parsed);
     }
     keep_one_initial_state(&mut entity, parser);
+    refuse_states_as_types(&mut entity, parser);
     let transitions = parser.parse_each(transitions, |piece| transition(piece, &entity));
+    refuse_dropped_inputs(&transitions, &entity, parser);
     parser.declare_integers(context);
     entity.whole = parser.problems() == before;
 
     let mut machine = ShortForm { declares_key: entity.key.is_some(), transitions: Vec::new() };
-    let key = entity.key.take().unwrap_or_else(|| added_key(cursor.location()));
+    let key = entity.key.take().unwrap_or_else(|| added_key(&entity, &transitions, cursor.location()));
     context.commands.push(constructor(&entity, &key, initial_values));
     for transition in transitions {
         if let Err(problem) = add_transition(transition, &key, &mut entity, &mut machine, &mut context.commands) {
@@ -127,12 +129,18 @@ fn is_parenthesis(token: &TokenTree) -> bool {
     matches!(token, TokenTree::Group(group) if group.delimiter() == Delimiter::Parenthesis)
 }
 
-/// Returns true for a part with inputs, an arrow or a guard. A field has none of them.
+/// Returns true for a part with inputs, an arrow, a guard or several states. A field has none of them.
 fn is_transition(tokens: &[TokenTree]) -> bool {
     let [_, second, rest @ ..] = tokens else { return false };
     let has_arrow = rest.windows(2).any(|it| (is_punct(&it[0], '-') || is_punct(&it[0], '=')) && is_punct(&it[1], '>'));
     let has_guard = matches!(rest.get(1), Some(TokenTree::Ident(word)) if word == "when");
-    is_parenthesis(second) || has_arrow || has_guard
+    let has_states = is_punct(second, ':')
+        && match rest {
+            [TokenTree::Ident(word)] => word == "any",
+            [TokenTree::Group(states)] => states.delimiter() == Delimiter::Brace,
+            _ => false,
+        };
+    is_parenthesis(second) || has_arrow || has_guard || has_states
 }
 
 /// Rewrites a rule about `self` to one about all machines, or about some: `always name: all it in Radio: ...`.
@@ -181,14 +189,33 @@ fn keep_one_initial_state(entity: &mut EntityDecl, parser: &Parser<'_>) {
     }
 }
 
+/// Reports `ping: Idle;`, which looks like a field but is meant as a transition.
+fn refuse_states_as_types(entity: &mut EntityDecl, parser: &Parser<'_>) {
+    entity.fields.retain(|field| {
+        let ty = field.ty.to_string();
+        let is_state =
+            entity.states.iter().any(|state| state.name.text == ty) && !parser.type_names.borrow().contains(&ty);
+        if is_state {
+            let problem = Diagnostic::new(Code::Syntax, field.name.at, format!("`{ty}` is a state, and no type"));
+            parser
+                .sink
+                .report(problem.help(format!("for a transition that stays there, write `{}(): {ty}`", field.name)));
+        }
+        !is_state
+    });
+}
+
 fn name(text: impl Into<String>, at: SpanId) -> Name {
     Name { text: text.into(), at }
 }
 
-fn added_key(at: SpanId) -> FieldDecl {
+fn added_key(entity: &EntityDecl, transitions: &[Transition], at: SpanId) -> FieldDecl {
+    let fields = || entity.fields.iter().chain(transitions.iter().flat_map(|transition| &transition.inputs));
+    let text = numbered("instance", &|text| fields().any(|field| field.name.text == text));
+
     let docs = "The number that tells machines apart in a store. `new` gives each the number 0.".to_owned();
     let attributes = Attributes { docs, allows: Vec::new() };
-    FieldDecl { attributes, name: name("instance", at), ty: named_type("Int", at), optional: false, wire: None }
+    FieldDecl { attributes, name: name(text, at), ty: named_type("Int", at), optional: false, wire: None }
 }
 
 /// A command that has only the key as its input, and no outcome.
@@ -239,8 +266,18 @@ fn add_transition(
     machine: &mut ShortForm,
     commands: &mut Vec<CommandDecl>,
 ) -> Parsed<()> {
-    let Transition { attributes, name: written, inputs, from, to, guard, mut effects } = transition;
+    let Transition { attributes, name: written, inputs, from, to, guard, mut effects, .. } = transition;
     let at = written.at;
+
+    // One enum has the outcomes of all commands, each under the joined names.
+    let joined = |command: &str, outcome: &str| pascal(command) + &pascal(outcome);
+    let target = to.as_ref().map_or_else(|| "stays".to_owned(), |state| snake(&state.text));
+    let outcome_name = numbered(&target, &|text| {
+        let own = joined(&written.text, text);
+        let mut others = commands.iter().filter(|other| own.starts_with(other.name.as_str()));
+        text == REFUSED
+            || others.any(|other| other.outcomes.iter().any(|it| joined(&other.name.text, &it.name.text) == own))
+    });
 
     let known = machine.transitions.iter().position(|known| *known == written.text);
     let command = if let Some(index) = known {
@@ -263,9 +300,6 @@ fn add_transition(
         None => in_state,
     };
 
-    let target = to.as_ref().map_or_else(|| "stays".to_owned(), |state| snake(&state.text));
-    let is_outcome = |text: &str| text == REFUSED || command.outcomes.iter().any(|it| it.name.text == text);
-    let outcome_name = name(numbered(&target, &is_outcome), at);
     if let Some(to) = to {
         let move_name = name(numbered(&written.text, &|text| entity.moves.iter().any(|it| it.name.text == text)), at);
         effects.insert(0, EffectDecl::Move(at, move_name.clone()));
@@ -273,7 +307,7 @@ fn add_transition(
     } else if effects.is_empty() {
         effects.push(EffectDecl::Keep(at));
     }
-    command.outcomes.push(OutcomeDecl { attributes, ..outcome(outcome_name, Some(guard), effects) });
+    command.outcomes.push(OutcomeDecl { attributes, ..outcome(name(outcome_name, at), Some(guard), effects) });
     Ok(())
 }
 

@@ -11,7 +11,7 @@ use crate::spelling::quoted;
 use proc_macro2::{Delimiter, TokenTree};
 
 /// The range of a Rust integer whose values all fit an `Int`.
-fn integer_range(name: &str) -> Option<(i64, i64)> {
+pub(super) fn integer_range(name: &str) -> Option<(i64, i64)> {
     Some(match name {
         "u8" => (0, u8::MAX.into()),
         "u16" => (0, u16::MAX.into()),
@@ -123,9 +123,13 @@ fn known_examples(path: &Name) -> Parsed<&'static [&'static str]> {
         "rust_decimal::Decimal" => &["\"0.50\"", "\"-12\""],
         "f32" | "f64" => &["0.5", "-12.25"],
         "u64" | "usize" => &["1", "2"],
-        _ => {
+        other => {
             let message = format!("a check needs an example of `{path}`");
-            let help = "add its JSON after `like`; a typed row can `carry` a value without JSON, such as a socket";
+            let help = match other {
+                "Uuid" => "write `uuid::Uuid`, or add its JSON after `like`",
+                "Decimal" => "write `rust_decimal::Decimal`, or add its JSON after `like`",
+                _ => "add its JSON after `like`; a typed row can `carry` a value without JSON, such as a socket",
+            };
             return Err(Diagnostic::new(Code::Syntax, path.at, message).help(help).into());
         }
     })

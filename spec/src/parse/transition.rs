@@ -2,11 +2,12 @@
 
 use super::attributes::attributes;
 use super::cursor::Cursor;
-use super::{Parsed, command, condition, entity, types};
+use super::{Parsed, Parser, command, condition, entity, types};
 use crate::ast::{AssignDecl, Attributes, ConditionDecl, EffectDecl, EntityDecl, FieldDecl, FromStates, PathDecl};
 use crate::code::Code;
 use crate::diagnostics::{Diagnostic, Edit};
 use crate::ir::Name;
+use crate::name_map::NameSet;
 use proc_macro2::Delimiter;
 
 /// The methods of every machine that a transition could be named after.
@@ -16,6 +17,8 @@ pub(super) struct Transition {
     pub(super) attributes: Attributes,
     pub(super) name: Name,
     pub(super) inputs: Vec<FieldDecl>,
+    /// The inputs that are stored, or whose names occur in the guard or the effects.
+    used_inputs: Vec<String>,
     pub(super) from: FromStates,
     /// `None` if the state stays.
     pub(super) to: Option<Name>,
@@ -38,12 +41,32 @@ pub(super) fn transition(cursor: &mut Cursor<'_>, machine: &EntityDecl) -> Parse
     }
 
     cursor.punct(":")?;
+    let mut words = NameSet::default();
+    cursor.collect_words(&mut words);
+    let is_used = |name: &Name| words.contains(&name.text) || stored.iter().any(|it| it.field.text == name.text);
+    let used_inputs = inputs.iter().filter(|input| is_used(&input.name)).map(|input| input.name.text.clone()).collect();
+
     let from = entity::from(cursor)?;
     let to = cursor.take_punct("->").map(|_| cursor.name("the state the transition ends in")).transpose()?;
     let when = cursor.take_word("when").or_else(|| cursor.take_foreign_word(&["if", "where"], "when"));
     let guard = when.map(|_| condition::condition(cursor)).transpose()?;
     let effects = writes(cursor, &name, stored)?;
-    Ok(Transition { attributes, name, inputs, from, to, guard, effects })
+    Ok(Transition { attributes, name, inputs, used_inputs, from, to, guard, effects })
+}
+
+/// Reports `tune(channel: u8)` if there is a field `channel` and no transition `tune` uses the input: its author expects
+/// it to be stored.
+pub(super) fn refuse_dropped_inputs(transitions: &[Transition], machine: &EntityDecl, parser: &Parser<'_>) {
+    for transition in transitions {
+        for FieldDecl { name, .. } in &transition.inputs {
+            let mut namesakes = transitions.iter().filter(|other| other.name.text == transition.name.text);
+            let is_field = machine.fields.iter().any(|field| field.name.text == name.text);
+            if is_field && !namesakes.any(|other| other.used_inputs.contains(&name.text)) {
+                let problem = Diagnostic::new(Code::Syntax, name.at, format!("the input `{name}` is never used"));
+                parser.sink.report(problem.help("remove its type to store it in the field, or give it another name"));
+            }
+        }
+    }
 }
 
 fn transition_name(cursor: &mut Cursor<'_>) -> Parsed<Name> {

@@ -76,6 +76,13 @@ pub(super) fn fields(cursor: &mut Cursor<'_>, delimiter: Delimiter) -> Parsed<Ve
 
 /// `Name`, `List<Type>`, `Set<Type>` or `ref Entity`
 pub(super) fn type_(cursor: &mut Cursor<'_>) -> Parsed<TypeRef> {
+    if matches!(cursor.peek(), Some(TokenTree::Punct(it)) if it.as_char() == '&')
+        || cursor.peek_group(Delimiter::Bracket)
+    {
+        let help = "write `List<T>`, or name a Rust type with `type`; a typed row can `carry` a borrowed value";
+        return Err(cursor.expected("a type").help(help).into());
+    }
+
     let mut name = cursor.name("a type")?;
     if name.text == "ref" {
         return Ok(TypeRef::Ref(cursor.name("the entity whose rows it names")?));
@@ -134,7 +141,15 @@ pub(super) fn newtype(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed
     let name = cursor.name("a type")?;
     let base = cursor.group(Delimiter::Parenthesis, "`(` and the base type")?;
     let mut inside = Cursor::inside(cursor.parser(), &base);
+    let at = inside.location();
     let ty = type_(&mut inside)?;
+    if let Some((low, high)) = super::rust_types::integer_range(&ty.to_string())
+        && !cursor.parser().type_names.borrow().contains(&ty.to_string())
+    {
+        let problem = Diagnostic::new(Code::Syntax, at, format!("a newtype cannot be based on `{ty}`"));
+        return Err(problem.help(format!("write `Int in {low}..={high}`")).into());
+    }
+
     let range = match inside.take_word("in") {
         Some(_) => Some(range(&mut inside)?),
         None => None,

@@ -255,7 +255,7 @@ pub(crate) fn expand_accepts_traits(id: EntityId, scope: &Scope<'_>) -> TokenStr
         let ident = scope.accepts_trait(command);
         let name = scope.written_name(command);
         let noun = scope.command_noun();
-        let docs = docs("", &format!("A state in which `{name}` is a legal {noun}. Sealed."));
+        let docs = docs("", &format!("A state in which `{name}` is a legal {noun}."));
         let message = format!("`{name}` is not a legal {noun} in state `{{Self}}`");
         let note = describe_legal_states(id, command, scope);
         let states = scope.system.legal_states(id).into_iter().map(|state| scope.ident(&entity.state(state).name));

@@ -78,6 +78,21 @@ impl Scope<'_> {
         tokens
     }
 
+    /// Imports the derive macros that are named without a path. A glob would also bring the caller's other traits, whose
+    /// methods could then take the place of those that a guard calls.
+    pub(crate) fn expand_derive_imports(&self) -> TokenStream {
+        let mut known = [IMPLEMENTED.as_slice(), &["Copy", "Default", "PartialOrd", "Ord"]].concat();
+        let mut tokens = TokenStream::new();
+        for (_, path) in &self.extras.derives {
+            if !path.text.contains("::") && !known.contains(&path.as_str()) {
+                known.push(path.as_str());
+                let name = self.rust_path(&path.text, path.at);
+                tokens.extend(quote!(use super::#name;));
+            }
+        }
+        tokens
+    }
+
     /// The declared derives of a generated type, without the traits that it has anyway.
     pub(crate) fn declared_derives(&self, ty: &Ident, is_copy: bool, is_ordered: bool) -> TokenStream {
         let mut tokens = TokenStream::new();

@@ -17,7 +17,7 @@ pub(crate) fn expand_may_become(entity: &Entity, scope: &Scope<'_>) -> TokenStre
             quote_spanned!(to.span()=> impl MayBecome<#to> for #from_ident {})
         })
     });
-    let docs = docs("", &format!("A state from which a declared move of `{}` leads to `T`. Sealed.", entity.name));
+    let docs = docs("", &format!("A state from which a declared move of `{}` leads to `T`.", entity.name));
     quote! {
         #docs
         #[diagnostic::on_unimplemented(

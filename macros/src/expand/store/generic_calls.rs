@@ -50,11 +50,11 @@ fn expand_method(command: &Command, signature: Signature, scope: &Scope<'_>) -> 
     let docs = docs("", &format!("Calls `{any}::{method}`, and returns the row."));
 
     let mut result = expand_result(command, scope);
-    let mut body = quote!(self.into().into_any().#method(#(#names),*));
+    let mut body = quote!(::core::convert::Into::into(self).into_any().#method(#(#names),*));
     if scope.is_machine() {
         result = quote!(::core::result::Result<#any<R>, #krate::Rejected<#any<R>, #krate::RefusedTransition>> where);
         body = quote! {
-            let mut subject = self.into().into_any();
+            let mut subject = ::core::convert::Into::into(self).into_any();
             match #any::#method(&mut subject #(, #names)*) {
                 ::core::result::Result::Ok(()) => ::core::result::Result::Ok(subject),
                 ::core::result::Result::Err(error) => ::core::result::Result::Err(#krate::Rejected { subject, error }),

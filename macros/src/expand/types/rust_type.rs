@@ -36,7 +36,7 @@ pub(super) fn expand_wrapper(def: &TypeDef, rust: &RustType<'_>, scope: &Scope<'
 
     let mut tokens = quote! {
         #docs
-        pub struct #ident(#ty);
+        pub struct #ident(#private::rust_value::Stored<#ty>);
 
         impl #ident {
             const FUNCTIONS: #private::rust_value::Functions<#ty> = <#ty as #private::rust_value::FieldType>::FUNCTIONS;
@@ -48,7 +48,7 @@ pub(super) fn expand_wrapper(def: &TypeDef, rust: &RustType<'_>, scope: &Scope<'
         tokens.extend(quote!(#private::rust_type! { ordered #ident }));
     }
     if scope.extras.infallible_types.contains(&def.name.text) {
-        tokens.extend(quote!(#private::rust_type! { infallible #ident(#ty) }));
+        tokens.extend(quote!(#private::rust_type! { infallible #ident(#ty), #is_text }));
     }
     tokens
 }
