@@ -15,6 +15,11 @@ use std::collections::BTreeSet;
 pub(super) fn compare<'a>(comparison: &mut Comparison<'a>, rule: &Paired<'a, Rule>, notes: &mut Notes) {
     let versions @ Versions { old, new } = comparison.versions;
     let Rule { name, kind, body, within: _, docs: _ } = rule.item();
+    // The end of a bound is no promise.
+    if rule.item().end_of_runs().is_some() {
+        return;
+    }
+
     let noun = if *kind == RuleKind::Hazard { "hazard" } else { "rule" };
     let after = match *rule {
         Paired::Both(_, after) => after,

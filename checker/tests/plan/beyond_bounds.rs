@@ -163,3 +163,42 @@ fn a_rule_that_is_not_selected_is_never_assumed_without_a_proof() {
     let rules: Vec<_> = report.expect("the rule exists").rules.into_iter().map(|it| (it.name, it.verdict)).collect();
     assert_eq!(rules, [("ends".to_owned(), Violated)]);
 }
+
+#[test]
+fn the_assumptions_of_each_bound_count_in_any_order() {
+    let skewed = ALARM.replace("on Alarm[id] { made", "on Alarm[id] by user { made");
+    let rule = "actor user; always early: count(a in Alarm: a.next > now + 1h) < 2;";
+    let plain = "bound plain { until Alarm[1] is some; }";
+    let skew = "bound skew { user.skew: 3s; until Alarm[1] is some; }";
+    for [one, other] in [[plain, skew], [skew, plain]] {
+        assert_rule(&with_items(&skewed, &[rule, one, other]), "early", Violated);
+    }
+
+    // From an empty store no alarm gets past 30. The started one would break the rule after 400 steps.
+    let endless = ALARM.replace("self.rings < 30", "self.rings != 30 && self.rings < 530");
+    let rule = "always few: all a in Alarm: a.rings <= 30 || a.rings < 440;";
+    let started = "bound started { start { Alarm[1] in On { rings = 40, next = now } } until Alarm[1] is some; }";
+    if has_z3() {
+        let is_proved_with =
+            |items: &[&str]| is_proved(&planned(&with_items(&endless, items), &Options::default()), "few");
+        assert!(is_proved_with(&[rule, plain]) && !is_proved_with(&[rule, plain, started]));
+    }
+}
+
+#[test]
+fn a_selected_rule_passes_only_if_each_of_its_bounds_has_decided_it() {
+    let items = [ONE, TWO, "bound many { Guest: 9; }", "always few within two, many: count(g in Guest) < 9;"];
+    let declaration = declared(&with_items(HOTEL, &items));
+    let rules = ["few".to_owned()];
+    let check = |options: &Options| CheckPlan::new().only_rules(&rules).check_interpreted(&declaration, options);
+
+    let error = check(&Options { bound: Some("one".to_owned()), ..without_solver() }).unwrap_err();
+    assert!(error.message.contains("does not apply within"), "{}", error.message);
+
+    for is_unbounded in [false, true] {
+        let mut options = without_solver();
+        options.limits.worlds = Some(20);
+        options.unbounded.enabled = is_unbounded;
+        assert_ne!(check(&options).unwrap().verdict, Holds);
+    }
+}

@@ -100,7 +100,7 @@ pub(super) fn unclaimed(source: &Source, bound: usize, with_rules: bool) -> Vec<
         _ if !with_rules => Some("left out as asked"),
         _ if !rule.is_decided_within(bound) => Some("not decided within this bound"),
         _ if source.timed_rules.contains(&index) => Some("reads time, and the export has no clocks"),
-        _ if rule.end_of_runs().is_some() => Some("the exported runs go on beyond it"),
+        _ if needs_end(&source.system, rule, bound) => Some("holds up to `until`, and the exported runs go on"),
         RuleKind::Reach | RuleKind::Hazard => Some("requires a path, which other checkers cannot express"),
         RuleKind::Eventually => Some("concerns runs, and only worlds and steps are exported"),
         RuleKind::Always | RuleKind::Never => None,
@@ -111,7 +111,15 @@ pub(super) fn unclaimed(source: &Source, bound: usize, with_rules: bool) -> Vec<
 
 fn claimed(system: &System, bound: usize) -> impl Iterator<Item = &Rule> {
     let is_claim = |rule: &Rule| matches!(rule.kind, RuleKind::Always | RuleKind::Never);
-    system.rules.iter().filter(move |rule| is_claim(rule) && rule.is_decided_within(bound))
+    system
+        .rules
+        .iter()
+        .filter(move |rule| is_claim(rule) && rule.is_decided_within(bound) && !needs_end(system, rule, bound))
+}
+
+/// Returns true for a rule that claims nothing about the steps after the `until` of a bound.
+fn needs_end(system: &System, rule: &Rule, bound: usize) -> bool {
+    !rule.within.is_empty() && system.end_of_runs(bound).is_some()
 }
 
 fn claim(rule: &Rule, body: Test) -> Test {

@@ -47,7 +47,8 @@ pub(super) fn bound(cursor: &mut Cursor<'_>, attributes: Attributes, rules: &mut
 fn until(cursor: &mut Cursor<'_>, bound: &Name) -> Parsed<RuleDecl> {
     let name = Name { text: format!("{bound}.until"), at: cursor.word("until")? };
     let body = RuleBodyDecl::World(condition::condition(cursor)?);
-    let attributes = Attributes { docs: "Some run reaches the end of the bound.".to_owned(), ..Attributes::default() };
+    let attributes =
+        Attributes { docs: "Some run has to reach the `until` of the bound.".to_owned(), ..Attributes::default() };
     Ok(RuleDecl { attributes, name, kind: RuleKind::Reach, within: vec![bound.clone()], body })
 }
 

@@ -11,7 +11,7 @@ use crate::spelling::quoted;
 use proc_macro2::{Delimiter, TokenTree};
 
 /// The range of a Rust integer whose values all fit an `Int`.
-pub(super) fn integer_range(name: &str) -> Option<(i64, i64)> {
+fn integer_range(name: &str) -> Option<(i64, i64)> {
     Some(match name {
         "u8" => (0, u8::MAX.into()),
         "u16" => (0, u16::MAX.into()),

@@ -42,7 +42,7 @@ pub(super) fn transition(cursor: &mut Cursor<'_>, machine: &EntityDecl) -> Parse
 
     cursor.punct(":")?;
     let mut words = NameSet::default();
-    cursor.collect_words(&mut words);
+    Cursor::over_tokens(cursor.parser(), cursor.rest().to_vec(), cursor.end.clone()).collect_words(&mut words);
     let is_used = |name: &Name| words.contains(&name.text) || stored.iter().any(|it| it.field.text == name.text);
     let used_inputs = inputs.iter().filter(|input| is_used(&input.name)).map(|input| input.name.text.clone()).collect();
 

@@ -141,15 +141,7 @@ pub(super) fn newtype(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed
     let name = cursor.name("a type")?;
     let base = cursor.group(Delimiter::Parenthesis, "`(` and the base type")?;
     let mut inside = Cursor::inside(cursor.parser(), &base);
-    let at = inside.location();
     let ty = type_(&mut inside)?;
-    if let Some((low, high)) = super::rust_types::integer_range(&ty.to_string())
-        && !cursor.parser().type_names.borrow().contains(&ty.to_string())
-    {
-        let problem = Diagnostic::new(Code::Syntax, at, format!("a newtype cannot be based on `{ty}`"));
-        return Err(problem.help(format!("write `Int in {low}..={high}`")).into());
-    }
-
     let range = match inside.take_word("in") {
         Some(_) => Some(range(&mut inside)?),
         None => None,

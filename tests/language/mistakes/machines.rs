@@ -29,7 +29,6 @@ const EDITS: &[(&str, &str, &str)] = &[
     ("ship(label)", "ship(label: List<u8>)", "remove its type to store it"),
     ("buyer: Id;", "buyer: Id; ping: Paid;", "write `ping(): Paid`"),
     ("buyer: Id;", "buyer: Id; bus: &mut Bus;", "can `carry`"),
-    ("buyer: Id;", "buyer: Id; newtype Port(u16);", "write `Int in 0..=65535`"),
     ("= uuid::Uuid", "= Uuid", "write `uuid::Uuid`"),
     ("ship(label)", "move ship(label)", "has no keyword"),
     ("ship(label)", "new(label)", "no transition can be called"),

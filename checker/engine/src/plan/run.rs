@@ -113,25 +113,33 @@ impl PlanRun<'_> {
         Ok(())
     }
 
-    /// Applies the methods that need no bound, once for each set of first rows and delays that some bound assumes.
+    /// Applies the methods that need no bound, once for each set of first rows, delays and skews that some bound assumes.
     fn prove_beyond_bounds(&mut self) -> Result<(), CommandError> {
         let system = self.declaration.system.as_declared();
         let lacks_room = self.evidence.lacks_room_for.is_some();
-        if (self.is_whole || lacks_room) && self.stop().is_none() {
-            unless_refused(self.prove(self.options.bound.as_deref(), !lacks_room))?;
-        }
         if !self.is_whole {
+            if lacks_room && self.stop().is_none() {
+                unless_refused(self.prove(self.options.bound.as_deref(), false))?;
+            }
             return Ok(());
         }
 
-        let assumptions = |bound: &Bound| (first_worlds(system, bound), bound.delay.clone());
-        let mut covered = vec![assumptions(&system.bounds[0])];
-        for bound in &system.bounds[1..] {
-            let own = assumptions(bound);
-            if !covered.contains(&own) && self.stop().is_none() {
-                covered.push(own);
-                unless_refused(self.prove(Some(bound.name.as_str()), true))?;
+        let first: Vec<_> = system.bounds.iter().map(|bound| first_worlds(system, bound)).collect();
+        let starts: Vec<_> = first.iter().map(|own| first.iter().take_while(|other| *other != own).count()).collect();
+        self.evidence.starts.clone_from(&starts);
+
+        let mut covered = Vec::new();
+        for (bound, start) in system.bounds.iter().zip(starts) {
+            let assumptions = (start, &bound.delay, &bound.skew);
+            if covered.contains(&assumptions) || self.stop().is_some() {
+                continue;
             }
+
+            let is_chosen = covered.is_empty();
+            covered.push(assumptions);
+            self.evidence.begin_proof(start);
+            let name = if is_chosen { None } else { Some(bound.name.as_str()) };
+            unless_refused(self.prove(name, !(is_chosen && lacks_room)))?;
         }
         Ok(())
     }

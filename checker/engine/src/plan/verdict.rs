@@ -22,6 +22,10 @@ pub(super) struct Evidence {
     pub(super) others: Vec<(String, Option<Report>)>,
     /// The results without a bound, for each set of assumptions. The first has those of the chosen bound.
     pub(super) proofs: Vec<Report>,
+    /// The *start* of each bound: the index of the first bound that has the same first worlds.
+    pub(super) starts: Vec<usize>,
+    /// The start that each of the `proofs` assumes.
+    starts_of_proofs: Vec<usize>,
 }
 
 impl PlanRun<'_> {
@@ -94,6 +98,13 @@ impl PlanRun<'_> {
     }
 
     fn leave_out_unselected(&self, report: &mut Report) {
+        // A rule that is missing from both lists counts as not examined.
+        for name in
+            self.plan.rules.iter().filter(|name| self.declaration.system.rules.iter().any(|it| it.name.text == **name))
+        {
+            report.not_applicable.retain(|other| other != name);
+        }
+
         for info in rules_of(&self.declaration.system).into_iter().filter(|info| !self.plan.selects(&info.name)) {
             // Every method evaluates the built-in rules, and a violation that was seen must not pass.
             if find(report, &info.name).is_some_and(is_refuted) {
@@ -109,6 +120,11 @@ impl PlanRun<'_> {
 }
 
 impl Evidence {
+    pub(super) fn begin_proof(&mut self, start: usize) {
+        self.starts_of_proofs.truncate(self.proofs.len());
+        self.starts_of_proofs.push(start);
+    }
+
     pub(super) fn set_proof(&mut self, index: usize, report: Report) {
         self.proofs.truncate(index);
         self.proofs.push(report);
@@ -136,25 +152,38 @@ impl Evidence {
     /// Says how far each rule holds.
     fn widen_scopes(&self, report: &mut Report) {
         if report.unbounded.is_none() {
-            let proof = self.proofs.first();
-            let beyond = proof.and_then(|proof| proof.unbounded.clone()).unwrap_or_default();
+            let beyond = self.proofs.first().and_then(|proof| proof.unbounded.clone()).unwrap_or_default();
             report.unbounded = Some(UnboundedReport { scopes: Vec::new(), ..beyond });
-
-            // A proof speaks only about the first rows of the chosen bound, and the report may be on another.
-            let starts_alike = self.chosen.as_ref().is_some_and(|chosen| chosen.bound == report.bound)
-                || report.declaration.system.as_declared().bounds.iter().all(|bound| bound.start.is_empty());
             for rule in report.rules.clone() {
-                widen_scope(report, rule, if starts_alike { proof } else { None });
+                let proof = self.weakest_proof(&rule);
+                widen_scope(report, rule, proof);
             }
         }
     }
 
-    /// Adds the rules that name other bounds: those that hold there, and those that the user has `asked` for by name.
+    /// Returns a result that proves a rule, provided that there is one for every start. Otherwise it returns the failed
+    /// attempt, if any. One for each start is enough, because a proof holds for all delays and for the greatest skews.
+    fn weakest_proof(&self, rule: &RuleReport) -> Option<&Report> {
+        let mut first = None;
+        for start in &self.starts {
+            let mut attempts = self.proofs.iter().zip(&self.starts_of_proofs).filter(|it| it.1 == start).map(|it| it.0);
+            let Some(proof) = attempts.clone().find(|proof| proves(proof, rule)) else { return attempts.next() };
+            first.get_or_insert(proof);
+        }
+        first
+    }
+
+    /// Adds the rules that name other bounds: those that hold there, and those that the user has `asked` for by name. The
+    /// latter hold only if they do in each bound that they name.
     fn add_other_bounds(&self, report: &mut Report, asked: &[String]) {
         for other in self.chosen.iter().chain(self.other_reports()) {
-            for rule in other.rules.iter().filter(|rule| rule.kind != Kind::Builtin) {
-                if find(report, &rule.name).is_none() && (rule.verdict == Verdict::Holds || asked.contains(&rule.name))
-                {
+            for rule in other.rules.iter().filter(|rule| names_bounds(other, &rule.name)) {
+                let is_asked = asked.contains(&rule.name);
+                let counts = match find(report, &rule.name) {
+                    None => rule.verdict == Verdict::Holds || is_asked,
+                    Some(known) => is_asked && known.verdict == Verdict::Holds && rule.verdict == Verdict::Incomplete,
+                };
+                if counts {
                     report.findings.extend(other.findings.iter().filter(|it| it.name == rule.name).cloned());
                     set_rule(report, rule.clone(), within(&other.bound, String::new()));
                 }
@@ -180,7 +209,9 @@ impl Evidence {
                 // A missing example may be due to the size of a bound.
                 if is_refuted(rule) {
                     set_rule(report, rule.clone(), within(&other.bound, String::new()));
-                    self.advise_on_bound(report);
+                    if !names_bounds(report, &rule.name) {
+                        self.advise_on_bound(report);
+                    }
                 } else {
                     note(
                         report,
@@ -231,11 +262,8 @@ fn widen_scope(report: &mut Report, mut rule: RuleReport, proof: Option<&Report>
     let verdict = proof.and_then(|proof| find(proof, &rule.name)).map(|rule| rule.verdict);
     let scope = proof.and_then(|proof| proof.scope(&rule.name));
 
-    // This extent also marks a proof that something is never reached, which a built-in rule would report as vacuous.
-    let is_unbroken =
-        verdict == Some(Verdict::Holds) || rule.kind != Kind::Builtin && verdict != Some(Verdict::Violated);
-    if let Some(scope @ VerdictScope { extent: Extent::Unbounded, .. }) = scope
-        && is_unbroken
+    if let Some(scope) = scope
+        && proof.is_some_and(|proof| proves(proof, &rule))
     {
         if rule.verdict == Verdict::Vacuous {
             "no step breaks the rule, but no bound reaches its premise".clone_into(&mut rule.detail);
@@ -249,6 +277,14 @@ fn widen_scope(report: &mut Report, mut rule: RuleReport, proof: Option<&Report>
         let scope = within(&report.bound, reason);
         set_rule(report, rule, scope);
     }
+}
+
+fn proves(proof: &Report, rule: &RuleReport) -> bool {
+    let verdict = find(proof, &rule.name).map(|rule| rule.verdict);
+    // This extent also marks a proof that something is never reached, which a built-in rule would report as vacuous.
+    let is_unbroken =
+        verdict == Some(Verdict::Holds) || rule.kind != Kind::Builtin && verdict != Some(Verdict::Violated);
+    is_unbroken && proof.scope(&rule.name).is_some_and(|scope| scope.extent == Extent::Unbounded)
 }
 
 /// Replaces the verdict and the scope of a rule, or adds them in the order of the rules.

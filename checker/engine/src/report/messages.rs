@@ -72,7 +72,7 @@ pub(super) fn overflow_reason(system: &System, bound: &Bound, explored: &Explore
         }
         if explored.states.contains(&(inbox.keys.0, Inbox::STRAY)) {
             let entity = &system.entity(command.entity).name;
-            reasons.push(format!("a message for `{name}` names a key of `{entity}` that the bound lacks"));
+            reasons.push(format!("a message for `{name}` names a key of `{entity}` that the bound lacks: list more keys in its entry `{entity}`"));
         }
     }
 

@@ -6,7 +6,7 @@ use super::{TIME_OR_MESSAGES, UnboundedCheck};
 use crate::declaration::CommandError;
 use crate::plan::ProofMethod;
 use crate::progress::Stage;
-use crate::report::Report;
+use crate::report::{Extent, Report};
 use crate::rules::{Builtin, Kind, RuleId, RuleRef, rules_of};
 use crate::verdict::Verdict;
 
@@ -49,13 +49,16 @@ impl UnboundedCheck<'_> {
             || rules.iter().any(|rule| rule.kind == Kind::Reach && is_selected(&rule.name));
     }
 
-    /// Spends no work on what the bounds have refuted, and on the rules that are left to them.
+    /// Spends no work on what is refuted or proved for all bounds, and on the rules that are left to them.
     pub(crate) fn add_to(&mut self, known: &Report) {
         self.adds_to_bounds = true;
         for (index, info) in rules_of(self.system()).iter().enumerate() {
             let is_violated = known.rules.iter().any(|it| it.name == info.name && it.verdict == Verdict::Violated);
+            let is_proved = info.kind != Kind::Builtin
+                && known.scope(&info.name).is_some_and(|it| it.extent == Extent::Unbounded)
+                && known.bound != "none";
             let names_bounds = self.declared_rule(RuleId(index)).is_some_and(|rule| !rule.within.is_empty());
-            self.evidence[index].is_skipped |= is_violated || names_bounds || info.kind.is_search();
+            self.evidence[index].is_skipped |= is_violated || is_proved || names_bounds || info.kind.is_search();
         }
     }
 

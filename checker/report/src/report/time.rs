@@ -94,11 +94,8 @@ impl Report {
             needed.extend(self.skews(bound));
         }
 
-        let started: Vec<_> = system.as_declared().bounds.iter().filter(|it| !it.start.is_empty()).collect();
-        if self.rules.iter().any(is_proved) && !started.is_empty() {
-            let has_rows = started.iter().any(|it| it.name.text == self.bound);
-            let start = if has_rows { "the first rows of this bound" } else { "an empty store" };
-            needed.push(format!("the proofs start from {start}"));
+        if self.rules.iter().any(is_proved) && system.as_declared().bounds.iter().any(|it| !it.start.is_empty()) {
+            needed.push("the proofs start from the first worlds of the bounds".to_owned());
         }
         needed
     }

@@ -65,9 +65,8 @@ fn quoted(names: &[String]) -> String {
 fn operators(text: &mut String, survey: &Survey) {
     let _ = writeln!(text, "  {:<22} {:>7} {:>7} {:>10} {:>8}", "fault", "mutants", "killed", "equivalent", "survived");
     for (operator, says, counts) in by_operator(survey) {
-        let Counts { planted, killed, equivalent, survived, undecided } = counts;
-        let alive = survived + undecided;
-        let _ = writeln!(text, "  {operator:<22} {planted:>7} {killed:>7} {equivalent:>10} {alive:>8}  {says}");
+        let Counts { planted, killed, equivalent, survived, .. } = counts;
+        let _ = writeln!(text, "  {operator:<22} {planted:>7} {killed:>7} {equivalent:>10} {survived:>8}  {says}");
     }
     text.push('\n');
 }

@@ -57,12 +57,18 @@ impl UnboundedCheck<'_> {
             }
         }
 
-        let mut smallest = without_world(&format!(
-            ", and found no world with up to {MAX_SHOWN} rows of each entity in which it breaks: that needs more rows, \
-             or a law of counts and sums that the induction lacks"
-        ));
+        let mut answer = solver.is_satisfiable(&script.text)?;
+        let mut smallest = without_world(&match answer {
+            None => ", and gave up on finding a small world in which it breaks".to_owned(),
+            Some(true) => String::new(),
+            Some(false) => format!(
+                ", and found no world with up to {MAX_SHOWN} rows of each entity in which it breaks: that needs more rows, \
+                 or a law of counts and sums that the induction lacks"
+            ),
+        });
+
         // After each model, ask for one with fewer rows, until there is none.
-        while solver.is_satisfiable(&script.text)? == Some(true) {
+        while answer == Some(true) {
             let mut model = SolverModel::new(solver, &mut script);
             let Some((world, input)) = model.world().zip(model.input(step.0, 0)) else { break };
             let (numbers, count) = (model.numbers, world.all_rows().count());
@@ -70,6 +76,7 @@ impl UnboundedCheck<'_> {
             let clocks = script.clock.as_deref().and_then(|clock| instant(NOW).zip(instant(clock)));
             smallest = ShownStep { text: self.describe_step(world, (step.0, input), clocks), numbers };
             script.assert(&format!("(< {} {count})", apply("+", "0", &counted)));
+            answer = solver.is_satisfiable(&script.text)?;
         }
         Ok(smallest)
     }
