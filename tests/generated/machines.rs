@@ -159,6 +159,7 @@ fn guards_can_choose_the_target_and_derives_pass_through() {
     assert_eq!(door.open(door::Code { digits: 1234 }).state(), door::DoorState::Open);
 }
 
+#[allow(clippy::disallowed_types, reason = "users have them")]
 mod awkward {
     use std::collections::HashSet;
 
@@ -205,6 +206,7 @@ fn the_traits_and_names_of_a_user_do_not_disturb_a_machine() {
 }
 
 #[test]
+#[allow(clippy::disallowed_types, reason = "users have them")]
 fn a_rust_value_is_refused_or_read_back_equal() {
     use awkward::{Count, Readings, Tags};
 

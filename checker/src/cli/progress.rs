@@ -35,7 +35,7 @@ pub(super) struct ProgressReporter {
     news: Arc<Mutex<PlanNews>>,
 }
 
-/// What the plan has told, for the thread to show.
+/// The progress of the plan, for the thread to show.
 #[derive(Default)]
 struct PlanNews {
     /// The current method, with the open rules.

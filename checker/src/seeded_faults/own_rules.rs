@@ -1,4 +1,4 @@
-//! Which faults the declared rules find by themselves.
+//! The faults that the declared rules find by themselves.
 //!
 //! A survey compares each mutant with the unchanged declaration, which kills whatever differs. A mistake in the
 //! declaration has nothing to be compared with, so here the changed declaration is checked alone.
@@ -22,7 +22,7 @@ const MAX_STEPS: u128 = 20_000;
 /// The killed mutants that change the declaration, by whether a declared rule objects to them.
 #[derive(Debug, Serialize)]
 pub(crate) struct OwnRules {
-    /// How far each was checked, in words.
+    /// The scope of the check of each, in words.
     pub(super) scope: String,
     pub(super) found: Vec<String>,
     pub(super) missed: Vec<String>,

@@ -81,7 +81,7 @@ pub(super) fn rust_type(cursor: &mut Cursor<'_>, mut attributes: Attributes, con
     } else {
         TypeDeclKind::External(path.text.clone())
     };
-    attributes.docs = format!("{}\n\n{rust}", attributes.docs).trim_start().to_owned();
+    format!("{}\n\n{rust}", attributes.docs).trim_start().clone_into(&mut attributes.docs);
     context.types.push(TypeDecl { attributes, name, kind });
     Ok(())
 }

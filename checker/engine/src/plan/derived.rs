@@ -11,7 +11,7 @@ use crate::verdict::Verdict;
 /// The budget of a search that only looks for paths.
 const FOR_PATHS: BoundBudget = BoundBudget { worlds_with_time: 5_000, worlds: 20_000, steps: 1_000_000 };
 
-/// A search that cannot afford so many worlds would not get beyond its first steps.
+/// A search that cannot afford this many worlds would not get beyond its first steps.
 const MIN_WORLDS: usize = 50;
 
 /// The budget of a search that is to decide the liveness rules.

@@ -18,7 +18,7 @@ pub(crate) enum ProofMethod {
     RepeatedTimers,
     /// Runs that take a small counter to its end.
     RaisedCounters,
-    /// A search with so many rows, and with the values that the analysis derives from the constants.
+    /// A search with this many rows, and with the values that the analysis derives from the constants.
     SmallBound(usize),
     /// Runs towards the commands at which the induction has failed.
     AimedRuns,
@@ -50,7 +50,7 @@ impl ProofMethod {
         Self::AimedRuns,
         // A limit that ends the inference then leaves something to act on.
         Self::FailingSteps,
-        // A service has so many guesses that the few which matter would not fit into the budget with them.
+        // A service has this many guesses that the few which matter would not fit into the budget with them.
         Self::NarrowInference,
         // The solver needs far longer to give up on a false rule than these three to break it.
         Self::LongerRuns,

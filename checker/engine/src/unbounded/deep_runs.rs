@@ -24,7 +24,7 @@ const MAX_ATTEMPTS: usize = 100;
 const COUNTER_RUNS: usize = 20;
 
 impl UnboundedCheck<'_> {
-    /// Lets each timer that fires repeatedly do so many times: at once, and after some random steps.
+    /// Lets each timer that fires repeatedly do this many times: at once, and after some random steps.
     pub(super) fn repeat_timers(&mut self) {
         let mut inputs = self.random_inputs();
         for beginning in self.runs.beginnings.clone() {

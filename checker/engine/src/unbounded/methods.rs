@@ -133,7 +133,7 @@ impl UnboundedCheck<'_> {
         self.fails_fast_within(usize::MAX - 1)
     }
 
-    /// Returns true if that violation has at most so many steps.
+    /// Returns true if that violation has at most this many steps.
     pub(super) fn fails_fast_within(&self, steps: usize) -> bool {
         let is_broken = |id: RuleId| {
             let seeks_example = self.declared_rule(id).is_some_and(|rule| Kind::from(rule.kind).is_search());

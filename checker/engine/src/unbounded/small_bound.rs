@@ -63,7 +63,7 @@ impl UnboundedCheck<'_> {
         Some(DerivedBound { declaration: with_bound(self.declaration, &text, self.bound)?, text })
     }
 
-    /// Returns a bound with so many rows of the entities that matter to the open rules. The analysis derives the rest.
+    /// Returns a bound with this many rows of the entities that matter to the open rules. The analysis derives the rest.
     pub(crate) fn small_bound(&self, rows: usize) -> Option<DerivedBound> {
         if rows == 1 {
             return self.with_entries("");

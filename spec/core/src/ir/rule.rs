@@ -179,7 +179,8 @@ impl Rule {
     #[must_use]
     pub fn end_of_runs(&self) -> Option<&Expr> {
         let RuleBody::World(condition) = &self.body else { return None };
-        if self.name.text.ends_with(".until") { Some(condition) } else { None }
+        // No declared name has a dot.
+        if matches!(self.name.text.split_once('.'), Some((_, "until"))) { Some(condition) } else { None }
     }
 
     /// The entity and the condition of a rule that each row must keep by itself. A table can have a constraint for it.
