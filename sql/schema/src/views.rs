@@ -7,8 +7,8 @@ use crate::query::{Scope, Translated, Translator};
 use crate::table::{Table, tables};
 use selvedge_spec::export::Unexportable;
 use selvedge_spec::internal::RelatedTest;
-use selvedge_spec::ir::{Due, Expr, SqlType, System, View};
-use selvedge_spec::storage::{self, StoredColumn, StoredQuery};
+use selvedge_spec::ir::{Due, Expr, Lookup, Path, Root, SqlType, System, View};
+use selvedge_spec::storage::{self, SortedValue, StoredColumn, StoredQuery};
 use std::collections::BTreeMap;
 
 /// The views and indexes for the timers and queries of one version of a system.
@@ -65,8 +65,9 @@ impl ViewSchema {
         let table = &translator.tables[view.entity.0];
         let dialect = translator.dialect;
         let scope = Scope::of_index(translator, view.entity);
-        // In a subquery, a bare name could be that of the other row's column.
-        let qualified = Scope::new(translator).bind_as(view.entity, &name(&table.name));
+        let lookups: Vec<_> = view.related().into_iter().flat_map(Expr::lookups).collect();
+        let mut qualified = Scope::new(translator).bind_as(view.entity, &name(&table.name));
+        let joins = lookups.iter().map(|lookup| qualified.join(lookup)).collect::<Translated>()?;
 
         let values = query.values.iter().map(|value| {
             if value.path.root.is_other() {
@@ -89,26 +90,62 @@ impl ViewSchema {
                 format!("{source} ({}){filter}", index.iter().map(column).collect::<Vec<_>>().join(", ")),
             );
         }
-        for lookup in view.related().into_iter().flat_map(Expr::lookups) {
-            let other = &translator.tables[lookup.entity.0];
-            if let Some(key) = scope.compared_key(&lookup)? {
-                self.add_index("pages", other, format!("{} (({}))", name(&other.name), key.join("), (")));
-            }
+        for lookup in &lookups {
+            self.add_join_indexes(view, lookup, translator)?;
         }
 
         let stored = table.columns.iter().flat_map(StoredColumn::leaves).map(|column| name(&column.name));
-        let sorted = values.iter().enumerate().map(|(index, value)| format!("\n        {value} AS selvedge_{index}"));
-        let mut columns =
-            [stored.collect::<Vec<_>>().join(", ")].into_iter().chain(sorted).collect::<Vec<_>>().join(",");
+        let mut own = stored.collect::<Vec<_>>().join(", ");
+        let mut related = String::new();
+        for (index, (value, sql)) in query.values.iter().zip(&values).enumerate() {
+            let column = format!(",\n        {sql} AS selvedge_{index}");
+            let Root::Other(lookup) = &value.path.root else {
+                own += &column;
+                continue;
+            };
+            related += &column;
+
+            let path = Path { root: Root::Row, steps: value.path.steps.clone() };
+            let compared =
+                Scope::of_index(translator, lookup.entity).sorted(&SortedValue { path: &path, ..value.clone() })?;
+            self.add_search_index(&translator.tables[lookup.entity.0], &[compared]);
+        }
         for (index, (condition, truth)) in query.related.iter().flat_map(RelatedTest::conditions).enumerate() {
-            columns += &format!(",\n        ({}) AS selvedge_test_{index}", qualified.is(condition, truth)?);
+            related += &format!(",\n        ({}) AS selvedge_test_{index}", qualified.is(condition, truth)?);
+        }
+
+        let mut select = format!("SELECT {own}\n    FROM {source}{filter}");
+        if !related.is_empty() {
+            // Beside a join, the bare names of the indexed expressions could be those of another row's columns.
+            select = format!("SELECT {source}.*{related}\n    FROM ({select}) AS {source}{joins}");
         }
 
         // Otherwise the view would show what row-level security hides from its reader.
-        let (view, options) = (name(&query.name), dialect.choose(" WITH (security_invoker)", ""));
-        let create = format!("CREATE VIEW {view}{options} AS\n    SELECT {columns}\n    FROM {source}{filter};\n");
-        self.views.insert(view, create);
+        let options = dialect.choose(" WITH (security_invoker)", "");
+        let view = name(&query.name);
+        self.views.insert(view.clone(), format!("CREATE VIEW {view}{options} AS\n    {select};\n"));
         Ok(())
+    }
+
+    /// Adds the indexes that follow a reference in both directions.
+    fn add_join_indexes(&mut self, view: &View, lookup: &Lookup, translator: &Translator<'_>) -> Translated<()> {
+        if let Some(key) = Scope::of_index(translator, view.entity).compared_key(lookup)? {
+            self.add_search_index(&translator.tables[lookup.entity.0], &key);
+        }
+
+        let referring = match &lookup.key.root {
+            Root::Row => view.entity,
+            Root::Other(earlier) => earlier.entity,
+            _ => return Ok(()),
+        };
+        let reference = Scope::of_index(translator, referring).compared_reference(lookup)?;
+        self.add_search_index(&translator.tables[referring.0], &reference);
+        Ok(())
+    }
+
+    fn add_search_index(&mut self, table: &Table<'_>, values: &[String]) {
+        let values = without_enum_casts(table, values.join("), ("));
+        self.add_index("pages", table, format!("{} (({values}))", name(&table.name)));
     }
 
     fn add_index(&mut self, purpose: &str, table: &Table<'_>, definition: String) {

@@ -4,6 +4,7 @@
 //! join on. That is sound although SQL has a third truth value: without a negation above it, `NULL` acts as false, and
 //! in legal rows only a part whose value does not matter reads an absent value.
 
+mod joins;
 mod sorted;
 mod stored;
 mod time;
@@ -15,7 +16,7 @@ use crate::column::are_alike;
 use crate::dialect::Dialect;
 use selvedge_spec::interpret::wire::encode_value;
 use selvedge_spec::ir::{
-    Arithmetic, Comparison, Elements, EntityId, Expr, ListQuery, Path, Root, Rows, Slot, Step, Type,
+    Arithmetic, Comparison, Elements, EntityId, Expr, ListQuery, Lookup, Path, Root, Rows, Slot, Step, Type,
 };
 use selvedge_spec::storage::{StoredType, record_fields, stored_type};
 
@@ -27,11 +28,13 @@ pub(crate) struct Scope<'a> {
     translator: &'a Translator<'a>,
     rows: Vec<Row<'a>>,
     elements: Vec<(Stored<'a>, &'a Type)>,
+    /// The rows that an outer join has looked up. All columns of a missing one are `NULL`.
+    joined: Vec<(Lookup, Row<'a>)>,
 }
 
 impl<'a> Scope<'a> {
     pub(crate) fn new(translator: &'a Translator<'a>) -> Self {
-        Self { translator, rows: Vec::new(), elements: Vec::new() }
+        Self { translator, rows: Vec::new(), elements: Vec::new(), joined: Vec::new() }
     }
 
     /// The scope in which one more row is bound, and that row.
@@ -99,6 +102,10 @@ impl<'a> Scope<'a> {
         let mut row = self.row(root)?;
         Ok(match row.filter.take() {
             Some(filter) => exists(&format!("{} WHERE {filter} AND {}", row.source(), test(&row)), truth),
+            None if root.is_other() => {
+                let holds = format!("({} IS NOT NULL AND {})", row.value(Slot::State).presence(), test(&row));
+                if truth { holds } else { format!("NOT {holds}") }
+            }
             None if truth => test(&row),
             None => format!("NOT {}", test(&row)),
         })
@@ -271,6 +278,10 @@ impl<'a> Scope<'a> {
             Root::Other(lookup) => lookup,
             _ => return Err(NO_WORLD),
         };
+        if let Some((_, row)) = self.joined.iter().find(|(joined, _)| joined == &**lookup) {
+            return Ok(row.clone());
+        }
+
         let row = self.bind(lookup.entity).1;
         let (key, ty) = (row.value(Slot::Key), &row.table.entity.key.ty);
         let filter = match &lookup.key.root {

@@ -20,7 +20,7 @@ impl<'a> Scope<'a> {
     /// table before that of a column.
     pub(crate) fn of_index(translator: &'a Translator<'a>, entity: EntityId) -> Self {
         let row = Row { table: &translator.tables[entity.0], alias: String::new(), filter: None };
-        Self { translator, rows: vec![row], elements: Vec::new() }
+        Self { rows: vec![row], ..Self::new(translator) }
     }
 
     pub(super) fn is_index(&self) -> bool {
