@@ -6,9 +6,12 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 rounds=${1:-101}
-result=$(cargo run --quiet --release --package selvedge-sql-testing -- throughput "$rounds")
-benches/publish.sh sql "benches/sql.sh $rounds" <<<"$result"
-result=$(cargo run --quiet --release --package selvedge-sql-testing -- timer-throughput $((rounds / 5 + 1)) 1000000)
-benches/publish.sh timers "benches/sql.sh $rounds" <<<"$result"
-result=$(cargo run --quiet --release --package selvedge-sql-testing -- outbox-throughput $((rounds / 5 + 1)) 1000000)
-benches/publish.sh outbox "benches/sql.sh $rounds" <<<"$result"
+measure() {
+    local result
+    result=$(cargo run --quiet --release --package selvedge-sql-testing --features seats -- "${@:2}")
+    benches/publish.sh "$1" "benches/sql.sh $rounds" <<<"$result"
+}
+measure sql throughput "$rounds"
+measure seats seats $((rounds / 10 + 1))
+measure timers timer-throughput $((rounds / 5 + 1)) 1000000
+measure outbox outbox-throughput $((rounds / 5 + 1)) 1000000

@@ -8,6 +8,7 @@ use hyper::server::conn::http1;
 use hyper::service::service_fn;
 use hyper_util::rt::{TokioIo, TokioTimer};
 use hyper_util::server::graceful::GracefulShutdown;
+use selvedge_sql::internal::spawned;
 use std::io::ErrorKind;
 use std::pin::pin;
 use std::time::Duration;
@@ -37,7 +38,7 @@ pub(crate) async fn serve(listener: TcpListener, routes: Router, stop: impl Futu
                     routes.clone().oneshot(request)
                 });
                 // A client that hangs up, or does not speak HTTP, is no failure of the service.
-                tokio::spawn(open.watch(http.serve_connection(TokioIo::new(stream), service)));
+                tokio::spawn(spawned(open.watch(http.serve_connection(TokioIo::new(stream), service))));
             }
             Err(error) if matches!(error.kind(), ErrorKind::ConnectionAborted | ErrorKind::ConnectionReset) => {}
             Err(error) => {

@@ -11,6 +11,7 @@ use futures_util::future::BoxFuture;
 use selvedge::storage::Persistent;
 use selvedge::wire::Decode;
 use selvedge_sql::Message;
+use selvedge_sql::internal::spawned;
 use std::fmt;
 use std::io::{self, Write};
 use std::net::SocketAddr;
@@ -175,9 +176,9 @@ impl<S: Persistent<Reply: Decode> + 'static> Service<S> {
         // Each part has a task of its own, so that one which computes for long does not hold up the others.
         let mut tasks = JoinSet::new();
         tasks.spawn(connections::serve(listener, routes, stop.clone()));
-        tasks.spawn(with_database!(&database, it => run_timers(it.timers(), stop.clone()).boxed()));
+        tasks.spawn(spawned(with_database!(&database, it => run_timers(it.timers(), stop.clone()).boxed())));
         if let Some(worker) = outbox {
-            tasks.spawn(worker(longest_pause, stop.clone()));
+            tasks.spawn(spawned(worker(longest_pause, stop.clone())));
         }
         if let Some(age) = key_age {
             let expiry = workers::expire_keys(database.clone(), age).boxed();

@@ -6,7 +6,7 @@ pub mod time;
 pub mod typed;
 
 pub use crate::hold::KeyChecked;
-pub use crate::rows::{Keyed, Rows, collect, collect_sorted, count, every, some, sum, unique};
+pub use crate::rows::{Keyed, Rows, collect, collect_sorted, count, every, some, sum, total, unique, unlike};
 pub use crate::store::{RowVisitor, TypedRow};
 pub use crate::wire::integers::Integer;
 pub use crate::wire::shape::{Shape, Shapes};

@@ -79,6 +79,7 @@ pub use selvedge_core::ir;
 pub mod internal {
     pub use crate::extras::{Extras, ShortForm};
     pub use crate::storage::related::RelatedTest;
+    pub use crate::storage::totals::{ColumnTest, StoredTotal, StoredTotalKind, loading_notes, stored_totals};
     #[cfg(feature = "checks")]
     pub use crate::without_clocks::{NeedsClocks, WithoutClocks};
     pub use selvedge_core::internal::*;

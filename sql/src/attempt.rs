@@ -1,18 +1,20 @@
 //! Executes one command on a connection: lock, read, dispatch, lock, write, commit.
 
+mod refusals;
+mod selections;
+
 use crate::backend::driver::Dialect;
 use crate::backend::{Backend, Cells, fetch};
 use crate::clock::Clock;
-use crate::filter::{Filter, is_indexed};
 use crate::locks::{self, LockCall, Locks};
-use crate::read::{Query, REQUEST, RowLock, VERSION, tag_index};
+use crate::read::{Query, REQUEST, VERSION};
 use crate::readiness::OpenedFile;
 use crate::statement::MOST_PARTS;
 use crate::timers;
 use crate::transaction::{Guard, Owner};
 use crate::write::{self, Writes};
 use crate::write_faults::{Access, Privilege, WriteFaults};
-use crate::{Error, cell, error, history, pool, read_back, schema};
+use crate::{Error, cell, history, long_work, pool, read_back, schema};
 use selvedge::storage::{Execution, Footprint, Isolation, Persistent, RowChange, Selection, Table};
 use selvedge::wire::{self, Decode};
 use serde_json::Value;
@@ -20,8 +22,6 @@ use std::time::Duration;
 
 const ENCODES: &str = "generated types always encode";
 pub(crate) const MOST_KEY_BYTES: usize = 1000;
-/// An entry of an index of `PostgreSQL` has at most 2,704 bytes, so a value of this size fits with its state.
-const INDEXABLE_BYTES: usize = 2000;
 
 /// The first words of the row of `selvedge_schema` that stands for the triggers of a backfill.
 const CONVERTING: &str = "converting to ";
@@ -137,6 +137,7 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
         let mut is_first = true;
         let mut is_converting = false;
         let mut has_snapshot = false;
+        let mut loaded = 0;
         loop {
             for chunk in selections.chunks(MOST_PARTS) {
                 let mut query = Query::new(B::DIALECT, S::layout());
@@ -144,7 +145,7 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
                     query.versions(S::SYSTEM, self.owner);
                     self.key.inspect(|key| query.request(self.keys, key, self.alias));
                 }
-                let mut query = Self::select(query, chunk)?;
+                selections::select(&mut query, &execution, chunk)?;
                 if S::READS_CLOCK {
                     self.clock.ask(&mut query);
                 }
@@ -165,11 +166,8 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
                         return Ok(Executed { reply: self.stored_reply(stored)?, changes: Vec::new() });
                     }
                 }
-                for cells in rows.into_iter().filter(|cells| cells[0].as_deref() != Some(VERSION)) {
-                    let selection = &chunk[tag_index(cells[0].as_deref())];
-                    let table = &S::layout().tables[selection.read.table];
-                    cell::load_row(table, cells.into_iter().skip(1), |row| execution.supply(selection, row))?;
-                }
+                loaded += rows.len();
+                long_work::on_rows(rows.len(), || selections::supply(&mut execution, chunk, rows))?;
             }
             let Some(next) = execution.next_selections() else { break };
             // A statement sees the rows as they were at its start. Only if the locks have an earlier statement than
@@ -179,7 +177,7 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
             selections = next;
         }
         now.inspect(|now| execution.advance_clock(*now));
-        let (reply, changes) = execution.finish();
+        let (reply, changes) = long_work::on_rows(loaded, || execution.finish());
         if self.is_timer && timers::is_not_due::<S>(&reply) {
             return Ok(Executed { reply, changes });
         }
@@ -239,18 +237,6 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
             accesses.push(("selvedge_outbox", Privilege::Insert));
         }
         accesses
-    }
-
-    fn select(mut query: Query, selections: &[Selection]) -> Result<Query, Error> {
-        for (tag, selection) in selections.iter().enumerate() {
-            let read = selection.read;
-            let table = &S::layout().tables[read.table];
-            let filter = Filter::of(table, selection);
-            // The row lock also detects a snapshot that is older than the row.
-            let is_target = read.may_change && matches!(filter, Filter::Key(_));
-            query.rows(tag, table, filter, read.states, if is_target { RowLock::ForUpdate } else { RowLock::None })?;
-        }
-        Ok(query)
     }
 
     /// Checks the version of the schema and the isolation level. Returns true if the transaction reads a snapshot.
@@ -354,43 +340,6 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
     /// The table and the key of the addressed row.
     fn row(addressed: &Selection) -> (&'static Table, &Value) {
         (&S::layout().tables[addressed.read.table], addressed.equal.as_ref().map_or(&Value::Null, |(_, key)| key))
-    }
-
-    /// Classifies the failure of a write.
-    fn explain(error: sqlx::Error, addressed: &Selection, changes: &[RowChange], has_snapshot: bool) -> Stop {
-        let Some(refusal) = error.as_database_error() else { return error.into() };
-        if refusal.is_check_violation() {
-            let (table, key) = Self::row(addressed);
-            let problem = format!("a constraint refuses the result of the command: {}", refusal.message());
-            return Error::Row { table: table.name, key: key.to_string(), problem }.into();
-        }
-        // A row or an idempotency key has appeared that the command did not see.
-        let is_read = |name| name == "selvedge_requests" || S::layout().tables.iter().any(|table| table.name == name);
-        if refusal.is_unique_violation()
-            && refusal.constraint().is_some_and(|name| name.ends_with("_pkey"))
-            && refusal.table().is_some_and(is_read)
-        {
-            return if has_snapshot { Error::Conflict(error).into() } else { Stop::KeyTaken(error) };
-        }
-        // The code stands for any limit of the server, and does not name the column.
-        if error::code(&error).as_deref() == Some("54000")
-            && let Some(column) = changes.iter().find_map(Self::long_indexed_column)
-        {
-            return Error::Value { column, problem: "it is too long for an index: use at most 2000 bytes" }.into();
-        }
-        error.into()
-    }
-
-    fn long_indexed_column(change: &RowChange) -> Option<&'static str> {
-        let row = change.after.as_ref()?;
-        let columns = S::layout().tables[change.table].columns.iter().enumerate();
-        let values = S::QUERIES.iter().filter(|query| query.table == change.table).flat_map(|query| query.values);
-        let is_sorted = |wire| values.clone().any(|value| value.path[0] == wire);
-        let indexed = columns.filter(|(index, it)| is_indexed(S::layout(), change.table, *index) || is_sorted(it.wire));
-        let sizes = indexed.filter_map(|(_, column)| Some((row.get(column.wire)?.to_string().len(), column.name)));
-        // The index of a view has several columns, which can be too long together.
-        let is_long = sizes.clone().map(|(size, _)| size).sum::<usize>() > INDEXABLE_BYTES;
-        sizes.max().filter(|_| is_long).map(|(_, name)| name)
     }
 }
 

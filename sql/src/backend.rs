@@ -73,8 +73,16 @@ pub(crate) async fn fetch<B: Backend>(
     B::fetch_typed(connection, statement.text, statement.parameters).await
 }
 
+/// The numbers of the parameters that a statement casts to `jsonb`. They are sent with that type, because `PostgreSQL`
+/// would convert a text again for each row that it scans.
+fn jsonb_parameters(text: &str) -> Vec<usize> {
+    let casts =
+        text.match_indices(':').map(|(place, _)| text.split_at(place)).filter(|(_, cast)| cast.starts_with("::jsonb"));
+    casts.filter_map(|(before, _)| before.rsplit_once('$')?.1.parse().ok()).collect()
+}
+
 macro_rules! backend {
-    ($feature:literal, $name:ident) => {
+    ($feature:literal, $name:ident, $json:expr) => {
         #[cfg(feature = $feature)]
         impl Backend for sqlx::$name {}
 
@@ -92,13 +100,15 @@ macro_rules! backend {
                 parameters: Vec<Parameter>,
             ) -> sqlx::Result<Vec<Cells>> {
                 use sqlx::{Executor, Row};
+                let jsons = jsonb_parameters(&text);
                 // The text contains names from the declaration and numbers. All other values are parameters.
                 let text = sqlx::AssertSqlSafe(text);
                 let rows = if parameters.is_empty() {
                     connection.fetch_all(sqlx::raw_sql(text))
                 } else {
-                    connection.fetch_all(parameters.into_iter().fold(sqlx::query(text), |query, parameter| {
+                    connection.fetch_all((1..).zip(parameters).fold(sqlx::query(text), |query, (place, parameter)| {
                         match parameter {
+                            Parameter::Text(text) if jsons.contains(&place) => query.bind(text.map($json)),
                             Parameter::Text(text) => query.bind(text),
                             Parameter::Integer(number) => query.bind(number),
                         }
@@ -111,5 +121,33 @@ macro_rules! backend {
     };
 }
 
-backend!("postgres", Postgres);
-backend!("sqlite", Sqlite);
+backend!("postgres", Postgres, jsonb::Text);
+backend!("sqlite", Sqlite, std::convert::identity);
+
+/// The JSON type of `sqlx` would write the value anew, without the decimal points of its floats.
+#[cfg(feature = "postgres")]
+mod jsonb {
+    use sqlx::encode::IsNull;
+    use sqlx::error::BoxDynError;
+    use sqlx::postgres::{PgArgumentBuffer, PgTypeInfo, types::Oid};
+
+    const OID: Oid = Oid(3802);
+    /// The binary format is this byte and the text.
+    const VERSION: u8 = 1;
+
+    pub(super) struct Text(pub(super) String);
+
+    impl sqlx::Type<sqlx::Postgres> for Text {
+        fn type_info() -> PgTypeInfo {
+            PgTypeInfo::with_oid(OID)
+        }
+    }
+
+    impl sqlx::Encode<'_, sqlx::Postgres> for Text {
+        fn encode_by_ref(&self, buffer: &mut PgArgumentBuffer) -> Result<IsNull, BoxDynError> {
+            buffer.push(VERSION);
+            buffer.extend_from_slice(self.0.as_bytes());
+            Ok(IsNull::No)
+        }
+    }
+}

@@ -9,6 +9,7 @@ use selvedge::storage::Persistent;
 use selvedge::wire::Decode;
 use serde_core::Serialize;
 
+pub use crate::long_work::spawned;
 pub use crate::outbox::Remedy;
 
 /// Returns true if the call that opened the database has created its schema.

@@ -27,6 +27,7 @@ mod history;
 #[doc(hidden)]
 pub mod internal;
 mod locks;
+mod long_work;
 mod mapping;
 mod outbox;
 mod pages;
@@ -41,6 +42,7 @@ mod search_path;
 mod statement;
 mod status;
 mod timers;
+mod totals;
 mod transaction;
 mod write;
 mod write_faults;

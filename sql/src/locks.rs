@@ -198,6 +198,10 @@ impl Locks {
     }
 
     fn want(&mut self, table: usize, filter: Filter<'_>, mode: Mode) {
+        if self.dialect == Dialect::Sqlite {
+            return;
+        }
+
         let name = self.layout.tables[table].name;
         // Equal values have one wire format, and so one canonical text, whether they come from an input or a row.
         let (rank, number) = match filter {

@@ -88,21 +88,20 @@ fn select(sql: &mut Statement, table: &Table, request: &PageRequest, ranges: &[V
 
 /// Appends the condition on the rows to which a row refers.
 fn test_related(sql: &mut Statement, request: &PageRequest, test: &RelatedTest) -> Result<(), Error> {
-    let constant = |holds| if holds { "1 = 1" } else { "0 = 1" };
     match test {
         RelatedTest::All(parts) | RelatedTest::Any(parts) => {
             let is_all = matches!(test, RelatedTest::All(_));
-            sql.push("(").push(constant(is_all));
+            sql.push("(").truth(is_all);
             for part in *parts {
                 test_related(sql.push(if is_all { " AND " } else { " OR " }), request, part)?;
             }
             sql.push(")")
         }
         RelatedTest::Column(index) => sql.push("t.selvedge_test_").number(*index),
-        RelatedTest::Given(path, is_some) => sql.push(constant(request.parameter(path).is_some() == *is_some)),
+        RelatedTest::Given(path, is_some) => sql.truth(request.parameter(path).is_some() == *is_some),
         RelatedTest::Compares(selector) => match request.condition(selector) {
             Some(condition) => return compare(sql, request, &condition),
-            None => sql.push(constant(false)),
+            None => sql.truth(false),
         },
     };
     Ok(())

@@ -34,11 +34,13 @@ impl Query {
         Self { statement: Statement::new(dialect), width }
     }
 
-    fn select(&mut self) -> &mut Statement {
+    /// Begins a query, up to the opening quote of its tag.
+    pub(crate) fn select(&mut self) -> &mut Statement {
         self.statement.push(if self.statement.text.is_empty() { "SELECT '" } else { " UNION ALL SELECT '" })
     }
 
-    fn pad(&mut self, columns: usize) -> &mut Statement {
+    /// Ends the columns of a query that has so many after its tag.
+    pub(crate) fn pad(&mut self, columns: usize) -> &mut Statement {
         (columns..self.width).fold(&mut self.statement, |statement, _| statement.push(", NULL"))
     }
 
@@ -81,22 +83,32 @@ impl Query {
         let is_postgres = self.statement.dialect == Dialect::Postgres;
         let sql = self.select().number(tag).push("'");
         mapping::all_leaves(table).for_each(|column| select_cell(sql, column));
-        let sql =
-            self.pad(mapping::all_leaves(table).count()).push(" FROM (SELECT * FROM ").name(table.name).push(" r");
-        let equal = filter.equality(table);
-        if let Some((column, value)) = equal {
-            sql.push(" WHERE ").equals(column, value)?;
-        }
-        if !states.is_empty() {
-            sql.push(if equal.is_some() { " AND" } else { " WHERE" });
-            // The language allows no quotes in a spelling.
-            let column = state_column(table);
-            let stored: Vec<&str> = states.iter().map(|state| mapping::spelled(column, state)).collect();
-            sql.push(" r.").name(column.name).push(" IN ('").push(&stored.join("', '")).push("')");
-        }
+        let sql = self.pad(mapping::all_leaves(table).count()).push(" FROM (SELECT *");
+        source(sql, table, filter, states)?;
         sql.push(if lock == RowLock::ForUpdate && is_postgres { " FOR NO KEY UPDATE) t" } else { ") t" });
         Ok(())
     }
+}
+
+/// Appends `FROM` and `WHERE` for the rows `r` of a read.
+pub(crate) fn source(sql: &mut Statement, table: &Table, filter: Filter<'_>, states: &[&str]) -> Result<(), Error> {
+    sql.push(" FROM ").name(table.name).push(" r WHERE ");
+    match filter.equality(table) {
+        Some((column, value)) => sql.equals(column, value)?,
+        None => sql.truth(true),
+    };
+    if !states.is_empty() {
+        is_in(sql.push(" AND "), table, states);
+    }
+    Ok(())
+}
+
+/// Appends the condition that the row `r` is in one of some states.
+pub(crate) fn is_in<'s>(sql: &'s mut Statement, table: &Table, states: &[&str]) -> &'s mut Statement {
+    // The language allows no quotes in a spelling.
+    let column = state_column(table);
+    let stored: Vec<&str> = states.iter().map(|state| mapping::spelled(column, state)).collect();
+    sql.push("r.").name(column.name).push(" IN ('").push(&stored.join("', '")).push("')")
 }
 
 /// Appends a comma and a column of the row `t` as text.

@@ -37,6 +37,11 @@ impl Statement {
         self
     }
 
+    /// Appends a condition that always has this value.
+    pub(crate) fn truth(&mut self, holds: bool) -> &mut Self {
+        self.push(if holds { "1 = 1" } else { "0 = 1" })
+    }
+
     /// Appends a text parameter.
     pub(crate) fn bind(&mut self, text: impl Into<String>) -> &mut Self {
         self.parameter(Parameter::Text(Some(text.into())))
@@ -77,7 +82,7 @@ impl Statement {
             if let (Some(_), Some(value)) = (mapping::sql_type(column), value)
                 && mapping::narrow(dialect, column, cell::encode_plain(dialect, column, value)?).is_err()
             {
-                self.push("0 = 1");
+                self.truth(false);
             } else if mapping::has_spaced_instants(dialect, column) {
                 // Other programs write the same instant with other numbers of zeros.
                 self.push("substr(r.").name(column.name).push(", 1, 19) || rtrim(substr(r.").name(column.name);

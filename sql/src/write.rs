@@ -9,10 +9,12 @@ use crate::{Error, mapping};
 use selvedge::Timestamp;
 use selvedge::storage::{Column, ColumnType, Mapping, RowChange, Table};
 use serde_json::Value;
+use std::ops::Range;
 
 pub(crate) struct Writes {
     dialect: Dialect,
-    statements: Vec<Statement>,
+    /// Each statement, with the place of the text that opens its last write.
+    statements: Vec<(Statement, Range<usize>)>,
     count: usize,
     /// The instant that the command has read, for `created_at`.
     now: Option<Timestamp>,
@@ -28,11 +30,12 @@ impl Writes {
         let part = self.count % MOST_PARTS;
         self.count += 1;
         if part == 0 || self.dialect == Dialect::Sqlite {
-            self.statements.push(Statement::new(self.dialect));
+            self.statements.push((Statement::new(self.dialect), 0..0));
         }
-        let sql = self.statements.last_mut().expect("the first write adds a statement");
+        let (sql, opening) = self.statements.last_mut().expect("the first write adds a statement");
         if self.dialect == Dialect::Postgres {
-            sql.push(if part == 0 { "WITH w" } else { "), w" }).number(part).push(" AS (");
+            opening.start = sql.text.len();
+            opening.end = sql.push(if part == 0 { "WITH w" } else { "), w" }).number(part).push(" AS (").text.len();
         }
         sql
     }
@@ -107,12 +110,16 @@ impl Writes {
         connection: &mut B::Connection,
         mut locks: &[LockCall],
     ) -> sqlx::Result<()> {
-        for mut statement in self.statements {
-            if self.dialect == Dialect::Postgres {
+        for (mut statement, opening) in self.statements {
+            if locks.is_empty() {
+                // The last write is cheaper as the statement itself.
+                let closing = if opening.start == 0 { "" } else { ") " };
+                statement.text.replace_range(opening, closing);
+            } else {
                 statement.push(") SELECT");
                 for (index, call) in std::mem::take(&mut locks).iter().enumerate() {
                     statement.push(if index == 0 { " " } else { ", " }).push(call.function());
-                    statement.push("(").bind(call.number().to_string()).push("::bigint)");
+                    statement.push("(").integer(call.number()).push(")");
                 }
             }
             fetch::<B>(connection, statement).await?;

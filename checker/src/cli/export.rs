@@ -151,7 +151,8 @@ fn bounded(args: &ExportArgs, target: &Target, write: Exporter) -> Result<String
 
 fn sql(args: &ExportArgs, system: &System) -> Result<String, CommandError> {
     let schema = selvedge_sql_schema::schema(system, dialect(args)?)?;
-    for note in selvedge_spec::storage::whole_table_notes(system) {
+    let loaded = selvedge_spec::internal::loading_notes(&system.service());
+    for note in [selvedge_spec::storage::whole_table_notes(system), loaded].concat() {
         output::complain(&format!("note: {note}"));
     }
     Ok(schema)

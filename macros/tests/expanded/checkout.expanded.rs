@@ -1658,27 +1658,36 @@ mod __lifecycle {
         #[allow(clippy::inline_always)]
         pub fn execute(&mut self, command: Command) -> Reply {
             match command {
-                Command::Place(input) => self.execute_place(input),
+                Command::Place(input) => self.execute_place(input, &[]),
                 Command::Ask(input) => self.execute_ask(input),
                 Command::Capture(input) => self.execute_capture(input),
                 Command::Cancel(input) => self.execute_cancel(input),
                 Command::Close(input) => self.execute_close(input),
             }
         }
+        #[allow(unused_variables)]
         #[inline]
         #[allow(clippy::needless_pass_by_value)]
-        fn execute_place(&mut self, input: Place) -> Reply {
+        fn execute_place(
+            &mut self,
+            input: Place,
+            totals: &[::core::option::Option<::core::primitive::i64>],
+        ) -> Reply {
             let ::core::option::Option::Some(row) = self.rows_order.get(&input.order)
             else {
                 return {
-                    if ::selvedge::__private::sum(
-                        &self.rows_order,
-                        |row0| {
-                            ::core::matches!(
-                                row0.state, OrderState::Placed | OrderState::Awaiting
-                            )
-                        },
-                        |row0| row0.total.0,
+                    if ::selvedge::__private::total(
+                        totals,
+                        0usize,
+                        || ::selvedge::__private::sum(
+                            &self.rows_order,
+                            |row0| {
+                                ::core::matches!(
+                                    row0.state, OrderState::Placed | OrderState::Awaiting
+                                )
+                            },
+                            |row0| row0.total.0,
+                        ),
                     ) > 2 && input.total.0 != 1
                     {
                         Reply::rejected(
@@ -2410,6 +2419,59 @@ mod __lifecycle {
                 ],
             }
         };
+        #[inline]
+        fn totals(
+            command: ::core::primitive::usize,
+        ) -> &'static [::selvedge::storage::internal::Total] {
+            use ::selvedge::storage as s;
+            match command {
+                0usize => {
+                    const {
+                        &[
+                            s::internal::Total {
+                                read: 1usize,
+                                kind: s::internal::TotalKind::Sum(2usize, false),
+                                test: s::internal::RowTest::All(&[]),
+                            },
+                        ]
+                    }
+                }
+                _ => &[],
+            }
+        }
+        #[inline]
+        fn dispatch_with_totals(
+            &mut self,
+            command: Command,
+            totals: &[::core::option::Option<::core::primitive::i64>],
+        ) -> Reply {
+            match command {
+                Command::Place(input) => self.execute_place(input, totals),
+                _ => ::selvedge::Store::execute(self, command),
+            }
+        }
+        #[inline]
+        fn rows_unlike(
+            &self,
+            other: &Self,
+        ) -> ::selvedge::__private::Vec<
+            (&'static ::core::primitive::str, ::selvedge::__private::Value),
+        > {
+            let mut rows = ::selvedge::__private::Vec::new();
+            for row in ::selvedge::__private::unlike(
+                &self.rows_order,
+                &other.rows_order,
+            ) {
+                rows.push(("Order", ::selvedge::__private::encode(row)));
+            }
+            for row in ::selvedge::__private::unlike(
+                &self.rows_payment,
+                &other.rows_payment,
+            ) {
+                rows.push(("Payment", ::selvedge::__private::encode(row)));
+            }
+            rows
+        }
     }
     #[automatically_derived]
     impl ::selvedge::serve::Served for CheckoutStore {

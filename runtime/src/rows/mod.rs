@@ -10,7 +10,7 @@ mod slot;
 #[cfg(test)]
 mod tests;
 
-pub use queries::{collect, collect_sorted, count, every, some, sum, unique};
+pub use queries::{collect, collect_sorted, count, every, some, sum, total, unique, unlike};
 pub use slot::Slot;
 
 use alloc::boxed::Box;

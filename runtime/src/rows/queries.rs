@@ -28,6 +28,17 @@ pub fn sum<R>(rows: &Rows<R>, test: impl Fn(&R) -> bool, value: impl Fn(&R) -> i
     i64::try_from(sum).expect("clamped")
 }
 
+/// Returns an aggregate that a database has computed, or else computes it.
+#[inline]
+pub fn total(totals: &[Option<i64>], index: usize, compute: impl FnOnce() -> i64) -> i64 {
+    totals.get(index).copied().flatten().unwrap_or_else(compute)
+}
+
+/// Iterates over the rows that the others lack, or have with other values.
+pub fn unlike<'r, R: Keyed + PartialEq>(rows: &'r Rows<R>, others: &'r Rows<R>) -> impl Iterator<Item = &'r R> {
+    rows.values().filter(|row| others.get(row.key()) != Some(row))
+}
+
 /// Returns true if the rows that satisfy the test all have different values.
 pub fn unique<'r, R, T: Ord + 'r>(
     rows: &'r Rows<R>,

@@ -1,5 +1,6 @@
 //! Executes a command on rows that a database supplies.
 
+use super::internal::{RowTest, Total};
 use super::{Footprint, Persistent, RowFilter, StorageLayout, TableRead, Term};
 use crate::__private::{encode, integer};
 use crate::wire::WireError;
@@ -16,7 +17,7 @@ pub struct Selection {
     pub read: &'static TableRead,
     /// The index of a column and its value in the rows. `None` selects all rows.
     pub equal: Option<(usize, Value)>,
-    index: usize,
+    pub(super) index: usize,
 }
 
 /// A row that a command created, changed or deleted.
@@ -40,13 +41,15 @@ pub struct RowChange {
 pub struct Execution<S: Persistent> {
     command: S::Command,
     store: S,
-    reads: PendingReads,
+    pub(super) reads: PendingReads,
+    pub(super) totals: Vec<Option<i64>>,
 }
 
 impl<S: Persistent> Execution<S> {
     /// Starts the execution of a command.
     pub fn new(command: S::Command) -> Self {
-        Self { reads: PendingReads::new(S::layout(), encode(&command)), command, store: S::default() }
+        let reads = PendingReads::new(S::layout(), S::totals, encode(&command));
+        Self { totals: vec![None; reads.totals.len()], reads, command, store: S::default() }
     }
 
     /// The footprint of the command.
@@ -82,14 +85,18 @@ impl<S: Persistent> Execution<S> {
     pub fn finish(mut self) -> (S::Reply, Vec<RowChange>) {
         assert!(self.next_selections().is_none(), "`{}` reads more rows", self.footprint().command);
         let before = self.store.clone();
-        let reply = self.store.execute(self.command);
-        (reply, if before == self.store { Vec::new() } else { changes(S::layout(), before.rows(), self.store.rows()) })
+        let reply = self.store.dispatch_with_totals(self.command, &self.totals);
+        if before == self.store {
+            return (reply, Vec::new());
+        }
+        (reply, changes(S::layout(), before.rows_unlike(&self.store), self.store.rows_unlike(&before)))
     }
 }
 
 #[derive(Debug)]
-struct PendingReads {
+pub(super) struct PendingReads {
     footprint: &'static Footprint,
+    pub(super) totals: &'static [Total],
     input: Value,
     /// The rows of each read that has been asked for.
     rows: Vec<Option<Vec<Value>>>,
@@ -98,20 +105,24 @@ struct PendingReads {
 // These functions are `inline` so that a program without a database generates no code for them.
 impl PendingReads {
     #[inline]
-    fn new(layout: &StorageLayout, mut command: Value) -> Self {
-        let found = layout.commands.iter().find_map(|it| Some((it, command.get_mut(it.command)?.take())));
-        let (footprint, input) = found.expect("every command has a footprint");
-        Self { footprint, input, rows: vec![None; footprint.reads.len()] }
+    fn new(layout: &StorageLayout, totals: fn(usize) -> &'static [Total], mut command: Value) -> Self {
+        let index = layout.commands.iter().position(|it| command.get(it.command).is_some());
+        let index = index.expect("every command has a footprint");
+
+        let footprint = &layout.commands[index];
+        let input = command[footprint.command].take();
+        Self { footprint, totals: totals(index), input, rows: vec![None; footprint.reads.len()] }
     }
 
     #[inline]
     fn next_selections(&mut self) -> Option<Vec<Selection>> {
         let mut selections = Vec::new();
         while selections.is_empty() && self.rows.contains(&None) {
-            // Backwards, so that no read takes one of this round for answered.
+            let mut asked = Vec::new();
             for (index, read) in self.footprint.reads.iter().enumerate().rev() {
                 match &read.filter {
                     _ if self.rows[index].is_some() => continue,
+                    _ if self.totals.iter().any(|total| total.read == index && self.waits(&total.test)) => continue,
                     RowFilter::All => selections.push(Selection { read, equal: None, index }),
                     RowFilter::Equal(column, term) => {
                         let Some(mut values) = self.values(term) else { continue };
@@ -121,6 +132,11 @@ impl PendingReads {
                         selections.extend(values.into_iter().map(select));
                     }
                 }
+                asked.push(index);
+            }
+
+            // Only now, so that no read takes one of this round for answered.
+            for index in asked {
                 self.rows[index] = Some(Vec::new());
             }
         }
@@ -128,9 +144,19 @@ impl PendingReads {
         (!selections.is_empty()).then_some(selections)
     }
 
+    /// Returns true if a test needs rows that have not been asked for.
+    #[inline]
+    fn waits(&self, test: &RowTest) -> bool {
+        match test {
+            RowTest::All(parts) | RowTest::Any(parts) => parts.iter().any(|part| self.waits(part)),
+            RowTest::Given(term, _) | RowTest::Compares(_, _, term) => self.values(term).is_none(),
+            RowTest::In(_) | RowTest::Has(..) | RowTest::Columns(..) => false,
+        }
+    }
+
     /// The values of a term; `None` if it needs rows that have not been asked for.
     #[inline]
-    fn values(&self, term: &Term) -> Option<Vec<Value>> {
+    pub(super) fn values(&self, term: &Term) -> Option<Vec<Value>> {
         let part = |whole: &Value, path: &[&str]| path.iter().try_fold(whole, |value, name| value.get(name)).cloned();
         Some(match *term {
             Term::Input(path) => part(&self.input, path).into_iter().collect(),
@@ -167,7 +193,7 @@ impl PendingReads {
     }
 
     #[inline]
-    fn numbers(&self, term: &Term) -> Option<Vec<i128>> {
+    pub(super) fn numbers(&self, term: &Term) -> Option<Vec<i128>> {
         let Term::Computed(operation, left, right) = *term else {
             return Some(self.values(term)?.iter().filter_map(Value::as_i64).map(i128::from).collect());
         };

@@ -4,10 +4,14 @@
 //! calls the dispatcher, and returns the changes. The crate `selvedge-sql` does that for `PostgreSQL` and `SQLite`.
 
 mod execution;
+#[doc(hidden)]
+pub mod internal;
 
 pub use execution::{Execution, RowChange, Selection};
 
 use crate::Store;
+use alloc::vec::Vec;
+use serde_json::Value;
 
 /// A store whose rows can be kept in a database. `lifecycle!` implements it.
 pub trait Persistent: Store {
@@ -42,6 +46,25 @@ pub trait Persistent: Store {
     /// The commands that come `from` an event of the service and have a `delay`, each with the greatest in milliseconds.
     #[doc(hidden)]
     const MESSAGE_DELAYS: &'static [(&'static str, u64)] = &[];
+
+    /// The aggregates that a database can compute for the command with this index.
+    #[doc(hidden)]
+    #[must_use]
+    fn totals(_command: usize) -> &'static [internal::Total] {
+        &[]
+    }
+
+    /// Executes a command with the values of its [`totals`](Self::totals). It computes a missing one from the rows.
+    #[doc(hidden)]
+    fn dispatch_with_totals(&mut self, command: Self::Command, _totals: &[Option<i64>]) -> Self::Reply {
+        self.execute(command)
+    }
+
+    /// Like [`rows`](Store::rows), but may leave out all rows that the other store has too.
+    #[doc(hidden)]
+    fn rows_unlike(&self, _other: &Self) -> Vec<(&'static str, Value)> {
+        self.rows()
+    }
 }
 
 /// A row of an entity in any state, such as `AnyBooking`. `lifecycle!` implements it.

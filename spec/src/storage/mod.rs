@@ -5,6 +5,7 @@ mod fingerprint;
 mod query;
 mod reads;
 pub(crate) mod related;
+pub(crate) mod totals;
 
 pub use columns::{Spelling, StoredColumn, column, columns, state_column};
 pub use fingerprint::{fingerprint, hash, timer_view};

@@ -102,34 +102,43 @@ pub fn whole_table_notes(system: &System) -> Vec<String> {
 /// The reads of a command. The first is the addressed row, and each depends only on earlier ones.
 #[must_use]
 pub fn reads(system: &System, command: &Command) -> Vec<RowRead> {
-    let key = ReadValue::Input(vec![command.inputs[command.key_input].wire.clone()]);
-    let own = RowRead { entity: command.entity, filter: Some((Slot::Key, key)), states: Vec::new(), may_change: true };
-    let mut collector = ReadCollector { system, command, reads: vec![own], bound: Vec::new() };
-    for outcome in &command.outcomes {
-        outcome.guard.iter().for_each(|guard| collector.visit(guard));
-        outcome.own_sources().for_each(|value| collector.visit_value(value));
-        for also in &outcome.also {
-            let read = match &also.target {
-                Target::One(lookup) => collector.lookup(lookup),
-                Target::Each { entity, condition } => collector.bind(*entity, condition, true),
-            };
-            collector.reads[read].may_change = true;
-            also.sources().for_each(|value| collector.visit_value(value));
-            collector.bound.clear();
-        }
-    }
-    collector.reads
+    ReadCollector::of(system, command).reads
 }
 
-struct ReadCollector<'a> {
-    system: &'a System,
+pub(super) struct ReadCollector<'a> {
+    pub(super) system: &'a System,
     command: &'a Command,
-    reads: Vec<RowRead>,
+    pub(super) reads: Vec<RowRead>,
     /// The read of each enclosing quantifier.
     bound: Vec<usize>,
+    /// Each use of a read: by an aggregate that no row encloses, or by anything else.
+    pub(super) uses: Vec<(usize, Option<Expr>)>,
 }
 
-impl ReadCollector<'_> {
+impl<'a> ReadCollector<'a> {
+    pub(super) fn of(system: &'a System, command: &'a Command) -> Self {
+        let key = ReadValue::Input(vec![command.inputs[command.key_input].wire.clone()]);
+        let own =
+            RowRead { entity: command.entity, filter: Some((Slot::Key, key)), states: Vec::new(), may_change: true };
+        let mut collector = Self { system, command, reads: vec![own], bound: Vec::new(), uses: Vec::new() };
+
+        for outcome in &command.outcomes {
+            outcome.guard.iter().for_each(|guard| collector.visit(guard));
+            outcome.own_sources().for_each(|value| collector.visit_value(value));
+            for also in &outcome.also {
+                let read = match &also.target {
+                    Target::One(lookup) => collector.lookup(lookup),
+                    Target::Each { entity, condition } => collector.bind(*entity, condition, true),
+                };
+                collector.reads[read].may_change = true;
+                collector.uses.push((read, None));
+                also.sources().for_each(|value| collector.visit_value(value));
+                collector.bound.clear();
+            }
+        }
+        collector
+    }
+
     fn add(&mut self, entity: EntityId, filter: Option<(Slot, ReadValue)>, states: Vec<StateId>) -> usize {
         let same = |read: &RowRead| read.entity == entity && read.filter == filter && read.states == states;
         self.reads.iter().position(same).unwrap_or_else(|| {
@@ -169,16 +178,22 @@ impl ReadCollector<'_> {
             // Only counterexamples influence `all`.
             Expr::Quantified { all, entity, body } => {
                 self.bind(*entity, body, !all);
-                self.bound.pop();
+                self.leave(expr);
             }
             Expr::Count(rows) | Expr::Sum(_, rows) | Expr::Unique(_, rows) => {
                 self.bind(rows.entity, &rows.condition, true);
                 if let Expr::Sum(path, _) | Expr::Unique(path, _) = expr {
                     self.visit_root(&path.root);
                 }
-                self.bound.pop();
+                self.leave(expr);
             }
         }
+    }
+
+    /// Ends the scope of the row that an aggregate binds.
+    fn leave(&mut self, aggregate: &Expr) {
+        let read = self.bound.pop().expect("the aggregate has bound a row");
+        self.uses.push((read, if self.bound.is_empty() { Some(aggregate.clone()) } else { None }));
     }
 
     fn visit_root(&mut self, root: &Root) {
@@ -194,7 +209,9 @@ impl ReadCollector<'_> {
         if key.is_none() {
             self.visit_root(&lookup.key.root);
         }
-        self.add(lookup.entity, key.map(|key| (Slot::Key, key)), Vec::new())
+        let read = self.add(lookup.entity, key.map(|key| (Slot::Key, key)), Vec::new());
+        self.uses.push((read, None));
+        read
     }
 
     /// Adds a read of the rows for which a condition can have the value `truth`, and binds them.
@@ -238,7 +255,7 @@ impl ReadCollector<'_> {
         Some((slot, self.operand(value)?))
     }
 
-    fn operand(&mut self, expr: &Expr) -> Option<ReadValue> {
+    pub(super) fn operand(&mut self, expr: &Expr) -> Option<ReadValue> {
         match expr {
             Expr::Literal(literal) => Some(ReadValue::Constant(literal.clone())),
             Expr::Path(path) => self.path(path),

@@ -7,6 +7,8 @@ pub mod load;
 pub mod outbox;
 mod pgbouncer;
 mod process;
+#[cfg(any(clippy, feature = "seats"))]
+pub mod seats;
 mod server;
 pub mod throughput;
 pub mod timers;

@@ -28,14 +28,14 @@ pub async fn run(server: &Server, rounds: usize) -> String {
     let mut nanoseconds = [0; WAYS.len()];
     for (round, rates) in rates.iter_mut().enumerate() {
         for way in (0..WAYS.len()).map(|way| (way + round) % WAYS.len()) {
-            let used = processor_time(database.pool()).await;
+            let used = processor_time(Some(database.pool())).await;
             let started = Instant::now();
             let clients = firsts.by_ref().take(CLIENTS as usize).map(|first| client(database.clone(), way, first));
             clients.collect::<JoinSet<_>>().join_all().await;
             rates[way] = f64::from(2 * CLIENTS * EACH) / started.elapsed().as_secs_f64();
             // The first round opens the connections, and prepares the statements.
             if round > 0 {
-                nanoseconds[way] += processor_time(database.pool()).await.saturating_sub(used);
+                nanoseconds[way] += processor_time(Some(database.pool())).await.saturating_sub(used);
             }
         }
     }
@@ -55,18 +55,18 @@ pub async fn run(server: &Server, rounds: usize) -> String {
     )
 }
 
-/// The nanoseconds for which this thread and the processes of the server have run. Other load changes them little.
-async fn processor_time(pool: &PgPool) -> u64 {
-    let servers: Vec<String> =
-        query_scalar("SELECT pid::text FROM pg_stat_activity WHERE backend_type = 'client backend'")
-            .fetch_all(pool)
-            .await
-            .expect("valid SQL");
-    let used = |process: &str| {
-        let statistics = std::fs::read_to_string(format!("/proc/{process}/schedstat")).ok()?;
-        statistics.split(' ').next()?.parse::<u64>().ok()
-    };
-    servers.iter().map(String::as_str).chain(["thread-self"]).filter_map(used).sum()
+/// The nanoseconds for which this process and those of the server have run. Other load changes them little.
+pub(crate) async fn processor_time(server: Option<&PgPool>) -> u64 {
+    let mut tasks: Vec<_> =
+        std::fs::read_dir("/proc/self/task").expect("Linux").flatten().map(|it| it.path()).collect();
+    if let Some(pool) = server {
+        let select = query_scalar("SELECT '/proc/' || pid FROM pg_stat_activity WHERE backend_type = 'client backend'");
+        let backends: Vec<String> = select.fetch_all(pool).await.expect("valid SQL");
+        tasks.extend(backends.into_iter().map(Into::into));
+    }
+
+    let statistics = tasks.iter().filter_map(|task| std::fs::read_to_string(task.join("schedstat")).ok());
+    statistics.filter_map(|line| line.split(' ').next()?.parse::<u64>().ok()).sum()
 }
 
 async fn client(database: StockDatabase, way: usize, first: u32) {
@@ -108,10 +108,10 @@ async fn same_statements(pool: &PgPool, reservation: i64, item: i64, last_lock: 
     let read = query_as(concat!(
         own_row!(),
         " UNION ALL SELECT 2, * FROM item WHERE item = $2",
-        " UNION ALL SELECT 3, * FROM reservation WHERE item = $2 AND state IN ('Held', 'Bought')"
+        " UNION ALL SELECT 3, NULL, '', count(*) FROM reservation WHERE item = $2 AND state IN ('Held', 'Bought')"
     ));
     let rows: Rows = read.bind(reservation).bind(item).fetch_all(&mut *transaction).await?;
-    assert!(rows[1].2 == "OnSale" && rows[1].3 > (rows.len() - 2).try_into().ok());
+    assert!(rows[1].2 == "OnSale" && rows[1].3 > rows[2].3);
     reserve(&mut transaction, reservation, item).await?;
     transaction.commit().await?;
 

@@ -205,7 +205,12 @@ fn expand_quantifier<'a>(expr: &Expr, roots: &Roots<'a>, scope: &Scope<'a>) -> T
             let entity = scope.system.entity(*entity);
             let rows = expand_rows(entity, scope);
             let test = expand_row_test(entity, body, roots, scope);
-            if *all { quote!(#private::every(#rows, #test)) } else { quote!(#private::some(#rows, #test)) }
+            let holds = if *all { quote!(#private::every(#rows, #test)) } else { quote!(#private::some(#rows, #test)) };
+            let Some(index) = roots.total(expr) else { return holds };
+
+            // The total of `all` tells whether there is an exception.
+            let (found, expected) = if *all { (quote!(!#holds), 0_i64) } else { (holds, 1) };
+            quote!(#private::total(totals, #index, || ::core::primitive::i64::from(#found)) == #expected)
         }
         Expr::Unique(path, rows) => {
             let (all, test) = expand_filtered_rows(rows, roots, scope);
@@ -219,7 +224,7 @@ fn expand_quantifier<'a>(expr: &Expr, roots: &Roots<'a>, scope: &Scope<'a>) -> T
 /// Expands a number over rows of an entity: `count(..)` or `sum(..)`.
 pub(super) fn expand_aggregate<'a>(expr: &Expr, roots: &Roots<'a>, scope: &Scope<'a>) -> TokenStream {
     let private = scope.private();
-    match expr {
+    let computed = match expr {
         Expr::Count(rows) => {
             let (all, test) = expand_filtered_rows(rows, roots, scope);
             quote!(#private::count(#all, #test))
@@ -230,6 +235,10 @@ pub(super) fn expand_aggregate<'a>(expr: &Expr, roots: &Roots<'a>, scope: &Scope
             quote!(#private::sum(#all, #test, #value))
         }
         _ => unreachable!("not a number over rows"),
+    };
+    match roots.total(expr) {
+        Some(index) => quote!(#private::total(totals, #index, || #computed)),
+        None => computed,
     }
 }
 

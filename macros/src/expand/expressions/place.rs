@@ -1,10 +1,12 @@
 //! Paths of the declaration, such as `self.outer.depth`, as Rust expressions.
 
 use super::number::expand_key;
+use super::simplify_guard::{KnownState, simplify_operand};
 use crate::expand::scope::Scope;
 use proc_macro2::{Ident, TokenStream};
 use quote::{format_ident, quote};
-use selvedge_spec::ir::{Command, Entity, Field, Lookup, Path, Root, Slot, Step, Type, TypeKind};
+use selvedge_spec::internal::StoredTotal;
+use selvedge_spec::ir::{Command, Entity, Expr, Field, Lookup, Path, Root, Slot, Step, Type, TypeKind};
 
 /// The expressions from which paths start in an emitted function.
 #[derive(Clone)]
@@ -21,13 +23,39 @@ pub(crate) struct Roots<'a> {
     pub(crate) bound: Vec<&'a Entity>,
     /// The same for the types of list elements.
     elements: Vec<&'a Type>,
+    /// The simplified aggregates whose values the parameter `totals` can have.
+    totals: Vec<Expr>,
 }
 
 impl<'a> Roots<'a> {
     /// The roots in a function at the root of the expansion.
     pub(crate) fn new(entity: &'a Entity, row: TokenStream, input: Option<(&'a Command, TokenStream)>) -> Self {
         let input = input.map(|(command, input)| (command.inputs.as_slice(), input));
-        Self { entity, row, input, root: TokenStream::new(), bound: Vec::new(), elements: Vec::new() }
+        Self {
+            entity,
+            row,
+            input,
+            root: TokenStream::new(),
+            bound: Vec::new(),
+            elements: Vec::new(),
+            totals: Vec::new(),
+        }
+    }
+
+    /// The same roots in a function with the parameter `totals`.
+    pub(crate) fn with_totals(mut self, totals: &[StoredTotal]) -> Self {
+        self.totals = totals.iter().map(|total| simplify_operand(&total.aggregate, KnownState::Any)).collect();
+        self
+    }
+
+    /// The index of an aggregate in `totals`. No total tests the addressed row's state, so it has one simplified form.
+    pub(super) fn total(&self, aggregate: &Expr) -> Option<usize> {
+        if !self.bound.is_empty() {
+            return None;
+        }
+        self.totals
+            .iter()
+            .position(|total| total == aggregate || *total == simplify_operand(aggregate, KnownState::Any))
     }
 
     /// The same roots in the module of a state.

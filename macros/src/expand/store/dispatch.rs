@@ -6,6 +6,7 @@ use crate::expand::commands::touched_rows::is_multi_row;
 use crate::expand::scope::{Now, Scope};
 use proc_macro2::TokenStream;
 use quote::quote;
+use selvedge_spec::internal::stored_totals;
 use selvedge_spec::ir::CommandId;
 
 /// `pub fn execute(&mut self, command: Command) -> Reply` and the methods that it calls.
@@ -22,11 +23,14 @@ pub(super) fn expand_dispatcher(scope: &Scope<'_>) -> TokenStream {
             single_row::expand_execute_method(CommandId(id), command, scope)
         }
     });
-    let nows = commands.iter().map(|command| scope.now(command.reads_clock()).argument);
+    let arguments = commands.iter().map(|command| {
+        let now = scope.now(command.reads_clock()).argument;
+        if stored_totals(scope.system, command).is_empty() { now } else { quote!(#now, &[]) }
+    });
     let body = if commands.is_empty() {
         quote!(match command {})
     } else {
-        quote!(match command { #(Command::#idents(input) => self.#names(input #nows),)* })
+        quote!(match command { #(Command::#idents(input) => self.#names(input #arguments),)* })
     };
     let Now { parameter, allow_unused, .. } = scope.now(scope.system.reads_clock());
     let (docs, advance) = if parameter.is_empty() {

@@ -1,5 +1,6 @@
 //! `impl Persistent`: the tables, and the rows that each command reads, as one constant.
 
+use crate::expand::commands::touched_rows::is_multi_row;
 use crate::expand::scope::Scope;
 use proc_macro2::{Ident, TokenStream};
 use quote::{format_ident, quote};
@@ -15,6 +16,8 @@ pub(super) fn expand_layout(store: &Ident, scope: &Scope<'_>) -> TokenStream {
     let timers = expand_timers(scope);
     let delays = expand_message_delays(system);
     let unordered = expand_unordered_events(system);
+    let totals = super::totals::expand_totals(scope);
+    let rows_unlike = expand_rows_unlike(scope);
     quote! {
         #[automatically_derived]
         impl #krate::storage::Persistent for #store {
@@ -25,8 +28,32 @@ pub(super) fn expand_layout(store: &Ident, scope: &Scope<'_>) -> TokenStream {
             #timers
             #delays
             #unordered
+            #totals
+            #rows_unlike
         }
     }
+}
+
+/// `fn rows_unlike`, if a command can read more rows than it changes. It is inline, so only a crate that calls it compiles it.
+fn expand_rows_unlike(scope: &Scope<'_>) -> Option<TokenStream> {
+    if !scope.system.commands.iter().any(is_multi_row) {
+        return None;
+    }
+
+    let private = scope.private();
+    let entities = scope.system.entities.iter().map(|entity| {
+        let name = entity.name.as_str();
+        let rows = scope.rows_field(entity);
+        quote!(for row in #private::unlike(&self.#rows, &other.#rows) { rows.push((#name, #private::encode(row))); })
+    });
+    Some(quote! {
+        #[inline]
+        fn rows_unlike(&self, other: &Self) -> #private::Vec<(&'static ::core::primitive::str, #private::Value)> {
+            let mut rows = #private::Vec::new();
+            #(#entities)*
+            rows
+        }
+    })
 }
 
 /// `fn unordered_events`, if there are any.
@@ -137,11 +164,7 @@ fn expand_read(read: &RowRead, system: &System) -> TokenStream {
     let (table, may_change) = (read.entity.0, read.may_change);
     let states = read.states.iter().map(|state| system.entity(read.entity).state(*state).wire.as_str());
     let equal = read.filter.as_ref().map(|(slot, value)| {
-        let column = match slot {
-            Slot::Key => 0,
-            Slot::State => 1,
-            Slot::Field(id) => id.0 + 2,
-        };
+        let column = column_index(*slot);
         let term = expand_term(value, system);
         quote!(Equal(#column, #term))
     });
@@ -149,7 +172,15 @@ fn expand_read(read: &RowRead, system: &System) -> TokenStream {
     quote!(s::TableRead { table: #table, filter: s::RowFilter::#filter, states: &[#(#states),*], may_change: #may_change })
 }
 
-fn expand_term(value: &ReadValue, system: &System) -> TokenStream {
+pub(super) fn column_index(slot: Slot) -> usize {
+    match slot {
+        Slot::Key => 0,
+        Slot::State => 1,
+        Slot::Field(id) => id.0 + 2,
+    }
+}
+
+pub(super) fn expand_term(value: &ReadValue, system: &System) -> TokenStream {
     match value {
         ReadValue::Input(path) => quote!(s::Term::Input(&[#(#path),*])),
         ReadValue::Row(read, path) => quote!(s::Term::Row(#read, &[#(#path),*])),

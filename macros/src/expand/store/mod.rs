@@ -14,6 +14,7 @@ mod served;
 mod single_row;
 mod state_match;
 mod store_impl;
+mod totals;
 pub(crate) mod views;
 
 use crate::expand::scope::{Scope, docs, expand_eq};

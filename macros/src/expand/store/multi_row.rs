@@ -13,12 +13,14 @@ use crate::expand::expressions::simplify_guard::{KnownState, simplify};
 use crate::expand::scope::{Now, Scope};
 use proc_macro2::{Ident, TokenStream};
 use quote::{format_ident, quote};
+use selvedge_spec::internal::{StoredTotal, stored_totals};
 use selvedge_spec::ir::{
     Also, Assignment, Command, CommandId, Effect, Emission, Entity, Expr, FieldId, Outcome, Path, Target,
 };
 
 /// `fn execute_switch(&mut self, input: Switch) -> Reply`.
 pub(super) fn expand_execute_method(id: CommandId, command: &Command, scope: &Scope<'_>) -> TokenStream {
+    let totals = stored_totals(scope.system, command);
     let entity = scope.system.entity(command.entity);
     let in_state = |state| CommandInState::new(scope.system, id, state);
     let states: Vec<_> = entity.state_ids().map(|state| in_state(Some(state))).collect();
@@ -26,12 +28,18 @@ pub(super) fn expand_execute_method(id: CommandId, command: &Command, scope: &Sc
     let key = scope.ident(&command.inputs[command.key_input].name);
     let method = execute_method(command);
     let input = scope.ident(&command.name);
-    let absent = expand_outcomes(&in_state(None), scope);
+    let absent = expand_outcomes(&in_state(None), &totals, scope);
     let state_match = expand_state_match(&states, scope, |command, _| {
-        let outcomes = expand_outcomes(command, scope);
+        let outcomes = expand_outcomes(command, &totals, scope);
         quote!({ #outcomes })
     });
-    let Now { parameter, allow_unused, .. } = scope.now(command.reads_clock());
+
+    let Now { mut parameter, mut allow_unused, .. } = scope.now(command.reads_clock());
+    if !totals.is_empty() {
+        parameter.extend(quote!(, totals: &[::core::option::Option<::core::primitive::i64>]));
+        // The guard of the last outcome is not tested.
+        allow_unused = quote!(#[allow(unused_variables)]);
+    }
     quote! {
         #allow_unused
         #[inline]
@@ -43,8 +51,8 @@ pub(super) fn expand_execute_method(id: CommandId, command: &Command, scope: &Sc
     }
 }
 
-fn expand_outcomes(command: &CommandInState<'_>, scope: &Scope<'_>) -> TokenStream {
-    let roots = Roots::new(command.entity, quote!(row), Some((command.command, quote!(input))));
+fn expand_outcomes(command: &CommandInState<'_>, totals: &[StoredTotal], scope: &Scope<'_>) -> TokenStream {
+    let roots = Roots::new(command.entity, quote!(row), Some((command.command, quote!(input)))).with_totals(totals);
     command.expand_outcomes(&roots, scope, |outcome| expand_outcome(outcome, command, &roots, scope))
 }
 

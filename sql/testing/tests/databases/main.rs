@@ -23,5 +23,6 @@ mod support;
 mod tenant_keys;
 mod texts;
 mod timers;
+mod totals;
 mod upgrades;
 mod values;

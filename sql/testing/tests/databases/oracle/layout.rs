@@ -1,8 +1,10 @@
 //! Builds at run time the constants that `lifecycle!` generates for `Persistent`. They are leaked, to be `'static`.
 
+use selvedge::storage::internal::{RowTest, Total, TotalKind};
 use selvedge::storage::{
     Column, ColumnType, Footprint, Isolation, Mapping, RowFilter, StorageLayout, Table, TableRead, Term, TimerView,
 };
+use selvedge_spec::internal::{Aggregate, ColumnTest, StoredTotal, StoredTotalKind, stored_totals};
 use selvedge_spec::ir::{Command, Due, EntityId, Literal, Slot, System, TypeKind};
 use selvedge_spec::storage::{self, IsolationNeed, ReadValue, RowRead, StoredColumn, StoredType};
 
@@ -73,12 +75,47 @@ fn footprint(system: &System, command: &Command) -> Footprint {
 fn table_read(system: &System, read: &RowRead) -> TableRead {
     let filter = match &read.filter {
         None => RowFilter::All,
-        Some((Slot::Key, value)) => RowFilter::Equal(0, term(system, value)),
-        Some((Slot::State, value)) => RowFilter::Equal(1, term(system, value)),
-        Some((Slot::Field(id), value)) => RowFilter::Equal(id.0 + 2, term(system, value)),
+        Some((slot, value)) => RowFilter::Equal(column_index(*slot), term(system, value)),
     };
     let states = list(read.states.iter().map(|state| text(&system.entity(read.entity).state(*state).wire)));
     TableRead { table: read.entity.0, filter, states, may_change: read.may_change }
+}
+
+fn column_index(slot: Slot) -> usize {
+    if let Slot::Field(id) = slot { id.0 + 2 } else { usize::from(slot == Slot::State) }
+}
+
+/// The totals of each command.
+pub(super) fn totals(system: &System) -> &'static [&'static [Total]] {
+    let total = |total: StoredTotal| Total {
+        read: total.read,
+        kind: match total.kind {
+            StoredTotalKind::Exists => TotalKind::Exists,
+            StoredTotalKind::Count => TotalKind::Count,
+            StoredTotalKind::Sum(slot, is_wide) => TotalKind::Sum(column_index(slot), is_wide),
+        },
+        test: row_test(system, Aggregate::of(&total.aggregate).unwrap().entity, &total.test),
+    };
+    list(system.commands.iter().map(|command| list(stored_totals(system, command).into_iter().map(total))))
+}
+
+fn row_test(system: &System, entity: EntityId, test: &ColumnTest) -> RowTest {
+    let each = |parts: &[ColumnTest]| list(parts.iter().map(|part| row_test(system, entity, part)));
+    match test {
+        ColumnTest::All(parts) => RowTest::All(each(parts)),
+        ColumnTest::Any(parts) => RowTest::Any(each(parts)),
+        ColumnTest::In(states) => {
+            RowTest::In(list(states.iter().map(|it| text(&system.entity(entity).state(*it).wire))))
+        }
+        ColumnTest::Has(slot, is_some) => RowTest::Has(column_index(*slot), *is_some),
+        ColumnTest::Given(value, is_some) => RowTest::Given(term(system, value), *is_some),
+        ColumnTest::Compares(slot, how, value) => {
+            RowTest::Compares(column_index(*slot), how.symbol(), term(system, value))
+        }
+        ColumnTest::Columns(left, how, right) => {
+            RowTest::Columns(column_index(*left), how.symbol(), column_index(*right))
+        }
+    }
 }
 
 fn term(system: &System, value: &ReadValue) -> Term {
@@ -119,6 +156,9 @@ fn the_layout_is_the_generated_one() {
         let service = crate::support::declare(declaration).service().system;
         let built = (layout(&service), timer_views(&service));
         assert_eq!(format!("{built:#?}"), format!("{:#?}", (S::LAYOUT, S::TIMERS)));
+        for (command, built) in totals(&service).iter().enumerate() {
+            assert_eq!(format!("{built:?}"), format!("{:?}", S::totals(command)));
+        }
     }
 
     compare::<OrdersStore>(include_str!("../../../src/orders.life"));

@@ -3,7 +3,7 @@
 //!
 //! | module | does |
 //! | --- | --- |
-//! | `store`, `layout` | let `selvedge-sql` run a declaration that is not compiled |
+//! | `store`, `layout`, `totals` | let `selvedge-sql` run a declaration that is not compiled |
 //! | `driver`, `outside`, `run` | make a random run, and record it |
 //! | `steps` | each step of the run is one of the checker |
 //! | `rules` | the run breaks no declared rule that holds |
@@ -23,6 +23,7 @@ mod rules;
 mod run;
 mod steps;
 mod store;
+mod totals;
 
 use crate::support::{declare, in_memory, sql};
 use driver::Driver;
@@ -56,7 +57,9 @@ async fn the_tools_agree_with_runs_on_sqlite() {
     let counts = compare_all(declarations(), 500_000, in_memory).await;
     println!("runs on SQLite: {counts}");
 
-    for what in ["timers fired", "messages sent", "failed sends", "refuted rules violated", "wrong replies refused"] {
+    for what in
+        ["totals", "timers fired", "messages sent", "failed sends", "refuted rules violated", "wrong replies refused"]
+    {
         assert!(counts.0.get(what).is_some_and(|count| *count > 0), "no {what}: {counts}");
     }
 }
@@ -112,6 +115,7 @@ async fn compare_all<B: Backend>(
         }
     }
 
+    counts.add("totals", totals::SUPPLIED.take());
     assert!(disagreements.is_empty(), "{}\n{counts}", disagreements.join("\n"));
     counts
 }

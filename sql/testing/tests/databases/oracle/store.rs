@@ -3,7 +3,9 @@
 //! It replaces only the generated dispatcher, which `checker/tests/random` compares with the interpreter. The schema,
 //! the reads, the transactions and the workers are the real ones.
 
-use super::layout::{layout, timer_views};
+use super::layout::{layout, timer_views, totals};
+use super::totals::with_values;
+use selvedge::storage::internal::Total;
 use selvedge::storage::{Persistent, StorageLayout, TimerView};
 use selvedge::wire::WireError;
 use selvedge::{Json, Store, Timer, Timestamp};
@@ -22,6 +24,7 @@ struct Installed {
     service: Arc<System>,
     layout: &'static StorageLayout,
     timer_views: &'static [TimerView],
+    totals: &'static [&'static [Total]],
     unordered_events: &'static [&'static str],
 }
 
@@ -55,6 +58,7 @@ impl Interpreted {
             service: Arc::clone(&service),
             layout: Box::leak(Box::new(layout(&service))),
             timer_views: timer_views(&service).leak(),
+            totals: totals(&service),
             unordered_events: unordered.leak(),
         }));
         service
@@ -85,19 +89,8 @@ impl Store for Interpreted {
     const SYSTEM: &'static str = "oracle.interpreted";
     const READS_CLOCK: bool = true;
 
-    fn execute(&mut self, Json(command): Json) -> Json {
-        if let Some(rows) = command[FIRST_ROWS].as_array() {
-            for row in rows {
-                self.load(row[0].as_str().unwrap(), &row[1]).unwrap();
-            }
-            return Json(json!({}));
-        }
-
-        let service = installed().service;
-        let (command, input) = wire::decode_command(&service, &command).unwrap();
-        let step = interpret::step_at(&service, &self.world, command, &input, self.now).unwrap();
-        interpret::apply(&mut self.world, &step);
-        Json(wire::encode_reply(&service, &Reply::from_step(command, &step)))
+    fn execute(&mut self, command: Json) -> Json {
+        self.dispatch_with_totals(command, &[])
     }
 
     fn advance_clock(&mut self, now: Timestamp) {
@@ -146,6 +139,26 @@ impl Persistent for Interpreted {
 
     fn timer_views() -> &'static [TimerView] {
         installed().timer_views
+    }
+
+    fn totals(command: usize) -> &'static [Total] {
+        installed().totals[command]
+    }
+
+    fn dispatch_with_totals(&mut self, Json(command): Json, totals: &[Option<i64>]) -> Json {
+        if let Some(rows) = command[FIRST_ROWS].as_array() {
+            for row in rows {
+                self.load(row[0].as_str().unwrap(), &row[1]).unwrap();
+            }
+            return Json(json!({}));
+        }
+
+        let service = installed().service;
+        let (command, input) = wire::decode_command(&service, &command).unwrap();
+        let step = interpret::step_at(&with_values(&service, command, totals), &self.world, command, &input, self.now)
+            .unwrap();
+        interpret::apply(&mut self.world, &step);
+        Json(wire::encode_reply(&service, &Reply::from_step(command, &step)))
     }
 
     fn unordered_events() -> &'static [&'static str] {
