@@ -75,20 +75,23 @@ impl<S: Persistent<Reply: Decode>> AnyDatabase<S> {
 
     /// Opens the database at a URL that starts with `postgres:`, `postgresql:` or `sqlite:`, and creates a missing
     /// schema or file. A call then waits at most two seconds for a connection, and has a
-    /// [timeout](Self::with_timeout) of ten seconds.
+    /// [timeout](Self::with_timeout) of ten seconds. The environment variables `SELVEDGE_POOL_SIZE`,
+    /// `SELVEDGE_POOL_WAIT_MS` and `SELVEDGE_CONNECT_WAIT_MS` change the pool.
     ///
     /// # Errors
     /// If the URL is wrong, the database does not answer, or its schema does not fit the declaration.
     pub async fn connect(url: &str, schemas: Schemas<'_>) -> Result<Self, StartError> {
+        let settings = pools::Settings::from_env()?;
         let opened = match url.split(':').next() {
             #[cfg(feature = "postgres")]
             Some("postgres" | "postgresql") => {
-                let pool = pools::postgres(url).await.map_err(unreachable)?;
-                Database::open_or_create(pool, schemas.postgres).await.map(Self::Postgres)
+                let pool = pools::postgres(url, settings).await.map_err(unreachable)?;
+                let opened = Database::open_or_create(pool, schemas.postgres).await;
+                opened.map(|database| selvedge_sql::internal::with_connection_wait(database, settings.wait).into())
             }
             #[cfg(feature = "sqlite")]
             Some("sqlite") => {
-                let (writer, readers) = pools::sqlite(url).await.map_err(unreachable)?;
+                let (writer, readers) = pools::sqlite(url, settings).await.map_err(unreachable)?;
                 let opened = Database::open_or_create(writer, schemas.sqlite).await;
                 opened.map(|database| match readers {
                     Some(readers) => database.with_readers(readers).into(),
@@ -277,11 +280,19 @@ impl<S: Persistent<Reply: Decode>> AnyDatabase<S> {
 }
 
 fn unreachable(error: sqlx::Error) -> StartError {
-    match error {
-        sqlx::Error::PoolTimedOut => StartError::new(
-            "connect to the database",
-            "no server at its URL has accepted a connection within two seconds: it is down, slow, or at its limit of connections",
-        ),
-        error => StartError::new("connect to the database", error),
-    }
+    const ACTION: &str = "connect to the database";
+
+    let remedy = match &error {
+        sqlx::Error::PoolTimedOut => {
+            let cause = "no server at its URL has accepted a connection in time: it is down, at its limit of connections, \
+                         or needs a larger `SELVEDGE_CONNECT_WAIT_MS`";
+            return StartError::new(ACTION, cause);
+        }
+        sqlx::Error::Tls(_) => "this `sslmode` needs a server with TLS, and the feature `tls` of `selvedge-http`",
+        sqlx::Error::Io(cause) if cause.to_string().contains("certificate") => {
+            "use the host name of the certificate, and name a private authority by `sslrootcert=FILE`"
+        }
+        _ => return StartError::new(ACTION, error),
+    };
+    StartError::new(ACTION, format!("{error}: {remedy}"))
 }

@@ -1,12 +1,36 @@
 //! Makes the pools of [`AnyDatabase::connect`](crate::AnyDatabase::connect).
 
+use crate::start_error::{StartError, variable};
 use std::time::Duration;
 
-/// The longest wait for a connection. `sqlx` tries a server that is down for all this time, by default 30 seconds.
-const ACQUIRE_TIMEOUT: Duration = Duration::from_secs(2);
+/// The size and the waits of a pool.
+#[derive(Clone, Copy)]
+#[cfg_attr(not(feature = "postgres"), allow(dead_code, reason = "`SQLite` needs only the wait"))]
+pub(crate) struct Settings {
+    connections: u32,
+    /// The longest wait of a call for a connection.
+    pub(crate) wait: Duration,
+    /// The time to open a connection. `sqlx` tries a server that is down or full for all of it.
+    connect: Duration,
+}
+
+impl Settings {
+    pub(crate) fn from_env() -> Result<Self, StartError> {
+        let wait = Duration::from_millis(number("SELVEDGE_POOL_WAIT_MS", "2000")?.into());
+        let connect = Duration::from_millis(number("SELVEDGE_CONNECT_WAIT_MS", "10000")?.into());
+        Ok(Self { connections: number("SELVEDGE_POOL_SIZE", "16")?, wait, connect: connect.max(wait) })
+    }
+}
+
+fn number(name: &str, default: &str) -> Result<u32, StartError> {
+    let number = variable(name, default)?.trim().parse().ok().filter(|number| (1..=600_000).contains(number));
+    number.ok_or_else(|| {
+        StartError::new(format!("use `{name}`"), format!("write a number from 1 to 600000, such as {default}"))
+    })
+}
 
 #[cfg(feature = "postgres")]
-pub(crate) async fn postgres(url: &str) -> sqlx::Result<sqlx::PgPool> {
+pub(crate) async fn postgres(url: &str, settings: Settings) -> sqlx::Result<sqlx::PgPool> {
     use sqlx::Connection;
 
     /// A connection that has answered so recently needs no test.
@@ -14,7 +38,8 @@ pub(crate) async fn postgres(url: &str) -> sqlx::Result<sqlx::PgPool> {
     /// The time for that test. The test of `sqlx` has no limit, and would leave none to replace a silent connection.
     const PING_TIMEOUT: Duration = Duration::from_secs(1);
 
-    let options = sqlx::postgres::PgPoolOptions::new().max_connections(16).acquire_timeout(ACQUIRE_TIMEOUT);
+    let options =
+        sqlx::postgres::PgPoolOptions::new().max_connections(settings.connections).acquire_timeout(settings.connect);
     let options = options.test_before_acquire(false).before_acquire(|connection, about| {
         Box::pin(async move {
             if about.idle_for < JUST_USED {
@@ -28,11 +53,14 @@ pub(crate) async fn postgres(url: &str) -> sqlx::Result<sqlx::PgPool> {
 
 /// Returns the pool for writing, and for a file one for reading.
 #[cfg(feature = "sqlite")]
-pub(crate) async fn sqlite(url: &str) -> sqlx::Result<(sqlx::SqlitePool, Option<sqlx::SqlitePool>)> {
+pub(crate) async fn sqlite(
+    url: &str,
+    settings: Settings,
+) -> sqlx::Result<(sqlx::SqlitePool, Option<sqlx::SqlitePool>)> {
     use sqlx::sqlite::{SqliteConnectOptions, SqliteJournalMode, SqlitePoolOptions};
 
     let file = url.parse::<SqliteConnectOptions>()?.create_if_missing(true).journal_mode(SqliteJournalMode::Wal);
-    let options = SqlitePoolOptions::new().acquire_timeout(ACQUIRE_TIMEOUT);
+    let options = SqlitePoolOptions::new().acquire_timeout(settings.wait);
     // SQLite has one writer, and the queue of the pool is fairer than SQLite's own waiting. A database in memory ends
     // with its connection, so that one stays.
     let writer = options.clone().max_connections(1).idle_timeout(None).max_lifetime(None);

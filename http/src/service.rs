@@ -132,9 +132,9 @@ impl<S: Persistent<Reply: Decode> + 'static> Service<S> {
     ///
     /// # Panics
     /// As [`run_until`](Self::run_until).
-    pub async fn run(mut self) -> Result<(), StartError> {
+    pub async fn run(self) -> Result<(), StartError> {
         self.check_settings()?;
-        self.routes = origins::allow_listed(self.routes)?;
+        let routes = origins::allow_listed(self.all_routes())?;
 
         let signal = stop_signal().map_err(|error| StartError::new("wait for signals", error))?;
         let (listener, address) = listen("ADDRESS", &variable("ADDRESS", "127.0.0.1:3000")?).await?;
@@ -152,7 +152,7 @@ impl<S: Persistent<Reply: Decode> + 'static> Service<S> {
 
         // A closed stdout is no reason not to serve.
         let _ = io::stdout().write_all(lines.as_bytes());
-        self.run_until(listener, signal).await;
+        self.serve(routes, listener, signal.boxed().shared()).await;
         Ok(())
     }
 
@@ -165,13 +165,20 @@ impl<S: Persistent<Reply: Decode> + 'static> Service<S> {
         if let Err(error) = self.check_settings() {
             error!("{error}");
         }
+        let routes = self.all_routes();
+        self.serve(routes, listener, stop.boxed().shared()).await;
+    }
+
+    fn all_routes(&self) -> Router {
+        self.routes.clone().route("/health", health(self.database.clone()))
+    }
+
+    async fn serve(self, routes: Router, listener: TcpListener, stop: Stop) {
         if self.outbox.is_none() {
             warn!("without `on_event`, events stay in the outbox unless another worker sends them");
         }
 
-        let Self { database, routes, outbox, longest_pause, key_age } = self;
-        let stop = stop.boxed().shared();
-        let routes = routes.route("/health", health(database.clone()));
+        let Self { database, outbox, longest_pause, key_age, .. } = self;
 
         // Each part has a task of its own, so that one which computes for long does not hold up the others.
         let mut tasks = JoinSet::new();

@@ -146,11 +146,9 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
                     self.key.inspect(|key| query.request(self.keys, key, self.alias));
                 }
                 selections::select(&mut query, &execution, chunk)?;
-                if S::READS_CLOCK {
-                    self.clock.ask(&mut query);
-                }
+                let asked = if S::READS_CLOCK { Some(self.clock.ask(&mut query)) } else { None };
                 let mut rows = fetch::<B>(connection, query.statement).await?;
-                now = S::READS_CLOCK.then(|| self.clock.take(&mut rows));
+                now = asked.map(|asked| self.clock.take(asked, &mut rows));
                 if std::mem::take(&mut is_first) {
                     has_snapshot = self.check_transaction(execution.footprint(), &rows)?;
                     let mut versions = tagged(&rows, VERSION).map(|(version, _)| version);

@@ -7,7 +7,7 @@ use crate::outbox::FailedRows;
 use crate::pool::LimitedPool;
 use crate::readiness::OpenedFile;
 use crate::transaction::{Guard, Owner};
-use crate::{Error, cell, history, read, read_back, schema, search_path};
+use crate::{Error, cell, encoding, history, read, read_back, schema, search_path};
 use selvedge::Timestamp;
 use selvedge::storage::Persistent;
 use selvedge::wire::{self, Decode};
@@ -67,9 +67,11 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
     /// # Errors
     /// If the schema is missing, has another version, or lacks a declared column.
     pub async fn open(pool: Pool<B>) -> Result<Self, Error> {
-        let mut connection = pool.acquire().await?;
+        let pool = LimitedPool::new(pool);
+        let mut connection = pool.writer().await?;
         let mut guard = Guard::<B>::for_reading(&mut connection).await?;
         schema::verify::<S, B>(guard.connection()).await?;
+        encoding::warn::<B>(guard.connection()).await?;
 
         let reads_back = read_back::is_needed::<B>(guard.connection(), S::layout()).await?;
         let has_history_index = history::has_index::<B>(guard.connection()).await?;
@@ -77,7 +79,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
         Ok(Self {
             clock: Arc::new(Clock::new(None)),
             failed_rows: Arc::default(),
-            pool: LimitedPool::new(pool),
+            pool,
             file,
             is_new: false,
             history: History::Off,

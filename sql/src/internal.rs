@@ -18,6 +18,13 @@ pub fn is_new<S, B: Backend>(database: &Database<S, B>) -> bool {
     database.is_new
 }
 
+/// Limits the wait of a call for a connection to `PostgreSQL`. One that is being opened still gets the time of the pool.
+#[must_use]
+pub fn with_connection_wait<S, B: Backend>(mut database: Database<S, B>, wait: std::time::Duration) -> Database<S, B> {
+    database.pool.connection_wait = Some(wait);
+    database
+}
+
 /// Like [`Database::run_once_as`], or without `who` like [`Database::run_once`]. If only `alias` is stored, it counts as
 /// the key.
 ///

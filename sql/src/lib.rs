@@ -12,6 +12,7 @@
 //! | `check` | the module `check`: the SQL store for the model checker |
 #![cfg_attr(not(all(feature = "postgres", feature = "sqlite")), allow(dead_code, reason = "only one backend uses it"))]
 
+mod acquire;
 mod attempt;
 mod backend;
 mod block;
@@ -20,6 +21,7 @@ mod cell;
 pub mod check;
 mod clock;
 mod database;
+mod encoding;
 mod error;
 mod expiry;
 mod filter;

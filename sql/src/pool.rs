@@ -14,6 +14,7 @@
 //! The limits of the server are set in each transaction, because those of a session would pass through a pooler to
 //! other programs.
 
+use crate::acquire::Acquirer;
 use crate::backend::Backend;
 use crate::backend::driver::Dialect;
 use crate::write_faults::WriteFaults;
@@ -45,6 +46,9 @@ pub(crate) struct LimitedPool<B: Backend> {
     pub(crate) writers: Pool<B>,
     /// The connections for calls that only read, if these are others.
     pub(crate) readers: Option<Pool<B>>,
+    acquirer: Arc<Acquirer<B>>,
+    /// The wait of a call for a connection to `PostgreSQL`, if that is shorter than the time to open one.
+    pub(crate) connection_wait: Option<Duration>,
     pub(crate) timeout: Option<Duration>,
     /// The permits for [`LONG_WAIT`].
     long_waits: Arc<Semaphore>,
@@ -56,6 +60,8 @@ impl<B: Backend> Clone for LimitedPool<B> {
         Self {
             writers: self.writers.clone(),
             readers: self.readers.clone(),
+            acquirer: self.acquirer.clone(),
+            connection_wait: self.connection_wait,
             timeout: self.timeout,
             long_waits: self.long_waits.clone(),
             faults: self.faults.clone(),
@@ -67,21 +73,32 @@ impl<B: Backend> LimitedPool<B> {
     pub(crate) fn new(pool: Pool<B>) -> Self {
         let permits = (pool.options().get_max_connections() as usize / CONNECTIONS_PER_LONG_WAIT).max(1);
         let long_waits = Arc::new(Semaphore::new(permits));
-        Self { writers: pool, readers: None, timeout: None, long_waits, faults: Arc::default() }
+        let acquirer = Arc::new(Acquirer::new(pool.clone()));
+        Self {
+            writers: pool,
+            readers: None,
+            acquirer,
+            connection_wait: None,
+            timeout: None,
+            long_waits,
+            faults: Arc::default(),
+        }
     }
 
     pub(crate) async fn writer(&self) -> sqlx::Result<Borrowed<B>> {
-        self.borrow(&self.writers).await
+        // `SQLite` refuses no connection and cannot fall silent, and a database in memory would end with its connection.
+        if B::DIALECT == Dialect::Sqlite || Handle::try_current().is_err() {
+            return Ok(Borrowed { connection: self.writers.acquire().await?, is_watched: false });
+        }
+        Ok(Borrowed {
+            connection: self.acquirer.acquire(self.connection_wait).await?,
+            is_watched: self.timeout.is_some(),
+        })
     }
 
     pub(crate) async fn reader(&self) -> sqlx::Result<Borrowed<B>> {
-        self.borrow(self.readers.as_ref().unwrap_or(&self.writers)).await
-    }
-
-    async fn borrow(&self, pool: &Pool<B>) -> sqlx::Result<Borrowed<B>> {
-        // `SQLite` cannot fall silent, and a database in memory would end with its connection.
-        let is_watched = self.timeout.is_some() && B::DIALECT == Dialect::Postgres;
-        Ok(Borrowed { connection: pool.acquire().await?, is_watched })
+        let Some(readers) = &self.readers else { return self.writer().await };
+        Ok(Borrowed { connection: readers.acquire().await?, is_watched: false })
     }
 
     /// Drops a call at the timeout. `classify` makes the error then.
@@ -169,6 +186,12 @@ pub(crate) struct Borrowed<B: Backend> {
     connection: PoolConnection<B>,
     /// True if the connection is closed unless it returns in time.
     is_watched: bool,
+}
+
+impl<B: Backend> Borrowed<B> {
+    pub(crate) fn watched(connection: PoolConnection<B>) -> Self {
+        Self { connection, is_watched: true }
+    }
 }
 
 impl<B: Backend> Deref for Borrowed<B> {

@@ -10,19 +10,27 @@ use selvedge::storage::Persistent;
 use selvedge::wire::Decode;
 use std::path::PathBuf;
 use std::sync::atomic::{AtomicU64, Ordering};
+use std::time::Duration;
 use std::{fs, io};
+
+/// The time for which a jump of the clock shows. Kubernetes probes so often by default.
+const JUMP_SHOWS_FOR: Duration = Duration::from_secs(10);
 
 impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
     /// Succeeds if the schema has this version, the role may read its columns and SQL views and lock the rows that
     /// commands address, neither a table nor the whole system is locked against their writes, no commit hangs, and the
     /// database is not read-only. The files of `SQLite` must be those that were opened. After a call has met a full disk
-    /// or lacked another privilege, this fails too, until the cause has gone.
+    /// or lacked another privilege, this fails too, until the cause has gone, and for ten seconds after the clock has
+    /// jumped back.
     ///
     /// # Errors
     /// The first of these that fails, and if the database does.
     pub async fn check_ready(&self) -> Result<(), Error> {
         if let Some(file) = &self.file {
             file.check()?;
+        }
+        if let Some(jump) = self.clock.last_jump().filter(|jump| jump.noticed.elapsed() < JUMP_SHOWS_FOR) {
+            return Err(Error::Database(io::Error::other(jump.to_string()).into()));
         }
 
         let call = async {

@@ -57,6 +57,7 @@ pub(crate) async fn create<S: Persistent, B: Backend>(pool: &Pool<B>, script: &s
     let mut transaction = begin_change(pool).await?;
     let is_missing = versions::<B>(&mut transaction, S::SYSTEM).await?.is_empty();
     if is_missing {
+        crate::encoding::check::<B>(&mut transaction, script).await?;
         B::fetch(&mut transaction, script.to_owned(), Vec::new()).await?;
         verify::<S, B>(&mut transaction).await?;
     }

@@ -18,6 +18,7 @@ mod postponed;
 
 use crate::attempt::{Executed, Request};
 use crate::backend::{Backend, Cells, fetch};
+use crate::clock::Jump;
 use crate::filter::key_column;
 use crate::pool::{self, BRIEF_WAIT, Borrowed};
 use crate::read::select_cell;
@@ -52,6 +53,8 @@ pub struct Timers<S, B: Backend> {
     sweeps: Vec<Sweep>,
     /// The instant until which [`SHORT_WAIT`] applies.
     short_waits_until: i64,
+    /// The last jump of the clock before all those instants.
+    jump: Option<Jump>,
 }
 
 /// The result of [`Timers::run_due`].
@@ -125,6 +128,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
             database: self.clone(),
             sweeps: vec![Sweep::default(); S::timer_views().len()],
             short_waits_until: i64::MIN,
+            jump: self.clock.last_jump(),
         }
     }
 }
@@ -138,7 +142,11 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Timers<S, B> {
     /// If the timers of no command can be listed, and [`Error::Version`] once a migration has removed this version. A command that
     /// fails is in [`TimerRound::failures`].
     pub async fn run_due(&mut self) -> Result<TimerRound, Error> {
-        let Self { database, sweeps, short_waits_until } = self;
+        if self.jump != self.database.clock.last_jump() {
+            *self = self.database.timers();
+        }
+
+        let Self { database, sweeps, short_waits_until, .. } = self;
         let mut round = TimerRound { pause: pause::IDLE, ..TimerRound::default() };
         let mut unlisted = 0;
         for (view, sweep) in S::timer_views().iter().zip(sweeps) {

@@ -121,6 +121,8 @@ fn a_program_that_cannot_start_says_why_and_prints_no_password() {
         ("DATABASE_URL", "mysql://ann:secret@localhost/db", "must start with `postgres:` or `sqlite:`"),
         ("DATABASE_URL", &no_server, "cannot connect to the database"),
         ("DATABASE_URL", "sqlite:no/such/folder.db", "cannot connect to the database"),
+        ("SELVEDGE_POOL_SIZE", "0", "such as 16"),
+        ("SELVEDGE_POOL_WAIT_MS", "2s", "such as 2000"),
         ("ADDRESS", "no port", "cannot listen on `no port`"),
         ("METRICS_ADDRESS", "no port", "`METRICS_ADDRESS` chooses another"),
     ] {

@@ -14,7 +14,7 @@ fn a_listed_origin_may_send_requests_and_read_replies_and_problems() {
     let program = Program::start_for_origins("http://localhost:5173, https://Shop.example");
     program.open_show("a", 1);
 
-    for path in ["/commands/Book", "/views/Shows", "/provider"] {
+    for path in ["/commands/Book", "/views/Shows", "/provider", "/health"] {
         let answer = preflight(&program, SHOP, path);
         assert_eq!(answer.status, 204);
         assert_eq!(answer.headers["access-control-allow-origin"], SHOP);

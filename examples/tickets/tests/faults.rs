@@ -3,6 +3,8 @@
 //! A busy machine can make any request time out. So the test asserts what must happen in the end, some of it while the
 //! fault still lasts. It only prints the errors of bystanders and the time to recover, for the long run.
 
+mod passing;
+
 use crate::program::{Answer, PATIENCE, Program, Session, eventually, id, one_seat, value_of};
 use crate::relay::Relay;
 use selvedge_sql_testing::Server;

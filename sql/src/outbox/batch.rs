@@ -17,6 +17,8 @@ pub(super) struct Batch {
     /// The end of the lease.
     pub(super) until: i64,
     pub(super) rows: Vec<RowBatch>,
+    /// True if its only message is a [suspect](super::deaths).
+    pub(super) is_suspect: bool,
 }
 
 /// The earliest messages of one row.

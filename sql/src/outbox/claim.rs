@@ -40,9 +40,15 @@ struct Candidate {
 impl<B: Backend> Queue<'_, B> {
     /// Takes a lease on up to `size` fresh messages, and as many from backlogs that are due. Returns `None` if there was
     /// nothing to do. The batch is empty if the claim has only moved messages to backlogs, or removed empty ones.
-    pub(super) async fn claim(&mut self, size: usize, until: i64, is_spare: bool) -> Result<Option<Batch>, Error> {
+    pub(super) async fn claim(
+        &mut self,
+        size: usize,
+        until: i64,
+        skips_suspects: bool,
+    ) -> Result<Option<Batch>, Error> {
         let leased = self.leased().await?;
-        let FromBacklogs { rows: backlogs, is_any_due, is_suspect } = self.due_backlogs(size, until, is_spare).await?;
+        let FromBacklogs { rows: backlogs, is_any_due, is_suspect } =
+            self.due_backlogs(size, until, skips_suspects).await?;
         let (fresh, is_any_fresh) = if is_suspect { (Vec::new(), false) } else { self.fresh(size, &leased).await? };
         let id = RandomState::new().hash_one(until).cast_signed();
         if !(backlogs.is_empty() && fresh.is_empty()) {
@@ -59,7 +65,7 @@ impl<B: Backend> Queue<'_, B> {
         let mut rows: Vec<_> = kinds.into_iter().flat_map(|kind| kind.into_iter().enumerate()).collect();
         rows.sort_by_key(|(place, _)| *place);
         let rows = rows.into_iter().map(|(_, row)| row).collect();
-        Ok((is_any_due || is_any_fresh).then_some(Batch { lease: id, until, rows }))
+        Ok((is_any_due || is_any_fresh).then_some(Batch { lease: id, until, rows, is_suspect }))
     }
 
     /// Removes the leases that have ended. Returns the messages of the others, each with the end of its lease.
@@ -88,9 +94,9 @@ impl<B: Backend> Queue<'_, B> {
     }
 
     /// Takes the first messages of the backlogs that are due, or one suspect among them. Removes those that are empty.
-    async fn due_backlogs(&mut self, size: usize, until: i64, is_spare: bool) -> Result<FromBacklogs, Error> {
+    async fn due_backlogs(&mut self, size: usize, until: i64, skips_suspects: bool) -> Result<FromBacklogs, Error> {
         let Self { system, now, .. } = *self;
-        let filter = if is_spare { format!("AND {}", Backlog::has_seen_no_death()) } else { String::new() };
+        let filter = if skips_suspects { format!("AND {}", Backlog::has_seen_no_death()) } else { String::new() };
         let select = format!(
             "SELECT {} FROM selvedge_backlogs b WHERE system = '{system}' AND due <= {now} {filter}
              ORDER BY b.due, b.seq LIMIT {}",

@@ -2,6 +2,7 @@
 //!
 //! A worker that dies stores nothing, so the next one concludes from the lease that has ended. All its messages become
 //! *suspects*, and a suspect gets a batch of its own. A death during that batch thus counts against one message only.
+//! Such batches take turns with those of other messages, because a lease can leave a thousand suspects.
 //!
 //! The entry of the row's backlog records this: its `cause` tells the number of deaths, and the suspects are the messages
 //! up to its `seq`. Workers of earlier releases ignore both, and send these messages as any others.
@@ -71,6 +72,10 @@ impl<B: Backend> Queue<'_, B> {
         if messages.is_empty() {
             return Ok(());
         }
+        tracing::warn!(
+            messages = messages.len(),
+            "a worker has died or outlasted its lease: its messages are sent singly"
+        );
         self.hold_back(messages).await?;
 
         // The first and the last message of each row.

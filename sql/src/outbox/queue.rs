@@ -112,6 +112,16 @@ impl<'c, B: Backend> Queue<'c, B> {
         self.run(script).await.map(drop)
     }
 
+    /// Makes all backlogs due that no worker has. Their pauses may have begun on a clock that was ahead.
+    pub(super) async fn end_pauses(&mut self) -> Result<(), Error> {
+        let Self { system, now, .. } = *self;
+        let update = format!(
+            "UPDATE selvedge_backlogs SET due = {now} WHERE system = '{system}' AND due > {now}
+             AND due NOT IN (SELECT until FROM selvedge_leases WHERE system = '{system}')"
+        );
+        self.run(update).await.map(drop)
+    }
+
     pub(super) async fn set_due(&mut self, rows: &[i64], due: i64) -> Result<(), Error> {
         if !rows.is_empty() {
             self.run(format!("UPDATE selvedge_backlogs SET due = {due} WHERE id IN ({})", list(rows))).await?;

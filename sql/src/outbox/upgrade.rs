@@ -24,6 +24,20 @@ CREATE TABLE IF NOT EXISTS selvedge_leases (
 );
 ";
 
+/// Fails unless the transactions that use the outbox now end within two seconds. It asks for no lock, so nobody queues
+/// behind it. Autovacuum has no user, and gives way by itself.
+const AWAIT_USERS: &str = "DO $$ DECLARE users text[] := ARRAY(
+        SELECT virtualtransaction FROM pg_locks JOIN pg_stat_activity USING (pid)
+        WHERE relation = 'selvedge_outbox'::regclass AND datname = current_database() AND usesysid IS NOT NULL
+            AND pid != pg_backend_pid());
+    BEGIN
+        FOR look IN 1..40 LOOP
+            IF NOT EXISTS (SELECT FROM pg_locks WHERE virtualtransaction = ANY (users)) THEN RETURN; END IF;
+            PERFORM pg_sleep(0.05);
+        END LOOP;
+        RAISE lock_not_available USING MESSAGE = 'the upgrade of the outbox waits for a long transaction, such as a backup';
+    END $$;";
+
 /// Upgrades the outbox in one transaction, unless that has been done.
 pub(super) async fn run<B: Backend>(pool: &LimitedPool<B>, system: &str) -> Result<(), Error> {
     let look = async {
@@ -66,10 +80,11 @@ async fn missing<B: Backend>(connection: &mut B::Connection) -> sqlx::Result<Str
 /// The statements that `PostgreSQL` gets first.
 ///
 /// Commands queue behind an `ALTER TABLE` that waits. So a running `deliver` is awaited through its own lock, and other
-/// transactions only briefly. The new tables go into the schema of the outbox, where all its users find them.
+/// transactions without one. The new tables go into the schema of the outbox, where all its users find them.
 fn preparation(system: &str) -> String {
     format!(
         "SET LOCAL lock_timeout = '10s'; SELECT CAST(pg_advisory_xact_lock({}) AS text); SET LOCAL lock_timeout = '1s';
+         {AWAIT_USERS}
          SELECT set_config('search_path', relnamespace::regnamespace::text, true) FROM pg_class
          WHERE oid = 'selvedge_outbox'::regclass;",
         delivery_lock(system)

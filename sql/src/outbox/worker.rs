@@ -6,6 +6,7 @@ use super::queue::Queue;
 use super::{Message, StoredMessage, exclude_deliver, upgrade};
 use crate::backend::Backend;
 use crate::backend::driver::Dialect;
+use crate::clock::Jump;
 use crate::pause::{self, millis};
 use crate::{Database, Error};
 use selvedge::storage::Persistent;
@@ -25,6 +26,10 @@ pub struct Outbox<S, B: Backend> {
     policy: Policy,
     is_upgraded: bool,
     is_spare: bool,
+    /// True if the last batch was a suspect, so that it is the turn of other messages.
+    had_suspect: bool,
+    /// The last jump of the clock that this worker has made up for.
+    jump: Option<Jump>,
     /// The number of fresh messages to claim.
     size: usize,
     /// The last message that was set aside and has been looked for.
@@ -101,6 +106,8 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
             policy,
             is_upgraded: false,
             is_spare: false,
+            had_suspect: false,
+            jump: None,
             size: 0,
             last_checked: 0,
             batch: None,
@@ -236,12 +243,24 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Outbox<S, B> {
         if B::DIALECT == Dialect::Postgres && queue.run(exclude_deliver(S::SYSTEM)).await?.is_empty() {
             return queue.commit().await;
         }
+
+        let jump = self.database.clock.last_jump();
+        if jump != self.jump {
+            queue.end_pauses().await?;
+        }
         self.last_checked = queue.resume_after_deleted(self.last_checked).await?;
         self.size = self.size.clamp(self.policy.concurrency, WINDOW);
         let until = queue.now.saturating_add(millis(self.policy.timeout.saturating_add(SLICE + LEASE_MARGIN)));
         // If the result of the commit stays unknown, the next call ends the lease.
-        self.batch = queue.claim(self.size, until, self.is_spare).await?;
-        queue.commit().await
+        self.batch = queue.claim(self.size, until, self.is_spare || self.had_suspect).await?;
+        if self.batch.is_none() && self.had_suspect {
+            self.batch = queue.claim(self.size, until, self.is_spare).await?;
+        }
+        self.had_suspect = self.batch.as_ref().is_some_and(|batch| batch.is_suspect);
+
+        queue.commit().await?;
+        self.jump = jump;
+        Ok(())
     }
 
     async fn settle(&mut self) -> Result<OutboxRound, Error> {
