@@ -9,7 +9,9 @@ pub struct StartError {
 }
 
 impl StartError {
-    pub(crate) fn new(action: impl Into<String>, cause: impl Into<Box<dyn std::error::Error + Send + Sync>>) -> Self {
+    /// The error "cannot ACTION: CAUSE".
+    #[must_use]
+    pub fn new(action: impl Into<String>, cause: impl Into<Box<dyn std::error::Error + Send + Sync>>) -> Self {
         Self { action: action.into(), cause: cause.into() }
     }
 }

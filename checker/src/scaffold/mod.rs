@@ -36,7 +36,7 @@ pub const TEMPLATES: &[Template] = &[
         tests: include_str!("../../templates/resource/tests.rs"),
         program: &[],
     },
-    // These files are links to `examples/tickets`, which the workspace builds and tests.
+    // The code is a copy of `examples/tickets`, which the workspace builds and tests.
     Template {
         name: "service",
         about: "an HTTP service that sells tickets for several tenants",
@@ -44,6 +44,12 @@ pub const TEMPLATES: &[Template] = &[
         tests: include_str!("../../templates/service/tests.rs"),
         program: &[
             ("src/main.rs", include_str!("../../templates/service/main.rs")),
+            ("src/credentials.rs", include_str!("../../templates/service/credentials.rs")),
+            ("src/keys.rs", include_str!("../../templates/service/keys.rs")),
+            ("tests/application.rs", include_str!("../../templates/service/application.rs")),
+            ("Dockerfile", include_str!("../../templates/service/Dockerfile")),
+            (".github/workflows/check.yml", include_str!("../../templates/service/check.yml")),
+            (".dockerignore", "/target\n"),
             ("schema/postgres.sql", include_str!("../../templates/service/postgres.sql")),
             ("schema/sqlite.sql", include_str!("../../templates/service/sqlite.sql")),
         ],
@@ -85,7 +91,9 @@ impl Template {
     #[must_use]
     pub fn files_from(&self, name: &str, source: &Source, is_nested: bool) -> Vec<(PathBuf, String)> {
         let library = name.replace('-', "_");
-        let rename = |text: &str| text.replace(EXAMPLE_LIBRARY, &library).replace("{crate}", &library);
+        let rename = |text: &str| {
+            text.replace(EXAMPLE_LIBRARY, &library).replace("{crate}", &library).replace("{package}", name)
+        };
         let files = [
             ("Cargo.toml", manifest(name, source, is_nested, self.is_service())),
             (".gitignore", if self.is_service() { "/target\n/*.db*\n" } else { "/target\n" }.to_owned()),
@@ -109,7 +117,12 @@ const OWN_WORKSPACE: &str = "
 ";
 
 const SERVICE_DEPENDENCIES: &str = r#"axum = { version = "0.8", default-features = false, features = ["json"] }
+base64 = "0.22"
+jsonwebtoken = { version = "12", default-features = false }
+ring = "0.17"
+serde_json = "1"
 tokio = { version = "1", features = ["macros", "rt-multi-thread"] }
+tracing = { version = "0.1", default-features = false }
 tracing-subscriber = { version = "0.3", default-features = false, features = ["fmt"] }
 "#;
 
@@ -119,7 +132,8 @@ fn manifest(name: &str, source: &Source, is_nested: bool, is_service: bool) -> S
     let workspace = if is_nested { OWN_WORKSPACE } else { "" };
     let (mut for_service, mut for_its_tests) = (String::new(), String::new());
     if is_service {
-        for_service = format!("selvedge-http = {}\n{SERVICE_DEPENDENCIES}", source.dependency("http"));
+        for_service =
+            format!("selvedge-http = {}\n{SERVICE_DEPENDENCIES}", source.dependency_with("http", Some("tls")));
         for_its_tests = format!("selvedge-sql-schema = {}\n", source.dependency("sql/schema"));
     }
     format!(

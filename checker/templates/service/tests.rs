@@ -21,15 +21,19 @@ fn every_rule_is_proved() {
     TICKETS.assert_holds("unbounded");
 }
 
+/// `SELVEDGE_BLESS=1 cargo test schemas` writes both anew.
 #[test]
 fn the_schemas_are_current() {
     let system = TICKETS.declaration(false).expect("the declaration is valid").system;
-    let stored = [
-        (Dialect::Postgres, "postgres", include_str!("../schema/postgres.sql")),
-        (Dialect::Sqlite, "sqlite", include_str!("../schema/sqlite.sql")),
-    ];
-    for (dialect, name, stored) in stored {
-        let is_current = schema(&system, dialect).expect("it can be stored") == stored;
-        assert!(is_current, "run `selvedge export sql src/lifecycle.life --dialect {name} -o schema/{name}.sql`");
+    for (dialect, path) in [(Dialect::Postgres, "schema/postgres.sql"), (Dialect::Sqlite, "schema/sqlite.sql")] {
+        let current = schema(&system, dialect).expect("it can be stored");
+        // Git for Windows changes the ends of lines.
+        if std::fs::read_to_string(path).unwrap_or_default().lines().ne(current.lines()) {
+            assert!(
+                std::env::var_os("SELVEDGE_BLESS").is_some(),
+                "{path} is stale: run `SELVEDGE_BLESS=1 cargo test schemas`"
+            );
+            std::fs::write(path, current).expect("the file can be written");
+        }
     }
 }

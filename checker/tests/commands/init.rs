@@ -41,8 +41,9 @@ fn the_service_is_the_example_under_another_name() {
     let Ran { exit, out, .. } = run_in(scratch.directory(), &["init", "--template", "service", "my-shop"]);
     assert!(exit == 0 && out.contains("`cargo run` serves it"), "{out}");
     let example = Path::new(env!("CARGO_MANIFEST_DIR")).join("../examples/tickets");
-    for file in ["src/lifecycle.life", "src/main.rs", "schema/postgres.sql", "schema/sqlite.sql", "tests/lifecycle.rs"]
-    {
+    assert!(scratch.read("my-shop/Dockerfile").contains("/target/release/my-shop "));
+    let code = ["src/main.rs", "src/credentials.rs", "src/keys.rs", "tests/application.rs", "tests/lifecycle.rs"];
+    for file in code.into_iter().chain(["src/lifecycle.life", "schema/postgres.sql", "schema/sqlite.sql"]) {
         let expected = fs::read_to_string(example.join(file)).expect("the example has the file");
         assert_eq!(scratch.read(&format!("my-shop/{file}")), expected.replace("selvedge_example_tickets", "my_shop"));
     }

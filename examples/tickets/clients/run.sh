@@ -57,6 +57,8 @@ quietly openapi-python-client generate --path whole.json --meta none --output-pa
 quietly ruff check --line-length 120 --select E,F,B,UP,ANN booking.py
 quietly mypy --strict --follow-imports silent booking.py
 
+python "$here/credentials.py" "$target/debug/selvedge-example-tickets"
+
 ((EUID != 0)) || chown nobody "$cluster"
 postgres initdb --auth trust --username test --encoding UTF8 --no-locale --no-sync -D "$cluster/data" >/dev/null
 postgres pg_ctl --wait -D "$cluster/data" -o "-k $cluster -c listen_addresses='' -c fsync=off" -l "$cluster/log" start >/dev/null

@@ -1,5 +1,6 @@
 //! The tests of the template, and those of the running program on both databases.
 
+mod application;
 mod bad_input;
 mod bookings;
 mod browsers;
