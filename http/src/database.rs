@@ -7,7 +7,7 @@ use selvedge::query::{Page, PageRequest, Query};
 use selvedge::serve::RowRequest;
 use selvedge::storage::{Persistent, StoredRow};
 use selvedge::wire::Decode;
-use selvedge_sql::{Database, Error, Message, SetAsideMessage, Status};
+use selvedge_sql::{Database, Erasure, Error, Message, SetAsideMessage, Status};
 use serde_core::Serialize;
 use serde_json::Value;
 use std::time::Duration;
@@ -231,6 +231,30 @@ impl<S: Persistent<Reply: Decode>> AnyDatabase<S> {
     /// As that method.
     pub async fn expire_keys(&self, age: Duration) -> Result<usize, Error> {
         with_database!(self, database => database.expire_keys(age).await)
+    }
+
+    /// Calls [`Database::expire_history`].
+    ///
+    /// # Errors
+    /// As that method.
+    pub async fn expire_history(&self, age: Duration) -> Result<usize, Error> {
+        with_database!(self, database => database.expire_history(age).await)
+    }
+
+    /// Calls [`Database::erase`].
+    ///
+    /// # Errors
+    /// As that method.
+    pub async fn erase(&self, entity: &str, key: &Value) -> Result<Erasure, Error> {
+        with_database!(self, database => database.erase(entity, key).await)
+    }
+
+    /// Calls [`Database::erase_callers`].
+    ///
+    /// # Errors
+    /// As that method.
+    pub async fn erase_callers(&self) -> Result<usize, Error> {
+        with_database!(self, database => database.erase_callers().await)
     }
 
     /// Calls [`Database::check_ready`].

@@ -107,6 +107,7 @@ impl From<Error> for Problem {
     fn from(error: Error) -> Self {
         match &error {
             Error::KeyReused(_) => Self::unprocessable("the idempotency key belongs to another command: use a new key"),
+            Error::Erased => Self::unprocessable(error.to_string()),
             Error::Request(error) => Self::bad_request(error.to_string()),
             Error::Value { problem, .. } => {
                 let problem = problem.replace("PostgreSQL", "the database");

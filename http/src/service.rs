@@ -3,7 +3,7 @@
 use crate::database::with_database;
 use crate::start_error::{StartError, variable};
 use crate::threads::Threads;
-use crate::workers::{self, SendError};
+use crate::workers::{self, Copies, SendError};
 use crate::{AnyDatabase, connections, health, metrics, origins, run_timers, subcommands};
 use axum::Router;
 use futures_util::FutureExt;
@@ -39,6 +39,7 @@ pub struct Service<S> {
     outbox: Option<Worker>,
     longest_pause: Option<Duration>,
     key_age: Option<Duration>,
+    history_age: Option<Duration>,
 }
 
 impl<S> fmt::Debug for Service<S> {
@@ -54,7 +55,7 @@ impl<S: Persistent<Reply: Decode> + 'static> Service<S> {
     #[must_use]
     pub fn new(database: impl Into<AnyDatabase<S>>, routes: Router) -> Self {
         let database = database.into().with_some_timeout();
-        Self { database, routes, outbox: None, longest_pause: None, key_age: None }
+        Self { database, routes, outbox: None, longest_pause: None, key_age: None, history_age: None }
     }
 
     /// Adds a worker for the outbox. It passes each message to `send` with its event as the generated enum `Event`, and
@@ -102,8 +103,14 @@ impl<S: Persistent<Reply: Decode> + 'static> Service<S> {
         Self { key_age: Some(age), ..self }
     }
 
+    /// Does for the history what [`expire_keys_after`](Self::expire_keys_after) does for keys.
+    #[must_use]
+    pub fn expire_history_after(self, age: Duration) -> Self {
+        Self { history_age: Some(age), ..self }
+    }
+
     /// [Runs](Self::run) the service if the program has no arguments. Otherwise it executes a subcommand for operators:
-    /// `status`, `messages`, `send-again SEQ`, `discard SEQ`, `history ENTITY KEY`, `index-history` or `help`.
+    /// `help` lists them.
     ///
     /// # Errors
     /// As [`run`](Self::run), and if the subcommand is unknown or fails.
@@ -178,7 +185,7 @@ impl<S: Persistent<Reply: Decode> + 'static> Service<S> {
             warn!("without `on_event`, events stay in the outbox unless another worker sends them");
         }
 
-        let Self { database, outbox, longest_pause, key_age, .. } = self;
+        let Self { database, outbox, longest_pause, key_age, history_age, .. } = self;
 
         // Each part has a task of its own, so that one which computes for long does not hold up the others.
         let mut tasks = JoinSet::new();
@@ -187,8 +194,9 @@ impl<S: Persistent<Reply: Decode> + 'static> Service<S> {
         if let Some(worker) = outbox {
             tasks.spawn(spawned(worker(longest_pause, stop.clone())));
         }
-        if let Some(age) = key_age {
-            let expiry = workers::expire_keys(database.clone(), age).boxed();
+        for (copies, age) in [(Copies::Keys, key_age), (Copies::History, history_age)] {
+            let Some(age) = age else { continue };
+            let expiry = workers::expire(database.clone(), copies, age).boxed();
             tasks.spawn(futures_util::future::select(expiry, stop.clone()).map(drop));
         }
 

@@ -5,6 +5,7 @@ use crate::database::with_database;
 use crate::{AnyDatabase, StartError};
 use selvedge::storage::Persistent;
 use selvedge::wire::Decode;
+use selvedge_sql::Erasure;
 use selvedge_sql::internal::{self, Remedy};
 use serde_json::{Map, Value, json};
 use std::io::{self, Write};
@@ -15,7 +16,9 @@ const USAGE: &str = "Without arguments, the program serves. Its subcommands use 
   send-again SEQ      makes such a message due, with all its attempts
   discard SEQ         deletes such a message, so that its row goes on
   history ENTITY KEY  lists the recorded commands of a row; KEY is JSON
-  index-history       gives the history an index for that, and adds the commands that are not in it";
+  index-history       gives the history an index for that, and adds the commands that are not in it
+  erase ENTITY KEY    erases the commands of a row from the history and the idempotency keys
+  erase-callers       hides the erased keys and their callers too; no process of the release 44f54d1f may run";
 
 const NEW_DATABASE: &str =
     "no service has used this database, and its tables were created just now: check `DATABASE_URL` and the folder";
@@ -41,6 +44,8 @@ pub(crate) async fn run<S: Persistent<Reply: Decode>>(
         ["discard", seq] => resume(database, seq, Remedy::Discard).await,
         ["history", entity, key] => history(database, entity, key).await,
         ["index-history"] => index_history(database).await,
+        ["erase", entity, key] => erase(database, entity, key).await,
+        ["erase-callers"] => erase_callers(database).await,
         _ => Err(format!("no subcommand has this form\n\n{USAGE}").into()),
     };
     result.map_err(|failure| StartError::new(format!("run {:?}", arguments.join(" ")), failure))
@@ -116,7 +121,7 @@ async fn history<S: Persistent<Reply: Decode>>(
     entity: &str,
     key: &str,
 ) -> Result<(), Failure> {
-    let key: Value = key.parse().map_err(|error| format!("KEY is JSON, so a text needs its quotes: {error}"))?;
+    let key = parse_key(key)?;
     let mut printed = Ok(());
     let mut is_found = false;
     let mut found = |entry: Value| {
@@ -148,4 +153,36 @@ async fn history<S: Persistent<Reply: Decode>>(
 async fn index_history<S: Persistent<Reply: Decode>>(database: &AnyDatabase<S>) -> Result<(), Failure> {
     let added = with_database!(database, database => database.index_history().await)?;
     print(&json!({ "added": added }))
+}
+
+fn parse_key(key: &str) -> Result<Value, String> {
+    key.parse().map_err(|error| format!("KEY is JSON, so a text needs its quotes: {error}"))
+}
+
+async fn erase<S: Persistent<Reply: Decode>>(
+    database: &AnyDatabase<S>,
+    entity: &str,
+    key: &str,
+) -> Result<(), Failure> {
+    let Erasure { history, requests, waiting, undecoded, .. } = database.erase(entity, &parse_key(key)?).await?;
+    print(&json!({ "history": history, "requests": requests, "waiting": waiting }))?;
+
+    if !waiting.is_empty() {
+        return Err("waiting messages keep their data until they are sent, or you `discard` them".into());
+    }
+    if undecoded > 0 {
+        return Err(
+            format!("{undecoded} commands of another version may be of this row, and stay until they expire").into()
+        );
+    }
+    if history + requests == 0 {
+        // A closed stderr is no reason to fail.
+        let _ =
+            writeln!(io::stderr(), "note: no stored command has this row: KEY is its whole key, as a reply shows it");
+    }
+    Ok(())
+}
+
+async fn erase_callers<S: Persistent<Reply: Decode>>(database: &AnyDatabase<S>) -> Result<(), Failure> {
+    print(&json!({ "requests": database.erase_callers().await? }))
 }

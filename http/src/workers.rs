@@ -19,7 +19,7 @@ const PAUSE_AFTER_ERROR: Duration = Duration::from_secs(1);
 const SLOW_ROUND: Duration = Duration::from_secs(1);
 /// The number of those workers in a service. All but one are spares.
 const OUTBOX_WORKERS: usize = 8;
-/// The time between two searches for old idempotency keys, unless they expire sooner.
+/// The time between two searches for old copies, unless they expire sooner.
 const LONGEST_EXPIRY_PAUSE: Duration = Duration::from_hours(1);
 /// The same after a search that has failed.
 const FAILED_EXPIRY_PAUSE: Duration = Duration::from_secs(20);
@@ -159,12 +159,24 @@ fn log_failures(failures: &[OutboxFailure]) {
     }
 }
 
-/// Deletes the idempotency keys that are older than `age`, again and again. It may be dropped at any time.
-pub(crate) async fn expire_keys<S: Persistent<Reply: Decode>>(database: AnyDatabase<S>, age: Duration) {
+/// The copies of commands that can expire.
+#[derive(Clone, Copy)]
+pub(crate) enum Copies {
+    Keys,
+    History,
+}
+
+/// Deletes the copies that are older than `age`, again and again. It may be dropped at any time.
+pub(crate) async fn expire<S: Persistent<Reply: Decode>>(database: AnyDatabase<S>, copies: Copies, age: Duration) {
     loop {
+        let (result, what) = match copies {
+            Copies::Keys => (database.expire_keys(age).await, "idempotency keys"),
+            Copies::History => (database.expire_history(age).await, "commands of the history"),
+        };
+
         let mut longest = LONGEST_EXPIRY_PAUSE;
-        if let Err(error) = database.expire_keys(age).await {
-            error!(error = ?error.to_string(), "old idempotency keys were not deleted");
+        if let Err(error) = result {
+            error!(error = ?error.to_string(), "old {what} were not deleted");
             longest = FAILED_EXPIRY_PAUSE;
         }
         tokio::time::sleep(age.clamp(PAUSE_AFTER_ERROR, longest)).await;

@@ -14,7 +14,7 @@ use crate::timers;
 use crate::transaction::{Guard, Owner};
 use crate::write::{self, Writes};
 use crate::write_faults::{Access, Privilege, WriteFaults};
-use crate::{Error, cell, history, long_work, pool, read_back, schema};
+use crate::{Error, cell, erasure, history, long_work, pool, read_back, schema};
 use selvedge::storage::{Execution, Footprint, Isolation, Persistent, RowChange, Selection, Table};
 use selvedge::wire::{self, Decode};
 use serde_json::Value;
@@ -143,7 +143,7 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
                 let mut query = Query::new(B::DIALECT, S::layout());
                 if is_first {
                     query.versions(S::SYSTEM, self.owner);
-                    self.key.inspect(|key| query.request(self.keys, key, self.alias));
+                    self.key.inspect(|key| query.request(S::SYSTEM, self.keys, key, self.alias));
                 }
                 selections::select(&mut query, &execution, chunk)?;
                 let asked = if S::READS_CLOCK { Some(self.clock.ask(&mut query)) } else { None };
@@ -255,6 +255,9 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
 
     fn stored_reply(&self, (command, reply): (&str, &str)) -> Result<S::Reply, Error> {
         let key = self.key.unwrap_or_default().to_owned();
+        if command == erasure::ERASED {
+            return Err(Error::Erased);
+        }
         if command != self.command_text() {
             return Err(Error::KeyReused(key));
         }

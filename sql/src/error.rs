@@ -81,6 +81,8 @@ pub enum Error {
     },
     /// The limit or the cursor of a page is wrong.
     Request(RequestError),
+    /// A command has run with this idempotency key, and its reply was [erased](crate::Database::erase).
+    Erased,
 }
 
 impl From<RequestError> for Error {
@@ -217,6 +219,7 @@ impl fmt::Display for Error {
             Self::Value { column, problem } => write!(f, "cannot store the value of `{column}`: {problem}"),
             Self::Request(error) => error.fmt(f),
             Self::KeyReused(key) => write!(f, "the idempotency key {key:?} belongs to another command: use a new key"),
+            Self::Erased => f.write_str("a command has run with this idempotency key, and its reply was erased"),
             Self::UnknownEntity(name) => write!(f, "the declaration has no entity `{name}`"),
             Self::Delivery(error) => write!(f, "cannot deliver a message: {error}"),
             Self::NoTransaction => f.write_str("the transaction has already ended: start a new one"),

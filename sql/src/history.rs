@@ -7,7 +7,6 @@ use crate::attempt::events;
 use crate::backend::driver::Dialect;
 use crate::backend::{Backend, Cells, integer};
 use crate::locks::lock_number;
-use crate::transaction::{Guard, Owner};
 use crate::{Database, Error, cell, schema};
 use selvedge::storage::{Execution, Persistent};
 use selvedge::wire::{self, Decode};
@@ -68,20 +67,19 @@ impl Entry {
         let is_listed = cells[4].as_deref() != Some(UNLISTED);
         Self { seq: integer(&cells, 0), at: cells[1].take(), command, reply, is_listed }
     }
+}
 
-    /// The hashes of the addressed row and of those with an event; `None` if the command does not decode.
-    fn rows<S: Persistent>(&self) -> Option<BTreeSet<i64>> {
-        let selections = Execution::<S>::new(wire::from_value(&self.command).ok()?).next_selections()?;
-        let addressed = selections.first()?;
-        let (_, key) = addressed.equal.as_ref()?;
+/// The hash of the row that a stored command addresses; `None` if the command does not decode.
+pub(crate) fn addressed_row<S: Persistent>(command: &Value) -> Option<i64> {
+    let selections = Execution::<S>::new(wire::from_value(command).ok()?).next_selections()?;
+    let addressed = selections.first()?;
+    let (_, key) = addressed.equal.as_ref()?;
+    Some(row_hash((S::layout().tables[addressed.read.table].entity, key)))
+}
 
-        let own = (S::layout().tables[addressed.read.table].entity, key);
-        Some(self.emitting_rows().chain([own]).map(row_hash).collect())
-    }
-
-    fn emitting_rows(&self) -> impl Iterator<Item = (&str, &Value)> {
-        events(&self.reply).filter_map(|(row, _)| row)
-    }
+/// The hashes of the other rows that have an event in a stored reply.
+pub(crate) fn emitting_rows(reply: &Value) -> impl Iterator<Item = i64> {
+    events(reply).filter_map(|(row, _)| row).map(row_hash)
 }
 
 /// The number that stands for the row with an entity and a key. It is stored, so it never changes.
@@ -134,7 +132,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
 
         let any = format!("SELECT system FROM selvedge_history WHERE system = '{}' LIMIT 1", S::SYSTEM);
         let mut search =
-            HistorySearch { is_empty: self.read_history(any).await?.is_empty(), unlisted: 0, undecoded: 0 };
+            HistorySearch { is_empty: self.pool.read(any, Vec::new()).await?.is_empty(), unlisted: 0, undecoded: 0 };
         let mut after = 0;
         loop {
             let page = self.history_page(hashes, &candidates, after).await?;
@@ -144,10 +142,10 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
             for entry in page {
                 let mut is_of_row = entry.is_listed;
                 if !entry.is_listed {
-                    let rows = entry.rows::<S>();
+                    let addressed = addressed_row::<S>(&entry.command);
                     search.unlisted += 1;
-                    search.undecoded += usize::from(rows.is_none());
-                    is_of_row = rows.unwrap_or_else(|| entry.emitting_rows().map(row_hash).collect()).contains(&hash);
+                    search.undecoded += usize::from(addressed.is_none());
+                    is_of_row = emitting_rows(&entry.reply).chain(addressed).any(|row| row == hash);
                 }
                 if is_of_row {
                     found(json!({ "seq": entry.seq, "at": entry.at, "command": entry.command, "reply": entry.reply }));
@@ -181,7 +179,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
             let page = self.history_page("h.row_hashes", &unlisted, after).await?;
             let Some(last) = page.last() else { break };
             after = last.seq;
-            count += self.pool.in_time(Error::Database, self.list_rows(&page)).await?;
+            count += self.list_rows(&page).await?;
         }
 
         if B::DIALECT == Dialect::Postgres {
@@ -193,15 +191,13 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
     /// Stores the rows of the entries that decode, and returns their number.
     async fn list_rows(&self, entries: &[Entry]) -> Result<usize, Error> {
         let update = |entry: &Entry| {
-            let hashes = row_hashes(&entry.rows::<S>()?);
+            let hashes =
+                row_hashes(&emitting_rows(&entry.reply).chain([addressed_row::<S>(&entry.command)?]).collect());
             Some(format!("UPDATE selvedge_history SET row_hashes = '{hashes}' WHERE seq = {}; ", entry.seq))
         };
         let updates: Vec<_> = entries.iter().filter_map(update).collect();
 
-        let mut connection = self.pool.writer().await?;
-        let mut guard = Guard::<B>::begin(&mut connection, Owner::Call, &self.pool.patient_settings()).await?;
-        B::fetch(guard.connection(), updates.concat(), Vec::new()).await?;
-        guard.commit().await?;
+        self.pool.write(vec![(updates.concat(), Vec::new())]).await?;
         Ok(updates.len())
     }
 
@@ -212,15 +208,6 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
              WHERE h.system = '{}' AND h.seq > {after} {condition} ORDER BY h.seq LIMIT {PAGE}",
             S::SYSTEM
         );
-        Ok(self.read_history(select).await?.into_iter().map(Entry::new).collect())
-    }
-
-    async fn read_history(&self, select: String) -> Result<Vec<Cells>, Error> {
-        let call = async {
-            let mut connection = self.pool.reader().await?;
-            let mut guard = Guard::<B>::for_reading_within(&mut connection, &self.pool).await?;
-            Ok(B::fetch(guard.connection(), select, Vec::new()).await?)
-        };
-        self.pool.in_time(Error::Database, call).await
+        Ok(self.pool.read(select, Vec::new()).await?.into_iter().map(Entry::new).collect())
     }
 }

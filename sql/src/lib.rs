@@ -22,6 +22,7 @@ pub mod check;
 mod clock;
 mod database;
 mod encoding;
+mod erasure;
 mod error;
 mod expiry;
 mod filter;
@@ -52,6 +53,7 @@ mod write_faults;
 pub use backend::Backend;
 pub use cell::now;
 pub use database::Database;
+pub use erasure::Erasure;
 pub use error::Error;
 #[doc(hidden)]
 pub use history::HistorySearch;

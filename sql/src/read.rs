@@ -6,7 +6,7 @@ use crate::clock::CLOCK;
 use crate::filter::{Filter, state_column};
 use crate::statement::Statement;
 use crate::transaction::Owner;
-use crate::{Error, cell, mapping};
+use crate::{Error, cell, erasure, mapping};
 use selvedge::storage::{Column, ColumnType, Persistent, SqlType, StorageLayout, Table};
 
 /// The tag of a row with an accepted version and the isolation level.
@@ -53,17 +53,30 @@ impl Query {
         self.pad(2).push(" FROM selvedge_schema WHERE system = ").bind(system);
     }
 
-    pub(crate) fn request(&mut self, system: &str, key: &str, alias: Option<&str>) {
-        self.select().push(REQUEST).push("', command, reply");
-        self.pad(2).push(" FROM selvedge_requests WHERE system = ").bind(system).push(" AND key = ");
+    pub(crate) fn request(&mut self, system: &str, owner: &str, key: &str, alias: Option<&str>) {
+        let [hidden, hidden_alias] = [key, alias.unwrap_or(key)].map(|key| erasure::hidden_key(owner, key));
+        self.requests_of(&erasure::hidden_owner(system))
+            .push(" IN (")
+            .bind(hidden)
+            .push(", ")
+            .bind(hidden_alias)
+            .push(")");
+
+        self.requests_of(owner).push(" = ");
         let Some(alias) = alias else {
             self.statement.bind(key);
             return;
         };
 
         // An earlier release can have stored both spellings, each with a command of its own.
-        self.statement.push("coalesce((SELECT key FROM selvedge_requests WHERE system = ").bind(system);
+        self.statement.push("coalesce((SELECT key FROM selvedge_requests WHERE system = ").bind(owner);
         self.statement.push(" AND key = ").bind(key).push("), ").bind(alias).push(")");
+    }
+
+    /// Begins the query for an idempotency key, up to its comparison.
+    fn requests_of(&mut self, owner: &str) -> &mut Statement {
+        self.select().push(REQUEST).push("', command, reply");
+        self.pad(2).push(" FROM selvedge_requests WHERE system = ").bind(owner).push(" AND key")
     }
 
     /// Selects the clock of `PostgreSQL`. Its `now()` would be the start of the transaction, before the wait for locks.

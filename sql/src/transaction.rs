@@ -13,8 +13,8 @@
 //! no level, and its `commit` succeeds. So after its rollback, [`Guard`] looks whether the caller's transaction is left.
 
 use crate::Error;
-use crate::backend::Backend;
 use crate::backend::driver::Dialect;
+use crate::backend::{Backend, Cells};
 use crate::block::block_on;
 use crate::pool::LimitedPool;
 use sqlx::{AssertSqlSafe, Connection, SqlSafeStr};
@@ -131,6 +131,31 @@ impl<'c, B: Backend> Guard<'c, B> {
             B::fetch(self.connection, commit_ansi_transaction_sql(depth).as_str().to_owned(), Vec::new()).await?;
         }
         Ok(())
+    }
+}
+
+impl<B: Backend> LimitedPool<B> {
+    /// Runs one query within the timeout.
+    pub(crate) async fn read(&self, select: String, parameters: Cells) -> Result<Vec<Cells>, Error> {
+        let call = async {
+            let mut connection = self.reader().await?;
+            let mut guard = Guard::<B>::for_reading_within(&mut connection, self).await?;
+            Ok(B::fetch(guard.connection(), select, parameters).await?)
+        };
+        self.in_time(Error::Database, call).await
+    }
+
+    /// Runs statements with their parameters in one transaction, within the timeout.
+    pub(crate) async fn write(&self, statements: Vec<(String, Cells)>) -> Result<(), Error> {
+        let call = async {
+            let mut connection = self.writer().await?;
+            let mut guard = Guard::<B>::begin(&mut connection, Owner::Call, &self.patient_settings()).await?;
+            for (statement, parameters) in statements {
+                B::fetch(guard.connection(), statement, parameters).await?;
+            }
+            guard.commit().await
+        };
+        self.in_time(Error::Database, call).await
     }
 }
 

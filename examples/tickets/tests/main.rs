@@ -5,6 +5,7 @@ mod bad_input;
 mod bookings;
 mod browsers;
 mod description;
+mod erasure;
 mod faults;
 mod idempotency;
 mod internal_events;

@@ -298,6 +298,16 @@ impl Program {
         }
     }
 
+    /// All that the database contains, as its own tool prints it.
+    pub(crate) fn dump(&self) -> String {
+        let output = match self.url.strip_prefix("sqlite:") {
+            Some(file) => Command::new("sqlite3").args([file, ".timeout 60000", ".dump"]).output().unwrap(),
+            None => Command::new("pg_dump").arg(&self.url).output().unwrap(),
+        };
+        assert!(output.status.success(), "{output:?}");
+        String::from_utf8(output.stdout).unwrap()
+    }
+
     pub(crate) fn session(&self) -> Session {
         Session::open(&self.url)
     }

@@ -236,7 +236,7 @@ on_both!(no_table_of_the_service_grows_from_day_to_day, days);
 /// `SELVEDGE_BOOKINGS` sets the number of bookings in an hour.
 async fn days<B: Backend>(database: Database<TicketsStore, B>) {
     let bookings: usize = asked_or("SELVEDGE_BOOKINGS", 1);
-    let (database, clock) = with_clock(database);
+    let (database, clock) = with_clock(database.with_history());
     let mut worker = database.outbox();
 
     let mut sizes = Vec::new();
@@ -257,8 +257,10 @@ async fn days<B: Backend>(database: Database<TicketsStore, B>) {
         assert_eq!(fire(&database).await, bookings);
         drain(&mut worker, &|_| false).await;
         database.expire_keys(Duration::from_hours(24)).await.unwrap();
+        database.expire_history(Duration::from_mins(30)).await.unwrap();
+        assert_eq!(count(&database, "selvedge_history").await, bookings, "only the timers are younger");
 
-        for table in ["outbox", "backlogs", "leases", "history"] {
+        for table in ["outbox", "backlogs", "leases"] {
             assert_eq!(count(&database, &format!("selvedge_{table}")).await, 0, "{table} in hour {hour}");
         }
         sizes.push(count(&database, "selvedge_requests").await);
@@ -288,4 +290,9 @@ async fn indexed_history<B: Backend>(database: Database<TicketsStore, B>) {
         assert_eq!(search.unwrap().unlisted, unlisted, "it reads no other entry that the index has");
         assert_eq!(aware.index_history().await.unwrap(), unlisted);
     }
+
+    // Only the index knows that this command changes the place `c`.
+    let _ = aware.run_once("k", join("d")).await.unwrap();
+    let erased = aware.erase("Wait", &key("c")).await.unwrap();
+    assert_eq!((erased.history, erased.requests, count(&aware, "selvedge_history").await), (3, 1, 5));
 }

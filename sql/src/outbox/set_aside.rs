@@ -4,7 +4,6 @@ use super::queue::Queue;
 use super::{Backlog, Outbox, StoredMessage, upgrade};
 use crate::Error;
 use crate::backend::{Backend, integer};
-use crate::transaction::Guard;
 use selvedge::storage::Persistent;
 use selvedge::wire::Decode;
 
@@ -78,12 +77,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Outbox<S, B> {
              FROM selvedge_backlogs b CROSS JOIN selvedge_outbox o WHERE o.seq = b.seq AND {selection} LIMIT {limit}",
             StoredMessage::COLUMNS
         );
-        let call = async {
-            let mut connection = pool.reader().await?;
-            let mut guard = Guard::<B>::for_reading_within(&mut connection, pool).await?;
-            Ok(B::fetch(guard.connection(), select, Vec::new()).await?)
-        };
-        let found = pool.in_time(Error::Database, call).await?;
+        let found = pool.read(select, Vec::new()).await?;
 
         let messages = found.into_iter().map(|mut cells| {
             let attempts = integer(&cells, 4).try_into().unwrap_or_default();

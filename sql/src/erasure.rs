@@ -1,0 +1,158 @@
+//! Erases the copies of a row's commands from the history and the idempotency keys.
+//!
+//! A key stays, without its command and reply. No command equals that, so every release refuses a repeat. The key and
+//! its caller can be personal too. Hiding them is a step of its own, because the release 44f54d1f would not find the key.
+
+use crate::backend::{Backend, Cells, integer};
+use crate::history::{addressed_row, emitting_rows, row_hash};
+use crate::locks::lock_number;
+use crate::{Database, Error, cell};
+use selvedge::storage::Persistent;
+use selvedge::wire::Decode;
+use serde_json::Value;
+use std::collections::BTreeSet;
+
+/// The command and the reply of an erased key.
+pub(crate) const ERASED: &str = "null";
+/// The number of rows that one statement looks at.
+const PAGE: usize = 500;
+const IS_KEY: &str = "system = $1 AND key = $2";
+
+/// The result of [`Database::erase`].
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Erasure {
+    /// The number of commands that were deleted from the history.
+    pub history: usize,
+    /// The number of idempotency keys that have lost their command and reply.
+    pub requests: usize,
+    /// The `seq` of each message of the row. It keeps its data until it is accepted or discarded.
+    pub waiting: Vec<i64>,
+    /// The number of stored commands that this version cannot decode. They stay, and may be of the row.
+    pub undecoded: usize,
+}
+
+/// The owner of all hidden keys of a system. It is no JSON, and so no caller.
+pub(crate) fn hidden_owner(system: &str) -> String {
+    format!("{system} erased")
+}
+
+/// The text that stands for a key and its owner. It is stored, so it never changes.
+pub(crate) fn hidden_key(owner: &str, key: &str) -> String {
+    lock_number(&[owner, key]).to_string()
+}
+
+fn text(cells: &Cells, index: usize) -> &str {
+    cells[index].as_deref().unwrap_or_default()
+}
+
+fn json(cells: &Cells, index: usize) -> Value {
+    text(cells, index).parse().unwrap_or_default()
+}
+
+impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
+    /// Erases the stored commands and replies that address a row or have an event of it, and those that the index of the
+    /// history lists for it. `key` is in its wire format. The row and its waiting messages stay. A command that is
+    /// repeated with an erased idempotency key gets [`Error::Erased`].
+    ///
+    /// # Errors
+    /// If the entity is unknown, or the database fails. Call it again then.
+    pub async fn erase(&self, entity: &str, key: &Value) -> Result<Erasure, Error> {
+        let mut seqs = Vec::new();
+        let mut recorded = BTreeSet::new();
+        let mut found = |entry: Value| {
+            seqs.push(entry["seq"].to_string());
+            recorded.insert(cell::canonical(&entry["command"]));
+        };
+        let mut undecoded = self.search_history(entity, key, &mut found).await?.undecoded;
+
+        let row = row_hash((entity, key));
+        let mut erase = |cells: &Cells| {
+            if text(cells, 2) == ERASED {
+                return Vec::new();
+            }
+            let addressed = addressed_row::<S>(&json(cells, 2));
+            if recorded.contains(text(cells, 2)) || emitting_rows(&json(cells, 3)).chain(addressed).any(|it| it == row)
+            {
+                return vec![format!(
+                    "UPDATE selvedge_requests SET command = '{ERASED}', reply = '{ERASED}' WHERE {IS_KEY}"
+                )];
+            }
+            undecoded += usize::from(addressed.is_none());
+            Vec::new()
+        };
+        let requests = self.change_requests(&mut erase).await?;
+
+        // The history goes last, because a second call needs it to find the same keys.
+        for page in seqs.chunks(PAGE) {
+            let delete = format!("DELETE FROM selvedge_history WHERE seq IN ({})", page.join(", "));
+            self.pool.write(vec![(delete, Vec::new())]).await?;
+        }
+        Ok(Erasure { history: seqs.len(), requests, waiting: self.messages_of(row).await?, undecoded })
+    }
+
+    /// Replaces each [erased](Self::erase) idempotency key and its caller by a hash, and returns their number. No process
+    /// of the release 44f54d1f or an earlier one may run any more: it would execute a repeat.
+    ///
+    /// # Errors
+    /// If the database fails. Call it again then.
+    pub async fn erase_callers(&self) -> Result<usize, Error> {
+        let owner = hidden_owner(S::SYSTEM);
+        let mut hide = |cells: &Cells| {
+            if text(cells, 2) != ERASED || text(cells, 0) == owner {
+                return Vec::new();
+            }
+            let insert = format!(
+                "INSERT INTO selvedge_requests (system, key, command, reply, created_at)
+                 SELECT '{owner}', '{}', command, reply, created_at FROM selvedge_requests WHERE {IS_KEY} ON CONFLICT DO NOTHING",
+                hidden_key(text(cells, 0), text(cells, 1))
+            );
+            vec![insert, format!("DELETE FROM selvedge_requests WHERE {IS_KEY}")]
+        };
+        self.change_requests(&mut hide).await
+    }
+
+    /// Passes the owner, key, command and reply of each idempotency key of the system to `change`. Runs the statements
+    /// that it returns, with the first two as parameters. Returns the number of keys that had some.
+    async fn change_requests(&self, change: &mut (dyn FnMut(&Cells) -> Vec<String> + Send)) -> Result<usize, Error> {
+        let select = format!(
+            "SELECT system, key, command, reply FROM selvedge_requests WHERE (system, key) > ($1, $2)
+             ORDER BY system, key LIMIT {PAGE}"
+        );
+        let mut after = vec![Some(String::new()); 2];
+        let mut changed = 0;
+
+        loop {
+            let page = self.pool.read(select.clone(), after).await?;
+            let Some(last) = page.last() else { return Ok(changed) };
+            after = last[..2].to_vec();
+
+            for cells in &page {
+                let is_own = text(cells, 0).split(' ').next() == Some(S::SYSTEM);
+                let statements = if is_own { change(cells) } else { Vec::new() };
+                if !statements.is_empty() {
+                    self.pool.write(statements.into_iter().map(|it| (it, cells[..2].to_vec())).collect()).await?;
+                    changed += 1;
+                }
+            }
+        }
+    }
+
+    async fn messages_of(&self, row: i64) -> Result<Vec<i64>, Error> {
+        let mut seqs = Vec::new();
+        let mut after = 0;
+        loop {
+            let select = format!(
+                "SELECT CAST(o.seq AS text), o.entity, o.key FROM selvedge_outbox o
+                 WHERE o.system = '{}' AND o.seq > {after} ORDER BY o.seq LIMIT {PAGE}",
+                S::SYSTEM
+            );
+            let page = self.pool.read(select, Vec::new()).await?;
+            let Some(last) = page.last() else { return Ok(seqs) };
+            after = integer(last, 0);
+
+            let own = page.iter().filter(|cells| row_hash((text(cells, 1), &json(cells, 2))) == row);
+            seqs.extend(own.map(|cells| integer(cells, 0)));
+        }
+    }
+}
