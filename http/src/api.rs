@@ -1,10 +1,9 @@
 //! The routes of a declaration.
 
-use crate::metrics::Observation;
+use crate::metrics::{Note, Observation};
 use crate::parameters::Parameters;
 use crate::session::Session;
 use crate::{AnyDatabase, Identity, Problem, request};
-use axum::Router;
 use axum::body::Body;
 use axum::extract::{FromRequestParts, RawPathParams, Request};
 use axum::http::header::{CACHE_CONTROL, CONTENT_TYPE};
@@ -12,6 +11,7 @@ use axum::http::request::Parts;
 use axum::http::{HeaderValue, StatusCode};
 use axum::response::{IntoResponse, Response};
 use axum::routing::{MethodFilter, MethodRouter, any, on};
+use axum::{Extension, Router};
 use futures_util::FutureExt;
 use futures_util::future::BoxFuture;
 use percent_encoding::{CONTROLS, utf8_percent_encode};
@@ -164,6 +164,7 @@ impl Api {
         response.headers_mut().insert(CACHE_CONTROL, HeaderValue::from_static("no-store"));
         span.record("status", response.status().as_u16());
         span.in_scope(|| tracing::debug!("answered"));
+        response.extensions_mut().insert(Note::Observed);
         observation.finish(response.status());
         response
     }
@@ -258,7 +259,13 @@ impl Api {
 /// and lacks the `internal` events.
 #[must_use]
 pub fn respond<S: Served>(reply: &S::Reply) -> Response {
-    serve::reply::<S>(reply).map_or_else(|error| Problem::internal(&error).into_response(), |reply| with_status(&reply))
+    match serve::reply::<S>(reply) {
+        Ok(reply) => {
+            let outcome = Note::Outcome(reply["outcome"].as_str().unwrap_or_default().to_owned());
+            (Extension(outcome), with_status(&reply)).into_response()
+        }
+        Err(error) => Problem::internal(&error).into_response(),
+    }
 }
 
 fn with_status(reply: &Value) -> Response {

@@ -4,17 +4,21 @@
 use crate::AnyDatabase;
 use crate::database::with_database;
 use crate::health::PROBE_TIMEOUT;
+use axum::extract::{MatchedPath, Request};
 use axum::http::StatusCode;
 use axum::http::header::CONTENT_TYPE;
+use axum::middleware::Next;
+use axum::response::Response;
 use axum::routing::{MethodRouter, get};
 use prometheus_client::encoding::text::encode;
+use prometheus_client::metrics::counter::Counter;
 use prometheus_client::metrics::family::Family;
 use prometheus_client::metrics::gauge::{ConstGauge, Gauge};
 use prometheus_client::metrics::histogram::Histogram;
 use prometheus_client::registry::{Registry, Unit};
 use selvedge::storage::Persistent;
 use selvedge::wire::Decode;
-use selvedge_sql::Status;
+use selvedge_sql::{Status, TimerRound};
 use std::collections::VecDeque;
 use std::ops::RangeInclusive;
 use std::sync::atomic::AtomicU64;
@@ -32,6 +36,46 @@ const MOST_SIGHTINGS: usize = 10_000;
 /// The durations of the requests to all routers of the process.
 static REQUESTS: LazyLock<Family<[(&str, String); 3], Histogram>> =
     LazyLock::new(|| Family::new_with_constructor((|| Histogram::new(BUCKETS)) as fn() -> Histogram));
+
+/// The timers that the workers of the process have sent.
+static TIMERS: LazyLock<Family<[(&str, String); 2], Counter>> = LazyLock::new(Family::default);
+
+/// Counts the timers of a round. One that has failed has no outcome.
+pub(crate) fn count_timers(round: &TimerRound) {
+    let failed = round.failures.iter().map(|failure| (failure.command, String::new()));
+    for (command, outcome) in round.outcomes.iter().cloned().chain(failed) {
+        TIMERS.get_or_create(&[("command", command.to_owned()), ("outcome", outcome)]).inc();
+    }
+}
+
+/// What a response tells [`observe_others`].
+#[derive(Clone)]
+pub(crate) enum Note {
+    /// It has an [`Observation`].
+    Observed,
+    /// It is a reply with this outcome.
+    Outcome(String),
+}
+
+/// Counts the responses of the user's own routes, such as webhooks, by the pattern of their path.
+pub(crate) async fn observe_others(request: Request, next: Next) -> Response {
+    let Some(route) = request.extensions().get::<MatchedPath>().cloned() else { return next.run(request).await };
+    let started = Instant::now();
+    let mut response = next.run(request).await;
+
+    let outcome = match response.extensions_mut().remove() {
+        Some(Note::Observed) => return response,
+        Some(Note::Outcome(outcome)) => outcome,
+        None => String::new(),
+    };
+    count_request(route.as_str(), outcome, response.status().as_u16(), started);
+    response
+}
+
+fn count_request(route: &str, outcome: String, status: u16, started: Instant) {
+    let labels = [("route", route.to_owned()), ("outcome", outcome), ("status", status.to_string())];
+    REQUESTS.get_or_create(&labels).observe(started.elapsed().as_secs_f64());
+}
 
 /// What is known of a request so far. It is counted when it is dropped, so the slow requests whose clients have hung up
 /// are counted too.
@@ -56,9 +100,7 @@ impl Observation {
 
 impl Drop for Observation {
     fn drop(&mut self) {
-        let outcome = std::mem::take(&mut self.outcome);
-        let labels = [("route", self.route.to_owned()), ("outcome", outcome), ("status", self.status.to_string())];
-        REQUESTS.get_or_create(&labels).observe(self.started.elapsed().as_secs_f64());
+        count_request(self.route, std::mem::take(&mut self.outcome), self.status, self.started);
     }
 }
 
@@ -72,6 +114,7 @@ pub fn metrics<S: Persistent<Reply: Decode> + 'static>(database: impl Into<AnyDa
         let mut registry = Registry::with_prefix("selvedge");
         let help = "Time to answer a request, by route, outcome and status";
         registry.register_with_unit("request_duration", help, Unit::Seconds, REQUESTS.clone());
+        registry.register("timers", "Timers that were sent, by command and outcome", TIMERS.clone());
         with_database!(&database, database => register_pool(&mut registry, database.pool()));
 
         let (readiness, status) = tokio::join!(database.check_ready(), database.status());

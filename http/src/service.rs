@@ -177,7 +177,8 @@ impl<S: Persistent<Reply: Decode> + 'static> Service<S> {
     }
 
     fn all_routes(&self) -> Router {
-        self.routes.clone().route("/health", health(self.database.clone()))
+        let observed = self.routes.clone().layer(axum::middleware::from_fn(metrics::observe_others));
+        observed.route("/health", health(self.database.clone()))
     }
 
     async fn serve(self, routes: Router, listener: TcpListener, stop: Stop) {

@@ -14,6 +14,8 @@ const USAGE: &str = "Without arguments, the program serves. Its subcommands use 
   status              counts the messages, shows how late the timers are, and fails unless the database is ready
   messages            lists the messages that have failed, with the cause
   send-again SEQ      makes such a message due, with all its attempts
+  send-again --cause TEXT
+                      does that for each message whose cause contains the text
   discard SEQ         deletes such a message, so that its row goes on
   history ENTITY KEY  lists the recorded commands of a row; KEY is JSON
   index-history       gives the history an index for that, and adds the commands that are not in it
@@ -41,6 +43,7 @@ pub(crate) async fn run<S: Persistent<Reply: Decode>>(
         ["status"] => status(database).await,
         ["messages"] => messages(database).await,
         ["send-again", seq] => resume(database, seq, Remedy::SendAgain).await,
+        ["send-again", "--cause", text] => send_all_again(database, text).await,
         ["discard", seq] => resume(database, seq, Remedy::Discard).await,
         ["history", entity, key] => history(database, entity, key).await,
         ["index-history"] => index_history(database).await,
@@ -113,6 +116,26 @@ async fn resume<S: Persistent<Reply: Decode>>(
         Ok(())
     } else {
         Err("no message with this number has failed, or a worker is sending it just now: `messages` lists them".into())
+    }
+}
+
+async fn send_all_again<S: Persistent<Reply: Decode>>(database: &AnyDatabase<S>, cause: &str) -> Result<(), Failure> {
+    let mut result =
+        Err("no message with this cause has failed, or workers are sending them: `messages` lists them".into());
+    let mut after = 0;
+    loop {
+        let page = with_database!(database, database => internal::list_failed(database, after, PAGE).await)?;
+        let Some((last, _)) = page.last() else { return result };
+        after = last.seq;
+
+        for (message, _) in page {
+            if message.cause.contains(cause)
+                && with_database!(database, it => internal::resume_failed(it, message.seq, Remedy::SendAgain).await)?
+            {
+                print(&json!({ "seq": message.seq }))?;
+                result = Ok(());
+            }
+        }
     }
 }
 

@@ -38,6 +38,7 @@ pub async fn run_timers<S: Persistent<Reply: Decode>, B: Backend>(
     let mut log_limit = LogLimit::new("timers");
     loop {
         let pause = timers.run_due().await.map(|round| {
+            crate::metrics::count_timers(&round);
             for failure in log_limit.admit(&round.failures) {
                 warn!(command = failure.command, key = ?failure.key, error = ?failure.error.to_string(), "a timer has failed");
             }

@@ -63,6 +63,8 @@ pub struct Timers<S, B: Backend> {
 pub struct TimerRound {
     /// The number of commands that were due and have run. Their events are in the outbox.
     pub fired: usize,
+    /// The name of each of them, with the wire name of its outcome.
+    pub outcomes: Vec<(&'static str, String)>,
     /// The commands that failed. They stay due, and are tried again after pauses that grow to a minute.
     pub failures: Vec<TimerFailure>,
     /// The time to wait before the next call. It is zero while more timers are due.
@@ -285,6 +287,9 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Turn<'_, S, B> {
         if is_not_due::<S>(&reply) {
             return Ok(Sent::NotDue);
         }
+        let reply = wire::to_value(&reply).unwrap_or_default();
+        self.round.outcomes.push((view.command, reply["outcome"].as_str().unwrap_or_default().to_owned()));
+
         let Some(change) = changes.iter().find(|it| it.table == view.table && it.key == key) else {
             return Ok(Sent::Unchanged);
         };

@@ -24,14 +24,23 @@ fn metrics_count_requests_by_declared_names_and_show_a_late_timer() {
     let overdue = r#"timer_overdue_seconds{command="Expire"}"#;
     eventually("the timer is years late", || program.metric(overdue) > Some(1e8));
 
+    program.webhook("ChargeFailed", &json!({ "booking": key("secret") }));
+    assert_eq!(program.stranger().post("/provider", &"{}").status, 401);
+
     let metrics = program.metrics();
     let count = |labels| value_of(&metrics, &format!("request_duration_seconds_count{{{labels}}}"));
     assert_eq!(count(r#"route="/commands/Book",outcome="held",status="200""#), Some(1.0), "{metrics}");
     assert_eq!(count(r#"route="/commands/Book",outcome="sold_out",status="409""#), Some(2.0));
     assert_eq!(count(r#"route="/views/Shows",outcome="",status="400""#), Some(1.0));
+    assert_eq!(count(r#"route="/provider",outcome="stale",status="200""#), Some(1.0));
+    assert_eq!(count(r#"route="/provider",outcome="",status="401""#), Some(1.0));
+    assert_eq!(count(r#"route="/commands/Book",outcome="",status="200""#), None);
     assert!(!metrics.contains("secret"), "{metrics}");
 
+    let timers = |outcome| program.metric(&format!(r#"timers_total{{command="Expire",outcome="{outcome}"}}"#));
+    eventually("its failure is counted", || timers("").is_some());
     program.sql("DROP TRIGGER stuck");
+    eventually("its outcome is counted", || timers("expired") == Some(1.0));
     eventually("no timer is late", || program.metric(overdue) == Some(0.0));
 }
 
@@ -161,6 +170,21 @@ fn a_message_that_pauses_is_listed_and_can_be_resumed_unless_a_worker_has_it() {
         program.sql("BEGIN; UPDATE selvedge_leases SET until = 3; UPDATE selvedge_backlogs SET due = 3; COMMIT");
         program.listed(&["discard", "3"]);
     });
+}
+
+#[test]
+fn all_messages_of_a_cause_are_sent_again() {
+    let program = Program::start(None);
+    let event = json!({ "BookingPaid": { "id": key("x") } });
+    program.sql(&format!(
+        "BEGIN; INSERT INTO selvedge_outbox (system, entity, key, event, backlog)
+         SELECT 'acme.tickets', 'Booking', '1', '{event}', column1 FROM (VALUES (1), (2), (3));
+         INSERT INTO selvedge_backlogs SELECT seq, system, seq, NULL, 20, 'status 50' || (seq % 2) FROM selvedge_outbox; COMMIT"
+    ));
+
+    assert_refused(&program, &["send-again", "--cause", "404"], "no message with this cause");
+    assert_eq!(program.listed(&["send-again", "--cause", "501"]), [1, 3].map(|seq| json!({ "seq": seq })));
+    eventually("only the other is left", || program.sql("SELECT seq FROM selvedge_outbox") == [2]);
 }
 
 #[test]
