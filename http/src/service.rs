@@ -3,7 +3,7 @@
 use crate::database::with_database;
 use crate::start_error::{StartError, variable};
 use crate::threads::Threads;
-use crate::workers::{self, SendError};
+use crate::workers::{self, Copies, SendError};
 use crate::{AnyDatabase, connections, health, metrics, origins, run_timers, subcommands};
 use axum::Router;
 use futures_util::FutureExt;
@@ -11,6 +11,7 @@ use futures_util::future::BoxFuture;
 use selvedge::storage::Persistent;
 use selvedge::wire::Decode;
 use selvedge_sql::Message;
+use selvedge_sql::internal::spawned;
 use std::fmt;
 use std::io::{self, Write};
 use std::net::SocketAddr;
@@ -38,6 +39,7 @@ pub struct Service<S> {
     outbox: Option<Worker>,
     longest_pause: Option<Duration>,
     key_age: Option<Duration>,
+    history_age: Option<Duration>,
 }
 
 impl<S> fmt::Debug for Service<S> {
@@ -53,7 +55,7 @@ impl<S: Persistent<Reply: Decode> + 'static> Service<S> {
     #[must_use]
     pub fn new(database: impl Into<AnyDatabase<S>>, routes: Router) -> Self {
         let database = database.into().with_some_timeout();
-        Self { database, routes, outbox: None, longest_pause: None, key_age: None }
+        Self { database, routes, outbox: None, longest_pause: None, key_age: None, history_age: None }
     }
 
     /// Adds a worker for the outbox. It passes each message to `send` with its event as the generated enum `Event`, and
@@ -101,8 +103,14 @@ impl<S: Persistent<Reply: Decode> + 'static> Service<S> {
         Self { key_age: Some(age), ..self }
     }
 
+    /// Does for the history what [`expire_keys_after`](Self::expire_keys_after) does for keys.
+    #[must_use]
+    pub fn expire_history_after(self, age: Duration) -> Self {
+        Self { history_age: Some(age), ..self }
+    }
+
     /// [Runs](Self::run) the service if the program has no arguments. Otherwise it executes a subcommand for operators:
-    /// `status`, `messages`, `send-again SEQ`, `discard SEQ`, `history ENTITY KEY`, `index-history` or `help`.
+    /// `help` lists them.
     ///
     /// # Errors
     /// As [`run`](Self::run), and if the subcommand is unknown or fails.
@@ -131,9 +139,9 @@ impl<S: Persistent<Reply: Decode> + 'static> Service<S> {
     ///
     /// # Panics
     /// As [`run_until`](Self::run_until).
-    pub async fn run(mut self) -> Result<(), StartError> {
+    pub async fn run(self) -> Result<(), StartError> {
         self.check_settings()?;
-        self.routes = origins::allow_listed(self.routes)?;
+        let routes = origins::allow_listed(self.all_routes())?;
 
         let signal = stop_signal().map_err(|error| StartError::new("wait for signals", error))?;
         let (listener, address) = listen("ADDRESS", &variable("ADDRESS", "127.0.0.1:3000")?).await?;
@@ -151,7 +159,7 @@ impl<S: Persistent<Reply: Decode> + 'static> Service<S> {
 
         // A closed stdout is no reason not to serve.
         let _ = io::stdout().write_all(lines.as_bytes());
-        self.run_until(listener, signal).await;
+        self.serve(routes, listener, signal.boxed().shared()).await;
         Ok(())
     }
 
@@ -164,23 +172,32 @@ impl<S: Persistent<Reply: Decode> + 'static> Service<S> {
         if let Err(error) = self.check_settings() {
             error!("{error}");
         }
+        let routes = self.all_routes();
+        self.serve(routes, listener, stop.boxed().shared()).await;
+    }
+
+    fn all_routes(&self) -> Router {
+        let observed = self.routes.clone().layer(axum::middleware::from_fn(metrics::observe_others));
+        observed.route("/health", health(self.database.clone()))
+    }
+
+    async fn serve(self, routes: Router, listener: TcpListener, stop: Stop) {
         if self.outbox.is_none() {
             warn!("without `on_event`, events stay in the outbox unless another worker sends them");
         }
 
-        let Self { database, routes, outbox, longest_pause, key_age } = self;
-        let stop = stop.boxed().shared();
-        let routes = routes.route("/health", health(database.clone()));
+        let Self { database, outbox, longest_pause, key_age, history_age, .. } = self;
 
         // Each part has a task of its own, so that one which computes for long does not hold up the others.
         let mut tasks = JoinSet::new();
         tasks.spawn(connections::serve(listener, routes, stop.clone()));
-        tasks.spawn(with_database!(&database, it => run_timers(it.timers(), stop.clone()).boxed()));
+        tasks.spawn(spawned(with_database!(&database, it => run_timers(it.timers(), stop.clone()).boxed())));
         if let Some(worker) = outbox {
-            tasks.spawn(worker(longest_pause, stop.clone()));
+            tasks.spawn(spawned(worker(longest_pause, stop.clone())));
         }
-        if let Some(age) = key_age {
-            let expiry = workers::expire_keys(database.clone(), age).boxed();
+        for (copies, age) in [(Copies::Keys, key_age), (Copies::History, history_age)] {
+            let Some(age) = age else { continue };
+            let expiry = workers::expire(database.clone(), copies, age).boxed();
             tasks.spawn(futures_util::future::select(expiry, stop.clone()).map(drop));
         }
 

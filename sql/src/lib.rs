@@ -12,6 +12,7 @@
 //! | `check` | the module `check`: the SQL store for the model checker |
 #![cfg_attr(not(all(feature = "postgres", feature = "sqlite")), allow(dead_code, reason = "only one backend uses it"))]
 
+mod acquire;
 mod attempt;
 mod backend;
 mod block;
@@ -20,6 +21,8 @@ mod cell;
 pub mod check;
 mod clock;
 mod database;
+mod encoding;
+mod erasure;
 mod error;
 mod expiry;
 mod filter;
@@ -27,6 +30,7 @@ mod history;
 #[doc(hidden)]
 pub mod internal;
 mod locks;
+mod long_work;
 mod mapping;
 mod outbox;
 mod pages;
@@ -41,6 +45,7 @@ mod search_path;
 mod statement;
 mod status;
 mod timers;
+mod totals;
 mod transaction;
 mod write;
 mod write_faults;
@@ -48,6 +53,7 @@ mod write_faults;
 pub use backend::Backend;
 pub use cell::now;
 pub use database::Database;
+pub use erasure::Erasure;
 pub use error::Error;
 #[doc(hidden)]
 pub use history::HistorySearch;

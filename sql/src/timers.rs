@@ -18,6 +18,7 @@ mod postponed;
 
 use crate::attempt::{Executed, Request};
 use crate::backend::{Backend, Cells, fetch};
+use crate::clock::Jump;
 use crate::filter::key_column;
 use crate::pool::{self, BRIEF_WAIT, Borrowed};
 use crate::read::select_cell;
@@ -52,6 +53,8 @@ pub struct Timers<S, B: Backend> {
     sweeps: Vec<Sweep>,
     /// The instant until which [`SHORT_WAIT`] applies.
     short_waits_until: i64,
+    /// The last jump of the clock before all those instants.
+    jump: Option<Jump>,
 }
 
 /// The result of [`Timers::run_due`].
@@ -60,6 +63,8 @@ pub struct Timers<S, B: Backend> {
 pub struct TimerRound {
     /// The number of commands that were due and have run. Their events are in the outbox.
     pub fired: usize,
+    /// The name of each of them, with the wire name of its outcome.
+    pub outcomes: Vec<(&'static str, String)>,
     /// The commands that failed. They stay due, and are tried again after pauses that grow to a minute.
     pub failures: Vec<TimerFailure>,
     /// The time to wait before the next call. It is zero while more timers are due.
@@ -125,6 +130,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
             database: self.clone(),
             sweeps: vec![Sweep::default(); S::timer_views().len()],
             short_waits_until: i64::MIN,
+            jump: self.clock.last_jump(),
         }
     }
 }
@@ -138,7 +144,11 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Timers<S, B> {
     /// If the timers of no command can be listed, and [`Error::Version`] once a migration has removed this version. A command that
     /// fails is in [`TimerRound::failures`].
     pub async fn run_due(&mut self) -> Result<TimerRound, Error> {
-        let Self { database, sweeps, short_waits_until } = self;
+        if self.jump != self.database.clock.last_jump() {
+            *self = self.database.timers();
+        }
+
+        let Self { database, sweeps, short_waits_until, .. } = self;
         let mut round = TimerRound { pause: pause::IDLE, ..TimerRound::default() };
         let mut unlisted = 0;
         for (view, sweep) in S::timer_views().iter().zip(sweeps) {
@@ -277,6 +287,9 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Turn<'_, S, B> {
         if is_not_due::<S>(&reply) {
             return Ok(Sent::NotDue);
         }
+        let reply = wire::to_value(&reply).unwrap_or_default();
+        self.round.outcomes.push((view.command, reply["outcome"].as_str().unwrap_or_default().to_owned()));
+
         let Some(change) = changes.iter().find(|it| it.table == view.table && it.key == key) else {
             return Ok(Sent::Unchanged);
         };
