@@ -1,7 +1,9 @@
 //! The claims of a comparison, and the notes that the examination of one claim leaves.
 
+use super::proof::Method;
 use super::{
-    Change, Comparison, Concern, Paired, Versions, behaviour, bounds, paired, promises, requests, rules, timers, wire,
+    Change, Comparison, Concern, Paired, Versions, behaviour, bindings, bounds, facts, paired, promises, requests,
+    rules, timers, wire,
 };
 use selvedge_engine::checklist::Finding;
 use selvedge_spec::ir::{Command, Entity, Payload, Rule, System, View};
@@ -123,9 +125,32 @@ impl<'a> DiffClaim<'a> {
         }
     }
 
+    /// Returns true if the two declarations show each change of this part. Any other part needs a proof.
+    fn is_read_off(&self) -> bool {
+        match self {
+            Self::Behaviour(..) | Self::ViewRows(..) => false,
+            Self::Context
+            | Self::Messages(_)
+            | Self::Payload(..)
+            | Self::Rows(_)
+            | Self::Actor(..)
+            | Self::Unasked(_)
+            | Self::Skews
+            | Self::Lifecycle(..)
+            | Self::View(_)
+            | Self::Rule(_)
+            | Self::OutsideRule(_)
+            | Self::Exemptions
+            | Self::FirstRows => true,
+        }
+    }
+
     pub(super) fn examine(&self, comparison: &mut Comparison<'a>) -> Notes {
         let versions = comparison.versions;
-        let mut notes = Notes { concern: self.concern(), changes: Vec::new(), gap: None, scope: "as declared" };
+        let mut notes = Notes { concern: self.concern(), changes: Vec::new(), gap: None, scope: Grounds::Missing };
+        if self.is_read_off() {
+            notes.scope = Grounds::Declarations;
+        }
 
         match self {
             Self::Context => {
@@ -136,14 +161,22 @@ impl<'a> DiffClaim<'a> {
             Self::Payload(noun, payload) => wire::payload(versions, noun, payload, &mut notes),
             Self::Rows(entity) => wire::rows(versions, entity, &mut notes),
             Self::Behaviour(old, new) => behaviour::command(comparison, old, new, &mut notes),
-            Self::Actor(old, new) => promises::actor(versions, old, new, &mut notes),
+            Self::Actor(old, new) => {
+                promises::actor(versions, old, new, &mut notes);
+                bindings::sources(versions, old, &mut notes);
+            }
             Self::Unasked(command) => timers::unasked(versions, command, &mut notes),
             Self::Skews => timers::skews(versions, &mut notes),
-            Self::Lifecycle(old, new) => promises::lifecycle(old, new, &mut notes),
+            Self::Lifecycle(old, new) => {
+                promises::lifecycle(old, new, &mut notes);
+                facts::compare(versions, old, new, &mut notes);
+                bindings::owners(versions, old, new, &mut notes);
+            }
             Self::View(view) => {
                 promises::view(view, &mut notes);
                 if let Paired::Both(old, new) = view {
                     requests::query(versions, old, new, &mut notes);
+                    bindings::routes(versions, old, &mut notes);
                 }
             }
             Self::ViewRows(old, new) => behaviour::view_rows(comparison, old, new, &mut notes),
@@ -157,6 +190,31 @@ impl<'a> DiffClaim<'a> {
     }
 }
 
+/// The grounds for a claim. A search that finds no example is none.
+#[derive(Clone, Copy)]
+pub(super) enum Grounds {
+    Missing,
+    /// The parts of both declarations were compared one by one.
+    Declarations,
+    /// A decoder has accepted a sample of each class of values.
+    Decoders,
+    Proof(Method),
+}
+
+impl Grounds {
+    fn finding(self) -> Finding {
+        let scope = match self {
+            Self::Missing => return Finding::NotExamined { cause: "no proof was found".to_owned() },
+            Self::Declarations => "as declared",
+            Self::Decoders => "for every value",
+            Self::Proof(Method::NormalForm) => "for every value and any number of rows, by equal normal forms",
+            Self::Proof(Method::Guards) => "for every value and any number of rows, by the analysis of guards",
+            Self::Proof(Method::Solver) => "for every value and any number of rows, by Z3",
+        };
+        Finding::Established { scope: scope.to_owned() }
+    }
+}
+
 /// The results of examining one claim.
 pub(super) struct Notes {
     concern: Concern,
@@ -164,7 +222,7 @@ pub(super) struct Notes {
     /// The reason why a breaking change cannot be excluded.
     pub(super) gap: Option<String>,
     /// The grounds for the claim, if it has no gap and no breaking change.
-    pub(super) scope: &'static str,
+    pub(super) scope: Grounds,
 }
 
 impl Notes {
@@ -187,7 +245,7 @@ impl Notes {
         match (self.changes.iter().find(|change| change.breaking), &self.gap) {
             (Some(change), _) => Finding::Refuted { example: change.what.clone() },
             (None, Some(cause)) => Finding::NotExamined { cause: cause.clone() },
-            (None, None) => Finding::Established { scope: self.scope.to_owned() },
+            (None, None) => self.scope.finding(),
         }
     }
 }

@@ -8,6 +8,7 @@
 //! | `claims` | list the claims, and record what is found for each |
 //! | `wire`, `samples` | decide whether each side decodes all that the other encodes |
 //! | `promises`, `timers`, `rules`, `bounds` | compare actors, lifecycles, views, timers, deliveries, rules and first rows |
+//! | `bindings`, `facts` | compare what is derived: owners of rows, sources of inputs, routes, and the facts of states |
 //! | `behaviour` | compare commands and the rows of views: by a proof, or else by an example |
 //! | `logic`, `translate`, `outcomes` | write both declarations in one normal form, and state when they differ |
 //! | `proof` | show that they never do, by the analysis of guards or by Z3 |
@@ -18,10 +19,12 @@
 //! Structs of the declaration are destructured without `..`, so a new field does not compile until it is compared.
 
 mod behaviour;
+mod bindings;
 mod bounds;
 mod claims;
 mod clock;
 mod draw;
+mod facts;
 mod likeness;
 mod logic;
 mod observe;
@@ -37,6 +40,7 @@ mod translate;
 mod walk;
 mod wire;
 
+pub(crate) use bindings::owner_in;
 pub(crate) use bounds::covers_bound;
 pub(crate) use likeness::{CommandLikeness, command_likenesses};
 pub use render::{json, text};

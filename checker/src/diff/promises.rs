@@ -54,7 +54,7 @@ pub(super) fn outside_rule(Versions { old, new }: Versions<'_>, before: &Rule, n
 
 /// Describes the `from` or the `reads` of a command.
 fn sender(command: &Command) -> String {
-    let mut inputs: Vec<_> = command.reads.iter().map(|(input, _)| command.inputs[*input].name.as_str()).collect();
+    let mut inputs: Vec<_> = command.reads.iter().map(|(input, _)| command.inputs[*input].wire.as_str()).collect();
     inputs.sort_unstable();
     match &command.from {
         Some(from) => format!("by the event `{}`", from.name),
@@ -64,7 +64,7 @@ fn sender(command: &Command) -> String {
 }
 
 pub(super) fn lifecycle(before: &Entity, after: &Entity, notes: &mut Notes) {
-    // `wire` compares key and fields. Groups are only names, and the facts follow from the commands.
+    // `wire` compares key and fields, and `facts` the facts. Groups are only names.
     // No client sees the table.
     let Entity {
         name,

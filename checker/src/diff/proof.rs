@@ -3,6 +3,7 @@
 //! A proof covers more than those worlds: any number of rows, with any values that their types and the facts of their
 //! states allow. The facts are those of one declaration, so each question is asked for both.
 
+use super::claims::Grounds;
 use super::logic::{FALSE, in_state};
 use super::observe::entity_named;
 use super::{Deadline, Versions};
@@ -54,12 +55,8 @@ pub(super) enum Method {
 }
 
 impl Method {
-    pub(super) fn scope(self) -> &'static str {
-        match self {
-            Self::NormalForm => "for every value and any number of rows, by equal normal forms",
-            Self::Guards => "for every value and any number of rows, by the analysis of guards",
-            Self::Solver => "for every value and any number of rows, by Z3",
-        }
+    pub(super) fn scope(self) -> Grounds {
+        Grounds::Proof(self)
     }
 }
 

@@ -3,7 +3,7 @@
 //! Decoders are strict. The new system must decode the commands of old clients and the rows that the old system has
 //! stored. Old clients must decode the replies, events, errors and rows of the new system.
 
-use super::claims::Notes;
+use super::claims::{Grounds, Notes};
 use super::samples::samples;
 use super::{Paired, Versions, paired};
 use selvedge_spec::internal::RustType;
@@ -117,9 +117,9 @@ pub(super) fn rows(Versions { old, new }: Versions<'_>, entity: &Paired<'_, Enti
 
 /// Decodes the samples of a writer's fields with a reader's fields.
 fn read(notes: &mut Notes, subject: &str, (writer, written): (&System, &[Field]), (reader, read): (&System, &[Field])) {
-    notes.scope = "for every value";
+    notes.scope = Grounds::Decoders;
     for field in paired(written, read, |field| field.wire.as_str()) {
-        // The declared name is visible only in Rust.
+        // `bindings` compares what follows from the declared name.
         let Field { wire, ty, optional, name: _, column: _, docs: _ } = field.item();
         let witness = |json: &Json| Some(json!({ wire: json }).to_string());
         let read = match field {

@@ -147,7 +147,8 @@ fn commands_on_related_rows_are_compared() {
     let Ran { exit, out, .. } = run_in(scratch.directory(), &["diff", "old.life", "new.life"]);
     assert_eq!(exit, 1, "{out}");
     assert!(out.contains("`Switch` in Fresh: \"switched\" changes other rows differently"), "{out}");
-    let witness: Json = serde_json::from_str(out.lines().last().expect("an example")).expect("an object");
+    let witness: Json =
+        serde_json::from_str(out.lines().rfind(|line| line.ends_with('}')).expect("an example")).expect("an object");
     for (side, has_weight) in [("old", false), ("new", true)] {
         let mut others = witness[side].as_array().expect("the changed rows").iter();
         let retired = others.find(|other| other["row"]["state"] == "Retired").expect("a retired version");

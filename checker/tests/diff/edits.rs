@@ -28,7 +28,7 @@ const EXCHANGES: [&[&str]; 19] = [
 ];
 
 /// Changes one place in a command of the service or in a view. Returns the name of the command too.
-pub(super) fn mutant(drawn: &Drawn, random: &mut Rng) -> Option<(Option<String>, Drawn)> {
+pub(crate) fn mutant(drawn: &Drawn, random: &mut Rng) -> Option<(Option<String>, Drawn)> {
     let mut outline = drawn.outline.clone();
 
     let name = if !outline.views.is_empty() && random.u8(..4) == 0 {
@@ -193,7 +193,7 @@ fn reordered_condition(condition: &str, random: &mut Rng) -> String {
 }
 
 /// Adds a mutant of a command that clients send under a new name, before the original.
-pub(super) fn with_added_command(drawn: &Drawn, random: &mut Rng) -> Option<Drawn> {
+pub(crate) fn with_added_command(drawn: &Drawn, random: &mut Rng) -> Option<Drawn> {
     let index = command_of_the_service(&drawn.outline, random);
     let mut added = drawn.outline.commands[index].clone();
     // One that runs unasked changes what old clients see.

@@ -2,7 +2,7 @@
 //! `commands/diff.rs` tests the command line.
 
 mod brute_force;
-mod edits;
+pub(crate) mod edits;
 mod forum;
 mod pairs;
 mod queries;

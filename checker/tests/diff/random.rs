@@ -46,9 +46,10 @@ fn verdicts_on_mutants_agree_with_brute_force() {
                 let expected = if change.breaking { Difference::Breaks } else { Difference::Accepts };
                 assert_eq!(replay(&old, &new, witness), expected, "{context}");
             } else {
-                // Replies with several events, and the parameters of queries, are compared by their form.
+                // Replies with several events, facts, and the parameters of queries, are compared by their form.
                 let is_by_form = change.concern == Concern::Wire && new.has_more_events()
-                    || change.what.starts_with("the parameter");
+                    || change.what.starts_with("the parameter")
+                    || change.what.starts_with("a row of");
                 assert!(!change.breaking || is_by_form, "{context}");
             }
         }
@@ -88,6 +89,10 @@ fn harmless_edits_are_decided() {
         for (sources, old, new) in pairs.take(count) {
             let compared = compare(&old, &new, false, SEARCHED_WORLDS);
             let context = format!("{sources}\n{}", text(&compared, "old", "new"));
+            // A new command can leave rows without a fact that clients were promised.
+            if kind == "added" && compared.changes.iter().any(|change| change.what.starts_with("a row of")) {
+                continue;
+            }
             assert_ne!(compared.exit(), Exit::Violated, "{context}");
 
             // A rule about outside items is compared by its text, which has its states in the order of the entity.

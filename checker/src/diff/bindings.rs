@@ -1,0 +1,81 @@
+//! Compares what the service derives from declared names and from the form of a view. All names on the wire can stay
+//! while one of these changes.
+
+use super::Versions;
+use super::claims::Notes;
+use selvedge_spec::interface::{Action, operations};
+use selvedge_spec::ir::{Command, Entity, Field, System, View};
+use selvedge_spec::storage::record_fields;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The supplied value that a field must equal for a caller to read its row, apart from the tenant.
+pub(crate) fn owner_in<'s>(system: &'s System, field: &Field) -> Option<&'s str> {
+    let values = system.supplied.iter().filter(|value| !value.isolates);
+    values.map(|value| value.field.name.as_str()).find(|name| *name == field.name.text)
+}
+
+/// Compares the callers who can read a row.
+pub(super) fn owners(Versions { old, new }: Versions<'_>, before: &Entity, after: &Entity, notes: &mut Notes) {
+    let first = owning_columns(old, before);
+    let second = owning_columns(new, after);
+
+    for owner @ (column, value) in first.symmetric_difference(&second) {
+        let when = if first.contains(owner) { "no longer" } else { "now" };
+        notes.breaks(format!("`{}.{column}` {when} hides its row from another `{value}`", before.name), None);
+    }
+}
+
+/// The places in a row that must equal a supplied value, each with its name.
+fn owning_columns<'s>(system: &'s System, entity: &'s Entity) -> BTreeSet<(String, &'s str)> {
+    let key = &entity.key;
+    let whole = entity.fields.iter().chain([key]).map(|field| (field.wire.clone(), field));
+    let parts = record_fields(system, &key.ty).iter().map(|field| (format!("{}.{}", key.wire, field.wire), field));
+    let owners = whole.chain(parts).filter_map(|(path, field)| Some((path, owner_in(system, field)?)));
+
+    let tenants = system.tenant_parts(key).unwrap_or_default().into_iter();
+    owners.chain(tenants.map(|part| (part.path.join("."), part.value.field.name.as_str()))).collect()
+}
+
+/// Compares the fields from which a command with `from` or `reads` takes its inputs.
+pub(super) fn sources(Versions { old, new }: Versions<'_>, command: &Command, notes: &mut Notes) {
+    let name = command.name.as_str();
+    let after = sources_in(new.as_declared(), name);
+
+    for (input, first) in sources_in(old.as_declared(), name) {
+        if let Some(second) = after.get(&input).filter(|second| **second != first) {
+            notes.breaks(format!("`{name}` took `{input}` from `{first}` and now takes it from `{second}`"), None);
+        }
+    }
+}
+
+/// The inputs that no client chooses, each with its field of the event or the row. All names are those on the wire.
+fn sources_in<'s>(system: &'s System, name: &str) -> BTreeMap<String, &'s str> {
+    let mut sources = BTreeMap::new();
+    let Some(command) = system.commands.iter().find(|command| command.name.text == name) else { return sources };
+
+    for (input, field) in &command.reads {
+        sources.insert(command.inputs[*input].wire.clone(), system.entity(command.entity).field(*field).wire.as_str());
+    }
+    if let Some(from) = &command.from
+        && let Some(event) = from.event
+    {
+        for (input, field) in command.declared_inputs().iter().zip(&from.fields) {
+            sources.insert(input.wire.clone(), &system.events[event.0].fields[*field].wire);
+        }
+    }
+    sources
+}
+
+/// Compares whether a view has a route for one row.
+pub(super) fn routes(Versions { old, new }: Versions<'_>, view: &View, notes: &mut Notes) {
+    let route = |system| {
+        let mut all = operations(system).into_iter();
+        all.find(|it| matches!(it.action, Action::Row(own) if own.name.text == view.name.text)).map(|it| it.path())
+    };
+
+    match (route(old), route(new)) {
+        (Some(path), None) => notes.breaks(format!("the route `{path}` is removed"), None),
+        (None, Some(path)) => notes.fits(format!("the route `{path}` is new"), None),
+        (Some(_), Some(_)) | (None, None) => {}
+    }
+}
