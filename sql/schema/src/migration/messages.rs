@@ -7,7 +7,9 @@ use super::values::misfit_fields;
 use super::{Problem, ProblemKind};
 use crate::audit::select;
 use crate::dialect::text;
-use selvedge_spec::ir::{Command, Emission, Field, Outcome, Payload, System, ValueExpr};
+use selvedge_spec::internal::key_sources;
+use selvedge_spec::ir::{Command, Effect, Emission, Field, Outcome, Payload, System, ValueExpr};
+use selvedge_spec::print::Printer;
 
 /// The events of a migration that the user has not left out.
 pub(super) struct Messages<'a> {
@@ -96,7 +98,7 @@ fn receivers<'s>(system: &'s System, event: &Payload) -> Vec<&'s Command> {
 }
 
 /// Finds a command that the writer of a message counts on, and that its reader lacks. A command may get another name
-/// if it keeps its entity.
+/// if it keeps its results.
 fn lost_receiver<'s>([writer, reader]: [&'s System; 2], event: &Payload) -> Option<&'s Command> {
     let mut expected = receivers(writer, event);
     let mut others = receivers(reader, event);
@@ -104,8 +106,36 @@ fn lost_receiver<'s>([writer, reader]: [&'s System; 2], event: &Payload) -> Opti
     others.retain(|other| shared.iter().all(|it| it.name.text != other.name.text));
 
     expected.into_iter().find(|command| {
-        let entity = &writer.entity(command.entity).name.text;
-        let renamed = others.iter().position(|other| reader.entity(other.entity).name.text == *entity);
+        let own = results(writer, command);
+        let renamed = others.iter().position(|other| results(reader, other) == own);
         renamed.map(|index| others.remove(index)).is_none()
     })
+}
+
+/// Describes all that a command does with a message, without its own name and those of its outcomes.
+fn results(system: &System, command: &Command) -> Vec<String> {
+    let printer = Printer::new(system).in_command(command);
+    let key = &command.inputs[command.key_input].name;
+    let mut parts = vec![format!("{}[{key}] {:?}", system.entity(command.entity).name, key_sources(system, command))];
+
+    if let Some(from) = &command.from
+        && let Some(event) = from.event
+    {
+        let sources = from.fields.iter().map(|index| &system.events[event.0].fields[*index]);
+        parts.extend(sources.map(|field| format!("{} as {}", field.name, field.wire)));
+    }
+
+    for outcome in &command.outcomes {
+        parts.push(printer.guard(outcome.guard.as_ref()));
+        parts.extend(printer.effects_in_full(outcome));
+
+        // A move can keep its name and lead elsewhere.
+        for change in outcome.changes(command.entity) {
+            let entity = system.entity(change.entity);
+            if let Effect::Move(id) = change.effect {
+                parts.push(entity.state(entity.move_(*id).to).name.to_string());
+            }
+        }
+    }
+    parts
 }

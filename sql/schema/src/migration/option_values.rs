@@ -137,7 +137,11 @@ impl OptionReader<'_> {
         let system = self.new.system;
         let decode = |json: &Value| decode_value(system, &field.ty, json).map_err(|error| error.to_string());
         let value = if let Ok(json) = text.parse::<Value>() {
-            decode(&json).or_else(|error| decode(&text.into()).map_err(|_| error))?
+            match decode(&json) {
+                // `12` can be a text without its quotes. The quotes of a string are never a part of it.
+                Err(error) if !json.is_string() => decode(&text.into()).map_err(|_| error)?,
+                value => value?,
+            }
         } else {
             let last = text.rsplit('.').next().unwrap_or(text);
             let is_field = self.old.fields().chain(self.new.fields()).any(|field| field.name.text == last);
