@@ -208,7 +208,8 @@ impl<'a> BoundBuilder<'a> {
                     let each = values.iter().map(|value| Some(own(&field.ty, value.as_ref()?)));
                     let mut all = if is_borrowed { values.clone() } else { each.collect() };
                     // The new rules are checked for the new values, so old rows must be able to have them too.
-                    let borrowed = self.borrowed_values(field).filter(|_| self.union.is_old(index) && entity.is_none());
+                    let borrowed =
+                        if self.union.is_old(index) && entity.is_none() { self.borrowed_values(field) } else { None };
                     all.extend(borrowed.into_iter().flatten().cloned());
                     let mut known = std::collections::BTreeSet::new();
                     all.retain(|value| known.insert(value.as_ref().map(Value::from)));

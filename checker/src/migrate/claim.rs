@@ -3,11 +3,12 @@
 use super::SETTLED;
 use super::bounds::BoundChoice;
 use super::engine::Engine;
+use super::evidence::{Conclusion, Evidence};
 use super::influence::Cone;
 use super::phases::{MIGRATION, Phases, Purpose};
 use super::senders::limits_delays;
 use super::union::Union;
-use selvedge_engine::checklist::{EntryId, Finding};
+use selvedge_engine::checklist::EntryId;
 use selvedge_engine::report::{Report, RuleReport};
 use selvedge_engine::verdict::Verdict;
 use selvedge_spec::ir::{Rule, RuleKind};
@@ -32,9 +33,9 @@ pub(super) struct RuleClaim<'a> {
     /// The declared bound in which to search, if there is one.
     pub(super) bound: Option<usize>,
     /// The final result.
-    pub(super) finding: Option<Finding>,
-    /// The widest bound in which a search was complete and found nothing.
-    pub(super) searched: Option<BoundChoice>,
+    pub(super) finding: Option<Conclusion>,
+    /// The widest search that was complete and found nothing.
+    pub(super) searched: Option<Evidence>,
     /// True if the last search visited all worlds of its bound.
     pub(super) is_search_complete: bool,
     /// The reason why induction did not prove the claim.
@@ -66,7 +67,16 @@ impl RuleClaim<'_> {
         }
     }
 
-    fn is_restricted(&self) -> bool {
+    pub(super) fn searched_bound(&self) -> Option<BoundChoice> {
+        self.searched.as_ref()?.bound()
+    }
+
+    /// Returns true if the claim is established only within a bound.
+    pub(super) fn is_bounded(&self) -> bool {
+        matches!(&self.finding, Some(Conclusion::Established(evidence)) if evidence.bound().is_some())
+    }
+
+    pub(super) fn is_restricted(&self) -> bool {
         matches!(self.subject, ClaimSubject::Rule(rule) if !rule.within.is_empty())
     }
 
@@ -145,21 +155,23 @@ pub(super) fn read(
         }
         _ if claim.sender.is_some() => {}
         (_, Some(reason)) => return Err(format!("the search within {within} is incomplete: {reason}")),
-        (Some((Verdict::Holds, _)), None) => {
+        _ if let Some(evidence) = Evidence::of_search(report, claim.name(), bound, engine.union.new) => {
             if let Some(reason) = claim.gap_in(engine, engine.union, bound) {
                 return Err(reason);
             }
             // A declared bound counts for more than any small one.
-            claim.searched = claim.searched.filter(|it| matches!(it, BoundChoice::Declared(_))).or(Some(bound));
+            if !matches!(claim.searched_bound(), Some(BoundChoice::Declared(_))) {
+                claim.searched = Some(evidence);
+            }
         }
         _ => return Err(format!("its premise never holds within {within}")),
     }
     Ok(())
 }
 
-pub(super) fn refuted(words: &str, engine: &Engine<'_>, rule: &RuleReport) -> Finding {
+pub(super) fn refuted(words: &str, engine: &Engine<'_>, rule: &RuleReport) -> Conclusion {
     let path = engine.describe(rule);
-    Finding::Refuted { example: format!("{words}{}{path}", if path.starts_with('\n') { "" } else { ": " }) }
+    Conclusion::Refuted { example: format!("{words}{}{path}", if path.starts_with('\n') { "" } else { ": " }) }
 }
 
 fn has_started(rule: &RuleReport) -> bool {

@@ -5,9 +5,9 @@ use super::bounds::{BoundBuilder, BoundChoice, empty_bound};
 use super::influence::Cone;
 use super::phases::{MIGRATION, Phases};
 use super::premises::needs_test;
-use super::senders::{has_sender, with_any_inputs};
+use super::senders::with_any_inputs;
 use super::union::Union;
-use selvedge_engine::check::{Options, check_interpreted};
+use selvedge_engine::check::{CheckPlan, Options, check_interpreted};
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::limits::{Limits, Stop};
 use selvedge_engine::report::{ChangedRow, Report, RuleReport, StepReport, first_rows_text, skew_text};
@@ -17,6 +17,9 @@ use selvedge_spec::ir::{Expr, Rule, RuleKind, System};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Instant;
+
+/// The number of lemmas that cost less than a further induction without them.
+const FEW_LEMMAS: usize = 4;
 
 pub(super) struct Engine<'a> {
     pub(super) union: &'a Union<'a>,
@@ -113,7 +116,17 @@ impl Engine<'_> {
         is_listed: &dyn Fn(&Rule) -> bool,
     ) -> Result<Proofs, String> {
         let mut inferred = [Vec::new(), Vec::new()];
-        let mut proofs = self.induction(phases, goals, phases.lemmas(is_listed, &inferred), Inference::None)?;
+        let lemmas = phases.lemmas(is_listed, &inferred);
+
+        // Each lemma needs a proof of its own, and most are about rules that the migration does not touch.
+        let own = phases.old_namesakes(goals);
+        if lemmas.len() > own.len() + FEW_LEMMAS {
+            let proofs = self.induction(phases, goals, own, Inference::None)?;
+            if unproved(goals, &proofs).is_empty() {
+                return Ok(proofs);
+            }
+        }
+        let mut proofs = self.induction(phases, goals, lemmas, Inference::None)?;
 
         // The runs across a migration include those of a new database, so a rule without a proof there has none here.
         let mut wanted = unproved(goals, &proofs);
@@ -215,18 +228,17 @@ impl Engine<'_> {
         all_invariants(&self.alone(self.union.old), &self.options(None), is_wanted)
     }
 
-    /// Checks the safety rules of the new version as `selvedge check --unbounded` does, for a new database.
-    pub(super) fn check_new_version(&self) -> Option<Report> {
-        let mut system = self.union.new.clone();
-        if system.commands.iter().any(has_sender) {
-            return None;
+    /// Checks some rules of the new version as `selvedge check` does, for a new database. None may have `within`.
+    pub(super) fn check_new_version(&self, rules: &[String]) -> Option<Report> {
+        let mut system = self.union.new.as_declared().clone();
+        // As an option, the bound would switch the other methods off.
+        if let Some(name) = &self.options.bound {
+            system.bounds.retain(|bound| bound.name.text == *name);
+            system.rules.retain(|rule| rule.within.is_empty());
         }
 
-        system.rules.retain(|rule| matches!(rule.kind, RuleKind::Always | RuleKind::Never) && rule.within.is_empty());
-        system.entities.iter_mut().for_each(|entity| entity.is_resettable = false);
-        let mut options = Options { bound: self.options.bound.clone(), ..self.options(None) };
-        options.unbounded.enabled = true;
-        check_interpreted(&self.declaration(system), &options).ok()
+        let declaration = self.declaration(system.with_messages());
+        CheckPlan::new().only_rules(rules).check_interpreted(&declaration, &self.options(None)).ok()
     }
 
     /// Describes the counterexample of a rule: its explanation, and a line for each step.

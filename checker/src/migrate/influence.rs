@@ -1,22 +1,15 @@
 //! The part of a system on which a rule depends (its cone of influence), and the test whether a migration changes it.
-//!
-//! If both versions have the rule, the step changes no column of the cone, and the old and the new commands do the same
-//! to these columns, then the runs across the migration show in the cone exactly what the old version's runs show.
-//! That is so from any stored rows, so it needs no test of them.
-//!
-//! Commands do the same if they have the same text within the cone, or if `diff` proves it. A client's command that only
-//! rejects more takes runs away, so it keeps each rule about worlds.
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
+use super::inputs::values;
 use super::legal::all_rows;
 use super::renumber::Renumber;
 use super::union::Union;
-use crate::diff::{CommandLikeness, covers_bound};
-use selvedge_spec::internal::{PathRoots, declared_paths, key_sources, range};
+use selvedge_spec::internal::PathRoots;
 use selvedge_spec::ir::{
-    Change, Command, CommandId, Effect, Emission, EntityId, Expr, Fairness, Field, FieldId, Outcome, Path, Root, Rule,
-    RuleBody, Slot, StateId, Step, System, Target, Type, TypeKind, ValueExpr,
+    Change, Command, CommandId, Effect, Emission, EntityId, Expr, Fairness, FieldId, Outcome, Path, Root, Rule,
+    RuleBody, Slot, Step, Target, ValueExpr,
 };
 use selvedge_spec::print::Printer;
 use selvedge_sql_schema::DefaultValue;
@@ -25,7 +18,7 @@ use std::collections::BTreeSet;
 /// The columns and inputs of the union on which something depends.
 pub(super) struct Cone<'a> {
     union: &'a Union<'a>,
-    /// The state stands for the existence of a row too.
+    /// The key stands for the existence of a row.
     columns: BTreeSet<(EntityId, Slot)>,
     /// The index of each command and input.
     pub(super) inputs: BTreeSet<(usize, usize)>,
@@ -36,13 +29,27 @@ pub(super) struct Cone<'a> {
     /// True if a command with `from` changes the cone. Messages hold each other back, so all of them count then.
     has_messages: bool,
     /// The old commands that have every step of their new namesake.
-    stand_ins: BTreeSet<&'a str>,
+    pub(super) stand_ins: BTreeSet<&'a str>,
+    /// Leaves out the instants at which timers are due.
+    pub(super) ignores_deadlines: bool,
+    /// True if something in the cone reads the clock, or has a `delay`.
+    pub(super) is_timed: bool,
 }
 
 impl<'a> Cone<'a> {
     pub(super) fn new(union: &'a Union<'a>) -> Self {
         let (columns, inputs, watched, order) = Default::default();
-        Self { union, columns, inputs, watched, order, has_messages: false, stand_ins: BTreeSet::new() }
+        Self {
+            union,
+            columns,
+            inputs,
+            watched,
+            order,
+            has_messages: false,
+            stand_ins: BTreeSet::new(),
+            ignores_deadlines: false,
+            is_timed: false,
+        }
     }
 
     /// The columns that a condition about worlds reads itself.
@@ -88,7 +95,11 @@ impl<'a> Cone<'a> {
     }
 
     pub(super) fn add_states(&mut self, entity: EntityId) {
-        self.columns.insert((entity, Slot::State));
+        self.columns.extend([(entity, Slot::Key), (entity, Slot::State)]);
+    }
+
+    fn add_rows(&mut self, entity: EntityId) {
+        self.columns.insert((entity, Slot::Key));
     }
 
     pub(super) fn has(&self, entity: EntityId, slot: Slot) -> bool {
@@ -113,7 +124,7 @@ impl<'a> Cone<'a> {
     pub(super) fn add_everything(&mut self) {
         for (index, entity) in self.union.system.entities.iter().enumerate() {
             let fields = (0..entity.fields.len()).map(|field| Slot::Field(FieldId(field)));
-            self.columns.extend(fields.chain([Slot::State]).map(|slot| (EntityId(index), slot)));
+            self.columns.extend(fields.chain([Slot::Key, Slot::State]).map(|slot| (EntityId(index), slot)));
         }
     }
 
@@ -136,30 +147,6 @@ impl<'a> Cone<'a> {
         }
     }
 
-    /// Lets old commands stand in for the new ones of which enough is proved, and which get the same inputs.
-    fn add_stand_ins(&mut self, likenesses: &[CommandLikeness], rule: &Rule) {
-        let union = self.union;
-        for (index, (new, likeness)) in union.new.commands.iter().zip(likenesses).enumerate() {
-            let Some(old) = union.old.commands.iter().position(|old| old.name.text == new.name.text) else { continue };
-
-            // A rejected timer or message waits, and rules over steps and runs see rejections.
-            let may_reject = new.due.is_none() && new.from.is_none() && matches!(rule.body, RuleBody::World(_));
-            let least = if may_reject { CommandLikeness::Stricter } else { CommandLikeness::Equal };
-            if *likeness >= least && self.sending(index) == self.sending(union.new.commands.len() + old) {
-                self.stand_ins.insert(new.name.as_str());
-            }
-        }
-    }
-
-    /// Describes when a command comes, and with which inputs.
-    fn sending(&self, index: usize) -> (String, Vec<String>) {
-        let (version, command) = self.union.declared(index);
-        let inputs = command.inputs.iter().enumerate().map(|(position, input)| {
-            format!("{} {}: {} {}", input.name, input.wire, values(version, input, 0), self.origin(index, position))
-        });
-        (self.union.timing(index), inputs.collect())
-    }
-
     fn is_kept(&self, (entity, slot): (EntityId, Slot)) -> bool {
         let Some(conversion) = self.union.conversions.iter().find(|it| it.new == entity) else { return false };
         let Slot::Field(field) = slot else { return self.union.keeps_states(conversion) };
@@ -172,14 +159,23 @@ impl<'a> Cone<'a> {
     fn slice(&mut self, index: usize, command: &Command) -> Option<String> {
         let last = self.last_relevant_outcome(index, command)?;
         self.has_messages |= command.from.is_some();
+        self.is_timed |= self.union.has_delay(index);
 
         let own = PathRoots::new(Some(command.entity), Some(CommandId(index)));
-        self.add_states(command.entity);
+        self.add_rows(command.entity);
         self.order.clear();
         self.read_input(index, command.key_input);
         let mut parts =
             vec![format!("{} on {:?} {}", command.name, command.entity, self.input_name(index, command.key_input))];
-        for outcome in &command.outcomes[..=last] {
+        let mut outcomes = &command.outcomes[..=last];
+        if self.ignores_deadlines
+            && let Some((_, due)) = self.union.timers.iter().find(|(it, _)| *it == index)
+        {
+            // This takes the place of the outcome `not_due`.
+            parts.push(self.text(&due.condition, &own));
+            outcomes = &outcomes[1..];
+        }
+        for outcome in outcomes {
             parts.push(outcome.name.text.clone());
             parts.extend(outcome.guard.iter().map(|guard| self.text(guard, &own)));
             // A rejected message comes again.
@@ -205,7 +201,7 @@ impl<'a> Cone<'a> {
         let inputs: BTreeSet<_> = inputs
             .map(|(input, it)| {
                 let name = self.input_name(index, input);
-                format!("{name}: {} {}", values(version, it, 0), self.origin(index, input))
+                format!("{name}: {} {}", values(version, it, 0), self.union.origin(index, input))
             })
             .collect();
         Some(format!("{parts:?} {inputs:?} {}", self.union.timing(index)))
@@ -223,27 +219,6 @@ impl<'a> Cone<'a> {
     /// Returns true if the cone depends on an event that a command emits.
     fn is_message(&self, command: usize, emission: &Emission) -> bool {
         self.has_messages && self.union.sends_command(&self.union.declared(command).0.events[emission.event.0].name)
-    }
-
-    /// Describes where an input comes from, unless a client chooses it.
-    fn origin(&self, index: usize, input: usize) -> String {
-        let (version, command) = self.union.declared(index);
-        let Some(from) = &command.from else {
-            let read = self.union.system.commands[index].reads.iter().find(|(it, _)| *it == input);
-            return format!("{:?}", read.map(|(_, field)| field));
-        };
-
-        // The commands of one event run in the order of the declaration.
-        let mut receivers =
-            version.commands.iter().filter(|it| it.from.iter().any(|it| it.name.text == from.name.text));
-        let rank = receivers.position(|it| it.name.text == command.name.text);
-        let sources =
-            from.fields.iter().zip(declared_paths(command)).filter(|(_, path)| path.steps[0] == Step::Input(input));
-        let field: Vec<_> =
-            sources.map(|(field, _)| from.event.map(|event| &version.events[event.0].fields[*field].wire)).collect();
-        let key = key_sources(version, command);
-        let is_unordered = from.event.is_some_and(|event| version.events[event.0].is_unordered);
-        format!("from {} {field:?} {key:?} {rank:?} {is_unordered}", from.name)
     }
 
     /// Describes an event with the fields that some command takes from it.
@@ -269,8 +244,8 @@ impl<'a> Cone<'a> {
         let has = |slot| self.has(change.entity, slot);
         let mut fields = change.sets.iter().map(|set| &set.field).chain(change.clears);
         self.watched.contains(&change.entity)
-            || matches!(change.effect, Effect::Create | Effect::CreateIn(_) | Effect::Move(_) | Effect::Delete)
-                && has(Slot::State)
+            || matches!(change.effect, Effect::Create | Effect::CreateIn(_) | Effect::Delete) && has(Slot::Key)
+            || matches!(change.effect, Effect::Move(_)) && has(Slot::State)
             || fields.any(|field| has(Slot::Field(*field)))
     }
 
@@ -281,7 +256,7 @@ impl<'a> Cone<'a> {
         emissions: &[&Emission],
         own: &PathRoots,
     ) -> String {
-        self.add_states(change.entity);
+        self.add_rows(change.entity);
         let (scope, rows) = match target {
             None => (own.clone(), String::new()),
             Some(Target::One(lookup)) => {
@@ -350,9 +325,13 @@ impl<'a> Cone<'a> {
         match expr {
             Expr::Literal(_) | Expr::Gone => {}
             Expr::Record(_, fields) => fields.iter().flatten().for_each(|field| self.read(field, scope)),
-            Expr::Time(time) => time.operands().for_each(|operand| self.read(operand, scope)),
+            Expr::Time(time) => {
+                self.is_timed |= expr.reads_clock();
+                time.operands().for_each(|operand| self.read(operand, scope));
+            }
             Expr::Path(path) | Expr::Is(path, _) => self.read_path(path, scope),
-            Expr::In(root, _) | Expr::Exists(root, _) => _ = self.read_root(root, scope),
+            Expr::In(root, _) => self.read_root(root, scope).into_iter().for_each(|entity| self.add_states(entity)),
+            Expr::Exists(root, _) => _ = self.read_root(root, scope),
             Expr::Compare(_, left, right) | Expr::Implies(left, right) | Expr::Arithmetic(_, left, right) => {
                 self.read(left, scope);
                 self.read(right, scope);
@@ -360,11 +339,11 @@ impl<'a> Cone<'a> {
             Expr::Not(inner) | Expr::Convert(_, inner) => self.read(inner, scope),
             Expr::All(parts) | Expr::Any(parts) => parts.iter().for_each(|part| self.read(part, scope)),
             Expr::Quantified { entity, body, .. } => {
-                self.add_states(*entity);
+                self.add_rows(*entity);
                 self.read(body, &scope.bind(*entity));
             }
             Expr::Count(rows) | Expr::Sum(_, rows) | Expr::Unique(_, rows) => {
-                self.add_states(rows.entity);
+                self.add_rows(rows.entity);
                 self.read(&rows.condition, &scope.bind(rows.entity));
                 if let Expr::Sum(path, _) | Expr::Unique(path, _) = expr {
                     self.read_path(path, &scope.bind(rows.entity));
@@ -390,54 +369,17 @@ impl<'a> Cone<'a> {
         }
 
         let entity = scope.entity_of(root);
-        self.add_states(entity);
+        self.add_rows(entity);
         Some(entity)
     }
 
     fn read_path(&mut self, path: &Path, scope: &PathRoots) {
         match (self.read_root(&path.root, scope), path.steps[0]) {
-            (Some(entity), Step::Slot(slot @ Slot::Field(_))) => _ = self.columns.insert((entity, slot)),
+            (Some(entity), Step::Slot(slot)) => _ = self.columns.insert((entity, slot)),
             (_, Step::Input(index)) => self.read_input(scope.command.0, index),
             _ => {}
         }
     }
-}
-
-/// Returns true if a migration changes nothing on which a rule of the new version depends. `likenesses` has an entry for
-/// each new command, or none.
-pub(super) fn is_unaffected(union: &Union<'_>, rule: &Rule, likenesses: &[CommandLikeness]) -> bool {
-    let printer = Printer::new(&union.system);
-    let meaning = |body: &RuleBody| {
-        (printer.rule(body), if let RuleBody::Run(run) = body { printer.fairness(run) } else { String::new() })
-    };
-    // The old rule speaks only for what its own bounds allow.
-    let is_covered = |old: &Rule| {
-        let covers = |before: usize, after: usize| {
-            covers_bound((union.old, &union.old.bounds[before]), (union.new, &union.new.bounds[after]))
-        };
-        old.within.is_empty()
-            || !rule.within.is_empty()
-                && rule.within.iter().all(|after| old.within.iter().any(|it| covers(*it, *after)))
-    };
-    let is_same = |old: &Rule| {
-        (old.kind, meaning(&Renumber::new(union).rule(&old.body))) == (rule.kind, meaning(&rule.body))
-            && is_covered(old)
-    };
-    let mut cone = Cone::new(union);
-    cone.add_rule(rule);
-    cone.add_stand_ins(likenesses, rule);
-    // The old command reads the same inputs for the rule, and they need the same values.
-    if let RuleBody::Step(step) = &rule.body
-        && let Some(new) = step.command.map(|id| union.new.command(id))
-        && let Some(index) = union.old.commands.iter().position(|old| old.name.text == new.name.text)
-    {
-        let is_read =
-            |input: &Field| cone.inputs.iter().any(|(_, index)| new.inputs[*index].name.text == input.name.text);
-        let inputs = union.old.commands[index].inputs.iter().enumerate().filter(|(_, input)| is_read(input));
-        let inputs: Vec<_> = inputs.map(|(input, _)| (union.new.commands.len() + index, input)).collect();
-        cone.inputs.extend(inputs);
-    }
-    union.old.rules.iter().any(is_same) && cone.close()
 }
 
 /// Lists the commands of the union that do something to rows or messages which no command of the other version does.
@@ -453,45 +395,4 @@ pub(super) fn changed_commands(union: &Union<'_>) -> Vec<usize> {
         texts[*index].is_some() && !others.contains(&texts[*index])
     };
     (0..commands.len()).filter(is_changed).collect()
-}
-
-/// Returns true if a migration changes nothing that decides whether rows can return to their initial state.
-pub(super) fn keeps_resettable(union: &Union<'_>) -> bool {
-    let mut cone = Cone::new(union);
-    let mut entities = union.new.entities.iter().enumerate().filter(|(_, entity)| entity.is_resettable);
-    let was_resettable = entities.all(|(index, new)| {
-        cone.add_states(EntityId(index));
-        union.conversions.iter().filter(|it| it.new.0 == index).all(|conversion| {
-            let old = union.old.entity(conversion.old);
-            let keeps_role = |before: StateId, after: StateId| {
-                old.state(before).is_final == new.state(after).is_final
-                    && old.is_initial(before) == new.is_initial(after)
-            };
-            let mut states = old.state_ids().zip(&conversion.states);
-            old.is_resettable && states.all(|(before, after)| after.is_some_and(|after| keeps_role(before, after)))
-        })
-    });
-    was_resettable && cone.close()
-}
-
-/// Describes the values of a field, whatever its types are called.
-fn values(system: &System, field: &Field, depth: usize) -> String {
-    /// Only a record that contains itself goes deeper.
-    const DEEPEST: usize = 8;
-    let mut ty = &field.ty;
-    let mut text = format!("{} ", field.optional);
-    while let list @ (Type::List(item) | Type::Set(item)) = system.underlying_type(ty) {
-        text += if matches!(list, Type::Set(_)) { "set of " } else { "list of " };
-        ty = item;
-    }
-    let members: BTreeSet<String> = match system.underlying_kind(ty) {
-        Some(TypeKind::Enum(variants)) => variants.iter().map(|(name, _)| name.text.clone()).collect(),
-        Some(TypeKind::Record(fields)) if depth < DEEPEST => {
-            fields.iter().map(|it| format!("{}: {}", it.wire, values(system, it, depth + 1))).collect()
-        }
-        Some(_) => BTreeSet::new(),
-        None if let Some(length) = system.text_length(ty) => [format!("text {length:?}")].into(),
-        None => [format!("{:?} {:?}", system.underlying_type(ty), range(system, ty))].into(),
-    };
-    format!("{text}{members:?}")
 }

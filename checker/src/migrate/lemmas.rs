@@ -10,6 +10,17 @@ use selvedge_spec::ir::{Comparison, Expr, Root, Rule, System};
 use selvedge_sql_schema::{DefaultValue, is_constraint};
 
 impl Phases<'_> {
+    /// The guesses that the old rules with the names of some goals hold before the step.
+    pub(super) fn old_namesakes(&self, goals: &[Rule]) -> Vec<Rule> {
+        let is_other = |rule: &Rule| goals.iter().all(|goal| goal.name.text != rule.name.text);
+        let renumber = Renumber::new(self.union);
+
+        let claims = known(self.union.old, &[], &is_other).into_iter().enumerate();
+        claims
+            .map(|(index, claim)| always(&format!("lemma {index}"), self.is_in([OLD]), renumber.expr(&claim)))
+            .collect()
+    }
+
     /// Guesses that can help an induction, which proves each before it relies on it: the rules of both versions, the
     /// invariants that were `inferred` for the old and the new one, and that a computed default stays equal to its expression.
     pub(super) fn lemmas(&self, is_listed: &dyn Fn(&Rule) -> bool, inferred: &[Vec<Expr>; 2]) -> Vec<Rule> {

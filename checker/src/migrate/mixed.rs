@@ -7,9 +7,10 @@
 //! A real run ends with new commands only, so it is fair to the commands, timers and messages of this system. Old timers
 //! are ordinary commands here, and no `delay` is assumed.
 
+use super::analysis::forget_analysis;
 use super::bounds::{BoundBuilder, BoundChoice, empty_bound};
 use super::influence::{Cone, changed_commands};
-use super::phases::{Purpose, forget_analysis};
+use super::phases::Purpose;
 use super::renumber::Renumber;
 use super::senders::has_sender;
 use super::union::{Union, as_old};

@@ -5,7 +5,7 @@
 //!
 //! | modules | job |
 //! |---|---|
-//! | `union`, `renumber` | one system with the rows and commands of both versions |
+//! | `union`, `renumber`, `analysis` | one system with the rows and commands of both versions |
 //! | `legal`, `conversion`, `phases` | the constraints, the step, and the order of events |
 //! | `backfill` | the conversion of rows while the old code runs |
 //! | `namesakes` | the old steps that a rule about one command judges |
@@ -13,17 +13,21 @@
 //! | `senders`, `by_hand` | commands with `from` or `reads`, and rows that no command creates |
 //! | `mixed`, `with_messages` | both versions at once with their messages, for the rules that need these |
 //! | `samples`, `bounds` | the bound of a search |
-//! | `influence` | rules that the migration cannot affect |
+//! | `influence`, `inputs`, `untouched` | rules that the migration cannot affect |
 //! | `engine`, `lemmas`, `claim`, `rules` | the searches and the induction, and the finding for each rule |
+//! | `evidence` | the only ways to establish a claim |
 //! | `premises`, `old_rows` | what the findings assume of the stored rows, which the first step tests |
 
+mod analysis;
 mod backfill;
 mod bounds;
 mod by_hand;
 mod claim;
 mod conversion;
 mod engine;
+mod evidence;
 mod influence;
+mod inputs;
 mod legal;
 mod lemmas;
 mod mixed;
@@ -37,9 +41,11 @@ mod samples;
 mod senders;
 mod time;
 mod union;
+mod untouched;
 mod with_messages;
 
-use crate::diff::exchanged_meaning;
+use crate::diff::{exchanged_meaning, owner_in};
+use evidence::{Conclusion, Evidence};
 use premises::Premises;
 use selvedge_engine::check::Options;
 use selvedge_engine::checklist::{Checklist, Finding};
@@ -62,7 +68,6 @@ const PREMISES: &str = "the step tests what the proofs assume";
 const STAGES: [&str; 7] = [DATA, ROWS, OVERLAP, TENANTS, MESSAGES, WRITES, PREMISES];
 /// The most tests of the first step that are printed.
 const MOST_TESTS: usize = 8;
-const EVERYWHERE: &str = "for every value and any number of rows";
 
 /// The options of `selvedge migrate`.
 #[derive(Clone, Debug)]
@@ -138,7 +143,10 @@ pub fn judge_migration(
         let problems = steps.problems.iter().filter(|problem| problem.kind == kind);
         Some(problems.map(Problem::to_string).collect::<Vec<_>>().join("\n")).filter(|text| !text.is_empty())
     };
-    let refuted_by = |kind| describe(kind).map_or_else(everywhere, |example| Finding::Refuted { example });
+    let refuted_by = |kind| match Evidence::of_steps(&steps, kind) {
+        Some(evidence) => Conclusion::Established(evidence).into(),
+        None => Finding::Refuted { example: describe(kind).unwrap_or_default() },
+    };
     let unproved = |cause, finding| if options.unproved { Finding::LeftOut { cause } } else { finding };
     // Each stage needs those before it, and the problems of the later ones would mostly repeat theirs.
     checklist.record(data, refuted_by(ProblemKind::Data));
@@ -147,7 +155,7 @@ pub fn judge_migration(
             (Some(example), ..) => checklist.record(rows, unproved(example.clone(), Finding::Refuted { example })),
             (_, Some(cause), _) => checklist.record(rows, unproved(cause.clone(), Finding::NotExamined { cause })),
             (.., Some(cause)) => claims.add_legal_rows(rows, cause),
-            _ => checklist.record(rows, everywhere()),
+            (None, None, None) => checklist.record(rows, refuted_by(ProblemKind::IllegalRow)),
         }
         if let Some(cause) = changed_meaning(old, new, &steps) {
             let entry = checklist.add(MEANING);
@@ -190,7 +198,8 @@ pub fn judge_migration(
     Ok(JudgedMigration { steps, checklist, is_bounded, timers, assumed, without_inference })
 }
 
-/// Describes a column whose values would name the rows of another entity, or have another external type, after the step.
+/// Describes a column whose values would name the rows of another entity, have another external type, or no longer
+/// name the owner of their row after the step.
 fn changed_meaning(old: &Declaration, new: &Declaration, steps: &Migration) -> Option<String> {
     steps.conversions.iter().find_map(|conversion| {
         let before = old.system.entity(conversion.old);
@@ -198,14 +207,20 @@ fn changed_meaning(old: &Declaration, new: &Declaration, steps: &Migration) -> O
         let sources = conversion.sources.iter().zip(&after.fields);
         let kept = sources.filter_map(|(source, field)| Some((before.field((*source)?), field)));
         kept.chain([(&before.key, &after.key)]).find_map(|(source, field)| {
+            if let Some(owner) = owner_in(&old.system, source)
+                && owner_in(&new.system, source).is_some()
+                && owner_in(&new.system, field) != Some(owner)
+            {
+                return Some(format!(
+                    "`{}.{}` no longer hides its row from another `{owner}`; keep its name",
+                    after.name, field.name
+                ));
+            }
+
             let (one, other) = exchanged_meaning((&old.system, &source.ty), (&new.system, &field.ty))?;
             Some(format!("`{}.{}` was stored as {one} and is read as {other}; add a new field", after.name, field.name))
         })
     })
-}
-
-fn everywhere() -> Finding {
-    Finding::Established { scope: format!("proved {EVERYWHERE}") }
 }
 
 impl JudgedMigration {

@@ -11,6 +11,7 @@
 //!
 //! A [backfill](super::backfill) adds the phase `Written`, and commands.
 
+use super::analysis::forget_analysis;
 use super::backfill;
 use super::bounds::BoundChoice;
 use super::by_hand;
@@ -18,12 +19,12 @@ use super::conversion::{Conversion, constant};
 use super::legal::{all_rows, invariant, legal_row, legal_world};
 use super::namesakes::{Namesake, namesake};
 use super::renumber::Renumber;
-use super::time::punctual;
+use super::time::{punctual, without_calendar};
 use super::union::{Union, as_old};
 use selvedge_spec::ir::{
-    Answers, Assignment, Command, CommandId, Effect, EntityId, ExemptPart, Exemption, Expr, Fact, Facts, Fairness,
-    Known, Literal, Lookup, Move, MoveId, Name, Outcome, OutcomeId, Path, Presence, RelatedChange, Root, Rule,
-    RuleBody, RuleKind, RunBody, Slot, SpanId, State, StateId, Step, StepBody, System, Target,
+    Assignment, Command, CommandId, Effect, EntityId, Expr, Fairness, Literal, Lookup, Move, MoveId, Name, Outcome,
+    OutcomeId, Path, RelatedChange, Root, Rule, RuleBody, RuleKind, RunBody, Slot, SpanId, State, StateId, Step,
+    StepBody, System, Target,
 };
 use selvedge_spec::{declare_model, source};
 
@@ -154,6 +155,9 @@ impl<'a> Phases<'a> {
         let judged: Vec<_> = rules.iter().filter_map(|rule| Some((rule.clone(), self.namesake(rule)?))).collect();
         let watches_steps = rules.iter().any(|it| matches!(&it.body, RuleBody::Step(step) if step.command.is_none()));
         let has_step_rules = rules.iter().any(|it| matches!(it.body, RuleBody::Step(_)));
+        if self.purpose == Purpose::Induction && !has_step_rules {
+            without_calendar(self.union, &mut system);
+        }
         for (index, command) in system.commands.iter_mut().enumerate() {
             if self.union.is_old(index) {
                 self.gate_old(command, closed, watches_steps);
@@ -392,19 +396,4 @@ fn guarded(outcome: &Outcome, guard: Expr) -> Outcome {
 fn change(target: Target, effect: Effect) -> RelatedChange {
     let (sets, clears, emits, at) = Default::default();
     RelatedChange { target, effect, sets, clears, emits, at }
-}
-
-/// Replaces the results of the static analysis, which hold for one version only, by ones that claim nothing.
-pub(super) fn forget_analysis(system: &mut System) {
-    system.exemptions.push(Exemption { rule: "events_rebuild_rows", part: ExemptPart::System, reason: String::new() });
-    for entity in &mut system.entities {
-        let presence = |optional| if optional { Presence::Either } else { Presence::Present };
-        let fields = entity.fields.iter().map(|field| Fact { presence: presence(field.optional), value: Known::Any });
-        entity.facts = vec![Some(Facts { fields: fields.collect() }); entity.states.len()];
-    }
-    for command in &mut system.commands {
-        let all: Vec<_> = command.outcome_ids().collect();
-        command.answers =
-            Answers { states: vec![all.clone(); system.entities[command.entity.0].states.len()], absent: all };
-    }
 }

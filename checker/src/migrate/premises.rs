@@ -61,7 +61,7 @@ impl Premises {
         // The rows that no command creates can be any.
         let is_wanted = |condition: &Expr| {
             let read = Cone::of_condition(union, &Renumber::new(union).expr(condition));
-            let mut own = union.entities.iter().enumerate().filter(|(_, place)| read.has(place.id, Slot::State));
+            let mut own = union.entities.iter().enumerate().filter(|(_, place)| read.has(place.id, Slot::Key));
             cone.covers(&read) && own.all(|(index, _)| union.old.creates_rows(EntityId(index)))
         };
         let is_skipped = |rule: &Rule| union.options.skipped_rules.contains(&rule.name.text);

@@ -7,26 +7,29 @@
 //! 3. A search within a bound is complete. For a safety rule this is enough only if the user asks for that bound,
 //!    by `--bound` or by `within`.
 //! 4. The same two methods succeed with messages and outside systems.
-//! 5. A constraint enforces it.
+//!
+//! A constraint establishes nothing: a command that would break it fails, and its message then holds back its row.
 
+use super::MigrateOptions;
 use super::backfill;
 use super::bounds::BoundChoice;
 use super::claim::{ClaimSubject, RESETTABLE, RuleClaim, read, refuted};
 use super::engine::{Engine, SearchExtent};
-use super::influence::{Cone, is_unaffected, keeps_resettable};
+use super::evidence::{Conclusion, Evidence};
+use super::influence::{Cone, changed_commands};
 use super::namesakes::namesake;
 use super::phases::{Phases, Purpose};
 use super::premises::Premises;
 use super::senders::{outside_conversions, sender_in};
 use super::union::Union;
+use super::untouched::{Tolerated, is_unaffected};
 use super::with_messages::MessageJudge;
-use super::{MigrateOptions, everywhere};
 use crate::diff::command_likenesses;
-use selvedge_engine::checklist::{Checklist, EntryId, Finding};
+use selvedge_engine::checklist::{Checklist, EntryId};
 use selvedge_engine::declaration::{CommandError, Declaration};
 use selvedge_engine::unbounded::Induction;
-use selvedge_spec::ir::{Rule, RuleKind};
-use selvedge_sql_schema::{Dialect, Migration, is_constraint};
+use selvedge_spec::ir::{Rule, RuleBody, RuleKind};
+use selvedge_sql_schema::Migration;
 use std::cell::LazyCell;
 use std::time::Instant;
 
@@ -105,18 +108,17 @@ impl<'a> RuleClaims<'a> {
 
         if let ClaimSubject::Rule(rule) = subject {
             claim.is_outside = self.new.system.outside_rules().any(|it| it.name.text == rule.name.text);
-            if matches!(rule.kind, RuleKind::Reach | RuleKind::Hazard) {
-                let scope = "as in a new database, because a migration takes no run away".to_owned();
-                claim.finding = Some(Finding::Established { scope });
+            if let Some(evidence) = Evidence::of_kept_runs(rule) {
+                claim.finding = Some(Conclusion::Established(evidence));
             } else if bound.is_some_and(|bound| !rule.is_decided_within(bound)) {
                 claim.bound = rule.within.first().copied();
                 let cause = "it names other bounds than `--bound`".to_owned();
-                claim.finding = self.options.check.bound.is_some().then_some(Finding::LeftOut { cause });
+                claim.finding = self.options.check.bound.is_some().then_some(Conclusion::LeftOut { cause });
             }
         }
 
         if self.options.skipped_rules.iter().any(|name| name == claim.name()) {
-            claim.finding = Some(Finding::LeftOut { cause: "`--skip-rule` names it".to_owned() });
+            claim.finding = Some(Conclusion::LeftOut { cause: "`--skip-rule` names it".to_owned() });
         }
         self.all.push(claim);
     }
@@ -128,33 +130,32 @@ impl<'a> RuleClaims<'a> {
         let conversions = [&steps.conversions[..], &outside_conversions(declared)].concat();
         let whole = Union::new(declared, &conversions, self.options).ok();
 
-        let mut is_bounded = false;
         match Union::new([&old.system, &self.new.system], &steps.conversions, self.options) {
             Ok(union) => {
                 let engine =
                     Engine { union: &union, new: self.new, options: &self.options.check, started: Instant::now() };
                 self.decide(&engine, whole.as_ref());
                 if let Some(whole) = whole.as_ref().filter(|_| !self.has_refuted_claim()) {
-                    is_bounded =
-                        MessageJudge { engine: &engine, whole, premises: &mut self.premises }.judge(&mut self.all);
+                    MessageJudge { engine: &engine, whole, premises: &mut self.premises }.judge(&mut self.all);
                 }
+                self.search_new_version(&engine, whole.as_ref());
                 self.add_premises_of_searches(&engine);
             }
             Err(reason) => self.all.iter_mut().for_each(|claim| claim.obstacle = Some(reason.clone())),
         }
 
+        let mut is_bounded = false;
         for claim in &self.all {
-            let within =
-                self.sufficient_search(claim).map(|bound| format!("holds within {}", bound.describe(&self.new.system)));
-            is_bounded |= within.is_some();
-            let finding = claim.finding.clone().or(within.map(|scope| Finding::Established { scope }));
-            let is_accepted = |it: &Finding| {
+            let within = self.sufficient_search(claim);
+            is_bounded |= within.is_some() || claim.is_bounded();
+            let finding = claim.finding.clone().or(within.map(Conclusion::Established));
+            let is_accepted = |it: &Conclusion| {
                 self.options.unproved
-                    && matches!((claim.subject, it), (ClaimSubject::LegalRows, Finding::Refuted { .. }))
+                    && matches!((claim.subject, it), (ClaimSubject::LegalRows, Conclusion::Refuted { .. }))
             };
             checklist.record(
                 claim.entry,
-                finding.filter(|it| !is_accepted(it)).unwrap_or_else(|| self.without_verdict(claim)),
+                finding.filter(|it| !is_accepted(it)).unwrap_or_else(|| self.without_verdict(claim)).into(),
             );
         }
         is_bounded
@@ -166,12 +167,12 @@ impl<'a> RuleClaims<'a> {
             claim.finding = match claim.subject {
                 ClaimSubject::Rule(rule) if backfill::reads_converted_columns(engine.union, rule) => {
                     let cause = "it judges steps, and reads what the backfill converts; pass `--offline`".to_owned();
-                    Some(Finding::NotExamined { cause })
+                    Some(Conclusion::NotExamined { cause })
                 }
                 ClaimSubject::Rule(rule) => {
-                    namesake(engine.union, rule).err().map(|cause| Finding::NotExamined { cause })
+                    namesake(engine.union, rule).err().map(|cause| Conclusion::NotExamined { cause })
                 }
-                ClaimSubject::Settled => backfill::settled(engine.union).is_none().then(everywhere),
+                ClaimSubject::Settled => Evidence::of_idle_triggers(engine.union).map(Conclusion::Established),
                 ClaimSubject::Resettable | ClaimSubject::LegalRows => None,
             };
         }
@@ -193,10 +194,9 @@ impl<'a> RuleClaims<'a> {
             self.search(engine, small(rows), &|it| is_sampled(it) && (rows == 2 || it.is_search_complete));
         }
         self.search(engine, small(1), &|it| is_sampled(it) && it.searched.is_none() && !it.is_search_complete);
-        self.search_new_version(engine);
         for index in 0..self.new.system.bounds.len() {
             let bound = BoundChoice::Declared(index);
-            let is_due = |it: &RuleClaim<'_>| it.bound == Some(index) && it.searched != Some(bound);
+            let is_due = |it: &RuleClaim<'_>| it.bound == Some(index) && it.searched_bound() != Some(bound);
             self.search(engine, SearchExtent { bound, worlds: None, numbers: &[] }, &is_due);
         }
     }
@@ -208,23 +208,23 @@ impl<'a> RuleClaims<'a> {
         let likenesses = LazyCell::new(|| command_likenesses(union.old, union.new, &self.options.check));
 
         for claim in self.all.iter_mut().filter(|claim| claim.finding.is_none()) {
-            let is_unaffected = match claim.subject {
-                ClaimSubject::Rule(rule) if is_unaffected(union, rule, &[]) => true,
-                ClaimSubject::Rule(rule) if keeps_names && is_unaffected(union, rule, &likenesses) => {
-                    let scope = "as in the old version, because the changed commands add no step".to_owned();
-                    claim.finding = Some(Finding::Established { scope });
-                    continue;
+            let evidence = match claim.subject {
+                ClaimSubject::Rule(rule) => {
+                    let despite = |tolerated| Evidence::of_untouched_rule(union, rule, tolerated);
+                    match despite(Tolerated::Nothing).or_else(|| despite(Tolerated::Deadlines)) {
+                        None if keeps_names => despite(Tolerated::LikeCommands(&likenesses)),
+                        evidence => evidence,
+                    }
                 }
-                ClaimSubject::Resettable => keeps_resettable(union),
-                ClaimSubject::Rule(_) | ClaimSubject::LegalRows | ClaimSubject::Settled => false,
+                ClaimSubject::Resettable => Evidence::of_untouched_resets(union),
+                ClaimSubject::LegalRows | ClaimSubject::Settled => None,
             };
-            let scope = "as in the old version, because the migration changes nothing that it depends on".to_owned();
-            claim.finding = is_unaffected.then_some(Finding::Established { scope });
+            claim.finding = evidence.map(Conclusion::Established);
         }
     }
 
     fn has_refuted_claim(&self) -> bool {
-        self.all.iter().any(|claim| matches!(claim.finding, Some(Finding::Refuted { .. })))
+        self.all.iter().any(|claim| matches!(claim.finding, Some(Conclusion::Refuted { .. })))
     }
 
     fn add_premises_of_searches(&mut self, engine: &Engine<'_>) {
@@ -235,16 +235,19 @@ impl<'a> RuleClaims<'a> {
         }
     }
 
-    /// Refutes the open safety rules that the new version breaks without any old row.
-    fn search_new_version(&mut self, engine: &Engine<'_>) {
-        let is_open = |it: &RuleClaim<'_>| it.wants_proof() && matches!(it.subject, ClaimSubject::Rule(_));
-        if engine.stop().is_some() || !self.all.iter().any(is_open) {
+    /// Refutes the rules without a proof that the new version breaks without any old row.
+    fn search_new_version(&mut self, engine: &Engine<'_>, whole: Option<&Union<'_>>) {
+        let open: Vec<_> = self.all.iter_mut().filter(|claim| needs_check(claim, whole)).collect();
+        if engine.stop().is_some() || open.is_empty() {
             return;
         }
-        let Some(report) = engine.check_new_version() else { return };
-        for claim in self.all.iter_mut().filter(|claim| is_open(claim)) {
-            claim.finding =
-                claim.violation(&report).map(|rule| refuted("violated by the new version alone", engine, rule));
+
+        let names: Vec<_> = open.iter().map(|claim| claim.name().to_owned()).collect();
+        let Some(report) = engine.check_new_version(&names) else { return };
+        for claim in open {
+            if let Some(rule) = claim.violation(&report) {
+                claim.finding = Some(refuted("violated by the new version alone", engine, rule));
+            }
         }
     }
 
@@ -263,7 +266,9 @@ impl<'a> RuleClaims<'a> {
         let mut hints = Vec::new();
         for (index, claim) in open.iter_mut().enumerate() {
             match proofs.as_ref().map(|proofs| &proofs.rules[index]) {
-                Ok(Induction::Proved) => claim.finding = Some(everywhere()),
+                Ok(proved @ Induction::Proved) => {
+                    claim.finding = Evidence::of_induction(proved).map(Conclusion::Established);
+                }
                 Ok(Induction::Failed { numbers, reason }) => {
                     let usual = "induction does not prove it; a rule about the old rows may help";
                     let is_inexpressible = reason.contains("does not cover");
@@ -318,20 +323,19 @@ impl<'a> RuleClaims<'a> {
         }
     }
 
-    /// The bound whose complete search establishes a claim that has no other finding.
-    fn sufficient_search(&self, claim: &RuleClaim<'_>) -> Option<BoundChoice> {
-        let bound = claim.searched.filter(|_| claim.finding.is_none())?;
+    /// The complete search that establishes a claim that has no other finding.
+    fn sufficient_search(&self, claim: &RuleClaim<'_>) -> Option<Evidence> {
+        let bound = claim.searched_bound()?;
         let suffices = match (claim.subject, bound) {
             (ClaimSubject::LegalRows, _) => false,
             (_, BoundChoice::Small(_)) => claim.bound.is_none() && claim.purpose() == Purpose::Runs,
             _ => !claim.wants_proof() || self.options.check.bound.is_some(),
         };
-        suffices.then_some(bound)
+        if suffices && claim.finding.is_none() { claim.searched.clone() } else { None }
     }
 
-    fn without_verdict(&self, claim: &RuleClaim<'_>) -> Finding {
-        let system = &self.new.system;
-        let searched = claim.searched.map(|bound| format!("it holds within {}", bound.describe(system)));
+    fn without_verdict(&self, claim: &RuleClaim<'_>) -> Conclusion {
+        let searched = claim.searched.as_ref().map(|evidence| format!("it {}", evidence.scope()));
         let is_done = claim.bound.is_none() && searched.is_some();
         let mut reasons: Vec<_> = searched.into_iter().chain(claim.doubt.clone()).collect();
         reasons.extend(claim.obstacle.clone().filter(|reason| !is_done && !reasons.contains(reason)));
@@ -343,18 +347,26 @@ impl<'a> RuleClaims<'a> {
             reasons
                 .push("it is about outside items, and the migration changes something that it depends on".to_owned());
         }
-        // With a backfill, `SQLite` gets the new constraints only in the second step.
-        let has_constraints = !self.options.backfill || self.options.dialect == Dialect::Postgres;
+
         let cause = match claim.subject {
-            ClaimSubject::Rule(rule) if has_constraints && is_constraint(system, rule) => {
-                return Finding::Established {
-                    scope: "holds for all stored rows, because a constraint enforces it".to_owned(),
-                };
-            }
             ClaimSubject::LegalRows => self.undecided_rows.clone(),
             _ => reasons.join("; "),
         };
-        if self.options.unproved { Finding::LeftOut { cause } } else { Finding::NotExamined { cause } }
+        if self.options.unproved { Conclusion::LeftOut { cause } } else { Conclusion::NotExamined { cause } }
+    }
+}
+
+/// Returns true if a check of the new version may refute a claim. One with `within` was searched in its bound.
+fn needs_check(claim: &RuleClaim<'_>, whole: Option<&Union<'_>>) -> bool {
+    match (claim.subject, &claim.finding) {
+        _ if claim.is_restricted() => false,
+        (ClaimSubject::LegalRows | ClaimSubject::Settled, _) => false,
+        (ClaimSubject::Rule(rule), Some(Conclusion::Established(_))) if rule.kind == RuleKind::Reach => whole
+            .is_none_or(|union| match rule.body {
+                RuleBody::World(_) | RuleBody::Step(_) => !is_unaffected(union, rule, Tolerated::Nothing),
+                _ => !changed_commands(union).is_empty(),
+            }),
+        (_, finding) => finding.is_none() || claim.is_bounded(),
     }
 }
 

@@ -48,6 +48,12 @@ impl<'a> Union<'a> {
         self.timers.iter().filter_map(|(index, due)| Some((*index, due, delay(*index)?))).collect()
     }
 
+    /// Returns true if some bound of its version gives a command a `delay`.
+    pub(super) fn has_delay(&self, index: usize) -> bool {
+        let own = index.checked_sub(self.new.commands.len()).unwrap_or(index);
+        self.declared(index).0.bounds.iter().any(|bound| bound.delay[own].is_some())
+    }
+
     /// Describes what the bounds of its version assume about a command that reads the clock or delivers messages.
     pub(super) fn timing(&self, index: usize) -> String {
         let (version, command) = self.declared(index);
@@ -80,6 +86,20 @@ pub(super) fn punctual(union: &Union<'_>, choice: BoundChoice, is_old: bool) -> 
         all_rows(union.system.commands[index].entity, body)
     });
     Expr::All(each.collect())
+}
+
+/// Lets each timer with `due months(anchor, count)` fire from its anchor on, because induction does not cover the
+/// calendar. That only adds worlds. It takes away steps of `not_due`, so it does not suit rules over steps.
+pub(super) fn without_calendar(union: &Union<'_>, system: &mut System) {
+    for (index, due) in &union.timers {
+        let Expr::Time(Time::Months(anchor, count)) = &due.instant else { continue };
+        let has_begun = compare(Comparison::Ge, Expr::Time(Time::Now), (**anchor).clone());
+        let goes_back = compare(Comparison::Lt, (**count).clone(), Expr::Literal(Literal::Int(0)));
+
+        let may_fire =
+            vec![Expr::Exists(Root::Row, true), due.condition.clone(), Expr::Any(vec![has_begun, goes_back])];
+        system.commands[*index].outcomes[0].guard = Some(Expr::Not(Expr::All(may_fire).into()));
+    }
 }
 
 /// Rewrites a part of a timer, which reads nothing but `self`, for the row of a quantifier.

@@ -1,14 +1,13 @@
 //! Judges the rules that need messages or outside systems, in the [mixed system](super::mixed).
 
-use super::EVERYWHERE;
 use super::bounds::BoundChoice;
 use super::claim::{ClaimSubject, RuleClaim};
 use super::engine::Engine;
+use super::evidence::{Conclusion, Evidence};
 use super::influence::Cone;
 use super::mixed::MixedSystem;
 use super::premises::Premises;
 use super::union::Union;
-use selvedge_engine::checklist::Finding;
 use selvedge_engine::unbounded::Induction;
 use selvedge_engine::verdict::Verdict;
 use selvedge_spec::ir::{Rule, RuleBody};
@@ -29,17 +28,17 @@ pub(super) struct MessageJudge<'j> {
 }
 
 impl MessageJudge<'_> {
-    /// Establishes some open claims, and gives the others a reason. Returns true if one holds only within a bound.
-    pub(super) fn judge(&mut self, claims: &mut [RuleClaim<'_>]) -> bool {
+    /// Establishes some open claims, and gives the others a reason.
+    pub(super) fn judge(&mut self, claims: &mut [RuleClaim<'_>]) {
         let mut open: Vec<_> = claims.iter_mut().filter_map(open_rule).collect();
         if open.is_empty() {
-            return false;
+            return;
         }
         let mixed = match MixedSystem::new(self.whole) {
             Ok(mixed) => mixed,
             Err(reason) => {
                 give_up(&mut open, &reason);
-                return false;
+                return;
             }
         };
 
@@ -53,14 +52,11 @@ impl MessageJudge<'_> {
 
         let mut by_bound: BTreeMap<_, Vec<_>> = BTreeMap::new();
         bounded.into_iter().for_each(|open| by_bound.entry(open.0.bound).or_default().push(open));
-        let mut is_bounded = false;
         for (bound, mut open) in by_bound {
-            match self.search(&mixed, bound, &mut open) {
-                Ok(holds) => is_bounded |= holds,
-                Err(reason) => give_up(&mut open, &reason),
+            if let Err(reason) = self.search(&mixed, bound, &mut open) {
+                give_up(&mut open, &reason);
             }
         }
-        is_bounded
     }
 
     fn prove(&mut self, mixed: &MixedSystem<'_>, open: &mut [OpenRule<'_, '_>]) -> Result<(), String> {
@@ -70,11 +66,9 @@ impl MessageJudge<'_> {
         let proofs = self.engine.prove_with_messages(mixed.for_induction(rules_of(open))?)?;
 
         for ((claim, _), result) in open.iter_mut().zip(proofs.rules) {
-            match result {
-                Induction::Proved => claim.finding = Some(established(&format!("proved {EVERYWHERE}"))),
-                Induction::Failed { reason, .. } => {
-                    claim.message_doubt = Some(format!("with the commands of both versions at once, {reason}"));
-                }
+            claim.finding = Evidence::of_induction(&result).map(established);
+            if let Induction::Failed { reason, .. } = result {
+                claim.message_doubt = Some(format!("with the commands of both versions at once, {reason}"));
             }
         }
         self.premises.add_proof(self.whole, &proofs.invariants);
@@ -82,13 +76,12 @@ impl MessageJudge<'_> {
         Ok(())
     }
 
-    /// Returns true if some rule holds.
     fn search(
         &mut self,
         mixed: &MixedSystem<'_>,
         bound: Option<usize>,
         open: &mut [OpenRule<'_, '_>],
-    ) -> Result<bool, String> {
+    ) -> Result<(), String> {
         let bound = bound.ok_or("the new version has no bound; `selvedge check` prints one")?;
         let choice = BoundChoice::Declared(bound);
         let within = choice.describe(self.whole.new);
@@ -105,7 +98,7 @@ impl MessageJudge<'_> {
                     reason
                 }
                 (Some(Verdict::Holds), None) => {
-                    claim.finding = Some(established(&format!("holds within {within}")));
+                    claim.finding = Evidence::of_search(&report, claim.name(), choice, self.whole.new).map(established);
                     continue;
                 }
                 (Some(Verdict::Violated), _) => {
@@ -117,11 +110,10 @@ impl MessageJudge<'_> {
             });
         }
 
-        let holds = open.iter().any(|(claim, _)| claim.finding.is_some());
-        if holds {
+        if open.iter().any(|(claim, _)| claim.finding.is_some()) {
             self.premises.assume(SEARCH_PREMISE.to_owned());
         }
-        Ok(holds)
+        Ok(())
     }
 }
 
@@ -145,8 +137,8 @@ fn rules_of(open: &[OpenRule<'_, '_>]) -> Vec<Rule> {
     open.iter().map(|(_, rule)| rule.clone()).collect()
 }
 
-fn established(scope: &str) -> Finding {
-    Finding::Established { scope: format!("{scope}, with the messages of both versions") }
+fn established(evidence: Evidence) -> Conclusion {
+    Conclusion::Established(evidence.with_messages())
 }
 
 fn give_up(open: &mut [OpenRule<'_, '_>], reason: &str) {

@@ -1,7 +1,7 @@
 //! Migrations of declarations with time.
 
 use super::cases::{expect, next, without_solver};
-use super::options;
+use super::{judge, options, printed};
 use crate::unbounded::support::has_z3;
 use selvedge_engine::verdict::Exit;
 
@@ -91,4 +91,46 @@ fn each_new_changed_or_removed_timer_has_a_line() {
     let lines = ["timer `Purge`: new, `due self.lent + 90d`", "timer `Recall`: has other outcomes"];
     expect(old, &new, &without_solver(&[]), Exit::Holds, &lines);
     expect(&new, old, &without_solver(&[]), Exit::Holds, &["timer `Purge`: removed; it fires until"]);
+}
+
+/// An offer closes before its reminder is due.
+const OFFERS: &str = r#"context test.offers @ "1" {
+    entity Offer { key id: Int; made: Timestamp; is_reminded: Bool; states initial Open, final Closed; move close: Open -> Closed; }
+    command Make(id: Int) on Offer[id] {
+        made when absent && input.id > 0 => create, set { made = now, is_reminded = false }; known when absent || present => keep;
+    }
+    command Close(id: Int) on Offer[id] due self.made + 2d when in Open { closed otherwise => move close; }
+    command Remind(id: Int) on Offer[id] due self.made + 3d when in Open && !self.is_reminded { sent otherwise => set { is_reminded = true }; }
+    bound one { Offer: 1; }
+    always numbered: count(o in Offer: o.id < 1) == 0;
+    always few: count(o in Offer: o.is_reminded) < 2;
+}"#;
+
+#[test]
+fn a_deadline_touches_a_rule_only_through_a_delay_or_the_clock() {
+    let migrate = |old: &str, exit, words| {
+        let untouched = "`numbered`: as in the old version, because the migration changes nothing";
+        expect(old, &next(old, &[("+ 3d", "+ 1d")]), &without_solver(&[]), exit, &[untouched, words]);
+    };
+    migrate(
+        &OFFERS.replace("id > 0", "id == 1"),
+        Exit::Holds,
+        "`few`: as in the old version, because it does not depend on when",
+    );
+
+    migrate(&OFFERS.replace("Offer: 1;", "Offer: 1; Close.delay: 1h;"), Exit::Violated, "`few`: violated");
+    let guarded = OFFERS.replace("sent otherwise", "late when now >= self.made + 2d => move close; sent otherwise");
+    migrate(&guarded, Exit::Violated, "`few`: violated");
+}
+
+#[test]
+fn a_monthly_timer_fires_after_its_anchor_unless_it_counts_back() {
+    let monthly = |count| LOANS.replace("due self.lent + 14d", &format!("due months(self.lent + 14d, {count})"));
+    let is_proved = |count| {
+        let judged = judge(LOANS, &next(&monthly(count), &[]), &options(&["offline", "skip late", "skip ends"]));
+        printed(&judged).contains("`early`: proved")
+    };
+    if has_z3() {
+        assert_eq!([1, -1].map(is_proved), [true, false]);
+    }
 }

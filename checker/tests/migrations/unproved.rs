@@ -1,7 +1,7 @@
 //! Rules that induction does not prove at once: a declared bound does not let them pass, and inference may prove them.
 
 use super::cases::{expect, next, without_solver};
-use super::options;
+use super::{declare, judge_migration, options};
 use crate::unbounded::support::has_z3;
 use selvedge_engine::verdict::Exit;
 
@@ -65,5 +65,20 @@ fn an_inferred_invariant_about_the_old_rows_proves_a_new_rule() {
         expect(old, &new, &options(NO_OPTIONS), Exit::Holds, &["rule `kept`: proved"]);
         let lax = old.replace("input.amount <= self.limit", "input.amount <= self.limit || input.amount == 77");
         expect(&lax, &new, &options(&["offline"]), Exit::Violated, &["old Stage("]);
+    }
+}
+
+#[test]
+fn the_quotes_of_a_default_do_not_make_it_long_enough() {
+    let edits = [
+        ("entity", "newtype Tag(String in 1..=9); entity"),
+        ("id: Int;", "id: Int; tag: Tag;"),
+        ("create", "create, set { tag }"),
+        ("Int)", "Int, tag: Tag)"),
+    ];
+    let [old, new] = [BUS, &next(BUS, &edits)].map(declare);
+    for (value, is_accepted) in [("\"\"", false), ("\"a\"", true), ("12", true)] {
+        let options = without_solver(&["offline", &format!("default Rider.tag={value}")]);
+        assert_eq!(judge_migration(&old, &new, &options).is_ok(), is_accepted, "{value}");
     }
 }

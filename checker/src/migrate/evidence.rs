@@ -1,0 +1,111 @@
+//! The grounds on which a claim about a migration is established.
+//!
+//! Each constructor of [`Evidence`] runs a method or takes its result, and returns `None` unless that has succeeded. So
+//! code that has run out of methods has nothing from which to make one.
+
+use super::backfill;
+use super::bounds::BoundChoice;
+use super::union::Union;
+use super::untouched::{Tolerated, is_unaffected, keeps_resettable};
+use selvedge_engine::checklist::Finding;
+use selvedge_engine::report::Report;
+use selvedge_engine::unbounded::Induction;
+use selvedge_engine::verdict::Verdict;
+use selvedge_spec::ir::{Rule, RuleKind, System};
+use selvedge_sql_schema::{Migration, ProblemKind};
+
+const PROVED: &str = "proved for every value and any number of rows";
+
+/// The result for a claim. Unlike a [`Finding`], it cannot be established by words alone.
+#[derive(Clone)]
+pub(super) enum Conclusion {
+    Established(Evidence),
+    LeftOut { cause: String },
+    NotExamined { cause: String },
+    Refuted { example: String },
+}
+
+impl From<Conclusion> for Finding {
+    fn from(conclusion: Conclusion) -> Self {
+        match conclusion {
+            Conclusion::Established(Evidence { scope, .. }) => Self::Established { scope },
+            Conclusion::LeftOut { cause } => Self::LeftOut { cause },
+            Conclusion::NotExamined { cause } => Self::NotExamined { cause },
+            Conclusion::Refuted { example } => Self::Refuted { example },
+        }
+    }
+}
+
+/// The success of a method.
+#[derive(Clone)]
+pub(super) struct Evidence {
+    scope: String,
+    bound: Option<BoundChoice>,
+}
+
+impl Evidence {
+    fn given(has_succeeded: bool, scope: &str) -> Option<Self> {
+        has_succeeded.then_some(Self { scope: scope.to_owned(), bound: None })
+    }
+
+    /// The proofs about single rows and messages have left no problem of this kind.
+    pub(super) fn of_steps(steps: &Migration, kind: ProblemKind) -> Option<Self> {
+        Self::given(steps.problems.iter().all(|problem| problem.kind != kind), PROVED)
+    }
+
+    /// No trigger converts what new code can write.
+    pub(super) fn of_idle_triggers(union: &Union<'_>) -> Option<Self> {
+        Self::given(backfill::settled(union).is_none(), PROVED)
+    }
+
+    pub(super) fn of_induction(result: &Induction) -> Option<Self> {
+        Self::given(*result == Induction::Proved, PROVED)
+    }
+
+    /// A search is complete, and the rule holds in it with all its copies for old commands.
+    pub(super) fn of_search(report: &Report, rule: &str, bound: BoundChoice, new: &System) -> Option<Self> {
+        let mut verdicts = report.rules.iter().filter(|it| it.name == rule).map(|it| it.verdict);
+        let holds = verdicts.next() == Some(Verdict::Holds)
+            && verdicts.all(|it| matches!(it, Verdict::Holds | Verdict::Vacuous));
+
+        let scope = format!("holds within {}", bound.describe(new));
+        (holds && report.incomplete.is_none()).then_some(Self { scope, bound: Some(bound) })
+    }
+
+    /// The rule asks only for some run.
+    pub(super) fn of_kept_runs(rule: &Rule) -> Option<Self> {
+        let scope = "as in a new database, because a migration takes no run away";
+        Self::given(matches!(rule.kind, RuleKind::Reach | RuleKind::Hazard), scope)
+    }
+
+    pub(super) fn of_untouched_rule(union: &Union<'_>, rule: &Rule, tolerated: Tolerated<'_>) -> Option<Self> {
+        Self::given(is_unaffected(union, rule, tolerated), &as_before(tolerated))
+    }
+
+    pub(super) fn of_untouched_resets(union: &Union<'_>) -> Option<Self> {
+        Self::given(keeps_resettable(union), &as_before(Tolerated::Nothing))
+    }
+
+    /// Marks the success of a method in the mixed system.
+    pub(super) fn with_messages(self) -> Self {
+        Self { scope: format!("{}, with the messages of both versions", self.scope), ..self }
+    }
+
+    pub(super) fn scope(&self) -> &str {
+        &self.scope
+    }
+
+    /// The bound beyond which it says nothing.
+    pub(super) fn bound(&self) -> Option<BoundChoice> {
+        self.bound
+    }
+}
+
+fn as_before(tolerated: Tolerated<'_>) -> String {
+    let reason = match tolerated {
+        Tolerated::Nothing => "the migration changes nothing that it depends on",
+        Tolerated::Deadlines => "it does not depend on when timers fire",
+        Tolerated::LikeCommands(_) => "the changed commands add no step",
+    };
+    format!("as in the old version, because {reason}")
+}

@@ -1,0 +1,62 @@
+//! Describes the inputs of a command: their values, and where they come from. Equal texts have equal meanings.
+
+#![deny(clippy::wildcard_enum_match_arm)]
+
+use super::union::Union;
+use selvedge_spec::internal::{declared_paths, key_sources, range};
+use selvedge_spec::ir::{Field, Step, System, Type, TypeKind};
+use std::collections::BTreeSet;
+
+impl Union<'_> {
+    /// Describes when a command comes, and with which inputs.
+    pub(super) fn sending(&self, index: usize) -> (String, Vec<String>) {
+        let (version, command) = self.declared(index);
+        let inputs = command.inputs.iter().enumerate().map(|(position, input)| {
+            format!("{} {}: {} {}", input.name, input.wire, values(version, input, 0), self.origin(index, position))
+        });
+        (self.timing(index), inputs.collect())
+    }
+
+    /// Describes where an input comes from, unless a client chooses it.
+    pub(super) fn origin(&self, index: usize, input: usize) -> String {
+        let (version, command) = self.declared(index);
+        let Some(from) = &command.from else {
+            let read = self.system.commands[index].reads.iter().find(|(it, _)| *it == input);
+            return format!("{:?}", read.map(|(_, field)| field));
+        };
+
+        // The commands of one event run in the order of the declaration.
+        let mut receivers =
+            version.commands.iter().filter(|it| it.from.iter().any(|it| it.name.text == from.name.text));
+        let rank = receivers.position(|it| it.name.text == command.name.text);
+        let sources =
+            from.fields.iter().zip(declared_paths(command)).filter(|(_, path)| path.steps[0] == Step::Input(input));
+        let field: Vec<_> =
+            sources.map(|(field, _)| from.event.map(|event| &version.events[event.0].fields[*field].wire)).collect();
+        let key = key_sources(version, command);
+        let is_unordered = from.event.is_some_and(|event| version.events[event.0].is_unordered);
+        format!("from {} {field:?} {key:?} {rank:?} {is_unordered}", from.name)
+    }
+}
+
+/// Describes the values of a field, whatever its types are called.
+pub(super) fn values(system: &System, field: &Field, depth: usize) -> String {
+    /// Only a record that contains itself goes deeper.
+    const DEEPEST: usize = 8;
+    let mut ty = &field.ty;
+    let mut text = format!("{} ", field.optional);
+    while let list @ (Type::List(item) | Type::Set(item)) = system.underlying_type(ty) {
+        text += if matches!(list, Type::Set(_)) { "set of " } else { "list of " };
+        ty = item;
+    }
+    let members: BTreeSet<String> = match system.underlying_kind(ty) {
+        Some(TypeKind::Enum(variants)) => variants.iter().map(|(name, _)| name.text.clone()).collect(),
+        Some(TypeKind::Record(fields)) if depth < DEEPEST => {
+            fields.iter().map(|it| format!("{}: {}", it.wire, values(system, it, depth + 1))).collect()
+        }
+        Some(_) => BTreeSet::new(),
+        None if let Some(length) = system.text_length(ty) => [format!("text {length:?}")].into(),
+        None => [format!("{:?} {:?}", system.underlying_type(ty), range(system, ty))].into(),
+    };
+    format!("{text}{members:?}")
+}
