@@ -6,6 +6,7 @@ mod designs;
 mod outbox;
 mod queues;
 mod random;
+mod replay;
 mod tools;
 
 use crate::unbounded::support::checked;

@@ -1,5 +1,6 @@
 //! Replays a saved path with the current code, and compares the results with the saved ones.
 
+mod assumptions;
 mod promote;
 mod render;
 mod saved;
@@ -10,7 +11,7 @@ pub use render::render as told;
 pub use render::render;
 pub use saved::{SavedPath, SavedStep, saved, saved_from};
 
-use selvedge_core::internal::deliveries;
+use assumptions::Pending;
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::interactive::{DynSession, RuleStatus, SessionInput, StateView, StepPreview};
 use selvedge_engine::report::{FirstRowReport, Late, StepReport, describe_path_from};
@@ -18,7 +19,7 @@ use selvedge_engine::rules::rules_of;
 use selvedge_engine::state_graph::{Action, Delivery, PathStep};
 use selvedge_engine::support::numbers::plural;
 use selvedge_spec::interpret::{Input, Value, World, wire};
-use selvedge_spec::ir::{CommandId, EntityId, Name, System};
+use selvedge_spec::ir::{CommandId, EntityId, System};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -91,16 +92,23 @@ pub fn replay(
     let mut now = first.now;
     let mut before = first.rows.as_ref().ok();
     let mut steps = Vec::new();
-    let mut sent = SentCommands::default();
+    let mut pending = Pending::new(system);
     for (index, preview) in previews.iter().enumerate() {
         let Some(rows) = before else {
             ends = Some(format!("the rows before step {} cannot be read", index + 1));
             break;
         };
-        if let Some(missing) = sent.follow(system, commands[index].as_ref(), preview) {
-            ends = Some(format!("step {} delivers an event `{missing}` that no step before it has emitted", index + 1));
+        let request = commands[index].as_ref();
+        if let Some(refusal) =
+            pending.wait(rows, now, preview.act.time_after(now)).or_else(|| pending.refusal(request?))
+        {
+            ends = Some(format!("step {} {refusal}", index + 1));
             break;
         }
+        if let (Some(request), Ok((Some(reply), _))) = (request, &preview.answered) {
+            pending.execute(request, reply, now);
+        }
+
         let path_step = PathStep { before: Arc::clone(rows), act: preview.act, after: preview.rows_after().cloned() };
         let reports = describe_path_from(&declaration, &input.commands, &[path_step], now);
         now = preview.act.time_after(now);
@@ -109,33 +117,6 @@ pub fn replay(
     }
     ends = ends.or_else(|| broken_cycle(system, saved, &first, &previews));
     Replayed { steps, ends, rows: before.cloned(), subject: session.describe() }
-}
-
-/// The commands that the events of a path have sent so far.
-#[derive(Default)]
-struct SentCommands(BTreeSet<(CommandId, Input)>);
-
-impl SentCommands {
-    /// Notes the events of a step. Returns the event that it delivers, if that has not been emitted.
-    fn follow<'s>(
-        &mut self,
-        system: &'s System,
-        command: Option<&(CommandId, Input)>,
-        preview: &StepPreview,
-    ) -> Option<&'s Name> {
-        let command = command?;
-        if let Some(from) = &system.command(command.0).from
-            && !self.0.contains(command)
-        {
-            return Some(&from.name);
-        }
-
-        let Ok((Some(reply), _)) = &preview.answered else { return None };
-        for (event, values) in reply.event.iter().chain(reply.more_events.iter().map(|more| &more.event)) {
-            self.0.extend(deliveries(system, *event, values));
-        }
-        None
-    }
 }
 
 /// The reason why the last steps of an infinite run are no cycle; `None` if they are one.

@@ -1,0 +1,128 @@
+//! Finds a step of a path that the declaration rules out by the order of its messages, or by a `delay`.
+//!
+//! A path names no bound, and does not say which of two equal messages it delivers. So a step is refused only if it is
+//! impossible in every bound and for each of them.
+
+use selvedge_core::internal::deliveries;
+use selvedge_spec::interpret::wire::Reply;
+use selvedge_spec::interpret::{Input, Value, World, due_at};
+use selvedge_spec::ir::{CommandId, EntityId, EventId, System};
+use std::collections::BTreeMap;
+
+type Request = (CommandId, Input);
+
+/// A command that an event has sent.
+struct SentCommand {
+    request: Request,
+    /// The number of its event among those of the path.
+    message: usize,
+    /// The row in whose queue it waits, if it keeps an order.
+    queue: Option<(EntityId, Value)>,
+    is_accepted: bool,
+    /// The instant of its event, or of the last delivery from its queue.
+    since: i64,
+}
+
+/// The messages and timers along a path.
+pub(super) struct Pending<'a> {
+    system: &'a System,
+    sent: Vec<SentCommand>,
+    /// For the timer of each row, its deadline and the instant from which its delay counts.
+    timers: BTreeMap<(CommandId, Value), (i64, i64)>,
+}
+
+impl<'a> Pending<'a> {
+    pub(super) fn new(system: &'a System) -> Self {
+        Self { system, sent: Vec::new(), timers: BTreeMap::new() }
+    }
+
+    /// Says why a command cannot come now, if it cannot.
+    pub(super) fn refusal(&self, request: &Request) -> Option<String> {
+        let event = &self.system.command(request.0).from.as_ref()?.name;
+
+        let mut refusal = format!("delivers an event `{event}` that no step before it has emitted");
+        for own in self.sent.iter().filter(|sent| sent.request == *request) {
+            let earlier = self.queue_of(own).find(|other| other.message < own.message && !other.is_accepted)?;
+            let name = &self.system.command(earlier.request.0).name;
+            refusal = format!("delivers `{event}` while an earlier message of its row waits for `{name}`");
+        }
+        Some(refusal)
+    }
+
+    /// Notes a command and its events.
+    pub(super) fn execute(&mut self, request: &Request, reply: &Reply, now: i64) {
+        let command = self.system.command(request.0);
+        let Some(key) = &request.1.0[command.key_input] else { return };
+        self.timers.remove(&(request.0, key.clone()));
+
+        let queues: Vec<_> = self.sent.iter().filter(|it| it.request == *request).map(|it| it.queue.clone()).collect();
+        for sent in self.sent.iter_mut().filter(|sent| queues.contains(&sent.queue)) {
+            sent.since = now;
+            sent.is_accepted |= sent.request == *request && reply.error.is_none();
+        }
+
+        let more = reply.more_events.iter().map(|more| (more.row.clone(), &more.event));
+        for (row, event) in reply.event.iter().map(|event| (None, event)).chain(more) {
+            self.emit(row.unwrap_or_else(|| (command.entity, key.clone())), event, now);
+        }
+    }
+
+    fn emit(&mut self, row: (EntityId, Value), (event, values): &(EventId, Vec<Option<Value>>), since: i64) {
+        let has_order = !self.system.events[event.0].is_unordered && !self.system.is_outside(row.0);
+        let queue = has_order.then_some(row);
+        let message = self.sent.len();
+
+        for request in deliveries(self.system, *event, values) {
+            self.sent.push(SentCommand { request, message, queue: queue.clone(), is_accepted: false, since });
+        }
+    }
+
+    /// Takes the rows before a step that lasts from `now` to `until`. Says why it cannot last so long, if it cannot.
+    pub(super) fn wait(&mut self, rows: &World, now: i64, until: i64) -> Option<String> {
+        let known = std::mem::take(&mut self.timers);
+        for (index, command) in self.system.commands.iter().enumerate() {
+            for row in rows.rows(command.entity) {
+                let Ok(Some(due)) = due_at(self.system, CommandId(index), row) else { continue };
+                let timer = (CommandId(index), row.key.clone());
+                let kept = known.get(&timer).filter(|(deadline, _)| *deadline == due);
+                self.timers.insert(timer, kept.copied().unwrap_or((due, due.max(now))));
+            }
+        }
+
+        let timers = self.timers.iter().map(|((command, _), (_, since))| (*command, *since));
+        let messages = self.sent.iter().filter(|sent| self.is_next(sent)).map(|sent| (sent.request.0, sent.since));
+        let is_late = |(command, since): &(_, i64)| {
+            self.delay(*command).is_some_and(|delay| until.saturating_sub(*since) > delay)
+        };
+        let (late, _) = timers.chain(messages).find(is_late)?;
+        Some(format!("waits longer than the `delay` of `{}`", self.system.command(late).name))
+    }
+
+    /// The other commands from the same event, and those before it in its queue.
+    fn queue_of<'s>(&'s self, own: &'s SentCommand) -> impl Iterator<Item = &'s SentCommand> {
+        self.sent.iter().filter(move |other| {
+            let is_before = other.message < own.message && own.queue.is_some() && other.queue == own.queue;
+            is_before || other.message == own.message && other.request != own.request
+        })
+    }
+
+    /// Returns true if certainly nothing holds a command back. A path does not show when an outside system answers.
+    fn is_next(&self, own: &SentCommand) -> bool {
+        let is_single = |sent: &SentCommand| self.sent.iter().filter(|it| it.request == sent.request).count() == 1;
+        let is_out_of_the_way = |other: &SentCommand| {
+            !self.system.is_outside(self.system.command(other.request.0).entity)
+                && (other.message == own.message || other.is_accepted && is_single(other))
+        };
+        !own.is_accepted && is_single(own) && self.queue_of(own).all(is_out_of_the_way)
+    }
+
+    /// The greatest delay of a command with the skew of its actor, if every bound limits it.
+    fn delay(&self, command: CommandId) -> Option<i64> {
+        let actor = self.system.command(command).actor;
+        let mut greatest = None;
+        for bound in &self.system.bounds {
+            greatest = greatest.max(Some(bound.delay[command.0]? + actor.map_or(0, |actor| bound.skew[actor.0])));
+        }
+        greatest
+    }
+}
