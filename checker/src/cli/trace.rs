@@ -10,7 +10,9 @@ use clap::{Args, ValueEnum};
 use selvedge_engine::declaration::CommandError;
 use selvedge_engine::progress::Watch;
 use selvedge_engine::verdict::Exit;
-use selvedge_trace::internal::{DateOrder, Follower, Mapping, Pair, TraceRequest, csv, html, time_zone, trace_stream};
+use selvedge_trace::internal::{
+    Condition, DateOrder, Follower, Mapping, Pair, TraceRequest, csv, html, time_zone, trace_stream,
+};
 use signal_hook::consts::{SIGINT, SIGTERM};
 use signal_hook::flag::{register, register_conditional_default};
 use std::cell::RefCell;
@@ -36,8 +38,17 @@ pub(super) struct TraceArgs {
     #[arg(long, value_name = "NAME=TEXT", value_parser = Pair::parse)]
     value: Vec<Pair>,
     /// Read only the lines with this text in a column, or with `COLUMN!=TEXT` those without it; repeatable
-    #[arg(long = "where", value_name = "COLUMN=TEXT", value_parser = Pair::parse)]
-    conditions: Vec<Pair>,
+    #[arg(long = "where", value_name = "COLUMN=TEXT", value_parser = Condition::parse)]
+    conditions: Vec<Condition>,
+    /// Column with the state or the row before each change
+    #[arg(long, value_name = "COLUMN")]
+    before: Option<String>,
+    /// Read lines with this text in a column as deletions; repeatable
+    #[arg(long, value_name = "COLUMN=TEXT", value_parser = Pair::parse)]
+    deletion: Vec<Pair>,
+    /// Begin with the last line; keeps the log in memory
+    #[arg(long, conflicts_with_all = ["follow", "reordered"])]
+    newest_first: bool,
     /// Order of day and month in dates such as `01/02/2026`
     #[arg(long, value_enum, value_name = "ORDER")]
     date_order: Option<DateOrder>,
@@ -142,6 +153,9 @@ pub(super) fn trace(args: &TraceArgs, targets: Targets<'_>, output: &Output) -> 
         columns: args.column.clone(),
         values: args.value.clone(),
         conditions: args.conditions.clone(),
+        before: args.before.clone(),
+        deletions: args.deletion.clone(),
+        is_newest_first: args.newest_first,
         has_only_successes: args.succeeded,
         tolerance: args.tolerance,
     };

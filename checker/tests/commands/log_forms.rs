@@ -247,8 +247,11 @@ fn a_compressed_log_is_read_unless_it_is_damaged_or_expands_without_end() {
         let log = rows("", weight).map(|row| gzip(format!("{row}\n").as_bytes())).concat();
         let found = traced(&log).expect("it can be read");
         assert_eq!((found.read, found.unexplained.map(|(line, _)| line)), (2, line));
-        for cut in [3, log.len() - 12, log.len() - 1] {
-            assert!(traced(&log[..cut]).is_err_and(|error| error.contains("cut or damaged")), "{cut}");
+        assert!(traced(&log[..3]).is_err_and(|error| error.contains("cut or damaged")));
+        for (lost, fault) in [(20, None), (1, line)] {
+            let found = traced(&log[..log.len() - lost]).expect("its first line can be read");
+            assert_eq!(found.verdict(), if fault.is_some() { Verdict::Violated } else { Verdict::Incomplete });
+            assert!(found.unreadable[0].1.contains("cut or damaged"), "{found:?}");
         }
         assert!(traced(&gzip(&log)).is_err_and(|error| error.contains("compressed twice")));
     }

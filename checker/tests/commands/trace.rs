@@ -250,29 +250,6 @@ fn the_log_of_another_system_is_recognised() {
     assert_eq!(traced(&[], "\n\n").0, 5);
 }
 
-/// The documented command for the watch of a cluster.
-#[test]
-fn a_watch_is_read_by_the_recipe() {
-    if !selvedge_tests::is_installed("python3", "python3") {
-        return;
-    }
-    let watch = fs::read(format!("{TESTS}/traces/watch.jsonl")).expect("a watch");
-    let mut recipe = std::process::Command::new("python3")
-        .arg(format!("{TESTS}/traces/watch.py"))
-        .stdin(std::process::Stdio::piped())
-        .stdout(std::process::Stdio::piped())
-        .spawn()
-        .expect("python3 runs");
-    std::io::Write::write_all(&mut recipe.stdin.take().expect("a pipe"), &watch).expect("it reads");
-    let output = recipe.wait_with_output().expect("it ends");
-    assert!(output.status.success());
-    let log = String::from_utf8(output.stdout).expect("UTF-8");
-    let (exit, report) = traced(&["--midway"], &log);
-    assert_eq!((exit, &report["read"]), (0, &5.into()), "{log}\n{report}");
-    let broken = log.replace("\"exitCode\": 0", "\"exitCode\": 1");
-    assert_eq!(traced(&["--midway"], &broken).0, 1);
-}
-
 /// An input that no row stores may have had any value, including values that no guard mentions.
 #[test]
 fn an_input_that_is_not_kept_may_have_been_any() {

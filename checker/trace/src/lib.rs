@@ -9,6 +9,7 @@ pub mod internal {
     pub use crate::logs::mapping::{Mapping, Pair};
     pub use crate::logs::reader::{TraceRequest, trace_stream};
     pub use crate::logs::render::{csv, html};
+    pub use crate::logs::selection::Condition;
     pub use crate::logs::spelling::DateOrder;
     pub use crate::logs::summary::LogSummary;
     pub use crate::logs::zone::time_zone;

@@ -30,7 +30,7 @@ impl<'a> Chronology<'a> {
         let row = line.record.row(self.system).filter(|_| !self.are_rows_related);
         let row = row.map(|(entity, key)| (entity, key.clone()));
 
-        let is_settled = |(number, ..): &mut (u64, _, _)| line.number - *number > self.reordered;
+        let is_settled = |(number, ..): &mut (u64, _, _)| line.number.abs_diff(*number) > self.reordered;
         while let Some((_, row, at)) = self.recent.pop_front_if(is_settled) {
             let latest = self.latest.entry(row).or_insert(at);
             *latest = at.max(*latest);

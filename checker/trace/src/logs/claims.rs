@@ -1,5 +1,6 @@
 //! Lists what the check of a log has to establish, and records a finding for each entry.
 
+use super::evidence::WholeLog;
 use super::judge::Subject;
 use super::knowledge::has_first_rows;
 use super::messages::{Messages, has_own_event};
@@ -25,8 +26,11 @@ pub(super) struct Coverage {
     pub(super) has_steps_without_command: bool,
     pub(super) ends_within_step: bool,
     pub(super) first_ordinary: Option<u64>,
-    /// The last line that was read before an interruption.
-    pub(super) interrupted_after: Option<u64>,
+    /// The number of lines with a state before their change.
+    pub(super) changes: u64,
+    pub(super) lacks_creations: bool,
+    /// The reason why the log was not read to its end.
+    pub(super) stop: Option<String>,
 }
 
 /// The entries of the checklist. The first is about the lines.
@@ -61,11 +65,11 @@ impl<'a> Claims<'a> {
         timeline: &Timeline,
         messages: &Messages,
     ) -> Checklist {
-        let stop = coverage.interrupted_after.map(|line| format!("interrupted after line {line}"));
-        self.list.record(self.lines, lines(traced, stop.clone()));
+        let whole = WholeLog::of(traced, coverage);
+        self.list.record(self.lines, lines(traced, coverage, &whole));
         for (id, entry) in std::mem::take(&mut self.rules) {
             let rule = &self.system.rules[id];
-            let finding = match (Subject::of(rule), standings.get(id), &stop) {
+            let finding = match (Subject::of(rule), standings.get(id), &whole) {
                 (None, ..) if rule.kind == RuleKind::Eventually => {
                     left_out("a log ends, so it cannot break `eventually`")
                 }
@@ -74,9 +78,8 @@ impl<'a> Claims<'a> {
                 (_, Standing { doubt: Some((line, doubt)), .. }, _) => {
                     Finding::NotExamined { cause: doubt.words(line) }
                 }
-                (.., Some(stop)) => Finding::NotExamined { cause: stop.clone() },
-                _ if traced.read == 0 => Finding::Vacuous { cause: "the log has no valid line".to_owned() },
-                (Some(subject), standing, _) => self.unbroken(subject, standing, traced, coverage),
+                (.., Err(finding)) => finding.clone(),
+                (Some(subject), standing, Ok(log)) => self.unbroken(*log, subject, standing, traced, coverage),
             };
             self.list.record(entry, finding);
         }
@@ -86,19 +89,19 @@ impl<'a> Claims<'a> {
             if command.due.is_none() && Tolerance::of(self.system, id).is_none() {
                 continue;
             }
-            let finding = match (timeline.overdue.get(&id).or(messages.overdue.get(&id)), &stop) {
+            let finding = match (timeline.overdue.get(&id).or(messages.overdue.get(&id)), &whole) {
                 (Some(words), _) => Finding::Refuted { example: words.clone() },
-                (_, Some(stop)) => Finding::NotExamined { cause: stop.clone() },
-                _ => self.in_time(id, traced, coverage, timeline, messages),
+                (_, Err(finding)) => finding.clone(),
+                (_, Ok(log)) => self.in_time(*log, id, traced, coverage, timeline, messages),
             };
             let entry = self.list.add(format!("the delay of `{}`", command.name));
             self.list.record(entry, finding);
         }
         if self.system.commands.iter().any(has_own_event) {
-            let finding = match (&messages.misdelivery, &stop) {
+            let finding = match (&messages.misdelivery, &whole) {
                 (Some(words), _) => Finding::Refuted { example: words.clone() },
-                (_, Some(stop)) => Finding::NotExamined { cause: stop.clone() },
-                _ => self.in_order(traced, coverage, messages),
+                (_, Err(finding)) => finding.clone(),
+                (_, Ok(log)) => self.in_order(*log, coverage, messages),
             };
             let entry = self.list.add("the order of the messages");
             self.list.record(entry, finding);
@@ -122,6 +125,10 @@ impl<'a> Claims<'a> {
             let entry = self.list.add("the replies");
             self.list.record(entry, Finding::LeftOut { cause });
         }
+        if coverage.lacks_creations {
+            let entry = self.list.add("the creations");
+            self.list.record(entry, left_out("the first line of a row begins in an initial state"));
+        }
         if coverage.ends_within_step {
             let entry = self.list.add("the last step");
             self.list.record(entry, left_out("it changes further rows, and the log ends before their lines"));
@@ -139,10 +146,7 @@ impl<'a> Claims<'a> {
     }
 
     /// The finding for the messages of the outbox, if no delivery was found out of turn.
-    fn in_order(&self, traced: &Traced, coverage: &Coverage, messages: &Messages) -> Finding {
-        if traced.read == 0 {
-            return Finding::Vacuous { cause: "the log has no valid line".to_owned() };
-        }
+    fn in_order(&self, log: WholeLog, coverage: &Coverage, messages: &Messages) -> Finding {
         if !self.options.is_complete() || self.options.midway {
             return left_out("the log may lack steps, or have them in another order");
         }
@@ -152,13 +156,14 @@ impl<'a> Claims<'a> {
 
         match messages.gap_in_order() {
             Some(cause) => Finding::LeftOut { cause },
-            None => Finding::Established { scope: "each delivery comes once, in the order of its row".to_owned() },
+            None => log.establishes("each delivery comes once, in the order of its row"),
         }
     }
 
     /// The finding for a command none of whose timers or messages was found overdue.
     fn in_time(
         &self,
+        log: WholeLog,
         id: CommandId,
         traced: &Traced,
         coverage: &Coverage,
@@ -170,9 +175,6 @@ impl<'a> Claims<'a> {
         }
         if !self.options.is_complete() {
             return left_out("the log may lack steps, or have them in another order");
-        }
-        if traced.read == 0 {
-            return Finding::Vacuous { cause: "the log has no valid line".to_owned() };
         }
         if !traced.unreadable.is_empty() {
             return Finding::NotExamined { cause: "some lines could not be checked".to_owned() };
@@ -195,13 +197,20 @@ impl<'a> Claims<'a> {
         };
         match gap {
             Some(cause) => Finding::LeftOut { cause },
-            None => Finding::Established { scope: "until the last line".to_owned() },
+            None => log.establishes("until the last line"),
         }
     }
 
     /// The finding for a rule that no line breaks. Parts that the user's options or the form of the log hide are left
     /// out; any other gap is not examined.
-    fn unbroken(&self, subject: Subject, standing: Standing, traced: &Traced, coverage: &Coverage) -> Finding {
+    fn unbroken(
+        &self,
+        log: WholeLog,
+        subject: Subject,
+        standing: Standing,
+        traced: &Traced,
+        coverage: &Coverage,
+    ) -> Finding {
         let hiding = match self.options {
             TraceOptions { gaps: true, .. } => Some("`--gaps`"),
             TraceOptions { coalesced: Some(2..), .. } => Some("`--coalesced`"),
@@ -229,30 +238,41 @@ impl<'a> Claims<'a> {
                     if traced.unexplained.is_none() && traced.unreadable.is_empty() { "" } else { "explained " };
                 let parts = if matches!(subject, Subject::Step(_)) { "steps" } else { "rows" };
                 let order = if self.options.reordered > 0 { ", in an order that explains them" } else { "" };
-                Finding::Established { scope: format!("for the {parts} that the {lines}lines show{order}") }
+                log.establishes(&format!("for the {parts} that the {lines}lines show{order}"))
             }
         }
     }
 }
 
-fn lines(traced: &Traced, stop: Option<String>) -> Finding {
+fn lines(traced: &Traced, coverage: &Coverage, whole: &Result<WholeLog, Finding>) -> Finding {
     let undecided = |cause: &str| Finding::NotExamined { cause: cause.to_owned() };
-    match (&traced.unexplained, stop, traced.unreadable.first()) {
+    match (&traced.unexplained, whole, traced.unreadable.first()) {
         (Some((line, _)), ..) => Finding::Refuted { example: format!("line {line} is unexplained") },
-        (_, Some(stop), _) => undecided(&stop),
+        (_, Err(finding @ Finding::NotExamined { .. }), _) => finding.clone(),
         _ if traced.lines == 0 => Finding::Vacuous { cause: "the log is empty".to_owned() },
+        (.., None) if coverage.unselected > 0 && traced.read == 0 => {
+            undecided("`--where` selects no line with a record")
+        }
         (.., None) if traced.read == 0 => {
-            undecided("no line has a record: a CSV file needs a header, and `--column` says which column is what")
+            let format = traced.summary.advice.as_ref().map(|advice| advice.format).unwrap_or_default();
+            undecided(&format!("no line has a record: {}", format.remedy()))
         }
         _ if traced.read == 0 && traced.summary.advice.as_ref().is_some_and(|advice| !advice.options.is_empty()) => {
             undecided("no line is valid with these options")
+        }
+        (.., Some((_, problem))) if traced.read == 0 && problem.contains("`--date-order") => {
+            undecided("no line is valid without `--date-order`")
         }
         (.., Some((_, problem))) if traced.read == 0 && problem.starts_with("it is not a ") => {
             undecided("no line is valid: is it the log of another system?")
         }
         (.., Some((_, problem))) if traced.read == 0 => undecided(&format!("no line is valid: {problem}")),
         (.., Some(_)) => undecided("some lines could not be checked, and the others are explained"),
-        _ => Finding::Established { scope: "every line is explained".to_owned() },
+        (_, Err(finding), None) => finding.clone(),
+        (_, Ok(log), None) if traced.summary.rows == traced.read && coverage.changes == 0 => {
+            log.establishes("every line is explained, but no row has two steps")
+        }
+        (_, Ok(log), None) => log.establishes("every line is explained"),
     }
 }
 

@@ -1,17 +1,19 @@
 //! Finds the record in a line as loggers, container runtimes and databases write it: behind a prefix, inside a wrapper,
 //! or as a bare row. A line without a record is *ordinary*.
 
+use super::columns::RowColumns;
+use super::forms::{Form, content, is_suspect, ordinary, shows_row, split};
 use super::lenient::{PassedOver, Reading};
-use super::line::{LogLine, LogRecord, RowId};
-use super::mapping::Mapping;
+use super::line::{Before, LogLine, LogRecord, RowId};
 use super::members::{Member, Members};
-use super::parse::{Decoder, EXPECTED, Shape};
+use super::parse::{Decoder, Shape};
 use super::precision::ComputedInstants;
+use super::selection::Selection;
 use super::spelling::is_same_name;
 use super::{plain, table};
 use jiff::Timestamp;
-use selvedge_spec::ir::{Entity, EntityId, Expr, Step, System};
-use std::borrow::Cow;
+use selvedge_spec::ir::{Entity, EntityId, Expr, Step};
+use std::cell::OnceCell;
 use std::collections::BTreeMap;
 
 /// The keys under which loggers put the program's own output: Docker, `tracing`, structlog, journald, and most others.
@@ -38,13 +40,6 @@ impl From<String> for Problem {
 /// The record of a line, or `None` for an ordinary one.
 pub(super) type LineRecord = Result<Option<LogLine>, Problem>;
 
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Form {
-    Json,
-    Logfmt,
-    Csv,
-}
-
 /// The columns of an entity in which a log of bare rows or of activities may be misread.
 #[derive(Default)]
 pub(super) struct Doubts {
@@ -56,17 +51,26 @@ pub(super) struct Doubts {
     pub(super) lacking_input: Option<String>,
 }
 
+/// What `--deletion` and `--before` find in a line.
+struct ChangeMarks<'m> {
+    is_deletion: bool,
+    before: Option<Member<'m>>,
+}
+
 /// Reads the lines of one log.
 pub(super) struct LineReader<'a> {
     reading: Reading<'a>,
     computed: ComputedInstants,
     pub(super) passed_over: PassedOver,
     pub(super) doubts: BTreeMap<EntityId, Doubts>,
-    /// The number of lines that `--where` has not selected.
-    pub(super) unselected: u64,
+    pub(super) selection: Selection<'a>,
+    /// True if the column of `--before` was read in some line.
+    pub(super) has_before: bool,
+    /// The places of a row among the cells, once a line has been read in the general way.
+    columns: OnceCell<Option<RowColumns<'a>>>,
     /// True if a line had the key `row` or `command`. Then a bare row is more likely a quotation than a record.
     has_keyed_records: bool,
-    has_bare_rows: bool,
+    pub(super) has_bare_rows: bool,
 }
 
 impl<'a> LineReader<'a> {
@@ -76,7 +80,9 @@ impl<'a> LineReader<'a> {
             computed: ComputedInstants::new(reading.system),
             passed_over: PassedOver::default(),
             doubts: BTreeMap::new(),
-            unselected: 0,
+            selection: Selection::new(&reading.mapping.conditions),
+            has_before: false,
+            columns: OnceCell::new(),
             has_keyed_records: false,
             has_bare_rows: false,
         }
@@ -97,21 +103,44 @@ impl<'a> LineReader<'a> {
     where
         'a: 'm,
     {
-        if !self.selects(&members) {
+        if !self.selection.selects(&members)? {
             return Ok(None);
         }
-        self.reading.mapping.rename(self.reading.system, &mut members, false);
+        let marks = self.marks(&mut members);
 
-        match self.shape(&members, Form::Csv) {
-            Some(shape) => self.decode(number, members, shape, Form::Csv),
+        if self.has_bare_rows
+            && !marks.is_deletion
+            && let Some(columns) = self.columns.get_or_init(|| RowColumns::of(self.reading, &members))
+            && let Some((record, at)) = columns.decode(&members, &mut self.passed_over)
+        {
+            return self.with_before(self.line(number, record, at), &marks);
+        }
+
+        self.reading.mapping.rename(self.reading.system, &mut members, false);
+        match self.shape(&members, Form::Csv, &marks) {
+            Some(shape) => self.decode(number, members, shape, Form::Csv, &marks),
             None => Err("the header has no column for the key of a row".to_owned().into()),
         }
     }
 
-    fn selects(&mut self, members: &Members) -> bool {
-        let is_selected = self.reading.mapping.selects(members);
-        self.unselected += u64::from(!is_selected);
-        is_selected
+    fn marks<'m>(&self, members: &mut Members<'m>) -> ChangeMarks<'m> {
+        let mapping = self.reading.mapping;
+        let is_deletion = mapping.marks_deletion(members);
+        let before =
+            mapping.before.as_ref().and_then(|column| members.take(column).or_else(|| members.at_path(column)));
+        ChangeMarks { is_deletion, before }
+    }
+
+    fn with_before(&mut self, mut line: LogLine, marks: &ChangeMarks) -> LineRecord {
+        if let (LogRecord::Row(seen), Some(member)) = (&line.record, &marks.before) {
+            let problem = |words| Problem { words, row: Some((seen.entity, seen.key.clone())) };
+            line.before = Decoder::earlier(self.reading, seen.entity, member).map_err(problem)?;
+            if let Some(Before::Row(row)) = &mut line.before {
+                self.computed.round_row(seen.entity, row);
+            }
+            self.has_before |= line.before.is_some();
+        }
+        Ok(Some(line))
     }
 
     /// `outer` has what the user has named in the wrappers around the text.
@@ -122,9 +151,10 @@ impl<'a> LineReader<'a> {
         let Reading { system, mapping, .. } = self.reading;
         let split = if wrappers <= MOST_WRAPPERS { split(self.reading, text, wrappers)? } else { None };
         let Some((mut members, form)) = split else { return ordinary(self.reading, text) };
-        if wrappers == 0 && !self.selects(&members) {
+        if wrappers == 0 && !self.selection.selects(&members)? {
             return Ok(None);
         }
+        let marks = self.marks(&mut members);
 
         // In logfmt, `at` is often the level.
         if form == Form::Logfmt && members.get("at").is_some_and(|at| at.text().chars().all(char::is_alphabetic)) {
@@ -134,11 +164,11 @@ impl<'a> LineReader<'a> {
         let inherited: Vec<_> = outer.0.iter().filter(|(key, _)| members.get(key).is_none()).cloned().collect();
         members.0.extend(inherited);
 
-        if let Some(shape) = self.shape(&members, form) {
-            return self.decode(number, members, shape, form);
+        if let Some(shape) = self.shape(&members, form, &marks) {
+            return self.decode(number, members, shape, form, &marks);
         }
         if let Some(line) = self.unwrap(number, &members, wrappers)? {
-            return Ok(Some(line));
+            return self.with_before(line, &marks);
         }
 
         let has_field = |entity: &Entity| entity.fields.iter().any(|field| table::has(system, field, &members));
@@ -157,7 +187,11 @@ impl<'a> LineReader<'a> {
     }
 
     /// The place of the record, if the line itself has one.
-    fn shape(&self, members: &Members, form: Form) -> Option<Shape> {
+    fn shape(&self, members: &Members, form: Form, marks: &ChangeMarks) -> Option<Shape> {
+        if marks.is_deletion {
+            return Some(Shape::Deletion);
+        }
+
         let system = self.reading.system;
         let command = members.get("command");
         let is_object = |member: Option<&Member>| member.is_some_and(|member| member.object().is_some());
@@ -202,7 +236,7 @@ impl<'a> LineReader<'a> {
         self.reading.state(entity, &state.text()).is_some() || (has_fields && !self.has_keyed_records)
     }
 
-    fn decode(&mut self, number: u64, members: Members, shape: Shape, form: Form) -> LineRecord {
+    fn decode(&mut self, number: u64, members: Members, shape: Shape, form: Form, marks: &ChangeMarks) -> LineRecord {
         let is_bare = shape == Shape::BareRow;
         if is_bare && self.has_keyed_records {
             return Err("it has a row outside `row`, unlike the lines before it".to_owned().into());
@@ -220,12 +254,13 @@ impl<'a> LineReader<'a> {
         let may_be_count = self.may_count_deletions(&members);
 
         let mut decoder = Decoder::new(self.reading);
+        decoder.before.clone_from(&marks.before);
         let (record, at) = decoder.line(members, shape).map_err(|words| Problem { words, row: decoder.row.take() })?;
         self.has_bare_rows |= is_bare;
         self.passed_over.add(&decoder.passed_over);
 
         let may_be_count = may_be_count && matches!(&record, LogRecord::Row(seen) if seen.row.is_none());
-        Ok(Some(LogLine { may_be_count, ..self.line(number, record, at) }))
+        self.with_before(LogLine { may_be_count, ..self.line(number, record, at) }, marks)
     }
 
     fn line(&self, number: u64, mut record: LogRecord, at: Option<Timestamp>) -> LogLine {
@@ -302,122 +337,4 @@ impl<'a> LineReader<'a> {
         }
         Ok(found)
     }
-}
-
-/// The members of a line in JSON or logfmt, for a look at its columns.
-pub(super) fn members_of<'t>(system: &System, text: &'t str) -> Option<Members<'t>> {
-    split(Reading::new(system, &Mapping::default()), text, 0).ok().flatten().map(|(members, _)| members)
-}
-
-/// Splits a text that has a JSON object, or is in logfmt.
-fn split<'t>(reading: Reading, text: &'t str, wrappers: usize) -> Result<Option<(Members<'t>, Form)>, String> {
-    let system = reading.system;
-    let Some(start) = start_of_object(text) else {
-        return Ok(Members::of_logfmt(text).filter(|_| !text.contains('\0')).map(|members| (members, Form::Logfmt)));
-    };
-    let (prefix, object) = text.split_at(start);
-    if is_suspect(system, prefix) {
-        return Err("it begins with the remains of another line".to_owned());
-    }
-
-    // A message may quote JSON. But a line that starts or ends inside an object is damaged.
-    let is_record = || start + wrappers == 0 || is_suspect(system, text);
-    // Without its line end, an object that is cut inside a string is recognised as cut.
-    match Members::of_json(object.trim_ascii_end()) {
-        Ok((members, rest)) if !rest.contains(['{', '}', '"', '\0']) && !shows_row(reading, rest) => {
-            Ok(Some((members, Form::Json)))
-        }
-        Ok(_) if is_record() => Err("it is not JSON: the object is followed by the remains of another".to_owned()),
-        Err(error) if error.is_eof() || is_record() => Err(format!("it is not JSON: {error}")),
-        _ => Ok(None),
-    }
-}
-
-/// The text under a wrapper. journald writes a message as an array of bytes if it has control characters, such as colours.
-fn content<'m>(key: &str, member: &Member<'m>) -> Result<Cow<'m, str>, String> {
-    if let ("MESSAGE", Member::Json(raw)) = (key, member)
-        && let Ok(bytes) = serde_json::from_str(raw.get())
-    {
-        return String::from_utf8(bytes).map(Cow::Owned).map_err(|_| "its `MESSAGE` is not UTF-8".to_owned());
-    }
-    Ok(member.text())
-}
-
-/// The position of the first `{` that starts the line or precedes a key.
-fn start_of_object(text: &str) -> Option<usize> {
-    let mut braces = text.match_indices('{').map(|(position, _)| position);
-    braces.find(|position| {
-        *position == 0 || text[position + 1..].trim_start().chars().next().is_none_or(|next| next == '"')
-    })
-}
-
-/// Accepts a line in which no record was found, unless it seems to have one.
-fn ordinary(reading: Reading, text: &str) -> LineRecord {
-    if is_suspect(reading.system, text) || shows_row(reading, text) {
-        Err(format!("it seems to have a record in another form: {EXPECTED}").into())
-    } else {
-        Ok(None)
-    }
-}
-
-fn is_quote(character: char) -> bool {
-    matches!(character, '"' | '\'' | '\\')
-}
-
-fn is_letter(character: char) -> bool {
-    character.is_alphanumeric() || character == '_'
-}
-
-/// Returns true if a text gives both the key and a state of one entity, as in `id=1 state=Paid`, in any notation.
-/// One of them alone is common in other messages.
-fn shows_row(reading: Reading, text: &str) -> bool {
-    let Reading { system, mapping, .. } = reading;
-    let named = |name: &str| mapping.column(name).and_then(|path| path.rsplit('.').next()).filter(|it| !it.is_empty());
-
-    let pairs = text.match_indices([':', '=']).map(|(position, _)| {
-        let name = text[..position].trim_end().trim_end_matches(is_quote).rsplit(|own| !is_letter(own)).next();
-        let rest = text[position + 1..].trim_start_matches(|own| is_quote(own) || own == ' ');
-        let word = rest.split(|own| !is_letter(own) && own != '-').next();
-        (name.unwrap_or_default(), word.unwrap_or_default())
-    });
-    system.entities.iter().any(|entity| {
-        let is_state = |(name, word): (&str, &str)| {
-            let columns = [Some("state"), Some("status"), named("state"), table::state_column(entity)];
-            columns.into_iter().flatten().any(|it| is_same_name(name, it)) && reading.state(entity, word).is_some()
-        };
-        let is_key = |(name, _): (&str, &str)| {
-            let key = &entity.key;
-            let declared = [key.wire.as_str(), key.name.as_str()];
-            let mut columns =
-                declared.into_iter().chain(declared.into_iter().filter_map(named)).chain(table::column(key));
-            columns.any(|it| is_same_name(name, it))
-        };
-        pairs.clone().any(is_state) && pairs.clone().any(is_key)
-    })
-}
-
-/// Returns true if a text has parts of a record, or shows that output was lost.
-fn is_suspect(system: &System, text: &str) -> bool {
-    let is_member = |(colon, _): (usize, &str)| {
-        let quoted = text[..colon].trim_end();
-        let unquoted = quoted.trim_end_matches(is_quote);
-        let (before, key) = unquoted.split_at(unquoted.trim_end_matches(is_letter).len());
-        if quoted.len() == unquoted.len() && !before.trim_end().ends_with('{') {
-            return false;
-        }
-        let value = text[colon + 1..].trim_start().trim_start_matches(is_quote);
-        let word = value.split(|own| !is_letter(own)).next().unwrap_or_default();
-        let mut states = system.entities.iter().flat_map(|entity| &entity.states);
-        let mut records =
-            ["row", "command", "reply"].into_iter().chain(system.commands.iter().map(|own| own.name.as_str()));
-        is_same_name(key, "deleted")
-            || (value.starts_with('{') && records.any(|name| is_same_name(key, name)))
-            || (is_same_name(key, "state") && states.any(|state| is_same_name(word, &state.wire)))
-    };
-    let has_lost_start = || {
-        text.trim_end().ends_with('}')
-            && !text.starts_with('{')
-            && text.matches('}').count() > text.matches('{').count()
-    };
-    text.contains('\0') || has_lost_start() || text.match_indices(':').any(is_member)
 }

@@ -26,7 +26,7 @@ impl<R: BufRead> Read for Expanded<R> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         let count = self.decoder.read(buffer).map_err(|error| match error.kind() {
             io::ErrorKind::UnexpectedEof | io::ErrorKind::InvalidInput | io::ErrorKind::InvalidData => {
-                io::Error::other(format!("its gzip data is cut or damaged: {error}"))
+                io::Error::new(error.kind(), format!("its gzip data is cut or damaged: {error}"))
             }
             _ => error,
         })?;

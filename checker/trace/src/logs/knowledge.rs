@@ -2,11 +2,13 @@
 
 use super::index::{IndexPlans, Indexes, Meter};
 use super::symbolic::{Evaluator, Possibility, RowRef, Variables};
+use selvedge_engine::support::fast_map::Map;
 use selvedge_spec::interpret::{Row, Value, World};
 use selvedge_spec::ir::{EntityId, StateId, System};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::rc::Rc;
+use std::sync::Arc;
 
 /// The greatest number of possible contents of a row. With more, the row is unknown.
 const MOST_POSSIBILITIES: usize = 64;
@@ -19,7 +21,7 @@ pub(super) type Moves = BTreeMap<(EntityId, Option<StateId>, Option<StateId>), u
 
 #[derive(Clone)]
 pub(super) struct Knowledge<'a> {
-    /// The rows whose whole content is known.
+    /// The rows whose whole content is known, apart from the [parked](Self::focus) ones.
     pub(super) world: World,
     entities: Vec<EntityKnowledge>,
     pub(super) indexes: Indexes<'a>,
@@ -39,6 +41,8 @@ struct EntityKnowledge {
     /// True if a key that is listed nowhere is unknown. Otherwise it is absent.
     is_open: bool,
     absent: BTreeSet<Value>,
+    /// Known rows that the current line cannot read. They are only looked up and counted.
+    parked: Map<Value, Arc<Row>>,
     partial: BTreeMap<Value, Rc<[Possibility]>>,
     /// The `uid` with which a row was observed last.
     uids: BTreeMap<Value, Rc<str>>,
@@ -47,7 +51,7 @@ struct EntityKnowledge {
 impl EntityKnowledge {
     /// `known` is the row with this key among those whose whole content is known.
     fn row<'r>(&'r self, key: &Value, known: Option<&'r Row>) -> RowRef<'r> {
-        match (known, self.partial.get(key)) {
+        match (known.or_else(|| self.parked.get(key).map(Arc::as_ref)), self.partial.get(key)) {
             (Some(row), _) => RowRef::Known(row),
             (_, Some(possibilities)) => only(possibilities),
             _ if self.is_open && !self.absent.contains(key) => RowRef::Unknown,
@@ -69,6 +73,27 @@ impl<'a> Knowledge<'a> {
             indexes: Indexes::new(plans),
             moves: Moves::new(),
         }
+    }
+
+    /// Leaves only one row in `world`, for a system in which no row depends on another. In a long history, searching the
+    /// ordered rows would take half of the time.
+    pub(super) fn focus(&mut self, entity: EntityId, key: &Value) {
+        let last = self.world.shared_rows().next().map(|(own, row)| (own, Arc::clone(row)));
+        if let Some((own, row)) = last {
+            if own == entity && row.key == *key {
+                return;
+            }
+            self.world.remove(own, &row.key);
+            self.entities[own.0].parked.insert(row.key.clone(), row);
+        }
+
+        if let Some(row) = self.entities[entity.0].parked.remove(key) {
+            self.world.put_shared(entity, row);
+        }
+    }
+
+    fn known_rows(&self, entity: EntityId) -> impl Iterator<Item = &Row> {
+        self.world.rows(entity).chain(self.entities[entity.0].parked.values().map(Arc::as_ref))
     }
 
     /// Returns true if rows of the entity may exist that are listed nowhere.
@@ -123,17 +148,18 @@ impl<'a> Knowledge<'a> {
     pub(super) fn rows(&self, entity: EntityId) -> impl Iterator<Item = RowRef<'_>> {
         let own = &self.entities[entity.0];
         let partial = own.partial.values().map(|possibilities| only(possibilities));
-        self.world.rows(entity).map(RowRef::Known).chain(partial).chain(own.is_open.then_some(RowRef::Unknown))
+        self.known_rows(entity).map(RowRef::Known).chain(partial).chain(own.is_open.then_some(RowRef::Unknown))
     }
 
     /// The keys of the rows that are known or partly known.
     pub(super) fn keys(&self, entity: EntityId) -> impl Iterator<Item = &Value> {
-        self.world.rows(entity).map(|row| &row.key).chain(self.entities[entity.0].partial.keys())
+        self.known_rows(entity).map(|row| &row.key).chain(self.entities[entity.0].partial.keys())
     }
 
     /// The number of [`keys`](Self::keys).
     pub(super) fn listed(&self, entity: EntityId) -> usize {
-        self.world.rows(entity).len() + self.entities[entity.0].partial.len()
+        let own = &self.entities[entity.0];
+        self.world.rows(entity).len() + own.parked.len() + own.partial.len()
     }
 
     pub(super) fn size(&self) -> usize {

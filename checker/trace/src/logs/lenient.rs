@@ -47,7 +47,11 @@ impl<'a> Reading<'a> {
     }
 
     pub(super) fn instant(self, json: &Json) -> Result<jiff::Timestamp, String> {
-        spelling::instant(&text_of(json), self.zone, self.mapping.date_order)
+        self.instant_of_text(&text_of(json))
+    }
+
+    pub(super) fn instant_of_text(self, text: &str) -> Result<jiff::Timestamp, String> {
+        spelling::instant(text, self.zone, self.mapping.date_order)
     }
 
     /// The position of the declared name for which a text stands: by the user's word, exactly, as a table stores it,
@@ -158,9 +162,12 @@ impl PassedOver {
 
     pub(super) fn row(&mut self, reading: Reading, entity: &Entity, json: &mut Json) -> Converted {
         self.object(reading, &entity.fields.iter().chain([&entity.key]), Some("state"), json)?;
-        let states = entity.states.iter().map(|state| state.wire.as_str());
-        self.name(reading, json.get_mut("state"), &states, stored_states(entity));
+        self.state(reading, entity, json.get_mut("state"));
         Ok(())
+    }
+
+    pub(super) fn state(&mut self, reading: Reading, entity: &Entity, json: Option<&mut Json>) {
+        self.name(reading, json, &entity.states.iter().map(|state| state.wire.as_str()), stored_states(entity));
     }
 
     pub(super) fn command(&mut self, reading: Reading, json: &mut Json) -> Converted {

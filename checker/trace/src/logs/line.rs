@@ -4,7 +4,7 @@ use super::symbolic::Window;
 use selvedge_engine::rules::facts::contradiction;
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{Input, Row, Value};
-use selvedge_spec::ir::{CommandId, EntityId, System};
+use selvedge_spec::ir::{CommandId, EntityId, StateId, System};
 use std::rc::Rc;
 
 /// A row, by its entity and its key.
@@ -17,6 +17,8 @@ const LEAST_LAG: i64 = 60_000;
 pub(super) struct LogLine {
     pub(super) number: u64,
     pub(super) record: LogRecord,
+    /// What the line says of its row before the change.
+    pub(super) before: Option<Before>,
     pub(super) at: Option<jiff::Timestamp>,
     /// The milliseconds by which `at` may be later than the step.
     pub(super) lag: i64,
@@ -30,7 +32,16 @@ pub(super) struct LogLine {
 
 impl LogLine {
     pub(super) fn new(number: u64, record: LogRecord) -> Self {
-        Self { number, record, at: None, lag: 0, may_be_count: false, window: Window::default(), waited_until: None }
+        Self {
+            number,
+            record,
+            before: None,
+            at: None,
+            lag: 0,
+            may_be_count: false,
+            window: Window::default(),
+            waited_until: None,
+        }
     }
 
     /// Returns true if the timestamps show that the step of this line came after that of another line of its row.
@@ -38,6 +49,14 @@ impl LogLine {
         let gap = self.at.zip(other.at).map(|(own, other)| own.as_millisecond() - other.as_millisecond());
         gap.is_some_and(|gap| gap > self.lag.max(LEAST_LAG)) && self.record.row(system) == other.record.row(system)
     }
+}
+
+/// The content of the column that `--before` names.
+pub(super) enum Before {
+    /// That is so for a creation, but some sources also leave it empty for a change.
+    Empty,
+    State(StateId),
+    Row(Box<Row>),
 }
 
 /// The content of a line.

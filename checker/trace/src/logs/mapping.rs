@@ -1,10 +1,12 @@
 //! What the user says about a log: which column is what, what its values mean, and which lines count.
 
 use super::members::{Member, Members};
+use super::selection::Condition;
 use super::spelling::{DateOrder, is_field, is_same_name};
 use jiff::tz::TimeZone;
 use selvedge_spec::ir::{Field, System, TypeKind};
 use selvedge_spec::names::nearest;
+use selvedge_spec::storage::record_fields;
 use std::borrow::Cow;
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -25,8 +27,14 @@ pub struct Mapping {
     pub columns: Vec<Pair>,
     /// Declared names, each with a text that stands for it.
     pub values: Vec<Pair>,
-    /// Columns with a value that selects a line, or, after `!`, that excludes it.
-    pub conditions: Vec<Pair>,
+    /// The conditions that select lines.
+    pub conditions: Vec<Condition>,
+    /// The column with the state or the row before the change.
+    pub before: Option<String>,
+    /// Columns with a text that marks a deletion.
+    pub deletions: Vec<Pair>,
+    /// True if the last line is the oldest.
+    pub is_newest_first: bool,
     /// True if no command without a reply was rejected.
     pub has_only_successes: bool,
     /// The milliseconds by which `at` may be later than the step.
@@ -68,7 +76,11 @@ impl Mapping {
             }
         }
 
-        let keys = LINE_KEYS.into_iter().chain(["state"]).map(|key| (key, key));
+        let parts = fields(system).flat_map(|field| {
+            record_fields(system, &field.ty).iter().map(move |part| format!("{}.{}", field.name, part.name))
+        });
+        let parts: Vec<_> = parts.collect();
+        let keys = LINE_KEYS.into_iter().chain(["state"]).chain(parts.iter().map(String::as_str)).map(|key| (key, key));
         let columns: Vec<_> = keys.chain(fields(system).map(|field| (field.name.as_str(), &*field.wire))).collect();
         for (index, pair) in self.columns.iter().enumerate() {
             find(&columns, pair, "--column", "key, field or input")?;
@@ -94,7 +106,11 @@ impl Mapping {
 
     /// Returns true if no option renames or selects anything.
     pub(super) fn takes_lines_as_they_are(&self) -> bool {
-        self.values.is_empty() && self.columns.is_empty() && self.conditions.is_empty()
+        self.values.is_empty()
+            && self.columns.is_empty()
+            && self.conditions.is_empty()
+            && self.before.is_none()
+            && self.deletions.is_empty()
     }
 
     /// The column that the user has named for a declared name.
@@ -103,7 +119,9 @@ impl Mapping {
     }
 
     pub(super) fn names_column_of(&self, field: &Field) -> bool {
-        self.columns.iter().any(|pair| is_field(&pair.name, field))
+        self.columns
+            .iter()
+            .any(|pair| pair.name.split('.').take(1).chain([&*pair.name]).any(|name| is_field(name, field)))
     }
 
     /// The one among the declared names for which a text stands, according to the user.
@@ -114,13 +132,19 @@ impl Mapping {
         declared.find(|name| self.values.iter().any(|pair| pair.text == text && pair.name == *name))
     }
 
-    /// Returns true if a line has one of the wanted values in each column that has some, and no excluded one.
-    pub(super) fn selects(&self, members: &Members) -> bool {
-        let has = |column: &str, text: &str| members.at_path(column).is_some_and(|member| member.text() == text);
-        self.conditions.iter().all(|condition| match condition.name.strip_suffix('!') {
-            Some(column) => !has(column, &condition.text),
-            None => self.conditions.iter().any(|other| other.name == condition.name && has(&other.name, &other.text)),
+    /// Returns true if a line has a mark of a deletion. The empty text stands for an absent value.
+    pub(super) fn marks_deletion(&self, members: &Members) -> bool {
+        self.deletions.iter().any(|Pair { name, text }| {
+            members.at_path(name).is_some_and(|member| member.text() == *text || text.is_empty() && member.is_null())
         })
+    }
+
+    /// Returns true if an option reads a column, or a part of it.
+    pub(super) fn mentions(&self, column: &str) -> bool {
+        let named = self.columns.iter().map(|pair| &pair.text).chain(&self.before);
+        let tested = self.conditions.iter().map(|it| &it.column).chain(self.deletions.iter().map(|pair| &pair.name));
+        let paths = named.chain(tested).flat_map(|text| text.split('+').chain([text.as_str()]));
+        paths.flat_map(|path| path.split('.').take(1).chain([path])).any(|name| is_same_name(name, column))
     }
 
     /// Describes each named column that no line has had. A slip in its name would hide the values of the right one.
@@ -143,7 +167,7 @@ impl Mapping {
         let pairs = || self.columns.iter().filter(|pair| !is_within_row || !is_line_key(&pair.name));
 
         let found = pairs().filter(|pair| !pair.text.is_empty());
-        let found = found.filter_map(|pair| Some((Cow::Borrowed(&*pair.name), members.at_path(&pair.text)?)));
+        let found = found.filter_map(|pair| Some((Cow::Borrowed(&*pair.name), members.joined(&pair.text)?)));
         let found: Vec<(Cow<str>, Member)> = found.collect();
         let mut known = self.found.borrow_mut();
         for (name, _) in &found {
@@ -167,7 +191,7 @@ pub(super) fn is_line_key(key: &str) -> bool {
 }
 
 /// The keys and fields of all entities, and the inputs of all commands.
-fn fields(system: &System) -> impl Iterator<Item = &Field> {
+pub(super) fn fields(system: &System) -> impl Iterator<Item = &Field> {
     let of_rows = system.entities.iter().flat_map(|entity| entity.fields.iter().chain([&entity.key]));
     of_rows.chain(system.commands.iter().flat_map(|command| &command.inputs))
 }

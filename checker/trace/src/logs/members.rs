@@ -95,6 +95,19 @@ impl<'a> Members<'a> {
         }
     }
 
+    /// The same, or for several paths with `+` between them their texts with `/` between them.
+    pub(super) fn joined(&self, paths: &str) -> Option<Member<'a>> {
+        let whole = self.at_path(paths);
+        if whole.is_some() || !paths.contains('+') {
+            return whole;
+        }
+
+        // Different parts must give different texts.
+        let parts =
+            paths.split('+').map(|path| Some(self.at_path(path)?.text().replace('%', "%25").replace('/', "%2F")));
+        Some(Member::Cell(parts.collect::<Option<Vec<_>>>()?.join("/").into(), Quotes::None))
+    }
+
     /// Removes the value under a key.
     pub(super) fn take(&mut self, key: &str) -> Option<Member<'a>> {
         let position = self.0.iter().position(|(own, _)| is_same_name(own, key))?;

@@ -1,24 +1,27 @@
 //! Checks the log of a running system: is there a run of the declaration that explains it?
 //!
 //! ```text
-//! gzip -> records -> members (keys and values, from JSON, logfmt or csv) -> mapping, table (which column is what)
-//!         -> envelope -> parse -> line (a command and its reply, or an observed row)
+//! gzip -> records -> members (keys and values, from JSON, logfmt or csv) -> mapping, table, columns (which is what)
+//!         -> selection, forms, envelope -> parse -> line (a command and its reply, or an observed row)
 //!         -> search, order (the possible explanations so far) -> track (knowledge of the rows)
 //!                explain, whole_step (steps that lead to a row) -> symbolic
 //!                judge (the declared rules) -> index
 //!         -> chronology, timeline, messages (instants that go back, timers and deliveries)
-//!         -> claims (a finding for the lines and for each rule), summary, advice -> render
+//!         -> claims, evidence (a finding for the lines and for each rule), summary, advice -> render
 //! ```
 //!
-//! The log is read line by line. Memory holds the current rows, not the lines.
+//! The log is read line by line. Memory holds the current rows, not the lines, unless the newest comes first.
 
 mod advice;
 mod chronology;
 mod claims;
+mod columns;
 mod csv;
 mod envelope;
+mod evidence;
 mod explain;
 pub(crate) mod follow;
+mod forms;
 mod gzip;
 mod index;
 mod judge;
@@ -36,6 +39,7 @@ pub(crate) mod reader;
 mod records;
 pub(crate) mod render;
 mod search;
+pub(crate) mod selection;
 pub(crate) mod spelling;
 mod standing;
 pub(crate) mod summary;
@@ -61,7 +65,7 @@ use selvedge_engine::verdict::Verdict;
 use selvedge_spec::ir::System;
 use serde::Serialize;
 use std::io::{self, BufRead};
-use summary::LogSummary;
+use summary::{FindingClass, LogSummary};
 use why::Deviation;
 
 /// The number of problems reported in full; further ones are counted.
@@ -183,6 +187,19 @@ impl Traced {
     #[must_use]
     pub fn is_of_another_system(&self) -> bool {
         self.read == 0 && self.lines > 0
+    }
+
+    /// Takes back the unexplained lines of a log that was read from its end.
+    fn withdraw_unexplained(&mut self) {
+        self.unexplained = None;
+        self.further = 0;
+        self.further_unexplained.clear();
+
+        let summary = &mut self.summary;
+        summary.kinds.retain(|kind| kind.example.finding != FindingClass::Unexplained);
+        summary.findings.iter_mut().for_each(|all| all.retain(|it| it.finding != FindingClass::Unexplained));
+        summary.deviating_rows = 0;
+        summary.deviating_lines = 0;
     }
 
     fn add(&mut self, finding: LogFinding) {

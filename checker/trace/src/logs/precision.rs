@@ -2,7 +2,7 @@
 //! computation can have written is rounded down, as `now` is. One that an input can have set stays exact.
 
 use super::line::LogRecord;
-use selvedge_spec::interpret::Value;
+use selvedge_spec::interpret::{Row, Value};
 use selvedge_spec::ir::{Effect, EntityId, Root, Slot, Step, System, Type, ValueExpr};
 use std::collections::BTreeSet;
 
@@ -57,7 +57,7 @@ impl ComputedInstants {
         match record {
             LogRecord::Row(seen) => {
                 if let Some(row) = &mut seen.row {
-                    self.round_fields(Owner::Entity(seen.entity.0), &mut row.fields);
+                    self.round_row(seen.entity, row);
                 }
             }
             LogRecord::Command(exchange) => {
@@ -72,6 +72,10 @@ impl ComputedInstants {
             }
             LogRecord::Unreadable(_) => {}
         }
+    }
+
+    pub(super) fn round_row(&self, entity: EntityId, row: &mut Row) {
+        self.round_fields(Owner::Entity(entity.0), &mut row.fields);
     }
 
     fn round_fields(&self, owner: Owner, values: &mut [Option<Value>]) {

@@ -1,6 +1,8 @@
 //! Splits a log into records: its lines, or the elements of JSON arrays.
 
+use super::csv::{Header, Misquoted};
 use super::gzip::Expanded;
+use std::collections::VecDeque;
 use std::io::{self, BufRead, BufReader, Read};
 
 /// The greatest length of a record in bytes.
@@ -9,8 +11,18 @@ pub(super) const LONGEST: usize = 1 << 20;
 /// The greatest number of lines, without empty ones, among which the header of a CSV file is sought.
 pub(super) const MOST_TITLE_LINES: usize = 10;
 
-/// Tells whether a line is the header of a CSV file. Its second argument is true for the first line.
-type IsHeader<'a> = &'a dyn Fn(&[u8], bool) -> bool;
+/// Reads a line if it is the header of a CSV file. Its second argument is true for the first line.
+type ReadHeader<'a> = &'a dyn Fn(&[u8], bool) -> Option<Header<'a>>;
+
+/// The first bytes of formats that are not read, each with its description.
+const FORMATS: [(&[u8], &str); 6] = [
+    (b"PK\x03\x04", "a zip archive, or a workbook such as xlsx; unpack it, or save it as CSV"),
+    (b"\xd0\xcf\x11\xe0", "a workbook of Excel; save it as CSV"),
+    (b"PAR1\x15", "Parquet; export it as CSV"),
+    (b"SQLite format 3\0", "a database of SQLite; export the table as CSV"),
+    (b"%PDF-", "a PDF document"),
+    (b"BZh91AY", "compressed with bzip2; expand it"),
+];
 
 /// The way in which a record ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -26,20 +38,20 @@ pub(super) enum RecordEnd {
 /// Calls `each` with every record, including empty ones. An empty record stands for each further line of a record.
 pub(super) fn read(
     mut log: impl BufRead,
-    is_header: IsHeader,
+    header_of: ReadHeader,
     each: &mut dyn FnMut(&[u8], RecordEnd),
 ) -> io::Result<()> {
     let mut magic = Vec::new();
     log.by_ref().take(2).read_to_end(&mut magic)?;
     let mut log = magic.as_slice().chain(log);
     if magic == [0x1f, 0x8b] {
-        split(&mut BufReader::new(Expanded::new(log)), is_header, each)
+        split(&mut BufReader::new(Expanded::new(log)), header_of, each)
     } else {
-        split(&mut log, is_header, each)
+        split(&mut log, header_of, each)
     }
 }
 
-fn split(mut log: &mut dyn BufRead, is_header: IsHeader, each: &mut dyn FnMut(&[u8], RecordEnd)) -> io::Result<()> {
+fn split(mut log: &mut dyn BufRead, header_of: ReadHeader, each: &mut dyn FnMut(&[u8], RecordEnd)) -> io::Result<()> {
     let (mut start, mut visible) = beginning(log)?;
     // The first two visible characters tell an array from a line such as `[info] started`.
     while matches!(visible[..], [b'[', b'{' | b']']) {
@@ -48,7 +60,7 @@ fn split(mut log: &mut dyn BufRead, is_header: IsHeader, each: &mut dyn FnMut(&[
         // The line end after an array is no line of its own.
         start = start.trim_ascii_start().to_vec();
     }
-    lines(start.chain(log), is_header, each)
+    lines(start.chain(log), header_of, each)
 }
 
 /// Reads up to the second visible character. Returns all that was read, and the visible characters.
@@ -67,28 +79,34 @@ fn beginning(mut log: &mut dyn BufRead) -> io::Result<(Vec<u8>, Vec<u8>)> {
     Ok((start, visible))
 }
 
-fn lines(mut log: impl BufRead, is_header: IsHeader, each: &mut dyn FnMut(&[u8], RecordEnd)) -> io::Result<()> {
+fn lines(mut log: impl BufRead, header_of: ReadHeader, each: &mut dyn FnMut(&[u8], RecordEnd)) -> io::Result<()> {
     let mut bytes = Vec::new();
-    let mut is_csv = false;
     let mut titles = 0;
 
     loop {
         bytes.clear();
-        let (mut end, further) = next_record(&mut log, &mut bytes, is_csv)?;
+        let (end, further) = next_record(&mut log, &mut bytes)?;
         if bytes.is_empty() {
             return Ok(());
         }
 
-        if !is_csv && titles < MOST_TITLE_LINES && !bytes.trim_ascii().is_empty() {
-            is_csv = is_header(&bytes, titles == 0);
+        if titles == 0
+            && let Some((_, format)) = FORMATS.iter().find(|(start, _)| bytes.starts_with(start))
+        {
+            return Err(io::Error::other(format!("it is {format}")));
+        }
+
+        if titles < MOST_TITLE_LINES && !bytes.trim_ascii().is_empty() {
+            let header = header_of(&bytes, titles == 0);
             let is_whole_file = titles == 0 && end != RecordEnd::Whole && bytes.ends_with(b"\r");
-            if (is_csv || is_whole_file) && bytes.trim_ascii().contains(&b'\r') {
+            if (header.is_some() || is_whole_file) && bytes.trim_ascii().contains(&b'\r') {
                 return Err(io::Error::other(r"its lines end with CR alone; pipe it through `tr '\r' '\n'`"));
             }
 
             titles += 1;
-            if is_csv {
-                end = RecordEnd::Header;
+            if let Some(header) = header {
+                each(&bytes, RecordEnd::Header);
+                return table(&mut log, &header, each);
             }
         }
         each(&bytes, end);
@@ -96,29 +114,93 @@ fn lines(mut log: impl BufRead, is_header: IsHeader, each: &mut dyn FnMut(&[u8],
     }
 }
 
-/// Reads a line, and those that continue it: in an indented object, or in a quoted cell. Returns their number too.
-fn next_record(log: &mut impl BufRead, bytes: &mut Vec<u8>, is_csv: bool) -> io::Result<(RecordEnd, usize)> {
+/// Appends a line to a record.
+fn next_line(log: &mut impl BufRead, bytes: &mut Vec<u8>) -> io::Result<RecordEnd> {
+    let count = log.by_ref().take((LONGEST - bytes.len()) as u64).read_until(b'\n', bytes)?;
+    if count > 0 && bytes.ends_with(b"\n") {
+        Ok(RecordEnd::Whole)
+    } else if bytes.len() == LONGEST {
+        log.skip_until(b'\n').map(|_| RecordEnd::TooLong)
+    } else {
+        Ok(RecordEnd::Cut)
+    }
+}
+
+/// Reads a line, and those that continue it in an indented object. Returns their number too.
+fn next_record(log: &mut impl BufRead, bytes: &mut Vec<u8>) -> io::Result<(RecordEnd, usize)> {
     let mut further = 0;
-    let mut continues = false;
     loop {
         let start = bytes.len();
-        log.by_ref().take((LONGEST - start) as u64).read_until(b'\n', bytes)?;
-        let line = &bytes[start..];
-        if !line.ends_with(b"\n") && bytes.len() == LONGEST {
-            return log.skip_until(b'\n').map(|_| (RecordEnd::TooLong, further));
-        } else if !line.ends_with(b"\n") {
-            return Ok((RecordEnd::Cut, further));
-        }
-        continues = match further {
-            _ if is_csv => line.iter().fold(continues, |is_quoted, byte| is_quoted ^ (*byte == b'"')),
-            0 => line.trim_ascii_end() == b"{",
-            _ => line[0].is_ascii_whitespace(),
-        };
-        if !continues {
-            return Ok((RecordEnd::Whole, further));
+        let end = next_line(log, bytes)?;
+        let continues =
+            || if further == 0 { bytes.trim_ascii_end() == b"{" } else { bytes[start].is_ascii_whitespace() };
+        if end != RecordEnd::Whole || !continues() {
+            return Ok((end, further));
         }
         further += 1;
     }
+}
+
+/// The lines that were read in search of a closing quote.
+type LinesAhead = VecDeque<(Vec<u8>, RecordEnd)>;
+
+/// Calls `each` with every record below the header of a CSV file.
+pub(super) fn table(log: &mut impl BufRead, header: &Header, each: &mut dyn FnMut(&[u8], RecordEnd)) -> io::Result<()> {
+    let mut ahead = LinesAhead::new();
+    let mut bytes = Vec::new();
+    loop {
+        bytes.clear();
+        let mut end = match ahead.pop_front() {
+            Some((line, end)) => {
+                bytes = line;
+                end
+            }
+            None => next_line(log, &mut bytes)?,
+        };
+        if bytes.is_empty() {
+            return Ok(());
+        }
+
+        let mut further = 0;
+        if bytes.contains(&b'"') {
+            further = quoted_lines(log, header, &bytes, &mut ahead)?;
+            for (line, own) in ahead.drain(..further) {
+                bytes.extend(line);
+                end = own;
+            }
+        }
+        each(&bytes, end);
+        (0..further).for_each(|_| each(&[], RecordEnd::Whole));
+    }
+}
+
+/// Counts the further lines over which quoted cells continue a line. That is 0 unless they make one whole record, so a
+/// stray quote harms only its own line.
+fn quoted_lines(log: &mut impl BufRead, header: &Header, first: &[u8], ahead: &mut LinesAhead) -> io::Result<usize> {
+    let Err(Misquoted::Open(mut cells)) = header.count_cells(&String::from_utf8_lossy(first)) else { return Ok(0) };
+    let mut length = first.len();
+    let mut count = 0;
+
+    while cells < header.columns.len() {
+        if count == ahead.len() {
+            let mut line = Vec::new();
+            let end = next_line(log, &mut line)?;
+            ahead.push_back((line, end));
+        }
+        let line = String::from_utf8_lossy(&ahead[count].0);
+        length += line.len();
+        count += 1;
+        if line.is_empty() || length > LONGEST || header.is_record(&line) {
+            break;
+        }
+
+        match header.count_cells(&format!("\"{line}")) {
+            Err(Misquoted::Open(more)) => cells += more,
+            Ok(more) if cells + more == header.columns.len() => return Ok(count),
+            Ok(_) | Err(Misquoted::Partly(_)) => break,
+        }
+    }
+    Ok(0)
 }
 
 /// Reads up to the end of an array. Unlike a JSON parser, it continues after an invalid element.
@@ -175,7 +257,7 @@ mod tests {
             ] {
                 let mut found: Vec<Value> = Vec::new();
                 let log = BufReader::with_capacity(random.usize(1..9), log.as_bytes());
-                read(log, &|_, _| false, &mut |bytes, _| found.extend(serde_json::from_slice(bytes).ok())).unwrap();
+                read(log, &|_, _| None, &mut |bytes, _| found.extend(serde_json::from_slice(bytes).ok())).unwrap();
                 assert_eq!(found, values, "seed {seed}");
             }
         }

@@ -3,10 +3,11 @@
 use super::advice::Advice;
 use super::knowledge::{Knowledge, Moves};
 use super::line::RowId;
+use super::parse::UNDECLARED_STATE;
 use super::symbolic::RowRef;
 use super::{Broken, LogFinding};
 use selvedge_core::internal::sort_by_key;
-use selvedge_engine::support::fast_map::Map;
+use selvedge_engine::support::fast_map::{Map, Set};
 use selvedge_spec::interpret::wire;
 use selvedge_spec::ir::{EntityId, StateId, System};
 use serde::Serialize;
@@ -30,6 +31,9 @@ pub struct LogSummary {
     pub(super) entities: Vec<EntityTotals>,
     #[serde(skip)]
     pub(super) advice: Option<Advice>,
+    /// Remarks on the options, and on what the proposal leaves open.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(super) notes: Vec<String>,
     /// Every finding, if that was asked for.
     #[serde(skip)]
     pub(super) findings: Option<Vec<FindingReport>>,
@@ -120,8 +124,10 @@ pub(super) struct Counter<'a> {
     /// The position of each kind.
     positions: BTreeMap<(FindingClass, Option<EntityId>, String), usize>,
     unchecked_kinds: usize,
-    /// The rows that exist or have deviated, each with the positions of its kinds.
-    rows: Map<RowId, Vec<usize>>,
+    /// The rows that exist or have deviated.
+    rows: Set<RowId>,
+    /// The positions of the kinds of each row that has deviated.
+    deviating: Map<RowId, Vec<usize>>,
     last_deviating_line: u64,
 }
 
@@ -132,22 +138,20 @@ impl<'a> Counter<'a> {
             summary: LogSummary { findings: keeps_findings.then(Vec::new), ..LogSummary::default() },
             positions: BTreeMap::new(),
             unchecked_kinds: 0,
-            rows: Map::default(),
+            rows: Set::default(),
+            deviating: Map::default(),
             last_deviating_line: 0,
         }
     }
 
-    /// Counts a row, unless it is counted already. Returns its kinds.
-    pub(super) fn row(&mut self, row: RowId) -> &mut Vec<usize> {
-        self.rows.entry(row).or_insert_with(|| {
-            self.summary.rows += 1;
-            Vec::new()
-        })
+    /// Counts a row, unless it is counted already.
+    pub(super) fn row(&mut self, row: RowId) {
+        self.summary.rows += u64::from(self.rows.insert(row));
     }
 
     /// Forgets a deleted row, so that memory does not grow with the log. Its key counts again if it is created again.
     pub(super) fn forget(&mut self, row: &RowId) {
-        if self.rows.get(row).is_some_and(Vec::is_empty) {
+        if !self.deviating.contains_key(row) {
             self.rows.remove(row);
         }
     }
@@ -185,7 +189,8 @@ impl<'a> Counter<'a> {
                 }
             }
             LogFinding::Unchecked(line, problem) => {
-                let mut kind = without_numbers(problem);
+                let mut kind =
+                    if problem.contains(UNDECLARED_STATE) { problem.clone() } else { without_numbers(problem) };
                 if !self.positions.contains_key(&(FindingClass::Unchecked, None, kind.clone())) {
                     self.unchecked_kinds += 1;
                     if self.unchecked_kinds > MOST_UNCHECKED_KINDS {
@@ -237,7 +242,9 @@ impl<'a> Counter<'a> {
             self.summary.deviating_lines += u64::from(previous != entry.line);
         }
 
-        if let Some(own) = row.map(|row| self.row(row.clone())).filter(|own| !own.contains(&position)) {
+        row.into_iter().for_each(|row| self.row(row.clone()));
+        let known = row.map(|row| self.deviating.entry(row.clone()).or_default());
+        if let Some(own) = known.filter(|own| !own.contains(&position)) {
             own.push(position);
             let is_first = own.len() == 1;
             self.summary.deviating_rows += u64::from(is_first);
@@ -266,7 +273,8 @@ impl<'a> Counter<'a> {
             }
 
             let unknown = match parts {
-                [all] => self.rows.keys().filter(|(own, key)| *own == id && all.is_unknown(id, key)).count(),
+                [all] if all.knows(id) => 0,
+                [all] => self.rows.iter().filter(|(own, key)| *own == id && all.is_unknown(id, key)).count(),
                 _ => parts.iter().map(|part| part.keys(id).filter(|key| part.is_unknown(id, key)).count()).sum(),
             };
 

@@ -3,6 +3,7 @@
 use super::members::{Member, Members};
 use super::spelling::{is_field, is_same_name};
 use selvedge_spec::ir::{Entity, Field, SqlType, System, TypeKind};
+use selvedge_spec::storage::record_fields;
 use serde_json::{Map, Value as Json};
 
 pub(super) fn state_column(entity: &Entity) -> Option<&str> {
@@ -50,6 +51,10 @@ pub(super) fn rename<'a>(entity: &'a Entity, members: &mut Members<'a>, is_named
 pub(super) fn take_record(system: &System, field: &Field, members: &mut Members) -> Result<Option<Json>, String> {
     let Some(columns) = part_columns(system, field, members) else { return Ok(None) };
     let cells: Vec<_> = columns.iter().filter_map(|(part, name)| Some((*part, members.take(name)?))).collect();
+    if columns.iter().all(|(_, name)| name.contains('.')) {
+        // A history table can have an `id` of its own.
+        members.0.retain(|(key, _)| !is_field(key, field));
+    }
     if field.optional && cells.iter().all(|(_, cell)| cell.is_null()) {
         return Ok(Some(Json::Null));
     }
@@ -63,15 +68,21 @@ pub(super) fn take_record(system: &System, field: &Field, members: &mut Members)
 
 /// The fields of such a record with their columns, if the line has them all.
 fn part_columns<'s>(system: &'s System, field: &'s Field, members: &Members) -> Option<Vec<(&'s Field, String)>> {
-    let mapping = field.column.as_ref().filter(|mapping| !mapping.parts.is_empty())?;
     let TypeKind::Record(parts) = system.underlying_kind(&field.ty)? else { return None };
+    let is_complete = |names: &[String]| !names.is_empty() && names.iter().all(|name| members.get(name).is_some());
 
+    let mut names = stored_parts(system, field);
+    if !is_complete(&names) && members.0.iter().any(|(key, _)| key.contains('.')) {
+        names = parts.iter().map(|part| format!("{}.{}", field.name, part.name)).collect();
+    }
+    if is_complete(&names) { Some(parts.iter().zip(names).collect()) } else { None }
+}
+
+/// The columns of a record that a table stores field by field.
+pub(super) fn stored_parts(system: &System, field: &Field) -> Vec<String> {
     let prefix = column(field).unwrap_or(field.name.as_str());
-    let columns = parts.iter().zip(&mapping.parts).map(|(part, own)| {
-        let name = own.name.clone().unwrap_or_else(|| format!("{prefix}_{}", part.name));
-        members.get(&name).map(|_| (part, name))
-    });
-    columns.collect()
+    let parts = record_fields(system, &field.ty).iter().zip(field.column.iter().flat_map(|mapping| &mapping.parts));
+    parts.map(|(part, own)| own.name.clone().unwrap_or_else(|| format!("{prefix}_{}", part.name))).collect()
 }
 
 /// Returns true if the column of a field has instants without a time zone, which the mapping takes as UTC.

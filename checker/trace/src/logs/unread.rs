@@ -6,7 +6,7 @@ use selvedge_spec::ir::{Entity, StateId, System};
 use serde_json::Value as Json;
 
 /// The keys under which a feed of changes or a history table has the result of a change.
-const RESULTS: [&str; 8] =
+pub(super) const RESULTS: [&str; 8] =
     ["after", "new", "new_state", "new_status", "next_state", "next_status", "to_state", "to_status"];
 
 /// The key and the text of the first member that is an object with an outcome.

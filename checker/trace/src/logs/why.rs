@@ -150,6 +150,19 @@ pub(super) fn no_step(explainer: &Explainer, knowledge: &Knowledge, seen: &Obser
     deviation.with_fields(system, &fields)
 }
 
+/// The reason for a change that begins elsewhere than the one before it has ended.
+pub(super) fn other_start(system: &System, seen: &Observation, states: [Option<StateId>; 2]) -> Deviation {
+    let [left, claimed] = states.map(|state| state_name(system, seen.entity, state));
+    let detail = match states {
+        [None, _] => "; if the log begins after its creation, add `--midway`",
+        _ if left == claimed => " with other fields",
+        _ => "",
+    };
+
+    let found = format!("the line says that it was {claimed}, but the earlier lines leave it {left}{detail}");
+    Deviation::new(system, (seen.entity, &seen.key), format!("{left}, and then a change from {claimed}"), found)
+}
+
 /// The fields that a row lacks, although every row in its state has them.
 fn lacking_fields(system: &System, seen: &Observation) -> Vec<usize> {
     let Some(row) = &seen.row else { return Vec::new() };

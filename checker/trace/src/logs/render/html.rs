@@ -13,6 +13,9 @@ use std::fmt::Write as _;
 
 const STYLE: &str = include_str!("style.css");
 
+/// The pixels of the widest drawing that a page shows at nine tenths of its size.
+const WIDEST: u64 = 1_290;
+
 /// A page with the lifecycles and their counts.
 #[must_use]
 #[inline]
@@ -79,6 +82,8 @@ fn lifecycle(out: &mut String, system: &System, id: EntityId, totals: &EntityTot
         }
     }
 
+    let most = counts.iter().copied().max().unwrap_or(0);
+
     // Only changes of state are counted.
     for (edge, count) in edges.iter_mut().zip(counts).filter(|(edge, _)| edge.from != edge.to) {
         edge.step = edge.step.take().map(|name| format!("{name} × {}", grouped(count)));
@@ -97,8 +102,36 @@ fn lifecycle(out: &mut String, system: &System, id: EntityId, totals: &EntityTot
         out,
         "<h2>{}</h2>\n<p class=\"count\">Each arrow says how often a row took it, and each state how many rows end there.{unknown}</p>\n{}",
         xml(&totals.entity),
-        diagram.figure(&format!("e{}", id.0), &marks)
+        figure(&diagram.figure(&format!("e{}", id.0), &marks), most)
     );
+}
+
+/// Gives each arrow a width by the count in its label, and chooses a drawing whose labels stay legible.
+#[inline]
+fn figure(drawings: &str, most: u64) -> String {
+    const EDGE: &str = "<g class=\"edge\"";
+    let number_after = |text: &str, mark: &str| {
+        let digits = text.split_once(mark)?.1.chars().filter(|own| *own != ',').take_while(char::is_ascii_digit);
+        digits.collect::<String>().parse::<u64>().ok()
+    };
+
+    let width = number_after(drawings, "lifecycle across\" width=\"").unwrap_or(0);
+    let class = if width > WIDEST { "drawing listed" } else { "drawing" };
+    let mut parts = drawings.split(EDGE);
+    let mut out = format!("<div class=\"{class}\" style=\"--across: {width}px\">{}", parts.next().unwrap_or_default());
+
+    for edge in parts {
+        // By the root, a rare arrow still differs from one that no row took.
+        let tenths = match number_after(edge, " × ") {
+            Some(0) => 5,
+            count => 10 + (count.unwrap_or(0).saturating_mul(2_500) / most.max(1)).isqrt(),
+        };
+        let _ = write!(out, "{EDGE} style=\"--arrow: {}.{}px\"{edge}", tenths / 10, tenths % 10);
+    }
+    // The tip has to be wider than the widest arrow.
+    out.replace("refX=\"9.5\"", "refX=\"6\"")
+        .replace("markerWidth=\"9\" markerHeight=\"7.2\"", "markerWidth=\"15\" markerHeight=\"12\"")
+        + "</div>"
 }
 
 /// The node of a state, or that of an absent row, which is added if the diagram lacks it.
@@ -159,6 +192,9 @@ fn checks(out: &mut String, traced: &Traced) {
 
     if let Some(advice) = traced.summary.advice.as_ref().filter(|advice| !advice.options.is_empty()) {
         let _ = writeln!(out, "<p>These options probably fit: <code>{}</code></p>", xml(&advice.options.join(" ")));
+    }
+    for note in &traced.summary.notes {
+        let _ = writeln!(out, "<p>{}</p>", prose(note));
     }
     out.push_str("</section>\n");
 }

@@ -62,6 +62,9 @@ pub fn text(traced: &Traced, system: &str, log: &str) -> String {
     if let Some(advice) = &traced.summary.advice {
         proposal(&mut out, advice, traced.read == 0);
     }
+    for note in &traced.summary.notes {
+        let _ = writeln!(out, "  {note}");
+    }
 
     last_states(&mut out, &traced.summary);
     let _ = write!(out, "  {lines}, {} valid", grouped(traced.read));

@@ -1,5 +1,6 @@
 //! Tracks the rows of a system along its log, and checks whether the next line fits them.
 
+mod before;
 mod commands;
 mod replies;
 mod rows;
@@ -45,10 +46,14 @@ pub(super) struct TraceSetup<'a> {
     pub(super) searched: Searched,
     /// True if rows may have changed since their last line, or are tracked elsewhere.
     ignores_others: bool,
+    /// True if the lines are in order, and nothing reads another row than that of the line.
+    reads_one_row: bool,
     /// The number of the first line with a command.
     pub(super) first_command: Cell<u64>,
     /// True if a search of each row has met a line that could not be read and may belong to any row.
     pub(super) has_lost_line: Cell<bool>,
+    /// True if a row was taken to be created, because its first change begins in an initial state.
+    pub(super) lacks_creations: Cell<bool>,
 }
 
 impl<'a> TraceSetup<'a> {
@@ -67,8 +72,14 @@ impl<'a> TraceSetup<'a> {
             options,
             searched,
             ignores_others: searched == Searched::EachRow || options.hides_steps(),
+            reads_one_row: options.reordered == 0
+                && !explainer.relates.contains(&true)
+                && judge.relating().next().is_none()
+                && !judge.reads_clock()
+                && explainer.system.commands.iter().all(|command| command.due.is_none() && command.from.is_none()),
             first_command: u64::MAX.into(),
             has_lost_line: false.into(),
+            lacks_creations: false.into(),
         }
     }
 
@@ -89,7 +100,9 @@ impl<'a> TraceSetup<'a> {
 
     /// The greatest number of steps that may lead to the row of this line.
     pub(super) fn most_steps(&self, line: u64) -> u32 {
-        self.options.coalesced.unwrap_or(u32::from(line < self.first_command.get()))
+        // Lines that are taken in order may have falling numbers.
+        let first = self.first_command.get();
+        self.options.coalesced.unwrap_or(u32::from(first == u64::MAX || self.options.reordered > 0 && line < first))
     }
 }
 
@@ -110,7 +123,7 @@ pub(super) struct Tracker<'a> {
     /// The lines of a step that changes further rows. `knowledge` is the world before that step.
     shown: Vec<Observation>,
     /// First observations since the last step. They may belong to the next step, so they are unknown before it. Each
-    /// comes with the number of its line, or with 0 if the lines are not in order.
+    /// comes with the position of its line, or with 0 if the lines are not in order.
     sighted: BTreeMap<(EntityId, Value), (u64, Observation)>,
     transactions: Transactions,
     /// An instant until which the rows were as they are before the current line.
@@ -119,6 +132,10 @@ pub(super) struct Tracker<'a> {
     pub(super) rejected_line: Option<u64>,
     /// The number of the current line.
     pub(super) line: u64,
+    /// The number of lines that were checked.
+    position: u64,
+    /// True if a line with an empty `--before` has created a row.
+    shows_creations: bool,
     /// The rules that this explanation breaks and that are not reported yet.
     pub(super) breaches: BTreeMap<usize, Breach>,
     /// The first rule that this explanation breaks, with the line. Hazards do not count.
@@ -138,6 +155,8 @@ impl<'a> Tracker<'a> {
             waited_until: None,
             rejected_line: None,
             line: 0,
+            position: 0,
+            shows_creations: false,
             breaches: BTreeMap::new(),
             first_breach: None,
             undecided: None,
@@ -156,13 +175,27 @@ impl<'a> Tracker<'a> {
     /// Checks a line, and updates the rows if it is explained. With `may_branch`, a command of unknown effect is ambiguous.
     pub(super) fn check_line(&mut self, line: &LogLine, may_branch: bool) -> LineResult<'a> {
         self.line = line.number;
+        self.position += 1;
         self.setup.set_clock(line);
+        if self.setup.reads_one_row
+            && let Some((entity, key)) = line.record.row(self.setup.system)
+        {
+            self.knowledge.focus(entity, key);
+        }
         self.knowledge.refresh(self.setup.system, self.setup.guard_indexes.clone(), &Meter::new(usize::MAX));
         self.waited_until = line.waited_until.filter(|_| self.setup.shows_each_step(line.number));
         self.leave_transaction(&line.record);
 
         match &line.record {
-            LogRecord::Row(seen) => self.observe(seen),
+            LogRecord::Row(seen) => {
+                if let Some(before) = &line.before {
+                    if self.broken_chain(seen, before).is_some() {
+                        return LineResult::Unexplained;
+                    }
+                    self.begin_with(seen, before);
+                }
+                self.observe(seen)
+            }
             LogRecord::Unreadable(row) => {
                 self.lose_track(row.as_ref());
                 LineResult::Explained
@@ -190,6 +223,12 @@ impl<'a> Tracker<'a> {
     pub(super) fn why(&self, line: &LogLine) -> Option<Deviation> {
         self.setup.set_clock(line);
         let (explainer, most) = (self.setup.explainer, self.setup.most_steps(line.number));
+        if let (LogRecord::Row(seen), Some(before)) = (&line.record, &line.before)
+            && let Some(states) = self.broken_chain(seen, before)
+        {
+            return Some(why::other_start(self.setup.system, seen, states));
+        }
+
         Some(match (self.shown.first(), &line.record) {
             (_, LogRecord::Unreadable(_)) => return None,
             (Some(first), _) => why::unfinished_step(explainer, &self.knowledge, first),

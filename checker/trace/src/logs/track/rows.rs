@@ -48,7 +48,7 @@ impl<'a> Tracker<'a> {
         }
         self.judge_row(seen);
         if is_grouped && !is_known {
-            let position = if setup.options.reordered == 0 { self.line } else { 0 };
+            let position = if setup.options.reordered == 0 { self.position } else { 0 };
             self.sighted.insert((entity, key.clone()), (position, seen.clone()));
         } else {
             self.store(seen.clone());

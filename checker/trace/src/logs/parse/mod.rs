@@ -1,20 +1,25 @@
 //! Decodes the members of a line: a command with its reply, an observed row, or a deletion.
 
+mod commands;
+mod rows;
+
 use super::lenient::{PassedOver, Reading};
 use super::line::{Exchange, LogRecord, Observation, RowId};
 use super::mapping::LINE_KEYS;
-use super::members::{Member, Members, Quotes, parsed};
+use super::members::{Member, Members};
 use super::spelling::{is_field, is_same_name};
 use super::{table, unread};
 use selvedge_spec::interpret::wire::{self, Reply, WireError};
 use selvedge_spec::interpret::{Input, Row, Value};
-use selvedge_spec::ir::{Command, CommandId, EntityId, Field};
-use selvedge_spec::names::nearest;
+use selvedge_spec::ir::{CommandId, EntityId, Field};
 use serde_json::{Map, Value as Json};
 use std::rc::Rc;
 
 /// The description of a valid line, for error messages.
 pub(super) const EXPECTED: &str = r#"a line is {"command": ..., "reply": ...}, {"row": ...} or {"deleted": ...}, with "entity" in the last two if there are several"#;
+
+/// The words by which a problem shows that a row has a state which is not declared.
+pub(super) const UNDECLARED_STATE: &str = ": state: one of ";
 
 /// The place at which a line has its record.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -25,6 +30,8 @@ pub(super) enum Shape {
     BareRow,
     /// `command` is a name, and the inputs are members of the line.
     Activity,
+    /// The line has a mark of a deletion, and the key in any place.
+    Deletion,
 }
 
 /// Decodes one line.
@@ -34,6 +41,8 @@ pub(super) struct Decoder<'a> {
     parts: [Option<Member<'a>>; LINE_KEYS.len()],
     /// The other members.
     rest: Members<'a>,
+    /// The value of the column that `--before` names.
+    pub(super) before: Option<Member<'a>>,
     pub(super) passed_over: PassedOver,
     /// The row that the line is about, as soon as that is clear. It outlasts an error.
     pub(super) row: Option<RowId>,
@@ -47,6 +56,7 @@ impl<'a> Decoder<'a> {
             rest: Members::default(),
             passed_over: PassedOver::default(),
             row: None,
+            before: None,
         }
     }
 
@@ -61,6 +71,7 @@ impl<'a> Decoder<'a> {
             Shape::Keyed => self.keyed(),
             Shape::BareRow => self.bare_row(),
             Shape::Activity => self.activity(),
+            Shape::Deletion => self.deletion(),
         }?;
         if let Some((entity, key)) = record.row(self.reading.system) {
             self.row = Some((entity, key.clone()));
@@ -76,7 +87,7 @@ impl<'a> Decoder<'a> {
         let system = self.reading.system;
         let fields = match shape {
             Shape::Keyed => &[][..],
-            Shape::BareRow => {
+            Shape::BareRow | Shape::Deletion => {
                 let named = self.reading.entity(members.get("entity").map(Member::text).as_deref());
                 let entity = system.entity(named.or_else(|problem| self.reading.entity(None).map_err(|_| problem))?);
                 return self.separate_from(members, |key| {
@@ -95,7 +106,8 @@ impl<'a> Decoder<'a> {
         for (key, member) in members.0 {
             let position = LINE_KEYS.iter().position(|own| *own == key);
             let position = position.or_else(|| LINE_KEYS.iter().position(|own| is_same_name(own, &key)));
-            let Some(position) = position.filter(|_| !is_declared(&key)) else {
+            let position = if position.is_some() && is_declared(&key) { None } else { position };
+            let Some(position) = position else {
                 self.rest.0.push((key, member));
                 continue;
             };
@@ -148,7 +160,11 @@ impl<'a> Decoder<'a> {
         let row = self.take_object("row");
         let deleted = self.take_part("deleted");
         let reply = self.take_part("reply");
-        self.rest.0.iter().for_each(|(key, _)| self.passed_over.key(key));
+        for (key, _) in
+            self.rest.0.iter().filter(|(key, _)| row.is_none() || self.reading.mapping.column(key).is_none())
+        {
+            self.passed_over.key(key);
+        }
 
         match (command, row, deleted, reply) {
             (Some(command), None, None, reply) => {
@@ -279,99 +295,8 @@ impl<'a> Decoder<'a> {
             return None;
         }
         let mut json = serde_json::Deserializer::from_str(text);
-        decode(&mut json).ok().filter(|_| json.end().is_ok())
-    }
-
-    fn command(&mut self, text: &str) -> Result<(CommandId, Input), String> {
-        let system = self.reading.system;
-        if let Some(command) = self.strictly(text, |json| wire::decode_command(system, json)) {
-            return Ok(command);
-        }
-
-        let json = parsed(system, text).map_err(|problem| self.not_a_command(&problem))?;
-        if let Ok((members, _)) = Members::of_json(text)
-            && let [(name, input)] = &members.0[..]
-            && let Some(Command { entity, inputs, key_input, .. }) = self.reading.command(name)
-            && let Ok((input, _)) = Members::of_json(&input.text())
-        {
-            self.note_row(*entity, &inputs[*key_input], &input);
-        }
-        self.command_of_json(json)
-    }
-
-    fn command_of_json(&mut self, mut json: Json) -> Result<(CommandId, Input), String> {
-        let converted = self.passed_over.command(self.reading, &mut json);
-        let command = converted
-            .and_then(|()| wire::decode_command(self.reading.system, &json).map_err(|error| with_value(&error, &json)));
-
-        command.map_err(|problem| {
-            let name = json.as_object().and_then(|object| object.keys().next());
-            self.not_a_command(&(problem + &name.map_or_else(String::new, |name| self.similar(name))))
-        })
-    }
-
-    fn not_a_command(&self, problem: &str) -> String {
-        self.with_unknown_keys(&format!("it is not a command of {}: {problem}", self.reading.system.name))
-    }
-
-    /// Proposes a command whose name is similar to an unknown one.
-    fn similar(&self, name: &str) -> String {
-        let near = nearest(name, self.reading.system.commands.iter().map(|command| command.name.as_str()));
-        near.filter(|near| *near != name).map_or_else(String::new, |near| format!(", did you mean `{near}`?"))
-    }
-
-    fn reply(&mut self, text: &str) -> Result<Reply, String> {
-        let system = self.reading.system;
-        if let Some(reply) = self.strictly(text, |json| wire::decode_reply(system, json)) {
-            return Ok(reply);
-        }
-
-        let reply = parsed(system, text).and_then(|mut json| {
-            self.passed_over.reply(self.reading, &mut json)?;
-            wire::decode_reply(system, &json).map_err(|error| with_value(&error, &json))
-        });
-        reply.map_err(|problem| self.with_unknown_keys(&format!("it is not a reply of {}: {problem}", system.name)))
-    }
-
-    fn row_of_text(&mut self, entity: EntityId, text: &str) -> Result<Row, String> {
-        let Reading { system, mapping, .. } = self.reading;
-        if let Some(row) = self.strictly(text, |json| wire::decode_row(system, entity, json)) {
-            return Ok(row);
-        }
-
-        let mut members: Members =
-            serde_json::from_str(text).map_err(|error| format!("its row is not JSON: {error}"))?;
-        mapping.rename(system, &mut members, true);
-        self.row_of_members(entity, members)
-    }
-
-    fn row_of_members<'m>(&mut self, id: EntityId, mut members: Members<'m>) -> Result<Row, String>
-    where
-        'a: 'm,
-    {
-        let Reading { system, mapping, .. } = self.reading;
-        let entity = system.entity(id);
-        table::rename(entity, &mut members, |name| mapping.column(name).is_some());
-
-        // An export that puts a state in quotes does so with every text.
-        if matches!(members.get("state"), Some(Member::Cell(_, Quotes::Own))) {
-            for (_, member) in &mut members.0 {
-                if let Member::Cell(_, quotes @ Quotes::Own) = member {
-                    *quotes = Quotes::Everywhere;
-                }
-            }
-        }
-
-        let fields: Vec<_> = entity.fields.iter().chain([&entity.key]).collect();
-        let row = self.object(members.clone(), &fields).and_then(|mut json| {
-            self.passed_over.row(self.reading, entity, &mut json)?;
-            wire::decode_row(system, id, &json).map_err(|error| with_value(&error, &json))
-        });
-        let row =
-            row.map_err(|problem| self.with_unknown_keys(&format!("it is not a row of {}: {problem}", entity.name)));
-
-        let row = row.and_then(|row| unread::refuse_later_state(entity, row.state, &members).map(|()| row));
-        row.inspect_err(|_| self.note_row(id, &entity.key, &members))
+        let part = decode(&mut json).ok()?;
+        json.end().is_ok().then_some(part)
     }
 
     /// Makes an object of the members. Of one that is neither a field nor the state, it keeps only whether it is absent.
@@ -419,7 +344,7 @@ impl<'a> Decoder<'a> {
 
     /// Adds the unknown keys to a problem, because one of them may be misspelt.
     fn with_unknown_keys(&self, problem: &str) -> String {
-        if self.passed_over.keys.is_empty() {
+        if self.passed_over.keys.is_empty() || problem.contains(UNDECLARED_STATE) {
             return problem.to_owned();
         }
         format!("{problem} ({})", super::render::unknown_keys(&self.passed_over))

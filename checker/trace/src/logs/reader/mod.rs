@@ -1,6 +1,8 @@
 //! Reads a log to its end, hands its lines to the searches, and collects their findings.
 
-use super::advice::{Sample, for_shell};
+mod input;
+
+use super::advice::{Sample, advise, for_shell};
 use super::chronology::Chronology;
 use super::claims::{Claims, Coverage};
 use super::csv::Header;
@@ -9,10 +11,10 @@ use super::explain::Explainer;
 use super::index::IndexPlans;
 use super::judge::Judge;
 use super::lenient::Reading;
-use super::line::{LogLine, LogRecord, RowId};
+use super::line::{Before, LogLine, LogRecord, RowId};
 use super::mapping::Mapping;
 use super::messages::{Messages, has_own_event};
-use super::records::{self, LONGEST, RecordEnd};
+use super::records::{LONGEST, RecordEnd};
 use super::search::Search;
 use super::standing::Doubt;
 use super::summary::Counter;
@@ -78,7 +80,8 @@ pub(super) fn trace_live(
         |plans, searched| TraceSetup::new((&explainer, &judge), (plans, guard_indexes.clone()), options, searched);
     let is_split = options.reordered > 0 && !explainer.relates.contains(&true);
     let main = if is_split { setup(&no_plans, Searched::EachRow) } else { setup(&plans, Searched::Everything) };
-    let for_rules = (is_split && judge.relating().next().is_some()).then(|| setup(&plans, Searched::ForRules));
+    let for_rules =
+        if is_split && judge.relating().next().is_some() { Some(setup(&plans, Searched::ForRules)) } else { None };
 
     let timeline = Timeline::new(system, options.is_complete(), mapping.tolerance.unwrap_or(0));
     let are_rows_related = explainer.relates.contains(&true)
@@ -103,35 +106,23 @@ pub(super) fn trace_live(
         traced: Traced::default(),
     };
 
-    let mut last = 0;
-    let is_header = |line: &[u8], is_first| Header::of(system, mapping, line, is_first).is_some();
-    let read = records::read(log, &is_header, &mut |bytes, end| {
-        if watch.is_interrupted() {
-            return;
-        }
-        last += 1;
-        if end == RecordEnd::TooLong || !bytes.trim_ascii().is_empty() {
-            reader.record(last, bytes, end);
-        }
-        reader.settle(last.saturating_sub(options.reordered), notify);
-    });
-    // An interruption cuts compressed data, which is no fault of the log.
-    if watch.is_interrupted() {
-        // The lines that wait may depend on lines that were not read.
-        reader.coverage.interrupted_after = Some(last.saturating_sub(options.reordered));
-    } else {
-        read?;
-        reader.finish(last, notify);
-    }
+    reader.read_all(log, watch, notify)?;
 
-    let LogReader { mut traced, mut coverage, search, lines, sample, timeline, messages, tally, .. } = reader;
+    let LogReader { mut traced, mut coverage, search, mut lines, header, sample, timeline, messages, tally, .. } =
+        reader;
     let (rows, moves) = search.totals();
     traced.summary = tally.finish(&rows, &moves);
-    if traced.is_of_another_system() || !traced.unreadable.is_empty() {
-        traced.summary.advice = Some(sample.advice(reading));
+    if traced.read > 0 {
+        header.iter().flat_map(Header::unread_columns).for_each(|column| lines.passed_over.key(column));
+    }
+    traced.summary.notes = lines.selection.idle_conditions();
+    let is_export = header.is_some() || lines.has_bare_rows || !mapping.columns.is_empty();
+    if is_export || traced.is_of_another_system() || !traced.unreadable.is_empty() {
+        advise(&sample, reading, options, &mut traced);
     }
 
-    coverage.unselected = lines.unselected;
+    coverage.unselected = lines.selection.excluded;
+    coverage.lacks_creations = main.lacks_creations.get();
     let checklist = claims.conclude(&traced, &coverage, &judge.standings, &timeline, &messages);
     let skipped_world_rules = judge.rules.iter().any(|rule| judge.standings.get(rule.id).was_skipped);
     let has_overdue_message = !messages.overdue.is_empty();
@@ -146,7 +137,7 @@ struct LogReader<'a> {
     for_rules: Option<Search<'a>>,
     mapping: &'a Mapping,
     lines: LineReader<'a>,
-    header: Option<Header>,
+    header: Option<Header<'a>>,
     sample: Sample,
     chronology: Chronology<'a>,
     timeline: Timeline<'a>,
@@ -160,12 +151,6 @@ struct LogReader<'a> {
 
 impl LogReader<'_> {
     fn record(&mut self, number: u64, bytes: &[u8], end: RecordEnd) {
-        self.sample.add(bytes);
-        if end == RecordEnd::Header {
-            self.header = Header::of(self.setup.system, self.mapping, bytes, self.traced.lines == 0);
-            return;
-        }
-
         let found = match end {
             RecordEnd::TooLong => Some(Err(format!("it is longer than {LONGEST} bytes").into())),
             _ => self.read(number, bytes),
@@ -191,7 +176,7 @@ impl LogReader<'_> {
                 self.search.findings.push(LogFinding::Unchecked(number, format!("{cut}{words}")));
 
                 // A line without its end may have lost the end of its key.
-                let row = row.filter(|_| end != RecordEnd::Cut);
+                let row = if end == RecordEnd::Cut { None } else { row };
                 let hides_all = row.is_none() || !self.setup.loses_only_its_row();
                 self.tally.summary.lines_that_hide_all_rows += u64::from(hides_all && end != RecordEnd::Cut);
                 self.add(LogLine::new(number, LogRecord::Unreadable(row)));
@@ -203,31 +188,34 @@ impl LogReader<'_> {
     fn read(&mut self, number: u64, bytes: &[u8]) -> Option<LineRecord> {
         // The strict conversion is ten times as fast.
         let text = str::from_utf8(bytes).map_or_else(|_| String::from_utf8_lossy(bytes), Cow::Borrowed);
+        let system = self.setup.system;
         let found = match &self.header {
-            Some(header) => header
-                .members(&text)
-                .transpose()?
-                .map_err(Problem::from)
-                .and_then(|cells| self.lines.read_cells(number, cells)),
+            Some(header) => match header.members(&text).transpose()? {
+                Ok(cells) => self.lines.read_cells(number, cells),
+                Err(words) => {
+                    // Without its quotes, a line may still show its row. Then all others stay known.
+                    let plain = text.replace('"', "");
+                    let cells = header.members(&plain).ok().flatten();
+                    Err(Problem {
+                        words,
+                        row: cells.and_then(|cells| row_of(system, self.lines.read_cells(number, cells))),
+                    })
+                }
+            },
             None => self.lines.read(number, &text),
         };
         if matches!(text, Cow::Borrowed(_)) {
             return Some(found);
         }
 
-        let row = match found {
-            Ok(line) => {
-                line.and_then(|line| line.record.row(self.setup.system).map(|(entity, key)| (entity, key.clone())))
-            }
-            Err(problem) => problem.row,
-        };
+        let row = row_of(system, found);
         Some(Err(Problem { words: "it is not UTF-8: convert the log, for example with `iconv`".to_owned(), row }))
     }
 
     /// Refuses a line that would delete a row which no command can delete, if its number may be a count.
     fn refuse_count(&self, line: LogLine) -> Result<LogLine, Problem> {
         let system = self.setup.system;
-        let Some((entity, key)) = line.record.row(system).filter(|_| line.may_be_count) else { return Ok(line) };
+        let (true, Some((entity, key))) = (line.may_be_count, line.record.row(system)) else { return Ok(line) };
 
         let is_deletable =
             system.changes().any(|change| change.entity == entity && matches!(change.effect, Effect::Delete));
@@ -241,6 +229,7 @@ impl LogReader<'_> {
 
     fn count(&mut self, line: &LogLine) {
         self.traced.read += 1;
+        self.coverage.changes += u64::from(matches!(line.before, Some(Before::State(_) | Before::Row(_))));
         let problem = self.chronology.add(line);
         self.search.findings.extend(problem.map(|problem| LogFinding::Unchecked(line.number, problem)));
 
@@ -346,8 +335,13 @@ impl LogReader<'_> {
     fn finish(&mut self, last: u64, notify: &mut dyn FnMut(&LogFinding)) {
         self.settle(last, notify);
         if self.traced.read > 0 {
-            let missing = self.mapping.missing_columns().into_iter();
-            self.search.findings.extend(missing.map(|words| LogFinding::Unchecked(last, words)));
+            let mut missing = self.mapping.missing_columns();
+            if let Some(column) = &self.mapping.before
+                && !self.lines.has_before
+            {
+                missing.push(format!("no line has a state or a row in the column `{column}`: correct `--before`"));
+            }
+            self.search.findings.extend(missing.into_iter().map(|words| LogFinding::Unchecked(last, words)));
         }
 
         self.setup.judge.grant_last_budget();
@@ -367,5 +361,12 @@ impl LogReader<'_> {
             }
         }
         self.settle(last, notify);
+    }
+}
+
+fn row_of(system: &System, found: LineRecord) -> Option<RowId> {
+    match found {
+        Ok(line) => line?.record.row(system).map(|(entity, key)| (entity, key.clone())),
+        Err(problem) => problem.row,
     }
 }

@@ -1,0 +1,229 @@
+//! Guesses where a log of rows has the state after a change and before it, and how it marks a deletion.
+
+use super::sample::{Column, words};
+use super::{Guess, STATE_NAMES, column_option};
+use crate::logs::envelope::WRAPPERS;
+use crate::logs::lenient::Reading;
+use crate::logs::spelling::{is_field, is_same_name};
+use crate::logs::table;
+use selvedge_spec::ir::{Entity, StateId};
+
+/// Words in the names of columns for the two sides of a change.
+pub(super) const EARLIER: [&str; 9] =
+    ["old", "from", "before", "previous", "prev", "prior", "former", "oldvalue", "oldstatus"];
+const LATER: [&str; 6] = ["new", "to", "after", "next", "newvalue", "newstatus"];
+
+/// Words in the names of columns for the kind of a change, and their texts for a deletion.
+const OPERATIONS: [&str; 5] = ["op", "operation", "type", "action", "event"];
+const DELETIONS: [&str; 6] = ["d", "delete", "deleted", "destroy", "remove", "removed"];
+
+impl<'a> Guess<'a> {
+    /// Proposes the options for a log of rows. `best` is some column with states.
+    pub(super) fn rows(&mut self, entity: &Entity, best: &'a Column) {
+        let reading @ Reading { system, mapping, .. } = self.reading;
+        let has_entity = mapping.entity.is_some()
+            || mapping.column("entity").is_some()
+            || self.all.iter().any(|it| it.is_called("entity"));
+        if system.entities.len() > 1 && !has_entity {
+            self.propose("--entity", entity.name.as_str());
+        }
+
+        let (before, state) = self.sides(entity, best);
+        let path = self.place_row(entity, state);
+        self.order();
+        if let Some(before) = before
+            && mapping.before.is_none()
+        {
+            let (own, name) = before.split();
+            let is_row = !path.is_empty() && !own.is_empty() && state.is_called(name);
+            self.propose("--before", if is_row { own.trim_end_matches('.') } else { &before.name });
+        }
+        self.deletions(entity, state);
+
+        let states: Vec<_> = entity.states.iter().map(|state| state.name.as_str()).collect();
+        self.values(entity, state, &states, &|value| reading.state(entity, value).is_some());
+
+        if self.is_watch() {
+            self.watch(entity, state);
+        }
+    }
+
+    /// Looks for the steps that a watch cannot show.
+    fn watch(&mut self, entity: &Entity, state: &Column) {
+        // A controller that takes up a new spec records that and its result in one write.
+        let changes = |column: &Column, [older, newer]: [usize; 2]| column.at(older) != column.at(newer);
+        if let (None, Some(generation)) = (self.given.coalesced, self.find("object.status.observedGeneration"))
+            && entity.fields.iter().any(|field| is_field(generation.split().1, field))
+            && self.steps().into_iter().any(|step| {
+                changes(generation, step)
+                    && changes(state, step)
+                    && self.find("type").and_then(|it| it.at(step[1])) == Some("MODIFIED")
+            })
+        {
+            self.propose("--coalesced", "2");
+            self.notes.push(
+                "one event changes both `observedGeneration` and the state: if that is one step, say `--coalesced 1`"
+                    .to_owned(),
+            );
+        }
+
+        let is_advanced = |line| {
+            state
+                .at(line)
+                .and_then(|it| self.reading.state(entity, it))
+                .is_some_and(|it| !entity.is_initial(StateId(it)))
+        };
+        if !self.given.midway
+            && let Some(kind) = self.find("type")
+            && kind.lines().take_while(|line| kind.at(*line) == Some("ADDED")).any(is_advanced)
+        {
+            self.notes
+                .push("a watch begins with the resources that exist: if there were any, add `--midway`".to_owned());
+        }
+    }
+
+    /// The columns with the state before a change, if there is one, and after it.
+    fn sides(&mut self, entity: &Entity, best: &'a Column) -> (Option<&'a Column>, &'a Column) {
+        let reading @ Reading { mapping, .. } = self.reading;
+        let is_field =
+            |column: &Column| entity.fields.iter().chain([&entity.key]).any(|it| is_field(column.split().1, it));
+        let has_states =
+            |column: &&Column| column.mostly(|value| reading.state(entity, value).is_some()) && !is_field(column);
+        let mut rivals: Vec<_> = self.all.iter().filter(has_states).collect();
+
+        let is_named = mapping.column("state").or(mapping.column("row")).is_some();
+        let is_read = |column: &&Column| self.is_row_path(column.split().0) && is_state_name(entity, column);
+        let read = self.named("state").pop().or_else(|| rivals.iter().copied().find(is_read));
+        let own = read.unwrap_or(best);
+        let differs = |other: &Column| own.lines().any(|line| other.at(line) != own.at(line));
+        rivals.retain(|other| differs(other));
+
+        // The later column has few declared states in the very logs that are faulty.
+        let is_obscure = read.is_none() && !own.has_word(&STATE_NAMES) && !own.has_word(&LATER);
+        if rivals.is_empty() {
+            let has_state = |other: &Column| other.count(|value| reading.state(entity, value).is_some()) > 0;
+            let others = self.all.iter().filter(|other| differs(other) && !other.counts.is_empty() && !is_field(other));
+            rivals.extend(others.filter(|other| is_counterpart(own, other) || is_obscure && has_state(other)));
+        }
+
+        let Some([before, after]) = rivals.iter().find_map(|other| self.in_order(entity, [own, other])) else {
+            if read.is_none() && !rivals.is_empty() {
+                self.ask("state", &[&[own], &rivals[..]].concat());
+            } else if read.is_none() && own.has_word(&EARLIER) || is_obscure && own.counts.len() == 1 {
+                self.questions.push(format!(
+                    "`{}` may be the state before a change: name that after it with `--column state=COLUMN`",
+                    own.name.escape_debug()
+                ));
+            }
+            return (None, own);
+        };
+
+        if read.is_some_and(|it| it.name == before.name) {
+            let words = format!(
+                "`{}` seems to be the state before a change, and `{}` that after it",
+                before.name.escape_debug(),
+                after.name.escape_debug()
+            );
+            if is_named {
+                self.notes.push(words);
+                return (None, own);
+            }
+            self.doubt = Some(format!("{words}; if not, add {}", column_option("state", before.split().1)));
+        }
+        self.take(before);
+        (Some(before), after)
+    }
+
+    /// Sorts two columns into the earlier and the later one: by their names, or else because each change of a row begins
+    /// where the last one has ended.
+    fn in_order(&self, entity: &Entity, [one, other]: [&'a Column; 2]) -> Option<[&'a Column; 2]> {
+        let orders = [[one, other], [other, one]];
+        let tense = |column: &Column| i8::from(column.has_word(&LATER)) - i8::from(column.has_word(&EARLIER));
+        if tense(one) != tense(other) {
+            return orders.into_iter().find(|[before, after]| tense(before) < tense(after));
+        }
+
+        let mut trial = self.clone();
+        trial.place_row(entity, one);
+        trial.order();
+        let steps = trial.steps();
+        let links = |before: &Column, after: &Column| {
+            steps
+                .iter()
+                .filter(|[older, newer]| after.at(*older).is_some() && after.at(*older) == before.at(*newer))
+                .count()
+        };
+        orders
+            .into_iter()
+            .find(|[before, after]| links(before, after) * 2 > steps.len() && links(after, before) * 2 < steps.len())
+    }
+
+    /// Returns true if the reader looks for a row in the object at this path.
+    fn is_row_path(&self, path: &str) -> bool {
+        match self.reading.mapping.column("row").filter(|row| !row.is_empty()) {
+            Some(row) => is_same_name(row, path.trim_end_matches('.')),
+            None => path.split_terminator('.').all(|key| key == "row" || WRAPPERS.contains(&key)),
+        }
+    }
+
+    /// Proposes the columns of a row. Returns the path of its object.
+    fn place_row(&mut self, entity: &Entity, state: &'a Column) -> &'a str {
+        // Within the object of the row, a column has its own name. Else it has its path in the line.
+        let mut path = state.split().0;
+        if !self.is_row_path(path) {
+            let has_key = self
+                .all
+                .iter()
+                .any(|column| column.split().0 == path && Self::key_rank(entity, &entity.key, column).is_some());
+            if (has_key || self.is_watch()) && self.reading.mapping.column("state").is_none_or(|it| !it.contains('.')) {
+                self.propose_column("row", path.trim_end_matches('.'));
+            } else {
+                path = "";
+            }
+        }
+
+        if !(is_state_name(entity, state) && state.split().0 == path) {
+            self.propose_column("state", &state.name[path.len()..]);
+        }
+        self.take(state);
+        self.fields(entity, &entity.key, &entity.fields.iter().collect::<Vec<_>>(), path);
+        path
+    }
+
+    fn deletions(&mut self, entity: &Entity, state: &Column) {
+        if !self.reading.mapping.deletions.is_empty() {
+            return;
+        }
+        if self.is_watch() {
+            return self.propose("--deletion", "type=DELETED");
+        }
+
+        let steps = self.steps();
+        for column in self.columns.clone().into_iter().filter(|column| column.has_word(&OPERATIONS)) {
+            let Some(mark) = column.values().find(|value| DELETIONS.iter().any(|it| is_same_name(it, value))) else {
+                continue;
+            };
+
+            // A line that changes the state is a step, whatever it is called. Among other letters, `D` can mean anything.
+            let moves = |&[older, newer]: &[usize; 2]| {
+                column.at(newer) == Some(mark) && state.at(newer).is_some() && state.at(newer) != state.at(older)
+            };
+            let is_clear = mark.len() > 1 || column.values().all(|value| "cirudt".contains(&value.to_lowercase()));
+            if is_clear && !steps.iter().any(moves) && self.reading.state(entity, mark).is_none() {
+                return self.propose("--deletion", &format!("{}={mark}", column.name));
+            }
+        }
+    }
+}
+
+fn is_state_name(entity: &Entity, column: &Column) -> bool {
+    column.is_called("state") || table::state_column(entity).is_some_and(|own| column.is_called(own))
+}
+
+/// Returns true if two names differ only in the side of a change, as `old_value` and `new_value` do.
+fn is_counterpart(one: &Column, other: &Column) -> bool {
+    let stem = |column: &Column| {
+        words(&column.name).into_iter().filter(|word| !EARLIER.contains(&&**word) && !LATER.contains(&&**word))
+    };
+    stem(one).eq(stem(other))
+}

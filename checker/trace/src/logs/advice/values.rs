@@ -1,0 +1,105 @@
+//! Guesses what to do about values that are not declared: read them as a declared name, or leave their lines out.
+//! Either would hide a state that the system should not have, so each needs a reason besides the value.
+
+use super::sample::{Column, words};
+use super::{Guess, STATE_NAMES, for_shell};
+use crate::logs::spelling::is_same_name;
+use selvedge_core::internal::sort_by_key;
+use selvedge_spec::ir::Entity;
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+
+/// Words in the names of columns that say which part of a database a line is about, or only what kind of line it is.
+const PARTS: [&str; 6] = ["field", "attribute", "column", "property", "table", "model"];
+const KINDS: [&str; 4] = ["type", "kind", "event", "topic"];
+
+/// The greatest number of undeclared values that a note lists.
+const MOST_LISTED: usize = 10;
+
+impl Guess<'_> {
+    pub(super) fn values(&mut self, entity: &Entity, column: &Column, names: &[&str], is_known: &dyn Fn(&str) -> bool) {
+        let is_readable = self.is_readable;
+        let mut undeclared = Vec::new();
+        for (value, count) in column.counts.iter().filter(|(value, _)| !is_known(value) && !is_readable) {
+            let own = stem(entity, value);
+            match names.iter().filter(|name| !own.is_empty() && stem(entity, name) == own).collect::<Vec<_>>()[..] {
+                [name] => self.propose("--value", &format!("{name}={value}")),
+                _ => undeclared.push((value, count)),
+            }
+        }
+
+        if self.reading.mapping.conditions.is_empty()
+            && (!self.is_readable || column.count(|_| true) == column.lines().len())
+        {
+            self.selection = self.related_lines(entity, column, is_known);
+        }
+        if undeclared.is_empty() {
+            return;
+        }
+
+        sort_by_key(&mut undeclared, |(_, count)| Reverse(**count));
+        let shown = undeclared
+            .iter()
+            .take(MOST_LISTED)
+            .map(|(value, count)| format!("`{:.40}` ({count})", value.escape_debug().to_string()));
+        let name = column.name.escape_debug();
+        self.notes.push(format!(
+            "undeclared values of `{name}` in the first lines: {}; `--value NAME=TEXT` reads one as a declared name, and `--where {}` leaves it out",
+            shown.collect::<Vec<_>>().join(", "),
+            for_shell(&format!("{name}!=TEXT"))
+        ));
+    }
+
+    /// Finds a condition that leaves out only lines about something else.
+    fn related_lines(
+        &self,
+        entity: &Entity,
+        state: &Column,
+        is_known: &dyn Fn(&str) -> bool,
+    ) -> Option<(String, Vec<bool>)> {
+        if self.is_watch() {
+            // A resource has no status until its controller has seen it. One that loses it again is at fault.
+            let kind = self.find("type")?;
+            let is_lost = |&[older, newer]: &[usize; 2]| {
+                state.at(older).is_some() && state.at(newer).is_none() && kind.at(newer) != Some("ADDED")
+            };
+            let lines = state.lines().map(|line| state.at(line).is_some()).collect();
+            return (!self.steps().iter().any(is_lost)).then_some((state.name.clone(), lines));
+        }
+
+        let own = words(entity.name.as_str()).concat();
+        let names_entity = |word: &str| word.strip_prefix(&own).is_some_and(|rest| ["", "s", "es"].contains(&rest));
+        for column in self.columns.iter().filter(|column| column.counts.len() > 1) {
+            let has_row = |line: &usize| {
+                state.at(*line).is_some_and(is_known) && self.key.iter().all(|key| key.at(*line).is_some())
+            };
+            let is_part = column.has_word(&PARTS);
+            if !is_part && !column.has_word(&KINDS) {
+                continue;
+            }
+            let subjects: BTreeSet<_> = state.lines().filter(has_row).filter_map(|line| column.at(line)).collect();
+            if !is_part && subjects.len() > 1 {
+                continue;
+            }
+
+            // With one type for each state, as `OrderPaid`, the other types are about the row too.
+            let is_subject = |value: &&str| {
+                STATE_NAMES.iter().any(|name| is_same_name(name, value))
+                    || names_entity(words(value).concat().trim_end_matches("event"))
+            };
+            if let [subject] = subjects.into_iter().filter(is_subject).collect::<Vec<_>>()[..] {
+                let lines = column.lines().map(|line| column.at(line) == Some(subject)).collect();
+                return Some((format!("{}={subject}", column.name), lines));
+            }
+        }
+        None
+    }
+}
+
+/// A name without the words that say whose it is, and in one spelling of English: `ORDER_CANCELLED` is `canceled`. A
+/// name that is only similar can mean the opposite.
+fn stem(entity: &Entity, name: &str) -> String {
+    let own = words(entity.name.as_str());
+    let rest = words(name).into_iter().filter(|word| !own.contains(word) && !STATE_NAMES.contains(&word.as_str()));
+    rest.collect::<String>().replace("elled", "eled").replace("elling", "eling").replace("iz", "is")
+}
