@@ -5,6 +5,7 @@ mod diff;
 mod engine;
 mod explorer;
 mod known_answers;
+mod laws;
 mod liveness;
 mod lsp;
 mod manual;
@@ -21,3 +22,8 @@ mod unbounded;
 mod verdicts;
 mod witnesses;
 mod worker_deployment;
+
+// A crate of procedural macros exports no function, and a law compares what the macro writes for two versions.
+#[allow(dead_code, unused_imports)]
+#[path = "../../macros/src/expand/mod.rs"]
+mod expand;

@@ -15,6 +15,7 @@ mod live_logs;
 mod log_cases;
 mod log_exports;
 mod log_forms;
+pub(crate) mod log_histories;
 mod log_rules;
 mod machines;
 mod migrate;
