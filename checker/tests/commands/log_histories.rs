@@ -89,6 +89,14 @@ fn a_reading_that_the_columns_speak_against_establishes_nothing() {
 }
 
 #[test]
+fn a_reference_of_another_entity_is_not_taken_for_the_key() {
+    let notes = "entity Note { key id: String; order: ref Order; states initial final Kept; }
+        command Write(id: String, order: ref Order) on Note[id] { new when absent => create, set { order }; old otherwise => keep; } command";
+    let log = "entity,id,order,state\nOrder,a,,Placed\nOrder,b,,Placed\nNote,m,a,Kept\nNote,n,a,Kept";
+    assert_exit(&ORDERS.replace("command", notes), &[log], &[], 0);
+}
+
+#[test]
 fn the_report_says_what_it_cannot_know() {
     assert_followed(ORDERS, "id,a,b\nx,placed,paid", &[], 2, "`--column state=a` or `--column state=b`");
     assert_followed(

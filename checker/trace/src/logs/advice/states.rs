@@ -28,6 +28,12 @@ impl<'a> Guess<'a> {
             self.propose("--entity", entity.name.as_str());
         }
 
+        // Among the rows of several entities, `order` is the reference of another one, and no better key.
+        if mapping.column("entity").is_some() || self.all.iter().any(|it| it.is_called("entity")) {
+            let fields = || system.entities.iter().flat_map(|other| &other.fields);
+            self.columns.retain(|column| !fields().any(|field| is_field(column.split().1, field)));
+        }
+
         let (before, state) = self.sides(entity, best);
         let path = self.place_row(entity, state);
         self.order();
