@@ -97,6 +97,9 @@ fn compare(system: &str) {
 #[track_caller]
 fn compare_execute_methods(system: &str) {
     let mut file = of_file(system);
+    let modules =
+        file.items.into_iter().filter_map(|item| if let syn::Item::Mod(it) = item { it.content } else { None });
+    file.items = modules.flat_map(|(_, items)| items).collect();
     file.items.retain_mut(|item| {
         let syn::Item::Impl(it) = item else { return false };
         it.items.retain(
@@ -104,6 +107,8 @@ fn compare_execute_methods(system: &str) {
         );
         !it.items.is_empty()
     });
+    assert!(!file.items.is_empty(), "the expansion has no such methods");
+
     let (_, name) = system.rsplit_once('/').expect("a file in a folder");
     compare_text(name, &format!("the commands of {name}.life"), &prettyplease::unparse(&file));
 }

@@ -5,6 +5,7 @@ use super::claims::Notes;
 use super::observe::{row_json, with_entity};
 use selvedge_spec::interpret::{self, Value, wire};
 use selvedge_spec::ir::{Bound, FirstRow, Literal, Start, System, Type};
+use selvedge_spec::print::Printer;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Compares the rows with which the bounds start. Where no command creates rows, they are the only rows there are.
@@ -73,6 +74,8 @@ pub(super) struct Extent {
     values: BTreeMap<String, BTreeSet<String>>,
     /// The greatest delay of each timer and the greatest skew of each actor.
     tolerances: BTreeMap<String, i64>,
+    /// The condition after `until`.
+    end: Option<String>,
 }
 
 impl Extent {
@@ -98,7 +101,10 @@ impl Extent {
         let delays = system.commands.iter().zip(delay);
         let delays = delays.map(|(command, delay)| (format!("{}.delay", command.name), delay.unwrap_or(i64::MAX)));
         let skews = system.actors.iter().zip(skew).map(|(actor, skew)| (format!("{}.skew", actor.name), *skew));
-        Self { starts, values: extent, tolerances: delays.chain(skews).collect() }
+
+        let index = system.bounds.iter().position(|it| it.name.text == bound.name.text);
+        let end = index.and_then(|index| system.end_of_runs(index)).map(|end| Printer::new(system).expr(end));
+        Self { starts, end, values: extent, tolerances: delays.chain(skews).collect() }
     }
 
     /// Returns true if this bound allows all that another does, in the dimensions that both have.
@@ -107,6 +113,7 @@ impl Extent {
         let tolerates = |(name, most)| self.tolerances.get::<String>(name).is_none_or(|own| own >= most);
         other.values.iter().all(has)
             && other.tolerances.iter().all(tolerates)
+            && (self.end.is_none() || self.end == other.end)
             && world_outside(&other.starts, &self.starts).is_none()
     }
 }

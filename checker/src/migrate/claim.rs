@@ -145,6 +145,12 @@ pub(super) fn read(
         {
             return Err("an old row cannot return to its initial state, unless the step converts it".to_owned());
         }
+        (Some((Verdict::Violated, _)), _)
+            if claim.is_restricted()
+                && matches!(bound, BoundChoice::Declared(it) if engine.union.new.end_of_runs(it).is_some()) =>
+        {
+            return Err(format!("it fails within {within}, but the runs of a migration go on beyond `until`"));
+        }
         (Some((Verdict::Violated, rule)), _) => {
             let words = if matches!(claim.subject, ClaimSubject::LegalRows) {
                 "the step fails on an illegal row"

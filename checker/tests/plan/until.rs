@@ -1,6 +1,7 @@
 //! Bounds that end their runs or leave out steps.
 
 use super::{assert_rule, planned, with_items, without_solver};
+use crate::commands::support::{Scratch, run_in};
 use crate::unbounded::support::{declared, rule, shown};
 use selvedge_engine::check::{CheckPlan, Options};
 use selvedge_engine::declaration::Declaration;
@@ -88,4 +89,18 @@ fn only_a_whole_bound_refutes_that_rows_come_back() {
         assert_rule(&with_items(COUNTER, &[part, "bound whole {}"]), "rows_come_back", Holds);
         assert_rule(&with_items(&stuck, &[part, "bound whole {}"]), "rows_come_back", Violated);
     }
+}
+
+#[test]
+fn a_rule_for_shorter_runs_says_nothing_about_longer_ones() {
+    let scratch = Scratch::new("until");
+    let exit = |line: &str| run_in(scratch.directory(), &line.split(' ').collect::<Vec<_>>()).exit;
+    for (name, version, last) in [("old", 1, 1), ("new", 2, 4)] {
+        let bound = format!("bound b {{ until some d in Dial: d.count == {last}; }}");
+        let text = with_items(COUNTER, &[&bound, "always low within b: all d in Dial: d.count < 3;"]);
+        scratch.file(&format!("{name}.life"), text.replacen(" {", &format!(" @ \"{version}\" {{"), 1));
+    }
+
+    assert_eq!([exit("diff old.life new.life"), exit("diff new.life old.life")], [0, 1]);
+    assert_eq!(exit("migrate old.life new.life"), 4);
 }

@@ -59,7 +59,7 @@ impl UnboundedCheck<'_> {
 
         let mut answer = solver.is_satisfiable(&script.text)?;
         let mut smallest = without_world(&match answer {
-            None => ", and gave up on finding a small world in which it breaks".to_owned(),
+            None => format!(", and {} gave up on finding a small world in which it breaks", solver.name()),
             Some(true) => String::new(),
             Some(false) => format!(
                 ", and found no world with up to {MAX_SHOWN} rows of each entity in which it breaks: that needs more rows, \

@@ -67,6 +67,12 @@ impl<'a> SmtSolver<'a> {
         }
     }
 
+    /// Returns the name and the version of the solver, on which it depends how far a budget of work reaches.
+    pub(super) fn name(&mut self) -> String {
+        let answer = self.send("(get-info :version)").unwrap_or_default().concat();
+        answer.split('"').nth(1).map_or_else(|| "Z3".to_owned(), |version| format!("Z3 {version}"))
+    }
+
     /// Fails if the time is over or the check was interrupted.
     fn check_limits(&self) -> Result<(), String> {
         let stop = self.options.limits.over(self.started, &self.options.watch);
