@@ -48,7 +48,29 @@ pub(crate) async fn postgres(url: &str, settings: Settings) -> sqlx::Result<sqlx
             Ok(matches!(tokio::time::timeout(PING_TIMEOUT, connection.ping()).await, Ok(Ok(()))))
         })
     });
-    options.connect(url).await
+    options.connect(&with_known_parameters(url)?).await
+}
+
+/// Removes the parameters that `sqlx` would ignore, because it logs their values, and one may be a password.
+#[cfg(feature = "postgres")]
+fn with_known_parameters(url: &str) -> sqlx::Result<String> {
+    const KNOWN: &str = "sslmode ssl-mode sslrootcert ssl-root-cert ssl-ca sslcert ssl-cert sslkey ssl-key \
+        statement-cache-capacity host hostaddr port dbname user password application_name";
+
+    let Some((base, query)) = url.split_once('?') else { return Ok(url.to_owned()) };
+    let mut kept = Vec::new();
+    for parameter in query.split('&').filter(|parameter| !parameter.is_empty()) {
+        let name = parameter.split_once('=').map_or("", |(name, _)| name);
+        if KNOWN.split(' ').any(|known| known == name) || name.starts_with("options") || name.contains('%') {
+            kept.push(parameter);
+        } else if name.replace(['_', '-'], "").eq_ignore_ascii_case("sslmode") {
+            // The connection would silently go without the TLS that was asked for.
+            return Err(sqlx::Error::Configuration(format!("write `sslmode` in place of `{name}`").into()));
+        } else {
+            tracing::warn!(name, "the URL of the database has an unknown parameter");
+        }
+    }
+    Ok(format!("{base}?{}", kept.join("&")))
 }
 
 /// Returns the pool for writing, and for a file one for reading.
@@ -94,5 +116,19 @@ fn has_wal_reset_bug(version: &str) -> bool {
         [3, 44, patch] => patch < 6,
         [3, 50, patch] => patch < 7,
         _ => numbers[..] < [3, 51, 3][..],
+    }
+}
+
+#[cfg(all(test, feature = "postgres"))]
+mod tests {
+    use crate::pools::with_known_parameters;
+
+    #[test]
+    fn a_mistyped_parameter_neither_reaches_the_log_nor_switches_tls_off() {
+        let url = with_known_parameters("postgres:///db?pasword=secret&sslmode=require&options[a]=b");
+        assert_eq!(url.unwrap(), "postgres:///db?sslmode=require&options[a]=b");
+        for name in ["ssl_mode", "sslMode"] {
+            assert!(with_known_parameters(&format!("postgres:///db?{name}=require")).is_err());
+        }
     }
 }

@@ -199,9 +199,7 @@ async fn erase<S: Persistent<Reply: Decode>>(
         );
     }
     if history + requests == 0 {
-        // A closed stderr is no reason to fail.
-        let _ =
-            writeln!(io::stderr(), "note: no stored command has this row: KEY is its whole key, as a reply shows it");
+        return Err("no stored command has this row: KEY is its whole key, as a reply shows it".into());
     }
     Ok(())
 }

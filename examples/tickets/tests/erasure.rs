@@ -31,7 +31,10 @@ fn an_erased_text_leaves_the_database_and_its_command_does_not_run_again() {
             Some(json!({ "history": 1, "requests": 1, "waiting": [3] }))
         );
         program.listed(&["discard", "3"]);
-        assert_eq!(program.listed(&["erase", "Booking", &booking])[0]["waiting"], json!([]));
+        for key in [&booking, r#"{"name":"other"}"#] {
+            let erased = program.subcommand(&["erase", "Booking", key]);
+            assert!(!erased.status.success() && String::from_utf8_lossy(&erased.stderr).contains("no stored command"));
+        }
 
         for hidden in [1, 0] {
             for key in ["forgotten", "\"forgotten\""] {
@@ -43,6 +46,7 @@ fn an_erased_text_leaves_the_database_and_its_command_does_not_run_again() {
         let dump = program.dump();
         assert!(!dump.contains("forgotten") && dump.contains("remembered"), "{dump}");
         assert_eq!(book("remembered", "k").outcome("Book", &one_seat("other")), "held");
+        assert_eq!(program.listed(&["erase", "Booking", &key("other").to_string()])[0]["requests"], 1);
         assert_eq!(book("another", "forgotten").outcome("Book", &one_seat("b")), "held");
     });
 }

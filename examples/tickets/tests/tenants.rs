@@ -106,7 +106,7 @@ fn a_caller_has_each_of_its_roles_and_can_send_a_key_back() {
     let program = Program::start(None);
     program.open_show("a", 9);
 
-    for (name, roles) in [("first", "customer,staff"), ("second", "staff, customer")] {
+    for (name, roles) in [("first", "customer,staff"), ("second", "staff, offline_access, customer")] {
         let both = program.client("a", "ann", roles).with("idempotency-key", name);
         let show = both.rows("/views/Shows?")[0]["id"].clone();
         let book = json!({ "id": key(name), "show": show, "seats": 1 });
