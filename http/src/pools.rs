@@ -118,17 +118,3 @@ fn has_wal_reset_bug(version: &str) -> bool {
         _ => numbers[..] < [3, 51, 3][..],
     }
 }
-
-#[cfg(all(test, feature = "postgres"))]
-mod tests {
-    use crate::pools::with_known_parameters;
-
-    #[test]
-    fn a_mistyped_parameter_neither_reaches_the_log_nor_switches_tls_off() {
-        let url = with_known_parameters("postgres:///db?pasword=secret&sslmode=require&options[a]=b");
-        assert_eq!(url.unwrap(), "postgres:///db?sslmode=require&options[a]=b");
-        for name in ["ssl_mode", "sslMode"] {
-            assert!(with_known_parameters(&format!("postgres:///db?{name}=require")).is_err());
-        }
-    }
-}

@@ -54,6 +54,37 @@ fn a_marked_deletion_is_a_step() {
 }
 
 #[test]
+fn each_convention_for_deletions_is_proposed_even_before_its_first_deletion() {
+    for (column, [made, changed, gone]) in [
+        ("op", ["INSERT", "UPDATE", "DELETE"]),
+        ("history_type", ["+", "~", "-"]),
+        ("REVTYPE", ["0", "1", "2"]),
+        ("__deleted", ["false", "false", "true"]),
+    ] {
+        for (state, exit) in [("cancelled", 0), ("paid", 1)] {
+            let log = format!("id,status,{column}\na,placed,{made}\na,{state},{changed}");
+            assert_followed(ORDERS, &log, &[], 0, &format!("--deletion {column}={gone}"));
+            assert_followed(ORDERS, &format!("{log}\na,{state},{gone}"), &[], exit, "--deletion");
+        }
+    }
+    assert_followed(ORDERS, "op,id,status\nINSERT,a,placed\nDELETE,a,cancelled", &[], 1, "--deletion");
+}
+
+#[test]
+fn a_second_reading_that_would_show_a_fault_is_named() {
+    assert_exit(ORDERS, &["op,id,state\nI,a,placed\nD,a,placed"], &[], 4);
+    assert_exit(ORDERS, &["op,id,state\nI,a,placed\nD,a,placed"], &["--deletion", "op=never"], 0);
+    assert_exit(ORDERS, &["id,old_state,state\na,,placed\na,cancelled,paid"], &[], 4);
+    assert_followed(ORDERS, "id,old_status,new_status\na,,placed\na,placed,paid\na,,shipped", &[], 1, "leave it Paid");
+
+    let models = "order_id,model,status\na,Order,placed\na,RushOrder,shipped";
+    assert_followed(ORDERS, models, &[], 2, "`--where model=RushOrder`");
+    let tenants = "tenant_id,id,state\na,1,placed\nb,1,paid";
+    assert_followed(&ORDERS.replace("String", "Int"), tenants, &[], 4, "several values of `tenant_id`");
+    assert_exit(&ORDERS.replace("String", "Int"), &[tenants], &["--where", "tenant_id=a"], 0);
+}
+
+#[test]
 fn a_key_can_have_several_columns() {
     let with_record =
         ORDERS.replace("id: String", "id: Key").replace("entity", "record Key { tenant: String, number: Int } entity");

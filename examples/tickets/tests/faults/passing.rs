@@ -110,8 +110,11 @@ fn an_encoding_or_a_mode_of_tls_that_cannot_work_ends_the_start() {
     for (url, remedy) in [
         (server.url().replace("/postgres?", "/bytes?"), "ENCODING 'UTF8'"),
         (Relay::start(&server).url("test").replace("disable", "require"), "a server with TLS"),
+        (server.url().replace('?', "?ssl_mode=require&"), "write `sslmode`"),
+        (server.url().replace("/postgres?", "/bytes?pasword=hushed&"), "unknown parameter"),
     ] {
         let output = command(folder.path()).env("DATABASE_URL", url).arg("help").output().unwrap();
         assert!(!output.status.success() && String::from_utf8_lossy(&output.stderr).contains(remedy), "{output:?}");
+        assert!(!String::from_utf8_lossy(&output.stderr).contains("hushed"), "{output:?}");
     }
 }

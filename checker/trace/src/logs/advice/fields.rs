@@ -153,9 +153,18 @@ impl<'a> Guess<'a> {
                 SCOPES.iter().any(|it| scope.is_called(it))
                     && steps.iter().any(|[one, other]| scope.at(*one) != scope.at(*other))
             };
-            if *system.underlying_type(&key.ty) == Type::String {
-                columns
-                    .extend(self.columns.iter().copied().filter(|it| it.split().0 == column.split().0).find(separates));
+            match self.columns.iter().copied().filter(|it| it.split().0 == column.split().0).find(separates) {
+                Some(scope) if *system.underlying_type(&key.ty) == Type::String => columns.push(scope),
+                Some(scope) => {
+                    let question = format!(
+                        "one key has several values of `{}`: choose one with `--where`, or add {} if that is one row",
+                        scope.name.escape_debug(),
+                        column_option(name, within(path, column))
+                    );
+                    self.doubt = Some(question.clone());
+                    self.questions.push(question);
+                }
+                None => {}
             }
             columns.push(column);
         }

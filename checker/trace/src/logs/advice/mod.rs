@@ -6,11 +6,13 @@
 //! | module | finds |
 //! |---|---|
 //! | `sample` | the format, and the columns of the first lines |
-//! | `states` | the state after a change and before it, and the marks of deletions |
+//! | `states` | the state after a change and before it |
+//! | `deletions` | the mark of a deletion |
 //! | `fields` | the key, the fields and the inputs |
 //! | `values` | other spellings of names, and unrelated lines |
 //! | `order` | the time, and its direction |
 
+mod deletions;
 mod fields;
 mod order;
 mod sample;

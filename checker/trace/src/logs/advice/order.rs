@@ -13,7 +13,7 @@ const CHANGE_WORDS: [&str; 9] =
 const TIME_WORDS: [&str; 8] = ["at", "on", "time", "date", "datetime", "created", "event", "utc"];
 
 /// The usual names of a column that numbers the lines.
-const SERIALS: [&str; 7] = ["id", "seq", "sequence", "historyid", "auditid", "eventid", "lsn"];
+const SERIALS: [&str; 9] = ["id", "rev", "revision", "seq", "sequence", "historyid", "auditid", "eventid", "lsn"];
 
 /// The numbers of steps in which the value of a column rises, and falls.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]

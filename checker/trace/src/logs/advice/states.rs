@@ -1,4 +1,4 @@
-//! Guesses where a log of rows has the state after a change and before it, and how it marks a deletion.
+//! Guesses where a log of rows has the state after a change and before it.
 
 use super::sample::{Column, words};
 use super::{Guess, STATE_NAMES, column_option};
@@ -12,10 +12,6 @@ use selvedge_spec::ir::{Entity, StateId};
 pub(super) const EARLIER: [&str; 9] =
     ["old", "from", "before", "previous", "prev", "prior", "former", "oldvalue", "oldstatus"];
 const LATER: [&str; 6] = ["new", "to", "after", "next", "newvalue", "newstatus"];
-
-/// Words in the names of columns for the kind of a change, and their texts for a deletion.
-const OPERATIONS: [&str; 5] = ["op", "operation", "type", "action", "event"];
-const DELETIONS: [&str; 6] = ["d", "delete", "deleted", "destroy", "remove", "removed"];
 
 impl<'a> Guess<'a> {
     /// Proposes the options for a log of rows. `best` is some column with states.
@@ -43,6 +39,18 @@ impl<'a> Guess<'a> {
             let (own, name) = before.split();
             let is_row = !path.is_empty() && !own.is_empty() && state.is_called(name);
             self.propose("--before", if is_row { own.trim_end_matches('.') } else { &before.name });
+
+            let state_at = |column: &Column, line| reading.state(entity, column.at(line)?);
+            let is_broken = |[older, newer]: [usize; 2]| {
+                state_at(state, older).zip(state_at(before, newer)).is_some_and(|(left, claimed)| left != claimed)
+            };
+            if self.steps().into_iter().any(is_broken) && mapping.column("state").is_none() {
+                let option = column_option("state", state.split().1);
+                let name = before.name.escape_debug();
+                self.doubt.get_or_insert(format!(
+                    "`{name}` contradicts an earlier line; if it is not the state before a change, add {option}"
+                ));
+            }
         }
         self.deletions(entity, state);
 
@@ -194,31 +202,6 @@ impl<'a> Guess<'a> {
         self.take(state);
         self.fields(entity, &entity.key, &entity.fields.iter().collect::<Vec<_>>(), path);
         path
-    }
-
-    fn deletions(&mut self, entity: &Entity, state: &Column) {
-        if !self.reading.mapping.deletions.is_empty() {
-            return;
-        }
-        if self.is_watch() {
-            return self.propose("--deletion", "type=DELETED");
-        }
-
-        let steps = self.steps();
-        for column in self.columns.clone().into_iter().filter(|column| column.has_word(&OPERATIONS)) {
-            let Some(mark) = column.values().find(|value| DELETIONS.iter().any(|it| is_same_name(it, value))) else {
-                continue;
-            };
-
-            // A line that changes the state is a step, whatever it is called. Among other letters, `D` can mean anything.
-            let moves = |&[older, newer]: &[usize; 2]| {
-                column.at(newer) == Some(mark) && state.at(newer).is_some() && state.at(newer) != state.at(older)
-            };
-            let is_clear = mark.len() > 1 || column.values().all(|value| "cirudt".contains(&value.to_lowercase()));
-            if is_clear && !steps.iter().any(moves) && self.reading.state(entity, mark).is_none() {
-                return self.propose("--deletion", &format!("{}={mark}", column.name));
-            }
-        }
     }
 }
 

@@ -52,7 +52,7 @@ impl Guess<'_> {
 
     /// Finds a condition that leaves out only lines about something else.
     fn related_lines(
-        &self,
+        &mut self,
         entity: &Entity,
         state: &Column,
         is_known: &dyn Fn(&str) -> bool,
@@ -78,16 +78,28 @@ impl Guess<'_> {
                 continue;
             }
             let subjects: BTreeSet<_> = state.lines().filter(has_row).filter_map(|line| column.at(line)).collect();
-            if !is_part && subjects.len() > 1 {
-                continue;
-            }
 
             // With one type for each state, as `OrderPaid`, the other types are about the row too.
             let is_subject = |value: &&str| {
                 STATE_NAMES.iter().any(|name| is_same_name(name, value))
                     || names_entity(words(value).concat().trim_end_matches("event"))
             };
-            if let [subject] = subjects.into_iter().filter(is_subject).collect::<Vec<_>>()[..] {
+            if let [subject] = subjects.iter().copied().filter(is_subject).collect::<Vec<_>>()[..] {
+                // Lines of `RushOrder` or `order_status` with a declared state may be about the row all the same.
+                let may_be_related = |other: &&str| {
+                    !is_part
+                        || words(other).concat().contains(&own)
+                        || words(other).iter().any(|it| STATE_NAMES.contains(&&**it))
+                };
+                if let Some(other) = subjects.into_iter().filter(|other| *other != subject).find(may_be_related) {
+                    let [one, other] = [subject, other]
+                        .map(|it| for_shell(&format!("{}={it}", column.name).replace(char::is_control, " ")));
+                    self.questions.push(format!(
+                        "add `--where {one}`, and also `--where {other}` if those lines are about the same rows"
+                    ));
+                    return None;
+                }
+
                 let lines = column.lines().map(|line| column.at(line) == Some(subject)).collect();
                 return Some((format!("{}={subject}", column.name), lines));
             }

@@ -18,8 +18,13 @@ impl Tracker<'_> {
 
     /// Returns the state that the earlier lines have left and that which a line claims, if the rows differ.
     pub(super) fn broken_chain(&self, seen: &Observation, before: &Before) -> Option<[Option<StateId>; 2]> {
-        let (state, row) = claimed(before)?;
         let known = self.last_shown(seen);
+        let Some((state, row)) = claimed(before) else {
+            // A feed may lack old rows altogether. In a column of old states, an empty one stands for a creation.
+            let moves = known.state().zip(seen.row.as_ref()).is_some_and(|(state, row)| state != row.state);
+            let is_broken = moves && self.shows_old_states && self.setup.most_steps(self.line) <= 1;
+            return is_broken.then_some([known.state(), None]);
+        };
 
         let agrees = match (known, row) {
             (RowRef::Unknown, _) => true,
@@ -35,6 +40,7 @@ impl Tracker<'_> {
     pub(super) fn begin_with(&mut self, seen: &Observation, before: &Before) {
         let system = self.setup.system;
         let Observation { entity, key, .. } = seen;
+        self.shows_old_states |= matches!(before, Before::State(_));
         let Some((state, row)) = claimed(before) else {
             self.shows_creations |= self.knowledge.is_absent(*entity, key);
             return;

@@ -136,6 +136,8 @@ pub(super) struct Tracker<'a> {
     position: u64,
     /// True if a line with an empty `--before` has created a row.
     shows_creations: bool,
+    /// True once a line has had a state in the column of `--before`.
+    shows_old_states: bool,
     /// The rules that this explanation breaks and that are not reported yet.
     pub(super) breaches: BTreeMap<usize, Breach>,
     /// The first rule that this explanation breaks, with the line. Hazards do not count.
@@ -157,6 +159,7 @@ impl<'a> Tracker<'a> {
             line: 0,
             position: 0,
             shows_creations: false,
+            shows_old_states: false,
             breaches: BTreeMap::new(),
             first_breach: None,
             undecided: None,
