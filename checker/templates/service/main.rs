@@ -10,6 +10,7 @@ use selvedge_http::{AnyDatabase, Api, Identity, Message, Problem, Schemas, Servi
 use std::io::{self, Write};
 use std::time::Duration;
 
+type Actor = selvedge::ActorOf<Command>;
 type Database = AnyDatabase<TicketsStore>;
 const SCHEMAS: Schemas =
     Schemas { postgres: include_str!("../schema/postgres.sql"), sqlite: include_str!("../schema/sqlite.sql") };
@@ -30,11 +31,12 @@ pub(crate) async fn main() -> Result<(), StartError> {
 fn identify(trust: &Trust, head: &Parts) -> Result<Identity<TicketsStore>, Problem> {
     let claims = trust.caller(&head.headers)?;
     let caller = Caller { tenant: Tenant::new(claims.tenant)?, user: User::new(claims.user.as_str())? };
-    claims.roles.iter().try_fold(Identity::new(claims.user, caller), |identity, role| match role.as_str() {
-        "customer" => Ok(identity.acting_as(selvedge::ActorOf::<Command>::Customer)),
-        "staff" => Ok(identity.acting_as(selvedge::ActorOf::<Command>::Staff)),
-        _ => Err(Problem::forbidden("the role is unknown")),
-    })
+
+    // The order is fixed, because an idempotency key can belong to the last actor. An issuer also lists roles of its own.
+    let mut actors = vec![("customer", Actor::Customer), ("staff", Actor::Staff)];
+    actors.retain(|(name, _)| claims.roles.iter().any(|role| role == name));
+    actors.first().ok_or_else(|| Problem::forbidden("the role is unknown"))?;
+    Ok(actors.into_iter().fold(Identity::new(claims.user, caller), |identity, (_, actor)| identity.acting_as(actor)))
 }
 
 /// Executes a command that comes `from` an event of the provider, which repeats it unless the status is 200.

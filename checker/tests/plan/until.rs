@@ -101,6 +101,12 @@ fn a_rule_for_shorter_runs_says_nothing_about_longer_ones() {
         scratch.file(&format!("{name}.life"), text.replacen(" {", &format!(" @ \"{version}\" {{"), 1));
     }
 
-    assert_eq!([exit("diff old.life new.life"), exit("diff new.life old.life")], [0, 1]);
+    assert_eq!(exit("diff new.life old.life"), 1);
     assert_eq!(exit("migrate old.life new.life"), 4);
+
+    // Without such a rule, the end promises nothing.
+    for name in ["old.life", "new.life"] {
+        scratch.file(name, scratch.read(name).replace(" within b", ""));
+    }
+    assert_eq!(exit("diff new.life old.life"), 0);
 }

@@ -887,7 +887,7 @@ mod __lifecycle {
                 ::selvedge::__private::illegal()
             }
         }
-        /// A state in which `Place` is a legal command. Sealed.
+        /// A state in which `Place` is a legal command.
         #[diagnostic::on_unimplemented(
             message = "`Place` is not a legal command in state `{Self}`",
             note = "`Place` is legal in `Placed`, `Awaiting`, `Paid` and `Cancelled`, and where there is no row yet"
@@ -897,14 +897,14 @@ mod __lifecycle {
         impl AcceptsPlace for Awaiting {}
         impl AcceptsPlace for Paid {}
         impl AcceptsPlace for Cancelled {}
-        /// A state in which `Ask` is a legal command. Sealed.
+        /// A state in which `Ask` is a legal command.
         #[diagnostic::on_unimplemented(
             message = "`Ask` is not a legal command in state `{Self}`",
             note = "`Ask` is legal in `Placed`"
         )]
         pub trait AcceptsAsk: State {}
         impl AcceptsAsk for Placed {}
-        /// A state in which `Cancel` is a legal command. Sealed.
+        /// A state in which `Cancel` is a legal command.
         #[diagnostic::on_unimplemented(
             message = "`Cancel` is not a legal command in state `{Self}`",
             note = "`Cancel` is legal in `Placed`, `Awaiting` and `Cancelled`"
@@ -913,14 +913,14 @@ mod __lifecycle {
         impl AcceptsCancel for Placed {}
         impl AcceptsCancel for Awaiting {}
         impl AcceptsCancel for Cancelled {}
-        /// A state in which `Close` is a legal command. Sealed.
+        /// A state in which `Close` is a legal command.
         #[diagnostic::on_unimplemented(
             message = "`Close` is not a legal command in state `{Self}`",
             note = "`Close` is legal in `Cancelled`"
         )]
         pub trait AcceptsClose: State {}
         impl AcceptsClose for Cancelled {}
-        /// A state from which a declared move of `Order` leads to `T`. Sealed.
+        /// A state from which a declared move of `Order` leads to `T`.
         #[diagnostic::on_unimplemented(
             message = "`{Self}` may not become `{T}`",
             label = "no declared move leads there"
@@ -1512,7 +1512,7 @@ mod __lifecycle {
             impl State for super::Captured {}
             impl State for super::Voided {}
         }
-        /// A state in which `Capture` is a legal command. Sealed.
+        /// A state in which `Capture` is a legal command.
         #[diagnostic::on_unimplemented(
             message = "`Capture` is not a legal command in state `{Self}`",
             note = "`Capture` is legal in `Pending`, `Captured` and `Voided`"
@@ -1521,7 +1521,7 @@ mod __lifecycle {
         impl AcceptsCapture for Pending {}
         impl AcceptsCapture for Captured {}
         impl AcceptsCapture for Voided {}
-        /// A state from which a declared move of `Payment` leads to `T`. Sealed.
+        /// A state from which a declared move of `Payment` leads to `T`.
         #[diagnostic::on_unimplemented(
             message = "`{Self}` may not become `{T}`",
             label = "no declared move leads there"
@@ -2650,7 +2650,7 @@ mod __lifecycle {
             where
                 S: order::AcceptsCancel,
             {
-                self.into().into_any().cancel(input)
+                ::core::convert::Into::into(self).into_any().cancel(input)
             }
             /// Calls `AnyOrder::do_cancel`, and returns the row.
             #[track_caller]
@@ -2658,7 +2658,7 @@ mod __lifecycle {
             where
                 S: order::AcceptsCancel,
             {
-                self.into().into_any().do_cancel()
+                ::core::convert::Into::into(self).into_any().do_cancel()
             }
         }
         impl<S, R: ::selvedge::Hold<OrderRow>> GenericOrder<S, R> for Order<S, R> {}

@@ -1944,13 +1944,13 @@ mod __lifecycle {
             }
         }
     }
-    /// A state in which `CreateContainer` is a legal command. Sealed.
+    /// A state in which `CreateContainer` is a legal command.
     #[diagnostic::on_unimplemented(
         message = "`CreateContainer` is not a legal command in state `{Self}`",
         note = "`CreateContainer` is legal only where there is no row yet"
     )]
     pub trait AcceptsCreateContainer: State {}
-    /// A state in which `StartContainer` is a legal command. Sealed.
+    /// A state in which `StartContainer` is a legal command.
     #[diagnostic::on_unimplemented(
         message = "`StartContainer` is not a legal command in state `{Self}`",
         note = "`StartContainer` is legal in `Pending`, `Building`, `Starting`, `Running`, `Stopped` and `Crashed`"
@@ -1962,7 +1962,7 @@ mod __lifecycle {
     impl AcceptsStartContainer for Running {}
     impl AcceptsStartContainer for Stopped {}
     impl AcceptsStartContainer for Crashed {}
-    /// A state in which `RestartContainer` is a legal command. Sealed.
+    /// A state in which `RestartContainer` is a legal command.
     #[diagnostic::on_unimplemented(
         message = "`RestartContainer` is not a legal command in state `{Self}`",
         note = "`RestartContainer` is legal in `Pending`, `Starting`, `Running`, `Stopped` and `Crashed`"
@@ -1973,7 +1973,7 @@ mod __lifecycle {
     impl AcceptsRestartContainer for Running {}
     impl AcceptsRestartContainer for Stopped {}
     impl AcceptsRestartContainer for Crashed {}
-    /// A state in which `StopContainer` is a legal command. Sealed.
+    /// A state in which `StopContainer` is a legal command.
     #[diagnostic::on_unimplemented(
         message = "`StopContainer` is not a legal command in state `{Self}`",
         note = "`StopContainer` is legal in `Pending`, `Building`, `Starting`, `Running`, `Stopped`, `Crashed` and `Unknown`"
@@ -1986,7 +1986,7 @@ mod __lifecycle {
     impl AcceptsStopContainer for Stopped {}
     impl AcceptsStopContainer for Crashed {}
     impl AcceptsStopContainer for Unknown {}
-    /// A state in which `DrainContainer` is a legal command. Sealed.
+    /// A state in which `DrainContainer` is a legal command.
     #[diagnostic::on_unimplemented(
         message = "`DrainContainer` is not a legal command in state `{Self}`",
         note = "`DrainContainer` is legal in `Pending`, `Building`, `Starting`, `Running`, `Stopped`, `Crashed` and `Unknown`"
@@ -1999,14 +1999,14 @@ mod __lifecycle {
     impl AcceptsDrainContainer for Stopped {}
     impl AcceptsDrainContainer for Crashed {}
     impl AcceptsDrainContainer for Unknown {}
-    /// A state in which `FinishBuild` is a legal command. Sealed.
+    /// A state in which `FinishBuild` is a legal command.
     #[diagnostic::on_unimplemented(
         message = "`FinishBuild` is not a legal command in state `{Self}`",
         note = "`FinishBuild` is legal in `Building`"
     )]
     pub trait AcceptsFinishBuild: State {}
     impl AcceptsFinishBuild for Building {}
-    /// A state in which `BecomeHealthy` is a legal command. Sealed.
+    /// A state in which `BecomeHealthy` is a legal command.
     #[diagnostic::on_unimplemented(
         message = "`BecomeHealthy` is not a legal command in state `{Self}`",
         note = "`BecomeHealthy` is legal in `Starting` and `Running`"
@@ -2014,14 +2014,14 @@ mod __lifecycle {
     pub trait AcceptsBecomeHealthy: State {}
     impl AcceptsBecomeHealthy for Starting {}
     impl AcceptsBecomeHealthy for Running {}
-    /// A state in which `BecomeUnhealthy` is a legal command. Sealed.
+    /// A state in which `BecomeUnhealthy` is a legal command.
     #[diagnostic::on_unimplemented(
         message = "`BecomeUnhealthy` is not a legal command in state `{Self}`",
         note = "`BecomeUnhealthy` is legal in `Running`"
     )]
     pub trait AcceptsBecomeUnhealthy: State {}
     impl AcceptsBecomeUnhealthy for Running {}
-    /// A state in which `Crash` is a legal command. Sealed.
+    /// A state in which `Crash` is a legal command.
     #[diagnostic::on_unimplemented(
         message = "`Crash` is not a legal command in state `{Self}`",
         note = "`Crash` is legal in `Starting` and `Running`"
@@ -2029,7 +2029,7 @@ mod __lifecycle {
     pub trait AcceptsCrash: State {}
     impl AcceptsCrash for Starting {}
     impl AcceptsCrash for Running {}
-    /// A state in which `Exit` is a legal command. Sealed.
+    /// A state in which `Exit` is a legal command.
     #[diagnostic::on_unimplemented(
         message = "`Exit` is not a legal command in state `{Self}`",
         note = "`Exit` is legal in `Starting` and `Running`"
@@ -2037,21 +2037,21 @@ mod __lifecycle {
     pub trait AcceptsExit: State {}
     impl AcceptsExit for Starting {}
     impl AcceptsExit for Running {}
-    /// A state in which `Pause` is a legal command. Sealed.
+    /// A state in which `Pause` is a legal command.
     #[diagnostic::on_unimplemented(
         message = "`Pause` is not a legal command in state `{Self}`",
         note = "`Pause` is legal in `Running`"
     )]
     pub trait AcceptsPause: State {}
     impl AcceptsPause for Running {}
-    /// A state in which `Resume` is a legal command. Sealed.
+    /// A state in which `Resume` is a legal command.
     #[diagnostic::on_unimplemented(
         message = "`Resume` is not a legal command in state `{Self}`",
         note = "`Resume` is legal in `Unknown`"
     )]
     pub trait AcceptsResume: State {}
     impl AcceptsResume for Unknown {}
-    /// A state in which `RemoveByHand` is a legal command. Sealed.
+    /// A state in which `RemoveByHand` is a legal command.
     #[diagnostic::on_unimplemented(
         message = "`RemoveByHand` is not a legal command in state `{Self}`",
         note = "`RemoveByHand` is legal in `Pending`, `Building`, `Starting`, `Running`, `Stopped`, `Crashed` and `Unknown`"
@@ -2064,13 +2064,13 @@ mod __lifecycle {
     impl AcceptsRemoveByHand for Stopped {}
     impl AcceptsRemoveByHand for Crashed {}
     impl AcceptsRemoveByHand for Unknown {}
-    /// A state in which `PlaceByHand` is a legal command. Sealed.
+    /// A state in which `PlaceByHand` is a legal command.
     #[diagnostic::on_unimplemented(
         message = "`PlaceByHand` is not a legal command in state `{Self}`",
         note = "`PlaceByHand` is legal only where there is no row yet"
     )]
     pub trait AcceptsPlaceByHand: State {}
-    /// A state from which a declared move of `Container` leads to `T`. Sealed.
+    /// A state from which a declared move of `Container` leads to `T`.
     #[diagnostic::on_unimplemented(
         message = "`{Self}` may not become `{T}`",
         label = "no declared move leads there"
@@ -5865,7 +5865,7 @@ mod __lifecycle {
             where
                 S: AcceptsStartContainer,
             {
-                self.into().into_any().start_container(input)
+                ::core::convert::Into::into(self).into_any().start_container(input)
             }
             /// Calls `AnyContainer::do_start_container`, and returns the row.
             #[track_caller]
@@ -5876,7 +5876,7 @@ mod __lifecycle {
             where
                 S: AcceptsStartContainer,
             {
-                self.into().into_any().do_start_container(built_)
+                ::core::convert::Into::into(self).into_any().do_start_container(built_)
             }
             /// Calls `AnyContainer::become_healthy`, and returns the row.
             #[track_caller]
@@ -5884,7 +5884,7 @@ mod __lifecycle {
             where
                 S: AcceptsBecomeHealthy,
             {
-                self.into().into_any().become_healthy(input)
+                ::core::convert::Into::into(self).into_any().become_healthy(input)
             }
             /// Calls `AnyContainer::do_become_healthy`, and returns the row.
             #[track_caller]
@@ -5892,7 +5892,7 @@ mod __lifecycle {
             where
                 S: AcceptsBecomeHealthy,
             {
-                self.into().into_any().do_become_healthy()
+                ::core::convert::Into::into(self).into_any().do_become_healthy()
             }
         }
         impl<S, R: ::selvedge::Hold<ContainerRow>> GenericContainer<S, R>

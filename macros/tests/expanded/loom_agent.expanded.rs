@@ -2277,7 +2277,7 @@ mod __lifecycle {
             }
         }
     }
-    /// A state in which `ApplyLoomAgent` is a legal command. Sealed.
+    /// A state in which `ApplyLoomAgent` is a legal command.
     #[diagnostic::on_unimplemented(
         message = "`ApplyLoomAgent` is not a legal command in state `{Self}`",
         note = "`ApplyLoomAgent` is legal in `Pending`, `Running`, `Refused`, `Degraded`, `Completed` and `Failed`, and where there is no row yet"
@@ -2289,7 +2289,7 @@ mod __lifecycle {
     impl AcceptsApplyLoomAgent for Degraded {}
     impl AcceptsApplyLoomAgent for Completed {}
     impl AcceptsApplyLoomAgent for Failed {}
-    /// A state in which `DeleteLoomAgent` is a legal command. Sealed.
+    /// A state in which `DeleteLoomAgent` is a legal command.
     #[diagnostic::on_unimplemented(
         message = "`DeleteLoomAgent` is not a legal command in state `{Self}`",
         note = "`DeleteLoomAgent` is legal in `Pending`, `Running`, `Refused`, `Degraded`, `Completed` and `Failed`"
@@ -2301,14 +2301,14 @@ mod __lifecycle {
     impl AcceptsDeleteLoomAgent for Degraded {}
     impl AcceptsDeleteLoomAgent for Completed {}
     impl AcceptsDeleteLoomAgent for Failed {}
-    /// A state in which `RecordCheck` is a legal command. Sealed.
+    /// A state in which `RecordCheck` is a legal command.
     #[diagnostic::on_unimplemented(
         message = "`RecordCheck` is not a legal command in state `{Self}`",
         note = "`RecordCheck` is legal in `Pending`"
     )]
     pub trait AcceptsRecordCheck: State {}
     impl AcceptsRecordCheck for Pending {}
-    /// A state in which `ObserveDeployment` is a legal command. Sealed.
+    /// A state in which `ObserveDeployment` is a legal command.
     #[diagnostic::on_unimplemented(
         message = "`ObserveDeployment` is not a legal command in state `{Self}`",
         note = "`ObserveDeployment` is legal in `Running` and `Degraded`"
@@ -2316,7 +2316,7 @@ mod __lifecycle {
     pub trait AcceptsObserveDeployment: State {}
     impl AcceptsObserveDeployment for Running {}
     impl AcceptsObserveDeployment for Degraded {}
-    /// A state in which `ObserveRun` is a legal command. Sealed.
+    /// A state in which `ObserveRun` is a legal command.
     #[diagnostic::on_unimplemented(
         message = "`ObserveRun` is not a legal command in state `{Self}`",
         note = "`ObserveRun` is legal in `Running`, `Completed` and `Failed`"
@@ -2325,14 +2325,14 @@ mod __lifecycle {
     impl AcceptsObserveRun for Running {}
     impl AcceptsObserveRun for Completed {}
     impl AcceptsObserveRun for Failed {}
-    /// A state in which `ObserveScheduledRun` is a legal command. Sealed.
+    /// A state in which `ObserveScheduledRun` is a legal command.
     #[diagnostic::on_unimplemented(
         message = "`ObserveScheduledRun` is not a legal command in state `{Self}`",
         note = "`ObserveScheduledRun` is legal in `Running`"
     )]
     pub trait AcceptsObserveScheduledRun: State {}
     impl AcceptsObserveScheduledRun for Running {}
-    /// A state from which a declared move of `LoomAgent` leads to `T`. Sealed.
+    /// A state from which a declared move of `LoomAgent` leads to `T`.
     #[diagnostic::on_unimplemented(
         message = "`{Self}` may not become `{T}`",
         label = "no declared move leads there"
@@ -4765,7 +4765,7 @@ mod __lifecycle {
             where
                 S: AcceptsObserveDeployment,
             {
-                self.into().into_any().observe_deployment(input)
+                ::core::convert::Into::into(self).into_any().observe_deployment(input)
             }
             /// Calls `AnyLoomAgent::do_observe_deployment`, and returns the row.
             #[track_caller]
@@ -4776,7 +4776,9 @@ mod __lifecycle {
             where
                 S: AcceptsObserveDeployment,
             {
-                self.into().into_any().do_observe_deployment(availability_)
+                ::core::convert::Into::into(self)
+                    .into_any()
+                    .do_observe_deployment(availability_)
             }
             /// Calls `AnyLoomAgent::observe_run`, and returns the row.
             #[track_caller]
@@ -4784,7 +4786,7 @@ mod __lifecycle {
             where
                 S: AcceptsObserveRun,
             {
-                self.into().into_any().observe_run(input)
+                ::core::convert::Into::into(self).into_any().observe_run(input)
             }
             /// Calls `AnyLoomAgent::do_observe_run`, and returns the row.
             #[track_caller]
@@ -4798,7 +4800,7 @@ mod __lifecycle {
             where
                 S: AcceptsObserveRun,
             {
-                self.into()
+                ::core::convert::Into::into(self)
                     .into_any()
                     .do_observe_run(phase_, exit_code_, finished_at_, reason_)
             }

@@ -940,7 +940,7 @@ mod __lifecycle {
                 }
             }
         }
-        /// A state in which `Buy` is a legal command. Sealed.
+        /// A state in which `Buy` is a legal command.
         #[diagnostic::on_unimplemented(
             message = "`Buy` is not a legal command in state `{Self}`",
             note = "`Buy` is legal in `Open`, `Settled` and `Failed`, and where there is no row yet"
@@ -949,14 +949,14 @@ mod __lifecycle {
         impl AcceptsBuy for Open {}
         impl AcceptsBuy for Settled {}
         impl AcceptsBuy for Failed {}
-        /// A state in which `Send` is a legal command. Sealed.
+        /// A state in which `Send` is a legal command.
         #[diagnostic::on_unimplemented(
             message = "`Send` is not a legal command in state `{Self}`",
             note = "`Send` is legal in `Open`"
         )]
         pub trait AcceptsSend: State {}
         impl AcceptsSend for Open {}
-        /// A state in which `Cancel` is a legal command. Sealed.
+        /// A state in which `Cancel` is a legal command.
         #[diagnostic::on_unimplemented(
             message = "`Cancel` is not a legal command in state `{Self}`",
             note = "`Cancel` is legal in `Open`, `Settled` and `Failed`"
@@ -965,7 +965,7 @@ mod __lifecycle {
         impl AcceptsCancel for Open {}
         impl AcceptsCancel for Settled {}
         impl AcceptsCancel for Failed {}
-        /// A state from which a declared move of `Order` leads to `T`. Sealed.
+        /// A state from which a declared move of `Order` leads to `T`.
         #[diagnostic::on_unimplemented(
             message = "`{Self}` may not become `{T}`",
             label = "no declared move leads there"
@@ -1590,7 +1590,7 @@ mod __lifecycle {
                 }
             }
         }
-        /// A state in which `Ask` is a legal command. Sealed.
+        /// A state in which `Ask` is a legal command.
         #[diagnostic::on_unimplemented(
             message = "`Ask` is not a legal command in state `{Self}`",
             note = "`Ask` is legal in `Open` and `Settled`, and where there is no row yet"
@@ -1598,7 +1598,7 @@ mod __lifecycle {
         pub trait AcceptsAsk: State {}
         impl AcceptsAsk for Open {}
         impl AcceptsAsk for Settled {}
-        /// A state in which `Pay` is a legal command. Sealed.
+        /// A state in which `Pay` is a legal command.
         #[diagnostic::on_unimplemented(
             message = "`Pay` is not a legal command in state `{Self}`",
             note = "`Pay` is legal in `Open` and `Settled`"
@@ -1606,7 +1606,7 @@ mod __lifecycle {
         pub trait AcceptsPay: State {}
         impl AcceptsPay for Open {}
         impl AcceptsPay for Settled {}
-        /// A state from which a declared move of `Payment` leads to `T`. Sealed.
+        /// A state from which a declared move of `Payment` leads to `T`.
         #[diagnostic::on_unimplemented(
             message = "`{Self}` may not become `{T}`",
             label = "no declared move leads there"
@@ -2777,7 +2777,7 @@ mod __lifecycle {
                 R: ::selvedge::Owned<OrderRow>,
                 S: order::AcceptsCancel,
             {
-                self.into().into_any().cancel(input)
+                ::core::convert::Into::into(self).into_any().cancel(input)
             }
             /// Calls `AnyOrder::do_cancel`, and returns the row.
             #[track_caller]
@@ -2786,7 +2786,7 @@ mod __lifecycle {
                 R: ::selvedge::Owned<OrderRow>,
                 S: order::AcceptsCancel,
             {
-                self.into().into_any().do_cancel()
+                ::core::convert::Into::into(self).into_any().do_cancel()
             }
         }
         impl<S, R: ::selvedge::Hold<OrderRow>> GenericOrder<S, R> for Order<S, R> {}
@@ -2810,7 +2810,7 @@ mod __lifecycle {
             where
                 S: payment::AcceptsPay,
             {
-                self.into().into_any().pay(input)
+                ::core::convert::Into::into(self).into_any().pay(input)
             }
             /// Calls `AnyPayment::do_pay`, and returns the row.
             #[track_caller]
@@ -2818,7 +2818,7 @@ mod __lifecycle {
             where
                 S: payment::AcceptsPay,
             {
-                self.into().into_any().do_pay(amount_)
+                ::core::convert::Into::into(self).into_any().do_pay(amount_)
             }
         }
         impl<S, R: ::selvedge::Hold<PaymentRow>> GenericPayment<S, R> for Payment<S, R> {}

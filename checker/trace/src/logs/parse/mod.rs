@@ -191,7 +191,8 @@ impl<'a> Decoder<'a> {
 
     fn bare_row(&mut self) -> Result<LogRecord, String> {
         for key in ["deleted", "reply"] {
-            if self.take_part(key).is_some() {
+            let is_mark = self.reading.mapping.deletions.iter().any(|mark| is_same_name(&mark.name, key));
+            if self.take_part(key).is_some() && !is_mark {
                 return Err(format!(
                     "it is a bare row with the key `{key}`: put the row under `row`, or pass over the key with `--column {key}=`"
                 ));
