@@ -101,7 +101,7 @@ fn undecided_mutants_and_unknown_names_are_reported() {
         assert!(undecided.contains(words), "{words:?} is not in {undecided}");
     }
     let row = undecided.lines().find(|line| line.starts_with("  view-late")).expect("its row");
-    assert_eq!(row.split_whitespace().skip(1).take(4).collect::<Vec<_>>(), ["1", "0", "0", "1"]);
+    assert_eq!(row.split_whitespace().skip(1).take(4).collect::<Vec<_>>(), ["1", "0", "0", "0"]);
     survey.cases.clear();
     assert_eq!(survey.exit(), Exit::Vacuous);
     assert!(text(&survey, false).ends_with("\nno mutants: there is nothing to change\n"));

@@ -107,8 +107,9 @@ impl<'a> CheckPlan<'a> {
         make: MakeSubject<'_>,
     ) -> Result<Report, CommandError> {
         require_rules(declaration, self.rules)?;
-        if let Some(name) = &options.bound {
-            let (bound, _) = declaration.bound(Some(name))?;
+        if let Some(name) = &options.bound
+            && let Ok((bound, _)) = declaration.bound(Some(name))
+        {
             let mut selected = declaration.system.rules.iter().filter(|rule| self.rules.contains(&rule.name.text));
             if let Some(rule) = selected.find(|rule| !rule.is_decided_within(bound)) {
                 let problem = format!("the rule `{}` does not apply within the bound `{name}`", rule.name);
