@@ -14,7 +14,7 @@ const COMMANDS: &str = "execute hang do_hang push do_push pull do_pull wall do_w
 /// A command does exactly the same.
 const CHECKED_MOVES: &str = "take_free";
 const DEPRECATED_MOVES: &str = "take_guarded take_writing take_emitting take_counted take_delivered";
-const LOADING: &str = "deserialize decode read from_fields load insert insert_typed remove clone";
+const LOADING: &str = "deserialize decode read from_fields load insert insert_typed remove clone dispatch_with_totals";
 /// They return the same row in another form, a carried value, or an empty store.
 const ACCESS: &str = "from try_from into_any row get get_mut slot at at_mut iter carry carried_mut into_parts default";
 
