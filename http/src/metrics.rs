@@ -48,7 +48,7 @@ pub(crate) fn count_timers(round: &TimerRound) {
     }
 }
 
-/// What a response tells [`observe_others`].
+/// The details of a response for [`observe_others`].
 #[derive(Clone)]
 pub(crate) enum Note {
     /// It has an [`Observation`].

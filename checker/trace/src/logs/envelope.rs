@@ -51,7 +51,7 @@ pub(super) struct Doubts {
     pub(super) lacking_input: Option<String>,
 }
 
-/// What `--deletion` and `--before` find in a line.
+/// The findings of `--deletion` and `--before` in a line.
 struct ChangeMarks<'m> {
     is_deletion: bool,
     before: Option<Member<'m>>,

@@ -17,7 +17,7 @@ const LEAST_LAG: i64 = 60_000;
 pub(super) struct LogLine {
     pub(super) number: u64,
     pub(super) record: LogRecord,
-    /// What the line says of its row before the change.
+    /// The claim of the line about its row before the change.
     pub(super) before: Option<Before>,
     pub(super) at: Option<jiff::Timestamp>,
     /// The milliseconds by which `at` may be later than the step.

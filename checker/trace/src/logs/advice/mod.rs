@@ -41,7 +41,7 @@ pub(super) struct Advice {
     pub(super) columns: Vec<ColumnValues>,
     /// Each option with its value, quoted for a shell.
     pub(super) options: Vec<String>,
-    /// What speaks against the way in which the log was read, with the option that settles it.
+    /// An objection to the way in which the log was read, with the option that settles it.
     #[serde(skip)]
     pub(super) doubt: Option<String>,
     #[serde(skip)]
