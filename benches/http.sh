@@ -7,7 +7,10 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 rounds=${1:-101}
 # Only other tests of this binary use the engine.
-result=$(CI=1 SELVEDGE_HTTP_ROUNDS=$rounds cargo test --quiet --release --package selvedge-example-payments --test payments_service \
-    --config profile.release.package.selvedge-engine.opt-level=0 -- --nocapture throughput:: | grep '^|')
+rows=$(CI=1 SELVEDGE_HTTP_ROUNDS=$rounds cargo test --quiet --release --package selvedge-example-payments --test payments_service \
+    --config profile.release.package.selvedge-engine.opt-level=0 -- --nocapture --test-threads=1 throughput:: | grep '^|')
+result="| database | router, commands a second | hand-written | router divided by it |
+| --- | ---: | ---: | ---: |
+$rows"
 benches/publish.sh http "benches/http.sh $rounds" <<<"$result"
 awk -F'|' 'NR > 2 && $5 + 0 < 0.9 { print "error: the router is too slow on" $2 >"/dev/stderr"; failed = 1 } END { exit failed }' <<<"$result"

@@ -12,8 +12,8 @@ pub mod systems;
 mod variables;
 
 pub use expected::{assert_expected, is_blessing};
-pub use process::{Ran, Running, command};
-pub use programs::{is_installed, skip};
+pub use process::{Ran, Running, command, send_signal};
+pub use programs::{OptionalProgram, ask_for, skip};
 pub use released::assert_takes_released_options;
 pub use scratch::Scratch;
 pub use variables::{asked, asked_or};

@@ -18,6 +18,17 @@ pub fn command(program: impl AsRef<OsStr>) -> Command {
     command
 }
 
+/// Sends a signal such as `INT` to a child process.
+///
+/// # Panics
+/// If the process has been waited for.
+#[track_caller]
+pub fn send_signal(child: &Child, signal: &str) {
+    // The shell has `kill` built in; a small system lacks the program of that name.
+    let sent = command("sh").args(["-c", &format!("kill -{signal} {}", child.id())]).status();
+    assert!(sent.expect("sh runs").success(), "the process gets the signal {signal}");
+}
+
 /// The result of a program that has ended.
 #[derive(Debug)]
 pub struct Ran {

@@ -1,6 +1,7 @@
 //! The terminal shows the answer first, and the words and options of the command can be looked up.
 
 use crate::commands::support::{SELVEDGE, Scratch, TESTS, run, run_in, selvedge};
+use selvedge_tests::{OptionalProgram, need};
 
 const DOOR: &str = include_str!("../engine/door.life");
 
@@ -37,6 +38,7 @@ fn rules_that_do_not_hold_come_first_and_built_in_ones_get_one_line() {
 
 #[test]
 fn built_in_rules_that_are_open_are_never_counted_as_holding() {
+    need!(Z3);
     let out = checked("open", "", &["--max-depth", "1"]);
     let line = out.lines().find(|line| line.contains("Built-in rules: ")).expect("their line");
     assert!(line.contains(" incomplete") && out.lines().take(4).any(|line| line.contains("not complete")), "{out}");
@@ -94,11 +96,9 @@ fn explain_knows_the_words_of_a_report() {
 
 #[test]
 fn the_report_on_a_log_is_wrapped_only_on_a_terminal() {
-    if !selvedge_tests::is_installed("python3", "python3") {
-        return;
-    }
+    need!(Python);
     let arguments = ["trace", "loom_agent", "traces/checked_twice.bad.jsonl"];
-    let mut command = selvedge_tests::command("python3");
+    let mut command = OptionalProgram::Python.command();
     command.args(["-c", "import pty, sys; pty.spawn(sys.argv[1:])", SELVEDGE]).args(arguments);
     let output = command.current_dir(TESTS).env("COLUMNS", "50").output();
     let shown = String::from_utf8(output.expect("Python runs").stdout).expect("UTF-8");

@@ -3,6 +3,7 @@
 use crate::commands::support::{Ran, TESTS, golden, run};
 use selvedge_checker::conformance::vectors;
 use selvedge_checker::systems::SYSTEMS;
+use selvedge_tests::{OptionalProgram, need};
 use serde_json::Value as Json;
 use std::collections::BTreeSet;
 
@@ -44,7 +45,8 @@ fn conform(options: &[&str], implementation: &[&str]) -> Ran {
 
 fn conform_of(system: &str, script: &str, options: &[&str], implementation: &[&str]) -> Ran {
     let script = format!("{TESTS}/conform/{script}");
-    let command = [&["--", "python3", &script][..], implementation].concat();
+    let python = OptionalProgram::Python.path().display().to_string();
+    let command = [&["--", &python, &script][..], implementation].concat();
     run(&[&["conform", "--system", system][..], options, &command].concat())
 }
 
@@ -96,9 +98,7 @@ fn vectors_are_exported_line_by_line() {
 
 #[test]
 fn the_implementation_passes_every_vector() {
-    if !selvedge_tests::is_installed("python3", "python3") {
-        return;
-    }
+    need!(Python);
     let (exit, report) = json(&[]);
     assert_eq!((exit, &report["verdict"]), (0, &"holds".into()), "{report:#}");
     assert_eq!(report["passed"], report["vectors"]);
@@ -108,9 +108,7 @@ fn the_implementation_passes_every_vector() {
 /// Vectors of related rows contain all rows, before and after the command.
 #[test]
 fn an_implementation_of_related_rows_passes_every_vector() {
-    if !selvedge_tests::is_installed("python3", "python3") {
-        return;
-    }
+    need!(Python);
     let (exit, report) = parsed(conform_of(ROLL, "roll.py", &["--format", "json"], &[]));
     assert_eq!((exit, &report["verdict"]), (0, &"holds".into()), "{report:#}");
     assert_eq!(report["passed"], report["vectors"]);
@@ -132,9 +130,7 @@ fn an_implementation_of_related_rows_passes_every_vector() {
 
 #[test]
 fn every_seeded_fault_in_related_rows_is_detected() {
-    if !selvedge_tests::is_installed("python3", "python3") {
-        return;
-    }
+    need!(Python);
     for fault in RELATED_ROW_FAULTS {
         let (exit, report) = parsed(conform_of(ROLL, "roll.py", &["--format", "json"], &["--fault", fault]));
         assert_eq!((exit, &report["verdict"]), (1, &"violated".into()), "{fault}");
@@ -145,9 +141,7 @@ fn every_seeded_fault_in_related_rows_is_detected() {
 #[test]
 #[ignore = "slow: explores large systems"]
 fn every_planted_fault_is_found() {
-    if !selvedge_tests::is_installed("python3", "python3") {
-        return;
-    }
+    need!(Python);
     for fault in FAULTS {
         let (exit, report) = json(&["--fault", fault]);
         let failed = report["failed"].as_array().expect("a list").len();
@@ -163,9 +157,7 @@ fn every_planted_fault_is_found() {
 
 #[test]
 fn unsupported_vectors_are_counted_separately() {
-    if !selvedge_tests::is_installed("python3", "python3") {
-        return;
-    }
+    need!(Python);
     let (exit, report) = json(&["--unsupported", "ObserveRun"]);
     let unsupported = report["unsupported"].as_array().expect("a list");
     assert_eq!((exit, &report["verdict"]), (4, &"incomplete".into()));
@@ -179,9 +171,7 @@ fn unsupported_vectors_are_counted_separately() {
 #[test]
 #[ignore = "slow: explores large systems"]
 fn crashes_hangs_and_invalid_output_are_reported() {
-    if !selvedge_tests::is_installed("python3", "python3") {
-        return;
-    }
+    need!(Python);
     let cases: [(&str, &str, &str); 5] = [
         (
             "die",
@@ -217,9 +207,7 @@ fn crashes_hangs_and_invalid_output_are_reported() {
 
 #[test]
 fn the_transcript_is_this() {
-    if !selvedge_tests::is_installed("python3", "python3") {
-        return;
-    }
+    need!(Python);
     let text = |implementation: &[&str]| {
         let Ran { exit, out, .. } = conform(&[], implementation);
         format!(
@@ -233,6 +221,7 @@ fn the_transcript_is_this() {
 
 #[test]
 fn a_service_with_time_and_messages_conforms_unless_it_is_off_by_a_millisecond() {
+    need!(Python);
     let lockers = |fault: &[&str]| conform_of("conform/lockers.life", "lockers.py", &[], fault);
     let right = lockers(&[]);
     assert_eq!(right.exit, 0, "{}", right.text());

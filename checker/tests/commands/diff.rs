@@ -1,6 +1,7 @@
 //! `selvedge diff`: each kind of change, with its witness and its exit code.
 
 use crate::commands::support::{Ran, Scratch, TESTS, run, run_in, transcript};
+use selvedge_tests::need;
 use serde_json::Value as Json;
 use std::fs;
 use std::process::Command;
@@ -41,6 +42,7 @@ fn equal_declarations_have_no_differences() {
 
 #[test]
 fn wire_changes_are_reported_with_an_example() {
+    need!(Z3);
     let hang = "command Hang(number: Int, width: Int)";
     let witness = assert_change(
         hang,
@@ -93,6 +95,7 @@ fn wire_changes_are_reported_with_an_example() {
 
 #[test]
 fn changed_behaviour_is_reported_with_a_step() {
+    need!(Z3);
     let witness = assert_change(
         "bricked when elsewhere => reject",
         "bricked when elsewhere || self.width == 7 => reject",
@@ -109,6 +112,7 @@ fn changed_behaviour_is_reported_with_a_step() {
 /// because it no longer reports an error.
 #[test]
 fn added_and_removed_rejections_break_clients() {
+    need!(Z3);
     let door = fs::read_to_string(format!("{TESTS}/engine/door.life")).expect("the door");
     let (keeps, rejects) =
         ("already_bricked when in Bricked => keep;", "already_bricked when in Bricked => reject DoorIsBricked;");
@@ -132,6 +136,7 @@ const OPENED: [&str; 2] = [
 /// If rows are related, the example shows all rows.
 #[test]
 fn commands_on_related_rows_are_compared() {
+    need!(Z3);
     let roll = fs::read_to_string(format!("{TESTS}/engine/roll.life")).expect("the rollout");
     assert_eq!(roll.matches(OPENED[0]).count(), 1);
     let scratch = Scratch::new("diff-related");
@@ -199,6 +204,7 @@ fn a_signal_ends_in_a_partial_answer() {
 
 #[test]
 fn promises_are_compared() {
+    need!(Z3);
     assert_change(
         "fresh read_your_writes;",
         "fresh eventual;",
@@ -236,9 +242,6 @@ fn promises_are_compared() {
 
 #[test]
 fn revisions_of_git_are_read() {
-    if !selvedge_tests::is_installed("git", "git") {
-        return;
-    }
     let scratch = Scratch::new("git");
     let git = |arguments: &[&str]| {
         let command = Command::new("git")
@@ -281,9 +284,7 @@ fn revisions_of_git_are_read() {
 
 #[test]
 fn the_transcript_is_this() {
-    if !selvedge_tests::is_installed("z3", "z3") {
-        return;
-    }
+    need!(Z3);
     transcript(
         "diff.txt",
         &[

@@ -2,7 +2,7 @@
 
 use super::support::{ROOT, Ran, Scratch, run_in};
 use selvedge_tests::generator::{Construct, Drawn, Generator, Outline};
-use selvedge_tests::{asked_or, is_installed};
+use selvedge_tests::{asked_or, need};
 use std::collections::BTreeMap;
 
 /// The exit code of a command that does not accept its input.
@@ -72,9 +72,7 @@ fn run_all(drawn: &Drawn) -> Vec<(String, Ran)> {
 #[test]
 #[ignore = "slow: starts each command many times"]
 fn no_command_refuses_a_declaration_unless_the_manual_says_so() {
-    if !is_installed("z3", "z3") {
-        return;
-    }
+    need!(Z3);
     let allowed = allowed_refusals();
     let kinds: [&[Construct]; 3] =
         [&[Construct::Tenants, Construct::Timers, Construct::Outside], &[Construct::Reads], &Construct::ON_REQUEST];

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use std::fs;
 use std::io::{BufRead, BufReader};
 use std::os::unix::process::ExitStatusExt;
-use std::process::{Command, Stdio};
+use std::process::Stdio;
 
 /// The number of lines of a long output that a transcript keeps at the beginning and at the end.
 const KEPT: (usize, usize) = (60, 6);
@@ -173,8 +173,7 @@ fn the_transcript_of_the_explorer_is_current() {
     let mut explorer = Running::start(command.stdout(Stdio::piped()));
     let mut line = String::new();
     BufReader::new(explorer.stdout.take().expect("a pipe")).read_line(&mut line).expect("UTF-8");
-    let interrupted = Command::new("kill").args(["-INT", &explorer.id().to_string()]).status().expect("kill runs");
-    assert!(interrupted.success());
+    selvedge_tests::send_signal(&explorer, "INT");
     let status = explorer.wait().expect("it ends");
     let exit = status.code().unwrap_or_else(|| 128 + status.signal().expect("a signal"));
     let (before, behind) = line.split_once("127.0.0.1:").expect("an address");

@@ -1,6 +1,7 @@
 //! `export audit` and `export adoption`, and the commands that read the wire names of states.
 
 use crate::commands::support::{Scratch, run_in, transcript_in};
+use selvedge_tests::need;
 
 const DOOR: &str = r#"context example.door @ "1" {
     wire { states: "kebab-case" }
@@ -52,6 +53,7 @@ fn an_adoption_needs_a_table_to_adopt() {
 
 #[test]
 fn logs_and_differences_use_the_wire_names_of_states() {
+    need!(Z3);
     let scratch = Scratch::new("state_wire_names");
     scratch.file("door.life", DOOR);
     let row = |state| format!("{{\"row\": {{\"id\": 1, \"knocks\": [], \"state\": \"{state}\"}}}}\n");

@@ -82,7 +82,7 @@ fn a_live_log_is_followed_across_rotations() -> io::Result<()> {
     [2, 1].into_iter().try_for_each(write)?;
     assert_eq!(findings.next().as_deref(), Some("line 2 is unexplained"));
     (2..100).chain([7]).try_for_each(write)?;
-    std::process::Command::new("sh").args(["-c", &format!("kill -TERM {}", child.id())]).status()?;
+    selvedge_tests::send_signal(&child, "TERM");
     assert_eq!(findings.filter(|line| line.starts_with("line")).collect::<Vec<_>>(), ["line 101 is unexplained"]);
     let report = io::read_to_string(child.stdout.take().expect("a pipe"))?;
     assert!(report.ends_with("101 lines, 101 valid, 2 unexplained\n"), "{report}");

@@ -201,7 +201,7 @@ fn a_signal_ends_the_check_with_a_partial_report() -> io::Result<()> {
         writeln!(log, "{}", room(1, 1))?;
         let mut findings = BufReader::new(child.stderr.take().expect("a pipe")).lines();
         assert_eq!(findings.next().transpose()?.as_deref(), Some("line 1 meets the hazard `built`"));
-        std::process::Command::new("sh").args(["-c", &format!("kill -{signal} {}", child.id())]).status()?;
+        selvedge_tests::send_signal(&child, signal);
         let ended = child.wait_with_output()?;
         let report: Value = serde_json::from_slice(&ended.stdout)?;
         assert_eq!((ended.status.code(), &report["verdict"]), (Some(130), &json!("incomplete")));
@@ -219,7 +219,7 @@ fn a_signal_ends_the_check_of_an_agent_with_a_partial_report() -> io::Result<()>
     let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn()?;
     let mut log = child.stdin.take().expect("a pipe");
     write!(log, "{}{}", life.repeat(100), &life[..9])?;
-    std::process::Command::new("sh").args(["-c", &format!("kill -TERM {}", child.id())]).status()?;
+    selvedge_tests::send_signal(&child, "TERM");
     let ended = child.wait_with_output()?;
     let report: Value = serde_json::from_slice(&ended.stdout)?;
     assert_eq!((ended.status.code(), &report["verdict"]), (Some(130), &json!("incomplete")));

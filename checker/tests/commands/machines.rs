@@ -3,6 +3,7 @@
 use super::support::{ROOT, Scratch, run_in};
 use selvedge_engine::check::Options;
 use selvedge_engine::verdict::Verdict;
+use selvedge_tests::need;
 
 mod radio {
     selvedge::lifecycle!(file = "../examples/machines/radio.life");
@@ -22,9 +23,7 @@ fn assert_exit(scratch: &Scratch, line: &str, exit: i32) {
 
 #[test]
 fn each_example_is_proved_and_a_fault_in_it_is_found() {
-    if !selvedge_tests::is_installed("z3", "z3") {
-        return;
-    }
+    need!(Z3);
 
     let faults = [
         ("radio", "Standby => clear { channel }", "Standby"),

@@ -1,12 +1,14 @@
 //! `check` and `export sql` name the commands that lock a whole table. Keys of several parts need no such lock.
 
 use crate::commands::support::run;
+use selvedge_tests::need;
 
 const STOCK: &str = "../../sql/testing/src/stock.life";
 const TICKETS: &str = "../../sql/testing/tests/databases/tickets.life";
 
 #[test]
 fn only_the_commands_without_an_equality_are_named() {
+    need!(Z3);
     let note = "note: in a database, all rows of `Item` are locked and searched by `List`; to lock fewer, select them by \
                 `==` on a whole field, and name a built key with `let`\n";
     assert!(run(&["check", STOCK]).out.ends_with(note));

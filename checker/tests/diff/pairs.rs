@@ -4,7 +4,7 @@ use super::{compare, parse};
 use selvedge_checker::diff::{Compared, compare_with, json, text};
 use selvedge_engine::check::Options;
 use selvedge_engine::verdict::Exit::{self, Holds, Inconclusive, Violated};
-use selvedge_tests::is_installed;
+use selvedge_tests::need;
 use serde_json::Value as Json;
 use std::time::Duration;
 
@@ -140,25 +140,28 @@ const NEED_Z3: [(Edits<'static>, &str); 5] = [
 #[test]
 fn what_needs_z3_is_undecided_without_it() {
     assert_answers(false, &NEED_Z3.map(|(edits, _)| (edits, Inconclusive, "Install Z3")));
-    if is_installed("z3", "z3") {
-        assert_answers(true, &NEED_Z3.map(|(edits, words)| (edits, Holds, words)));
-        assert_answers(true, &[(&[("o.items <= 39", "o.items + 1 <= 40")], Holds, SAME)]);
-    }
+}
+
+#[test]
+fn z3_decides_what_needs_it() {
+    need!(Z3);
+    assert_answers(true, &NEED_Z3.map(|(edits, words)| (edits, Holds, words)));
+    assert_answers(true, &[(&[("o.items <= 39", "o.items + 1 <= 40")], Holds, SAME)]);
 }
 
 #[test]
 fn z3_suggests_the_values_of_an_example() {
-    if is_installed("z3", "z3") {
-        let rare = [("input.weight >= 700 &&", "(input.weight >= 700 || input.weight * 7 == 0 - 864192) &&")];
-        assert_answers(true, &[(&rare, Violated, r#""weight":-123456"#)]);
-    }
+    need!(Z3);
+    let rare = [("input.weight >= 700 &&", "(input.weight >= 700 || input.weight * 7 == 0 - 864192) &&")];
+    assert_answers(true, &[(&rare, Violated, r#""weight":-123456"#)]);
 }
 
 /// No order ever has 45 items, although its type allows that.
 #[test]
 fn a_difference_in_an_unreachable_world_is_no_example() {
+    need!(Z3);
     let unreachable = [("when in Open              =>", "when in Open && self.items + 1 != 46 =>")];
-    assert_answers(is_installed("z3", "z3"), &[(&unreachable, Inconclusive, "no example was found in 500 worlds")]);
+    assert_answers(true, &[(&unreachable, Inconclusive, "no example was found in 500 worlds")]);
 }
 
 /// The old declaration never stores `Fast`, so by its facts alone the two guards are equal.

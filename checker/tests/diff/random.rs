@@ -6,8 +6,8 @@ use fastrand::Rng;
 use selvedge_checker::diff::{Concern, text};
 use selvedge_engine::verdict::Exit;
 use selvedge_spec::ir::System;
-use selvedge_tests::asked_or;
 use selvedge_tests::generator::{Drawn, Generator};
+use selvedge_tests::{asked_or, need};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -27,7 +27,16 @@ fn declarations() -> impl Iterator<Item = (Drawn, Arc<System>)> {
 
 #[test]
 fn verdicts_on_mutants_agree_with_brute_force() {
-    let has_z3 = selvedge_tests::is_installed("z3", "z3");
+    need!(Z3);
+    assert_agreement(true);
+}
+
+#[test]
+fn verdicts_without_a_solver_agree_with_brute_force() {
+    assert_agreement(false);
+}
+
+fn assert_agreement(has_z3: bool) {
     let pairs = declarations().flat_map(|(drawn, old)| {
         let mut random = Rng::with_seed(drawn.seed);
         let attempts = (0..5).filter_map(move |_| {
@@ -37,8 +46,8 @@ fn verdicts_on_mutants_agree_with_brute_force() {
         attempts.take(2)
     });
     let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
-    for (index, (sources, name, old, new)) in pairs.take(asked_or("SELVEDGE_PAIRS", 42)).enumerate() {
-        let compared = compare(&old, &new, has_z3 && index % 4 != 0, SEARCHED_WORLDS);
+    for (sources, name, old, new) in pairs.take(asked_or("SELVEDGE_PAIRS", 42)) {
+        let compared = compare(&old, &new, has_z3, SEARCHED_WORLDS);
         let context = format!("{sources}\n{}", text(&compared, "old", "new"));
         let (old, new) = (old.service(), new.service());
         for change in &compared.changes {

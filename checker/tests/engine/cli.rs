@@ -2,7 +2,7 @@
 
 use super::support::{DOOR, LOOM_AGENT};
 use crate::commands::support;
-use selvedge_tests::{Ran, Scratch};
+use selvedge_tests::{Ran, Scratch, need};
 use serde_json::Value;
 use std::io::Read;
 use std::process::{Command, Stdio};
@@ -155,6 +155,7 @@ fn json_keeps_its_promises() {
 
 #[test]
 fn exit_codes_match_the_verdict() {
+    need!(Z3);
     let scratch = Scratch::new("exits");
     let with = |name: &str, rule: &str| scratch.file(name, DOOR.replace("// More rules come here.", rule));
     let broken = with("broken.life", "never r: some door in Door: door in Open;");

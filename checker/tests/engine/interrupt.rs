@@ -3,7 +3,7 @@
 use super::cli::selvedge;
 use super::support::ENGINES;
 use crate::commands::support::SELVEDGE;
-use selvedge_tests::Scratch;
+use selvedge_tests::{OptionalProgram, Scratch, need, send_signal};
 use serde_json::Value;
 use std::io::{BufRead, BufReader, Read};
 use std::process::{Child, Command, Stdio};
@@ -19,11 +19,6 @@ fn under_way(arguments: &[&str]) -> (Child, String, BufReader<std::process::Chil
     let mut line = String::new();
     err.read_line(&mut line).expect("a line of progress");
     (child, line, err)
-}
-
-fn interrupt(child: &Child) {
-    let kill = Command::new("kill").args(["-INT", &child.id().to_string()]).status().expect("`kill` runs");
-    assert!(kill.success());
 }
 
 /// Reads the remaining output as text.
@@ -42,7 +37,7 @@ fn an_interrupted_check_reports_its_partial_result() {
         let (mut child, line, err) = under_way(&["--engine", engine.word(), &reports[0], &reports[1]]);
         assert!(line.starts_with("loom.resource: ") && line.contains(" worlds, "), "{line}");
         assert!(line.contains("/s · frontier ") && line.contains(" · depth ") && line.contains(" MiB"), "{line}");
-        interrupt(&child);
+        send_signal(&child, "INT");
         let out = rest(child.stdout.take().expect("a pipe"));
         assert_eq!(child.wait().expect("it ends").code(), Some(130), "{out}");
         assert!(out.contains("bound xl: incomplete") && out.contains("interrupted"), "{out}");
@@ -67,10 +62,10 @@ fn a_second_interrupt_ends_at_once() {
     let pipe = scratch.path("pipe");
     assert!(Command::new("mkfifo").arg(&pipe).status().expect("`mkfifo` runs").success());
     let (mut child, _, _err) = under_way(&["--engine", "walk", &format!("--report=html={pipe}")]);
-    interrupt(&child);
+    send_signal(&child, "INT");
     let mut report = std::fs::File::open(&pipe).expect("the report is begun");
     report.read_exact(&mut [0]).expect("its first byte");
-    interrupt(&child);
+    send_signal(&child, "INT");
     assert_eq!(child.wait().expect("it ends").code(), Some(130));
     assert!(!rest(report).contains("</html>"), "the report was cut off");
     assert!(rest(child.stdout.take().expect("a pipe")).contains("bound xl: incomplete"), "the verdict comes first");
@@ -86,13 +81,11 @@ fn quiet_prints_no_progress() {
 /// `script` runs the command on a terminal of its own, and copies the terminal's content to stdout.
 #[test]
 fn a_terminal_gets_one_line_that_lives() {
-    if !selvedge_tests::is_installed("script", "bsdutils") {
-        return;
-    }
+    need!(Script);
     let scratch = Scratch::new("terminal");
     let (drawn, result) = (scratch.path("drawn"), scratch.path("result"));
     let check = format!("'{SELVEDGE}' check loom_agent --bound xl --engine walk --timeout 2 >'{result}'");
-    let mut script = selvedge_tests::command("script");
+    let mut script = OptionalProgram::Script.command();
     script.args(["--quiet", "--return", "--command", &check, &drawn]).env("TERM", "xterm");
     let output = script.output().expect("`script` of the package bsdutils runs");
     assert_eq!(output.status.code(), Some(4), "{}", String::from_utf8_lossy(&output.stdout));

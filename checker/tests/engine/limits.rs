@@ -7,7 +7,7 @@ use selvedge_tests::{Ran, Scratch};
 use serde_json::Value;
 use std::io::{BufRead, BufReader};
 use std::os::unix::fs::PermissionsExt;
-use std::process::{Command, Stdio};
+use std::process::Stdio;
 
 /// Returns a declaration in which each world has sixteen more rows, without an end.
 fn chain() -> String {
@@ -100,7 +100,7 @@ fn signalled(signal: &str, arguments: &[&str]) -> (Option<i32>, String) {
     let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the command runs");
     let mut progress = BufReader::new(child.stderr.take().expect("a pipe"));
     progress.read_line(&mut String::new()).expect("a line of progress");
-    assert!(Command::new("kill").args([signal, &child.id().to_string()]).status().expect("`kill` runs").success());
+    selvedge_tests::send_signal(&child, signal);
     let output = child.wait_with_output().expect("it ends");
     (output.status.code(), String::from_utf8_lossy(&output.stdout).into_owned())
 }
@@ -108,7 +108,7 @@ fn signalled(signal: &str, arguments: &[&str]) -> (Option<i32>, String) {
 #[test]
 fn sigterm_ends_a_check_with_its_results() {
     let (exit, out) =
-        signalled("-TERM", &["check", "loom_agent", "--bound", "xl", "--engine", "walk", "--format", "json"]);
+        signalled("TERM", &["check", "loom_agent", "--bound", "xl", "--engine", "walk", "--format", "json"]);
     assert_eq!(exit, Some(130));
     assert_ends_for(&system(&out), "interrupted");
     assert!(system(&out)["worlds"].as_u64() > Some(0));
@@ -121,7 +121,7 @@ fn interrupted_mutants_are_undecided() {
     let steps = steps.collect::<Vec<_>>().join("\n");
     let short = format!("fields n: Int;\nmake() => set {{ n = 0 }}\n{steps}\nbound b {{ E: 1; }}");
     let file = scratch.file("many.life", expanded(&short));
-    let (exit, out) = signalled("-INT", &["mutants", &file, "--threads", "1"]);
+    let (exit, out) = signalled("INT", &["mutants", &file, "--threads", "1"]);
     assert_eq!(exit, Some(130), "{out}");
     assert!(out.contains(" undecided, ") && out.ends_with("; interrupted\n"), "{out}");
 }

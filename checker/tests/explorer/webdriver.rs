@@ -1,11 +1,11 @@
 //! A small `WebDriver` client that controls a browser through `chromedriver`.
 
-use selvedge_tests::Running;
+use selvedge_tests::{OptionalProgram, Running, ask_for};
 use serde_json::{Value, json};
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::{Ipv4Addr, TcpStream};
 use std::path::PathBuf;
-use std::process::{ChildStdout, Command, Stdio};
+use std::process::{ChildStdout, Stdio};
 use std::time::{Duration, Instant};
 
 /// The key Enter, as `WebDriver` writes it.
@@ -28,13 +28,12 @@ impl Browser {
     /// Starts a browser with a fresh profile. Returns `None` if there is no browser, which is an error in continuous
     /// integration.
     pub(crate) fn start(name: &str, preferences: &Value) -> Option<Self> {
-        if !selvedge_tests::is_installed("chromedriver", "chromium-driver")
-            || !selvedge_tests::is_installed("chromium", "chromium")
-        {
+        if !ask_for(&[OptionalProgram::ChromeDriver, OptionalProgram::Chromium]) {
             return None;
         }
-        let mut driver =
-            Running::start(Command::new("chromedriver").arg("--port=0").stdout(Stdio::piped()).stderr(Stdio::null()));
+        let mut driver = Running::start(
+            OptionalProgram::ChromeDriver.command().arg("--port=0").stdout(Stdio::piped()).stderr(Stdio::null()),
+        );
         let mut says = BufReader::new(driver.stdout.take().expect("stdout is piped"));
         let port = port(&mut says);
         let mut browser = Self { _driver: driver, _says: says, port, session: String::new() };

@@ -8,8 +8,8 @@ use selvedge_spec::interface::{Action, operations};
 use selvedge_spec::internal::declare_with_extras;
 use selvedge_spec::interpret::{self, Input, Value, wire};
 use selvedge_spec::ir::System;
-use selvedge_tests::Scratch;
 use selvedge_tests::generator::Drawn;
+use selvedge_tests::{Scratch, need};
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
 
@@ -66,6 +66,7 @@ fn deliveries(system: &System) -> Vec<(&str, Input)> {
 
 #[test]
 fn without_a_change_for_clients_the_macro_derives_the_same_service() {
+    need!(Z3);
     let mut pairs = 0;
     for seed in seeds(5) {
         for_passed_pairs(seed, |old, new, changes| {
@@ -122,6 +123,7 @@ fn answers(old: &System, new: &System, random: &mut Rng) -> BTreeMap<String, Vec
 
 #[test]
 fn the_old_description_accepts_the_answers_of_a_compatible_version() {
+    need!(Z3);
     let mut count = 0;
     for seed in seeds(5) {
         for_passed_pairs(seed, |old, new, _| {

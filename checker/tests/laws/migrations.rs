@@ -2,14 +2,13 @@
 
 use super::edits::{first_version, next_versions};
 use super::{run, seeds};
-use crate::unbounded::support::has_z3;
 use fastrand::Rng;
 use selvedge_engine::check::{CheckPlan, Options};
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::report::{Extent, Report};
 use selvedge_engine::verdict::Verdict;
-use selvedge_tests::Scratch;
 use selvedge_tests::generator::Drawn;
+use selvedge_tests::{Scratch, need};
 
 fn check(drawn: &Drawn, bound: Option<&str>) -> Report {
     let declaration = Declaration::parse("drawn.life", &drawn.text, false).expect("it is valid");
@@ -41,9 +40,7 @@ fn with_rule(drawn: &Drawn, name: &str) -> Drawn {
 #[test]
 #[ignore = "slow: needs Z3"]
 fn no_migration_passes_that_loses_a_proved_rule() {
-    if !has_z3() {
-        return;
-    }
+    need!(Z3);
     let scratch = Scratch::new("migration-law");
     let mut lost = 0;
 

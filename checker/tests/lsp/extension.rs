@@ -1,15 +1,13 @@
 //! The extension for VS Code.
 
 use crate::commands::support::{ROOT, Ran, Scratch};
-use selvedge_tests::{command, is_installed};
+use selvedge_tests::{OptionalProgram, need};
 use std::fs;
 
 #[test]
 #[ignore = "slow: installs packages of npm"]
 fn the_documented_command_packs_the_grammar_and_the_client() {
-    if !is_installed("npm", "npm") {
-        return;
-    }
+    need!(Npm);
     let scratch = Scratch::new("extension");
     for entry in fs::read_dir(format!("{ROOT}/spec/editors")).expect("the folder") {
         let path = entry.expect("an entry").path();
@@ -18,7 +16,7 @@ fn the_documented_command_packs_the_grammar_and_the_client() {
         }
     }
 
-    let packed = Ran::of(command("npm").args(["run", "package"]).current_dir(scratch.directory()));
+    let packed = Ran::of(OptionalProgram::Npm.command().args(["run", "package"]).current_dir(scratch.directory()));
     let archive = fs::read(scratch.path("selvedge.vsix")).unwrap_or_else(|_| panic!("{}", packed.text()));
 
     // A zip file has the names of its files as plain text.

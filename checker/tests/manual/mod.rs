@@ -14,17 +14,54 @@ mod variables;
 
 use page::Page;
 use run::Folder;
+use selvedge_tests::need;
+use std::collections::BTreeSet;
 
-/// Runs the blocks of every page, each page in a folder of its own.
 #[test]
 fn every_example_works() {
-    let pages: Vec<Page> = Page::manual().into_iter().filter(|page| !page.has_own_test()).collect();
-    assert!(pages.len() > 5, "the manual has pages");
+    assert_examples_work(&pages_that_need(&[]));
+}
+
+#[test]
+fn every_example_with_z3_works() {
+    need!(Z3);
+    assert_examples_work(&pages_that_need(&["z3"]));
+}
+
+#[test]
+fn every_example_with_z3_and_python_works() {
+    need!(Z3, Python);
+    assert_examples_work(&pages_that_need(&["python3", "z3"]));
+}
+
+#[test]
+fn every_example_with_sqlite_works() {
+    need!(Sqlite);
+    assert_examples_work(&pages_that_need(&["sqlite3"]));
+}
+
+/// The sets of programs for which a test above runs the pages.
+const TESTED_NEEDS: [&[&str]; 4] = [&[], &["z3"], &["python3", "z3"], &["sqlite3"]];
+
+/// The pages whose blocks need just these optional programs, in alphabetical order.
+fn pages_that_need(programs: &[&str]) -> Vec<Page> {
+    let mut pages = Vec::new();
+    for page in Page::manual().into_iter().filter(|page| !page.has_own_test()) {
+        let blocks = page.blocks();
+        let needs = Vec::from_iter(blocks.iter().filter_map(|block| block.value("needs")).collect::<BTreeSet<_>>());
+        assert!(TESTED_NEEDS.contains(&needs.as_slice()), "no test runs {}, which needs {needs:?}", page.name);
+        if needs == programs {
+            pages.push(page);
+        }
+    }
+    pages
+}
+
+/// Runs the blocks of these pages, each page in a folder of its own.
+fn assert_examples_work(pages: &[Page]) {
+    assert!(!pages.is_empty(), "the manual has such pages");
     let failures: Vec<String> = std::thread::scope(|scope| {
-        // The name appears where a block is skipped.
-        let named = |page: &Page| std::thread::Builder::new().name(page.name.clone());
-        let threads = pages.iter().map(|page| named(page).spawn_scoped(scope, || examples(page)));
-        let threads: Vec<_> = threads.map(|thread| thread.expect("a thread starts")).collect();
+        let threads: Vec<_> = pages.iter().map(|page| scope.spawn(|| examples(page))).collect();
         threads.into_iter().flat_map(|thread| thread.join().expect("a page's examples do not panic")).collect()
     });
     assert!(failures.is_empty(), "{}", failures.join("\n\n"));

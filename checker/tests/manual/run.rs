@@ -5,7 +5,7 @@ use crate::commands::support::SELVEDGE;
 use crate::manual::block::Block;
 use crate::manual::{commands, page};
 use selvedge_spec::{declare, source};
-use selvedge_tests::{Scratch, is_installed};
+use selvedge_tests::Scratch;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -28,7 +28,6 @@ impl Folder {
     /// Runs a block and returns its text with current outputs.
     pub(crate) fn run(&mut self, block: &Block<'_>) -> Result<String, String> {
         match block.language {
-            "console" if block.value("needs").is_some_and(|program| !is_installed(program, program)) => {}
             "console" => return self.transcript(block),
             "diff" => return self.edit(block).map(|()| block.text.to_owned()),
             "selvedge" => declaration(block)?,

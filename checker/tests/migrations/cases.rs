@@ -3,6 +3,7 @@
 use super::{judge, options, printed};
 use selvedge_checker::migrate::MigrateOptions;
 use selvedge_engine::verdict::Exit;
+use selvedge_tests::need;
 use std::time::Duration;
 
 /// Desks in rooms. A room has a number of places.
@@ -84,36 +85,47 @@ fn a_default_that_hides_old_rows_is_refused_with_a_path() {
 #[test]
 #[ignore = "slow: needs many questions to Z3"]
 fn a_default_computed_from_related_rows_is_proved() {
-    if selvedge_tests::is_installed("z3", "z3") {
-        let default = "default Room.free=self.places - count(d in Desk: d.room == self.id && d in Taken)";
-        expect(ROOMS, &with_counter(), &options(&["offline", default]), Exit::Holds, &["rule `fits`: proved"]);
-        // Desks that are only offered can outnumber the places.
-        let negative = default.replace(" && d in Taken", "");
-        expect(
-            ROOMS,
-            &with_counter(),
-            &options(&["offline", &negative]),
-            Exit::Violated,
-            &["the step fails on an illegal row"],
-        );
-    }
+    need!(Z3);
+    let default = "default Room.free=self.places - count(d in Desk: d.room == self.id && d in Taken)";
+    expect(ROOMS, &with_counter(), &options(&["offline", default]), Exit::Holds, &["rule `fits`: proved"]);
+    // Desks that are only offered can outnumber the places.
+    let negative = default.replace(" && d in Taken", "");
+    expect(
+        ROOMS,
+        &with_counter(),
+        &options(&["offline", &negative]),
+        Exit::Violated,
+        &["the step fails on an illegal row"],
+    );
 }
 
-#[test]
-fn a_merged_state_is_judged_by_the_rules_that_read_it() {
+/// The lock without its state `Asking`.
+fn without_asking() -> String {
     let edits = [
         ("Asking, ", ""),
         ("move ask: Idle -> Asking; move get: Asking", "move get: Idle"),
         ("asks when in Idle => move ask;", ""),
     ];
-    let new = next(LOCK, &edits);
-    let merged = |state| ["offline".to_owned(), format!("rename Client.Asking={state}")];
+    next(LOCK, &edits)
+}
+
+/// The options that merge `Asking` into another state.
+fn merged(state: &str) -> [String; 2] {
+    ["offline".to_owned(), format!("rename Client.Asking={state}")]
+}
+
+#[test]
+fn a_merged_state_is_judged_by_the_rules_that_read_it() {
+    let new = without_asking();
     expect(LOCK, &new, &options(&merged("Holding")), Exit::Violated, &["rule `few`: violated", "(Asking -> Holding)"]);
     let skipped = [&merged("Holding")[..], &["skip few".to_owned()]].concat();
     expect(LOCK, &new, &options(&skipped), Exit::Holds, &["not proved", "(1 left out)", "rule `few`: left out"]);
-    if selvedge_tests::is_installed("z3", "z3") {
-        expect(LOCK, &new, &options(&merged("Idle")), Exit::Holds, &["proved: ", "rule `few`: proved"]);
-    }
+}
+
+#[test]
+fn a_merge_that_keeps_a_rule_is_proved() {
+    need!(Z3);
+    expect(LOCK, &without_asking(), &options(&merged("Idle")), Exit::Holds, &["proved: ", "rule `few`: proved"]);
 }
 
 #[test]
@@ -132,12 +144,15 @@ fn renames_and_unrelated_changes_need_no_solver() {
     expect(ROOMS, &new, &options, Exit::Holds, &["proved: ", "rule `fits`: as in the old version"]);
 }
 
+/// The lock for this many clients at once, with a bound that is smaller.
+fn with_limit(limit: &str) -> String {
+    LOCK.replace("< 1", &format!("< {limit}")).replace("<= 1;", &format!("<= {limit}; bound two {{ Client: 2; }}"))
+}
+
 #[test]
 fn a_violation_beyond_the_bound_does_not_pass() {
-    let with_limit = |limit: &str| {
-        LOCK.replace("< 1", &format!("< {limit}")).replace("<= 1;", &format!("<= {limit}; bound two {{ Client: 2; }}"))
-    };
-    let (old, new) = (with_limit("9"), next(&with_limit("8"), &[]));
+    let old = with_limit("9");
+    let new = next(&with_limit("8"), &[]);
     expect(
         &old,
         &new,
@@ -147,10 +162,15 @@ fn a_violation_beyond_the_bound_does_not_pass() {
     );
     expect(&old, &new, &without_solver(&["bound two"]), Exit::Holds, &["holds within a bound"]);
     expect(&old, &next(&with_limit("2"), &[]), &without_solver(&[]), Exit::Violated, &["3 rows of each entity"]);
-    if selvedge_tests::is_installed("z3", "z3") {
-        expect(&old, &new, &options(&[""]), Exit::Inconclusive, &["induction does not prove it"]);
-        expect(&with_limit("8"), &next(&old, &[]), &options(&[""]), Exit::Holds, &["rule `few`: proved"]);
-    }
+}
+
+#[test]
+fn induction_proves_a_higher_limit_and_no_lower_one() {
+    need!(Z3);
+    let old = with_limit("9");
+    let new = next(&with_limit("8"), &[]);
+    expect(&old, &new, &options(&[""]), Exit::Inconclusive, &["induction does not prove it"]);
+    expect(&with_limit("8"), &next(&old, &[]), &options(&[""]), Exit::Holds, &["rule `few`: proved"]);
 }
 
 #[test]
@@ -282,6 +302,7 @@ fn a_held_back_state_is_judged_as_if_it_were_written() {
 
 #[test]
 fn limits_leave_rules_undecided() {
+    need!(Z3);
     let new = next(LOCK, &[("<= 1", "<= 2")]);
     let mut late = options(&[""]);
     late.check.limits.time = Some(Duration::ZERO);
@@ -307,6 +328,7 @@ const METERS: &str = r#"context test.meters @ "1" {
 
 #[test]
 fn a_rule_about_one_command_judges_its_old_version_too() {
+    need!(Z3);
     let mended = ("read when in Open", "read when in Open && input.value >= self.value");
     let with = |rule: &str| next(METERS, &[mended, ("bound two", &format!("{rule}; bound two"))]);
     for rule in [

@@ -3,6 +3,7 @@
 use super::{judge, options, printed};
 use crate::unbounded::support::pairs;
 use selvedge_engine::verdict::Exit;
+use selvedge_tests::need;
 
 /// Returns the exit code and the output.
 fn migrate(text: &str) -> (Exit, String) {
@@ -23,9 +24,7 @@ fn read_pairs() -> String {
 #[test]
 #[ignore = "slow: takes several seconds"]
 fn each_assumption_is_made_only_where_it_is_true() {
-    if !selvedge_tests::is_installed("z3", "z3") {
-        return;
-    }
+    need!(Z3);
     let text = read_pairs();
     let mut failures = Vec::new();
     for (title, sides) in pairs(&text).skip(1) {
@@ -40,9 +39,7 @@ fn each_assumption_is_made_only_where_it_is_true() {
 
 #[test]
 fn a_premise_that_no_step_can_test_is_printed() {
-    if !selvedge_tests::is_installed("z3", "z3") {
-        return;
-    }
+    need!(Z3);
     let expected = [
         ("an old message that breaks a rule about outside rows", "`all a in emitted Posted: "),
         ("an old message whose answer is ignored", "that the commands of the two versions can produce"),

@@ -7,8 +7,8 @@ use selvedge_checker::migrate::MigrateOptions;
 use selvedge_engine::checklist::Finding;
 use selvedge_spec::ir::RuleBody;
 use selvedge_sql_schema::{MigrationRequest, plan_migration};
-use selvedge_tests::asked_or;
 use selvedge_tests::generator::{Construct, Drawn, Generator, Version};
+use selvedge_tests::{asked_or, need};
 use std::collections::BTreeMap;
 
 /// The kinds of declarations, which take turns. Each has all other constructs by chance.
@@ -96,9 +96,7 @@ fn compare(old: &Drawn, new: &Drawn, options: &MigrateOptions, counts: &mut BTre
 #[test]
 #[ignore = "slow: needs Z3"]
 fn migrations_agree_with_brute_force() {
-    if !selvedge_tests::is_installed("z3", "z3") {
-        return;
-    }
+    need!(Z3);
     let first = asked_or("SELVEDGE_MIGRATIONS_SEED", 0);
     let mut counts = BTreeMap::new();
 

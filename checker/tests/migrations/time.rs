@@ -2,8 +2,8 @@
 
 use super::cases::{expect, next, without_solver};
 use super::{judge, options, printed};
-use crate::unbounded::support::has_z3;
 use selvedge_engine::verdict::Exit;
+use selvedge_tests::need;
 
 const LOANS: &str = r#"context test.loans @ "1" {
     actor desk;
@@ -32,13 +32,16 @@ fn a_changed_assumption_touches_the_rules_that_depend_on_its_command() {
 
 #[test]
 fn the_assumptions_of_every_bound_count() {
+    need!(Z3);
     let skewed =
         next(LOANS, &[("never early", "bound skewed { Loan: 1; Recall.delay: 1h; desk.skew: 1s; } never early")]);
-    let options =
-        if has_z3() { options(&["skip late", "skip ends"]) } else { without_solver(&["skip late", "skip ends"]) };
+    let options = options(&["skip late", "skip ends"]);
     expect(LOANS, &skewed, &options, Exit::Violated, &["`early`: violated", "ahead"]);
+}
 
-    // Each command keeps its two delays, but the long ones now stand together.
+/// Each command keeps its two delays, but the long ones now stand together.
+#[test]
+fn the_delays_of_one_bound_count_together() {
     let steps = r#"context test.steps @ "1" {
         entity Job { key id: Int; start: Timestamp; at: Timestamp; states initial A, B, final C; move one: A -> B; move two: B -> C; }
         command Start(id: Int) on Job[id] { new when absent => create, set { start = now, at = now }; known otherwise => keep; }
@@ -57,9 +60,10 @@ fn the_assumptions_of_every_bound_count() {
 
 #[test]
 fn a_migration_starts_before_the_instants_of_both_versions() {
+    need!(Z3);
     let postdated = ("lent = now", r#"lent = max(now, "2026-06-01T00:00:00Z")"#);
     let new = next(LOANS, &[postdated, ("l in Recalled && now < l.lent + 14d", "now < l.lent")]);
-    let options = if has_z3() { options(&["skip late"]) } else { without_solver(&["skip late"]) };
+    let options = options(&["skip late"]);
     expect(LOANS, &new, &options, Exit::Violated, &["`early`: violated"]);
 }
 
@@ -72,15 +76,19 @@ fn the_old_timer_fires_until_the_old_code_stops() {
 }
 
 #[test]
-fn a_changed_rule_is_proved_or_searched_with_any_delay() {
+fn a_changed_rule_is_searched_with_any_delay() {
     let new = next(LOANS, &[("14d", "7d")]);
     let searched = ["`early`: holds within the bound `one`", "`ends`: holds within the bound `one`"];
     expect(LOANS, &new, &without_solver(&["bound one", "skip late"]), Exit::Holds, &searched);
     // The timers are punctual, so the path on which `late` breaks is not a real one.
     expect(LOANS, &new, &without_solver(&["bound one"]), Exit::Inconclusive, &["it breaks if a timer is late"]);
-    if has_z3() {
-        expect(LOANS, &new, &options(&["skip late"]), Exit::Holds, &["`early`: proved"]);
-    }
+}
+
+#[test]
+fn a_changed_rule_is_proved_with_any_delay() {
+    need!(Z3);
+    let new = next(LOANS, &[("14d", "7d")]);
+    expect(LOANS, &new, &options(&["skip late"]), Exit::Holds, &["`early`: proved"]);
 }
 
 #[test]
@@ -125,12 +133,11 @@ fn a_deadline_touches_a_rule_only_through_a_delay_or_the_clock() {
 
 #[test]
 fn a_monthly_timer_fires_after_its_anchor_unless_it_counts_back() {
+    need!(Z3);
     let monthly = |count| LOANS.replace("due self.lent + 14d", &format!("due months(self.lent + 14d, {count})"));
     let is_proved = |count| {
         let judged = judge(LOANS, &next(&monthly(count), &[]), &options(&["offline", "skip late", "skip ends"]));
         printed(&judged).contains("`early`: proved")
     };
-    if has_z3() {
-        assert_eq!([1, -1].map(is_proved), [true, false]);
-    }
+    assert_eq!([1, -1].map(is_proved), [true, false]);
 }

@@ -2,8 +2,8 @@
 
 use super::cases::{expect, next, without_solver};
 use super::{declare, judge_migration, options};
-use crate::unbounded::support::has_z3;
 use selvedge_engine::verdict::Exit;
+use selvedge_tests::need;
 
 const NO_OPTIONS: &[&str] = &[];
 
@@ -25,6 +25,7 @@ fn a_rule_that_the_new_version_breaks_beyond_its_bound_is_refuted() {
 
 #[test]
 fn a_bound_that_nobody_asked_for_establishes_no_safety_rule() {
+    need!(Z3);
     // Induction does not cover the first, and does not prove the second for a new database either.
     let with_record_keys = BUS
         .replace("id: Int", "id: Pass")
@@ -34,7 +35,7 @@ fn a_bound_that_nobody_asked_for_establishes_no_safety_rule() {
         (with_record_keys.replace('7', "90"), with_record_keys.replace('7', "80")),
         (BUS.replace('7', "90"), BUS.replace("< 7", "< 91").replace('7', "90")),
     ];
-    for (old, new) in pairs.into_iter().filter(|_| has_z3()) {
+    for (old, new) in pairs {
         let new = next(&new, &[]);
         expect(&old, &new, &options(NO_OPTIONS), Exit::Inconclusive, &["undecided: it holds within the bound `two`"]);
         expect(&old, &new, &without_solver(&["bound two"]), Exit::Holds, &["holds within a bound"]);
@@ -51,6 +52,7 @@ fn a_kept_rule_is_judged_again_in_a_bound_that_has_grown() {
 /// The new rule holds only because the old code never staged more than the limit, which no rule says.
 #[test]
 fn an_inferred_invariant_about_the_old_rows_proves_a_new_rule() {
+    need!(Z3);
     let old = r#"context test.quota @ "1" {
         entity Quota { key id: Int; limit: Int; staged: Int; used: Int; states initial final Open; }
         command Stage(id: Int, amount: Int) on Quota[id] {
@@ -61,11 +63,9 @@ fn an_inferred_invariant_about_the_old_rows_proves_a_new_rule() {
         command Apply(id: Int) on Quota[id] { unknown when absent => keep; applied otherwise => set { used = self.staged }; }
     }"#;
     let new = next(old, &[("command Apply", "always kept: count(q in Quota: q.used > q.limit) == 0; command Apply")]);
-    if has_z3() {
-        expect(old, &new, &options(NO_OPTIONS), Exit::Holds, &["rule `kept`: proved"]);
-        let lax = old.replace("input.amount <= self.limit", "input.amount <= self.limit || input.amount == 77");
-        expect(&lax, &new, &options(&["offline"]), Exit::Violated, &["old Stage("]);
-    }
+    expect(old, &new, &options(NO_OPTIONS), Exit::Holds, &["rule `kept`: proved"]);
+    let lax = old.replace("input.amount <= self.limit", "input.amount <= self.limit || input.amount == 77");
+    expect(&lax, &new, &options(&["offline"]), Exit::Violated, &["old Stage("]);
 }
 
 #[test]

@@ -2,10 +2,11 @@
 
 use super::{example, report};
 use crate::time::edited;
-use crate::unbounded::support::{checked, declared, has_z3, is_proved, rule, shown};
+use crate::unbounded::support::{checked, declared, is_proved, rule, shown};
 use crate::witnesses::small::agree;
 use selvedge_engine::check::Options;
 use selvedge_engine::verdict::Verdict;
+use selvedge_tests::need;
 
 /// An example, a part of it, the faulty form of that part, and the rule that finds the fault.
 const FAULTS: [[&str; 4]; 5] = [
@@ -51,6 +52,7 @@ fn other_checkers_count_the_same_worlds() {
 
 #[test]
 fn a_design_that_fills_any_room_passes_only_with_a_proof() {
+    need!(Z3);
     let text = "context meters {
         newtype Level(Int in 0..=1000);
         entity Meter { key id: Int; level: Level; states initial final Open; }
@@ -71,12 +73,10 @@ fn a_design_that_fills_any_room_passes_only_with_a_proof() {
     let mut options = Options::default();
     options.unbounded.after_full_room = true;
 
-    if has_z3() {
-        let proved = checked(&declared(text), &options);
-        assert!(proved.verdict == Verdict::Holds && is_proved(&proved, "lags"), "{}", shown(&proved));
+    let proved = checked(&declared(text), &options);
+    assert!(proved.verdict == Verdict::Holds && is_proved(&proved, "lags"), "{}", shown(&proved));
 
-        let false_later = checked(&declared(&edited(text, "<= Meter[g.id].level", "<= 3")), &options);
-        assert_eq!((false_later.verdict, false_later.bound.as_str()), (Verdict::Incomplete, "one"));
-        assert!(shown(&false_later).contains("a path that breaks `lags`"), "{}", shown(&false_later));
-    }
+    let false_later = checked(&declared(&edited(text, "<= Meter[g.id].level", "<= 3")), &options);
+    assert_eq!((false_later.verdict, false_later.bound.as_str()), (Verdict::Incomplete, "one"));
+    assert!(shown(&false_later).contains("a path that breaks `lags`"), "{}", shown(&false_later));
 }

@@ -2,6 +2,7 @@
 
 use super::example_path;
 use crate::commands::support::run;
+use selvedge_tests::need;
 
 /// Runs the program with `FILE` as the charge. Returns its exit code and everything that it prints.
 fn selvedge(arguments: &str) -> (Option<i32>, String) {
@@ -32,6 +33,7 @@ fn exports_of_the_service_contain_nothing_outside() {
 
 #[test]
 fn documents_show_the_declaration_as_written() {
+    need!(Z3);
     for command in ["doc FILE", "export json FILE", "graph FILE --entity Renewal"] {
         let (exit, text) = selvedge(command);
         assert!(exit == Some(0) && text.contains("from Charged") && !text.contains("Confirm message"), "{text}");

@@ -1,9 +1,10 @@
 //! A bound adds evidence, and only a counterexample that keeps the assumptions of one makes its verdict worse.
 
 use super::{ALARM, HOTEL, PRIVATE, assert_rule, planned, with_items, without_solver};
-use crate::unbounded::support::{checked, declared, has_z3, is_proved, shown};
+use crate::unbounded::support::{checked, declared, is_proved, shown};
 use selvedge_engine::check::{CheckPlan, Options, PlanProgress};
 use selvedge_engine::verdict::Verdict::{Holds, Incomplete, Vacuous, Violated};
+use selvedge_tests::need;
 use std::cell::RefCell;
 
 const ONE: &str = "bound one { Guest: 1; room: {1}; }";
@@ -59,12 +60,19 @@ fn a_counterexample_starts_with_the_first_rows_of_some_bound() {
     assert_rule(&with_items(HOTEL, &[rule, started, ONE]), "hosted", Violated);
 }
 
+/// A rule of the alarm that only induction proves.
+const PATIENT: [&str; 2] = ["always patient: all a in Alarm: a in Off implies a.rings >= 30;", "bound one {}"];
+
+#[test]
+fn a_rule_is_proved_beyond_its_bound() {
+    need!(Z3);
+    assert!(is_proved(&planned(&with_items(ALARM, &PATIENT), &Options::default()), "patient"));
+}
+
 #[test]
 fn a_missing_proof_and_an_unfinished_bound_show_in_the_headline_and_pass() {
-    let rule = "always patient: all a in Alarm: a in Off implies a.rings >= 30;";
-    let text = with_items(ALARM, &[rule, "bound one {}"]);
+    let text = with_items(ALARM, &PATIENT);
     assert!(shown(&planned(&text, &without_solver())).starts_with("alarm, bound one: holds (1 not proved)\n"));
-    assert!(!has_z3() || is_proved(&planned(&text, &Options::default()), "patient"));
 
     let mut options = without_solver();
     options.limits.worlds = Some(20);
@@ -133,9 +141,7 @@ fn an_observer_sees_a_violation_before_the_later_methods_and_fail_fast_skips_the
 
 #[test]
 fn an_interruption_keeps_the_verdicts_and_the_failing_steps_so_far() {
-    if !has_z3() {
-        return;
-    }
+    need!(Z3);
     let rules = "always few: all a in Alarm: a.rings < 31; never odd: some a in Alarm: a.rings == 7;";
     let text = with_items(ALARM, &[rules]).replace("self.rings + 1", "self.rings + 2").replace("< 30", "< 29");
 
@@ -152,9 +158,7 @@ fn an_interruption_keeps_the_verdicts_and_the_failing_steps_so_far() {
 
 #[test]
 fn a_rule_that_is_not_selected_is_never_assumed_without_a_proof() {
-    if !has_z3() {
-        return;
-    }
+    need!(Z3);
     let rules = "always lemma: all a in Alarm: a.rings < 5; never ends: some a in Alarm: a in Off;";
     let selected = ["ends".to_owned()];
     let plan = CheckPlan::new().only_rules(&selected);
@@ -173,16 +177,18 @@ fn the_assumptions_of_each_bound_count_in_any_order() {
     for [one, other] in [[plain, skew], [skew, plain]] {
         assert_rule(&with_items(&skewed, &[rule, one, other]), "early", Violated);
     }
+}
 
-    // From an empty store no alarm gets past 30. The started one would break the rule after 400 steps.
+/// From an empty store no alarm gets past 30. The started one would break the rule after 400 steps.
+#[test]
+fn a_proof_covers_the_first_rows_of_each_bound() {
+    need!(Z3);
+    let plain = "bound plain { until Alarm[1] is some; }";
     let endless = ALARM.replace("self.rings < 30", "self.rings != 30 && self.rings < 530");
     let rule = "always few: all a in Alarm: a.rings <= 30 || a.rings < 440;";
     let started = "bound started { start { Alarm[1] in On { rings = 40, next = now } } until Alarm[1] is some; }";
-    if has_z3() {
-        let is_proved_with =
-            |items: &[&str]| is_proved(&planned(&with_items(&endless, items), &Options::default()), "few");
-        assert!(is_proved_with(&[rule, plain]) && !is_proved_with(&[rule, plain, started]));
-    }
+    let is_proved_with = |items: &[&str]| is_proved(&planned(&with_items(&endless, items), &Options::default()), "few");
+    assert!(is_proved_with(&[rule, plain]) && !is_proved_with(&[rule, plain, started]));
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use super::{ALARM, HOTEL, PRIVATE, with_items};
 use crate::commands::support::{Ran, Scratch, run_in};
-use crate::unbounded::support::has_z3;
+use selvedge_tests::need;
 
 const STAYS: &str = "always stays: step of Guest: after.room == before.room;";
 
@@ -83,6 +83,7 @@ fn mutants_tell_what_the_declared_rules_miss() {
 
 #[test]
 fn the_declared_rules_find_a_mutant_by_any_method_unless_an_option_excludes_it() {
+    need!(Z3);
     let finds = |text: &str, options: &[&str], mutant: &str| {
         let ran = run_on(text, "mutants", &[options, &["--format", "json"]].concat());
         let survey: serde_json::Value = serde_json::from_str(&ran.out).expect(&ran.err);
@@ -105,10 +106,9 @@ fn the_declared_rules_find_a_mutant_by_any_method_unless_an_option_excludes_it()
 #[test]
 #[ignore = "slow: checks a whole service"]
 fn the_service_template_is_refuted_if_its_waiting_list_forgets_paid_seats() {
+    need!(Z3);
     let template = include_str!("../../../examples/tickets/src/lifecycle.life");
     let oversold = template.replace("self.show && b in Occupying", "self.show && b in Unpaid");
-    if has_z3() {
-        let ran = run_on(&oversold, "check", &["--fail-fast"]);
-        assert!(ran.exit == 1 && ran.out.contains("violated   always never_oversold"), "{}", ran.out);
-    }
+    let ran = run_on(&oversold, "check", &["--fail-fast"]);
+    assert!(ran.exit == 1 && ran.out.contains("violated   always never_oversold"), "{}", ran.out);
 }

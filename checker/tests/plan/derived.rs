@@ -1,9 +1,10 @@
 //! Derived bounds and repeated timers find what short random runs miss, and never accuse a correct design.
 
 use super::{ALARM, assert_rule, planned, with_items};
-use crate::unbounded::support::{has_z3, rule, shown};
+use crate::unbounded::support::{rule, shown};
 use selvedge_engine::check::Options;
 use selvedge_engine::verdict::Verdict::{Holds, Incomplete, Violated};
+use selvedge_tests::need;
 
 /// Parcels that `Send` ships under a guard.
 fn parcels(guard: &str, bound: &str) -> String {
@@ -107,6 +108,7 @@ fn a_field_of_a_rust_type_does_not_prevent_a_derived_bound() {
 
 #[test]
 fn a_search_that_is_unlikely_to_finish_waits_for_the_other_methods() {
+    need!(Z3);
     let text = "context tank {
         newtype Litres(Int in 0..=100);
         entity Tank { key id: Int; size: Litres; level: Litres; mark: Litres; states initial final Here; }
@@ -124,9 +126,6 @@ fn a_search_that_is_unlikely_to_finish_waits_for_the_other_methods() {
         .replace("raised when", "marked when input.size <= self.level => set { mark = input.size }; raised when")
         .replace("!= self.mark", "== self.mark");
 
-    if !has_z3() {
-        return;
-    }
     let mut generous = Options::default();
     generous.limits.worlds = Some(1_000_000);
     for (text, options) in [(text, Options::default()), (&gradual, generous)] {
@@ -137,6 +136,7 @@ fn a_search_that_is_unlikely_to_finish_waits_for_the_other_methods() {
 
 #[test]
 fn a_world_within_a_transaction_exercises_no_rule() {
+    need!(Z3);
     let receiver = |name: &str| {
         format!(
             "entity {name} {{ key id: Int; states initial final Here; }}
@@ -150,10 +150,8 @@ fn a_world_within_a_transaction_exercises_no_rule() {
         always r: all d in Desk: Badge[d.id] is none implies Clerk[d.id] is some;
         ITEMS
     }";
-    if has_z3() {
-        let report = planned(&with_items(text, &[&receiver("Desk"), &receiver("Badge")]), &Options::default());
-        assert!(rule(&report, "r").detail.ends_with("may be vacuous"), "{}", shown(&report));
-    }
+    let report = planned(&with_items(text, &[&receiver("Desk"), &receiver("Badge")]), &Options::default());
+    assert!(rule(&report, "r").detail.ends_with("may be vacuous"), "{}", shown(&report));
 }
 
 #[test]

@@ -2,9 +2,10 @@
 
 use super::{planned, with_items, without_solver};
 use crate::commands::support::{Scratch, run_in};
-use crate::unbounded::support::{has_z3, rule, shown};
+use crate::unbounded::support::{rule, shown};
 use selvedge_engine::check::{EngineChoice, Options};
 use selvedge_engine::verdict::Verdict::{self, Holds, Violated};
+use selvedge_tests::need;
 
 const YARD: &str = r#"context yard @ "1" {
     entity Crate { key id: Int; size: Int; states initial Open, final Shut; move shut: Open -> Shut; }
@@ -69,9 +70,8 @@ fn each_search_of_a_bound_covers_absent_rows() {
 
 #[test]
 fn cutoffs_and_induction_cover_absent_rows() {
-    if has_z3() {
-        assert_verdicts(&Options::default(), "");
-    }
+    need!(Z3);
+    assert_verdicts(&Options::default(), "");
 }
 
 #[test]

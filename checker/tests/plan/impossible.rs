@@ -1,10 +1,11 @@
 //! Outcomes that are declared as impossible.
 
 use super::{assert_rule, planned, with_items};
-use crate::unbounded::support::{has_z3, rule, shown};
+use crate::unbounded::support::{rule, shown};
 use selvedge_engine::check::Options;
 use selvedge_engine::report::Extent;
 use selvedge_engine::verdict::Verdict::{Holds, Violated};
+use selvedge_tests::need;
 
 const LIBRARY: &str = "context library {
     entity Book { key id: Int; states initial final Here; }
@@ -22,13 +23,16 @@ const LIBRARY: &str = "context library {
 #[test]
 fn an_outcome_that_never_answers_holds_and_needs_no_coverage() {
     assert_eq!(assert_rule(&with_items(LIBRARY, &["bound small {}"]), "Lend.lost", Holds).verdict, Holds);
+}
 
-    if has_z3() {
-        let report = planned(&with_items(LIBRARY, &[]), &Options::default());
-        let extent = report.scope("Lend.lost").map(|scope| scope.extent);
-        assert_eq!((report.verdict, extent), (Holds, Some(Extent::Unbounded)), "{}", shown(&report));
-        assert!(rule(&report, "Lend.lost").worlds_exercised > 0, "the check searches for a premise");
-    }
+#[test]
+fn an_outcome_that_never_answers_is_proved_without_a_bound() {
+    need!(Z3);
+
+    let report = planned(&with_items(LIBRARY, &[]), &Options::default());
+    let extent = report.scope("Lend.lost").map(|scope| scope.extent);
+    assert_eq!((report.verdict, extent), (Holds, Some(Extent::Unbounded)), "{}", shown(&report));
+    assert!(rule(&report, "Lend.lost").worlds_exercised > 0, "the check searches for a premise");
 }
 
 #[test]

@@ -3,14 +3,14 @@
 //! `SELVEDGE_DECLARATIONS=1000` sets their number. `SELVEDGE_SEED` skips so many of them.
 
 use super::planned;
-use crate::unbounded::support::{has_z3, shown};
+use crate::unbounded::support::shown;
 use selvedge_engine::check::Options;
 use selvedge_engine::report::{Extent, Report};
 use selvedge_engine::rules::Kind;
 use selvedge_engine::verdict::Verdict;
-use selvedge_tests::asked_or;
 use selvedge_tests::generator::outline::{Command, Sender};
 use selvedge_tests::generator::{Construct, Drawn, Generator, Outline};
+use selvedge_tests::{asked_or, need};
 use std::collections::BTreeSet;
 
 fn options() -> Options {
@@ -78,9 +78,7 @@ fn assert_laws(drawn: &Drawn, plain: &Report) {
 #[test]
 #[ignore = "slow: checks each declaration six times"]
 fn no_method_no_bound_and_no_order_of_items_says_more_than_the_plain_check() {
-    if !has_z3() {
-        return;
-    }
+    need!(Z3);
     let sets: [&[Construct]; 3] =
         [&[], &[Construct::EveryStep, Construct::Until], &[Construct::Impossible, Construct::ConditionalAlso]];
     let declarations = Generator::all().declarations_with_each(&sets).skip(asked_or("SELVEDGE_SEED", 0));

@@ -62,9 +62,6 @@ fn the_summary_of_a_job_is_added_to() {
 
 #[test]
 fn the_page_has_its_date_and_the_revision_of_the_declaration() {
-    if !selvedge_tests::is_installed("git", "git") {
-        return;
-    }
     let scratch = Scratch::new("stamp");
     let run = |program: &str, arguments: &str| {
         let mut command = selvedge_tests::command(program);

@@ -5,6 +5,7 @@ use crate::reports::examples;
 use roxmltree::{Document, Node, ParsingOptions};
 use selvedge_engine::report::{CellStatus, Report, html};
 use selvedge_engine::verdict::Verdict;
+use selvedge_tests::need;
 use std::collections::BTreeSet;
 
 const LARGEST: usize = 500_000;
@@ -206,6 +207,7 @@ fn each_row_of_a_path_has_a_lifeline() {
 
 #[test]
 fn each_arrow_comes_from_its_sender_and_a_message_from_its_emission() {
+    need!(Z3);
     let page = run(&["check", "reports/race.life", "--format", "html"]).out;
     let document = parsed(&page);
     let picture = tagged(&document, "svg").find(|svg| svg.attribute("class") == Some("sequence")).expect("a picture");

@@ -1,12 +1,14 @@
 //! A report claims only what was examined, in its verdict, its headline and every format.
 
-use crate::unbounded::support::{checked, declared, expanded, has_z3, is_proved, rule, shown, unbounded};
+use crate::unbounded::support::{checked, declared, expanded, is_proved, rule, shown, unbounded};
 use selvedge_engine::check::Options;
 use selvedge_engine::checklist::Finding;
+use selvedge_engine::declaration::Declaration;
 use selvedge_engine::limits::Limits;
 use selvedge_engine::report::{Format, Report, Style};
 use selvedge_engine::verdict::Verdict;
 use selvedge_spec::ir::TypeKind;
+use selvedge_tests::need;
 use std::sync::Arc;
 
 fn report(short: &str, options: &Options) -> Report {
@@ -17,31 +19,33 @@ fn rendered(report: &Report, format: Format) -> String {
     format.render(report.verdict, std::slice::from_ref(report), Style { colour: false, width: 400, verbose: false })
 }
 
-/// Narrowing a type after the analysis stands for any gap in it.
+/// A counter that leaves its type by steps with this guard. Narrowing a type after the analysis stands for any gap in it.
+fn narrowed(step: &str) -> Declaration {
+    let short = format!(
+        "newtype N(Int in 0..=1000000);\nfields n: N;\nmake() => set {{ n = 0 }}
+        step(p: Int) when {step} && self.n < 900 => set {{ n = self.n + 100 }}
+        always r: all x in E: x.n <= 500;\nbound b {{ E: 1; p: {{1}}; }}"
+    );
+    let mut declaration = declared(&expanded(&short));
+    let TypeKind::Newtype(_, Some(range)) = &mut Arc::make_mut(&mut declaration.system).types[0].kind else {
+        panic!("a range")
+    };
+    range.high = 500;
+    declaration
+}
+
 #[test]
-fn a_row_outside_its_type_is_found_and_never_assumed_away() {
-    let short = |step: &str| {
-        format!(
-            "newtype N(Int in 0..=1000000);\nfields n: N;\nmake() => set {{ n = 0 }}
-            step(p: Int) when {step} && self.n < 900 => set {{ n = self.n + 100 }}
-            always r: all x in E: x.n <= 500;\nbound b {{ E: 1; p: {{1}}; }}"
-        )
-    };
-    let narrowed = |short: &str| {
-        let mut declaration = declared(&expanded(short));
-        let TypeKind::Newtype(_, Some(range)) = &mut Arc::make_mut(&mut declaration.system).types[0].kind else {
-            panic!("a range")
-        };
-        range.high = 500;
-        declaration
-    };
-    let bounded = checked(&narrowed(&short("input.p > 0")), &Options::default());
+fn a_row_outside_its_type_is_found() {
+    let bounded = checked(&narrowed("input.p > 0"), &Options::default());
     assert_eq!(rule(&bounded, "facts_hold").detail, "`E.n` is outside the range of its type");
-    if has_z3() {
-        // No search takes this step, so only the induction could decide the rule.
-        let report = checked(&narrowed(&short("input.p > 0 && count(y in E) > 50")), &unbounded());
-        assert!(!is_proved(&report, "r") && report.verdict != Verdict::Holds, "{}", shown(&report));
-    }
+}
+
+#[test]
+fn a_row_outside_its_type_is_never_assumed_away() {
+    need!(Z3);
+    // No search takes this step, so only the induction could decide the rule.
+    let report = checked(&narrowed("input.p > 0 && count(y in E) > 50"), &unbounded());
+    assert!(!is_proved(&report, "r") && report.verdict != Verdict::Holds, "{}", shown(&report));
 }
 
 #[test]
@@ -120,16 +124,15 @@ fn a_rule_that_a_report_lacks_does_not_pass() {
 
 #[test]
 fn a_narrower_type_proves_as_much_as_a_wide_one() {
-    if has_z3() {
-        for high in [20, 127, 5000] {
-            let short = format!(
-                "newtype N(Int in 0..={high});\nfields a: N;
-                make(p: N, q: N, s: N, t: N) => set {{ a = (input.p + input.q + input.s + input.t) % 7 }}
-                always r: all x in E: x.a < 7;"
-            );
-            let report = report(&short, &unbounded());
-            assert!(is_proved(&report, "r") && report.verdict == Verdict::Holds, "{}", shown(&report));
-        }
+    need!(Z3);
+    for high in [20, 127, 5000] {
+        let short = format!(
+            "newtype N(Int in 0..={high});\nfields a: N;
+            make(p: N, q: N, s: N, t: N) => set {{ a = (input.p + input.q + input.s + input.t) % 7 }}
+            always r: all x in E: x.a < 7;"
+        );
+        let report = report(&short, &unbounded());
+        assert!(is_proved(&report, "r") && report.verdict == Verdict::Holds, "{}", shown(&report));
     }
 }
 

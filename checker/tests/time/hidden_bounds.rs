@@ -2,11 +2,12 @@
 
 use super::paths::replay_all;
 use super::{edited, parsed, report};
-use crate::unbounded::support::{checked, has_z3, is_proved, rule, shown, unbounded};
+use crate::unbounded::support::{checked, is_proved, rule, shown, unbounded};
 use selvedge_checker::replay::{SavedPath, replay};
 use selvedge_checker::systems::start_interpreted_session;
 use selvedge_engine::report::{instant_text, json};
 use selvedge_engine::verdict::Verdict::{Holds, Incomplete, Violated};
+use selvedge_tests::need;
 
 /// A permit is granted without a review if `EARLY` holds.
 fn permits(early: &str, bound: &str) -> String {
@@ -56,13 +57,12 @@ fn now_in_a_bound_moves_with_the_start_and_the_epoch_stays_in_the_past() {
 
 #[test]
 fn no_proof_assumes_that_a_named_instant_has_passed() {
+    need!(Z3);
     // The bound has only one permit, so the search cannot break the rule.
     let text = permits(r#"(now < "2027-03-01T00:00:00Z" || count(p in Permit: p in Waved) == 0)"#, "at: {now};");
     let text = edited(&text, "some p in Permit: p in Waved;", "count(p in Permit: p in Waved) > 1;");
-    if has_z3() {
-        assert!(!is_proved(&checked(&parsed(&text), &unbounded()), "waved"));
-        assert!(is_proved(&checked(&parsed(&edited(&text, "2027", "1969")), &unbounded()), "waved"));
-    }
+    assert!(!is_proved(&checked(&parsed(&text), &unbounded()), "waved"));
+    assert!(is_proved(&checked(&parsed(&edited(&text, "2027", "1969")), &unbounded()), "waved"));
 }
 
 #[test]

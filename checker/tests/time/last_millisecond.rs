@@ -1,9 +1,10 @@
 //! A stored `max` is never less than an operand, although the last millisecond of the range cannot be rounded up.
 
-use crate::unbounded::support::{checked, declared, has_z3, is_proved, shown, unbounded};
+use crate::unbounded::support::{checked, declared, is_proved, shown, unbounded};
 use selvedge::{Store, wire};
 use selvedge_spec::interpret::{World, apply, step_at, wire as reference};
 use selvedge_spec::ir::EntityId;
+use selvedge_tests::need;
 use serde_json::json;
 
 #[allow(unreachable_pub, reason = "a declaration's items are public in the module where it stands")]
@@ -15,10 +16,9 @@ const LATER: &str = include_str!("later.life");
 
 #[test]
 fn the_later_of_two_instants_is_proved_not_to_go_back() {
-    if has_z3() {
-        let report = checked(&declared(LATER), &unbounded());
-        assert!(is_proved(&report, "forward"), "{}", shown(&report));
-    }
+    need!(Z3);
+    let report = checked(&declared(LATER), &unbounded());
+    assert!(is_proved(&report, "forward"), "{}", shown(&report));
 }
 
 #[test]

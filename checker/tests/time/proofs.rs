@@ -2,11 +2,11 @@
 
 use super::{edited, example, parsed};
 use crate::unbounded::support::{
-    certificate, checked, confirm, declared, expanded, has_z3, invariants, is_proved, pairs, rule, shown, unbounded,
-    with_rules,
+    certificate, checked, confirm, declared, expanded, invariants, is_proved, pairs, rule, shown, unbounded, with_rules,
 };
 use selvedge_engine::unbounded::{Induction, prove_by_induction};
 use selvedge_engine::verdict::Verdict;
+use selvedge_tests::need;
 
 /// The rule `r` of the first declaration of each pair is false, and that of the second is proved.
 const PAIRS: &str = r#"
@@ -48,7 +48,8 @@ fn is_inductive(text: &str, name: &str) -> bool {
 
 #[test]
 fn the_induction_computes_with_time_as_the_interpreter_does() {
-    for (title, sides) in pairs(PAIRS).skip(1).filter(|_| has_z3()) {
+    need!(Z3);
+    for (title, sides) in pairs(PAIRS).skip(1) {
         let text = |side: &String| with_rules(&expanded(side), &["bound b { E: 1; }".to_owned()]);
         let text =
             |side| text(side).replace("E: 1;", if side.contains("make(at") { "E: 1; at: {now};" } else { "E: 1;" });
@@ -67,31 +68,30 @@ const BADGES: &str = "context site.badges {
 
 #[test]
 fn a_rule_with_time_is_proved_with_an_inferred_invariant_and_a_certificate() {
-    if has_z3() {
-        let report = checked(&parsed(BADGES), &unbounded());
-        assert!(report.verdict == Verdict::Holds && is_proved(&report, "early"), "{}", shown(&report));
-        assert!(shown(&report).contains("1 of 1 declared safety rules are proved"), "{}", shown(&report));
-        assert!(certificate(&report).contains("waiting breaks early"));
-        confirm(certificate(&report)).expect("Z3 confirms it");
-        assert!(!invariants(&report).is_empty());
-        declared(&with_rules(BADGES, invariants(&report)));
-    }
+    need!(Z3);
+    let report = checked(&parsed(BADGES), &unbounded());
+    assert!(report.verdict == Verdict::Holds && is_proved(&report, "early"), "{}", shown(&report));
+    assert!(shown(&report).contains("1 of 1 declared safety rules are proved"), "{}", shown(&report));
+    assert!(certificate(&report).contains("waiting breaks early"));
+    confirm(certificate(&report)).expect("Z3 confirms it");
+    assert!(!invariants(&report).is_empty());
+    declared(&with_rules(BADGES, invariants(&report)));
 }
 
 #[test]
 fn no_proof_assumes_a_delay_or_overlooks_a_skew() {
-    if has_z3() {
-        let other_bound = edited(BADGES, "never", "bound wide { Badge: 1; gate.skew: 1001ms; } never");
-        let punctual = edited(BADGES, "b in Void && now + 1s < b.issued + 8h", "b in Valid && now > b.ends + 2min");
-        for (text, words) in [(other_bound, "ahead"), (punctual, "however late the timers are")] {
-            let report = checked(&parsed(&text), &unbounded());
-            assert!(report.verdict == Verdict::Incomplete && shown(&report).contains(words), "{}", shown(&report));
-        }
+    need!(Z3);
+    let other_bound = edited(BADGES, "never", "bound wide { Badge: 1; gate.skew: 1001ms; } never");
+    let punctual = edited(BADGES, "b in Void && now + 1s < b.issued + 8h", "b in Valid && now > b.ends + 2min");
+    for (text, words) in [(other_bound, "ahead"), (punctual, "however late the timers are")] {
+        let report = checked(&parsed(&text), &unbounded());
+        assert!(report.verdict == Verdict::Incomplete && shown(&report).contains(words), "{}", shown(&report));
     }
 }
 
 #[test]
 fn zones_find_the_paths_of_a_check_beyond_the_bound() {
+    need!(Z3);
     let report = checked(&parsed(&edited(&example("skew"), "LOCKED = 10s", "LOCKED = 2s")), &unbounded());
     assert!(report.verdict == Verdict::Violated && rule(&report, "twice").path.is_some(), "{}", shown(&report));
     let in_flight = edited(BADGES, "Badge: 1;", "Badge: 1; Badge.late: 1;");

@@ -4,7 +4,7 @@ use super::brute_force::BruteForce;
 use super::paths::replay_all;
 use crate::random::parsed;
 use crate::random::programs::{Programs, checking};
-use crate::unbounded::support::{checked, has_z3, rule, shown};
+use crate::unbounded::support::{checked, rule, shown};
 use selvedge_engine::check::Options;
 use selvedge_engine::limits::Limits;
 use selvedge_engine::report::{CellStatus, Report};
@@ -12,8 +12,8 @@ use selvedge_engine::state_graph::Cell;
 use selvedge_engine::unbounded::{Induction, prove_by_induction};
 use selvedge_engine::verdict::Verdict;
 use selvedge_spec::ir::{Due, RuleKind};
-use selvedge_tests::asked_or;
 use selvedge_tests::generator::{Construct, Drawn, Generator, Outline};
+use selvedge_tests::{asked_or, need};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Declarations with more zones have too many worlds for ticks.
@@ -114,9 +114,7 @@ fn add_limits(outline: &mut Outline, seed: u64) {
 #[test]
 #[ignore = "slow: needs Z3"]
 fn induction_proves_no_rule_that_ticks_break() {
-    if !has_z3() {
-        return;
-    }
+    need!(Z3);
     let mut left = asked_or("SELVEDGE_TIMED_PROOFS", 6);
     let mut tally: BTreeMap<&str, usize> = BTreeMap::new();
 

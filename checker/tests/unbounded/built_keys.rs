@@ -3,7 +3,7 @@
 use super::support::{checked, declared, shown, unbounded};
 use selvedge_engine::report::Report;
 use selvedge_engine::verdict::Verdict;
-use selvedge_tests::is_installed;
+use selvedge_tests::need;
 use selvedge_tests::systems::expenses::SOURCE;
 use selvedge_tests::systems::forum;
 
@@ -19,18 +19,14 @@ fn violated(report: &Report) -> Vec<&str> {
 
 #[test]
 fn the_rules_of_the_expenses_are_proved() {
-    if !is_installed("z3", "z3") {
-        return;
-    }
+    need!(Z3);
     let report = without_bound(SOURCE);
     assert_eq!(report.verdict, Verdict::Holds, "{}", shown(&report));
 }
 
 #[test]
 fn a_wrong_part_of_a_key_or_a_wrong_condition_is_refuted() {
-    if !is_installed("z3", "z3") {
-        return;
-    }
+    need!(Z3);
     for (right, wrong, rule) in [
         (
             "owner = PersonId { tenant, name = input.user }",
@@ -48,9 +44,7 @@ fn a_wrong_part_of_a_key_or_a_wrong_condition_is_refuted() {
 
 #[test]
 fn a_proof_knows_initial_states_lengths_and_the_key_that_an_event_builds() {
-    if !is_installed("z3", "z3") {
-        return;
-    }
+    need!(Z3);
     let report = checked(&declared(forum::SOURCE), &unbounded());
     assert_eq!(report.verdict, Verdict::Holds, "{}", shown(&report));
 

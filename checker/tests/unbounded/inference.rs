@@ -4,13 +4,13 @@
 //! `SELVEDGE_TRADES=24` checks all of them, with searches of their full size.
 
 use crate::unbounded::support::{
-    certificate, checked, confirm, declared, expanded, has_z3, invariants, is_proved, pairs, rule, shown, unbounded,
-    with_rules,
+    certificate, checked, confirm, declared, expanded, invariants, is_proved, pairs, rule, shown, unbounded, with_rules,
 };
 use selvedge_engine::check::Options;
 use selvedge_engine::report::{Extent, Report};
 use selvedge_engine::rules::Kind;
 use selvedge_engine::verdict::Verdict;
+use selvedge_tests::need;
 
 /// A declaration with its twin, and a rule that the twin breaks.
 struct Trade {
@@ -88,9 +88,7 @@ fn assert_twin_is_violated(trade: &Trade, options: &Options) {
 #[test]
 #[ignore = "slow: needs Z3"]
 fn the_rules_of_owners_are_proved_and_their_faults_found() {
-    if !has_z3() {
-        return;
-    }
+    need!(Z3);
     let asked = selvedge_tests::asked("SELVEDGE_TRADES");
     let mut options = with_short_searches();
     options.limits.worlds = if asked.is_some() { None } else { Some(500) };
@@ -115,9 +113,7 @@ fn the_rules_of_owners_are_proved_and_their_faults_found() {
 
 #[test]
 fn pasted_invariants_replace_the_inference_and_the_certificate_has_them() {
-    if !has_z3() {
-        return;
-    }
+    need!(Z3);
     let text = trade("ratelimit").text;
     let mut options = with_short_searches();
     options.unbounded.certificate = true;
@@ -138,46 +134,44 @@ fn pasted_invariants_replace_the_inference_and_the_certificate_has_them() {
 
 #[test]
 fn every_format_for_people_or_programs_names_the_invariants() {
+    need!(Z3);
     let short = "fields a: Int; b: Int;\nmake(a: Int) when input.a + 1 > 7 => set { a, b = input.a }
         step() => set { a = self.b }\nalways r: all x in E: x.a + 1 > 7;\nreach inferred_1: some x in E: x.a == 7;";
-    if has_z3() {
-        let report = checked(&declared(&expanded(short)), &unbounded());
-        assert_eq!(report.verdict, Verdict::Holds, "{}", shown(&report));
-        let reports = std::slice::from_ref(&report);
-        let formats = [selvedge_engine::report::json, selvedge_engine::report::markdown, selvedge_engine::report::html];
-        for format in formats {
-            assert!(format(report.verdict, reports).contains("always inferred_2: all a in E: "));
-        }
+    let report = checked(&declared(&expanded(short)), &unbounded());
+    assert_eq!(report.verdict, Verdict::Holds, "{}", shown(&report));
+    let reports = std::slice::from_ref(&report);
+    let formats = [selvedge_engine::report::json, selvedge_engine::report::markdown, selvedge_engine::report::html];
+    for format in formats {
+        assert!(format(report.verdict, reports).contains("always inferred_2: all a in E: "));
     }
 }
 
 #[test]
 fn invariants_about_durations_can_be_pasted() {
+    need!(Z3);
     for copied in ["self.b", "max(self.c, 1s) - 1s"] {
         let short = format!(
             "newtype Pause(Duration in 0s..=1h);\nfields a: Pause; b: Pause; c: Pause;
             make(d: Pause) when input.d <= 2min => set {{ a = 0s, b = input.d, c = min(input.d, 59min) + 1s }}
             step() => set {{ a = {copied} }}\nalways r: all x in E: x.a * 2 <= 4min;"
         );
-        if has_z3() {
-            let report = checked(&declared(&expanded(&short)), &with_short_searches());
-            assert!(is_proved(&report, "r") && !invariants(&report).is_empty(), "{}", shown(&report));
-            declared(&with_rules(&expanded(&short), invariants(&report)));
-        }
+        let report = checked(&declared(&expanded(&short)), &with_short_searches());
+        assert!(is_proved(&report, "r") && !invariants(&report).is_empty(), "{}", shown(&report));
+        declared(&with_rules(&expanded(&short), invariants(&report)));
     }
 }
 
 #[test]
 fn an_open_rule_without_a_small_world_says_so() {
-    if has_z3() {
-        let short = "make() when count(y in E) < 100\nalways r: count(x in E) + 1 <= 100;";
-        let report = checked(&declared(&expanded(short)), &with_short_searches());
-        assert!(shown(&report).contains("found no world with up to 3 rows"), "{}", shown(&report));
-    }
+    need!(Z3);
+    let short = "make() when count(y in E) < 100\nalways r: count(x in E) + 1 <= 100;";
+    let report = checked(&declared(&expanded(short)), &with_short_searches());
+    assert!(shown(&report).contains("found no world with up to 3 rows"), "{}", shown(&report));
 }
 
 #[test]
 fn outcomes_that_need_many_rows_steps_or_odd_values_are_reached() {
+    need!(Z3);
     for short in [
         "make() when count(y in E) < 7",
         "fields a: Int;\nmake(a: Int) => set { a }\nstep(p: Int) when self.a % 1000 == 617 && input.p * 3 == self.a + 70000 => delete",
@@ -185,10 +179,8 @@ fn outcomes_that_need_many_rows_steps_or_odd_values_are_reached() {
             step(p: N) when self.a + input.p > self.a && self.a < 2000 => set { a = self.a + 1 }
             step() when self.a == 2000 => delete",
     ] {
-        if has_z3() {
-            let report = checked(&declared(&expanded(short)), &unbounded());
-            assert_eq!(report.verdict, Verdict::Holds, "{}", shown(&report));
-        }
+        let report = checked(&declared(&expanded(short)), &unbounded());
+        assert_eq!(report.verdict, Verdict::Holds, "{}", shown(&report));
     }
 }
 
@@ -205,6 +197,7 @@ fn a_path_that_no_search_found_is_not_called_the_shortest() {
 
 #[test]
 fn a_list_limits_only_the_rules_that_depend_on_it() {
+    need!(Z3);
     let short = "record Line { price: Int }\nfields a: Int; lines: List<Line>;
         make(a: Int) when input.a > 0 => set { a, lines = [] }
         step(line: Line) when len(self.lines) < 2 && sum(l.price for l in self.lines) < 9 && input.line.price < 5 => set { lines = append(self.lines, input.line) }
@@ -213,18 +206,17 @@ fn a_list_limits_only_the_rules_that_depend_on_it() {
         always apart: all x in E: x.a > 0;
         always short: all x in E: len(x.lines) <= 2;
         always cheap: all x in E: sum(l.price for l in x.lines) < 14;";
-    if has_z3() {
-        let report = checked(&declared(&expanded(short)), &unbounded());
-        assert_eq!(proofs(&report), [("apart", true), ("short", true), ("cheap", false)], "{}", shown(&report));
-        let scope = report.scope("cheap").expect("a scope");
-        assert!(scope.extent == Extent::Bound && scope.reason.contains("does not cover"), "{}", shown(&report));
-        assert_eq!(report.verdict, Verdict::Incomplete);
-    }
+    let report = checked(&declared(&expanded(short)), &unbounded());
+    assert_eq!(proofs(&report), [("apart", true), ("short", true), ("cheap", false)], "{}", shown(&report));
+    let scope = report.scope("cheap").expect("a scope");
+    assert!(scope.extent == Extent::Bound && scope.reason.contains("does not cover"), "{}", shown(&report));
+    assert_eq!(report.verdict, Verdict::Incomplete);
 }
 
 #[test]
 #[ignore = "slow: needs Z3"]
 fn too_many_fields_end_with_the_budget_and_do_not_pass() {
+    need!(Z3);
     let each = |form: &dyn Fn(usize) -> String| (0..50).map(form).collect::<Vec<_>>();
     let fields = each(&|index| format!("f{index}: N;")).concat();
     let sets = each(&|index| format!("f{index} = (input.p * {}) % 1000", 2 * index + 2)).join(", ");
@@ -232,18 +224,14 @@ fn too_many_fields_end_with_the_budget_and_do_not_pass() {
         "newtype N(Int in 0..=1000);\nfields {fields}\nmake(p: N) => set {{ {sets} }}
         step() => set {{ f0 = self.f1 }}\nalways r: all x in E: x.f0 * 3 != 999;"
     );
-    if has_z3() {
-        let report = checked(&declared(&expanded(&short)), &with_short_searches());
-        assert_eq!(rule(&report, "r").verdict, Verdict::Incomplete, "{}", shown(&report));
-        assert!(shown(&report).contains("Inference reached its budget"), "{}", shown(&report));
-    }
+    let report = checked(&declared(&expanded(&short)), &with_short_searches());
+    assert_eq!(rule(&report, "r").verdict, Verdict::Incomplete, "{}", shown(&report));
+    assert!(shown(&report).contains("Inference reached its budget"), "{}", shown(&report));
 }
 
 #[test]
 fn an_invariant_that_no_row_exists_is_a_valid_rule() {
-    if !has_z3() {
-        return;
-    }
+    need!(Z3);
     let text = expanded(
         "fields a: N;
         newtype N(Int in -2..=9);

@@ -3,7 +3,7 @@
 use crate::commands::support::{Ran, Scratch, run_in, run_in_root};
 use crate::random::parsed;
 use crate::unbounded::random::{ARRANGEMENTS, without_bound};
-use crate::unbounded::support::{declared, expanded, has_z3, invariants, is_proved, shown, with_rules};
+use crate::unbounded::support::{declared, expanded, invariants, is_proved, shown, with_rules};
 use selvedge_engine::check::{CheckPlan, Options};
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::report::Report;
@@ -12,8 +12,8 @@ use selvedge_engine::rules::Kind;
 use selvedge_engine::unbounded::{Induction, prove_by_induction};
 use selvedge_spec::ir::{RuleBody, RuleKind};
 use selvedge_spec::print::Printer;
-use selvedge_tests::asked_or;
 use selvedge_tests::generator::{Construct, Generator};
+use selvedge_tests::{asked_or, need};
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 
@@ -44,9 +44,7 @@ fn keep(declaration: &str, proofs: &str, options: &[&str]) -> (Ran, String) {
 
 #[test]
 fn a_file_keeps_lemmas_and_survives_damage_and_checks_that_prove_less() {
-    if !has_z3() {
-        return;
-    }
+    need!(Z3);
     let (ran, written) = keep(POST, LEMMA, &[]);
     assert_eq!(ran.exit, 0, "{}{}", ran.out, ran.err);
     assert!(
@@ -127,9 +125,7 @@ fn proved(report: &Report) -> BTreeSet<String> {
 #[test]
 #[ignore = "slow: needs Z3"]
 fn invariants_lose_no_proof_and_false_entries_give_none() {
-    if !has_z3() {
-        return;
-    }
+    need!(Z3);
     let mut options = Options::default();
     options.limits.worlds = Some(ARRANGEMENTS);
     options.unbounded.enabled = true;
@@ -184,8 +180,7 @@ fn invariants_lose_no_proof_and_false_entries_give_none() {
 #[test]
 #[ignore = "slow: needs Z3"]
 fn the_billing_example_passes_with_its_proof_file() {
-    if has_z3() {
-        let ran = run_in_root(&["check", "-q", "examples/billing/billing.life"]);
-        assert!(ran.exit == 0 && !ran.out.contains("billing.proof"), "{}", ran.out);
-    }
+    need!(Z3);
+    let ran = run_in_root(&["check", "-q", "examples/billing/billing.life"]);
+    assert!(ran.exit == 0 && !ran.out.contains("billing.proof"), "{}", ran.out);
 }

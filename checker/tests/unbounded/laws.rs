@@ -2,12 +2,13 @@
 //!
 //! In `laws.txt`, `«false¦true»` marks the detail on which the rule `r` depends.
 
-use crate::unbounded::support::{declared, expanded, has_z3, pairs, rule, shown};
+use crate::unbounded::support::{declared, expanded, pairs, rule, shown};
 use selvedge_engine::check::{CheckPlan, Options};
 use selvedge_engine::unbounded::Induction;
 use selvedge_engine::unbounded::internal::{Inference, ProofTask, prove_with_invariants};
 use selvedge_spec::interpret::{Scope, Value, World};
 use selvedge_spec::ir::{Expr, Literal, Time};
+use selvedge_tests::need;
 
 /// A whole check would hide a wrong proof behind the counterexample, so this asks the induction alone.
 fn is_inductive(short: &str) -> bool {
@@ -19,9 +20,7 @@ fn is_inductive(short: &str) -> bool {
 #[test]
 #[ignore = "slow: needs Z3"]
 fn each_law_proves_a_rule_and_not_its_false_neighbour() {
-    if !has_z3() {
-        return;
-    }
+    need!(Z3);
     let mut options = Options::default();
     options.limits.fail_fast = true;
 
@@ -57,9 +56,7 @@ fn each_month_adds_28_to_31_days_up_to_the_ends_of_the_calendar() {
 
 #[test]
 fn a_limit_on_rows_is_stated_only_if_a_proof_needs_it() {
-    if !has_z3() {
-        return;
-    }
+    need!(Z3);
     let rules = [
         ("sum(x.a for x in E) >= 0", false),
         ("sum(x.a for x in E: x.a < 2) + sum(x.a for x in E: x.a >= 2) == sum(x.a for x in E)", true),

@@ -2,12 +2,11 @@
 //!
 //! In `pairs.txt`, `«false¦true»` marks the detail. The rule is `r`, unless the title names a built-in one.
 
-use crate::unbounded::support::{
-    certificate, checked, confirm, expanded, has_z3, is_proved, pairs, rule, shown, unbounded,
-};
+use crate::unbounded::support::{certificate, checked, confirm, expanded, is_proved, pairs, rule, shown, unbounded};
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::report::Report;
 use selvedge_engine::verdict::Verdict;
+use selvedge_tests::need;
 
 /// Checks one side of each pair. `is_right` gets the title, the report and the name of the rule.
 fn assert_each(side: usize, is_right: impl Fn(&str, &Report, &str) -> bool) {
@@ -27,25 +26,23 @@ fn assert_each(side: usize, is_right: impl Fn(&str, &Report, &str) -> bool) {
 
 #[test]
 fn no_false_rule_holds() {
-    if has_z3() {
-        assert_each(0, |title, report, name| {
-            if title.starts_with("only the bound") {
-                return !is_proved(report, name) && report.verdict == Verdict::Incomplete;
-            }
-            // A random run can find what no search does.
-            let is_open = report.verdict == Verdict::Incomplete && !is_proved(report, name);
-            let is_violated = rule(report, name).verdict == Verdict::Violated && report.verdict == Verdict::Violated;
-            is_violated || is_open && title.starts_with("beyond the search")
-        });
-    }
+    need!(Z3);
+    assert_each(0, |title, report, name| {
+        if title.starts_with("only the bound") {
+            return !is_proved(report, name) && report.verdict == Verdict::Incomplete;
+        }
+        // A random run can find what no search does.
+        let is_open = report.verdict == Verdict::Incomplete && !is_proved(report, name);
+        let is_violated = rule(report, name).verdict == Verdict::Violated && report.verdict == Verdict::Violated;
+        is_violated || is_open && title.starts_with("beyond the search")
+    });
 }
 
 #[test]
 #[ignore = "slow: takes several seconds"]
 fn every_true_neighbour_is_proved() {
-    if has_z3() {
-        assert_each(1, |_, report, name| {
-            is_proved(report, name) && confirm(certificate(report)).inspect_err(|answer| println!("{answer}")).is_ok()
-        });
-    }
+    need!(Z3);
+    assert_each(1, |_, report, name| {
+        is_proved(report, name) && confirm(certificate(report)).inspect_err(|answer| println!("{answer}")).is_ok()
+    });
 }

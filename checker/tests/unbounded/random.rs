@@ -3,16 +3,16 @@
 //! `SELVEDGE_DECLARATIONS=10000` sets their number. `SELVEDGE_SEED` skips so many of them.
 
 use crate::random::parsed;
-use crate::unbounded::support::{certificate, checked, confirm, has_z3, invariants, shown, unbounded};
+use crate::unbounded::support::{certificate, checked, confirm, invariants, shown, unbounded};
 use selvedge_engine::check::{EngineChoice, Options};
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::limits::Limits;
 use selvedge_engine::report::{Extent, Report};
 use selvedge_engine::rules::Kind;
 use selvedge_engine::verdict::Verdict;
-use selvedge_tests::asked_or;
 use selvedge_tests::generator::outline::Bound;
 use selvedge_tests::generator::{Construct, Drawn, Generator, Outline};
+use selvedge_tests::{asked_or, need};
 use std::collections::BTreeMap;
 
 /// Leaves a declaration without a bound, unless that has its first rows or its skew.
@@ -95,11 +95,8 @@ fn summary(counts: &BTreeMap<String, usize>) -> String {
     counts.iter().map(|(what, count)| format!("{count} {what}")).collect::<Vec<_>>().join(", ")
 }
 
-#[test]
-fn no_bound_contradicts_a_proof() {
-    let has_z3 = has_z3();
-    let mut counts = BTreeMap::new();
-
+/// Declarations that searches can prove, in turn with others of any kind.
+fn declarations(usual_count: usize) -> impl Iterator<Item = Drawn> {
     // Proofs by search rest on the order of values and on the number of rows.
     let searched = Generator::all()
         .with(Construct::WideNumbers)
@@ -116,11 +113,14 @@ fn no_bound_contradicts_a_proof() {
     ]);
 
     let both = searched.declarations().zip(any).flat_map(<[Drawn; 2]>::from);
-    let declarations = both.take(asked_or("SELVEDGE_DECLARATIONS", 50));
-    for (index, drawn) in declarations.enumerate().skip(asked_or("SELVEDGE_SEED", 0)) {
-        // The solver takes much longer than the searches.
-        let uses_solver = has_z3 && index % 11 == 0;
-        prove_and_compare(&drawn, uses_solver, uses_solver, &mut counts);
+    both.take(asked_or("SELVEDGE_DECLARATIONS", usual_count)).skip(asked_or("SELVEDGE_SEED", 0))
+}
+
+#[test]
+fn no_bound_contradicts_a_proof() {
+    let mut counts = BTreeMap::new();
+    for drawn in declarations(80) {
+        prove_and_compare(&drawn, false, false, &mut counts);
     }
 
     println!("compared: {}", summary(&counts));
@@ -128,11 +128,23 @@ fn no_bound_contradicts_a_proof() {
 }
 
 #[test]
+fn no_bound_contradicts_a_proof_with_a_certificate() {
+    need!(Z3);
+    let mut counts = BTreeMap::new();
+
+    // The solver takes much longer than the searches.
+    for drawn in declarations(50).step_by(11) {
+        prove_and_compare(&drawn, true, true, &mut counts);
+    }
+
+    println!("compared with Z3: {}", summary(&counts));
+    assert!(counts["questions to Z3"] > 0 && counts["proofs that a whole bound confirms"] > 0, "{counts:?}");
+}
+
+#[test]
 #[ignore = "slow: needs Z3"]
 fn no_bound_contradicts_a_proof_with_inferred_invariants() {
-    if !has_z3() {
-        return;
-    }
+    need!(Z3);
     let mut counts = BTreeMap::new();
 
     // One of these takes as long as ten of the other declarations with Z3.
@@ -152,9 +164,7 @@ fn no_bound_contradicts_an_induction_over_keys_and_messages() {
         ComputedKeys, Messages, Outside, RecordKeys, References, RelatedRows, SeveralReceivers, Tenants, Timers,
     };
 
-    if !has_z3() {
-        return;
-    }
+    need!(Z3);
     let mut counts = BTreeMap::new();
 
     let sets: [&[Construct]; 6] = [

@@ -1,11 +1,11 @@
 //! Declarations with tenants, time and messages, checked without a bound.
 
-use crate::unbounded::support::{checked, declared, has_z3, is_proved, rule, shown, unbounded, with_rules};
+use crate::unbounded::support::{checked, declared, is_proved, rule, shown, unbounded, with_rules};
 use selvedge_checker::seeded_faults::{self, Case, MutantResult};
 use selvedge_engine::check::Options;
 use selvedge_engine::report::{Extent, Format, Report, Style};
 use selvedge_engine::verdict::Verdict;
-use selvedge_tests::asked_or;
+use selvedge_tests::{asked_or, need};
 use std::collections::BTreeSet;
 
 const TICKETS: &str = include_str!("../../../examples/tickets/src/lifecycle.life");
@@ -53,15 +53,14 @@ fn run(text: &str) -> Report {
 
 #[test]
 fn the_tickets_are_proved_and_their_report_fits_a_screen() {
-    if has_z3() {
-        let report = check(&without_bounds(TICKETS));
-        let text = shown(&report);
-        assert!(report.verdict == Verdict::Holds && text.contains("6 of 6 declared safety rules are proved"), "{text}");
-        assert!(is_proved(&report, "timers_advance"), "{text}");
+    need!(Z3);
+    let report = check(&without_bounds(TICKETS));
+    let text = shown(&report);
+    assert!(report.verdict == Verdict::Holds && text.contains("6 of 6 declared safety rules are proved"), "{text}");
+    assert!(is_proved(&report, "timers_advance"), "{text}");
 
-        let short = Format::Text.render(report.verdict, &[report], Style { colour: false, width: 100, verbose: false });
-        assert!(short.lines().count() <= 15, "{short}");
-    }
+    let short = Format::Text.render(report.verdict, &[report], Style { colour: false, width: 100, verbose: false });
+    assert!(short.lines().count() <= 15, "{short}");
 }
 
 fn assert_violated(faults: &[(&str, &[(&str, &str)])]) {
@@ -74,17 +73,15 @@ fn assert_violated(faults: &[(&str, &[(&str, &str)])]) {
 
 #[test]
 fn a_fault_that_needs_two_refunds_is_found() {
-    if has_z3() {
-        assert_violated(&FAULTS[..1]);
-    }
+    need!(Z3);
+    assert_violated(&FAULTS[..1]);
 }
 
 #[test]
 #[ignore = "slow: checks faulty services"]
 fn each_planted_fault_of_the_tickets_gets_a_path() {
-    if has_z3() {
-        assert_violated(&FAULTS[1..asked_or("SELVEDGE_PLANTED", 5).clamp(1, FAULTS.len())]);
-    }
+    need!(Z3);
+    assert_violated(&FAULTS[1..asked_or("SELVEDGE_PLANTED", 5).clamp(1, FAULTS.len())]);
 }
 
 /// Services of six trades, each with five true rules and no lemma. The first two need a sum and a count.
@@ -100,23 +97,21 @@ const TRADES: [&str; 6] = [
 #[test]
 #[ignore = "slow: infers the invariants of whole services"]
 fn the_rules_of_other_trades_are_proved() {
-    if has_z3() {
-        for text in TRADES.iter().take(asked_or("SELVEDGE_SERVICES", 2)) {
-            let shown = shown(&check(text));
-            assert!(shown.contains("5 of 5 declared safety rules are proved"), "{shown}");
-        }
+    need!(Z3);
+    for text in TRADES.iter().take(asked_or("SELVEDGE_SERVICES", 2)) {
+        let shown = shown(&check(text));
+        assert!(shown.contains("5 of 5 declared safety rules are proved"), "{shown}");
     }
 }
 
 #[test]
 fn the_designs_with_a_basis_and_with_a_set_of_keys_are_proved() {
-    if has_z3() {
-        let fence = include_str!("../../../examples/outside/fence.life");
-        let refunds = include_str!("../../../examples/outside/refunds.life");
-        for (text, name) in [(fence, "own_result"), (refunds, "once")] {
-            let report = checked(&declared(text), &unbounded());
-            assert!(is_proved(&report, name), "{}", shown(&report));
-        }
+    need!(Z3);
+    let fence = include_str!("../../../examples/outside/fence.life");
+    let refunds = include_str!("../../../examples/outside/refunds.life");
+    for (text, name) in [(fence, "own_result"), (refunds, "once")] {
+        let report = checked(&declared(text), &unbounded());
+        assert!(is_proved(&report, name), "{}", shown(&report));
     }
 }
 
@@ -179,10 +174,9 @@ fn a_path_waits_as_long_as_the_delays_allow() {
 
 #[test]
 fn the_solver_finds_a_path_with_an_instant_that_no_run_tries() {
-    if has_z3() {
-        let report = check(&edited(OFFERS, &[("now > o.ends + 5s", "(now - o.ends) * 3 == 9021ms")]));
-        assert!(report.verdict == Verdict::Violated && shown(&report).contains("Z3 found"), "{}", shown(&report));
-    }
+    need!(Z3);
+    let report = check(&edited(OFFERS, &[("now > o.ends + 5s", "(now - o.ends) * 3 == 9021ms")]));
+    assert!(report.verdict == Verdict::Violated && shown(&report).contains("Z3 found"), "{}", shown(&report));
 }
 
 #[test]

@@ -5,8 +5,9 @@ use selvedge_engine::declaration::Declaration;
 use selvedge_engine::report::{Extent, Report, RuleReport, Style, text};
 use selvedge_engine::unbounded::UnboundedOptions;
 use selvedge_engine::verdict::Verdict;
+use selvedge_tests::OptionalProgram;
 use std::io::Write;
-use std::process::{Command, Stdio};
+use std::process::Stdio;
 
 /// Items with reservations, of which `List` accepts a negative stock.
 pub(crate) const STOCK: &str = include_str!("../../../released/0068c49/payments/src/stock.life");
@@ -95,14 +96,10 @@ pub(crate) fn with_rules(text: &str, rules: &[String]) -> String {
     format!("{}\n{}\n}}", text.trim_end().strip_suffix('}').expect("the context ends"), rules.join("\n"))
 }
 
-/// Returns false if Z3 is not installed, which is an error in continuous integration.
-pub(crate) fn has_z3() -> bool {
-    selvedge_tests::is_installed("z3", "z3")
-}
-
 /// Asks Z3 the questions of a certificate. Returns their number, or the first unexpected answer.
 pub(crate) fn confirm(certificate: &str) -> Result<usize, String> {
-    let mut z3 = Command::new("z3").arg("-in").stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().expect("Z3 runs");
+    let mut z3 =
+        OptionalProgram::Z3.command().arg("-in").stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().expect("Z3 runs");
     let mut input = z3.stdin.take().expect("a pipe");
     let output = std::thread::scope(|scope| {
         scope.spawn(move || input.write_all(certificate.as_bytes()).expect("Z3 reads"));

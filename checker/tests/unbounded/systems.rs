@@ -1,7 +1,7 @@
 //! The example systems without a bound.
 
 use crate::unbounded::support::{
-    STOCK, certificate, checked, confirm, declared, expanded, has_z3, is_proved, rule, shown, unbounded,
+    STOCK, certificate, checked, confirm, declared, expanded, is_proved, rule, shown, unbounded,
 };
 use selvedge_checker::systems::NamedSystem;
 use selvedge_engine::GeneratedSystem;
@@ -10,6 +10,7 @@ use selvedge_engine::declaration::Declaration;
 use selvedge_engine::limits::Limits;
 use selvedge_engine::report::{Extent, Report};
 use selvedge_engine::verdict::Verdict;
+use selvedge_tests::need;
 
 fn example(name: &str) -> &'static GeneratedSystem {
     NamedSystem::named(name).expect("an example")
@@ -38,22 +39,27 @@ fn every_safety_rule_of_the_independent_examples_is_proved() {
         assert_eq!((report.verdict, report.findings.len()), (Verdict::Holds, hazards), "{text}");
         assert!(text.contains("Every safety rule holds for every value and any number of rows."), "{text}");
         assert!(text.contains(&format!("[1] searched {arrangements} arrangements with up to 1 row")), "{text}");
-        if has_z3() {
-            assert!(confirm(certificate(&report)).expect("Z3 confirms it") > 30);
-        }
+    }
+}
+
+#[test]
+fn z3_confirms_the_certificates_of_the_independent_examples() {
+    need!(Z3);
+    let check = |name| generated(name, "", "", &unbounded());
+    for report in [check("loom_agent"), check("container"), order()] {
+        assert!(confirm(certificate(&report)).expect("Z3 confirms it") > 30);
     }
 }
 
 #[test]
 fn z3_misses_each_arrangement_that_a_certificate_leaves_out() {
+    need!(Z3);
     let report = order();
     let arrangements: Vec<_> = certificate(&report).lines().filter(|line| line.starts_with("  ")).collect();
     assert_eq!(arrangements.len(), 7);
-    if has_z3() {
-        for arrangement in arrangements {
-            let answer = confirm(&certificate(&report).replace(arrangement, "")).expect_err(arrangement);
-            assert!(answer.contains("the invariant"), "{answer}");
-        }
+    for arrangement in arrangements {
+        let answer = confirm(&certificate(&report).replace(arrangement, "")).expect_err(arrangement);
+        assert!(answer.contains("the invariant"), "{answer}");
     }
 }
 
@@ -74,21 +80,33 @@ fn ten_names_hold_like_one() {
     assert_eq!(report.scope("checked").map(|scope| scope.extent), Some(Extent::Bound));
 }
 
-#[test]
-fn a_negative_stock_is_oversold_and_no_other() {
+fn with_short_searches() -> Options {
     let mut options = unbounded();
     options.limits.worlds = Some(300);
+    options
+}
+
+/// The stock whose `List` refuses a negative number.
+fn refusing_stock() -> String {
+    STOCK.replacen(" listed ", " negative when input.stock < 0 => reject NoItem; listed ", 1)
+}
+
+#[test]
+fn a_negative_stock_is_oversold() {
+    let options = with_short_searches();
     let report = checked(&declared(STOCK), &options);
     let path = rule(&report, "never_oversold").path.as_ref().expect("a counterexample");
     assert_eq!(path.iter().map(|step| &step.command).collect::<Vec<_>>(), ["List(sku: \"a\", stock: -1)"]);
-    let refusing = STOCK.replacen(" listed ", " negative when input.stock < 0 => reject NoItem; listed ", 1);
-    let overselling = checked(&declared(&refusing.replace(">= Item[", "> Item[")), &options);
+    let overselling = checked(&declared(&refusing_stock().replace(">= Item[", "> Item[")), &options);
     assert_eq!(rule(&overselling, "never_oversold").verdict, Verdict::Violated);
-    if has_z3() {
-        let report = checked(&declared(&refusing), &options);
-        assert!(is_proved(&report, "never_oversold") && report.verdict == Verdict::Holds, "{}", shown(&report));
-        assert!(confirm(certificate(&report)).expect("Z3 confirms it") > 6);
-    }
+}
+
+#[test]
+fn no_other_stock_is_oversold() {
+    need!(Z3);
+    let report = checked(&declared(&refusing_stock()), &with_short_searches());
+    assert!(is_proved(&report, "never_oversold") && report.verdict == Verdict::Holds, "{}", shown(&report));
+    assert!(confirm(certificate(&report)).expect("Z3 confirms it") > 6);
 }
 
 #[test]
@@ -111,16 +129,15 @@ fn too_many_arrangements_are_incomplete_and_name_their_fields() {
 
 #[test]
 fn a_failed_induction_shows_the_smallest_world_before_the_step() {
+    need!(Z3);
     let short = "fields a: Int; b: Int;\nmake(a: Int) => set { a = 0, b = input.a % 50 * 2 }
         step() => set { a = self.b }\nalways r: all x in E: x.a != 77;";
-    if has_z3() {
-        let report = checked(&declared(&expanded(short)), &unbounded());
-        let reason = &report.scope("r").expect("a scope").reason;
-        assert!(reason.starts_with("induction fails"), "{reason}");
-        assert!(reason.matches("E(").count() == 1 && reason.contains("b: 77") && reason.contains("C2("), "{reason}");
-        let helped = format!("{short}\nalways even: all x in E: x.b % 2 == 0;");
-        assert!(is_proved(&checked(&declared(&expanded(&helped)), &unbounded()), "r"));
-    }
+    let report = checked(&declared(&expanded(short)), &unbounded());
+    let reason = &report.scope("r").expect("a scope").reason;
+    assert!(reason.starts_with("induction fails"), "{reason}");
+    assert!(reason.matches("E(").count() == 1 && reason.contains("b: 77") && reason.contains("C2("), "{reason}");
+    let helped = format!("{short}\nalways even: all x in E: x.b % 2 == 0;");
+    assert!(is_proved(&checked(&declared(&expanded(&helped)), &unbounded()), "r"));
 }
 
 #[test]
@@ -143,6 +160,7 @@ fn liveness_without_any_bound_is_checked_in_a_derived_one() {
 
 #[test]
 fn a_safety_rule_that_holds_only_within_the_bound_does_not_pass() {
+    need!(Z3);
     let report =
         checked(&declared(&expanded("make()\nbound b { E: 2; }\nalways r: count(x in E) < 50;")), &unbounded());
     assert_eq!((report.verdict, rule(&report, "r").verdict), (Verdict::Incomplete, Verdict::Holds));
@@ -162,8 +180,7 @@ fn a_test_needs_no_bound_whatever_the_types() {
 #[test]
 #[ignore = "slow: explores large systems"]
 fn its_lemmas_prove_each_safety_rule_of_worker_deployment() {
-    if has_z3() {
-        let ran = crate::commands::support::run_in_root(&["check", "-q", "worker_deployment", "--unbounded"]);
-        assert!(ran.exit == 0 && ran.out.contains("20 of 20 declared safety rules are proved"), "{}", ran.out);
-    }
+    need!(Z3);
+    let ran = crate::commands::support::run_in_root(&["check", "-q", "worker_deployment", "--unbounded"]);
+    assert!(ran.exit == 0 && ran.out.contains("20 of 20 declared safety rules are proved"), "{}", ran.out);
 }

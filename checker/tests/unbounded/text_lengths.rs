@@ -3,6 +3,7 @@
 use super::support::{checked, declared, expanded, rule, shown, unbounded};
 use selvedge_engine::report::Report;
 use selvedge_engine::verdict::Verdict;
+use selvedge_tests::need;
 
 /// Checks a claim about each row `x`, whose field `t` is a copy of an input.
 fn report_on(items: &str, ty: &str, guard: &str, claim: &str) -> Report {
@@ -39,6 +40,7 @@ fn a_stored_length_meets_the_constants_of_its_field() {
 
 #[test]
 fn no_text_leaves_the_limits_of_its_type() {
+    need!(Z3);
     let report = report_on("newtype Title(String in 3..=40);", "Title", "", "len(x.t) >= 3 && len(x.t) <= 40");
     assert!(report.rules.iter().all(|rule| rule.verdict != Verdict::Violated), "{}", shown(&report));
 }

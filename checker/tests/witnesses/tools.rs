@@ -5,7 +5,7 @@ use selvedge_engine::declaration::Declaration;
 use selvedge_engine::report::Report;
 use selvedge_spec::export;
 use selvedge_spec::interpret::first_worlds;
-use selvedge_tests::Scratch;
+use selvedge_tests::{OptionalProgram, Scratch, ask_for};
 use std::process::Command;
 
 /// The result of another checker.
@@ -26,8 +26,8 @@ pub(crate) struct Witnesses {
 impl Witnesses {
     /// Returns `None` if a tool is not installed, which is an error in continuous integration.
     pub(crate) fn installed() -> Option<Self> {
-        let tools = [("spin", "spin"), ("rumur", "rumur"), ("cc", "gcc"), ("gcc", "gcc")];
-        let are_installed = tools.iter().all(|(program, package)| selvedge_tests::is_installed(program, package));
+        // SPIN starts `gcc` by that name.
+        let are_installed = ask_for(&[OptionalProgram::Spin, OptionalProgram::Rumur, OptionalProgram::Gcc]);
         are_installed.then_some(Self { optimisation: "-O0" })
     }
 

@@ -2,6 +2,7 @@
 
 use crate::http::place::Place;
 use crate::support::own_address;
+use selvedge_tests::need;
 use std::fs;
 use std::process::Command;
 
@@ -29,9 +30,7 @@ fn timeless(text: &str) -> String {
 
 #[test]
 fn the_commands_of_the_manual_answer_what_it_says() {
-    if !selvedge_tests::is_installed("curl", "curl") || !selvedge_tests::is_installed("python3", "python3") {
-        return;
-    }
+    need!(Curl, Python);
     let directory = Place::new("");
     let address = own_address(7340);
     let blocks = blocks();

@@ -90,9 +90,6 @@ const THREADED: &str = r#"
 
 #[test]
 fn wd_58_a_process_without_its_first_thread_still_runs() {
-    if !selvedge_tests::is_installed("cc", "gcc") {
-        return;
-    }
     let place = tempfile::tempdir().unwrap();
     let (source, program) = (place.path().join("threaded.c"), place.path().join("threaded"));
     std::fs::write(&source, THREADED).unwrap();

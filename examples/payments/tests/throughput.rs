@@ -68,11 +68,12 @@ async fn compare(name: &str, url: &str) -> String {
 }
 
 #[tokio::test]
-async fn the_router_and_handlers_by_hand_accept_the_same_commands() {
-    println!(
-        "\n| database | router, commands a second | hand-written | router divided by it |\n| --- | ---: | ---: | ---: |"
-    );
-    println!("{}", compare("SQLite in memory", "sqlite::memory:").await);
+async fn the_router_and_handlers_by_hand_accept_the_same_commands_on_sqlite() {
+    println!("\n{}", compare("SQLite in memory", "sqlite::memory:").await);
+}
+
+#[tokio::test]
+async fn the_router_and_handlers_by_hand_accept_the_same_commands_on_postgres() {
     let Some(server) = selvedge_sql_testing::Server::start() else { return };
-    println!("{}", compare("PostgreSQL", &server.url()).await);
+    println!("\n{}", compare("PostgreSQL", &server.url()).await);
 }

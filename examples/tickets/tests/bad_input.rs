@@ -85,54 +85,49 @@ fn wrong_urls_are_refused() {
     }
 }
 
-#[test]
-fn text_stays_text_and_what_a_database_refuses_is_the_clients_fault() {
-    on_both(|program| {
-        let tenant = "a'; DROP TABLE \"show\"; --";
-        program.open_show(tenant, 99);
-        let ann = program.client(tenant, "%\\\"", "customer");
-        let row = |name: &str| {
-            let encoded: String = name.bytes().map(|byte| format!("%{byte:02X}")).collect();
-            ann.get(&format!("/rows/MyBookings?key.name={encoded}"))
-        };
-        let longest = "\u{1f3ab}".repeat(100);
-        let names =
-            [&longest, "..", "a/b?c=d&e#f", "' OR '1'='1", "$1", "%", "a+b c", "\r\nset-cookie: x", "\u{1f3ab}", "7"];
-        for (number, name) in names.into_iter().enumerate() {
-            assert_eq!(
-                ann.with("idempotency-key", &format!("'$1\" {number}")).outcome("Book", &one_seat(name)),
-                "held"
-            );
-            assert_eq!(row(name).body["id"], json!({ "tenant": tenant, "name": name }));
-        }
-        assert_eq!(ann.rows("/views/MyBookings?").len(), names.len());
+on_both!(text_stays_text_and_what_a_database_refuses_is_the_clients_fault);
+fn text_stays_text_and_what_a_database_refuses_is_the_clients_fault(program: &Program) {
+    let tenant = "a'; DROP TABLE \"show\"; --";
+    program.open_show(tenant, 99);
+    let ann = program.client(tenant, "%\\\"", "customer");
+    let row = |name: &str| {
+        let encoded: String = name.bytes().map(|byte| format!("%{byte:02X}")).collect();
+        ann.get(&format!("/rows/MyBookings?key.name={encoded}"))
+    };
+    let longest = "\u{1f3ab}".repeat(100);
+    let names =
+        [&longest, "..", "a/b?c=d&e#f", "' OR '1'='1", "$1", "%", "a+b c", "\r\nset-cookie: x", "\u{1f3ab}", "7"];
+    for (number, name) in names.into_iter().enumerate() {
+        assert_eq!(ann.with("idempotency-key", &format!("'$1\" {number}")).outcome("Book", &one_seat(name)), "held");
+        assert_eq!(row(name).body["id"], json!({ "tenant": tenant, "name": name }));
+    }
+    assert_eq!(ann.rows("/views/MyBookings?").len(), names.len());
 
-        for name in ["", &"a".repeat(101)] {
-            ann.post("/commands/Book", &one_seat(name))
-                .assert_problem(422, "name`: expected a `Name` of 1 to 100 characters");
-        }
-        program
-            .client(&"a".repeat(65), "ann", "customer")
-            .get("/views/MyBookings")
-            .assert_problem(400, "1 to 64 characters");
+    for name in ["", &"a".repeat(101)] {
+        ann.post("/commands/Book", &one_seat(name))
+            .assert_problem(422, "name`: expected a `Name` of 1 to 100 characters");
+    }
+    program
+        .client(&"a".repeat(65), "ann", "customer")
+        .get("/views/MyBookings")
+        .assert_problem(400, "1 to 64 characters");
 
-        let answer = ann.post("/commands/Book", &one_seat("a\0b"));
-        if program.is_on_postgres() {
-            answer.assert_problem(422, "U+0000");
-            assert!(!answer.body.to_string().contains("PostgreSQL"));
-        } else {
-            assert_eq!(answer.status, 200, "{answer:?}");
-        }
-        let statuses: &[u16] = if program.is_on_postgres() { &[404, 422] } else { &[200] };
-        assert!(statuses.contains(&row("a\0b").status));
+    let answer = ann.post("/commands/Book", &one_seat("a\0b"));
+    if program.is_on_postgres() {
+        answer.assert_problem(422, "U+0000");
+        assert!(!answer.body.to_string().contains("PostgreSQL"));
+    } else {
+        assert_eq!(answer.status, 200, "{answer:?}");
+    }
+    let statuses: &[u16] = if program.is_on_postgres() { &[404, 422] } else { &[200] };
+    assert!(statuses.contains(&row("a\0b").status));
 
-        program.sql("ALTER TABLE booking RENAME COLUMN refunded TO secret");
-        for answer in [ann.post("/commands/Book", &one_seat("b")), row("7")] {
-            answer.assert_problem(500, "its log has the cause");
-            assert!(!answer.body.to_string().contains("refunded"));
-        }
-        assert!(program.log().contains("refunded"), "{}", program.log());
-    });
+    program.sql("ALTER TABLE booking RENAME COLUMN refunded TO secret");
+    for answer in [ann.post("/commands/Book", &one_seat("b")), row("7")] {
+        answer.assert_problem(500, "its log has the cause");
+        assert!(!answer.body.to_string().contains("refunded"));
+    }
+    assert!(program.log().contains("refunded"), "{}", program.log());
 }
 
 #[test]

@@ -28,64 +28,58 @@ fn counts<const N: usize>(counts: [(&str, usize); N]) -> Vec<(String, usize)> {
     counts.map(|(outcome, count)| (outcome.to_owned(), count)).into()
 }
 
-#[test]
-fn of_32_racing_clients_one_gets_the_last_seat_one_charge_pays_and_three_refunds_pass() {
-    on_both(|program| {
-        program.open_show("a", 3);
-        let (ann, staff) = (program.client("a", "ann", "customer"), program.client("a", "boss", "staff"));
-        let two_seats = json!({ "id": { "name": "b" }, "show": { "name": "gala" }, "seats": 2 });
-        assert_eq!(race(|_| ann.with("idempotency-key", "k").outcome("Book", &two_seats)), counts([("held", 32)]));
-        let book =
-            |n: usize| program.client("a", &n.to_string(), "customer").outcome("Book", &one_seat(&n.to_string()));
-        assert_eq!(race(book), counts([("held", 1), ("sold_out", 31)]));
-        assert_eq!(staff.rows("/views/Bookings?").len(), 2);
+on_both!(of_32_racing_clients_one_gets_the_last_seat_one_charge_pays_and_three_refunds_pass);
+fn of_32_racing_clients_one_gets_the_last_seat_one_charge_pays_and_three_refunds_pass(program: &Program) {
+    program.open_show("a", 3);
+    let (ann, staff) = (program.client("a", "ann", "customer"), program.client("a", "boss", "staff"));
+    let two_seats = json!({ "id": { "name": "b" }, "show": { "name": "gala" }, "seats": 2 });
+    assert_eq!(race(|_| ann.with("idempotency-key", "k").outcome("Book", &two_seats)), counts([("held", 32)]));
+    let book = |n: usize| program.client("a", &n.to_string(), "customer").outcome("Book", &one_seat(&n.to_string()));
+    assert_eq!(race(book), counts([("held", 1), ("sold_out", 31)]));
+    assert_eq!(staff.rows("/views/Bookings?").len(), 2);
 
-        assert_eq!(ann.outcome("Pay", &id("b")), "started");
-        assert_eq!(program.event("ChargeRequested"), json!({ "id": key("b"), "amount": 1000 }));
-        let charge =
-            |name: &str| program.webhook("ChargeSucceeded", &json!({ "charge": key(name), "booking": key("b") }));
-        assert_eq!(race(|n| charge(&n.to_string())), counts([("paid", 1), ("stray", 31)]));
-        assert_eq!(race(|_| charge("again")), counts([("duplicate", 31), ("stray", 1)]));
+    assert_eq!(ann.outcome("Pay", &id("b")), "started");
+    assert_eq!(program.event("ChargeRequested"), json!({ "id": key("b"), "amount": 1000 }));
+    let charge = |name: &str| program.webhook("ChargeSucceeded", &json!({ "charge": key(name), "booking": key("b") }));
+    assert_eq!(race(|n| charge(&n.to_string())), counts([("paid", 1), ("stray", 31)]));
+    assert_eq!(race(|_| charge("again")), counts([("duplicate", 31), ("stray", 1)]));
 
-        let refund = |name: &str, amount: u32| {
-            let inputs = json!({ "id": { "name": name }, "booking": { "name": "b" }, "amount": amount });
-            staff.outcome("RequestRefund", &inputs)
-        };
-        assert_eq!(race(|n| refund(&n.to_string(), 300)), counts([("requested", 3), ("too_much", 29)]));
-        assert_eq!(refund("rest", 100), "requested");
-        let answer = || {
-            let id = program.event("RefundRequested")["id"].take();
-            program.webhook("RefundAnswered", &json!({ "id": id, "ok": true }))
-        };
-        assert_eq!([answer(), answer(), answer(), answer()], ["done", "done", "done", "last"]);
-        let booking = ann.get("/rows/MyBookings?key.name=b").body;
-        assert_eq!((&booking["state"], &booking["refunded"]), (&json!("Refunded"), &json!(1000)));
-    });
+    let refund = |name: &str, amount: u32| {
+        let inputs = json!({ "id": { "name": name }, "booking": { "name": "b" }, "amount": amount });
+        staff.outcome("RequestRefund", &inputs)
+    };
+    assert_eq!(race(|n| refund(&n.to_string(), 300)), counts([("requested", 3), ("too_much", 29)]));
+    assert_eq!(refund("rest", 100), "requested");
+    let answer = || {
+        let id = program.event("RefundRequested")["id"].take();
+        program.webhook("RefundAnswered", &json!({ "id": id, "ok": true }))
+    };
+    assert_eq!([answer(), answer(), answer(), answer()], ["done", "done", "done", "last"]);
+    let booking = ann.get("/rows/MyBookings?key.name=b").body;
+    assert_eq!((&booking["state"], &booking["refunded"]), (&json!("Refunded"), &json!(1000)));
 }
 
-#[test]
-fn an_expired_hold_goes_to_the_waiting_list_and_its_late_charge_is_voided() {
+on_both!(an_expired_hold_goes_to_the_waiting_list_and_its_late_charge_is_voided);
+fn an_expired_hold_goes_to_the_waiting_list_and_its_late_charge_is_voided(program: &Program) {
     const PAST: &str = "'2020-01-01T00:00:00.000000000Z'";
-    on_both(|program| {
-        program.open_show("a", 1);
-        let (ann, ben) = (program.client("a", "ann", "customer"), program.client("a", "ben", "customer"));
-        assert_eq!([ann.outcome("Book", &one_seat("first")), ann.outcome("Pay", &id("first"))], ["held", "started"]);
-        assert_eq!(program.event("SeatsHeld")["id"], key("first"));
-        assert_eq!(ben.outcome("Book", &one_seat("second")), "sold_out");
-        assert_eq!(ben.outcome("JoinWaitingList", &one_seat("second")), "first");
-        assert_eq!(ben.get("/rows/MyBookings?key.name=second").status, 404);
+    program.open_show("a", 1);
+    let (ann, ben) = (program.client("a", "ann", "customer"), program.client("a", "ben", "customer"));
+    assert_eq!([ann.outcome("Book", &one_seat("first")), ann.outcome("Pay", &id("first"))], ["held", "started"]);
+    assert_eq!(program.event("SeatsHeld")["id"], key("first"));
+    assert_eq!(ben.outcome("Book", &one_seat("second")), "sold_out");
+    assert_eq!(ben.outcome("JoinWaitingList", &one_seat("second")), "first");
+    assert_eq!(ben.get("/rows/MyBookings?key.name=second").status, 404);
 
-        // Timers are computed from the rows, so this stands for the passing of time.
-        program.sql(&format!("UPDATE booking SET expires_at = {PAST}"));
-        assert_eq!(program.event("BookingExpired")["id"], key("first"));
-        program.sql(&format!("UPDATE wait SET look_at = {PAST}"));
-        assert_eq!(program.event("SeatsHeld")["id"], key("second"));
-        assert_eq!(ben.get("/rows/MyBookings?key.name=second").body["state"], "Held");
+    // Timers are computed from the rows, so this stands for the passing of time.
+    program.sql(&format!("UPDATE booking SET expires_at = {PAST}"));
+    assert_eq!(program.event("BookingExpired")["id"], key("first"));
+    program.sql(&format!("UPDATE wait SET look_at = {PAST}"));
+    assert_eq!(program.event("SeatsHeld")["id"], key("second"));
+    assert_eq!(ben.get("/rows/MyBookings?key.name=second").body["state"], "Held");
 
-        let late = json!({ "charge": key("late"), "booking": key("first") });
-        assert_eq!(program.webhook("ChargeSucceeded", &late), "stray");
-        assert_eq!(program.event("ChargeToVoid")["charge"], key("late"));
-    });
+    let late = json!({ "charge": key("late"), "booking": key("first") });
+    assert_eq!(program.webhook("ChargeSucceeded", &late), "stray");
+    assert_eq!(program.event("ChargeToVoid")["charge"], key("late"));
 }
 
 #[test]

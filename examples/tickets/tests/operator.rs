@@ -44,18 +44,16 @@ fn metrics_count_requests_by_declared_names_and_show_a_late_timer() {
     eventually("no timer is late", || program.metric(overdue) == Some(0.0));
 }
 
-#[test]
-fn a_row_that_a_migration_holds_back_is_worth_repeating_and_an_illegal_one_is_not() {
-    on_both(|program| {
-        program.sql(
-            r#"ALTER TABLE show ADD COLUMN one integer CONSTRAINT "until after.sql: type_of_capacity" CHECK (capacity != 7);
-               ALTER TABLE show ADD COLUMN two integer CONSTRAINT "own" CHECK (capacity != 8)"#,
-        );
-        for (capacity, status, words) in [(7, 503, "repeat"), (8, 500, "its log")] {
-            let show = json!({ "id": { "name": "gala" }, "capacity": capacity, "price": 500 });
-            program.client("a", "boss", "staff").post("/commands/OpenShow", &show).assert_problem(status, words);
-        }
-    });
+on_both!(a_row_that_a_migration_holds_back_is_worth_repeating_and_an_illegal_one_is_not);
+fn a_row_that_a_migration_holds_back_is_worth_repeating_and_an_illegal_one_is_not(program: &Program) {
+    program.sql(
+        r#"ALTER TABLE show ADD COLUMN one integer CONSTRAINT "until after.sql: type_of_capacity" CHECK (capacity != 7);
+           ALTER TABLE show ADD COLUMN two integer CONSTRAINT "own" CHECK (capacity != 8)"#,
+    );
+    for (capacity, status, words) in [(7, 503, "repeat"), (8, 500, "its log")] {
+        let show = json!({ "id": { "name": "gala" }, "capacity": capacity, "price": 500 });
+        program.client("a", "boss", "staff").post("/commands/OpenShow", &show).assert_problem(status, words);
+    }
 }
 
 #[track_caller]
@@ -65,111 +63,113 @@ fn assert_refused(program: &Program, arguments: &[&str], words: &str) {
     assert!(!output.status.success() && message.contains(words), "{message}");
 }
 
-#[test]
-fn subcommands_list_and_resume_messages_and_print_the_history_of_a_row() {
-    on_both(|program| {
-        program.sql(
-            "INSERT INTO selvedge_outbox (system, entity, key, event)
-             VALUES ('acme.tickets', 'Show', '1', 'no\nJSON'), ('acme.tickets', 'Show', '2', '{}')",
-        );
-        eventually("both are set aside", || program.metric("messages_set_aside") == Some(2.0));
-        assert_eq!(program.listed(&["status"])[0]["set_aside"], 2);
-        let events: Vec<_> = program.listed(&["messages"]).iter().map(|it| json!([it["seq"], it["event"]])).collect();
-        assert_eq!(events, [json!([1, "no\nJSON"]), json!([2, {}])]);
+on_both!(subcommands_list_and_resume_messages_and_print_the_history_of_a_row);
+fn subcommands_list_and_resume_messages_and_print_the_history_of_a_row(program: &Program) {
+    program.sql(
+        "INSERT INTO selvedge_outbox (system, entity, key, event)
+         VALUES ('acme.tickets', 'Show', '1', 'no\nJSON'), ('acme.tickets', 'Show', '2', '{}')",
+    );
+    eventually("both are set aside", || program.metric("messages_set_aside") == Some(2.0));
+    assert_eq!(program.listed(&["status"])[0]["set_aside"], 2);
+    let events: Vec<_> = program.listed(&["messages"]).iter().map(|it| json!([it["seq"], it["event"]])).collect();
+    assert_eq!(events, [json!([1, "no\nJSON"]), json!([2, {}])]);
 
-        let corrected = json!({ "BookingPaid": { "id": key("x") } });
-        program.sql(&format!("UPDATE selvedge_outbox SET event = '{corrected}' WHERE seq = 1"));
-        program.listed(&["send-again", "1"]);
-        program.listed(&["discard", "2"]);
-        assert_eq!(program.event("BookingPaid")["id"], key("x"));
-        assert!(program.listed(&["messages"]).is_empty());
+    let corrected = json!({ "BookingPaid": { "id": key("x") } });
+    program.sql(&format!("UPDATE selvedge_outbox SET event = '{corrected}' WHERE seq = 1"));
+    program.listed(&["send-again", "1"]);
+    program.listed(&["discard", "2"]);
+    assert_eq!(program.event("BookingPaid")["id"], key("x"));
+    assert!(program.listed(&["messages"]).is_empty());
 
-        let booking = key("b").to_string();
-        for (arguments, words) in [
-            (["discard", "2"].as_slice(), "no message with this number"),
-            (&["send-again", "x"], "SEQ is a number"),
-            (&["discard"], "send-again SEQ"),
-            (&["history", "Ticket", "1"], "no entity `Ticket`"),
-            (&["history", "Booking", "b"], "KEY is JSON"),
-            (&["history", "Booking", &booking], "`with_history`"),
-        ] {
-            assert_refused(program, arguments, words);
-        }
-
-        // The template records no history, but its idempotency keys have the same commands and replies.
-        program.open_show("a", 9);
-        let ann = |key| program.client("a", "ann", "customer").with("idempotency-key", key);
-        ann("1").outcome("Book", &one_seat("b"));
-        ann("2").outcome("Book", &one_seat("other"));
-        ann("3").outcome("Pay", &id("b"));
-        let record = "INSERT INTO selvedge_history (system, command, reply)";
-        program.sql(&format!("{record} SELECT 'acme.tickets', command, reply FROM selvedge_requests ORDER BY key"));
-        let history = program.listed(&["history", "Booking", &booking]);
-        assert_eq!(history.iter().map(|entry| &entry["reply"]["outcome"]).collect::<Vec<_>>(), ["held", "started"]);
-        assert_refused(program, &["history", "Show", &booking], "no recorded command");
-        assert_refused(program, &["history", "Booking", r#"{"name":"b"}"#], "its whole key");
-
-        assert_eq!(program.listed(&["index-history"]), [json!({ "added": 3 })]);
-        assert_eq!(program.listed(&["history", "Booking", &booking]), history);
-
-        program.sql(&format!("{record} VALUES ('acme.tickets', '{{\"Gone\":{{}}}}', '{{}}')"));
-        assert_refused(program, &["history", "Booking", &booking], "may be incomplete");
-    });
-}
-
-#[test]
-fn only_the_old_idempotency_keys_of_this_system_expire() {
-    let server = Server::start();
-    for url in std::iter::once(None).chain(server.as_ref().map(|server| Some(server.url()))) {
-        let mut program = Program::start(url);
-        program.open_show("a", 9);
-        let book = |program: &Program| {
-            program.client("a", "ann", "customer").with("idempotency-key", "k").outcome("Book", &one_seat("b"))
-        };
-        assert_eq!(book(&program), "held");
-
-        // These fill several pages. The second instant has the format of the first release.
-        let owners = ["acme.tickets", "acme.tickets [\"ann\"]", "acme.tickets2", "acme"];
-        let instants = ["2020-01-01T00:00:00.000000000Z", "2020-01-01 00:00:00", "2999-01-01T00:00:00.000000000Z"];
-        let rows: Vec<_> =
-            (0..2400).map(|n| format!("('{}', '{n}', '', '', '{}')", owners[n % 4], instants[n % 3])).collect();
-        program.restart(&format!("INSERT INTO selvedge_requests VALUES {}", rows.join(", ")));
-
-        let count = |condition| program.sql(&format!("SELECT count(*) FROM selvedge_requests WHERE {condition}"))[0];
-        let own = "system NOT IN ('acme.tickets2', 'acme')";
-        eventually("the old keys are gone", || count(format!("{own} AND created_at < '2021-01-01'")) == 0);
-        assert_eq!([count(own.to_owned()), count(format!("NOT {own}"))], [400 + 1, 1200]);
-        assert_eq!(book(&program), "held");
+    let booking = key("b").to_string();
+    for (arguments, words) in [
+        (["discard", "2"].as_slice(), "no message with this number"),
+        (&["send-again", "x"], "SEQ is a number"),
+        (&["discard"], "send-again SEQ"),
+        (&["history", "Ticket", "1"], "no entity `Ticket`"),
+        (&["history", "Booking", "b"], "KEY is JSON"),
+        (&["history", "Booking", &booking], "`with_history`"),
+    ] {
+        assert_refused(program, arguments, words);
     }
+
+    // The template records no history, but its idempotency keys have the same commands and replies.
+    program.open_show("a", 9);
+    let ann = |key| program.client("a", "ann", "customer").with("idempotency-key", key);
+    ann("1").outcome("Book", &one_seat("b"));
+    ann("2").outcome("Book", &one_seat("other"));
+    ann("3").outcome("Pay", &id("b"));
+    let record = "INSERT INTO selvedge_history (system, command, reply)";
+    program.sql(&format!("{record} SELECT 'acme.tickets', command, reply FROM selvedge_requests ORDER BY key"));
+    let history = program.listed(&["history", "Booking", &booking]);
+    assert_eq!(history.iter().map(|entry| &entry["reply"]["outcome"]).collect::<Vec<_>>(), ["held", "started"]);
+    assert_refused(program, &["history", "Show", &booking], "no recorded command");
+    assert_refused(program, &["history", "Booking", r#"{"name":"b"}"#], "its whole key");
+
+    assert_eq!(program.listed(&["index-history"]), [json!({ "added": 3 })]);
+    assert_eq!(program.listed(&["history", "Booking", &booking]), history);
+
+    program.sql(&format!("{record} VALUES ('acme.tickets', '{{\"Gone\":{{}}}}', '{{}}')"));
+    assert_refused(program, &["history", "Booking", &booking], "may be incomplete");
 }
 
 #[test]
-fn a_message_that_pauses_is_listed_and_can_be_resumed_unless_a_worker_has_it() {
-    on_both(|program| {
-        let event = json!({ "BookingPaid": { "id": key("x") } });
-        program.sql(&format!(
-            "BEGIN; INSERT INTO selvedge_outbox (system, entity, key, event, backlog)
-             SELECT 'acme.tickets', 'Booking', '1', '{event}', column1 FROM (VALUES (1), (2), (3)) v;
-             INSERT INTO selvedge_backlogs SELECT backlog, system, seq, 9000000000000 + seq, 7, 'down' FROM selvedge_outbox;
-             INSERT INTO selvedge_leases VALUES ('acme.tickets', 1, 9000000000003, '[[3,3]]'); COMMIT"
-        ));
-        let listed = program.listed(&["messages"]);
-        let listed: Vec<_> = listed.iter().map(|it| json!([it["seq"], it["cause"], it["set_aside"]])).collect();
-        assert_eq!(listed, [1, 2, 3].map(|seq| json!([seq, "down", false])));
+fn only_the_old_idempotency_keys_of_this_system_expire_on_sqlite() {
+    assert_only_old_keys_expire(Program::start(None));
+}
 
-        for (subcommand, seq) in [("send-again", "1"), ("discard", "2")] {
-            assert_refused(program, &[subcommand, "3"], "a worker is sending it");
-            program.listed(&[subcommand, seq]);
-        }
-        assert_eq!(program.event("BookingPaid")["id"], key("x"));
-        eventually("only the leased one is left", || program.sql("SELECT seq FROM selvedge_outbox") == [3]);
+#[test]
+fn only_the_old_idempotency_keys_of_this_system_expire_on_postgres() {
+    let Some(server) = Server::start() else { return };
+    assert_only_old_keys_expire(Program::start(Some(server.url())));
+}
 
-        // Without a worker, a lease stays after its end.
-        program.terminate();
-        eventually("the program has ended", || program.has_ended());
-        program.sql("BEGIN; UPDATE selvedge_leases SET until = 3; UPDATE selvedge_backlogs SET due = 3; COMMIT");
-        program.listed(&["discard", "3"]);
-    });
+fn assert_only_old_keys_expire(mut program: Program) {
+    program.open_show("a", 9);
+    let book = |program: &Program| {
+        program.client("a", "ann", "customer").with("idempotency-key", "k").outcome("Book", &one_seat("b"))
+    };
+    assert_eq!(book(&program), "held");
+
+    // These fill several pages. The second instant has the format of the first release.
+    let owners = ["acme.tickets", "acme.tickets [\"ann\"]", "acme.tickets2", "acme"];
+    let instants = ["2020-01-01T00:00:00.000000000Z", "2020-01-01 00:00:00", "2999-01-01T00:00:00.000000000Z"];
+    let rows: Vec<_> =
+        (0..2400).map(|n| format!("('{}', '{n}', '', '', '{}')", owners[n % 4], instants[n % 3])).collect();
+    program.restart(&format!("INSERT INTO selvedge_requests VALUES {}", rows.join(", ")));
+
+    let count = |condition| program.sql(&format!("SELECT count(*) FROM selvedge_requests WHERE {condition}"))[0];
+    let own = "system NOT IN ('acme.tickets2', 'acme')";
+    eventually("the old keys are gone", || count(format!("{own} AND created_at < '2021-01-01'")) == 0);
+    assert_eq!([count(own.to_owned()), count(format!("NOT {own}"))], [400 + 1, 1200]);
+    assert_eq!(book(&program), "held");
+}
+
+on_both!(a_message_that_pauses_is_listed_and_can_be_resumed_unless_a_worker_has_it);
+fn a_message_that_pauses_is_listed_and_can_be_resumed_unless_a_worker_has_it(program: &Program) {
+    let event = json!({ "BookingPaid": { "id": key("x") } });
+    program.sql(&format!(
+        "BEGIN; INSERT INTO selvedge_outbox (system, entity, key, event, backlog)
+         SELECT 'acme.tickets', 'Booking', '1', '{event}', column1 FROM (VALUES (1), (2), (3)) v;
+         INSERT INTO selvedge_backlogs SELECT backlog, system, seq, 9000000000000 + seq, 7, 'down' FROM selvedge_outbox;
+         INSERT INTO selvedge_leases VALUES ('acme.tickets', 1, 9000000000003, '[[3,3]]'); COMMIT"
+    ));
+    let listed = program.listed(&["messages"]);
+    let listed: Vec<_> = listed.iter().map(|it| json!([it["seq"], it["cause"], it["set_aside"]])).collect();
+    assert_eq!(listed, [1, 2, 3].map(|seq| json!([seq, "down", false])));
+
+    for (subcommand, seq) in [("send-again", "1"), ("discard", "2")] {
+        assert_refused(program, &[subcommand, "3"], "a worker is sending it");
+        program.listed(&[subcommand, seq]);
+    }
+    assert_eq!(program.event("BookingPaid")["id"], key("x"));
+    eventually("only the leased one is left", || program.sql("SELECT seq FROM selvedge_outbox") == [3]);
+
+    // Without a worker, a lease stays after its end.
+    program.terminate();
+    eventually("the program has ended", || program.has_ended());
+    program.sql("BEGIN; UPDATE selvedge_leases SET until = 3; UPDATE selvedge_backlogs SET due = 3; COMMIT");
+    program.listed(&["discard", "3"]);
 }
 
 #[test]

@@ -1,7 +1,6 @@
 //! The running program, and clients for it.
 
-use selvedge_sql_testing::Server;
-use selvedge_tests::Running;
+use selvedge_tests::{OptionalProgram, Running};
 use serde_json::{Value, json};
 use sqlx::{AssertSqlSafe, Connection, PgConnection, Row, SqliteConnection};
 use std::fs::{self, File};
@@ -127,12 +126,28 @@ impl Session {
     }
 }
 
-/// Runs a test on `SQLite`, and on `PostgreSQL`.
-pub(crate) fn on_both(test: impl Fn(&Program)) {
-    test(&Program::start(None));
-    let Some(server) = Server::start() else { return };
-    test(&Program::start(Some(server.url())));
+/// Makes two tests of a function that takes the running program: one on `SQLite`, and one on `PostgreSQL`.
+/// A second argument names an optional program that the first test needs.
+macro_rules! on_both {
+    ($function:ident $(, $program:ident)?) => {
+        mod $function {
+            use $crate::program::Program;
+
+            #[test]
+            fn on_sqlite() {
+                $(selvedge_tests::need!($program);)?
+                super::$function(&Program::start(None));
+            }
+
+            #[test]
+            fn on_postgres() {
+                let Some(server) = selvedge_sql_testing::Server::start() else { return };
+                super::$function(&Program::start(Some(server.url())));
+            }
+        }
+    };
 }
+pub(crate) use on_both;
 
 /// The command that starts the program in a folder.
 pub(crate) fn command(folder: &Path) -> Command {
@@ -301,8 +316,11 @@ impl Program {
     /// All that the database contains, as its own tool prints it.
     pub(crate) fn dump(&self) -> String {
         let output = match self.url.strip_prefix("sqlite:") {
-            Some(file) => Command::new("sqlite3").args([file, ".timeout 60000", ".dump"]).output().unwrap(),
-            None => Command::new("pg_dump").arg(&self.url).output().unwrap(),
+            Some(file) => OptionalProgram::Sqlite.command().args([file, ".timeout 60000", ".dump"]).output().unwrap(),
+            None => Command::new(OptionalProgram::Postgres.path().with_file_name("pg_dump"))
+                .arg(&self.url)
+                .output()
+                .unwrap(),
         };
         assert!(output.status.success(), "{output:?}");
         String::from_utf8(output.stdout).unwrap()

@@ -56,49 +56,47 @@ fn attempt(client: &Client<'_>, path: &str, cursors: &[String]) {
     }
 }
 
-#[test]
-fn no_route_cursor_or_key_leads_to_another_tenant() {
-    on_both(|program| {
-        let (ann, staff) = (program.client("a", "ann", "customer"), program.client("a", "ann", "staff"));
-        let open = json!({ "id": { "name": "gala" }, "capacity": 9, "price": 500 });
-        assert_eq!(staff.with("idempotency-key", "OpenShow").outcome("OpenShow", &open), "opened");
-        assert_eq!(staff.outcome("OpenShow", &json!({ "id": { "name": "z" }, "capacity": 1, "price": 1 })), "opened");
-        assert_eq!(ann.with("idempotency-key", "Book").outcome("Book", &one_seat("held")), "held");
-        assert_eq!([ann.outcome("Book", &one_seat("paid")), ann.outcome("Pay", &id("paid"))], ["held", "started"]);
-        assert_eq!(program.webhook("ChargeSucceeded", &json!({ "charge": key("c"), "booking": key("paid") })), "paid");
-        let views = [(&staff, "/views/Shows?"), (&staff, "/views/Bookings?"), (&ann, "/views/MyBookings?")];
-        let all_rows = || views.map(|(client, path)| client.rows(path));
-        let before = all_rows();
-        assert!(before.iter().all(|rows| rows.len() == 2), "{before:?}");
-        let next = |(client, path): (&Client<'_>, _)| client.get(&format!("{path}limit=1")).body["next"].take();
-        let cursors = views.map(|view| next(view).as_str().unwrap().to_owned());
+on_both!(no_route_cursor_or_key_leads_to_another_tenant);
+fn no_route_cursor_or_key_leads_to_another_tenant(program: &Program) {
+    let (ann, staff) = (program.client("a", "ann", "customer"), program.client("a", "ann", "staff"));
+    let open = json!({ "id": { "name": "gala" }, "capacity": 9, "price": 500 });
+    assert_eq!(staff.with("idempotency-key", "OpenShow").outcome("OpenShow", &open), "opened");
+    assert_eq!(staff.outcome("OpenShow", &json!({ "id": { "name": "z" }, "capacity": 1, "price": 1 })), "opened");
+    assert_eq!(ann.with("idempotency-key", "Book").outcome("Book", &one_seat("held")), "held");
+    assert_eq!([ann.outcome("Book", &one_seat("paid")), ann.outcome("Pay", &id("paid"))], ["held", "started"]);
+    assert_eq!(program.webhook("ChargeSucceeded", &json!({ "charge": key("c"), "booking": key("paid") })), "paid");
+    let views = [(&staff, "/views/Shows?"), (&staff, "/views/Bookings?"), (&ann, "/views/MyBookings?")];
+    let all_rows = || views.map(|(client, path)| client.rows(path));
+    let before = all_rows();
+    assert!(before.iter().all(|rows| rows.len() == 2), "{before:?}");
+    let next = |(client, path): (&Client<'_>, _)| client.get(&format!("{path}limit=1")).body["next"].take();
+    let cursors = views.map(|view| next(view).as_str().unwrap().to_owned());
 
-        for role in ["customer", "staff"] {
-            let other = program.client("b", "ann", role);
-            for path in description(Some(role))["paths"].as_object().unwrap().keys() {
-                attempt(&other, path, &cursors);
-            }
-            let decline = json!({ "ChargeFailed": { "booking": key("held") } });
-            other.post("/provider", &decline).assert_problem(403, "provider");
+    for role in ["customer", "staff"] {
+        let other = program.client("b", "ann", role);
+        for path in description(Some(role))["paths"].as_object().unwrap().keys() {
+            attempt(&other, path, &cursors);
         }
+        let decline = json!({ "ChargeFailed": { "booking": key("held") } });
+        other.post("/provider", &decline).assert_problem(403, "provider");
+    }
 
-        // Equal names and an equal idempotency key give the other tenant rows of its own.
-        let (ann_b, staff_b) = (program.client("b", "ann", "customer"), program.client("b", "ann", "staff"));
-        assert_eq!(staff_b.with("idempotency-key", "OpenShow").outcome("OpenShow", &inputs("OpenShow")), "opened");
-        assert_eq!([ann_b.outcome("Book", &one_seat("held")), ann_b.outcome("Pay", &id("held"))], ["held", "started"]);
-        assert_eq!(staff_b.outcome("CloseShow", &id("gala")), "closed");
-        let rows = staff_b.rows("/views/Bookings?show.name=gala&");
-        assert_eq!(rows.iter().map(|row| &row["id"]["tenant"]).collect::<Vec<_>>(), ["b"]);
-        assert_eq!(all_rows(), before);
+    // Equal names and an equal idempotency key give the other tenant rows of its own.
+    let (ann_b, staff_b) = (program.client("b", "ann", "customer"), program.client("b", "ann", "staff"));
+    assert_eq!(staff_b.with("idempotency-key", "OpenShow").outcome("OpenShow", &inputs("OpenShow")), "opened");
+    assert_eq!([ann_b.outcome("Book", &one_seat("held")), ann_b.outcome("Pay", &id("held"))], ["held", "started"]);
+    assert_eq!(staff_b.outcome("CloseShow", &id("gala")), "closed");
+    let rows = staff_b.rows("/views/Bookings?show.name=gala&");
+    assert_eq!(rows.iter().map(|row| &row["id"]["tenant"]).collect::<Vec<_>>(), ["b"]);
+    assert_eq!(all_rows(), before);
 
-        // Within a tenant, customers are kept apart by the declaration, and their idempotency keys by the router.
-        let ben = program.client("a", "ben", "customer");
-        assert_eq!(ben.with("idempotency-key", "Book").outcome("Book", &one_seat("held")), "again");
-        assert_eq!(ben.outcome("Pay", &id("held")), "unknown");
-        assert_eq!(ben.get("/views/MyBookings").body, json!({ "rows": [] }));
-        ben.get("/rows/MyBookings?key.name=held").assert_problem(404, "no row");
-        ben.get(&format!("/views/MyBookings?cursor={}", cursors[2])).assert_problem(400, "cursor");
-    });
+    // Within a tenant, customers are kept apart by the declaration, and their idempotency keys by the router.
+    let ben = program.client("a", "ben", "customer");
+    assert_eq!(ben.with("idempotency-key", "Book").outcome("Book", &one_seat("held")), "again");
+    assert_eq!(ben.outcome("Pay", &id("held")), "unknown");
+    assert_eq!(ben.get("/views/MyBookings").body, json!({ "rows": [] }));
+    ben.get("/rows/MyBookings?key.name=held").assert_problem(404, "no row");
+    ben.get(&format!("/views/MyBookings?cursor={}", cursors[2])).assert_problem(400, "cursor");
 }
 
 #[test]

@@ -24,14 +24,21 @@ async fn in_memory() -> Database<TicketsStore, Sqlite> {
 /// Defines a test that passes a new database of each kind to a function.
 macro_rules! on_both {
     ($test:ident, $function:ident) => {
-        #[tokio::test]
-        async fn $test() {
-            Box::pin($function(in_memory().await)).await;
+        mod $test {
+            use super::{Database, PgPool, Server, in_memory, $function};
 
-            let Some(server) = Server::start() else { return };
-            let pool = PgPool::connect(&server.url()).await.unwrap();
-            let database = Database::open_or_create(pool, include_str!("../schema/postgres.sql")).await.unwrap();
-            Box::pin($function(database)).await;
+            #[tokio::test]
+            async fn on_sqlite() {
+                Box::pin($function(in_memory().await)).await;
+            }
+
+            #[tokio::test]
+            async fn on_postgres() {
+                let Some(server) = Server::start() else { return };
+                let pool = PgPool::connect(&server.url()).await.unwrap();
+                let database = Database::open_or_create(pool, include_str!("../schema/postgres.sql")).await.unwrap();
+                Box::pin($function(database)).await;
+            }
         }
     };
 }

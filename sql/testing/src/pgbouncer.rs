@@ -2,12 +2,10 @@
 
 use crate::Server;
 use crate::server::command;
-use selvedge_tests::Running;
+use selvedge_tests::{OptionalProgram, Running, ask_for};
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::time::{Duration, Instant};
-
-const PROGRAM: &str = "/usr/sbin/pgbouncer";
 
 /// A running pooler with two server connections, which it uses in turn. Dropping it stops the pooler.
 #[derive(Debug)]
@@ -20,7 +18,7 @@ impl Server {
     /// Starts a pooler. Without Debian's `pgbouncer`, this skips the test and returns `None`.
     #[must_use]
     pub fn start_pgbouncer(&self) -> Option<PgBouncer> {
-        if !selvedge_tests::is_installed(PROGRAM, "pgbouncer") {
+        if !ask_for(&[OptionalProgram::PgBouncer]) {
             return None;
         }
         let folder = self.folder().to_owned();
@@ -32,7 +30,7 @@ impl Server {
             folder.display()
         );
         fs::write(folder.join("pgbouncer.ini"), settings).expect("a file");
-        let process = Running::start(command(Path::new(PROGRAM), &folder).arg("pgbouncer.ini"));
+        let process = Running::start(command(&OptionalProgram::PgBouncer.path(), &folder).arg("pgbouncer.ini"));
         let bouncer = PgBouncer { folder, _process: process };
         let started = Instant::now();
         while !self.log().contains("process up") {

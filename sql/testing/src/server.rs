@@ -1,6 +1,7 @@
 //! A `PostgreSQL` server in a temporary folder, which listens only on a socket in that folder.
 
 use rustix::process::{Pid, Signal, geteuid, kill_process};
+use selvedge_tests::{OptionalProgram, ask_for};
 use std::fs;
 use std::os::unix::fs::DirBuilderExt;
 use std::os::unix::process::CommandExt;
@@ -37,12 +38,10 @@ impl Server {
     /// Starts a server. Without Debian's `postgresql`, this prints a message and returns `None`, or fails if `CI` is set.
     #[must_use]
     pub fn start() -> Option<Self> {
-        let versions = fs::read_dir("/usr/lib/postgresql").into_iter().flatten().flatten();
-        let Some(programs) = versions.map(|it| it.path().join("bin")).filter(|it| it.join("initdb").exists()).max()
-        else {
-            selvedge_tests::skip("PostgreSQL is missing; on Debian, `apt install postgresql` installs it");
+        if !ask_for(&[OptionalProgram::Postgres]) {
             return None;
-        };
+        }
+        let programs = OptionalProgram::Postgres.path().with_file_name("");
         let folder = temporary_folder();
         for (path, content) in NEW_CLUSTER.get_or_init(|| new_cluster(&programs)) {
             let path = folder.path().join(path);
@@ -101,13 +100,13 @@ impl Server {
     /// verifies the certificate. Without `openssl`, this skips the test and returns `None`.
     #[must_use]
     pub fn restart_with_tls(&mut self) -> Option<String> {
-        if !selvedge_tests::is_installed("/usr/bin/openssl", "openssl") {
+        if !ask_for(&[OptionalProgram::OpenSsl]) {
             return None;
         }
         let request = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=test \
             -addext subjectAltName=IP:127.0.0.1 -addext basicConstraints=critical,CA:FALSE \
             -keyout data/server.key -out data/server.crt";
-        let status = command(Path::new("/usr/bin/openssl"), self.folder()).args(request.split(' ')).status();
+        let status = command(&OptionalProgram::OpenSsl.path(), self.folder()).args(request.split(' ')).status();
         assert!(status.expect("openssl runs").success(), "{}", self.log());
         let port = std::net::TcpListener::bind("127.0.0.1:0").and_then(|it| it.local_addr()).expect("a port").port();
         self.more_settings = vec!["--ssl=on".into(), "--listen_addresses=127.0.0.1".into(), format!("--port={port}")];

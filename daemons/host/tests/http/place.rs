@@ -2,6 +2,7 @@
 
 use super::client::{Client, tokens, until};
 use rustix::process::{Pid, Signal, kill_process};
+use selvedge_tests::OptionalProgram;
 use std::fs::{self, File, Permissions};
 use std::io::{BufRead, BufReader};
 use std::os::unix::fs::PermissionsExt;
@@ -112,7 +113,8 @@ impl Drop for Place {
 
 /// A Version that is the web server of the tests, with a fault.
 pub(crate) fn server(uid: &str, fault: &str) -> String {
-    let program = format!("exec python3 -S '{}/tests/http/application.py' {fault}", env!("CARGO_MANIFEST_DIR"));
+    let script = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/http/application.py");
+    let program = format!("exec {} -S '{script}' {fault}", OptionalProgram::Python.path().display());
     version(uid, &program, r#", "server": { "readyPath": "/ready" }"#)
 }
 

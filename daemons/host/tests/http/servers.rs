@@ -7,6 +7,7 @@ use crate::support::{alive, create_body, spec, update_body};
 use rustix::process::{Pid, Resource, Rlimit, prlimit};
 use selvedge_host::program::{Workers, internal};
 use selvedge_host::{GRACE, RETIREMENT};
+use selvedge_tests::need;
 use serde_json::{Value, json};
 use std::fs;
 use std::io::{self, BufRead, BufReader, Read, Write};
@@ -50,6 +51,7 @@ fn received(place: &Place, request: &str) -> Value {
 
 #[test]
 fn a_server_gets_the_request_with_true_forwarding_headers() {
+    need!(Python);
     let (place, host, client) = deployed(&[server("v1", "none")]);
     let request = "GET /metrics?a=%20 HTTP/1.1\r\nHost: shop\r\nAuthorization: Basic own\r\nUpgrade: websocket\r\n\
         Connection: close, X-Hop, Host\r\nX-Hop: 1\r\nX-Forwarded-For: 127.0.0.9\r\nX_Forwarded_For: 127.0.0.8\r\n\
@@ -95,6 +97,7 @@ fn a_program_gets_the_credentials_and_the_address_of_a_visitor() {
 
 #[test]
 fn no_request_fails_because_a_server_closes_a_used_connection() {
+    need!(Python);
     let (place, _host, _) = deployed(&[server("v1", "impatient")]);
     for (method, body) in [("GET", ""), ("GET", ""), ("POST", "body"), ("POST", ""), ("HEAD", "")] {
         assert_eq!(place.visitor().send(method, "/", &[], body).status, 200, "{method}");
@@ -103,6 +106,7 @@ fn no_request_fails_because_a_server_closes_a_used_connection() {
 
 #[test]
 fn an_upload_that_either_side_ends_early_is_no_failure_of_the_server() {
+    need!(Python);
     let (place, _host, client) = deployed(&[server("v1", "none")]);
     let body = vec![0; 5_000_000];
     let begin = |path| connect(&place, &format!("POST {path} HTTP/1.0\r\nContent-Length: {}\r\n\r\n", body.len()));
@@ -120,6 +124,7 @@ fn an_upload_that_either_side_ends_early_is_no_failure_of_the_server() {
 #[test]
 fn a_body_of_100_megabytes_passes_each_way_in_constant_memory() {
     const SIZE: u64 = 100_000_000;
+    need!(Python);
     let (place, host, _) = deployed(&[server("v1", "none")]);
     let peak = || {
         let status = fs::read_to_string(format!("/proc/{}/status", host.0.id())).unwrap();
@@ -140,6 +145,7 @@ fn a_body_of_100_megabytes_passes_each_way_in_constant_memory() {
 
 #[test]
 fn wd_44_a_server_that_never_gets_ready_gets_no_traffic_and_the_status_says_why() {
+    need!(Python);
     let deaf = version("deaf", "exec sleep 90", r#", "server": { "startSeconds": 1 }"#);
     let (place, host, client) =
         deployed(&[version("v1", "true", ""), server("exiting", "exiting"), deaf, server("late", "unready")]);
@@ -162,6 +168,7 @@ fn wd_44_a_server_that_never_gets_ready_gets_no_traffic_and_the_status_says_why(
 
 #[test]
 fn a_rollback_to_a_draining_server_waits_until_it_is_ready_again() {
+    need!(Python);
     let (place, _host, client) = deployed(&[version("v1", "true", ""), server("v2", "unready")]);
     fs::write(place.path("ready"), "").unwrap();
     assert_eq!(client.roll_out(&[("v2", 10_000)]), "succeeded");
@@ -178,6 +185,7 @@ fn a_rollback_to_a_draining_server_waits_until_it_is_ready_again() {
 
 #[test]
 fn wd_20_a_request_for_a_dead_server_fails_until_it_runs_again() {
+    need!(Python);
     let (place, _host, client) = deployed(&[version("v1", "true", ""), server("v2", "unready")]);
     fs::write(place.path("ready"), "").unwrap();
     assert_eq!(client.roll_out(&[("v1", 5_000), ("v2", 5_000)]), "succeeded");
@@ -200,6 +208,7 @@ fn wd_20_a_request_for_a_dead_server_fails_until_it_runs_again() {
 
 #[test]
 fn wd_55_the_next_host_keeps_the_servers_with_weight_and_stops_all_others() {
+    need!(Python);
     let (place, host, client) = deployed(&[server("v1", "none"), server("v2", "none")]);
     let (old, _stream) = stream(&client);
     assert_eq!(client.roll_out(&[("v2", 10_000)]), "succeeded");
@@ -220,6 +229,7 @@ fn wd_55_the_next_host_keeps_the_servers_with_weight_and_stops_all_others() {
 
 #[test]
 fn a_full_server_leaves_room_for_another_and_ends_when_its_clients_leave() {
+    need!(Python);
     let (place, host, client) = deployed(&[server("v1", "none"), server("v2", "none")]);
     prlimit(Some(Pid::from_child(&host.0)), Resource::Nofile, Rlimit { current: Some(80), maximum: Some(80) }).unwrap();
     assert_eq!(client.roll_out(&[("v1", 10_000)]), "succeeded");
@@ -240,6 +250,7 @@ fn a_full_server_leaves_room_for_another_and_ends_when_its_clients_leave() {
 
 #[test]
 fn wd_52_the_streams_of_a_server_end_after_15_minutes_or_with_a_deletion() {
+    need!(Python);
     let place = Place::new("");
     place.write_workers(&[server("old", "stubborn"), server("new", "none")], "");
     let workers = Workers::from_json(&fs::read_to_string(place.path("workers")).unwrap()).unwrap();

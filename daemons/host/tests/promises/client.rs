@@ -4,7 +4,7 @@ use crate::http::client::{Client, until};
 use crate::http::place::{Place, Running, server, version};
 use crate::support::{create_body, spec};
 use fastrand::Rng;
-use selvedge_tests::asked_or;
+use selvedge_tests::{asked_or, need};
 use std::collections::BTreeMap;
 use std::sync::Mutex;
 use std::time::Duration;
@@ -36,6 +36,7 @@ fn a_client_of_programs_is_served_through_bad_updates() {
 #[test]
 #[ignore = "slow: takes several seconds"]
 fn a_client_of_servers_is_served_through_bad_updates() {
+    need!(Python);
     let others = [Step::PromoteServer, Step::PromoteServer, Step::PromoteProgram, Step::Remove, Step::Kill];
     run(&mut [&others[..], &["exiting", "failing", "dying"].map(Step::BadServer)].concat());
 }

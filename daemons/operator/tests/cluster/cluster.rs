@@ -2,6 +2,7 @@
 
 use kube::config::{KubeConfigOptions, Kubeconfig};
 use kube::{Client, Config};
+use selvedge_tests::{OptionalProgram, ask_for};
 use serde_json::Value;
 use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
@@ -55,7 +56,7 @@ pub(crate) struct Cluster {
 impl Cluster {
     /// Starts an empty cluster. Returns `None` if Kubernetes is not installed, except in CI.
     pub(crate) fn start(options: &[&str]) -> Option<Self> {
-        if !["curl", "openssl", "python3"].iter().all(|program| selvedge_tests::is_installed(program, program)) {
+        if !ask_for(&[OptionalProgram::Curl, OptionalProgram::OpenSsl, OptionalProgram::Python]) {
             return None;
         }
         let mut command = Command::new(Path::new(ROOT).join("daemons/operator/cluster.sh"));

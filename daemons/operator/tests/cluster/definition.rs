@@ -4,6 +4,7 @@ use crate::cluster::eventually;
 use crate::tenant::{Tenant, operated, text, time};
 use selvedge_operator::api::Kind::{Job, LoomAgent};
 use selvedge_operator::api::{condition, items};
+use selvedge_tests::need;
 use serde_json::{Value, json};
 
 #[test]
@@ -69,9 +70,7 @@ fn health(tenant: &Tenant, agent: &Value) -> String {
 #[test]
 #[ignore = "slow: needs Kubernetes"]
 fn conditions_follow_the_conventions() {
-    if !selvedge_tests::is_installed("lua5.1", "lua5.1") {
-        return;
-    }
+    need!(Lua);
     let Some((tenant, _)) = operated("conditions") else { return };
     tenant.try_agent("a", json!({ "command": {} })).expect("a valid agent");
     let unseen = tenant.get(LoomAgent, "a");

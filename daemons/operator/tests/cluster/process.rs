@@ -50,7 +50,7 @@ impl Process {
 
     /// Sends a signal, and returns the exit code.
     pub(crate) fn stop(&mut self, signal: &str) -> Option<i32> {
-        Command::new("sh").args(["-c", &format!("kill -{signal} {}", self.child.id())]).status().expect("sh runs");
+        selvedge_tests::send_signal(&self.child, signal);
         self.child.wait().expect("it ends").code()
     }
 }

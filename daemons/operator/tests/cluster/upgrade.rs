@@ -7,6 +7,7 @@ use crate::tenant::{Tenant, child_name, text};
 use futures_util::StreamExt;
 use selvedge_example_controller::reconcile::{Context, run};
 use selvedge_operator::api::Kind::{Deployment, Job, LoomAgent};
+use selvedge_tests::need;
 use serde_json::json;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -15,9 +16,7 @@ use std::time::{Duration, Instant};
 #[test]
 #[ignore = "slow: needs Kubernetes"]
 fn nobody_stops_during_an_upgrade() {
-    if !selvedge_tests::is_installed("jq", "jq") {
-        return;
-    }
+    need!(Jq);
     let Some(cluster) = Cluster::start(&[]) else { return };
     let tenant = Tenant::new(&cluster, "default");
     let operator = tenant.operator();

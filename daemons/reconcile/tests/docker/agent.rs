@@ -298,8 +298,7 @@ impl Agent {
     }
 
     pub(crate) fn signal(&self, name: &str) {
-        let sent = Command::new("kill").args(["-s", name, &self.0.id().to_string()]).status().expect("kill runs");
-        assert!(sent.success());
+        selvedge_tests::send_signal(&self.0, name);
     }
 
     /// Asks it to end, again and again.

@@ -8,6 +8,7 @@ use bollard::query_parameters::{
 };
 use bollard::{API_DEFAULT_VERSION, Docker, body_full, errors::Error};
 use futures_util::TryStreamExt;
+use selvedge_tests::{OptionalProgram, ask_for};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
@@ -60,6 +61,9 @@ pub(crate) struct Dockerd {
 /// The engine, or `None` where it cannot be had.
 pub(crate) fn dockerd() -> Option<&'static Dockerd> {
     static SHARED: OnceLock<Result<Dockerd, String>> = OnceLock::new();
+    if !ask_for(&[OptionalProgram::Docker, OptionalProgram::BusyBox]) {
+        return None;
+    }
     match SHARED.get_or_init(Dockerd::start) {
         Ok(dockerd) => Some(dockerd),
         Err(reason) => {
@@ -71,16 +75,9 @@ pub(crate) fn dockerd() -> Option<&'static Dockerd> {
 
 impl Dockerd {
     fn start() -> Result<Self, String> {
-        let text = |command: &str, argument: &str| {
-            let output = Command::new(command).arg(argument).output().ok()?;
-            output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())
-        };
-        if text("id", "-u").as_deref() != Some("0") {
+        let user = Command::new("id").arg("-u").output().map_err(|error| error.to_string())?;
+        if user.stdout.trim_ascii() != b"0" {
             return Err("it needs root".to_owned());
-        }
-        text("dockerd", "--version").ok_or("`dockerd` is missing (Debian: docker.io)")?;
-        if !Path::new("/bin/busybox").exists() {
-            return Err("`/bin/busybox` is missing (Debian: busybox-static)".to_owned());
         }
         // Sockets have short names only.
         let folder = env::temp_dir().join(format!("selvedge-{}", process::id()));
@@ -118,7 +115,7 @@ impl Dockerd {
         for part in ["bin", "www", "tmp"] {
             fs::create_dir_all(root.join(part)).expect("a folder can be made");
         }
-        fs::copy("/bin/busybox", root.join("bin/busybox")).expect("busybox can be copied");
+        fs::copy(OptionalProgram::BusyBox.path(), root.join("bin/busybox")).expect("busybox can be copied");
         for applet in ["sh", "httpd", "wget", "sleep", "false"] {
             symlink("busybox", root.join("bin").join(applet)).expect("a link can be made");
         }

@@ -6,6 +6,7 @@ mod release_e58821b2;
 mod service;
 
 use selvedge_sql_testing::Server;
+use selvedge_tests::OptionalProgram;
 use sqlx::{Connection, SqliteConnection, raw_sql};
 use std::path::Path;
 use std::process::Command;
@@ -31,5 +32,9 @@ async fn restore_sqlite(folder: &Path, scripts: &[&'static str]) -> String {
 /// Runs a file of `released` with `psql`, which understands the `COPY` of a dump.
 fn run_psql(server: &Server, file: &str) {
     let path = format!("{}/../{file}", env!("CARGO_MANIFEST_DIR"));
-    run("psql", &["--no-psqlrc", "--set=ON_ERROR_STOP=1", "--single-transaction", "--file", &path, &server.url()]);
+    let psql = OptionalProgram::Postgres.path().with_file_name("psql");
+    run(
+        psql.to_str().expect("UTF-8"),
+        &["--no-psqlrc", "--set=ON_ERROR_STOP=1", "--single-transaction", "--file", &path, &server.url()],
+    );
 }

@@ -24,13 +24,17 @@ fn postgres_opens_whole() {
 }
 
 #[test]
-fn the_saved_schemas_make_new_databases() {
+fn the_saved_schema_makes_a_new_sqlite_database() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().to_str().unwrap();
     run(PROGRAM, &["write", &format!("sqlite:{path}/new.db"), path]);
+}
 
+#[test]
+fn the_saved_schema_makes_a_new_postgres_database() {
     let Some(server) = Server::start() else { return };
-    run(PROGRAM, &["write", &server.url(), path]);
+    let folder = tempfile::tempdir().unwrap();
+    run(PROGRAM, &["write", &server.url(), folder.path().to_str().unwrap()]);
 }
 
 /// The service has the real clock, so no request reads a row that a timer changes.

@@ -366,18 +366,23 @@ async fn on_postgres_without_a_cache_of_statements() {
     on_postgres_with("&statement-cache-capacity=0").await;
 }
 
+async fn an_ended_transaction_is_refused<B: Backend>(pool: Pool<B>) {
+    let database = crate::commands::listed(&pool, 1).await;
+    let mut transaction = database.begin().await.unwrap();
+    B::fetch(&mut transaction, "ROLLBACK".into(), Vec::new()).await.unwrap();
+    let result = database.run_in(&mut transaction, RESERVE).await;
+    assert!(matches!(result, Err(Error::NoTransaction)), "{result:?}");
+    drop(transaction);
+    assert_eq!(database.snapshot().await.unwrap().len(), 1);
+}
+
 #[tokio::test]
-async fn a_transaction_that_has_ended_is_refused() {
-    async fn refused<B: Backend>(pool: Pool<B>) {
-        let database = crate::commands::listed(&pool, 1).await;
-        let mut transaction = database.begin().await.unwrap();
-        B::fetch(&mut transaction, "ROLLBACK".into(), Vec::new()).await.unwrap();
-        let result = database.run_in(&mut transaction, RESERVE).await;
-        assert!(matches!(result, Err(Error::NoTransaction)), "{result:?}");
-        drop(transaction);
-        assert_eq!(database.snapshot().await.unwrap().len(), 1);
-    }
-    refused(crate::support::in_memory().await).await;
+async fn an_ended_transaction_is_refused_on_sqlite() {
+    an_ended_transaction_is_refused(crate::support::in_memory().await).await;
+}
+
+#[tokio::test]
+async fn an_ended_transaction_is_refused_on_postgres() {
     let Some(server) = Server::start() else { return };
-    refused(PgPool::connect(&server.url()).await.unwrap()).await;
+    an_ended_transaction_is_refused(PgPool::connect(&server.url()).await.unwrap()).await;
 }

@@ -59,11 +59,15 @@ async fn one_client_gets_the_last_piece<B: Backend>(pool: Pool<B>) {
 }
 
 #[tokio::test]
-async fn the_last_piece_is_sold_once() {
+async fn the_last_piece_is_sold_once_on_sqlite() {
     let folder = tempfile::tempdir().unwrap();
     let file = SqliteConnectOptions::new().filename(folder.path().join("db")).create_if_missing(true);
     one_client_gets_the_last_piece(SqlitePool::connect_with(file.synchronous(SqliteSynchronous::Off)).await.unwrap())
         .await;
+}
+
+#[tokio::test]
+async fn the_last_piece_is_sold_once_on_postgres() {
     let Some(server) = Server::start() else { return };
     one_client_gets_the_last_piece(PgPool::connect(&server.url()).await.unwrap()).await;
 }

@@ -8,17 +8,26 @@ use selvedge_checker::migrate::{MigrateOptions, judge_migration};
 use selvedge_spec::print::Printer;
 use selvedge_sql::{Backend, migrate};
 use selvedge_sql_schema::{Dialect, Migration, MigrationOptions};
+use selvedge_tests::need;
 use sqlx::sqlite::SqliteConnectOptions;
 use sqlx::{AssertSqlSafe, PgPool, Pool, SqlitePool};
 use std::time::Duration;
 
-on_both!(
-    a_proof_needs_its_inferred_invariants,
-    a_proof_needs_its_invariants_about_time,
-    a_search_needs_rows_that_old_commands_can_leave,
-    new_isolation_needs_rows_of_one_tenant,
-    a_changed_event_needs_its_messages_delivered
-);
+on_both!(new_isolation_needs_rows_of_one_tenant, a_changed_event_needs_its_messages_delivered);
+
+mod with_z3 {
+    use super::{
+        a_proof_needs_its_inferred_invariants, a_proof_needs_its_invariants_about_time,
+        a_search_needs_rows_that_old_commands_can_leave, on_both,
+    };
+
+    on_both!(
+        a_proof_needs_its_inferred_invariants,
+        a_proof_needs_its_invariants_about_time,
+        a_search_needs_rows_that_old_commands_can_leave;
+        need Z3
+    );
+}
 
 pub(crate) fn options(migration: MigrationOptions, dialect: Dialect) -> MigrateOptions {
     MigrateOptions {
@@ -78,10 +87,8 @@ const QUOTAS: &str = "
 const OVERSTAGED: &str = "INSERT INTO quota VALUES (1, 'Open', 5, 5, 5, 0), (2, 'Open', 5, 6, 5, 7)";
 
 async fn a_proof_needs_its_inferred_invariants<B: Backend>(pool: Pool<B>) {
-    if selvedge_tests::is_installed("z3", "z3") {
-        needs_repair(&pool, QUOTAS, false, [OVERSTAGED, "Quota 2 breaks the invariant", "UPDATE quota SET staged = 5"])
-            .await;
-    }
+    needs_repair(&pool, QUOTAS, false, [OVERSTAGED, "Quota 2 breaks the invariant", "UPDATE quota SET staged = 5"])
+        .await;
 }
 
 async fn a_proof_needs_its_invariants_about_time<B: Backend>(pool: Pool<B>) {
@@ -91,10 +98,8 @@ async fn a_proof_needs_its_invariants_about_time<B: Backend>(pool: Pool<B>) {
         command Recall(id: Int) on Loan[id] due self.lent + 14d when in Out { recalled otherwise => move recall; }
         never early: some l in Loan: l in Recalled && now < l.lent + ‹14d¬7d›;";
     let row = |year| format!("INSERT INTO loan VALUES (1, 'Recalled', '{year}-01-01T00:00:00.000000000Z')");
-    if selvedge_tests::is_installed("z3", "z3") {
-        let repair = format!("DELETE FROM loan; {}", row(2001));
-        needs_repair(&pool, loans, false, [&row(3001), "Loan 1 breaks the", &repair]).await;
-    }
+    let repair = format!("DELETE FROM loan; {}", row(2001));
+    needs_repair(&pool, loans, false, [&row(3001), "Loan 1 breaks the", &repair]).await;
 }
 
 /// Old code gives each holder a lease, but only new code asks for it.
@@ -111,14 +116,12 @@ async fn a_search_needs_rows_that_old_commands_can_leave<B: Backend>(pool: Pool<
         }
         eventually freed under fair Step: all c in Client: c in Holding leads to c in Idle;";
     let holder = "INSERT INTO client VALUES (4, 'Holding')";
-    if selvedge_tests::is_installed("z3", "z3") {
-        needs_repair(&pool, leases, false, [holder, "Client 4 breaks", "INSERT INTO lease VALUES (4, 'Running')"])
-            .await;
-    }
+    needs_repair(&pool, leases, false, [holder, "Client 4 breaks", "INSERT INTO lease VALUES (4, 'Running')"]).await;
 }
 
 #[test]
 fn invariants_are_found_for_states_that_no_short_run_reaches() {
+    need!(Z3);
     let seniors = declare(
         "context test.seniors {
             entity Client { key id: Int; visits: Int; states initial New, final Senior; move promote: New -> Senior; }
@@ -131,11 +134,9 @@ fn invariants_are_found_for_states_that_no_short_run_reaches() {
             }
         }",
     );
-    if selvedge_tests::is_installed("z3", "z3") {
-        let found = all_invariants(&seniors, &Options::default(), &|_| true).unwrap();
-        let found: Vec<_> = found.iter().map(|invariant| Printer::new(&seniors.system).expr(invariant)).collect();
-        assert!(found.iter().any(|text| text.ends_with("{Senior} implies Lease[a.id] is some")), "{found:#?}");
-    }
+    let found = all_invariants(&seniors, &Options::default(), &|_| true).unwrap();
+    let found: Vec<_> = found.iter().map(|invariant| Printer::new(&seniors.system).expr(invariant)).collect();
+    assert!(found.iter().any(|text| text.ends_with("{Senior} implies Lease[a.id] is some")), "{found:#?}");
 }
 
 async fn new_isolation_needs_rows_of_one_tenant<B: Backend>(pool: Pool<B>) {
@@ -171,10 +172,8 @@ async fn a_changed_event_needs_its_messages_delivered<B: Backend>(pool: Pool<B>)
 /// A step that waited for the lock first would fail with a timeout here.
 #[tokio::test]
 async fn the_rows_are_tested_while_commands_run() {
+    need!(Z3);
     let Some(server) = selvedge_sql_testing::Server::start() else { return };
-    if !selvedge_tests::is_installed("z3", "z3") {
-        return;
-    }
     let pool = PgPool::connect(&server.url()).await.unwrap();
     sql(&pool, &(schema(&versions(QUOTAS)[0], Dialect::Postgres) + OVERSTAGED)).await;
     let steps = proved_steps(QUOTAS, true, Dialect::Postgres);

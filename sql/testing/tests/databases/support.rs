@@ -58,16 +58,19 @@ pub(crate) fn fails<T>(result: Result<T, Error>, words: &str) {
     assert!(error.to_string().contains(words), "{words:?} is not in: {error}");
 }
 
-/// Defines a test for each database, which passes an empty one to each of the functions.
+/// Defines a test for each database, which passes an empty one to each of the functions. After `; need`
+/// stands an optional program that the functions use.
 macro_rules! on_both {
-    ($($function:ident),+) => {
+    ($($function:ident),+ $(; need $program:ident)?) => {
         #[tokio::test]
         async fn on_sqlite() {
+            $(selvedge_tests::need!($program);)?
             $(Box::pin($function($crate::support::in_memory().await)).await;)+
         }
 
         #[tokio::test]
         async fn on_postgres() {
+            $(selvedge_tests::need!($program);)?
             let Some(server) = selvedge_sql_testing::Server::start() else { return };
             $(
                 let pool = sqlx::PgPool::connect(&server.url()).await.unwrap();

@@ -6,6 +6,7 @@ use crate::support::{declare, dialect, fails, on_both, schema, sql};
 use selvedge_sql::{Database, Error, migrate};
 use selvedge_sql_schema::{Dialect, MigrationOptions, audit, migration};
 use selvedge_sql_testing::Server;
+use selvedge_tests::{OptionalProgram, need};
 use serde_json::json;
 use sqlx::{PgPool, Pool, Postgres, Sqlite};
 
@@ -137,9 +138,7 @@ async fn sqlite_adopts_no_table_that_resolves_conflicts_silently() {
 /// The program `sqlite3` runs each statement in a transaction of its own, unless the script starts one.
 #[test]
 fn a_failing_script_changes_nothing_under_the_program_sqlite3() {
-    if !selvedge_tests::is_installed("sqlite3", "sqlite3") {
-        return;
-    }
+    need!(Sqlite);
     let old = declaration("Int", "Int", "");
     let new = old.replace("\"1\"", "\"2\"").replace("owner, note }", "owner, note, more = input.note }");
     let new = new.replace("note: String?;", "note: String?; more: String?;");
@@ -155,7 +154,7 @@ fn a_failing_script_changes_nothing_under_the_program_sqlite3() {
         std::fs::write(folder.path().join("step.sql"), script).unwrap();
         std::fs::write(folder.path().join("tables.sql"), tables + ";").unwrap();
         let run = |commands: &[&str]| {
-            std::process::Command::new("sqlite3").current_dir(&folder).arg("db").args(commands).output().unwrap()
+            OptionalProgram::Sqlite.command().current_dir(&folder).arg("db").args(commands).output().unwrap()
         };
         let before = run(&[".read tables.sql", ".dump"]);
         assert!(before.status.success() && !run(&[mode, ".read step.sql"]).stderr.is_empty());

@@ -20,8 +20,8 @@ use selvedge_spec::ir::{RuleBody, RuleKind, System};
 use selvedge_sql::{Backend, Database, Error, Message, backfill, build_indexes, migrate};
 use selvedge_sql_schema::{Dialect, MigrationOptions, audit, schema};
 use selvedge_sql_testing::Server;
-use selvedge_tests::asked_or;
 use selvedge_tests::generator::{Construct, Drawn, Generator, Version};
+use selvedge_tests::{asked_or, need};
 use serde_json::Value as JsonValue;
 use sqlx::Pool;
 use sqlx::postgres::PgPoolOptions;
@@ -34,16 +34,16 @@ const ACTIONS: usize = 10;
 #[tokio::test]
 #[ignore = "slow: needs Z3"]
 async fn migrated_rows_are_as_the_verdicts_say_on_sqlite() {
-    if selvedge_tests::is_installed("z3", "z3") {
-        let counts = run_chains(asked_or("SELVEDGE_CHAINS", 4), 0, in_memory).await;
-        println!("chains on SQLite: {counts}");
-    }
+    need!(Z3);
+    let counts = run_chains(asked_or("SELVEDGE_CHAINS", 4), 0, in_memory).await;
+    println!("chains on SQLite: {counts}");
 }
 
 #[tokio::test]
 #[ignore = "slow: needs Z3"]
 async fn migrated_rows_are_as_the_verdicts_say_on_postgres() {
-    let Some(server) = Server::start().filter(|_| selvedge_tests::is_installed("z3", "z3")) else { return };
+    need!(Z3);
+    let Some(server) = Server::start() else { return };
     let url = server.url();
     let empty_database = async || {
         let pool = PgPoolOptions::new().max_connections(1).connect(&url).await.unwrap();

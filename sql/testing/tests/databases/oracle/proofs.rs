@@ -9,16 +9,14 @@ use selvedge_checker::engine::check::{Options, check_interpreted};
 use selvedge_checker::engine::report::Extent;
 use selvedge_checker::engine::verdict::Verdict;
 use selvedge_spec::ir::{Rule, RuleKind};
-use selvedge_tests::asked_or;
 use selvedge_tests::generator::{Construct, Drawn, Generator};
+use selvedge_tests::{asked_or, need};
 use std::sync::Arc;
 
 #[tokio::test]
 #[ignore = "slow: needs Z3"]
 async fn no_proved_rule_breaks_in_a_bound_or_on_the_database() {
-    if !selvedge_tests::is_installed("z3", "z3") {
-        return;
-    }
+    need!(Z3);
 
     let [outside, others @ ..] = generators();
     let own = [

@@ -217,9 +217,7 @@ async fn wrong_requests_are_refused<B: Backend>(pool: Pool<B>) {
     }
 }
 
-#[tokio::test]
-async fn rows_are_read_by_typed_keys_and_from_own_queries() {
-    macro_rules! check {
+macro_rules! assert_typed_reads {
         ($pool:expr) => {{
             let pool = $pool;
             let (database, ann) = (open(&pool).await, caller("a", "ann"));
@@ -240,9 +238,16 @@ async fn rows_are_read_by_typed_keys_and_from_own_queries() {
             fails(database.decode::<AnyTicket>(&row), "put `columns` after `SELECT`");
         }};
     }
-    check!(crate::support::in_memory().await);
+
+#[tokio::test]
+async fn rows_are_read_by_typed_keys_and_from_own_queries_on_sqlite() {
+    assert_typed_reads!(crate::support::in_memory().await);
+}
+
+#[tokio::test]
+async fn rows_are_read_by_typed_keys_and_from_own_queries_on_postgres() {
     let Some(server) = selvedge_sql_testing::Server::start() else { return };
-    check!(sqlx::PgPool::connect(&server.url()).await.unwrap());
+    assert_typed_reads!(sqlx::PgPool::connect(&server.url()).await.unwrap());
 }
 
 /// The schema with one of the [`DEFECTS`].
