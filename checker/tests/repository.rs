@@ -129,6 +129,19 @@ fn packages(workspace: &str) -> Vec<serde_json::Value> {
     metadata["packages"].as_array().expect("packages").clone()
 }
 
+#[test]
+fn our_crates_require_the_very_same_version_of_each_other() {
+    let packages = packages("");
+    let published = packages.iter().filter(|package| package["source"].is_null() && package["publish"].is_null());
+    let dependencies = published.flat_map(|package| package["dependencies"].as_array().expect("dependencies"));
+    let ours: Vec<_> = dependencies.filter(|it| it["path"].is_string() && it["kind"] != "dev").collect();
+
+    assert!(ours.len() > 20, "all of them are looked at");
+    for dependency in ours {
+        assert_eq!(dependency["req"], concat!("=", env!("CARGO_PKG_VERSION")), "{}", dependency["name"]);
+    }
+}
+
 /// Licences that permit use and distribution without conditions for programs that link the crate.
 const LICENCES: [&str; 13] = [
     "MIT",

@@ -1,12 +1,13 @@
-//! The public items of each published crate, in the files of this folder. A released item stays for ever, so each new
-//! line is a decision. What only our own crates need belongs in a hidden module `internal`, which is not listed.
+//! The public items of the published crates. A released item stays for ever, and a new one must be for users. What only
+//! our own crates need belongs in a hidden module `internal`, which these tests leave out.
 
+mod additions;
 mod items;
 mod released;
 mod signatures;
 
 use items::Interface;
-use selvedge_tests::{Scratch, assert_expected};
+use selvedge_tests::Scratch;
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -32,14 +33,6 @@ static CRATES: LazyLock<BTreeMap<String, Interface>> = LazyLock::new(|| {
     };
     libraries.into_iter().map(read).collect()
 });
-
-#[test]
-fn the_public_items_are_the_listed_ones() {
-    for (name, interface) in &*CRATES {
-        let list: String = interface.names.iter().map(|item| format!("{item}\n")).collect();
-        assert_expected(format!("{}/interface/{name}.txt", env!("CARGO_MANIFEST_DIR")), &list);
-    }
-}
 
 #[test]
 fn every_kind_of_item_is_listed_unless_it_is_private_or_internal() {

@@ -38,27 +38,37 @@ fn faults(released: &[String], current: &[String]) -> Vec<String> {
     gone.chain(closed).collect()
 }
 
-#[test]
-fn released_items_stay_and_new_types_can_grow() {
-    let folder = Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../released"));
+const RELEASES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../released");
+
+/// The lines of the files with this name in the folders of all releases.
+pub(crate) fn released_lines(name: &str) -> Vec<String> {
     let mut released = Vec::new();
-    for release in fs::read_dir(folder).expect("the folder is there") {
-        let file = release.expect("it can be read").path().join("interface.txt");
+    for release in fs::read_dir(RELEASES).expect("the folder is there") {
+        let file = release.expect("it can be read").path().join(name);
         if file.exists() {
             released.extend(fs::read_to_string(file).expect("it is text").lines().map(str::to_owned));
         }
     }
+    released
+}
 
+/// Writes a file of the release that `SELVEDGE_RELEASE` names, if that is set.
+pub(crate) fn record_release(name: &str, added: &[&str]) {
+    let Some(release) = std::env::var_os("SELVEDGE_RELEASE") else { return };
+    let file = Path::new(RELEASES).join(release).join(name);
+    assert!(!file.exists(), "{} is already released", file.display());
+    let text: String = added.iter().map(|line| format!("{line}\n")).collect();
+    fs::write(file, text).expect("the release has a folder");
+}
+
+#[test]
+fn released_items_stay_and_new_types_can_grow() {
+    let released = released_lines("interface.txt");
     let current: Vec<String> = CRATES.iter().flat_map(|(name, interface)| lines(name, interface)).collect();
     let faults = faults(&released, &current);
     assert!(faults.is_empty(), "{}", faults.join("\n"));
 
-    if let Some(release) = std::env::var_os("SELVEDGE_RELEASE") {
-        let file = folder.join(release).join("interface.txt");
-        assert!(!file.exists(), "{} is already released", file.display());
-        let added: String = without(&current, &released).iter().map(|line| format!("{line}\n")).collect();
-        fs::write(file, added).expect("the release has a folder");
-    }
+    record_release("interface.txt", &without(&current, &released));
 }
 
 const SAMPLE: &str = "

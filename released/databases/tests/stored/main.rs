@@ -2,6 +2,7 @@
 
 mod release_30538c1;
 mod release_44f54d1f;
+mod release_e0a9e2f9;
 mod release_e58821b2;
 mod service;
 

@@ -19,8 +19,13 @@ pub(crate) struct Service {
 
 impl Service {
     pub(crate) fn start(program: &str, url: &str) -> Self {
+        Self::start_with(program, url, &[])
+    }
+
+    /// Starts it with further environment variables.
+    pub(crate) fn start_with(program: &str, url: &str, variables: &[(&str, &str)]) -> Self {
         let mut command = command(program);
-        command.env_clear().env("DATABASE_URL", url).env("ADDRESS", "127.0.0.1:0");
+        command.env_clear().env("DATABASE_URL", url).env("ADDRESS", "127.0.0.1:0").envs(variables.iter().copied());
         let mut process = Running::start(command.stdout(Stdio::piped()).stderr(Stdio::null()));
 
         let output = BufReader::new(process.stdout.take().unwrap());
