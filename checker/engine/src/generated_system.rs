@@ -6,8 +6,12 @@ use crate::interactive::{DynSession, Session, SessionInput};
 use crate::report::internal::with_proof_file;
 use crate::report::{Report, Style, text};
 use crate::subject::{Generated, Opaque, Surrounded};
+use crate::unbounded::comparison::{Comparison, compare};
 use crate::verdict::Verdict;
 use selvedge::Store;
+use selvedge_spec::interpret::Input;
+use selvedge_spec::ir::{CommandId, System};
+use std::io::Write;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -24,10 +28,11 @@ pub struct GeneratedSystem {
     pub text: &'static str,
     /// The path of the generated store, as a crate that uses it writes it, such as `orders::Orders`.
     pub store: &'static str,
-    check: fn(&Declaration, &Options, CheckPlan<'_>) -> Result<Report, CommandError>,
+    make_subject: MakeGenerated,
     start_session: StartSession,
 }
 
+type MakeGenerated = fn(&Arc<System>, &[(CommandId, Input)]) -> Result<Opaque, String>;
 type StartSession = fn(&SessionInput) -> Result<Box<dyn DynSession>, String>;
 
 /// Creates a [`GeneratedSystem`] in the crate that declares it, from a name for the command line, the store that
@@ -62,7 +67,7 @@ impl GeneratedSystem {
         text: &'static str,
         store: &'static str,
     ) -> Self {
-        Self { name, root: "", path, text, store, check: check_generated::<S>, start_session: start_session::<S> }
+        Self { name, root: "", path, text, store, make_subject: make_subject::<S>, start_session: start_session::<S> }
     }
 
     /// The same system, with its path relative to this directory.
@@ -108,7 +113,35 @@ impl GeneratedSystem {
         options: &Options,
         plan: CheckPlan<'_>,
     ) -> Result<Report, CommandError> {
-        (self.check)(declaration, options, plan)
+        plan.check(declaration, options, &self.make_subject)
+    }
+
+    /// Asserts that the generated code does what the declaration says, in a few hundred random runs. That takes seconds, and
+    /// needs neither a bound nor Z3. It does not judge the declared rules: [`assert_all_hold`](Self::assert_all_hold) does.
+    ///
+    /// Returns the outcomes that no run has executed, such as `Pay.late`, and names them in the output of `cargo test`.
+    ///
+    /// # Panics
+    /// If an outcome, a row, an event, an error, a view or their JSON differs, with the path to it as the message.
+    #[track_caller]
+    #[expect(clippy::must_use_candidate, reason = "the outcomes are printed too")]
+    pub fn assert_matches_declaration(&self) -> Vec<String> {
+        let compared = self.declaration(false).and_then(|declaration| compare(&declaration, &self.make_subject));
+        let Comparison { difference, unexecuted } = compared.unwrap_or_else(|error| panic!("{}", error.message));
+        if let Some(difference) = difference {
+            panic!(
+                "`{}` does not do what `{}` declares, so no proof applies to it:\n{difference}\
+                 help: if the store is generated from this file, that is a fault of Selvedge; please report it",
+                self.store, self.path
+            );
+        }
+
+        if !unexecuted.is_empty() {
+            let line = format!("note: no run of `{}` has executed `{}`\n", self.name, unexecuted.join("`, `"));
+            // Cargo would hide the output of `eprintln`. The result does not depend on whether anybody can read this.
+            let _ = std::io::stderr().write_all(line.as_bytes());
+        }
+        unexecuted
     }
 
     /// Asserts that the generated code passes every method of `selvedge check`: all bounds, random runs and proofs. If the
@@ -173,17 +206,11 @@ fn assert_passed(checked: Result<Report, CommandError>) {
     assert!(report.verdict == Verdict::Holds, "{}", text(report.verdict, std::slice::from_ref(&report), style));
 }
 
-fn check_generated<S: Store + 'static>(
-    declaration: &Declaration,
-    options: &Options,
-    plan: CheckPlan<'_>,
-) -> Result<Report, CommandError> {
-    plan.check(declaration, options, &|system, commands| {
-        if Surrounded::<S>::is_needed(system) {
-            return Surrounded::<S>::new(system, commands).map(Opaque::new);
-        }
-        Generated::<S>::new(Arc::clone(system), commands).map(Opaque::new)
-    })
+fn make_subject<S: Store + 'static>(system: &Arc<System>, commands: &[(CommandId, Input)]) -> Result<Opaque, String> {
+    if Surrounded::<S>::is_needed(system) {
+        return Surrounded::<S>::new(system, commands).map(Opaque::new);
+    }
+    Generated::<S>::new(Arc::clone(system), commands).map(Opaque::new)
 }
 
 fn start_session<S: Store + 'static>(input: &SessionInput) -> Result<Box<dyn DynSession>, String> {

@@ -1,6 +1,9 @@
 //! The orders, as their users see them.
 
 use {crate}::{Order, OrderId, Orders, Pay, Paid, Place, Placed, Ship};
+use selvedge_engine::{GeneratedSystem, system};
+
+const ORDERS: GeneratedSystem = system!("orders", Orders, "src/lifecycle.life");
 
 /// A typed order: what cannot be done in a state does not compile.
 #[test]
@@ -25,8 +28,14 @@ fn an_unpaid_order_is_not_shipped() {
     assert!(reply.error.is_some());
 }
 
+/// Random runs compare the generated code with the declaration, also with values that no bound has.
+#[test]
+fn the_code_does_what_is_declared() {
+    ORDERS.assert_matches_declaration();
+}
+
 /// The model checker executes every command in every reachable state of each bound, and tries to prove the rules beyond them.
 #[test]
 fn every_interleaving_satisfies_the_rules() {
-    selvedge_engine::system!("orders", {crate}::Orders, "src/lifecycle.life").assert_all_hold();
+    ORDERS.assert_all_hold();
 }

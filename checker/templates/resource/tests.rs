@@ -1,6 +1,9 @@
 //! The resource, as its controller sees it.
 
 use {crate}::{Apply, Delete, Observe, Outcome, Ready, Resource, ResourceName, Resources};
+use selvedge_engine::{GeneratedSystem, system};
+
+const RESOURCES: GeneratedSystem = system!("resources", Resources, "src/lifecycle.life");
 
 fn name() -> ResourceName {
     ResourceName::new("a")
@@ -27,8 +30,14 @@ fn a_deleted_resource_is_gone() {
     assert_eq!(resources.view().count(), 0);
 }
 
+/// Random runs compare the generated code with the declaration, also with values that no bound has.
+#[test]
+fn the_code_does_what_is_declared() {
+    RESOURCES.assert_matches_declaration();
+}
+
 /// The model checker executes every command in every reachable state of each bound, and tries to prove the rules beyond them.
 #[test]
 fn every_interleaving_satisfies_the_rules() {
-    selvedge_engine::system!("resources", {crate}::Resources, "src/lifecycle.life").assert_all_hold();
+    RESOURCES.assert_all_hold();
 }

@@ -6,6 +6,12 @@ use selvedge_sql_schema::{Dialect, schema};
 
 const TICKETS: GeneratedSystem = system!("tickets", TicketsStore, "src/lifecycle.life");
 
+/// Random runs compare the generated code with the declaration. The output names the outcomes that they did not execute.
+#[test]
+fn the_code_does_what_is_declared() {
+    TICKETS.assert_matches_declaration();
+}
+
 /// The generated code is compared with the declaration within each bound and in random runs. If Z3 is installed, it tries to
 /// prove the safety rules for every value and any number of rows.
 #[test]

@@ -70,7 +70,7 @@ fn tested(krate: &Path) {
         .expect("cargo runs");
     let (out, err) = (String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
     assert!(output.status.success(), "{out}\n{err}");
-    assert!(out.contains("3 passed"), "{out}");
+    assert!(out.contains("4 passed"), "{out}");
     assert!(!err.contains("warning"), "{err}");
 }
 

@@ -4,6 +4,7 @@ mod changed_rows;
 mod classes;
 pub(crate) mod cli;
 mod cli_files;
+mod comparison;
 mod declared;
 mod doors;
 mod expansions;

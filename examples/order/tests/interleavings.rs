@@ -4,6 +4,11 @@ use selvedge_checker::system;
 use std::process::{Command, Output};
 
 #[test]
+fn the_code_does_what_is_declared() {
+    system!("orders", selvedge_example_order::Orders, "src/lib.rs").assert_matches_declaration();
+}
+
+#[test]
 fn every_interleaving_satisfies_the_rules() {
     system!("orders", selvedge_example_order::Orders, "src/lib.rs").assert_all_hold();
 }

@@ -30,6 +30,7 @@
 //! | `induction_only` | the induction without the searches, for `selvedge migrate` |
 //! | `small_bound`, `derived_bound` | bounds with the constants of the declaration, and with the values of runs |
 //! | `runs_only` | the runs without the rest, for `selvedge mutants` and the test vectors |
+//! | `comparison` | the runs as a test of generated code |
 //! | `fixed_rows`, `verdicts`, `summary` | the scope of each verdict, and the report |
 //!
 //! `docs/internals/soundness.md` lists the assumptions of these proofs.
@@ -37,6 +38,7 @@
 mod aimed_runs;
 mod arrangement;
 mod classes;
+pub(crate) mod comparison;
 mod concrete;
 mod cutoff;
 mod deep_runs;

@@ -31,6 +31,9 @@ const MAX_COMMANDS: usize = 50;
 /// The commands that a run tries to find one that changes a row.
 const TRIES: usize = 10;
 
+/// A run usually keeps one in this many of the steps that change nothing.
+const IDLE_SHARE: u8 = 32;
+
 /// The most times that a run repeats one command to reach the limit of a counter.
 const MAX_REPEATS: usize = 20_000;
 
@@ -97,6 +100,8 @@ pub(super) struct RandomRuns {
     pub(super) count: usize,
     /// The rules whose violation ends the check, if it consists only of runs.
     pub(super) sought: Option<Vec<RuleId>>,
+    /// Replaces [`IDLE_SHARE`].
+    pub(super) idle_share: Option<u8>,
     /// The limit that ended the first runs early.
     pub(super) stop: Option<Stop>,
     /// Some of the worlds that they reached, each with an instant at which it existed.
@@ -233,6 +238,7 @@ impl<'a> UnboundedCheck<'a> {
     /// Adds random steps to a run.
     pub(super) fn extended(&mut self, mut run: Run, inputs: &mut RandomInputs<'_>) -> Run {
         let mut simulation = self.end_of(&run);
+        let idle_share = self.runs.idle_share.unwrap_or(IDLE_SHARE);
         inputs.change_style();
 
         for _ in 0..BASE_STEPS + STEPS_PER_COMMAND * inputs.command_count().min(MAX_COMMANDS) {
@@ -243,7 +249,7 @@ impl<'a> UnboundedCheck<'a> {
                 let is_new = self.runs.add_cells(&taken.cells);
 
                 // Rules also speak about steps that change nothing, and a built-in rule reports a step without a result.
-                if taken.has_effect || is_new || taken.cells.is_empty() || inputs.one_in(32) {
+                if taken.has_effect || is_new || taken.cells.is_empty() || inputs.one_in(idle_share) {
                     run.steps.push(step);
                     if is_new {
                         self.runs.beginnings.push(run.clone());

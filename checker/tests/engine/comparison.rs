@@ -1,0 +1,39 @@
+//! `assert_matches_declaration`: right code passes whatever its design is, and code for another declaration fails.
+
+use selvedge_engine::GeneratedSystem;
+use std::panic::catch_unwind;
+
+mod gates {
+    selvedge::lifecycle!(file = "tests/engine/gates.life");
+}
+
+const GATES: &str = include_str!("gates.life");
+
+/// Compares the code of the gates with a declaration. Returns the outcomes that did not answer, or the failure.
+fn compared(text: String) -> Result<Vec<String>, String> {
+    let system = GeneratedSystem::new::<gates::GatesStore>("gates", "gates.life", text.leak(), "GatesStore");
+    catch_unwind(|| system.assert_matches_declaration()).map_err(|panic| *panic.downcast().expect("a message"))
+}
+
+#[test]
+fn right_code_passes_although_a_rule_is_false_and_the_outcomes_that_did_not_answer_are_named() {
+    assert_eq!(compared(GATES.to_owned()), Ok(vec!["Swipe.worn".to_owned()]));
+}
+
+#[test]
+fn each_kind_of_difference_fails_with_its_path() {
+    for (compiled, declared, rule) in [
+        ("input.level > 7", "input.level >= 7", "one_outcome"),
+        ("swipes = 0", "swipes = 1", "effects_as_declared"),
+        ("Passed { level = self.level }", "Passed { level = 0 }", "events_as_declared"),
+        ("TooHigh { level = input.level }", "TooHigh { level = 8 }", "errors_as_declared"),
+        // The code acts in a step that changes nothing by the declaration.
+        ("when Gate[input.gate] in Open {", "when Gate[input.gate] in Open && input.gate < 0 {", "others_untouched"),
+        ("rows when in Open", "rows when in Shut", "read_your_writes"),
+    ] {
+        assert_eq!(GATES.matches(compiled).count(), 1, "{compiled}");
+        let failure = compared(GATES.replace(compiled, declared)).expect_err(declared);
+        assert!(failure.contains(rule) && failure.contains(" 1. "), "{declared}: {failure}");
+        assert!(!failure.contains("never_open"), "{failure}");
+    }
+}
