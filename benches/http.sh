@@ -7,7 +7,7 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 rounds=${1:-101}
 # Only other tests of this binary use the engine.
-rows=$(CI=1 SELVEDGE_HTTP_ROUNDS=$rounds cargo test --quiet --release --package selvedge-example-payments --test payments_service \
+rows=$(CI=1 SELVEDGE_SCALE=$rounds cargo test --quiet --release --package selvedge-example-payments --test payments_service \
     --config profile.release.package.selvedge-engine.opt-level=0 -- --nocapture --test-threads=1 throughput:: | grep '^|')
 result="| database | router, commands a second | hand-written | router divided by it |
 | --- | ---: | ---: | ---: |

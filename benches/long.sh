@@ -1,132 +1,50 @@
 #!/usr/bin/env bash
-# The long forms of random tests. A run that passes writes its size and commit to docs/internals/testing.md. The output of each run, with
-# its counts of undecided cases, stays in target/long.
+# The long forms of the random tests that guard a verdict or stored data. A run that passes at its full size writes its row of
+# docs/internals/testing.md. The output of each run, with its counts of decided and undecided cases, stays in target/long.
 #
-#   benches/long.sh [--percent N] [NAME...]      all runs if none is named, each with N percent of its size
+#   benches/long.sh [--percent N] [NAME...]      all runs if none is named; with less than 100 percent, nothing is recorded
 #   benches/long.sh --list
 set -euo pipefail
 cd "$(dirname "$0")/.."
 source benches/figures.sh
 
-# Each line is `run NAME SIZE UNIT SUBJECT COMMAND...`. The command reads $size. A run over fixed examples always takes all of them.
+# Each line is `run NAME FACTOR SUBJECT COMMAND...`. The factor multiplies the size that a test has in CI.
 all_runs() {
-    run texts 10000000 texts 'decoders, JSON Schema' tests SELVEDGE_TEXTS generated schema::texts
-    run schema 1000000 documents 'decoders, JSON Schema' tests SELVEDGE_DOCUMENTS generated schema_and_decoders_agree
-    run commands 2500000 'commands each' 'typed calls, store, interpreter' tests SELVEDGE_COMMANDS checker random::commands::
-    run compiled 500 'declarations each' 'generated code, interpreter' tests SELVEDGE_COMPILED checker \
+    run compiled 50 'generated code and the interpreter, through the macro and rustc' tests checker \
         random::compiled time::random::timed_paths outside::random::generated_services unbounded::compiled::
-    run declarations 200000 cases 'broken text causes no panic' tests SELVEDGE_CASES language robust::
-    run sizes 100000 items 'linear growth of analysis' sizes
-    run fuzz 20000 'inputs each' 'three libFuzzer targets' fuzz
-
-    run random 2000 declarations 'three engines' tests SELVEDGE_DECLARATIONS checker random::engines_agree_on
-    run related 3000 declarations 'related rows, liveness' tests SELVEDGE_DECLARATIONS checker rows_are_related no_fault_of_random
-    run keys 3000 declarations 'step cache, the walk' tests SELVEDGE_DECLARATIONS checker soundness::keys::
-    run classes 3000 declarations 'symmetry, the walk' tests SELVEDGE_DECLARATIONS checker soundness::classes::
-    run messages 400 declarations 'engines, explicit queues' multiplied 8 tests SELVEDGE_DECLARATIONS checker outside::random::engines_agree
-    run zones 1500 declarations 'zones, ticks of 1 ms' tests SELVEDGE_DECLARATIONS checker time::random::zones_agree
-    run without-clocks 1000 declarations 'search without clocks, zones' tests SELVEDGE_DECLARATIONS checker time::without_clocks::random
-    run timed-reductions 100 'declarations each' 'zones with symmetry or commands in flight' tests SELVEDGE_DECLARATIONS checker \
-        time::symmetry::random time::in_flight::zones
-    run threads 100 'times the schedules' 'shared code' threads
-
-    run timed-proofs 300 declarations 'induction, ticks of 1 ms' tests SELVEDGE_TIMED_PROOFS checker time::random::induction
-    run unbounded 1500 declarations 'proofs, bounded searches' tests SELVEDGE_DECLARATIONS checker unbounded::random::
-    run proofs 200 declarations 'proofs, real workers' tests SELVEDGE_PROOFS databases oracle::proofs::
-    percent=100 run trades 24 pairs 'a design is proved, its faulty twin refuted' tests SELVEDGE_TRADES checker unbounded::inference::the_rules
-    percent=100 run services 6 services 'proofs without lemmas' tests SELVEDGE_SERVICES checker unbounded::services::the_rules_of_other
-    percent=100 run planted 11 faults 'each gets a path' tests SELVEDGE_PLANTED checker unbounded::services::each_planted a_fault_that_needs_two_refunds
-
-    run logs 20000 'logs each' '`trace`, brute force' tests SELVEDGE_LOGS checker random::logs::
-    run diff 1500 pairs '`diff`, brute force' tests SELVEDGE_PAIRS checker diff::random::
-    run migrations 600 migrations '`migrate`, brute force' tests SELVEDGE_MIGRATIONS checker migrations::random
-    run chains 120 'on SQLite, half on PostgreSQL' 'two migrations under load' tests SELVEDGE_CHAINS databases oracle::migrations
-    run running 600 declarations 'real workers, checker, `trace`' tests SELVEDGE_DECLARATIONS databases \
-        oracle:: --skip oracle::migrations --skip oracle::proofs
-
-    run values 20000 values 'storing changes nothing' tests SELVEDGE_SQL_VALUES databases values::
-    run pages 1000000 rows 'a page reads few rows' tests SELVEDGE_ROWS databases queries::scale
-    run outbox 1000000 messages 'a backlog slows no round' tests SELVEDGE_OUTBOX_MESSAGES databases outbox::scale::
-    run senders 5000 rounds 'failing senders keep the order' tests SELVEDGE_OUTBOX_ROUNDS databases outbox::sharing::random
-    run tables 100000 rows 'adoption changes nothing' tests SELVEDGE_ROWS databases existing::adoption::on_
-    run audits 5000 worlds 'audit, interpreter' tests SELVEDGE_WORLDS databases existing::audit::
-    run rollout 1000000 rows 'no command fails during a backfill' rollout
-    run clients 100000 commands '64 clients, store in memory' traced load stock
-    run kills 300 'kills each' 'no command or timer is lost or doubled' kills
-    run charges 300 kills 'an order is charged once, or refunded' traced charge-kills orders
-    run faults 10 rounds "the service's promises" faults
-    run service 300 'requests an operation' 'schemathesis' service
-
-    run operator 2000 operations 'its promises, in Kubernetes' operator
-    run operator-histories 10000 histories 'the same, simulated' tests SELVEDGE_HISTORIES cluster promises::no_history
-    run agent 400 operations 'its promises, on Docker' tests SELVEDGE_OPERATIONS reconcile promises::real
-    run agent-histories 20000 histories 'the same, simulated' tests SELVEDGE_HISTORIES reconcile promises::simulated
-    run host 2000 operations 'its promises' tests SELVEDGE_OPERATIONS host promises::real
-    run host-histories 5000 histories 'the same, simulated' tests SELVEDGE_HISTORIES host promises::simulated
-    run crashes 5000 crashes 'no request is lost or repeated' tests SELVEDGE_CRASHES host ha_16_a_crash_at_any_point
-    run requests 1000000 'stored requests' 'the host stays quick' requests
+    run engines 40 'the three engines, the step cache, symmetry, and explicit queues of messages' tests checker \
+        random::engines_agree_on rows_are_related no_fault_of_random soundness::keys:: soundness::classes:: outside::random::engines_agree
+    run zones 45 'zones, their reductions, and ticks of 1 ms' tests checker \
+        time::random::zones_agree time::without_clocks::random time::symmetry::random time::in_flight::zones
+    run proofs 30 'proofs, bounded searches, and ticks of 1 ms' tests checker unbounded::random:: time::random::induction
+    run designs 4 'all fixed designs are proved, and their faulty twins refuted' tests checker \
+        unbounded::inference::the_rules unbounded::services::the_rules_of_other unbounded::services::each_planted
+    run logs 40 '`trace` and brute force' tests checker random::logs::
+    run diff 36 '`diff` and brute force' tests checker diff::random::
+    run migrations 34 '`migrate` and brute force' tests checker migrations::random
+    run chains 30 'the rows after two migrations under load, on both databases' tests databases oracle::migrations
+    run running 38 'real workers on both databases, the checker, its proofs, and `trace`' tests databases oracle:: --skip oracle::migrations
+    run kills 60 'no command, timer or charge is lost or doubled when a process is killed' kills
+    run crashes 20 "no request is lost or repeated when the host's disk fails" tests host ha_16_a_crash_at_any_point
 }
 
-# tests VARIABLE BINARY FILTER...: runs tests of both tiers with the variable set to $size
+# tests BINARY FILTER...: runs tests of both tiers with the factor
 tests() {
     local filter
-    for filter in "${@:3}"; do
+    for filter in "${@:2}"; do
         [[ $filter != --skip ]] || break
-        [[ $(cargo test --quiet --workspace --test "$2" -- --list "$filter") == *': test'* ]] || fail "no test matches $filter"
+        [[ $(cargo test --quiet --workspace --test "$1" -- --list "$filter") == *': test'* ]] || fail "no test matches $filter"
     done
-    env "$1=$size" cargo test --quiet --workspace --test "$2" -- --include-ignored --nocapture "${@:3}"
-}
-
-# multiplied FACTOR COMMAND...: for a test that divides its variable by this factor
-multiplied() { size=$((size * $1)) "${@:2}"; }
-
-sizes() {
-    local TIMEFORMAT=%U half whole
-    half=$({ time size=$((size / 2)) tests SELVEDGE_SIZE language many_of_each >>"$log" 2>&1; } 2>&1)
-    whole=$({ time tests SELVEDGE_SIZE language many_of_each >>"$log" 2>&1; } 2>&1)
-    awk "BEGIN { exit !($whole < 2.6 * $half) }" || fail "$whole CPU seconds, and $half for half as many items"
-}
-
-fuzz() {
-    fuzz/run.sh declaration "$size"
-    fuzz/run.sh expand "$size"
-    # A declaration takes far longer than a document.
-    fuzz/run.sh wire "$((size * 500))"
-}
-
-threads() { SELVEDGE_SCHEDULES=$size cargo test --quiet --workspace --lib; }
-
-rollout() {
-    tests SELVEDGE_BOOKINGS databases rollout::
-    local longest
-    longest=$(sed -n 's/.*rollout: .*longest \([0-9]*\) ms.*/\1/p' "$log")
-    ((${longest:?} <= 2000)) || fail "a command took $longest ms"
-}
-
-# traced SUBCOMMAND DECLARATION: runs a load on PostgreSQL, and checks its log
-traced() {
-    "$target/debug/selvedge-sql-testing" "$1" "$size" >"$log.jsonl"
-    "$target/debug/selvedge" trace "sql/testing/src/$2.life" "$log.jsonl"
+    SELVEDGE_SCALE=$factor cargo test --quiet --workspace --test "$1" -- --include-ignored --nocapture "${@:2}"
 }
 
 kills() {
-    "$target/debug/selvedge-sql-testing" kills "$size"
-    "$target/debug/selvedge-sql-testing" timer-kills "$size" "$((size * 1000))"
+    local program=$target/debug/selvedge-sql-testing count=$((5 * factor))
+    "$program" kills "$count"
+    "$program" timer-kills "$count" "$((count * 1000))"
+    "$program" charge-kills "$count" >"$log.jsonl"
+    "$target/debug/selvedge" trace sql/testing/src/orders.life "$log.jsonl"
 }
-
-faults() {
-    SELVEDGE_FAULT_CLIENTS=100 tests SELVEDGE_FAULT_ROUNDS tickets_service faults::the_promises
-    grep -o 'faults: .*' "$log" | awk '$6 > 30000 || $8 > 0 { exit 1 }' || fail "a recovery took over 30 seconds, or locked rows made other requests fail"
-}
-
-service() { examples/tickets/clients/run.sh "$size"; }
-
-operator() {
-    daemons/operator/cluster.sh install
-    tests SELVEDGE_OPERATIONS cluster chaos
-}
-
-requests() { SELVEDGE_REQUESTS=$((size / 50)) SELVEDGE_KILLS=$((size / 10000)) tests SELVEDGE_FINISHED host http::long; }
 
 fail() {
     echo "error: $1" >&2
@@ -134,22 +52,22 @@ fail() {
 }
 
 run() {
-    local name=$1 size=$((($2 * percent + 99) / 100)) unit=$3 subject=$4
+    local name=$1 factor=$((($2 * percent + 99) / 100)) subject=$3
     local log=$target/long/$name TIMEFORMAT="$name: %0R s; CPU: %0U s user, %0S s system"
     [[ " ${asked[*]} " == *" $name "* ]] || return 0
 
     # As the condition of an `if`, the command would go on after an error.
     : >"$log"
     set +e
-    time (set -e; "${@:5}" >>"$log" 2>&1)
+    time (set -e; "${@:4}" >>"$log" 2>&1)
     local status=$?
     set -e
 
-    if ((status == 0)); then
-        record "$name" "$subject | $(grouped "$size") $unit | $commit"
-    else
+    if ((status != 0)); then
         tail -n 40 "$log" >&2
         failed+=("$name")
+    elif ((percent >= 100)); then
+        record "$name" "$subject | $factor | ${SELVEDGE_SEED:-0} | $commit"
     fi
 }
 

@@ -16,4 +16,4 @@ pub use process::{Ran, Running, command, send_signal};
 pub use programs::{OptionalProgram, ask_for, skip};
 pub use released::assert_takes_released_options;
 pub use scratch::Scratch;
-pub use variables::{asked, asked_or};
+pub use variables::{first_seed, is_long_run, scaled};

@@ -23,7 +23,7 @@ const PREEMPTIONS: usize = 3;
 const MAX_STEPS: usize = 10_000_000;
 
 /// Runs the test on this number of random schedules, and on as many with few preemptions. The variable
-/// `SELVEDGE_SCHEDULES` multiplies the number.
+/// `SELVEDGE_SCALE` multiplies the number.
 ///
 /// # Panics
 /// If a schedule fails.
@@ -32,7 +32,7 @@ pub fn on_many(schedules: usize, test: impl Fn() + Send + Sync + 'static) {
 }
 
 fn run_many(schedules: usize, test: Test) {
-    let schedules = schedules * crate::asked_or("SELVEDGE_SCHEDULES", 1);
+    let schedules = crate::scaled(schedules);
     report(run(RandomScheduler::new_from_seed(SEED, schedules), Arc::clone(&test)));
     report(run(PctScheduler::new_from_seed(SEED, PREEMPTIONS, schedules), test));
 }

@@ -2,7 +2,7 @@
 
 use super::support::{ROOT, Ran, Scratch, run_in};
 use selvedge_tests::generator::{Construct, Drawn, Generator, Outline};
-use selvedge_tests::{asked_or, need};
+use selvedge_tests::{need, scaled};
 use std::collections::BTreeMap;
 
 /// The exit code of a command that does not accept its input.
@@ -79,7 +79,7 @@ fn no_command_refuses_a_declaration_unless_the_manual_says_so() {
 
     let mut wrong = Vec::new();
     let mut counts = BTreeMap::from([("answered", 0), ("refused", 0)]);
-    for drawn in Generator::all().declarations_with_each(&kinds).take(asked_or("SELVEDGE_DECLARATIONS", 3)) {
+    for drawn in Generator::all().declarations_with_each(&kinds).take(scaled(3)) {
         for (line, ran) in run_all(&drawn) {
             let is_listed = |(commands, words): &(Vec<String>, String)| {
                 commands.iter().any(|command| line.starts_with(command)) && ran.err.contains(words)

@@ -3,7 +3,6 @@
 use super::log_cases::assert_exit;
 use fastrand::Rng;
 use roxmltree::{Document, ParsingOptions};
-use selvedge_tests::asked_or;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -274,7 +273,6 @@ fn count_directly(lines: &[Change]) -> BTreeMap<String, (usize, BTreeSet<usize>)
     kinds
 }
 
-/// `SELVEDGE_HISTORIES` sets the number of histories.
 #[test]
 fn the_summary_has_the_counts_of_random_histories_in_every_form_and_order() {
     fn at(minute: usize) -> String {
@@ -293,7 +291,7 @@ fn the_summary_has_the_counts_of_random_histories_in_every_form_and_order() {
         }),
     ];
 
-    for seed in 0..asked_or("SELVEDGE_HISTORIES", 3) {
+    for seed in 0..scaled(3) {
         let random = &mut Rng::with_seed(seed);
         let states = ["Filed", "Filed", "Checked", "Checked", "Settled", "Lost"];
         let by_time: Vec<Change> =

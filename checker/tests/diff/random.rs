@@ -1,4 +1,4 @@
-//! Random pairs of declarations. `SELVEDGE_PAIRS=10000` sets their number, and `SELVEDGE_FIRST_PAIR` the first seed.
+//! Random pairs of declarations.
 
 use super::brute_force::{Difference, difference, replay};
 use super::{compare, edits, parse};
@@ -7,7 +7,7 @@ use selvedge_checker::diff::{Concern, text};
 use selvedge_engine::verdict::Exit;
 use selvedge_spec::ir::System;
 use selvedge_tests::generator::{Drawn, Generator};
-use selvedge_tests::{asked_or, need};
+use selvedge_tests::{need, scaled};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -19,7 +19,7 @@ const TRIED_WORLDS: usize = 25;
 
 /// Declarations with all constructs, each as `selvedge diff` reads it.
 fn declarations() -> impl Iterator<Item = (Drawn, Arc<System>)> {
-    Generator::all().declarations_from(asked_or("SELVEDGE_FIRST_PAIR", 0)).map(|drawn| {
+    Generator::all().declarations().map(|drawn| {
         let system = parse(&drawn.text).expect("it is valid");
         (drawn, system)
     })
@@ -46,7 +46,7 @@ fn assert_agreement(has_z3: bool) {
         attempts.take(2)
     });
     let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
-    for (sources, name, old, new) in pairs.take(asked_or("SELVEDGE_PAIRS", 42)) {
+    for (sources, name, old, new) in pairs.take(scaled(42)) {
         let compared = compare(&old, &new, has_z3, SEARCHED_WORLDS);
         let context = format!("{sources}\n{}", text(&compared, "old", "new"));
         let (old, new) = (old.service(), new.service());
@@ -87,7 +87,7 @@ fn harmless_edits_are_decided() {
         ("reordered", |drawn, random| Some(edits::reordered(drawn, random)?.text)),
         ("added", |drawn, random| Some(edits::with_added_command(drawn, random)?.text)),
     ];
-    let count = asked_or("SELVEDGE_PAIRS", 42) / edits.len();
+    let count = scaled(42) / edits.len();
     for (kind, edit) in edits {
         let pairs = declarations().filter_map(|(drawn, old)| {
             let edited = edit(&drawn, &mut Rng::with_seed(drawn.seed)).filter(|edited| *edited != drawn.text)?;

@@ -1,7 +1,6 @@
 //! Laws that tie `migrate`, `diff` and `trace` to `check`, to the macro, and to histories with a known answer.
 //!
-//! `SELVEDGE_LAWS` multiplies the number of cases, and `SELVEDGE_SEED` sets the first. `SELVEDGE_PROGRAM` names another
-//! build of the command, such as a release.
+//! `SELVEDGE_PROGRAM` names another build of the command, such as a release.
 
 mod clients;
 mod edits;
@@ -9,17 +8,17 @@ mod histories;
 mod migrations;
 
 use crate::commands::support::SELVEDGE;
-use selvedge_tests::{Ran, Scratch, asked_or, command};
+use selvedge_tests::{Ran, Scratch, command, first_seed, scaled};
 use serde_json::Value;
 use std::ops::Range;
 
 fn seeds(usual: u64) -> Range<u64> {
-    let first = asked_or("SELVEDGE_SEED", 0);
-    first..first + usual * asked_or("SELVEDGE_LAWS", 1)
+    let first = first_seed();
+    first..first + scaled(usual)
 }
 
 fn run(scratch: &Scratch, arguments: &[&str]) -> Ran {
-    let program = asked_or("SELVEDGE_PROGRAM", SELVEDGE.to_owned());
+    let program = std::env::var_os("SELVEDGE_PROGRAM").unwrap_or_else(|| SELVEDGE.into());
     Ran::of(command(program).args(arguments).current_dir(scratch.directory()))
 }
 

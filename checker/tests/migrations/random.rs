@@ -1,4 +1,4 @@
-//! Random migrations against brute force. `SELVEDGE_MIGRATIONS` sets their number, and `SELVEDGE_MIGRATIONS_SEED` the first seed.
+//! Random migrations against brute force.
 
 use super::brute_force::{Migration, TRIGGERS};
 use super::{judge, options, printed};
@@ -8,7 +8,7 @@ use selvedge_engine::checklist::Finding;
 use selvedge_spec::ir::RuleBody;
 use selvedge_sql_schema::{MigrationRequest, plan_migration};
 use selvedge_tests::generator::{Construct, Drawn, Generator, Version};
-use selvedge_tests::{asked_or, need};
+use selvedge_tests::{first_seed, need, scaled};
 use std::collections::BTreeMap;
 
 /// The kinds of declarations, which take turns. Each has all other constructs by chance.
@@ -97,10 +97,10 @@ fn compare(old: &Drawn, new: &Drawn, options: &MigrateOptions, counts: &mut BTre
 #[ignore = "slow: needs Z3"]
 fn migrations_agree_with_brute_force() {
     need!(Z3);
-    let first = asked_or("SELVEDGE_MIGRATIONS_SEED", 0);
+    let first = first_seed();
     let mut counts = BTreeMap::new();
 
-    let seeds = (first..first + asked_or("SELVEDGE_MIGRATIONS", 18)).zip(generators().into_iter().cycle());
+    let seeds = (first..first + scaled(18)).zip(generators().into_iter().cycle());
     for (seed, generator) in seeds {
         let mut random = Rng::with_seed(seed);
         let mut candidates = generator.declarations_from(seed * 1_000).filter_map(|drawn| {

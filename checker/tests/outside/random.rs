@@ -1,4 +1,4 @@
-//! Random declarations with messages. `SELVEDGE_DECLARATIONS` and `SELVEDGE_COMPILED` set their numbers.
+//! Random declarations with messages.
 
 use super::comparison::agrees_with_queues;
 use crate::random::programs::{Programs, checking};

@@ -1,6 +1,4 @@
 //! Three laws of the plain check, on random declarations.
-//!
-//! `SELVEDGE_DECLARATIONS=1000` sets their number. `SELVEDGE_SEED` skips so many of them.
 
 use super::planned;
 use crate::unbounded::support::shown;
@@ -10,7 +8,7 @@ use selvedge_engine::rules::Kind;
 use selvedge_engine::verdict::Verdict;
 use selvedge_tests::generator::outline::{Command, Sender};
 use selvedge_tests::generator::{Construct, Drawn, Generator, Outline};
-use selvedge_tests::{asked_or, need};
+use selvedge_tests::{need, scaled};
 use std::collections::BTreeSet;
 
 fn options() -> Options {
@@ -81,11 +79,11 @@ fn no_method_no_bound_and_no_order_of_items_says_more_than_the_plain_check() {
     need!(Z3);
     let sets: [&[Construct]; 3] =
         [&[], &[Construct::EveryStep, Construct::Until], &[Construct::Impossible, Construct::ConditionalAlso]];
-    let declarations = Generator::all().declarations_with_each(&sets).skip(asked_or("SELVEDGE_SEED", 0));
+    let declarations = Generator::all().declarations_with_each(&sets);
 
     let mut proofs = 0;
     let mut violations = 0;
-    for drawn in declarations.take(asked_or("SELVEDGE_DECLARATIONS", 3)) {
+    for drawn in declarations.take(scaled(3)) {
         let plain = planned(&drawn.text, &options());
         proofs += proved(&plain).len();
         violations += refuted(&plain).len();

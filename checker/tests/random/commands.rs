@@ -1,8 +1,5 @@
 //! Random commands beyond every bound: the generated dispatcher and the interpreter agree on each reply, and on the
 //! rows and views of every system. For `LoomAgent`, typed calls agree with both.
-//!
-//! `SELVEDGE_COMMANDS=25000000` sets the number of commands for each system. `benches/long.sh` uses it, and its result
-//! is committed.
 
 use super::typed;
 use selvedge::Store;
@@ -11,14 +8,14 @@ use selvedge_engine::random_testing::{Drive, drive_by};
 use selvedge_model::container::{self, Containers};
 use selvedge_model::loom_agent::{self, LoomAgents};
 use selvedge_model::worker_deployment::{self, WorkerDeploymentStore};
-use selvedge_tests::asked_or;
+use selvedge_tests::scaled;
 
 /// The default number of commands for each system.
 const FEW: usize = 40_000;
 
 fn agree<S: Store>(text: &str, bound: &str, seed: u64, execute: impl Fn(&mut S, S::Command) -> S::Reply) {
     let declaration = Declaration::parse("system.rs", text, false).expect("it is sound");
-    let commands = asked_or("SELVEDGE_COMMANDS", FEW);
+    let commands = scaled(FEW);
     let how = Drive { commands, seed, bound: Some(bound.to_owned()), ..Drive::default() };
     let driven = drive_by::<S>(&declaration.system, &how, execute).unwrap_or_else(|difference| panic!("{difference}"));
     let (answered, declared) = (driven.outcomes.len(), driven.declared);

@@ -1,8 +1,6 @@
 //! Random declarations: all engines find the same.
 //!
 //! A seed determines each declaration, and a failing test names the seed, which reproduces the difference.
-//! `SELVEDGE_DECLARATIONS=10000` sets the number of declarations of each kind. `benches/long.sh` uses it, and its
-//! result is committed.
 
 mod cached;
 mod commands;
@@ -21,8 +19,8 @@ use selvedge_engine::limits::Limits;
 use selvedge_engine::report::Report;
 use selvedge_engine::rules::Kind;
 use selvedge_engine::verdict::Verdict;
-use selvedge_tests::asked_or;
 use selvedge_tests::generator::{Construct, Drawn, Generator};
+use selvedge_tests::scaled;
 use std::collections::BTreeMap;
 
 /// Declarations with more worlds take long and find no other faults than small ones.
@@ -30,7 +28,7 @@ const MOST_WORLDS: usize = 250;
 
 /// The number of declarations of each kind.
 pub(crate) fn count() -> usize {
-    asked_or("SELVEDGE_DECLARATIONS", 64)
+    scaled(64)
 }
 
 /// A drawn declaration as the checker takes it.

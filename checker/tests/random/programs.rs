@@ -1,11 +1,10 @@
 //! Compiles and runs programs that contain many declarations.
-//!
-//! `SELVEDGE_COMPILED=10000` sets the number of declarations, and `4000..10000` continues an interrupted run.
 
 use selvedge_tests::generator::Drawn;
+use selvedge_tests::scaled;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::{env, fs, thread};
+use std::{fs, thread};
 
 /// The most declarations in one program, which limits the compiler's memory.
 const IN_ONE: usize = 50;
@@ -25,21 +24,19 @@ pub(crate) struct Programs<'a, T> {
 impl<T> Programs<'_, T> {
     /// Runs the programs for the first declarations. Returns how many these are, and the sum of the printed numbers.
     pub(crate) fn run(&self, declarations: impl Iterator<Item = T>, usual: usize) -> (usize, usize) {
-        let asked = env::var("SELVEDGE_COMPILED").unwrap_or_else(|_| usual.to_string());
-        let ends: [&str; 2] = asked.split_once("..").unwrap_or(("0", &asked)).into();
-        let [start, end]: [usize; 2] = ends.map(|end| end.parse().expect("SELVEDGE_COMPILED is a number or a range"));
-        let mut declarations = declarations.take(end).skip(start).peekable();
+        let wanted = scaled(usual);
+        let mut declarations = declarations.take(wanted).peekable();
         let cores = thread::available_parallelism().map_or(1, Into::into);
         let (mut count, mut sum) = (0, 0);
         while declarations.peek().is_some() {
             let batch: Vec<T> = declarations.by_ref().take(2 * cores * IN_ONE).collect();
-            let programs = self.build(&batch, if end > 1_000 { LONG_PROFILE } else { "" });
+            let programs = self.build(&batch, if wanted > 1_000 { LONG_PROFILE } else { "" });
             thread::scope(|scope| {
                 let running: Vec<_> = programs.iter().map(|program| scope.spawn(|| run(program))).collect();
                 sum += running.into_iter().map(|it| it.join().expect("the program succeeds")).sum::<usize>();
             });
             count += batch.len();
-            println!("declarations {start}..{} agree: {sum}", start + count);
+            println!("{count} declarations agree: {sum}");
         }
         (count, sum)
     }

@@ -1,12 +1,12 @@
-//! Commands in flight and `reads`, together with time. `SELVEDGE_DECLARATIONS` sets the number of random declarations.
+//! Commands in flight and `reads`, together with time.
 
 use super::paths::replay_all;
 use super::{assert_same_verdicts, edited, plain_zones, report};
 use crate::random::parsed;
 use crate::unbounded::support::{rule, shown};
 use selvedge_engine::verdict::Verdict;
-use selvedge_tests::asked_or;
 use selvedge_tests::generator::{Construct, Generator};
+use selvedge_tests::scaled;
 
 #[test]
 fn a_token_keeps_out_the_holder_of_an_expired_lease() {
@@ -43,7 +43,7 @@ fn zones_find_the_worlds_and_verdicts_of_the_walk() {
     let declarations = generator.declarations_with_each(&[&[Construct::CommandsInFlight], &[Construct::Reads]]);
     let small = declarations.filter_map(|drawn| Some((plain_zones(&parsed(&drawn))?, drawn)));
 
-    for (expected, drawn) in small.take(asked_or("SELVEDGE_DECLARATIONS", 6)) {
+    for (expected, drawn) in small.take(scaled(6)) {
         let timed = drawn.edited(|outline| {
             outline.rules.push("always ticks: now + 1s > now;".to_owned());
             outline.bounds[0].entries.retain(|(name, _)| !name.ends_with("delay"));

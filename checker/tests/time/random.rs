@@ -1,4 +1,4 @@
-//! Random timed declarations get the verdicts of a brute force. `SELVEDGE_DECLARATIONS` sets their number.
+//! Random timed declarations get the verdicts of a brute force.
 
 use super::brute_force::BruteForce;
 use super::paths::replay_all;
@@ -13,7 +13,7 @@ use selvedge_engine::unbounded::{Induction, prove_by_induction};
 use selvedge_engine::verdict::Verdict;
 use selvedge_spec::ir::{Due, RuleKind};
 use selvedge_tests::generator::{Construct, Drawn, Generator, Outline};
-use selvedge_tests::{asked_or, need};
+use selvedge_tests::{need, scaled};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Declarations with more zones have too many worlds for ticks.
@@ -43,7 +43,7 @@ fn declarations() -> impl Iterator<Item = Drawn> {
 
 #[test]
 fn zones_agree_with_ticks_of_one_millisecond() {
-    let count = asked_or("SELVEDGE_DECLARATIONS", 32);
+    let count = scaled(32);
     let options = Options { limits: Limits { worlds: Some(MOST_ZONES), ..Limits::default() }, ..Options::default() };
     let mut tally: BTreeMap<&str, usize> = BTreeMap::new();
 
@@ -115,7 +115,7 @@ fn add_limits(outline: &mut Outline, seed: u64) {
 #[ignore = "slow: needs Z3"]
 fn induction_proves_no_rule_that_ticks_break() {
     need!(Z3);
-    let mut left = asked_or("SELVEDGE_TIMED_PROOFS", 6);
+    let mut left = scaled(6);
     let mut tally: BTreeMap<&str, usize> = BTreeMap::new();
 
     for drawn in declarations() {

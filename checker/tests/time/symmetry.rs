@@ -1,11 +1,11 @@
-//! Symmetry reduction leaves the verdicts of zones as they are. `SELVEDGE_DECLARATIONS` sets the number of declarations.
+//! Symmetry reduction leaves the verdicts of zones as they are.
 
 use super::paths::replay_all;
 use super::{assert_same_verdicts, edited, example, parsed, plain_zones};
 use crate::unbounded::support::checked;
 use selvedge_engine::check::Options;
-use selvedge_tests::asked_or;
 use selvedge_tests::generator::{Construct, Generator};
+use selvedge_tests::scaled;
 
 /// Returns whether the reduction saves zones; `None` if there are too many without it.
 fn is_reduced(text: &str) -> Option<bool> {
@@ -29,7 +29,7 @@ fn processes_are_swapped_unless_time_tells_them_apart() {
 
 #[test]
 fn random_declarations_keep_their_verdicts() {
-    let count = asked_or("SELVEDGE_DECLARATIONS", 2);
+    let count = scaled(2);
     let declarations = Generator::all().with(Construct::Time).declarations_with_each(&[&[], &[Construct::TimerDelays]]);
     let reduced = declarations.take(100 * count).filter(|drawn| is_reduced(&drawn.text) == Some(true));
     assert_eq!(reduced.take(count).count(), count);

@@ -1,4 +1,4 @@
-//! The search without clocks gives the verdicts of zones. `SELVEDGE_DECLARATIONS` sets the number of random declarations.
+//! The search without clocks gives the verdicts of zones.
 
 use super::paths::replay_all;
 use super::{assert_same_verdicts, edited, parsed, plain_zones};
@@ -9,8 +9,8 @@ use selvedge_engine::internal::check_with_clocks_last;
 use selvedge_engine::limits::Limits;
 use selvedge_engine::report::Report;
 use selvedge_engine::verdict::Verdict;
-use selvedge_tests::asked_or;
 use selvedge_tests::generator::{Construct, Generator};
+use selvedge_tests::scaled;
 
 const DESKS: &str = "context small.desks {
     entity Hold { key id: Int; until: Timestamp; since: Timestamp; states initial Held, final Paid, final Lapsed;
@@ -121,7 +121,7 @@ fn code_that_is_wrong_about_time_is_found() {
 fn random_declarations_get_the_verdicts_of_plain_zones() {
     use Construct::{Liveness, Messages, Time, TimerDelays, Timers};
 
-    let count = asked_or("SELVEDGE_DECLARATIONS", 24);
+    let count = scaled(24);
     let kinds: &[&[Construct]] = &[&[], &[Timers, Liveness], &[TimerDelays], &[Timers, Messages, Liveness]];
     let declarations = Generator::all().with(Time).declarations_with_each(kinds);
     let small = declarations.filter_map(|drawn| Some((plain_zones(&crate::random::parsed(&drawn))?, drawn)));

@@ -1,7 +1,7 @@
 //! Declarations with only the rules that an owner would write: the checker finds the invariants that these need.
 //!
 //! In the files of `trades`, `«fault¦right»` marks a planted fault, and the title names a rule that it breaks.
-//! `SELVEDGE_TRADES=24` checks all of them, with searches of their full size.
+//! `SELVEDGE_SCALE=4` checks all of them, with searches of their full size.
 
 use crate::unbounded::support::{
     certificate, checked, confirm, declared, expanded, invariants, is_proved, pairs, rule, shown, unbounded, with_rules,
@@ -10,7 +10,7 @@ use selvedge_engine::check::Options;
 use selvedge_engine::report::{Extent, Report};
 use selvedge_engine::rules::Kind;
 use selvedge_engine::verdict::Verdict;
-use selvedge_tests::need;
+use selvedge_tests::{is_long_run, need, scaled};
 
 /// A declaration with its twin, and a rule that the twin breaks.
 struct Trade {
@@ -89,11 +89,10 @@ fn assert_twin_is_violated(trade: &Trade, options: &Options) {
 #[ignore = "slow: needs Z3"]
 fn the_rules_of_owners_are_proved_and_their_faults_found() {
     need!(Z3);
-    let asked = selvedge_tests::asked("SELVEDGE_TRADES");
     let mut options = with_short_searches();
-    options.limits.worlds = if asked.is_some() { None } else { Some(500) };
+    options.limits.worlds = if is_long_run() { None } else { Some(500) };
     let (mut rules, mut inferred) = (0, 0);
-    for trade in trades().iter().take(asked.unwrap_or(6)) {
+    for trade in trades().iter().take(scaled(6)) {
         let report = checked(&declared(&trade.text), &options);
         assert_all_proved(&report);
         assert!(
@@ -101,7 +100,7 @@ fn the_rules_of_owners_are_proved_and_their_faults_found() {
             "{}",
             shown(&report)
         );
-        assert!(asked.is_none() || report.verdict == Verdict::Holds, "{}", shown(&report));
+        assert!(!is_long_run() || report.verdict == Verdict::Holds, "{}", shown(&report));
         // The printed invariants are valid rules.
         declared(&with_rules(&trade.text, invariants(&report)));
         assert_twin_is_violated(trade, &options);

@@ -13,7 +13,7 @@ use selvedge_engine::unbounded::{Induction, prove_by_induction};
 use selvedge_spec::ir::{RuleBody, RuleKind};
 use selvedge_spec::print::Printer;
 use selvedge_tests::generator::{Construct, Generator};
-use selvedge_tests::{asked_or, need};
+use selvedge_tests::{need, scaled};
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 
@@ -133,7 +133,7 @@ fn invariants_lose_no_proof_and_false_entries_give_none() {
     let mut stale = String::new();
     let mut counts = [0; 3];
     let declarations = Generator::all().with(Construct::Totals).declarations();
-    for drawn in declarations.take(asked_or("SELVEDGE_DECLARATIONS", 40) / 10).map(|drawn| without_bound(&drawn)) {
+    for drawn in declarations.take(scaled(40) / 10).map(|drawn| without_bound(&drawn)) {
         let declaration = parsed(&drawn);
         let (report, _) = check_and_keep(&declaration, &options);
 

@@ -1,6 +1,4 @@
 //! Random declarations: no check within a bound contradicts a check without one.
-//!
-//! `SELVEDGE_DECLARATIONS=10000` sets their number. `SELVEDGE_SEED` skips so many of them.
 
 use crate::random::parsed;
 use crate::unbounded::support::{certificate, checked, confirm, invariants, shown, unbounded};
@@ -12,7 +10,7 @@ use selvedge_engine::rules::Kind;
 use selvedge_engine::verdict::Verdict;
 use selvedge_tests::generator::outline::Bound;
 use selvedge_tests::generator::{Construct, Drawn, Generator, Outline};
-use selvedge_tests::{asked_or, need};
+use selvedge_tests::{need, scaled};
 use std::collections::BTreeMap;
 
 /// Leaves a declaration without a bound, unless that has its first rows or its skew.
@@ -113,7 +111,7 @@ fn declarations(usual_count: usize) -> impl Iterator<Item = Drawn> {
     ]);
 
     let both = searched.declarations().zip(any).flat_map(<[Drawn; 2]>::from);
-    both.take(asked_or("SELVEDGE_DECLARATIONS", usual_count)).skip(asked_or("SELVEDGE_SEED", 0))
+    both.take(scaled(usual_count))
 }
 
 #[test]
@@ -149,7 +147,7 @@ fn no_bound_contradicts_a_proof_with_inferred_invariants() {
 
     // One of these takes as long as ten of the other declarations with Z3.
     let declarations = Generator::all().with(Construct::Totals).declarations();
-    for (index, drawn) in declarations.take(asked_or("SELVEDGE_DECLARATIONS", 40) / 10).enumerate() {
+    for (index, drawn) in declarations.take(scaled(40) / 10).enumerate() {
         prove_and_compare(&drawn, true, index % 10 == 0, &mut counts);
     }
 
@@ -175,7 +173,7 @@ fn no_bound_contradicts_an_induction_over_keys_and_messages() {
         &[Tenants, RelatedRows],
         &[SeveralReceivers],
     ];
-    for drawn in Generator::all().declarations_with_each(&sets).take(asked_or("SELVEDGE_DECLARATIONS", 60) / 10) {
+    for drawn in Generator::all().declarations_with_each(&sets).take(scaled(60) / 10) {
         prove_and_compare(&drawn, true, false, &mut counts);
     }
 

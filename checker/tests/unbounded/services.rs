@@ -5,7 +5,7 @@ use selvedge_checker::seeded_faults::{self, Case, MutantResult};
 use selvedge_engine::check::Options;
 use selvedge_engine::report::{Extent, Format, Report, Style};
 use selvedge_engine::verdict::Verdict;
-use selvedge_tests::{asked_or, need};
+use selvedge_tests::{need, scaled};
 use std::collections::BTreeSet;
 
 const TICKETS: &str = include_str!("../../../examples/tickets/src/lifecycle.life");
@@ -81,7 +81,7 @@ fn a_fault_that_needs_two_refunds_is_found() {
 #[ignore = "slow: checks faulty services"]
 fn each_planted_fault_of_the_tickets_gets_a_path() {
     need!(Z3);
-    assert_violated(&FAULTS[1..asked_or("SELVEDGE_PLANTED", 5).clamp(1, FAULTS.len())]);
+    assert_violated(&FAULTS[1..scaled(5).clamp(1, FAULTS.len())]);
 }
 
 /// Services of six trades, each with five true rules and no lemma. The first two need a sum and a count.
@@ -98,7 +98,7 @@ const TRADES: [&str; 6] = [
 #[ignore = "slow: infers the invariants of whole services"]
 fn the_rules_of_other_trades_are_proved() {
     need!(Z3);
-    for text in TRADES.iter().take(asked_or("SELVEDGE_SERVICES", 2)) {
+    for text in TRADES.iter().take(scaled(2)) {
         let shown = shown(&check(text));
         assert!(shown.contains("5 of 5 declared safety rules are proved"), "{shown}");
     }

@@ -6,8 +6,8 @@ use selvedge_checker::check::{CheckOptions, EngineChoice, check_interpreted};
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::report::Report;
 use selvedge_spec::internal::WithoutClocks;
-use selvedge_tests::asked_or;
 use selvedge_tests::generator::{Construct, Generator};
+use selvedge_tests::scaled;
 use std::sync::Arc;
 
 /// Checks the system without clocks. `None` if there is no such system.
@@ -54,7 +54,7 @@ fn random_declarations() {
         .without(CommandsInFlight, "the exports refuse them")
         .without(Messages, "the other checkers stop at a message beyond the bound");
 
-    let wanted = asked_or("SELVEDGE_DECLARATIONS", 2);
+    let wanted = scaled(2);
     let drawn = generator.declarations_with_each(&[&[Tenants, Timers], &[BuiltKeys, Time]]);
     let small = drawn.take(20 * wanted).filter_map(|drawn| {
         // The other checkers stop at the first violation.

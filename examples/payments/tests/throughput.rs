@@ -7,6 +7,7 @@ use axum::{Json, Router, routing::post};
 use selvedge_example_payments::{Authorize, Capture, Command, PaymentStore, Reply, SCHEMAS, routes};
 use selvedge_http::AnyDatabase;
 use selvedge_tests::rounds::{median, ratio};
+use selvedge_tests::{is_long_run, scaled};
 use std::net::SocketAddr;
 use std::time::Instant;
 use tokio::io::{AsyncBufReadExt, AsyncReadExt, AsyncWriteExt, BufReader};
@@ -43,8 +44,8 @@ async fn client(address: SocketAddr, folder: &str, name: String, payments: u32) 
 
 /// Returns a row of the table, with the medians of the rounds.
 async fn compare(name: &str, url: &str) -> String {
-    let asked = selvedge_tests::asked("SELVEDGE_HTTP_ROUNDS");
-    let (rounds, payments): (usize, u32) = asked.map_or((1, 1), |rounds| (rounds, 20));
+    let rounds: usize = scaled(1);
+    let payments: u32 = if is_long_run() { 20 } else { 1 };
     let database = AnyDatabase::<PaymentStore>::connect(url, SCHEMAS).await.unwrap();
     let handlers = Router::new()
         .route("/by-hand/Authorize", post(by_hand::<Authorize>))

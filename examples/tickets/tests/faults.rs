@@ -8,7 +8,7 @@ mod passing;
 use crate::program::{Answer, PATIENCE, Program, Session, eventually, id, one_seat, value_of};
 use crate::relay::Relay;
 use selvedge_sql_testing::Server;
-use selvedge_tests::asked_or;
+use selvedge_tests::{first_seed, scaled};
 use serde_json::{Value, json};
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
@@ -101,8 +101,8 @@ impl World {
         Self {
             program,
             relay,
-            random: fastrand::Rng::with_seed(asked_or("SELVEDGE_SEED", 0)),
-            clients: asked_or("SELVEDGE_FAULT_CLIENTS", 24),
+            random: fastrand::Rng::with_seed(first_seed()),
+            clients: scaled(24),
             names: 0.into(),
             bookings: 0.into(),
             refusals: 0.into(),
@@ -112,7 +112,7 @@ impl World {
     }
 
     fn suffer(mut self, mut faults: Vec<Fault>) {
-        let rounds: usize = asked_or("SELVEDGE_FAULT_ROUNDS", 1);
+        let rounds: usize = scaled(1);
         for _ in 0..rounds {
             self.random.shuffle(&mut faults);
             for (name, fault) in &faults {

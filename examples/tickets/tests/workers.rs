@@ -6,7 +6,7 @@ use selvedge_example_tickets::{Command, Event, TicketsStore};
 use selvedge_http::Service;
 use selvedge_http::selvedge_sql::{Backend, Database, Message, Outbox};
 use selvedge_sql_testing::Server;
-use selvedge_tests::asked_or;
+use selvedge_tests::scaled;
 use serde_json::{Value, json};
 use sqlx::sqlite::SqlitePoolOptions;
 use sqlx::{PgPool, Sqlite};
@@ -240,9 +240,8 @@ async fn waiting_list<B: Backend>(database: Database<TicketsStore, B>) {
 
 on_both!(no_table_of_the_service_grows_from_day_to_day, days);
 
-/// `SELVEDGE_BOOKINGS` sets the number of bookings in an hour.
 async fn days<B: Backend>(database: Database<TicketsStore, B>) {
-    let bookings: usize = asked_or("SELVEDGE_BOOKINGS", 1);
+    let bookings: usize = scaled(1);
     let (database, clock) = with_clock(database.with_history());
     let mut worker = database.outbox();
 

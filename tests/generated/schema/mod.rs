@@ -3,8 +3,6 @@
 //! The documents are commands, replies, rows and view rows of the generated code. Most of them are mutated: a key is
 //! removed, added or renamed, or a value is replaced. The mutations exclude differences that JSON Schema cannot
 //! express: it treats `1.0` as `1`, and it sees no duplicate keys.
-//!
-//! `SELVEDGE_DOCUMENTS=1000000` sets the number of documents; `benches/long.sh schema` uses it.
 
 mod conditions;
 mod crd;
@@ -20,7 +18,7 @@ use selvedge::wire::{Decode, from_value};
 use selvedge_model::loom_agent::{AnyLoomAgent, Command, LoomAgentSpec, LoomAgentsRow, Reply, SOURCE};
 use selvedge_spec::ir::System;
 use selvedge_spec::{declare, export, source};
-use selvedge_tests::asked_or;
+use selvedge_tests::scaled;
 use serde_json::{Value, json};
 
 /// The default number of documents.
@@ -54,7 +52,7 @@ fn validator(schema: &Value, definition: &str) -> Validator {
 
 #[test]
 fn schema_and_decoders_agree() {
-    let count = asked_or("SELVEDGE_DOCUMENTS", FEW);
+    let count = scaled(FEW);
     let schema = export::schema(&system());
     let originals = originals();
     let mut dice = Dice::new(1);

@@ -1,8 +1,7 @@
 //! Mutated JSON texts: both decoders of the generated code, the JSON Schema and the interpreter's decoder agree on
 //! each.
 //!
-//! A leading space selects the general decoder, so the test needs no special access. `SELVEDGE_TEXTS=10000000` sets the
-//! number of texts. `benches/long.sh texts` uses it, and its result is committed.
+//! A leading space selects the general decoder, so the test needs no special access.
 
 use super::documents::{Dice, originals};
 use super::{KINDS, system, validator};
@@ -11,7 +10,7 @@ use selvedge_model::loom_agent::{AnyLoomAgent, Command, LoomAgentSpec, LoomAgent
 use selvedge_spec::export;
 use selvedge_spec::interpret::wire as oracle;
 use selvedge_spec::ir::{EntityId, System, Type, TypeId};
-use selvedge_tests::asked_or;
+use selvedge_tests::scaled;
 use serde::Serialize;
 use serde_json::{Deserializer, Value};
 
@@ -62,7 +61,7 @@ fn read<T: Decode + Serialize>(text: &str) -> [Result<String, String>; 2] {
 
 #[test]
 fn decoders_agree_on_mutated_texts() {
-    let count = asked_or("SELVEDGE_TEXTS", FEW);
+    let count = scaled(FEW);
     let (system, schema, originals) = (system(), export::schema(&system()), originals());
     let mut dice = Dice::new(3);
     for ((definition, _), ((write, read, interpret), documents)) in KINDS.iter().zip(WAYS.iter().zip(&originals)) {

@@ -1,6 +1,6 @@
 //! Invalid text causes errors and never a panic, neither in the parser nor in any later stage.
 //!
-//! The random edits have fixed seeds. `SELVEDGE_CASES=1000000 cargo test --workspace --test language robust::` tries more of them.
+//! The random edits have fixed seeds.
 
 mod edits;
 mod gaps;
@@ -14,6 +14,7 @@ mod texts;
 
 use proc_macro2::{Delimiter, TokenStream, TokenTree};
 use selvedge_spec::source;
+use selvedge_tests::scaled;
 
 const LOOM_AGENT: &str = include_str!("../../../model/src/loom_agent.rs");
 
@@ -74,5 +75,5 @@ const USUAL_CASES: usize = 4_000;
 
 /// The number of cases.
 pub(crate) fn cases() -> usize {
-    selvedge_tests::asked_or("SELVEDGE_CASES", USUAL_CASES)
+    scaled(USUAL_CASES)
 }

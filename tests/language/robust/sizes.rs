@@ -1,17 +1,15 @@
 //! The result for many items is the same as for one.
-//!
-//! `SELVEDGE_SIZE=10000 cargo test --release --workspace --test language robust::sizes` sets the number of items.
 
 use crate::robust::many::FORMS;
 use crate::robust::survive::survive;
 use selvedge_spec::{Code, declare, source};
-use selvedge_tests::asked_or;
+use selvedge_tests::scaled;
 
 /// The default number of items.
 const FEW: usize = 500;
 
 fn size() -> usize {
-    asked_or("SELVEDGE_SIZE", FEW)
+    scaled(FEW)
 }
 
 #[test]

@@ -3,8 +3,8 @@
 use super::worlds::{exported, interpreted};
 use selvedge_spec::export;
 use selvedge_spec::internal::WithoutClocks;
-use selvedge_tests::asked_or;
 use selvedge_tests::generator::{Construct, Generator};
+use selvedge_tests::scaled;
 
 /// Larger systems take too long in the evaluator of modules.
 const MOST_STEPS: usize = 2_000;
@@ -18,7 +18,7 @@ fn random_modules_agree_with_the_interpreter() {
         [&[Tenants, Timers], &[BuiltKeys, Construct::ConditionalAlso], &[Time, Arithmetic], &[Tenants, Messages], &[]];
     let generator =
         Generator::all().without(Reads, "the exports refuse it").without(CommandsInFlight, "the exports refuse them");
-    let wanted = asked_or("SELVEDGE_DECLARATIONS", 2);
+    let wanted = scaled(2);
 
     for kind in kinds {
         let compared = generator.declarations_with_each(&[kind]).take(20 * wanted).filter(|drawn| {

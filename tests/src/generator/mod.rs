@@ -82,9 +82,9 @@ impl Generator {
         self
     }
 
-    /// The valid declarations, in the order of their seeds. The iterator does not end.
+    /// The valid declarations, in the order of their seeds, from the [first](crate::first_seed) on. The iterator does not end.
     pub fn declarations(&self) -> impl Iterator<Item = Drawn> + use<> {
-        self.declarations_from(0)
+        self.declarations_from(crate::first_seed())
     }
 
     /// The same from a later seed on.

@@ -1,5 +1,5 @@
 //! Logs of random runs of random declarations. Each is explained, however it was kept; with a planted fault, it gets
-//! the answer of a brute-force search. `SELVEDGE_LOGS` sets the number of logs.
+//! the answer of a brute-force search.
 //!
 //! Brute force omits `--midway`, `--gaps` and `--coalesced` with related rows or time, and logs of rows with
 //! both time and `also` or with too many input values.
@@ -17,8 +17,8 @@ use selvedge_checker::logs::{TraceOptions, Traced, trace};
 use selvedge_engine::checklist::Finding;
 use selvedge_engine::declaration::Declaration;
 use selvedge_spec::ir::{CommandId, Rule, RuleBody, System};
-use selvedge_tests::asked_or;
 use selvedge_tests::generator::{Construct, Drawn, Generator};
+use selvedge_tests::scaled;
 use std::collections::BTreeMap;
 
 /// The number of runs of each declaration.
@@ -26,7 +26,7 @@ const RUNS: usize = 2;
 
 /// The number of logs of each test.
 fn wanted() -> usize {
-    asked_or("SELVEDGE_LOGS", 500)
+    scaled(500)
 }
 
 fn traced(system: &System, lines: &[Line], options: TraceOptions) -> (Traced, String) {
@@ -59,7 +59,7 @@ struct Counts {
 
 #[test]
 fn right_logs_are_explained_and_wrong_ones_refused() {
-    compare(&mut Generator::all().declarations_from(asked_or("SELVEDGE_SEED", 0)));
+    compare(&mut Generator::all().declarations());
 }
 
 /// Most declarations lack these constructs, so they get a test of their own.

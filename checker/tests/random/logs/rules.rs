@@ -10,7 +10,6 @@ use selvedge_engine::checklist::Finding;
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::verdict::Verdict;
 use selvedge_spec::ir::{EventId, Rule, System};
-use selvedge_tests::asked_or;
 use selvedge_tests::generator::{Construct, Generator};
 use std::collections::BTreeMap;
 
@@ -119,7 +118,7 @@ fn no_combination_of_options_passes_or_accuses_wrongly() {
     let hard =
         [Construct::Time, Construct::RelatedRows, Construct::WideNumbers, Construct::Lists, Construct::Documents];
     let plain = hard.into_iter().fold(Generator::all(), |plain, it| plain.without(it, "too many runs to try"));
-    let [any, plain] = [Generator::all(), plain].map(|it| it.declarations_from(asked_or("SELVEDGE_SEED", 0)));
+    let [any, plain] = [Generator::all(), plain].map(|it| it.declarations());
 
     for drawn in any.zip(plain).flat_map(<[_; 2]>::from) {
         let system = &*drawn.system.service();

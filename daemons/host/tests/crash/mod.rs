@@ -12,7 +12,7 @@ use crate::support::Hands;
 use disk::Disk;
 use fastrand::Rng;
 use selvedge_host::{Entry, Host, Journal, MemoryJournal, Redb, Snapshot, Unwritten};
-use selvedge_tests::asked_or;
+use selvedge_tests::scaled;
 use serde_json::Value;
 use std::num::NonZero;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -152,6 +152,6 @@ impl Reference {
 #[test]
 fn ha_16_a_crash_at_any_point_loses_and_duplicates_nothing() {
     let reference = Reference::new();
-    let runs = asked_or("SELVEDGE_CRASHES", reference.writes);
+    let runs = scaled(reference.writes);
     reference.runs(runs);
 }

@@ -8,7 +8,7 @@ use crate::support::{Machine, create_body, deployed, spec, uid, update_body};
 use fastrand::Rng;
 use selvedge_host::worker_deployment::{Command, ContextKind, Outcome, WorkerDeploymentStore};
 use selvedge_host::{Entry, InPlace, Journal, Redb, Snapshot, Unwritten};
-use selvedge_tests::asked_or;
+use selvedge_tests::{first_seed, scaled};
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
@@ -231,7 +231,7 @@ fn mixed(lasting: Duration, seed: u64) -> Figures {
 
 #[test]
 fn wd_50_under_load_nothing_is_served_outside_the_allocation_in_force() {
-    let figures = mixed(Duration::from_secs(asked_or("SELVEDGE_LOAD_SECONDS", 3)), asked_or("SELVEDGE_LOAD_SEED", 1));
+    let figures = mixed(Duration::from_secs(scaled(3)), first_seed() + 1);
     assert!(figures.served > 0 && figures.rollouts > 0 && figures.refused > 0, "{figures:?}");
 }
 

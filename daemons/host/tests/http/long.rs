@@ -1,5 +1,5 @@
-//! A long life of `selvedge-host`: as many finished requests as `SELVEDGE_FINISHED` says are in its store, `SELVEDGE_REQUESTS` real ones
-//! follow, and it is killed `SELVEDGE_KILLS` times in the midst of rollouts. `benches/long.sh requests` runs it with large numbers.
+//! A long life of `selvedge-host`: many finished requests are in its store, real ones follow, and it is killed several
+//! times in the midst of rollouts.
 
 use super::client::{Client, until};
 use super::command::created;
@@ -8,7 +8,7 @@ use crate::support::{own_address, uid, update_body};
 use fastrand::Rng;
 use selvedge_host::worker_deployment::{AcceptContext, Command, ContextKind, OfferContext, RetireContext};
 use selvedge_host::{Entry, Journal, Redb};
-use selvedge_tests::asked_or;
+use selvedge_tests::scaled;
 use std::collections::BTreeSet;
 use std::fs;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -64,8 +64,8 @@ fn send(client: &Client, count: usize) -> Vec<Duration> {
 #[test]
 #[ignore = "slow: takes several seconds"]
 fn a_host_stays_small_and_quick_whatever_was_finished_and_killing_it_loses_and_doubles_nothing() {
-    let (finished, requests) = (asked_or("SELVEDGE_FINISHED", 20_000), asked_or("SELVEDGE_REQUESTS", 200));
-    let kills = asked_or("SELVEDGE_KILLS", 3);
+    let (finished, requests) = (scaled(20_000), scaled(200));
+    let kills = scaled(3);
     let place = Place::new("exec cat");
     let address = own_address(7341);
     let start = || place.start_with(&["--listen", &address]);

@@ -4,7 +4,7 @@ use crate::http::client::{Client, until};
 use crate::http::place::{Place, Running, server, version};
 use crate::support::{create_body, spec};
 use fastrand::Rng;
-use selvedge_tests::{asked_or, need};
+use selvedge_tests::{first_seed, need};
 use std::collections::BTreeMap;
 use std::sync::Mutex;
 use std::time::Duration;
@@ -49,9 +49,9 @@ fn run(steps: &mut [Step]) {
     client.create("create", &create_body("main", &spec(&[("good-0", 10_000)])));
     let mut site = Site { host, place, client, versions, good: "good-0".to_owned() };
 
-    let mut rng = Rng::with_seed(asked_or("SELVEDGE_SEED", 0));
+    let mut rng = Rng::with_seed(first_seed());
     let writer = Writer::default();
-    for _ in 0..asked_or("SELVEDGE_ROUNDS", 1) {
+    for _ in 0..scaled(1) {
         rng.shuffle(steps);
         for step in &*steps {
             println!("{step:?}");

@@ -6,7 +6,7 @@ use crate::http::place::{Place, Running};
 use crate::support::alive;
 use rustix::process::{Pid, Signal, kill_process, kill_process_group};
 use selvedge_host::http::ROOT;
-use selvedge_tests::asked_or;
+use selvedge_tests::scaled;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::fs::{self, Permissions};
@@ -24,7 +24,7 @@ const PROGRAM: &str = "trap 'kill $!; echo more; : >done-$$; exit' USR1; sleep 9
 #[test]
 #[ignore = "slow: takes several seconds"]
 fn random_histories_keep_the_promises() {
-    let histories = asked_or::<u64>("SELVEDGE_OPERATIONS", 100).div_ceil(LENGTH);
+    let histories = scaled::<u64>(100).div_ceil(LENGTH);
     for seed in 0..histories {
         let mut machine = Real::new();
         history::run(&mut machine, seed, LENGTH).unwrap_or_else(|broken| panic!("{broken}\n{}", machine.place.log()));

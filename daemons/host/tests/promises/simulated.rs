@@ -7,14 +7,14 @@ use selvedge_host::worker_deployment::{ContextKind, Uid};
 use selvedge_host::{
     GRACE, Host, InPlace, MemoryJournal, NotStarted, Presence, Principal, Query, Refusal, Request, Runtime,
 };
-use selvedge_tests::asked_or;
+use selvedge_tests::{first_seed, scaled};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 
 #[test]
 fn random_histories_keep_the_promises() {
-    let histories = asked_or("SELVEDGE_HISTORIES", 60);
-    let first = asked_or("SELVEDGE_SEED", 0);
+    let histories = scaled(60);
+    let first = first_seed();
     for seed in first..first + histories {
         let hands = Hands::default();
         let host = Host::open(MemoryJournal::default(), hands.clone()).unwrap();

@@ -10,7 +10,7 @@ use fastrand::Rng;
 use selvedge_operator::api::Kind::{self, ConfigMap, CronJob, Deployment, Job, LoomAgent};
 use selvedge_operator::api::condition;
 use selvedge_operator::children::{GENERATION, UID};
-use selvedge_tests::asked_or;
+use selvedge_tests::scaled;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::fs;
@@ -22,7 +22,7 @@ const AGENTS: u32 = 12;
 const OPERATIONS_PER_KILL: u32 = 50;
 
 fn operations() -> u32 {
-    asked_or("SELVEDGE_OPERATIONS", 150)
+    scaled(150)
 }
 
 /// It also shows that the simulated server is faithful, and that the rights of the manifests are enough.

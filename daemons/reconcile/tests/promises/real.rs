@@ -5,7 +5,7 @@ use crate::docker::agent::Scenario;
 use bollard::models::ContainerInspectResponse;
 use bollard::query_parameters::ListContainersOptionsBuilder;
 use selvedge_reconcile::WorkloadSpec;
-use selvedge_tests::asked_or;
+use selvedge_tests::scaled;
 use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::path::PathBuf;
@@ -21,7 +21,7 @@ const AT_ONCE: u64 = 10;
 #[test]
 #[ignore = "slow: needs Docker"]
 fn random_histories_keep_the_promises() {
-    let histories = asked_or::<u64>("SELVEDGE_OPERATIONS", 20).div_ceil(LENGTH);
+    let histories = scaled::<u64>(20).div_ceil(LENGTH);
     let run = |seed| {
         let Some(scenario) = Scenario::new(&format!("random{seed}"), history::policy(seed)) else { return };
         let mut host = Host(scenario);

@@ -1,5 +1,4 @@
 //! The tickets go through the usual changes while 16 clients of both versions book, and a reader holds the table.
-//! `SELVEDGE_BOOKINGS` sets the number of old rows.
 
 use crate::support::{declare, fails, holds, open, sql};
 use crate::tenant_keys::tickets;
@@ -8,7 +7,7 @@ use selvedge::wire::{self, Decode};
 use selvedge_sql::{Database, backfill, migrate};
 use selvedge_sql_schema::{Dialect, Migration, MigrationOptions, MigrationRequest, audit, plan_migration};
 use selvedge_sql_testing::Server;
-use selvedge_tests::asked_or;
+use selvedge_tests::scaled;
 use serde_json::{Value, json};
 use sqlx::postgres::PgPoolOptions;
 use sqlx::{AssertSqlSafe, PgPool, Postgres};
@@ -190,7 +189,7 @@ async fn the_usual_changes_run_while_clients_of_both_versions_book() {
     let Some(server) = Server::start() else { return };
     let options = PgPoolOptions::new().max_connections(20).test_before_acquire(false);
     let pool = options.connect(&format!("{}&options=-c%20jit%3Doff", server.url())).await.unwrap();
-    let shows = asked_or::<usize>("SELVEDGE_BOOKINGS", 2000).div_ceil(100);
+    let shows = scaled::<usize>(2000).div_ceil(100);
     let traffic = Arc::new(Traffic { shows, ..Traffic::default() });
     let first = open::<tickets::TicketsStore, _>(&pool, TEXTS[0]).await;
     sql(&pool, &ROWS.replace("SHOWS", &shows.to_string())).await;

@@ -4,7 +4,7 @@ use crate::support::{on_both, open, outbox};
 use fastrand::Rng;
 use selvedge::{Timestamp, wire};
 use selvedge_sql::{Backend, Database, Error};
-use selvedge_tests::asked_or;
+use selvedge_tests::scaled;
 use serde_json::{Value, json};
 use sqlx::Pool;
 use std::collections::BTreeSet;
@@ -109,7 +109,7 @@ async fn reads_back<B: Backend>(database: &Database<CellStore, B>, name: &str, i
 
 async fn random_values<B: Backend>(pool: Pool<B>) {
     let database = open::<CellStore, B>(&pool, include_str!("values.life")).await;
-    let count = asked_or("SELVEDGE_SQL_VALUES", 100);
+    let count = scaled(100);
     for seed in 0..count {
         let rng = &mut Rng::with_seed(seed);
         let id = integer(rng);

@@ -21,7 +21,7 @@ use selvedge_operator::Settings;
 use selvedge_operator::api::{ApiError, Kind, Namespace, Request, Server};
 use selvedge_operator::reconcile::{Context, Memory, Reconciled, reconcile};
 use selvedge_operator::watch::Watched;
-use selvedge_tests::asked_or;
+use selvedge_tests::{first_seed, scaled};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
@@ -37,8 +37,8 @@ pub(crate) const OPERATIONS: u64 = 20;
 
 #[test]
 fn no_history_breaks_a_promise() {
-    let first = asked_or("SELVEDGE_SEED", 0);
-    let count = asked_or("SELVEDGE_HISTORIES", 100);
+    let first = first_seed();
+    let count = scaled(100);
     let mut reports: Vec<String> = (first..first + count).filter_map(|seed| history(seed, None).err()).collect();
     reports.sort_by_key(String::len);
     let headlines: Vec<&str> = reports.iter().filter_map(|report| report.lines().next()).collect();

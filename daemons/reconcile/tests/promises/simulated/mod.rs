@@ -12,12 +12,12 @@ use selvedge_reconcile::docker::{Api, DockerError, Driver, Labels};
 use selvedge_reconcile::{
     Agent, Call, Container, ContainerId, DesiredState, Engine, ImageRef, Order, Policy, WorkloadSpec,
 };
-use selvedge_tests::asked_or;
+use selvedge_tests::{first_seed, scaled};
 
 #[test]
 fn random_histories_keep_the_promises() {
-    let histories = asked_or("SELVEDGE_HISTORIES", 300);
-    let first = asked_or("SELVEDGE_SEED", 0);
+    let histories = scaled(300);
+    let first = first_seed();
     let run = |seed: u64| {
         let mut host = Host { policy: history::policy(seed), engine: Simulated::default() };
         host.engine.is_isolated = seed.is_multiple_of(5);

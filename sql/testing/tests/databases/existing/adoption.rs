@@ -1,4 +1,4 @@
-//! Tables of Django, Rails and Prisma are adopted as they are. `SELVEDGE_ROWS` sets their size.
+//! Tables of Django, Rails and Prisma are adopted as they are.
 
 use super::{Readable, outcome, rows};
 use crate::support::{declare, dialect, fails, on_both, sql};
@@ -6,7 +6,7 @@ use selvedge::storage::Persistent;
 use selvedge::wire::Decode;
 use selvedge_sql::{Database, migrate};
 use selvedge_sql_schema::{Dialect, adoption, audit};
-use selvedge_tests::asked_or;
+use selvedge_tests::scaled;
 use serde_json::{Value, json};
 use sqlx::Pool;
 use std::cell::Cell;
@@ -109,7 +109,7 @@ pub(super) fn step<B: Readable>(declaration: &str) -> String {
 }
 
 async fn is_adopted<S: Persistent<Reply: Decode>, B: Readable>(pool: Pool<B>, application: &Application) {
-    let size = asked_or("SELVEDGE_ROWS", 300);
+    let size = scaled(300);
     application.create(&pool, size).await;
     let before = application.read(&pool).await;
     assert_eq!(before.len(), size);

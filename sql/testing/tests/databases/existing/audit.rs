@@ -1,4 +1,4 @@
-//! The audit lists what the interpreter refuses, on random rows. `SELVEDGE_WORLDS` sets the number of random databases.
+//! The audit lists what the interpreter refuses, on random rows.
 
 use super::{Readable, rows};
 use crate::support::{declare, dialect, on_both, schema, sql};
@@ -9,7 +9,7 @@ use selvedge_spec::interpret::{Scope, World};
 use selvedge_spec::ir::{EntityId, Expr, Field, RuleBody, RuleKind, SqlType, System, Type, TypeKind};
 use selvedge_spec::storage::{self, StoredColumn, StoredType};
 use selvedge_sql_schema::{Dialect, audit};
-use selvedge_tests::asked_or;
+use selvedge_tests::scaled;
 use serde_json::{Value, json};
 use sqlx::Pool;
 use std::collections::BTreeSet;
@@ -228,7 +228,7 @@ async fn agrees<B: Readable>(pool: &Pool<B>, text: &str) {
     // A view is parsed once.
     sql(pool, &format!("CREATE VIEW illegal AS {}", script.sql)).await;
     let mut broken = BTreeSet::new();
-    let worlds: u64 = asked_or("SELVEDGE_WORLDS", 80);
+    let worlds: u64 = scaled(80);
     for seed in 0..worlds {
         let rng = &mut Rng::with_seed(seed);
         let mut all = random_rows(system, rng);

@@ -1,7 +1,7 @@
 //! Two random migrations in a row, on a database that the commands and workers of both versions use meanwhile.
 //!
 //! Whatever `selvedge migrate` has established must be true of the stored rows: they are legal, keep the rules and belong
-//! to one tenant each, and every worker can take every message. `SELVEDGE_CHAINS` sets the number of such chains.
+//! to one tenant each, and every worker can take every message.
 
 use super::Counts;
 use super::store::Interpreted;
@@ -21,7 +21,7 @@ use selvedge_sql::{Backend, Database, Error, Message, backfill, build_indexes, m
 use selvedge_sql_schema::{Dialect, MigrationOptions, audit, schema};
 use selvedge_sql_testing::Server;
 use selvedge_tests::generator::{Construct, Drawn, Generator, Version};
-use selvedge_tests::{asked_or, need};
+use selvedge_tests::{first_seed, need, scaled};
 use serde_json::Value as JsonValue;
 use sqlx::Pool;
 use sqlx::postgres::PgPoolOptions;
@@ -35,7 +35,7 @@ const ACTIONS: usize = 10;
 #[ignore = "slow: needs Z3"]
 async fn migrated_rows_are_as_the_verdicts_say_on_sqlite() {
     need!(Z3);
-    let counts = run_chains(asked_or("SELVEDGE_CHAINS", 4), 0, in_memory).await;
+    let counts = run_chains(scaled(4), 0, in_memory).await;
     println!("chains on SQLite: {counts}");
 }
 
@@ -51,7 +51,7 @@ async fn migrated_rows_are_as_the_verdicts_say_on_postgres() {
         pool
     };
 
-    let counts = Box::pin(run_chains(asked_or("SELVEDGE_CHAINS", 4) / 2, 1 << 20, empty_database)).await;
+    let counts = Box::pin(run_chains(scaled(4) / 2, 1 << 20, empty_database)).await;
     println!("chains on PostgreSQL: {counts}");
 }
 
@@ -71,7 +71,7 @@ fn generators() -> [Generator; 4] {
 }
 
 async fn run_chains<B: Backend>(chains: usize, offset: u64, empty_database: impl AsyncFn() -> Pool<B>) -> Counts {
-    let first = offset + asked_or("SELVEDGE_CHAINS_SEED", 0);
+    let first = offset + first_seed();
     let mut counts = Counts::default();
     for seed in (first..).take(chains) {
         let mut random = Rng::with_seed(seed);

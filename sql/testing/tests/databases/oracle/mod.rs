@@ -40,8 +40,8 @@ use selvedge_spec::interpret::{Value, first_worlds};
 use selvedge_spec::ir::{CLOCK_START, System};
 use selvedge_sql::Backend;
 use selvedge_sql_testing::Server;
-use selvedge_tests::asked_or;
 use selvedge_tests::generator::{Construct, Drawn, Generator};
+use selvedge_tests::scaled;
 use sqlx::Pool;
 use sqlx::postgres::PgPoolOptions;
 use std::collections::BTreeMap;
@@ -81,7 +81,7 @@ async fn the_tools_agree_with_runs_on_postgres() {
 }
 
 fn declarations() -> usize {
-    asked_or("SELVEDGE_DECLARATIONS", 16)
+    scaled(16)
 }
 
 /// The kinds of declarations, which take turns. Each has other constructs by chance.

@@ -10,7 +10,7 @@ use selvedge_checker::engine::report::Extent;
 use selvedge_checker::engine::verdict::Verdict;
 use selvedge_spec::ir::{Rule, RuleKind};
 use selvedge_tests::generator::{Construct, Drawn, Generator};
-use selvedge_tests::{asked_or, need};
+use selvedge_tests::{first_seed, need, scaled};
 use std::sync::Arc;
 
 #[tokio::test]
@@ -24,12 +24,12 @@ async fn no_proved_rule_breaks_in_a_bound_or_on_the_database() {
         Generator::all().with(Construct::Reads).with(Construct::CommandsInFlight),
         Generator::all().with(Construct::Lists).with(Construct::Messages),
     ];
-    let first_seeds = (asked_or("SELVEDGE_SEED", 0)..).step_by(1_000_000);
+    let first_seeds = (first_seed()..).step_by(1_000_000);
     let mut kinds: Vec<_> =
         own.iter().chain(&others).zip(first_seeds).map(|(it, seed)| it.declarations_from(seed)).collect();
 
     let mut counts = Counts::default();
-    for kind in (0..kinds.len()).cycle().take(asked_or("SELVEDGE_PROOFS", 3)) {
+    for kind in (0..kinds.len()).cycle().take(scaled(3)) {
         let drawn = kinds[kind].next().unwrap();
         if let Err(Disagreement(words)) = Box::pin(compare(&drawn, &mut counts)).await {
             panic!("{words}\n{drawn}");

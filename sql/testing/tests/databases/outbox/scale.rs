@@ -4,7 +4,7 @@ use super::{Stopped, answer, drain, emit, round};
 use crate::support::{in_memory, sql};
 use selvedge_sql::{Backend, Message};
 use selvedge_sql_testing::Server;
-use selvedge_tests::asked_or;
+use selvedge_tests::scaled;
 use sqlx::postgres::PgPoolOptions;
 use sqlx::{Pool, query_scalar, raw_sql};
 use std::sync::Arc;
@@ -25,7 +25,7 @@ async fn add<B: Backend>(pool: &Pool<B>, count: usize, key: &str) {
 
 /// Compares the work of one round after a few messages with that after many. `work` is a counter of the database.
 async fn compare<B: Backend>(pool: &Pool<B>, work: impl AsyncFn() -> i64) {
-    let many = asked_or("SELVEDGE_OUTBOX_MESSAGES", 1500);
+    let many = scaled(1500);
     let stopped = Stopped::open(pool).await;
     // Rows with negative keys fail.
     let mut receive = |message: Message| answer(message.key.as_i64() > Some(0));

@@ -4,7 +4,7 @@ use super::{Answer, Receiver, Stopped, answer, assert_nothing_is_left, drain, em
 use crate::support::on_both;
 use selvedge_sql::{Backend, Message};
 use selvedge_sql_testing::Server;
-use selvedge_tests::asked_or;
+use selvedge_tests::scaled;
 use sqlx::sqlite::{SqliteConnectOptions, SqliteSynchronous};
 use sqlx::{PgPool, Pool};
 use std::cell::{Cell, RefCell};
@@ -150,7 +150,7 @@ fn checked(ledger: &Rc<RefCell<Ledger>>, message: &Message, waits: u32, is_accep
 async fn random_senders_keep_the_order_of_rows<B: Backend>(pool: Pool<B>) {
     let stopped = Stopped::open(&pool).await;
     let ledger = Rc::new(RefCell::new(Ledger::default()));
-    let rounds = asked_or("SELVEDGE_OUTBOX_ROUNDS", 40);
+    let rounds = scaled(40);
     let sender = async |seed: u64| {
         let mut rng = fastrand::Rng::with_seed(seed);
         let start = || stopped.database.outbox().with_attempts(2).with_concurrency(3);

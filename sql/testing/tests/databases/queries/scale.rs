@@ -1,4 +1,4 @@
-//! The work for a page is small, and the same anywhere in a large view. `SELVEDGE_ROWS` sets the size.
+//! The work for a page is small, and the same anywhere in a large view.
 
 use super::desk::DeskStore;
 use super::{INSTANTS, caller, open, request};
@@ -6,7 +6,7 @@ use crate::support::{dialect, in_memory, sql};
 use selvedge::serve;
 use selvedge_sql::{Backend, Database};
 use selvedge_sql_schema::Dialect;
-use selvedge_tests::asked_or;
+use selvedge_tests::scaled;
 use serde_json::{Value, json};
 use sqlx::postgres::PgPoolOptions;
 use std::sync::Arc;
@@ -36,7 +36,7 @@ async fn fill<B: Backend>(database: &Database<DeskStore, B>, rows: usize) {
 
 /// Measures pages throughout each view. `work` reads a counter of the database.
 async fn measure<B: Backend>(database: &Database<DeskStore, B>, most: i64, work: impl AsyncFn() -> i64) {
-    let (rows, ann) = (asked_or("SELVEDGE_ROWS", 4500), caller("a", "ann"));
+    let (rows, ann) = (scaled(4500), caller("a", "ann"));
     fill(database, rows).await;
     let questions = [
         ("Tickets", json!({})),
