@@ -24,4 +24,5 @@ mod slips;
 mod tables;
 mod tla;
 mod uses;
+mod values;
 mod walk;

@@ -3,7 +3,7 @@
 
 use super::instants::steps;
 use super::vectors::VectorSet;
-use crate::inputs::{Candidates, GuardReads};
+use crate::inputs::{Candidates, GuardReads, sample};
 use selvedge_spec::interpret::{self, Input, Row, Value, World};
 use selvedge_spec::ir::{CommandId, EntityId, FieldId, Slot, Step, System};
 use std::collections::BTreeSet;
@@ -35,7 +35,7 @@ impl SingleRowSearch<'_> {
         let commands = reads(system, entity);
         let mut constants = Candidates::default();
         commands.iter().for_each(|(_, reads)| constants.add_all(&reads.constants));
-        let key = crate::inputs::key(system, entity);
+        let key = sample(system, system.identity(entity), &[]);
 
         let mut seen = BTreeSet::from([row_class(&commands, &constants, None)]);
         let mut open: Vec<Option<Row>> = vec![None];

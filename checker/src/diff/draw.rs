@@ -7,7 +7,9 @@ use super::Versions;
 use crate::inputs::Candidates;
 use fastrand::Rng;
 use selvedge_engine::internal::DrawValues;
-use selvedge_spec::internal::{MadeUp, constants_in, outcome_conditions, range};
+use selvedge_spec::internal::places::{ValueSort, sort_of};
+use selvedge_spec::internal::values::{doubts, nth};
+use selvedge_spec::internal::{constants_in, outcome_conditions, range};
 use selvedge_spec::interpret::{Input, Value, World, admits};
 use selvedge_spec::ir::{Bound, CommandId, EntityId, Field, IntRange, Outcome, System, Type, TypeKind};
 use std::collections::BTreeMap;
@@ -109,6 +111,11 @@ impl<'a> Habits<'a> {
         input
     }
 
+    /// Draws one of the first values of a type.
+    fn one_of_first(&mut self, system: &System, ty: &Type, count: u32) -> Value {
+        nth(system, ty, self.random.u32(..count) as usize)
+    }
+
     /// Draws a number, a string or an instant. It may be outside the type.
     fn candidate(&mut self, system: &System, ty: &Type, world: &World) -> Option<Value> {
         let mut near = Candidates::default();
@@ -150,7 +157,7 @@ impl<'a> DrawValues<'a> for Habits<'a> {
         let ty = system.identity(entity);
         match self.random.choice(world.rows(entity)) {
             Some(row) if self.chance(4) => row.key.clone(),
-            _ if self.chance(13) => numbered(system, ty, self.random.u32(..self.keys)),
+            _ if self.chance(13) => self.one_of_first(system, ty, self.keys),
             _ => self.value(system, ty, world),
         }
     }
@@ -163,42 +170,20 @@ impl<'a> DrawValues<'a> for Habits<'a> {
         match system.underlying_type(ty) {
             Type::Int | Type::String | Type::Timestamp => {
                 let value = self.candidate(system, ty, world).filter(|value| is_scalar_of(system, ty, value));
-                value.unwrap_or_else(|| numbered(system, ty, self.random.u32(..self.keys.max(2))))
+                value.unwrap_or_else(|| self.one_of_first(system, ty, self.keys.max(2)))
             }
-            _ => numbered(system, ty, self.random.u32(..)),
+            _ if sort_of(system, ty).0 == ValueSort::Unordered => self.one_of_first(system, ty, self.keys.max(3)),
+            _ => self.one_of_first(system, ty, u32::MAX),
         }
     }
 }
 
 fn is_scalar_of(system: &System, ty: &Type, value: &Value) -> bool {
     match (system.underlying_type(ty), system.underlying_kind(ty), value) {
-        (Type::Int, _, Value::Int(_)) | (Type::String, _, Value::Text(_)) => admits(system, ty, value),
+        (Type::Int, _, Value::Int(_)) => admits(system, ty, value),
+        (Type::String, _, Value::Text(_)) => admits(system, ty, value) && doubts(system, ty, value).is_empty(),
         (_, Some(TypeKind::Enum(variants)), Value::Variant(index)) => *index < variants.len(),
         (Type::Bool, _, Value::Bool(_)) | (Type::Timestamp, _, Value::Timestamp(_)) => true,
         _ => false,
-    }
-}
-
-/// A simple value. Different numbers give different values while the type has enough of them.
-fn numbered(system: &System, ty: &Type, number: u32) -> Value {
-    match (system.underlying_type(ty), system.underlying_kind(ty)) {
-        (_, Some(TypeKind::Enum(variants))) => Value::Variant(number as usize % variants.len().max(1)),
-        (_, Some(TypeKind::Record(fields))) => {
-            Value::Record(fields.iter().map(|field| Some(numbered(system, &field.ty, number))).collect())
-        }
-        (Type::Bool, _) => Value::Bool(number % 2 == 1),
-        (Type::Int, _) => {
-            let IntRange { low, high } = range(system, ty);
-            let from_one = 1.clamp(low, high).saturating_add(number.into());
-            let wrapped = i64::from(number) % high.saturating_sub(low).saturating_add(1);
-            Value::Int(if from_one <= high { from_one } else { high - wrapped })
-        }
-        (Type::String, _) => match char::from_digit(number.saturating_add(10), 36) {
-            Some(letter) => Value::text(&letter.to_string()).fitted(system, ty),
-            None => Value::text(&format!("a{number}")).fitted(system, ty),
-        },
-        (Type::Timestamp, _) => Value::Timestamp(jiff::Timestamp::from_second(number.into()).unwrap_or_default()),
-        (Type::List(item) | Type::Set(item), _) => Value::List([numbered(system, item, number)].into()),
-        _ => Value::json(&(number % 3).into()),
     }
 }

@@ -1,7 +1,8 @@
 //! Sample values that stand for all values of a type, as far as a decoder can tell them apart.
 
 use crate::inputs::sample;
-use selvedge_spec::internal::Lengths;
+use selvedge_spec::internal::values::nth;
+use selvedge_spec::internal::{Lengths, RustType};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{IntRange, Step, System, Type, TypeKind};
 use serde_json::json;
@@ -14,8 +15,14 @@ use std::collections::BTreeSet;
 /// - A decoder accepts the lengths of one of `limits`, or all. So the lengths next to these decide.
 /// - Only the decoder of any JSON accepts a fraction.
 /// - Records and lists are decoded part by part, so it is enough to vary one part at a time.
+///
+/// The samples of a Rust type do not stand for all its values. So no comparison with another type passes.
 pub(super) fn samples(system: &System, limits: &[IntRange], ty: &Type, optional: bool) -> Vec<Value> {
     match ty {
+        _ if let Some(rust) = RustType::of(system, ty) => {
+            let examples = (0..rust.examples.len()).map(|index| nth(system, ty, index));
+            examples.chain(rust.extreme_json().map(|json| Value::Json(json.into()))).collect()
+        }
         _ if *system.underlying_type(ty) == Type::String => {
             let own = system.text_length(ty).unwrap_or(IntRange::ANY_LENGTH);
             let lengths = limits.iter().flat_map(|limit| own.probes_of(*limit));

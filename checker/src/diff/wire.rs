@@ -6,8 +6,8 @@
 use super::claims::{Grounds, Notes};
 use super::samples::samples;
 use super::{Paired, Versions, paired};
-use selvedge_spec::internal::RustType;
-use selvedge_spec::internal::key_sources;
+use selvedge_spec::internal::values::doubts;
+use selvedge_spec::internal::{Entering, Legality, RustType, key_sources};
 use selvedge_spec::interpret::wire;
 use selvedge_spec::ir::{Command, Entity, Field, Payload, System, Type, TypeKind};
 use serde_json::{Value as Json, json};
@@ -170,7 +170,10 @@ fn refused((writer, written): (&System, &Field), (reader, read): (&System, &Fiel
     let decode = |json: Json| match wire::decode_value(reader, &read.ty, &json) {
         Err(error) => Some((json, error.to_string())),
         Ok(_) if read.optional && json.is_null() => Some((json, "an optional field cannot be `null`".to_owned())),
-        Ok(_) => None,
+        Ok(value) => {
+            let illegal = doubts(reader, &read.ty, &value).into_iter().find(|it| it.legality == Legality::Illegal)?;
+            Some((json, format!("a value of `{}` is expected", illegal.path)))
+        }
     };
     let limits: Vec<_> = reader.types.iter().filter_map(|def| def.length).collect();
     let samples = samples(writer, &limits, &written.ty, written.optional);
@@ -202,9 +205,9 @@ pub(crate) fn exchanged_meaning(
     }
 
     // Only a Rust type knows its values, so no sample can show that another type has the same.
-    let paths = [RustType::of(one, first), RustType::of(other, second)].map(|rust| rust.map(|rust| rust.path));
-    if paths[0] != paths[1] {
-        return Some(paths.map(|path| path.map_or("a declared type".to_owned(), |path| format!("`{path}`"))).into());
+    let types = [RustType::of(one, first), RustType::of(other, second)];
+    if !is_read_by(types[0].as_ref(), types[1].as_ref()) || !is_read_by(types[1].as_ref(), types[0].as_ref()) {
+        return Some(types.map(|it| it.map_or("a declared type".to_owned(), |it| format!("`{}`", it.path))).into());
     }
 
     let units = [one.is_duration(first), other.is_duration(second)];
@@ -222,4 +225,9 @@ pub(crate) fn exchanged_meaning(
         }
         _ => None,
     }
+}
+
+/// Returns true if the reader has no Rust type, or one that accepts every value of the writer.
+fn is_read_by(writer: Option<&RustType<'_>>, reader: Option<&RustType<'_>>) -> bool {
+    reader.is_none_or(|reader| reader.legality(Entering::AnyOf(writer)) == Legality::Legal)
 }

@@ -1,7 +1,7 @@
 //! Candidate values for inputs, collected from constants and rows.
 
 use jiff::{SignedDuration, Timestamp};
-use selvedge_spec::internal::MadeUp;
+use selvedge_spec::internal::values::{simplest, text};
 use selvedge_spec::interpret::{Row, Value};
 use selvedge_spec::ir::{System, Type, TypeKind};
 use std::collections::BTreeSet;
@@ -128,15 +128,16 @@ impl Candidates {
                     let admitted = self.numbers.iter().filter(|number| range.contains(**number));
                     admitted.map(|number| Value::Int(*number)).collect()
                 }
-                TypeKind::Newtype(base, None) => {
-                    self.values(system, base).into_iter().map(|value| value.fitted(system, ty)).collect()
+                TypeKind::Newtype(_, None) if *system.underlying_type(ty) == Type::String => {
+                    self.texts.iter().map(|candidate| text(system, ty, candidate)).collect()
                 }
+                TypeKind::Newtype(base, None) => self.values(system, base),
                 TypeKind::Enum(variants) => (0..variants.len()).map(Value::Variant).collect(),
                 _ => Vec::new(),
             },
             Type::Json => Vec::new(),
         };
-        if values.is_empty() { vec![super::default(system, ty)] } else { values }
+        if values.is_empty() { vec![simplest(system, ty)] } else { values }
     }
 }
 

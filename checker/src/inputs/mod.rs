@@ -4,11 +4,10 @@
 //! with, the values of the row, and neighbours of each; where numbers are computed, also their sums and differences.
 
 mod candidates;
-mod simple;
 
 pub(crate) use candidates::Candidates;
-pub(crate) use simple::{default, key, sample};
 
+use selvedge_spec::internal::values;
 use selvedge_spec::interpret::{Input, Value};
 use selvedge_spec::ir::{Command, Expr, FieldId, Outcome, Path, Root, Slot, Step, System, Type, TypeKind, ValueExpr};
 use std::collections::BTreeSet;
@@ -159,7 +158,7 @@ impl<'a> GuardReads<'a> {
         let values = match self.record(ty) {
             _ if !is_read && self.samples => vec![sample(self.system, ty, way)],
             _ if !is_read && optional => Vec::new(),
-            _ if !is_read => vec![default(self.system, ty)],
+            _ if !is_read => vec![values::simplest(self.system, ty)],
             Some(fields) => {
                 let inner = fields.iter().enumerate().map(|(index, field)| {
                     self.values(&field.ty, field.optional, &[way, &[Step::Field(index)]].concat(), candidates)
@@ -183,6 +182,17 @@ impl<'a> GuardReads<'a> {
             _ => None,
         }
     }
+}
+
+/// A value of a type that differs from the samples at other paths.
+pub(crate) fn sample(system: &System, ty: &Type, way: &[Step]) -> Value {
+    let mut number = 3;
+    for step in way {
+        if let Step::Input(index) | Step::Field(index) = step {
+            number = values::number_of_part(number, *index);
+        }
+    }
+    values::sample(system, ty, number)
 }
 
 /// Adds the paths of the inputs from which a value is made.

@@ -51,6 +51,7 @@ use selvedge_engine::check::Options;
 use selvedge_engine::checklist::{Checklist, Finding};
 use selvedge_engine::declaration::{CommandError, Declaration};
 use selvedge_engine::verdict::Verdict;
+use selvedge_sql_schema::internal::unknown_values;
 use selvedge_sql_schema::{
     Dialect, Migration, MigrationOptions, MigrationRequest, Problem, ProblemKind, plan_migration,
 };
@@ -59,6 +60,7 @@ const DATA: &str = "the steps keep all data";
 const ROWS: &str = "old rows are legal in the new version";
 const OVERLAP: &str = "old and new code can run at once";
 const MEANING: &str = "stored values keep their meaning";
+const VALUES: &str = "Rust types accept their values";
 const SETTLED: &str = "the triggers keep what new code writes";
 const TENANTS: &str = "tenants stay apart";
 const MESSAGES: &str = "waiting messages can be decoded";
@@ -141,8 +143,10 @@ pub fn judge_migration(
         claims.add_settled(checklist.add(SETTLED));
     }
 
+    // The induction takes over the other undecided problems. It knows nothing about Rust types, so it must not get these.
+    let unknown = unknown_values([&old.system, &new.system], &steps.conversions, options.migration.offline);
     let describe = |kind| {
-        let problems = steps.problems.iter().filter(|problem| problem.kind == kind);
+        let problems = steps.problems.iter().filter(|problem| problem.kind == kind && !unknown.contains(problem));
         Some(problems.map(Problem::to_string).collect::<Vec<_>>().join("\n")).filter(|text| !text.is_empty())
     };
     let refuted_by = |kind| match Evidence::of_steps(&steps, kind) {
@@ -158,6 +162,11 @@ pub fn judge_migration(
             (_, Some(cause), _) => checklist.record(rows, unproved(cause.clone(), Finding::NotExamined { cause })),
             (.., Some(cause)) => claims.add_legal_rows(rows, cause),
             (None, None, None) => checklist.record(rows, refuted_by(ProblemKind::IllegalRow)),
+        }
+        if !unknown.is_empty() {
+            let cause = unknown.iter().map(Problem::to_string).collect::<Vec<_>>().join("\n");
+            let entry = checklist.add(VALUES);
+            checklist.record(entry, unproved(cause.clone(), Finding::NotExamined { cause }));
         }
         if let Some(cause) = changed_meaning(old, new, &steps) {
             let entry = checklist.add(MEANING);
@@ -262,6 +271,9 @@ impl JudgedMigration {
             }
             Verdict::Violated => "refused: a rule can break; see `--default`, `--rename` and `--skip-rule`",
             Verdict::Incomplete | Verdict::Vacuous => "undecided: see `--bound`, `--skip-rule` and `--unproved`",
+            Verdict::Holds if self.finding(VALUES).is_some() => {
+                "not proved: a Rust type may refuse a stored value, and no step tests that"
+            }
             Verdict::Holds if matches!(self.finding(ROWS), Some(Finding::LeftOut { .. })) => {
                 "not proved: the step fails if the database has an illegal row"
             }

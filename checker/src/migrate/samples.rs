@@ -1,16 +1,18 @@
 //! A few values of each type, for bounds that nobody has declared.
 
 use jiff::{SignedDuration, Timestamp};
-use selvedge_spec::internal::{MadeUp, constants_in, range, rule_conditions};
+use selvedge_spec::internal::values::{nth, text};
+use selvedge_spec::internal::{constants_in, range, rule_conditions};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{Literal, System, Type, TypeKind};
 use selvedge_spec::storage::record_fields;
+use std::sync::Arc;
 
 /// Values to try, the most promising first.
 #[derive(Default)]
 pub(super) struct Samples {
     numbers: Vec<i64>,
-    texts: Vec<Value>,
+    texts: Vec<Arc<str>>,
     instants: Vec<Timestamp>,
 }
 
@@ -34,7 +36,7 @@ impl Samples {
     fn add(&mut self, value: Value) {
         match value {
             Value::Int(number) => self.numbers.extend([number, number.saturating_add(1)]),
-            Value::Text(_) => self.texts.push(value),
+            Value::Text(text) => self.texts.push(text),
             Value::Timestamp(instant) => self.instants.push(instant),
             _ => {}
         }
@@ -62,11 +64,8 @@ impl Samples {
             }
             // Two other strings follow the constants, so that values can be equal or different without being special.
             (Type::String, _) => {
-                let constants = self.texts.iter().take(count.saturating_sub(2)).cloned();
-                constants
-                    .chain(["a", "b", "c", "d"].map(Value::text).into_iter().take(count.min(4)))
-                    .map(|text| text.fitted(system, ty))
-                    .collect()
+                let constants = self.texts.iter().take(count.saturating_sub(2)).map(|it| text(system, ty, it));
+                constants.chain((0..count.min(4)).map(|index| nth(system, ty, index))).collect()
             }
             (Type::Timestamp, _) => {
                 let days = (0..4).map(|day| Timestamp::UNIX_EPOCH + SignedDuration::from_hours(24 * day));
@@ -77,7 +76,7 @@ impl Samples {
                 vec![Value::List([].into()), Value::List(self.of(system, item, 1)[..1].into())]
             }
             (Type::List(_) | Type::Set(_), _) => vec![Value::List([].into())],
-            _ => vec![Value::Json("1".into())],
+            _ => (0..count).map(|index| nth(system, ty, index)).collect(),
         };
         let mut distinct = Vec::new();
         for value in values {

@@ -21,6 +21,7 @@ mod machines;
 mod migrate;
 mod no_target;
 mod released;
+mod rust_values;
 mod shell;
 pub(crate) mod support;
 mod trace;

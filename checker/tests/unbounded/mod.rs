@@ -8,6 +8,7 @@ mod kept;
 mod laws;
 mod pairs;
 mod random;
+mod rust_types;
 mod services;
 pub(crate) mod support;
 mod systems;

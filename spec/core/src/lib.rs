@@ -14,22 +14,23 @@ mod places;
 #[cfg(feature = "interpreter")]
 mod proof_scope;
 mod sort;
+#[cfg(feature = "interpreter")]
+mod values;
 
 /// Items for the other crates of Selvedge. They may change in any release.
 #[doc(hidden)]
 pub mod internal {
     #[cfg(feature = "interpreter")]
     pub use crate::deliveries::deliveries;
-    #[cfg(feature = "interpreter")]
-    pub use crate::interpret::range::MadeUp;
     pub use crate::ir::aggregate::Aggregate;
     pub use crate::ir::binders::{Binder, PathRoots};
     pub use crate::ir::build::{all, any, compare, compute, implies, not};
     pub use crate::ir::command::{declared_paths, key_sources, with_built_key};
     pub use crate::ir::constants::{constants_in, outcome_conditions, rule_conditions};
+    pub use crate::ir::known_type::KnownType;
     pub use crate::ir::lifecycle::initial_names;
     pub use crate::ir::records::RecordComparison;
-    pub use crate::ir::rust_type::RustType;
+    pub use crate::ir::rust_type::{Entering, Legality, RustType};
     pub use crate::ir::text::{Lengths, made_up};
     pub use crate::ir::time::timestamps_of_max;
     pub use crate::ir::types::range;
@@ -42,7 +43,15 @@ pub mod internal {
     pub mod places {
         pub use crate::places::{
             EXAMPLE_INSTANT, FlatValues, MAX_PLACES, NOT_SEARCHED, PRESENT, PerPlace, PlaceId, PlaceRange, SECOND,
-            ValuePlace, ValuePlaces, ValueSort, example, is_within, number, sort_of,
+            ValuePlace, ValuePlaces, ValueSort, is_within, number, sort_of,
+        };
+    }
+
+    /// The maker of values.
+    #[cfg(feature = "interpreter")]
+    pub mod values {
+        pub use crate::values::{
+            Doubt, Supply, different, doubts, legible, nth, number_of_part, sample, simplest, text,
         };
     }
 

@@ -1,6 +1,6 @@
 //! JSON Schema of the wire format. It is as strict as the decoders, except for the points listed in `docs/reference/exports.md`.
 
-use crate::internal::RustType;
+use crate::internal::{KnownType, RustType};
 use crate::ir::{
     Command, Entity, Fact, Facts, Field, IntRange, IntSet, Known, Payload, Presence, Slot, StateId, System, Type,
     TypeDef, TypeKind, View,
@@ -294,12 +294,12 @@ fn rust_type(rust: &RustType<'_>) -> Value {
         json!({ "examples": examples })
     };
 
-    match rust.path.trim_start_matches("::") {
-        "uuid::Uuid" => schema["format"] = json!("uuid"),
-        "rust_decimal::Decimal" => schema["type"] = json!(["string", "number"]),
-        "f32" | "f64" => schema["type"] = json!("number"),
-        "u64" | "usize" => schema["type"] = json!("integer"),
-        _ => {}
+    match KnownType::of_path(rust.path) {
+        Some(KnownType::Uuid) => schema["format"] = json!("uuid"),
+        Some(KnownType::Decimal) => schema["type"] = json!(["string", "number"]),
+        Some(KnownType::F32 | KnownType::F64) => schema["type"] = json!("number"),
+        Some(KnownType::U64 | KnownType::Usize) => schema["type"] = json!("integer"),
+        None => {}
     }
     schema
 }

@@ -5,7 +5,7 @@ use super::{Parsed, Parser};
 use crate::ast::{Attributes, Context, RangeDecl, TypeDecl, TypeDeclKind, TypeRef};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
-use crate::internal::{RustType, sort};
+use crate::internal::{KnownType, RustType, sort};
 use crate::ir::{Name, SpanId};
 use crate::spelling::quoted;
 use proc_macro2::{Delimiter, TokenTree};
@@ -69,8 +69,9 @@ pub(super) fn rust_type(cursor: &mut Cursor<'_>, mut attributes: Attributes, con
 
     let mut rust = RustType { path: &path.text, examples: declared.iter().map(String::as_str).collect() };
     if declared.is_empty() {
-        rust.examples = known_examples(&path)?.to_vec();
-        if !matches!(rust.path, "f32" | "f64") {
+        let known = KnownType::of_path(rust.path).ok_or_else(|| missing_example(&path))?;
+        rust.examples = known.examples().to_vec();
+        if known.is_infallible() {
             context.extras.infallible_types.push(name.text.clone());
         }
     }
@@ -116,23 +117,13 @@ pub(super) fn rust_path(cursor: &mut Cursor<'_>) -> Parsed<Name> {
     Ok(Name { text, at })
 }
 
-/// The examples of a type whose JSON is well known. A check of the generated code decodes them.
-fn known_examples(path: &Name) -> Parsed<&'static [&'static str]> {
-    Ok(match path.text.trim_start_matches("::") {
-        "uuid::Uuid" => &["\"00000000-0000-4000-8000-0000000#####\""],
-        "rust_decimal::Decimal" => &["\"0.50\"", "\"-12\""],
-        "f32" | "f64" => &["0.5", "-12.25"],
-        "u64" | "usize" => &["1", "2"],
-        other => {
-            let message = format!("a check needs an example of `{path}`");
-            let help = match other {
-                "Uuid" => "write `uuid::Uuid`, or add its JSON after `like`",
-                "Decimal" => "write `rust_decimal::Decimal`, or add its JSON after `like`",
-                _ => "add its JSON after `like`; a typed row can `carry` a value without JSON, such as a socket",
-            };
-            return Err(Diagnostic::new(Code::Syntax, path.at, message).help(help).into());
-        }
-    })
+fn missing_example(path: &Name) -> Diagnostic {
+    let help = match path.text.trim_start_matches("::") {
+        "Uuid" => "write `uuid::Uuid`, or add its JSON after `like`",
+        "Decimal" => "write `rust_decimal::Decimal`, or add its JSON after `like`",
+        _ => "add its JSON after `like`; a typed row can `carry` a value without JSON, such as a socket",
+    };
+    Diagnostic::new(Code::Syntax, path.at, format!("a check needs an example of `{path}`")).help(help)
 }
 
 fn check_examples(rust: &RustType<'_>, at: SpanId) -> Parsed<()> {

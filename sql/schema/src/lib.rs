@@ -29,3 +29,9 @@ pub use migration::{
     DefaultValue, FieldDefault, Migration, MigrationOptions, MigrationRequest, Problem, ProblemKind, RowConversion,
     StateSplit, is_constraint, migration, plan_migration,
 };
+
+/// Items for the other crates of Selvedge. They may change in any release.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::migration::unknown_values;
+}

@@ -39,7 +39,10 @@ impl PlanRun<'_> {
         report.declaration = self.declaration.clone();
         let false_where_skipped =
             evidence.proofs.iter().flat_map(|it| Omissions::of(it).false_where_skipped.clone()).collect();
-        *Omissions::of_mut(&mut report) = Omissions { false_where_skipped, ..Omissions::default() };
+        let with_too_few_values =
+            evidence.proofs.iter().flat_map(|it| Omissions::of(it).with_too_few_values.clone()).collect();
+        *Omissions::of_mut(&mut report) =
+            Omissions { false_where_skipped, with_too_few_values, ..Omissions::default() };
 
         if evidence.chosen.is_some() {
             if self.is_whole {

@@ -1,7 +1,7 @@
 //! Random commands. Most are taken from the bound, because they lead far into a lifecycle. The others use two
 //! identities, so that they address the same rows, and values outside every bound.
 
-use selvedge_spec::internal::MadeUp;
+use selvedge_spec::internal::values;
 use selvedge_spec::interpret::{Input, Value, World};
 use selvedge_spec::ir::{CommandId, Field, System, Type, TypeKind};
 use serde_json::json;
@@ -70,7 +70,7 @@ impl Draw {
             Type::Int => Value::Int(self.pick(&[1, 2])),
             Type::Ref(entity) => self.identity(system, system.identity(*entity)),
             Type::Named(id) => match &system.type_def(*id).kind {
-                TypeKind::Newtype(base, None) => self.identity(system, base).fitted(system, ty),
+                TypeKind::Newtype(base, None) => fitted(system, ty, self.identity(system, base)),
                 _ => self.value(system, ty),
             },
             _ => self.value(system, ty),
@@ -94,7 +94,7 @@ impl Draw {
             Type::List(item) => Value::List((0..self.below(3)).map(|_| self.value(system, item)).collect()),
             Type::Ref(entity) => self.identity(system, system.identity(*entity)),
             Type::Named(id) => match &system.type_def(*id).kind {
-                TypeKind::Newtype(base, None) => self.value(system, base).fitted(system, ty),
+                TypeKind::Newtype(base, None) => fitted(system, ty, self.value(system, base)),
                 TypeKind::Newtype(_, Some(range)) => {
                     Value::Int(self.pick(&[range.low, range.high, range.low.midpoint(range.high)]))
                 }
@@ -102,10 +102,15 @@ impl Draw {
                 TypeKind::Record(fields) => {
                     Value::Record(fields.iter().map(|field| self.field(system, field)).collect())
                 }
-                TypeKind::External(_) => Value::json(&json!({"any": 1})).fitted(system, ty),
+                TypeKind::External(_) => values::sample(system, ty, 1),
             },
         }
     }
+}
+
+/// Turns a value of the base of a newtype into one of the newtype.
+fn fitted(system: &System, ty: &Type, base: Value) -> Value {
+    if let Value::Text(text) = &base { values::text(system, ty, text) } else { base }
 }
 
 #[cfg(test)]

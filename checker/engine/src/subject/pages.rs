@@ -8,7 +8,7 @@ use crate::support::fast_map::Set;
 use crate::support::sync::RwLock;
 use selvedge::Store;
 use selvedge::query::{Page, PageRequest};
-use selvedge_spec::internal::{MadeUp, RelatedTest, inserted};
+use selvedge_spec::internal::{RelatedTest, inserted, values};
 use selvedge_spec::interpret::{self, Input, Row, Scope, Value, World, wire as reference};
 use selvedge_spec::ir::{EntityId, Expr, Field, Freshness, Path, Query, Step, System, Type, TypeKind, View};
 use selvedge_spec::storage;
@@ -179,28 +179,13 @@ fn value(system: &System, ty: &Type, steps: &mut Vec<Step>, part: &dyn Fn(&[Step
     if let Some(value) = part(steps) {
         return value;
     }
-    match ty {
-        Type::Ref(entity) => value(system, system.identity(*entity), steps, part),
-        Type::Named(id) => match &system.type_def(*id).kind {
-            TypeKind::Newtype(_, Some(range)) => Value::Int(range.low),
-            TypeKind::Newtype(base, None) => value(system, base, steps, part).fitted(system, ty),
-            TypeKind::Enum(_) => Value::Variant(0),
-            TypeKind::External(_) => Value::json(&Json::Bool(false)).fitted(system, ty),
-            TypeKind::Record(fields) => {
-                let field = |(index, field): (usize, &Field)| {
-                    steps.push(Step::Field(index));
-                    let value = if field.optional { None } else { Some(value(system, &field.ty, steps, part)) };
-                    steps.pop();
-                    value
-                };
-                Value::Record(fields.iter().enumerate().map(field).collect())
-            }
-        },
-        Type::Bool => Value::Bool(false),
-        Type::Int => Value::Int(0),
-        Type::String => Value::text(""),
-        Type::Timestamp => Value::from(&selvedge_spec::ir::Literal::Timestamp("2000-01-01T00:00:00Z".to_owned())),
-        Type::Json => Value::json(&Json::Bool(false)),
-        Type::List(_) | Type::Set(_) => Value::List(Arc::new([])),
-    }
+    let Some(TypeKind::Record(fields)) = system.underlying_kind(ty) else { return values::simplest(system, ty) };
+
+    let field = |(index, field): (usize, &Field)| {
+        steps.push(Step::Field(index));
+        let value = if field.optional { None } else { Some(value(system, &field.ty, steps, part)) };
+        steps.pop();
+        value
+    };
+    Value::Record(fields.iter().enumerate().map(field).collect())
 }

@@ -5,13 +5,14 @@
 //! its range into *gaps*.
 //!
 //! The inputs must reach every arrangement that a real input reaches. An input for which they do not has to be listed
-//! in `sampled`, so that the search does not count as a proof.
+//! in `sampled`, or its class has to be marked with `has_run_out`, so that the search does not count as a proof.
 
 use super::arrangement::FlatRow;
 use super::plan::{ComputedInputs, SearchPlan};
 use super::usage::{PlaceUsage, ValueUse};
 use selvedge_spec::internal::places::{FlatValues, PRESENT, ValuePlaces, ValueSort, is_within, number};
 use selvedge_spec::internal::places::{PerPlace, PlaceId, PlaceRange};
+use selvedge_spec::internal::values::different;
 use selvedge_spec::interpret::{Value, World};
 use selvedge_spec::ir::{CommandId, EntityId, Rule};
 
@@ -43,7 +44,7 @@ impl ValueGap {
 
 /// Places between which the declaration compares or copies.
 pub(super) struct ValueClass {
-    members: Vec<PlaceId>,
+    pub(super) members: Vec<PlaceId>,
     pub(super) usage: ValueUse,
     pub(super) sort: ValueSort,
     /// The least and the greatest value of any member.
@@ -53,6 +54,8 @@ pub(super) struct ValueClass {
     /// For an equated class, enough values other than the constants. For an exact class with an input that has too
     /// many values, the samples to try.
     pub(super) pool: Vec<Value>,
+    /// True if the pool of an equated class is too small, although its type may have more values.
+    pub(super) has_run_out: bool,
     /// True if absence is only one more value that is copied.
     pub(super) ignores_presence: bool,
     /// The most places that one command has in this class.
@@ -90,7 +93,7 @@ impl ValueClass {
         }
     }
 
-    fn count_in(&self, places: PlaceRange) -> usize {
+    pub(super) fn count_in(&self, places: PlaceRange) -> usize {
         self.members.iter().filter(|place| places.contains(**place)).count()
     }
 }
@@ -139,6 +142,7 @@ impl<'a> ValueClasses<'a> {
                     range: place.range,
                     constants: Vec::new(),
                     pool: Vec::new(),
+                    has_run_out: false,
                     ignores_presence: true,
                     inputs: 0,
                 });
@@ -205,16 +209,10 @@ impl<'a> ValueClasses<'a> {
 
         match class.usage {
             ValueUse::Equated => {
-                for seed in 0..class.constants.len() + stored + class.inputs {
-                    let value = match places.example(class.members[0], seed) {
-                        // There are lists of every length, however few values their elements have.
-                        Value::List(items) => Value::List(vec![items[0].clone(); seed].into()),
-                        value => value,
-                    };
-                    if class.is_symbolic(&value) && !class.pool.contains(&value) {
-                        class.pool.push(value);
-                    }
-                }
+                let needed = stored + class.inputs;
+                let supply = different(places.system, &places.all[class.members[0]].ty, class.constants.len() + needed);
+                class.pool = supply.values.into_iter().filter(|value| class.is_symbolic(value)).collect();
+                class.has_run_out = supply.has_run_out && class.pool.len() < needed;
             }
             // The search assumes room between any two values. Where a gap is too narrow for that, it tries each integer.
             ValueUse::Ordered => {

@@ -10,7 +10,8 @@ use super::simulation::RunStep;
 use super::small_bound::DerivedBound;
 use fastrand::Rng;
 use selvedge_spec::internal::not;
-use selvedge_spec::internal::places::{example, sort_of};
+use selvedge_spec::internal::places::sort_of;
+use selvedge_spec::internal::values::nth;
 use selvedge_spec::interpret::{Input, Scope, Value, World};
 use selvedge_spec::ir::{CommandId, EntityId, Expr, Fairness, Field, RuleBody, RunBody, System, Type, TypeKind};
 use selvedge_spec::print::{Printer, duration};
@@ -201,7 +202,7 @@ impl<'a> Domains<'a> {
         let value_for = |field: &Field| {
             let of_type = used.iter().filter(|(other, _)| system.are_interchangeable(&other.ty, &field.ty));
             let best = of_type.min_by_key(|(other, _)| other.name.text != field.name.text);
-            best.map_or_else(|| example(system, &field.ty, 0, false), |(_, value)| value.clone())
+            best.map_or_else(|| nth(system, &field.ty, 0), |(_, value)| value.clone())
         };
 
         for (entity, keys) in system.entities.iter().zip(&mut self.keys) {
@@ -294,7 +295,7 @@ fn other_value(system: &System, ty: &Type, value: &Value) -> Value {
         return Value::Record(values.into());
     }
 
-    let mut examples = (0..2).map(|seed| example(system, ty, seed, false));
+    let mut examples = (0..2).map(|seed| nth(system, ty, seed));
     examples.find(|other| other != value).unwrap_or_else(|| value.clone())
 }
 

@@ -1,8 +1,8 @@
 //! Runs the planned searches, and records what each of them proves.
 //!
-//! A rule is proved if it has grounds, no obstacle and no stop. A search that tries only samples or too few rows adds
-//! grounds too, so each such shortcut must be recorded with `obstruct`. For samples, `search` below does that. For too
-//! few rows, `plan.rs` does when it makes a plan without a cutoff.
+//! A rule is proved if it has grounds, no obstacle, no stop and enough values. A search that tries only samples or too few
+//! rows adds grounds too, so each such shortcut must be recorded with `obstruct`. For samples, `search` below does that.
+//! For too few rows, `plan.rs` does when it makes a plan without a cutoff.
 
 use super::UnboundedCheck;
 use super::classes::{ValueClasses, insert_sorted};
@@ -35,6 +35,8 @@ pub(super) struct RuleEvidence {
     pub(super) grounds: Vec<String>,
     /// The reasons why these are no proof.
     pub(super) obstacles: Vec<String>,
+    /// The same if a search had too few values of a type. Unlike the others, it can leave the rule holding.
+    pub(super) too_few_values: Option<String>,
     /// The reason why not even the smallest search was complete.
     pub(super) stop: Option<String>,
     /// True if induction proved the rule, which does not show whether its premise ever holds.
@@ -66,12 +68,18 @@ struct FinishedSearch {
 
 impl RuleEvidence {
     pub(super) fn is_proof(&self) -> bool {
+        self.covers_known_values() && self.too_few_values.is_none()
+    }
+
+    /// Returns true if the grounds are a proof for the values that the maker has.
+    pub(super) fn covers_known_values(&self) -> bool {
         !self.grounds.is_empty() && self.obstacles.is_empty() && self.stop.is_none()
     }
 
     /// Describes the evidence. The step that the induction cannot exclude comes first, because the user can act on it.
     pub(super) fn describe(&self) -> String {
-        [self.failed_induction.as_slice(), &self.grounds, self.stop.as_slice(), &self.obstacles].concat().join("; ")
+        let gaps = [self.stop.as_slice(), &self.obstacles, self.too_few_values.as_slice()].concat();
+        [self.failed_induction.as_slice(), &self.grounds, &gaps].concat().join("; ")
     }
 }
 
@@ -137,6 +145,7 @@ impl UnboundedCheck<'_> {
                 &format!("the declaration computes with {sampled}, so only samples of them were tried"),
             );
         }
+        self.obstruct_for_too_few_values(plan, &classes);
 
         let is_proof = plan.has_cutoff && sampled.is_empty();
         let max_steps = self.max_steps(is_proof);
@@ -194,7 +203,7 @@ impl ValueClasses<'_> {
     }
 
     /// Returns true for the places of the entities that have rows in a search, and of the commands on them.
-    fn takes_part(&self, plan: &SearchPlan, place: PlaceId) -> bool {
+    pub(super) fn takes_part(&self, plan: &SearchPlan, place: PlaceId) -> bool {
         let owner = |owners: &[PlaceRange]| owners.iter().position(|places| places.contains(place));
         let addressed = owner(&self.places.commands).map(|command| self.places.system.commands[command].entity.0);
         owner(&self.places.entities).or(addressed).is_some_and(|entity| plan.rows[entity] > 0)

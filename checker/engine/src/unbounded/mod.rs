@@ -67,6 +67,7 @@ mod smt;
 mod summary;
 mod tenants;
 mod text_lengths;
+mod too_few_values;
 mod usage;
 mod varied_runs;
 mod verdicts;

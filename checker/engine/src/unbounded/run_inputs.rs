@@ -10,8 +10,9 @@ use super::tenants::edit_tenants;
 use super::text_lengths::TextLengths;
 use crate::random_values::DrawValues;
 use fastrand::Rng;
-use selvedge_spec::internal::places::{ValueSort, example, number, sort_of};
+use selvedge_spec::internal::places::{ValueSort, number, sort_of};
 use selvedge_spec::internal::searched_condition;
+use selvedge_spec::internal::values::nth;
 use selvedge_spec::internal::{Lengths, RustType, constants_in, outcome_conditions};
 use selvedge_spec::interpret::{Input, Row, Value, World, admits};
 use selvedge_spec::ir::{Command, CommandId, EntityId, Field, IntRange, Outcome, System, Type};
@@ -242,9 +243,9 @@ impl<'a> RandomInputs<'a> {
         let addressed = values[command.key_input].as_ref().filter(|key| world.row(command.entity, key).is_some());
         let known = addressed.map(|key| (command.entity, key));
         let known = known.or_else(|| world.all_rows().next().map(|(entity, row)| (entity, &row.key)));
-        let mut tenant = example(system, &supplied.field.ty, 0, false);
+        let mut tenant = nth(system, &supplied.field.ty, 0);
         if addressed.is_none() && self.one_in(16) {
-            tenant = example(system, &supplied.field.ty, 1, false);
+            tenant = nth(system, &supplied.field.ty, 1);
         } else if let Some((entity, key)) = known {
             edit_tenants(system, system.identity(entity), &mut key.clone(), &mut |own| tenant = own.clone());
         }
@@ -310,7 +311,7 @@ impl<'a> DrawValues<'a> for RandomInputs<'a> {
                 key
             }
             1..8 if rows > 0 => world.rows(entity).nth(self.random.usize(..rows)).expect("a row").key.clone(),
-            _ => example(system, ty, self.random.usize(..self.keys[entity.0]), false),
+            _ => nth(system, ty, self.random.usize(..self.keys[entity.0])),
         }
     }
 
@@ -328,7 +329,7 @@ impl<'a> DrawValues<'a> for RandomInputs<'a> {
             }
             Type::Int => sort.value(self.number(low, high, world).clamp(low, high)),
             _ => {
-                let word = example(system, ty, self.random.usize(..self.words * 2), false);
+                let word = nth(system, ty, self.random.usize(..self.words * 2));
                 if RustType::of(system, ty).is_some() {
                     return word;
                 }

@@ -175,6 +175,9 @@ impl UnboundedCheck<'_> {
             if rule.kind == Kind::Hazard && rule.verdict == Verdict::Holds {
                 report.findings.push(FoundHazard::of(&rule));
             }
+            if rule.verdict == Verdict::Holds && self.holds_for_too_few_values(id) {
+                Omissions::of_mut(&mut report).with_too_few_values.push(rule.name.clone());
+            }
             let scope = self.with_first_rows(id, scope);
             beyond.scopes.push((rule.name.clone(), scope));
             report.rules.push(rule);
@@ -301,7 +304,8 @@ impl UnboundedCheck<'_> {
             extent = Extent::Example;
             evidence.path_origin.unwrap_or_default().clone_into(&mut reason);
         } else if extent == Extent::Tried {
-            rule.verdict = if self.is_tested(id) { Verdict::Holds } else { Verdict::Incomplete };
+            let passes = self.is_tested(id) || rule.verdict == Verdict::Holds && self.holds_for_too_few_values(id);
+            rule.verdict = if passes { Verdict::Holds } else { Verdict::Incomplete };
         } else if evidence.is_inductive && rule.verdict == Verdict::Vacuous {
             rule.verdict = Verdict::Incomplete;
             "no step breaks the rule, but no search reached its premise, so it may be vacuous"

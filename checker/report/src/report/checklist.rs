@@ -57,8 +57,8 @@ impl Report {
     pub(super) fn gaps(&self) -> Option<String> {
         let mut gaps = Vec::from_iter(self.checklist().gaps());
 
-        let unproved = self.rules.iter().filter(|rule| self.lacks_proof(rule)).count();
-        if unproved > 0 && !self.has_no_bound() {
+        let unproved = self.rules.iter().filter(|rule| self.lacks_proof(rule) && !self.needs_proof(rule)).count();
+        if unproved > 0 {
             gaps.push(format!("{unproved} not proved"));
         }
         let warnings = self.warnings_of_skipped_steps().len();
@@ -78,6 +78,12 @@ impl Report {
             && rule.verdict != Verdict::Violated
             && self.declared(rule).is_some_and(|declared| declared.within.is_empty())
             && self.scope(&rule.name).is_some_and(|scope| matches!(scope.extent, Extent::Bound | Extent::Tried))
+    }
+
+    /// Returns true if a safety rule fails the check without a proof. A check with a bound has to establish only that
+    /// bound.
+    fn needs_proof(&self, rule: &RuleReport) -> bool {
+        self.has_no_bound() && !self.declaration.omissions.with_too_few_values.contains(&rule.name)
     }
 
     pub(super) fn is_unselected(&self, rule: &str) -> bool {
@@ -152,8 +158,7 @@ pub fn finding_of(report: &Report, rule: &RuleReport) -> Finding {
     let words = scope.map_or_else(|| format!("within the bound {}", report.bound), VerdictScope::words);
     let grounds = scope.map_or("", |scope| &scope.reason);
     let with_grounds = |text: String| if grounds.is_empty() { text } else { format!("{text}: {grounds}") };
-    // A check with a bound has to establish only that bound.
-    let falls_short = report.has_no_bound() && report.lacks_proof(rule);
+    let falls_short = report.needs_proof(rule) && report.lacks_proof(rule);
     match rule.verdict {
         Verdict::Violated => Finding::Refuted { example: reason(report, rule) },
         Verdict::Incomplete if scope.is_some() => {

@@ -1,5 +1,6 @@
 //! The report of a check, and its formats.
 
+mod bound_values;
 mod cells;
 mod checklist;
 mod coverage;

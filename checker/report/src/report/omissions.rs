@@ -12,6 +12,8 @@ pub struct Omissions {
     pub unfinished_bounds: Vec<String>,
     /// The rules over steps that an outcome which they skip would break, each with that outcome.
     pub false_where_skipped: BTreeMap<String, String>,
+    /// The safety rules that would be proved if their types had no more values than the search.
+    pub with_too_few_values: Vec<String>,
 }
 
 impl Omissions {

@@ -1,5 +1,6 @@
 //! What a bound leaves out or derives, and what other bounds reach in its place.
 
+use crate::report::bound_values::assumed_values;
 use crate::report::coverage::coverage_within;
 use crate::report::permanent_rows::PermanentRows;
 use crate::report::{CellReport, Report, RuleReport};
@@ -44,6 +45,9 @@ impl Report {
         }
         if let Some(bound) = self.declared_bound().filter(|bound| !bound.derived.is_empty()) {
             assumptions.push(format!("the bound has the derived entries `{}`", bound.derived.join(" ")));
+        }
+        if let Some(bound) = self.declared_bound() {
+            assumptions.extend(assumed_values(&self.declaration.system, bound));
         }
         assumptions
     }

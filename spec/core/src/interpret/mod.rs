@@ -18,7 +18,7 @@ mod first_worlds;
 mod fold;
 mod lists;
 mod messages;
-pub(crate) mod range;
+mod range;
 mod related_changes;
 mod step;
 mod time;

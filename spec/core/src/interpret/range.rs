@@ -1,7 +1,7 @@
 //! Range checks for newtypes of `Int` and `String`.
 
 use super::{EvalError, Input, Value};
-use crate::internal::{Lengths, RustType};
+use crate::internal::Lengths;
 use crate::ir::{Command, Field, System, Type, TypeKind};
 
 /// Checks that all inputs are within the ranges of their types.
@@ -37,26 +37,5 @@ pub fn admits(system: &System, ty: &Type, value: &Value) -> bool {
             _ => true,
         },
         _ => true,
-    }
-}
-
-/// A value that a tool has made up.
-pub trait MadeUp: Sized {
-    /// Gives a text a length that its type allows, and a value of a Rust type the form of its examples. Any other value
-    /// stays as it is.
-    #[must_use]
-    fn fitted(self, system: &System, ty: &Type) -> Self;
-}
-
-impl MadeUp for Value {
-    fn fitted(self, system: &System, ty: &Type) -> Self {
-        match (system.text_length(ty), &self) {
-            (Some(length), Self::Text(text)) => Self::text(&length.fitted(text)),
-            (_, Self::Text(text)) if let Some(rust) = RustType::of(system, ty) => Self::text(&rust.fitted_text(text)),
-            (_, Self::Json(json)) if let Some(rust) = RustType::of(system, ty) => {
-                Self::Json(rust.fitted_json(json).into())
-            }
-            _ => self,
-        }
     }
 }

@@ -13,6 +13,7 @@ pub(crate) mod constants;
 mod edit_paths;
 mod expr;
 mod int_set;
+pub(crate) mod known_type;
 pub(crate) mod lifecycle;
 mod list;
 mod literal;

@@ -1,17 +1,22 @@
 //! Rust types in a declaration: `type OrderId = uuid::Uuid;`.
 //!
-//! Such a type is a newtype of `String` if it can be compared, and an external type otherwise. Its documentation ends
-//! with a sentence that names the Rust type and its examples. [`TypeDef`] cannot gain a field, so tools read both from
-//! that sentence. Their made-up values are then ones that the generated code accepts.
+//! Such a type is a newtype of `String` if it can be compared, and an external type otherwise. Only the type itself
+//! knows all its values. Tools know its examples, and everything about a [`KnownType`].
 
+use super::known_type::KnownType;
 use super::text::number_of;
 use super::{System, Type, TypeDef};
 use std::fmt;
+use std::ops::RangeInclusive;
 
 const BEFORE_PATH: &str = "The Rust type `";
 const BEFORE_EXAMPLES: &str = "`, with values like `";
 const BETWEEN_EXAMPLES: &str = "` or `";
 const END: &str = "`.";
+
+/// The numbers that [`RustType::fitted_text`] puts in place of [`RustType::DIGITS`]. None has a leading zero, which some
+/// types would drop.
+const MADE_UP_DIGITS: RangeInclusive<u32> = 19_904..=40_895;
 
 /// A type of the user's program. `Display` writes the sentence for its documentation.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -22,8 +27,28 @@ pub struct RustType<'a> {
     pub examples: Vec<&'a str>,
 }
 
+/// What a default, a conversion or a bound puts into a Rust type.
+#[derive(Clone, Copy, Debug)]
+pub enum Entering<'a> {
+    /// One value, as canonical JSON.
+    Json(&'a str),
+    /// Any value of a Rust type, or of a type of the language if there is none.
+    AnyOf(Option<&'a RustType<'a>>),
+}
+
+/// The answer to whether a Rust type accepts something. The worse answer is the greater.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Legality {
+    /// It does.
+    Legal,
+    /// Only the type can tell. No proof may rest on this.
+    Unknown,
+    /// It does not.
+    Illegal,
+}
+
 impl<'a> RustType<'a> {
-    /// The part of an example that stands for any five digits.
+    /// The part of an example in whose place tools put five digits.
     pub const DIGITS: &'static str = "#####";
 
     /// Returns the Rust type that a declared type stands for.
@@ -54,20 +79,84 @@ impl<'a> RustType<'a> {
     #[must_use]
     pub fn fitted_text(&self, text: &str) -> String {
         let Some((before, after)) = self.around_digits() else { return text.to_owned() };
-
-        let digits = text.strip_prefix(before).and_then(|rest| rest.strip_suffix(after)).unwrap_or_default();
-        if digits.len() == Self::DIGITS.len() && digits.bytes().all(|digit| digit.is_ascii_digit()) {
+        if self.digits_in(text).is_some() {
             return text.to_owned();
         }
-        // "a" becomes 20001, and no number has a leading zero, which some types would drop.
-        format!("{before}{}{after}", 20_001 + number_of(text) - number_of("a"))
+        format!("{before}{}{after}", MADE_UP_DIGITS.start() + number_of(text))
     }
 
-    /// Turns a made-up JSON value into one of the examples.
+    /// Returns a value as JSON: the examples first, and then other values of a known type. Once these have run out, the
+    /// examples repeat.
     #[must_use]
-    pub fn fitted_json(&self, json: &str) -> &'a str {
-        let known = self.examples.iter().position(|example| *example == json);
-        self.examples[known.unwrap_or(number_of(json) as usize % self.examples.len())]
+    pub fn nth_json(&self, index: usize) -> String {
+        if self.is_comparable() {
+            return format!("\"{}\"", self.fitted_text(&index.to_string()));
+        }
+        self.beyond_examples(index).unwrap_or_else(|| self.examples[index % self.examples.len()].to_owned())
+    }
+
+    /// Returns the value of a known type that the fewest other types accept, as JSON.
+    #[must_use]
+    pub fn extreme_json(&self) -> Option<&'static str> {
+        self.known()?.extreme()
+    }
+
+    /// Decides whether the generated code can read what enters the type.
+    #[must_use]
+    pub fn legality(&self, entering: Entering<'_>) -> Legality {
+        match entering {
+            Entering::AnyOf(Some(other)) if other.path == self.path => Legality::Legal,
+            // Some of these values may be illegal, but a database need not have them.
+            Entering::AnyOf(_) => Legality::Unknown,
+            // The wrapper refuses it, whatever the type says.
+            Entering::Json("null") => Legality::Illegal,
+            Entering::Json(json) if let Some(known) = self.known() => known.legality(json),
+            // The author vouches for the examples, and each check of the generated code decodes them.
+            Entering::Json(json) if self.is_example(json) => Legality::Legal,
+            Entering::Json(_) => Legality::Unknown,
+        }
+    }
+
+    /// Returns the type that the path names, unless an example shows that it means another.
+    fn known(&self) -> Option<KnownType> {
+        let known = KnownType::of_path(self.path)?;
+        let agrees = if self.is_comparable() {
+            known.legality(&self.nth_json(0)) == Legality::Legal
+        } else {
+            self.examples.iter().all(|example| known.writes_like(example))
+        };
+        agrees.then_some(known)
+    }
+
+    fn beyond_examples(&self, index: usize) -> Option<String> {
+        if index < self.examples.len() {
+            return None;
+        }
+
+        // A value that is an example gives way to the one that this example has displaced, so all stay different.
+        let known = self.known()?;
+        let mut json = known.nth(index)?;
+        while let Some(displaced) = self.examples.iter().position(|example| *example == json) {
+            json = known.nth(displaced)?;
+        }
+        Some(json)
+    }
+
+    fn is_example(&self, json: &str) -> bool {
+        if !self.is_comparable() {
+            return self.examples.contains(&json);
+        }
+        // Other digits may be illegal, as 99999 is in the place of a port.
+        let digits = unquoted(json).and_then(|text| self.digits_in(text));
+        digits.is_some_and(|digits| MADE_UP_DIGITS.contains(&digits))
+    }
+
+    /// Returns the number that a text has in place of [`Self::DIGITS`].
+    fn digits_in(&self, text: &str) -> Option<u32> {
+        let (before, after) = self.around_digits()?;
+        let digits = text.strip_prefix(before)?.strip_suffix(after)?;
+        let is_number = digits.len() == Self::DIGITS.len() && digits.bytes().all(|digit| digit.is_ascii_digit());
+        if is_number { digits.parse().ok() } else { None }
     }
 
     fn around_digits(&self) -> Option<(&'a str, &'a str)> {
@@ -75,8 +164,13 @@ impl<'a> RustType<'a> {
         if example.contains('\\') {
             return None;
         }
-        example.strip_prefix('"')?.strip_suffix('"')?.rsplit_once(Self::DIGITS)
+        unquoted(example)?.rsplit_once(Self::DIGITS)
     }
+}
+
+/// Returns what a JSON string has between its quotes.
+pub(super) fn unquoted(json: &str) -> Option<&str> {
+    json.strip_prefix('"')?.strip_suffix('"')
 }
 
 impl fmt::Display for RustType<'_> {

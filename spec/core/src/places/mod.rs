@@ -6,7 +6,7 @@ mod id;
 
 pub use id::{PerPlace, PlaceId, PlaceRange};
 
-use crate::internal::{MadeUp, PathRoots};
+use crate::internal::PathRoots;
 use crate::interpret::{Row, Value};
 use crate::ir::{CommandId, EntityId, Field, FieldId, Path, Slot, StateId, Step, System, Type, TypeKind};
 use jiff::Timestamp;
@@ -218,23 +218,7 @@ impl<'a> ValuePlaces<'a> {
 
     /// Returns a simple value for a place. Different seeds give different values while the type has enough of them.
     pub fn example(&self, place: PlaceId, seed: usize) -> Value {
-        example(self.system, &self.all[place].ty, seed, false)
-    }
-}
-
-pub fn example(system: &System, ty: &Type, seed: usize, is_in_list: bool) -> Value {
-    let (sort, (low, high)) = sort_of(system, ty);
-    match (system.underlying_type(ty), system.underlying_kind(ty)) {
-        (_, Some(TypeKind::Record(fields))) => {
-            Value::Record(fields.iter().map(|field| Some(example(system, &field.ty, seed, is_in_list))).collect())
-        }
-        (Type::List(_) | Type::Set(_), _) if is_in_list => Value::List(Vec::new().into()),
-        (Type::List(item) | Type::Set(item), _) => Value::List(vec![example(system, item, seed, true)].into()),
-        (Type::String, _) if seed < 26 => Value::text(&"abcdefghijklmnopqrstuvwxyz"[seed..=seed]).fitted(system, ty),
-        (Type::String, _) => Value::text(&format!("a{seed}")).fitted(system, ty),
-        (Type::Timestamp, _) => sort.value(EXAMPLE_INSTANT + seed as i128 * SECOND),
-        _ if sort == ValueSort::Unordered => Value::Json(seed.to_string().into()).fitted(system, ty),
-        _ => sort.value(low + (1.clamp(low, high) - low + seed as i128) % (high - low + 1)),
+        crate::values::nth(self.system, &self.all[place].ty, seed)
     }
 }
 

@@ -75,7 +75,9 @@ impl<'a> BoundResolver<'a> {
         let values = match (base, system.underlying_kind(ty)) {
             (Type::Int | Type::Timestamp, _) => self.derive_numbers(ty, field),
             (Type::String, _) => self.derive_texts(ty, field),
-            _ if let Some(rust) = RustType::of(system, ty) => vec![Literal::Json(rust.examples[0].to_owned())],
+            _ if let Some(rust) = RustType::of(system, ty) => {
+                distinct((0..self.fewest_values(field)).map(|index| Literal::Json(rust.nth_json(index))))
+            }
             (Type::Json, _) | (_, Some(TypeKind::External(_))) => {
                 (1..=self.fewest_values(field)).map(|number| Literal::Json(number.to_string())).collect()
             }

@@ -10,6 +10,7 @@ mod premises;
 mod privileges;
 mod proof;
 mod rows;
+mod rust_values;
 mod steps;
 mod storage;
 mod tenants;
@@ -17,6 +18,7 @@ mod values;
 
 pub use premises::Premise;
 pub use rows::{DefaultValue, FieldDefault, RowConversion, StateSplit};
+pub use rust_values::unknown_values;
 
 use crate::ddl::version;
 use crate::dialect::Dialect;
@@ -127,7 +129,7 @@ pub struct Problem {
 pub enum ProblemKind {
     /// The old schema allows a row that the new constraints refuse. The first script fails if one exists.
     IllegalRow,
-    /// The solver could neither exclude such a row nor find one.
+    /// The solver could neither exclude such a row nor find one, or a Rust type may refuse a value.
     Undecided,
     /// The steps would lose data, or cannot convert it.
     Data,
@@ -240,7 +242,9 @@ pub fn plan_migration(
         problems.extend(mapping.kept.iter().flat_map(|table| backfill::lost_writes(&mapping, table)));
     }
 
-    let conversions = mapping.kept.iter().map(|table| table.conversion(proved.contains(&table.new.id))).collect();
+    let conversions: Vec<_> = mapping.kept.iter().map(|it| it.conversion(proved.contains(&it.new.id))).collect();
+    problems.extend(unknown_values([old, new], &conversions, options.offline));
+
     let held_back = mapping.kept.iter().filter(|table| table.holds_back).flat_map(proof::unreadable_rows).collect();
     let advice = mapping.kept.iter().flat_map(|table| proof::advice(table, &problems)).collect();
     Ok(Migration {

@@ -1,6 +1,7 @@
 //! Reads the right side of `--default` and `--rename`: `VALUE` or `VALUE if CONDITION`.
 
 use super::rows::DefaultValue;
+use super::rust_values::refuse_illegal;
 use super::values::misfit;
 use crate::dialect::Dialect;
 use crate::table::Table;
@@ -151,6 +152,7 @@ impl OptionReader<'_> {
             // A string needs no quotes.
             decode(&text.into())?
         };
+        refuse_illegal(system, &field.ty, &value)?;
         storable(self.dialect, stored_type(system, &field.ty), &encode_value(system, &field.ty, &value))?;
         Ok(DefaultValue::Constant(value))
     }

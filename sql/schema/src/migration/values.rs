@@ -1,9 +1,12 @@
 //! Example values and rows, and the comparison of two types.
 
+use super::rust_values::doubtful_reader;
 use crate::condition::Place;
 use crate::solver::Model;
 use crate::table::{Table, variants};
-use selvedge_spec::internal::{Lengths, RustType, range};
+use selvedge_spec::internal::values::legible;
+use selvedge_spec::internal::{Lengths, range};
+use selvedge_spec::interpret::wire::encode_value;
 use selvedge_spec::ir::{Field, IntRange, System, Type, TypeKind};
 use selvedge_spec::storage::record_fields;
 use serde_json::{Value, json};
@@ -31,20 +34,7 @@ fn member(table: &Table<'_>, place: &Place, field: &Field, model: &Model) -> Opt
 
 /// A value of a type.
 pub(super) fn simple(system: &System, ty: &Type) -> Value {
-    match (system.underlying_type(ty), system.underlying_kind(ty)) {
-        (Type::Bool, _) => false.into(),
-        (Type::Int, _) => 1.clamp(range(system, ty).low, range(system, ty).high).into(),
-        (Type::String, _) if let Some(rust) = RustType::of(system, ty) => rust.fitted_text("a").into(),
-        _ if let Some(rust) = RustType::of(system, ty) => rust.examples[0].parse().unwrap_or_default(),
-        (Type::String, _) => lengths(system, ty).fitted("a b").into(),
-        (Type::Timestamp, _) => "1970-01-01T00:00:00Z".into(),
-        (Type::List(_) | Type::Set(_), _) => json!([]),
-        (_, Some(TypeKind::Enum(_))) => variants(system, ty).into_iter().next().into(),
-        (_, Some(TypeKind::Record(fields))) => {
-            fields.iter().filter(|it| !it.optional).map(|it| (it.wire.clone(), simple(system, &it.ty))).collect()
-        }
-        _ => Value::Null,
-    }
+    encode_value(system, ty, &legible(system, ty))
 }
 
 fn lengths(system: &System, ty: &Type) -> IntRange {
@@ -70,8 +60,7 @@ struct Misfits<'a> {
 impl<'a> Misfits<'a> {
     fn of_type(&mut self, old: &'a Type, new: &'a Type) -> Option<Value> {
         let [from, to] = self.systems;
-        // Only a Rust type knows its values, so it may refuse any value of another type.
-        if RustType::of(to, new).is_some_and(|new| RustType::of(from, old).is_none_or(|old| old.path != new.path)) {
+        if doubtful_reader((from, old), (to, new)).is_some() {
             return Some(simple(from, old));
         }
 

@@ -39,6 +39,8 @@ impl UnboundedCheck<'_> {
         if is_single
             && starts_empty
             && let Some(entity) = plan.rows.iter().position(|rows| *rows == 1)
+            // Otherwise the invariant would lack the rows in which these fields differ.
+            && classes.all.iter().all(|class| !class.has_run_out || class.count_in(self.places.entities[entity]) < 2)
         {
             define_invariant(&mut script, EntityId(entity), classes, reached);
             self.ask_questions(&mut script, EntityId(entity), &rules, plan.builtin);

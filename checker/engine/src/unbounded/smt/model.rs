@@ -8,7 +8,8 @@ use selvedge_smt::encoding::formula::Moment;
 use selvedge_smt::encoding::lists::ListTerm;
 use selvedge_smt::encoding::script::{RowFunction, SmtScript};
 use selvedge_spec::internal::RustType;
-use selvedge_spec::internal::places::{FlatValues, PRESENT, PlaceId, PlaceRange, ValueSort, example, sort_of};
+use selvedge_spec::internal::places::{FlatValues, PRESENT, PlaceId, PlaceRange, ValueSort, sort_of};
+use selvedge_spec::internal::values::nth;
 use selvedge_spec::interpret::{Input, Value, World, admits};
 use selvedge_spec::ir::{CommandId, EntityId, StateId, System, Type};
 
@@ -161,7 +162,7 @@ impl<'m, 's, 'p> SolverModel<'m, 's, 'p> {
             self.others.push(number);
         }
         let index = self.others.iter().position(|other| *other == number)?;
-        let examples = (0..=index + strings.len()).map(|seed| example(system, ty, seed, false));
+        let examples = (0..=index + strings.len()).map(|seed| nth(system, ty, seed));
         examples.filter(|value| !strings.contains(value)).nth(index)
     }
 }

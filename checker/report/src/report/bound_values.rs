@@ -1,0 +1,46 @@
+//! The constants of a bound that a Rust type may refuse. A search uses them, so its verdicts rest on them.
+
+use selvedge_spec::internal::Legality;
+use selvedge_spec::internal::values::{Doubt, doubts};
+use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::{Bound, Literal, System, Type};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// Says for each Rust type which values of a bound it is not known to accept.
+pub(super) fn assumed_values(system: &System, bound: &Bound) -> Vec<String> {
+    let mut by_type: BTreeMap<_, BTreeSet<String>> = BTreeMap::new();
+    for (ty, constant) in constants(system, bound) {
+        for Doubt { legality, path, json } in doubts(system, ty, &Value::from(constant)) {
+            by_type.entry((path, legality)).or_default().insert(json);
+        }
+    }
+
+    let mut assumptions = Vec::new();
+    for ((path, legality), values) in by_type {
+        let remark = if legality == Legality::Illegal { ", which it does not" } else { "" };
+        assumptions.push(format!("`{path}` accepts {}{remark}", Vec::from_iter(values).join(", ")));
+    }
+    assumptions
+}
+
+/// Lists the keys, the inputs and the values of first rows. Those of hidden rows and commands are copies of these.
+fn constants<'a>(system: &'a System, bound: &'a Bound) -> Vec<(&'a Type, &'a Literal)> {
+    let declared = system.as_declared();
+    let mut found = Vec::new();
+    for (entity, keys) in declared.entities.iter().zip(&bound.keys) {
+        found.extend(keys.iter().map(|key| (&entity.key.ty, key)));
+    }
+    for (command, inputs) in declared.commands.iter().zip(&bound.inputs) {
+        for (input, values) in command.inputs.iter().zip(inputs) {
+            found.extend(values.iter().flatten().map(|value| (&input.ty, value)));
+        }
+    }
+    for row in bound.start.iter().flat_map(|start| &start.rows) {
+        let entity = system.entity(row.entity);
+        found.push((&entity.key.ty, &row.key));
+        for (field, values) in entity.fields.iter().zip(&row.fields) {
+            found.extend(values.iter().flatten().map(|value| (&field.ty, value)));
+        }
+    }
+    found
+}
