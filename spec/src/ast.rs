@@ -140,6 +140,15 @@ pub(crate) struct TypeDecl {
     pub(crate) attributes: Attributes,
     pub(crate) name: Name,
     pub(crate) kind: TypeDeclKind,
+    /// The Rust type, if the parser has translated one to `kind`.
+    pub(crate) rust: Option<RustTypeDecl>,
+}
+
+/// `path like example, example`, with the examples of a known type if the text has none.
+#[derive(Debug)]
+pub(crate) struct RustTypeDecl {
+    pub(crate) path: String,
+    pub(crate) examples: Vec<String>,
 }
 
 #[derive(Debug)]

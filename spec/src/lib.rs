@@ -77,7 +77,6 @@ pub use selvedge_core::ir;
 /// Items for the other crates of Selvedge. They may change in any release.
 #[doc(hidden)]
 pub mod internal {
-    pub use crate::analysis::forbids_outcome;
     pub use crate::extras::{Extras, ShortForm};
     #[cfg(feature = "checks")]
     pub use crate::search_condition::parse_lemma;

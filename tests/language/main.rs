@@ -14,6 +14,7 @@ mod language;
 mod loom_agent_rules;
 mod many_guards;
 mod mistakes;
+mod origins;
 mod print;
 mod reads;
 mod robust;

@@ -6,6 +6,7 @@ use super::logic::{differ, not};
 use super::proof::{ProofResult, Question};
 use super::translate::{Gap, Translator};
 use super::{Comparison, Paired, Versions};
+use selvedge_spec::internal::RuleOrigin;
 use selvedge_spec::ir::{
     CommandId, EntityId, Expr, Fairness, NestedPremise, OutcomeId, Rule, RuleBody, RuleKind, RunBody, StepBody, System,
 };
@@ -15,9 +16,10 @@ use std::collections::BTreeSet;
 pub(super) fn compare<'a>(comparison: &mut Comparison<'a>, rule: &Paired<'a, Rule>, notes: &mut Notes) {
     let versions @ Versions { old, new } = comparison.versions;
     let Rule { name, kind, body, within: _, docs: _ } = rule.item();
-    // The end of a bound is no promise, and an impossible outcome is compared with its command.
-    if rule.item().end_of_runs().is_some() || selvedge_spec::internal::forbids_outcome(rule.item()) {
-        return;
+    match RuleOrigin::of(rule.item()) {
+        RuleOrigin::Declared => {}
+        // The end of a bound is no promise, and an impossible outcome is compared with its command.
+        RuleOrigin::Until(_) | RuleOrigin::Impossible => return,
     }
 
     let noun = if *kind == RuleKind::Hazard { "hazard" } else { "rule" };

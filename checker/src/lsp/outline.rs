@@ -3,6 +3,7 @@
 use super::document::Document;
 use super::protocol::{DocumentSymbol, Range, SymbolKind};
 use selvedge_spec::Analysis;
+use selvedge_spec::internal::RuleOrigin;
 use selvedge_spec::ir::{Name, TypeKind};
 
 /// The items of all declarations, in the order of the text.
@@ -56,8 +57,15 @@ impl Outline<'_> {
         system.errors.iter().for_each(|it| add(&it.name, "error", SymbolKind::STRUCT, Vec::new()));
         system.views.iter().for_each(|it| add(&it.name, "view", SymbolKind::INTERFACE, Vec::new()));
         system.bounds.iter().for_each(|it| add(&it.name, "bound", SymbolKind::OBJECT, Vec::new()));
-        let rules = system.rules.iter().filter(|it| !selvedge_spec::internal::forbids_outcome(it));
-        rules.for_each(|it| add(&it.name, it.kind.keyword(), SymbolKind::BOOLEAN, Vec::new()));
+        for rule in &system.rules {
+            match RuleOrigin::of(rule) {
+                RuleOrigin::Declared | RuleOrigin::Until(_) => {
+                    add(&rule.name, rule.kind.keyword(), SymbolKind::BOOLEAN, Vec::new());
+                }
+                // Its outcome is listed with the command.
+                RuleOrigin::Impossible => {}
+            }
+        }
         items
     }
 

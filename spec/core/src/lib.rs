@@ -29,6 +29,10 @@ pub mod internal {
     pub use crate::ir::constants::{constants_in, outcome_conditions, rule_conditions};
     pub use crate::ir::known_type::KnownType;
     pub use crate::ir::lifecycle::initial_names;
+    pub use crate::ir::origin::{
+        RuleOrigin, StepOrigin, TypeOrigin, certain_existence, every_step_condition, forbids_outcome, impossible_rule,
+        until_name,
+    };
     pub use crate::ir::records::RecordComparison;
     pub use crate::ir::rust_type::{Entering, Legality, RustType};
     pub use crate::ir::text::{Lengths, made_up};

@@ -45,7 +45,6 @@ pub(crate) use lemma::resolve_lemma;
 pub(crate) use overflow::{longest_list, stored_numbers};
 #[cfg(feature = "tools")]
 pub(crate) use ranges::Range;
-pub use rules::forbids_outcome;
 
 use crate::ast::{ActorDecl, Context};
 use crate::diagnostics::Sink;

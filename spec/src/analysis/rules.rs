@@ -7,9 +7,10 @@ use super::scope::GlobalScope;
 use crate::ast::{Context, RuleBodyDecl, RuleDecl, StepDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
+use crate::internal::{RuleOrigin, certain_existence, every_step_condition, impossible_rule};
 use crate::ir::{
-    BUILTIN_RULES, Command, CommandId, Effect, EntityId, Expr, Literal, Name, Outcome, OutcomeId, Root, Rule, RuleBody,
-    RuleKind, StepBody, System, TIMER_RULES,
+    BUILTIN_RULES, Command, CommandId, EntityId, Expr, Name, OutcomeId, Rule, RuleBody, RuleKind, StepBody, System,
+    TIMER_RULES,
 };
 
 /// The rules that could be resolved.
@@ -23,8 +24,11 @@ pub(super) fn rules(context: &Context, scope: &GlobalScope<'_>, system: &System,
     }
 
     let mut rules: Vec<Rule> = context.rules.iter().filter_map(|decl| rule(decl, scope, system, members)).collect();
-    for end in rules.iter().filter(|rule| rule.end_of_runs().is_some()) {
-        check_end_of_runs(end, &rules, scope);
+    for rule in &rules {
+        match RuleOrigin::of(rule) {
+            RuleOrigin::Until(condition) => check_end_of_runs(rule, condition, &rules, scope),
+            RuleOrigin::Declared | RuleOrigin::Impossible => {}
+        }
     }
 
     // With errors, commands and outcomes may be missing from the system.
@@ -32,31 +36,16 @@ pub(super) fn rules(context: &Context, scope: &GlobalScope<'_>, system: &System,
         for (index, (decl, command)) in context.commands.iter().zip(&system.commands).enumerate() {
             let outcomes = command.outcome_ids().skip(usize::from(command.due.is_some())).zip(&decl.outcomes);
             let impossible = outcomes.filter(|(_, outcome)| outcome.is_impossible);
-            rules.extend(impossible.map(|(outcome, _)| never_answers(system, CommandId(index), outcome)));
+            rules.extend(impossible.map(|(outcome, _)| impossible_rule(system, CommandId(index), outcome)));
         }
     }
     rules
 }
 
-/// Creates `never Command.outcome: every step of Entity by Command.outcome: true`.
-fn never_answers(system: &System, id: CommandId, outcome: OutcomeId) -> Rule {
-    let command = system.command(id);
-    let Outcome { name, docs, .. } = command.outcome(outcome);
-    let condition = Expr::All(vec![certain_existence(None), Expr::Literal(Literal::Bool(true))]);
-
-    Rule {
-        name: Name { text: format!("{}.{name}", command.name), at: name.at },
-        docs: if docs.is_empty() { "The outcome is declared as impossible.".to_owned() } else { docs.clone() },
-        kind: RuleKind::Never,
-        within: Vec::new(),
-        body: RuleBody::Step(StepBody { entity: command.entity, command: Some(id), outcome: Some(outcome), condition }),
-    }
-}
-
 /// Refuses an `until` that would cut off the runs of a liveness rule, or that passing time can make false again.
-fn check_end_of_runs(end: &Rule, rules: &[Rule], scope: &GlobalScope<'_>) {
+fn check_end_of_runs(end: &Rule, condition: &Expr, rules: &[Rule], scope: &GlobalScope<'_>) {
     let report = |message: String, help| scope.report(Diagnostic::new(Code::BadBound, end.name.at, message).help(help));
-    if end.end_of_runs().is_some_and(Expr::uses_time) {
+    if condition.uses_time() {
         report("`until` cannot read the time".to_owned(), "name a row or a counter that the timer changes");
     }
 
@@ -121,26 +110,7 @@ fn step_body(decl: &StepDecl, kind: RuleKind, local: &LocalScope<'_>) -> Option<
         scope.report(problem.help("remove `every`: a step without a row has no basis"));
     }
 
-    // `given` is true in each selected step. It only marks the rule as one that covers absent rows.
-    let condition = if kind == RuleKind::Always {
-        Expr::Implies(given.into(), claim.into())
-    } else {
-        Expr::All(vec![given, claim])
-    };
-    Some(StepBody { entity, command, outcome, condition })
-}
-
-/// States on which sides the row exists in all steps of some outcomes, as their effects show. `None` is any outcome.
-fn certain_existence(outcomes: Option<&[Outcome]>) -> Expr {
-    let side = |root: Root, needs_row: fn(&Effect) -> bool| {
-        let has_row = |it: &Outcome| matches!(it.effect, Effect::Move(_) | Effect::Update) || needs_row(&it.effect);
-        if outcomes.is_some_and(|outcomes| outcomes.iter().all(has_row)) {
-            Expr::Exists(root, true)
-        } else {
-            Expr::Any(vec![Expr::Exists(root.clone(), true), Expr::Exists(root, false)])
-        }
-    };
-    Expr::All(vec![side(Root::Before, |effect| matches!(effect, Effect::Delete)), side(Root::After, Effect::creates)])
+    Some(StepBody { entity, command, outcome, condition: every_step_condition(kind, given, claim) })
 }
 
 fn find_command(name: &Name, entity: EntityId, scope: &GlobalScope<'_>, system: &System) -> Option<CommandId> {
@@ -173,11 +143,4 @@ fn within(decl: &RuleDecl, scope: &GlobalScope<'_>, system: &System) -> Vec<usiz
         found.inspect(|index| scope.add_reference(name, system.bounds[*index].name.at))
     };
     decl.within.iter().filter_map(position).collect()
-}
-
-/// Returns true for the rule against an `impossible` outcome. It holds if it applies to no step, so it is never vacuous.
-#[must_use]
-pub fn forbids_outcome(rule: &Rule) -> bool {
-    // No declared name has a dot.
-    matches!(rule.body, RuleBody::Step(_)) && rule.name.text.contains('.')
 }

@@ -6,6 +6,7 @@ use crate::ast::{Context, FieldDecl, PayloadDecl, RangeDecl, TypeDecl, TypeDeclK
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
 use crate::foreign_words;
+use crate::internal::{RustType, TypeOrigin};
 use crate::ir::{EntityId, Field, IntRange, Name, Payload, System, Type, TypeDef, TypeKind};
 use crate::parse::MAX_NESTING;
 use selvedge_instant::millis::LONGEST;
@@ -23,7 +24,7 @@ pub(super) fn types(context: &Context, scope: &GlobalScope<'_>, styles: &WireSty
         .iter()
         .map(|decl| TypeDef {
             name: decl.name.clone(),
-            docs: decl.attributes.docs.clone(),
+            docs: origin(decl).docs(&decl.attributes.docs),
             kind: kind(&decl.name, &decl.kind, scope, styles),
             is_duration: matches!(&decl.kind, TypeDeclKind::Newtype(base, _) if is_duration(base, scope)),
             length: text_length(decl, scope),
@@ -45,6 +46,11 @@ pub(super) fn types(context: &Context, scope: &GlobalScope<'_>, styles: &WireSty
 
     finite(&defs, scope);
     defs
+}
+
+fn origin(decl: &TypeDecl) -> TypeOrigin<'_> {
+    let Some(rust) = &decl.rust else { return TypeOrigin::Declared };
+    TypeOrigin::Rust(RustType { path: &rust.path, examples: rust.examples.iter().map(String::as_str).collect() })
 }
 
 /// The enum of an entity's states.

@@ -7,6 +7,7 @@ use crate::ast::{
     Attributes, BoundDecl, BoundEntry, ConstantDecl, DomainDecl, FirstRowDecl, Operand, RuleBodyDecl, RuleDecl,
     StartDecl,
 };
+use crate::internal::until_name;
 use crate::ir::{Name, RuleKind, SpanId};
 use proc_macro2::{Delimiter, TokenTree};
 
@@ -45,7 +46,7 @@ pub(super) fn bound(cursor: &mut Cursor<'_>, attributes: Attributes, rules: &mut
 
 /// `until condition`. It becomes a `reach` rule, so that a check also shows that some run gets there.
 fn until(cursor: &mut Cursor<'_>, bound: &Name) -> Parsed<RuleDecl> {
-    let name = Name { text: format!("{bound}.until"), at: cursor.word("until")? };
+    let name = Name { text: until_name(bound), at: cursor.word("until")? };
     let body = RuleBodyDecl::World(condition::condition(cursor)?);
     let attributes =
         Attributes { docs: "Some run has to reach the `until` of the bound.".to_owned(), ..Attributes::default() };

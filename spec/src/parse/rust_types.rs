@@ -2,7 +2,7 @@
 
 use super::cursor::Cursor;
 use super::{Parsed, Parser};
-use crate::ast::{Attributes, Context, RangeDecl, TypeDecl, TypeDeclKind, TypeRef};
+use crate::ast::{Attributes, Context, RangeDecl, RustTypeDecl, TypeDecl, TypeDeclKind, TypeRef};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
 use crate::internal::{KnownType, RustType, sort};
@@ -44,7 +44,7 @@ impl Parser<'_> {
             let range = range.map(|(low, high)| RangeDecl { at: name.at, low, high, is_duration: false });
             let kind = TypeDeclKind::Newtype(named_type("Int", name.at), range);
             context.extras.rust_integers.push(name.text.clone());
-            context.types.push(TypeDecl { attributes: Attributes::default(), name, kind });
+            context.types.push(TypeDecl { attributes: Attributes::default(), name, kind, rust: None });
         }
     }
 }
@@ -55,7 +55,7 @@ pub(super) fn named_type(name: &str, at: SpanId) -> TypeRef {
 }
 
 /// `type Name = path::Type;` or `type Name = path::Type like "example", "example";`
-pub(super) fn rust_type(cursor: &mut Cursor<'_>, mut attributes: Attributes, context: &mut Context) -> Parsed<()> {
+pub(super) fn rust_type(cursor: &mut Cursor<'_>, attributes: Attributes, context: &mut Context) -> Parsed<()> {
     let name = cursor.name("a type")?;
     cursor.punct("=")?;
     let path = rust_path(cursor)?;
@@ -82,8 +82,9 @@ pub(super) fn rust_type(cursor: &mut Cursor<'_>, mut attributes: Attributes, con
     } else {
         TypeDeclKind::External(path.text.clone())
     };
-    format!("{}\n\n{rust}", attributes.docs).trim_start().clone_into(&mut attributes.docs);
-    context.types.push(TypeDecl { attributes, name, kind });
+    let examples = rust.examples.iter().map(|example| (*example).to_owned()).collect();
+    let rust = Some(RustTypeDecl { path: path.text, examples });
+    context.types.push(TypeDecl { attributes, name, kind, rust });
     Ok(())
 }
 

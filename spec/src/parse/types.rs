@@ -147,7 +147,7 @@ pub(super) fn newtype(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed
         None => None,
     };
     inside.end("`)`")?;
-    Ok(TypeDecl { attributes, name, kind: TypeDeclKind::Newtype(ty, range) })
+    Ok(TypeDecl { attributes, name, kind: TypeDeclKind::Newtype(ty, range), rust: None })
 }
 
 /// `1..=10`
@@ -191,14 +191,14 @@ pub(super) fn enum_(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<T
         Ok((piece.name("a variant")?, attributes.docs))
     });
     let whole = parser.problems() == before;
-    Ok(TypeDecl { attributes, name, kind: TypeDeclKind::Enum(variants, whole) })
+    Ok(TypeDecl { attributes, name, kind: TypeDeclKind::Enum(variants, whole), rust: None })
 }
 
 /// `record Name { field: Type, ... }`
 pub(super) fn record(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<TypeDecl> {
     let name = cursor.name("a type")?;
     let fields = fields(cursor, Delimiter::Brace)?;
-    Ok(TypeDecl { attributes, name, kind: TypeDeclKind::Record(fields) })
+    Ok(TypeDecl { attributes, name, kind: TypeDeclKind::Record(fields), rust: None })
 }
 
 /// `external Name = "other.context.Name";`
@@ -206,7 +206,7 @@ pub(super) fn external(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parse
     let name = cursor.name("a type")?;
     cursor.punct("=")?;
     let home = cursor.text("the type's full name in its own context, in quotes")?;
-    Ok(TypeDecl { attributes, name, kind: TypeDeclKind::External(home) })
+    Ok(TypeDecl { attributes, name, kind: TypeDeclKind::External(home), rust: None })
 }
 
 /// `event Name { field: Type, ... }` or `event Name internal unordered { field: Type, ... }`

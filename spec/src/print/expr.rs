@@ -1,6 +1,7 @@
 //! Formats conditions with the minimal number of parentheses.
 
 use super::{Printer, bound_name};
+use crate::internal::StepOrigin;
 use crate::ir::{
     Arithmetic, Due, EntityId, Expr, Literal, Path, Root, Rows, RuleBody, RunBody, StateId, StepBody, Time,
 };
@@ -146,11 +147,9 @@ impl Printer<'_> {
             }
         }
 
-        // The analysis has put what is certain about the row before the condition of `every step`.
-        let (every, condition) = match &body.condition {
-            Expr::Implies(_, claim) if body.covers_absent_rows() => ("every ", &**claim),
-            Expr::All(parts) if body.covers_absent_rows() && parts.len() == 2 => ("every ", &parts[1]),
-            condition => ("", condition),
+        let (every, condition) = match StepOrigin::of(body) {
+            StepOrigin::Step => ("", &body.condition),
+            StepOrigin::EveryStep(claim) => ("every ", claim),
         };
         format!("{every}step of {}{by}: {}", self.system.entity(body.entity).name, printer.expr(condition))
     }

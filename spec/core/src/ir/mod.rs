@@ -18,6 +18,7 @@ pub(crate) mod lifecycle;
 mod list;
 mod literal;
 mod messages;
+pub(crate) mod origin;
 mod outside;
 mod query;
 mod reads;

@@ -1,6 +1,7 @@
 //! Views, bounds and rules.
 
-use super::{CommandId, EntityId, EventId, Expr, Literal, Name, OutcomeId, Root, Slot, Start};
+use super::origin::{RuleOrigin, StepOrigin};
+use super::{CommandId, EntityId, EventId, Expr, Literal, Name, OutcomeId, Slot, Start};
 
 /// The names of the checker's built-in rules, in its order. Declared rules cannot have these names.
 pub const BUILTIN_RULES: [&str; 19] = [
@@ -178,9 +179,10 @@ impl Rule {
     /// Returns the condition after `until`, if this is the rule `reach BOUND.until within BOUND` that stands for it.
     #[must_use]
     pub fn end_of_runs(&self) -> Option<&Expr> {
-        let RuleBody::World(condition) = &self.body else { return None };
-        // No declared name has a dot.
-        if matches!(self.name.text.split_once('.'), Some((_, "until"))) { Some(condition) } else { None }
+        match RuleOrigin::of(self) {
+            RuleOrigin::Until(end) => Some(end),
+            RuleOrigin::Declared | RuleOrigin::Impossible => None,
+        }
     }
 
     /// The entity and the condition of a rule that each row must keep by itself. A table can have a constraint for it.
@@ -233,7 +235,10 @@ impl StepBody {
     /// of such a rule, and of no other, tests whether `before` or `after` exists.
     #[must_use]
     pub fn covers_absent_rows(&self) -> bool {
-        self.condition.contains(|part| matches!(part, Expr::Exists(Root::Before | Root::After, _)))
+        match StepOrigin::of(self) {
+            StepOrigin::Step => false,
+            StepOrigin::EveryStep(_) => true,
+        }
     }
 }
 

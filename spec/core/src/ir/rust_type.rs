@@ -4,21 +4,16 @@
 //! knows all its values. Tools know its examples, and everything about a [`KnownType`].
 
 use super::known_type::KnownType;
+use super::origin::TypeOrigin;
 use super::text::number_of;
 use super::{System, Type, TypeDef};
-use std::fmt;
 use std::ops::RangeInclusive;
-
-const BEFORE_PATH: &str = "The Rust type `";
-const BEFORE_EXAMPLES: &str = "`, with values like `";
-const BETWEEN_EXAMPLES: &str = "` or `";
-const END: &str = "`.";
 
 /// The numbers that [`RustType::fitted_text`] puts in place of [`RustType::DIGITS`]. None has a leading zero, which some
 /// types would drop.
 const MADE_UP_DIGITS: RangeInclusive<u32> = 19_904..=40_895;
 
-/// A type of the user's program. `Display` writes the sentence for its documentation.
+/// A type of the user's program.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RustType<'a> {
     /// The type as Rust spells it.
@@ -54,9 +49,10 @@ impl<'a> RustType<'a> {
     /// Returns the Rust type that a declared type stands for.
     #[must_use]
     pub fn of_def(def: &'a TypeDef) -> Option<Self> {
-        let sentence = def.docs.strip_suffix(END)?.rsplit('\n').next()?;
-        let (path, examples) = sentence.strip_prefix(BEFORE_PATH)?.split_once(BEFORE_EXAMPLES)?;
-        Some(Self { path, examples: examples.split(BETWEEN_EXAMPLES).collect() })
+        match TypeOrigin::of(def) {
+            TypeOrigin::Declared => None,
+            TypeOrigin::Rust(rust) => Some(rust),
+        }
     }
 
     /// Returns the Rust type that the values of a type have.
@@ -171,10 +167,4 @@ impl<'a> RustType<'a> {
 /// Returns what a JSON string has between its quotes.
 pub(super) fn unquoted(json: &str) -> Option<&str> {
     json.strip_prefix('"')?.strip_suffix('"')
-}
-
-impl fmt::Display for RustType<'_> {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{BEFORE_PATH}{}{BEFORE_EXAMPLES}{}{END}", self.path, self.examples.join(BETWEEN_EXAMPLES))
-    }
 }
