@@ -3,9 +3,9 @@
 use crate::expand::{self, compile_error};
 use proc_macro2::{Literal, TokenStream, fallback};
 use quote::quote;
-use selvedge_spec::diagnostics::{render_plain, render_plain_lex_error};
-use selvedge_spec::internal::{Extras, declare_with_extras};
-use selvedge_spec::{Analysis, Spans, source};
+use selvedge_spec::diagnostics::render_plain_lex_error;
+use selvedge_spec::internal::{Examined, Extras, examine, render_plain_problem};
+use selvedge_spec::{Spans, source};
 use std::path::Path;
 use std::{env, fs};
 
@@ -62,8 +62,9 @@ fn expand_text(path: &str, text: &str, name: &Literal, krate: &TokenStream) -> T
 /// The result contains no tokens, which would not outlive [`with_line_numbers`].
 fn check(path: &str, text: &str) -> Result<(Option<selvedge_spec::ir::System>, Extras, Vec<String>), String> {
     let found = source::declarations(text, false).map_err(|error| render_plain_lex_error(&error, text, path))?;
-    let (Analysis { system, spans, diagnostics, .. }, extras) = declare_with_extras(found.into_iter().collect());
-    Ok((system, extras, diagnostics.iter().map(|problem| render_plain(problem, &spans, text, path)).collect()))
+    let Examined { analysis, extras, problems, .. } = examine(found.into_iter().collect(), true);
+    let messages = problems.iter().map(|problem| render_plain_problem(problem, &analysis.spans, text, path)).collect();
+    Ok((analysis.system, extras, messages))
 }
 
 /// Runs a function with the tokens of `proc_macro2` instead of the compiler's. Only they have line numbers for a text

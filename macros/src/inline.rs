@@ -3,17 +3,17 @@
 use crate::expand::{self, compile_error};
 use proc_macro2::TokenStream;
 use quote::quote;
-use selvedge_spec::internal::declare_with_extras;
-use selvedge_spec::{Analysis, Diagnostic, Spans};
+use selvedge_spec::internal::{Examined, Problem, examine};
+use selvedge_spec::{Analysis, Spans};
 
 /// Expands a correct declaration in full. Otherwise emits an error for each problem, and the types, so that code which
 /// uses them causes no further errors.
 pub(crate) fn expand_inline(declaration: TokenStream, krate: &TokenStream) -> TokenStream {
-    let (Analysis { system, spans, diagnostics, .. }, extras) = declare_with_extras(declaration);
-    let expand_error = |error: &Diagnostic| compile_error(spans.span(error.at), &render_message(error, &spans));
-    let errors: TokenStream = diagnostics.iter().map(expand_error).collect();
+    let Examined { analysis: Analysis { system, spans, .. }, extras, problems, .. } = examine(declaration, true);
+    let expand_error = |error: &Problem| compile_error(spans.span(error.at), &render_message(error, &spans));
+    let errors: TokenStream = problems.iter().map(expand_error).collect();
     match &system {
-        Some(system) if diagnostics.is_empty() => expand::expand(system, &extras, &spans, krate),
+        Some(system) if problems.is_empty() => expand::expand(system, &extras, &spans, krate),
         Some(system) => {
             let skeleton = expand::expand_skeleton(system, &extras, &spans, krate);
             quote!(#errors #skeleton)
@@ -23,10 +23,10 @@ pub(crate) fn expand_inline(declaration: TokenStream, krate: &TokenStream) -> To
 }
 
 /// Renders the error with its help and the line of a related declaration.
-fn render_message(diagnostic: &Diagnostic, spans: &Spans) -> String {
-    let first = format!("{} [{}]", diagnostic.message, diagnostic.code);
-    let help = diagnostic.help.iter().map(|help| format!("help: {help}"));
-    let related = diagnostic.related.iter();
+fn render_message(problem: &Problem, spans: &Spans) -> String {
+    let first = format!("{} [{}]", problem.message, problem.code);
+    let help = problem.help.iter().map(|help| format!("help: {help}"));
+    let related = problem.related.iter();
     let note = related.map(|(at, label)| format!("note: {label} is in line {}", spans.position(*at).0));
     std::iter::once(first).chain(help).chain(note).collect::<Vec<_>>().join("\n")
 }

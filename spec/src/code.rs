@@ -1,4 +1,6 @@
 //! Stable codes for all errors and lints, with the explanations that `selvedge explain` prints.
+//!
+//! This list is complete. Selvedge's own tools also print later codes, for which a diagnostic has the nearest of these.
 
 use std::fmt;
 

@@ -29,6 +29,7 @@ pub mod diagnostics;
 #[cfg(feature = "checks")]
 pub mod docgen;
 mod earlier_names;
+mod examine;
 #[cfg(feature = "tools")]
 pub mod export;
 mod extras;
@@ -77,6 +78,11 @@ pub use selvedge_core::ir;
 /// Items for the other crates of Selvedge. They may change in any release.
 #[doc(hidden)]
 pub mod internal {
+    #[cfg(feature = "render")]
+    pub use crate::diagnostics::annotated::render_problems;
+    pub use crate::diagnostics::plain::render_plain_problem;
+    pub use crate::diagnostics::problem::{Problem, ProblemCode};
+    pub use crate::examine::{Examined, examine};
     pub use crate::extras::{Extras, ShortForm};
     #[cfg(feature = "checks")]
     pub use crate::search_condition::parse_lemma;
@@ -89,11 +95,12 @@ pub mod internal {
     /// Does the same as [`declare`](crate::declare), and also returns the facts that the system does not have.
     #[must_use]
     pub fn declare_with_extras(tokens: proc_macro2::TokenStream) -> (crate::Analysis, Extras) {
-        crate::declare_for(tokens, true)
+        let Examined { analysis, extras, .. } = examine(tokens, true);
+        (analysis, extras)
     }
 }
 
-use extras::Extras;
+use examine::examine;
 use proc_macro2::TokenStream;
 
 /// The result of reading a declaration: the system as far as it could be resolved, and all problems.
@@ -126,30 +133,11 @@ impl Analysis {
 /// Parses and checks a declaration.
 #[must_use]
 pub fn declare(tokens: TokenStream) -> Analysis {
-    declare_for(tokens, true).0
+    examine(tokens, true).analysis
 }
 
 /// Parses and checks a declaration of which no Rust is made. Its names may collide in Rust.
 #[must_use]
 pub fn declare_model(tokens: TokenStream) -> Analysis {
-    declare_for(tokens, false).0
-}
-
-fn declare_for(tokens: TokenStream, is_expanded: bool) -> (Analysis, Extras) {
-    let spans = Spans::default();
-    let sink = Sink::default();
-    let parsed = parse::parse(tokens, &spans, &sink);
-    let extras = parsed.as_ref().map(|(context, _)| context.extras.clone()).unwrap_or_default();
-    let let_uses = parsed.as_ref().map(|(context, _)| context.let_uses.clone()).unwrap_or_default();
-    let checked = parsed.map(|(context, skipped_words)| analysis::check(&context, skipped_words, &sink, is_expanded));
-    let (system, uses) = match checked {
-        Some((system, references)) => (Some(system), references),
-        None => (None, References::default()),
-    };
-    let mut diagnostics = sink.into_diagnostics();
-    ast::LetUse::relocate(&let_uses, &mut diagnostics, &spans);
-    diagnostics.sort_by_cached_key(|diagnostic| spans.position(diagnostic.at));
-    // An error in a constant is found again wherever the constant is used.
-    diagnostics.dedup_by(|later, first| (later.at, &later.message) == (first.at, &first.message));
-    (Analysis { system, spans, uses, diagnostics }, extras)
+    examine(tokens, false).analysis
 }

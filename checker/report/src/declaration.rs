@@ -9,9 +9,10 @@ pub use refusal::{DeclarationError, RefusedDeclaration, utf8_text};
 use crate::report::internal::Omissions;
 use crate::verdict::Exit;
 use selvedge_spec::export::Unexportable;
+use selvedge_spec::internal::{Examined, Problem, examine, render_problems};
 use selvedge_spec::ir::{Bound, SpanId, System};
 use selvedge_spec::spelling::nearest;
-use selvedge_spec::{Analysis, render, source};
+use selvedge_spec::{Analysis, Spans, source};
 use std::path::Path;
 use std::sync::Arc;
 
@@ -108,8 +109,8 @@ impl Declaration {
             return Err(RefusedDeclaration::unreadable(path, CommandError::usage(format!("`{path}` {problem}"))));
         };
         // A `.life` file need not become Rust. If it does, the macro reports names that collide.
-        let declared = if is_rust { selvedge_spec::declare(tokens) } else { selvedge_spec::declare_model(tokens) };
-        match declared.into_valid() {
+        let Examined { analysis, problems, .. } = examine(tokens, is_rust);
+        match analysis.into_valid() {
             Ok((system, spans)) => Ok(Self {
                 system: Arc::new(system.with_messages()),
                 path: path.to_owned(),
@@ -118,7 +119,7 @@ impl Declaration {
                 omissions: Omissions::default(),
                 proof_text: Ok("".into()),
             }),
-            Err(declared) => Err(RefusedDeclaration::of_analysis(path, text, &declared, colour)),
+            Err(invalid) => Err(RefusedDeclaration::of_problems(path, text, &invalid.spans, &problems, colour)),
         }
     }
 
@@ -257,8 +258,13 @@ fn included_file(path: &str, text: &str) -> Option<String> {
 
 /// Renders all diagnostics, each with its source line, and their number at the end.
 pub fn render_diagnostics(path: &str, text: &str, declared: &Analysis, colour: bool) -> String {
-    let problems = render(&declared.spans, &declared.diagnostics, text, path, colour, WIDTH);
-    let count = declared.diagnostics.len();
+    let problems: Vec<_> = declared.diagnostics.iter().cloned().map(Problem::of).collect();
+    problems_with_count(path, text, &declared.spans, &problems, colour)
+}
+
+fn problems_with_count(path: &str, text: &str, spans: &Spans, problems: &[Problem], colour: bool) -> String {
+    let rendered = render_problems(spans, problems, text, path, colour, WIDTH);
+    let count = problems.len();
     let noun = if count == 1 { "error" } else { "errors" };
-    format!("{}\n\n{count} {noun} in `{path}`", problems.trim_end())
+    format!("{}\n\n{count} {noun} in `{path}`", rendered.trim_end())
 }

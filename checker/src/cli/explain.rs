@@ -10,7 +10,7 @@ use selvedge_engine::report::Style;
 use selvedge_engine::report::internal::hazard_text;
 use selvedge_engine::rules::{Builtin, TimerRule};
 use selvedge_engine::verdict::Exit;
-use selvedge_spec::Code;
+use selvedge_spec::internal::ProblemCode;
 use selvedge_spec::spelling::nearest;
 use selvedge_systems::internal::{caption, hazards};
 use std::fmt::Write as _;
@@ -44,7 +44,7 @@ needs, write `#[allow(every_outcome_reached, reason = \"...\")]` before it. That
 pub(super) fn explain(name: &str, targets: Targets<'_>, output: &Output) -> Result<Exit, CommandError> {
     if name.is_empty() {
         let mut list = String::new();
-        for code in Code::ALL {
+        for code in ProblemCode::all() {
             let kind = if code.is_allowable() { "lint" } else { "error" };
             let _ = writeln!(list, "{:<26} {kind}", code.name());
         }
@@ -77,7 +77,7 @@ pub(super) fn explain(name: &str, targets: Targets<'_>, output: &Output) -> Resu
         return Ok(Exit::Holds);
     }
 
-    let Some(code) = Code::named(name) else {
+    let Some(code) = ProblemCode::named(name) else {
         let hazards = ExampleHazard::all(targets)?;
         if let Some(hazard) = hazards.iter().find(|hazard| hazard.name == name) {
             output::print(&hazard.page(output)?)?;
@@ -85,7 +85,7 @@ pub(super) fn explain(name: &str, targets: Targets<'_>, output: &Output) -> Resu
         }
 
         let rules = Builtin::ALL.iter().map(|rule| rule.name()).chain(TimerRule::ALL.iter().map(|rule| rule.name()));
-        let mut known: Vec<&str> = Code::ALL.iter().map(|code| code.name()).chain(rules).collect();
+        let mut known: Vec<&str> = ProblemCode::all().map(ProblemCode::name).chain(rules).collect();
         known.extend(TERMS.iter().map(|(names, _)| names[0]));
         known.extend(hazards.iter().map(|hazard| hazard.name.as_str()));
         let near = nearest(name, known.iter().copied());

@@ -2,8 +2,9 @@
 
 use super::definitions::{Definition, definitions};
 use super::protocol::{Diagnostic, ERROR, Location, Position, Range, RelatedInformation};
+use selvedge_spec::internal::{Examined, Problem, examine};
 use selvedge_spec::ir::{Outcome, SpanId, ValueExpr};
-use selvedge_spec::{Analysis, declare, declare_model, source};
+use selvedge_spec::{Analysis, source};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// An open document after analysis.
@@ -21,6 +22,7 @@ pub(super) struct Document {
 /// One declaration of a document.
 struct Context {
     declared: Analysis,
+    problems: Vec<Problem>,
     definitions: BTreeMap<SpanId, Definition>,
 }
 
@@ -47,10 +49,10 @@ impl Document {
             Err(error) => (Vec::new(), Some((error.offset, error.message))),
         };
         let contexts = found.into_iter().map(|tokens| {
-            let declared = if is_rust { declare(tokens) } else { declare_model(tokens) };
+            let Examined { analysis: declared, problems, .. } = examine(tokens, is_rust);
             let definitions =
                 declared.system.as_ref().map(|system| definitions(system, &declared.uses)).unwrap_or_default();
-            Context { declared, definitions }
+            Context { declared, problems, definitions }
         });
         let line_starts = std::iter::once(0).chain(text.match_indices('\n').map(|(end, _)| end + 1)).collect();
         let has_single_units = text.is_ascii() || text.chars().all(|letter| letter.len_utf16() == 1);
@@ -60,6 +62,11 @@ impl Document {
     /// The analysis of each declaration.
     pub(super) fn analyses(&self) -> impl Iterator<Item = &Analysis> {
         self.contexts.iter().map(|context| &context.declared)
+    }
+
+    /// The problems of all declarations, each with its analysis.
+    pub(super) fn problems(&self) -> impl Iterator<Item = (&Analysis, &Problem)> {
+        self.contexts.iter().flat_map(|context| context.problems.iter().map(|problem| (&context.declared, problem)))
     }
 
     /// The value expressions in the outcomes of all commands.
@@ -74,19 +81,12 @@ impl Document {
             let start = self.position_of(*offset);
             diagnostic(Range { start, end: Position { character: start.character + 1, ..start } }, message.clone())
         });
-        let found = self
-            .analyses()
-            .flat_map(|declared| declared.diagnostics.iter().map(|problem| self.published(declared, problem, uri)));
+        let found = self.problems().map(|(declared, problem)| self.published(declared, problem, uri));
         lexed.chain(found).collect()
     }
 
     /// A problem of a declaration, as an editor gets it.
-    pub(super) fn published<'a>(
-        &self,
-        declared: &Analysis,
-        problem: &selvedge_spec::Diagnostic,
-        uri: &'a str,
-    ) -> Diagnostic<'a> {
+    pub(super) fn published<'a>(&self, declared: &Analysis, problem: &Problem, uri: &'a str) -> Diagnostic<'a> {
         let help = problem.help.as_ref().map_or(String::new(), |help| format!("\nhelp: {help}"));
         let related = problem.related.as_ref().map(|(at, label)| RelatedInformation {
             location: Location { uri, range: self.range(declared, *at) },
@@ -112,7 +112,7 @@ impl Document {
     }
 
     fn names_of<'d>(&'d self, context: &'d Context) -> impl Iterator<Item = Name<'d>> {
-        let Context { declared, definitions } = context;
+        let Context { declared, definitions, .. } = context;
         let itself = definitions.keys().map(|at| (*at, BTreeSet::from([*at])));
         let mut uses: BTreeMap<SpanId, BTreeSet<SpanId>> = BTreeMap::new();
         for (at, to) in &declared.uses.declared {

@@ -4,7 +4,8 @@
 use crate::commands::support::SELVEDGE;
 use crate::manual::block::Block;
 use crate::manual::{commands, page};
-use selvedge_spec::{declare, source};
+use selvedge_spec::internal::examine;
+use selvedge_spec::source;
 use selvedge_tests::{Scratch, is_installed};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -154,7 +155,7 @@ fn declaration(block: &Block<'_>) -> Result<(), String> {
         return Ok(());
     }
     let found: Vec<_> =
-        declare(tokens).diagnostics.into_iter().map(|found| (found.code.name(), found.message)).collect();
+        examine(tokens, true).problems.into_iter().map(|found| (found.code.name(), found.message)).collect();
     match (words.as_slice(), found.as_slice()) {
         ([], []) => Ok(()),
         (["refused", code], [(found, _)]) if code == found => Ok(()),

@@ -2,7 +2,7 @@
 
 use super::scope::GlobalScope;
 use crate::code::Code;
-use crate::diagnostics::Diagnostic;
+use crate::diagnostics::Problem;
 use crate::ir::System;
 
 /// Reports transitions that read other rows. A typed row cannot reach them.
@@ -10,7 +10,7 @@ pub(super) fn check(system: &System, scope: &GlobalScope<'_>) {
     for command in &system.commands {
         for outcome in &command.outcomes {
             if outcome.relates_rows() {
-                let problem = Diagnostic::new(Code::BadEffect, outcome.name.at, "a machine cannot read other machines");
+                let problem = Problem::new(Code::BadEffect, outcome.name.at, "a machine cannot read other machines");
                 scope.report(problem.help("declare a `context` with an entity and commands"));
             }
         }

@@ -10,7 +10,7 @@ use super::conditions::LocalScope;
 use super::wire_names::check_distinct_fields;
 use crate::ast::{PathDecl, SortDecl, ViewDecl};
 use crate::code::Code;
-use crate::diagnostics::Diagnostic;
+use crate::diagnostics::Problem;
 use crate::internal::{Aggregate, RelatedTest, not};
 use crate::ir::{Comparison, Expr, Field, Name, Path, Query, Root, Selector, Slot, SortKey, SpanId, Step, View};
 use crate::print::Printer;
@@ -61,8 +61,7 @@ fn sorted_column(decl: &SortDecl, local: &LocalScope<'_>) -> Option<Path> {
     let written = PathDecl { key: None, names: names.collect() };
     let (path, _, is_optional) = local.source_path(&written)?;
     if is_optional && !local.known.is_some(&path) {
-        let problem =
-            Diagnostic::new(Code::BadQuery, first.at, format!("`{written}` may be absent, so it cannot sort"));
+        let problem = Problem::new(Code::BadQuery, first.at, format!("`{written}` may be absent, so it cannot sort"));
         local.scope.report(problem.help(format!("add `{written} is some` to `rows when`")));
         return None;
     }
@@ -97,7 +96,7 @@ impl QueryResolver<'_> {
     }
 
     fn refuse<T>(&self, at: SpanId, message: String, help: &str) -> Option<T> {
-        self.local.scope.report(Diagnostic::new(Code::BadQuery, at, message).help(help));
+        self.local.scope.report(Problem::new(Code::BadQuery, at, message).help(help));
         None
     }
 

@@ -6,7 +6,7 @@ use super::members::{Inputs, Members};
 use super::scope::GlobalScope;
 use crate::ast::{Context, RuleBodyDecl, RuleDecl, StepDecl};
 use crate::code::Code;
-use crate::diagnostics::Diagnostic;
+use crate::diagnostics::{Problem, ProblemCode};
 use crate::internal::{RuleOrigin, certain_existence, every_step_condition, impossible_rule};
 use crate::ir::{
     BUILTIN_RULES, Command, CommandId, EntityId, Expr, Name, OutcomeId, Rule, RuleBody, RuleKind, StepBody, System,
@@ -19,7 +19,7 @@ pub(super) fn rules(context: &Context, scope: &GlobalScope<'_>, system: &System,
     let has_timers = system.has_timers();
     let is_builtin = |name: &str| BUILTIN_RULES.contains(&name) || (has_timers && TIMER_RULES.contains(&name));
     for name in context.rules.iter().map(|decl| &decl.name).filter(|name| is_builtin(name.as_str())) {
-        let problem = Diagnostic::new(Code::ReservedName, name.at, format!("`{name}` is the name of a built-in rule"));
+        let problem = Problem::new(Code::ReservedName, name.at, format!("`{name}` is the name of a built-in rule"));
         scope.report(problem.help("choose another name: reports list both by name"));
     }
 
@@ -44,7 +44,7 @@ pub(super) fn rules(context: &Context, scope: &GlobalScope<'_>, system: &System,
 
 /// Refuses an `until` that would cut off the runs of a liveness rule, or that passing time can make false again.
 fn check_end_of_runs(end: &Rule, condition: &Expr, rules: &[Rule], scope: &GlobalScope<'_>) {
-    let report = |message: String, help| scope.report(Diagnostic::new(Code::BadBound, end.name.at, message).help(help));
+    let report = |message: String, help| scope.report(Problem::new(Code::BadBound, end.name.at, message).help(help));
     if condition.uses_time() {
         report("`until` cannot read the time".to_owned(), "name a row or a counter that the timer changes");
     }
@@ -69,7 +69,7 @@ fn rule(decl: &RuleDecl, scope: &GlobalScope<'_>, system: &System, members: &Mem
     };
     if decl.kind == RuleKind::Hazard && decl.attributes.docs.is_empty() {
         let message = format!("the hazard `{}` does not say what the danger is", decl.name);
-        let problem = Diagnostic::new(Code::Syntax, decl.name.at, message);
+        let problem = Problem::new(Code::Syntax, decl.name.at, message);
         scope.report(problem.help("describe it in a documentation comment: the report prints it"));
     }
     Some(Rule { name: decl.name.clone(), docs: decl.attributes.docs.clone(), kind: decl.kind, within, body })
@@ -106,7 +106,7 @@ fn step_body(decl: &StepDecl, kind: RuleKind, local: &LocalScope<'_>) -> Option<
 
     let claim = local.condition(&decl.condition)?;
     if claim.reads_basis() {
-        let problem = Diagnostic::new(Code::Syntax, decl.entity.at, "a rule over every step cannot read `basis`");
+        let problem = Problem::new(ProblemCode::NoBasis, decl.entity.at, "a rule over every step cannot read `basis`");
         scope.report(problem.help("remove `every`: a step without a row has no basis"));
     }
 

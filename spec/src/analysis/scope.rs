@@ -2,7 +2,7 @@
 
 use crate::ast::{Allow, Attributes, Context, PathDecl, TypeRef};
 use crate::code::Code;
-use crate::diagnostics::{Diagnostic, Sink};
+use crate::diagnostics::{Problem, ProblemCode, Sink};
 use crate::foreign_words;
 use crate::ir::{ActorId, EntityId, ErrorId, EventId, Name, SpanId, Type, TypeDef, TypeId};
 use crate::name_map::{NameMap, NameSet};
@@ -86,7 +86,7 @@ impl<'a> GlobalScope<'a> {
             if is_word || BASES.iter().any(|(base, _)| *base == decl.name.text) {
                 let message = format!("`{}` is a type of the language", decl.name);
                 scope.report(
-                    Diagnostic::new(Code::ReservedName, decl.name.at, message).help("choose another name for yours"),
+                    Problem::new(Code::ReservedName, decl.name.at, message).help("choose another name for yours"),
                 );
             }
         }
@@ -128,7 +128,7 @@ impl<'a> GlobalScope<'a> {
         // A declared type may have this name as long as the built-in one is not needed.
         if let (false, Some((_, at))) = (self.uses_duration.replace(true), self.types.get(TypeDef::DURATION)) {
             let message = "`Duration` is a type of the language where a declaration has durations";
-            self.report(Diagnostic::new(Code::ReservedName, *at, message).help("choose another name for yours"));
+            self.report(Problem::new(Code::ReservedName, *at, message).help("choose another name for yours"));
         }
         self.duration
     }
@@ -137,8 +137,8 @@ impl<'a> GlobalScope<'a> {
         self.uses_duration.get()
     }
 
-    pub(super) fn report(&self, diagnostic: Diagnostic) {
-        self.sink.report(diagnostic);
+    pub(super) fn report(&self, problem: Problem) {
+        self.sink.add(problem);
     }
 
     /// The number of reported problems. Compare it before and after a stage to see whether the stage found any.
@@ -211,7 +211,7 @@ impl<'a> GlobalScope<'a> {
 
     pub(super) fn report_duplicate(&self, kind: &str, name: &Name, first: SpanId) {
         let message = format!("a second {kind} `{name}`");
-        self.report(Diagnostic::new(Code::DuplicateName, name.at, message).related(first, "the first one"));
+        self.report(Problem::new(Code::DuplicateName, name.at, message).related(first, "the first one"));
     }
 
     /// Finds a name. Returns `None` after reporting that it is unknown.
@@ -303,24 +303,24 @@ impl<'a> GlobalScope<'a> {
         };
         let message = format!("no {kind} is called `{name}`");
         let replacement = advice.map_or(near, |advice| advice.replacement);
-        self.report(Diagnostic::new(Code::UnknownName, name.at, message).maybe_help(help).replacing(replacement));
+        self.report(Problem::new(Code::UnknownName, name.at, message).maybe_help(help).replacing(replacement));
     }
 
     /// Reports a lint unless an attribute of the item allows it.
-    pub(super) fn lint(&self, attributes: &Attributes, diagnostic: Diagnostic) {
-        let code = diagnostic.code;
+    pub(super) fn lint(&self, attributes: &Attributes, problem: Problem) {
+        let code = problem.code;
         if let Some(allow) = attributes.allows.iter().find(|allow| allow.code.text == code.name()) {
             allow.used.set(true);
             return;
         }
         // An attribute with an unknown code was probably meant for this lint. It is reported itself.
-        let is_lint = |allow: &Allow| Code::named(&allow.code.text).is_some_and(Code::is_allowable);
+        let is_lint = |allow: &Allow| ProblemCode::named(&allow.code.text).is_some_and(ProblemCode::is_allowable);
         if !attributes.allows.iter().all(is_lint) {
             return;
         }
-        let mend = diagnostic.help.as_ref().map_or(String::new(), |help| format!("{help}, or "));
+        let mend = problem.help.as_ref().map_or(String::new(), |help| format!("{help}, or "));
         let help = format!("{mend}write `#[allow({code}, reason = \"...\")]` before it if it is meant");
-        self.report(diagnostic.help(help));
+        self.report(problem.help(help));
     }
 }
 

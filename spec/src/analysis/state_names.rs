@@ -3,7 +3,7 @@
 use super::scope::{DeclarationMap, GlobalScope};
 use crate::ast::GroupDecl;
 use crate::code::Code;
-use crate::diagnostics::Diagnostic;
+use crate::diagnostics::Problem;
 use crate::ir::{Name, StateGroup, StateId};
 use std::collections::BTreeSet;
 
@@ -41,11 +41,8 @@ impl StateNames {
     /// Resolves the name of one state.
     pub(super) fn one(&self, name: &Name, scope: &GlobalScope<'_>) -> Option<StateId> {
         if self.groups.contains(&name.text) {
-            let problem = Diagnostic::new(
-                Code::TypeMismatch,
-                name.at,
-                format!("`{name}` is a group, and a move ends in one state"),
-            );
+            let problem =
+                Problem::new(Code::TypeMismatch, name.at, format!("`{name}` is a group, and a move ends in one state"));
             scope.report(problem.help("name one of its states"));
             return None;
         }

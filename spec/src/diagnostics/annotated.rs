@@ -1,7 +1,7 @@
 //! Diagnostics with annotated source lines, in the style of rustc.
 
 use super::excerpt::Lines;
-use crate::diagnostics::{Diagnostic, Spans};
+use crate::diagnostics::{Diagnostic, Problem, Spans};
 use crate::source::{LexError, byte_range};
 use annotate_snippets::{Annotation, AnnotationKind, Group, Level, Renderer, Snippet};
 use std::ops::Range;
@@ -11,19 +11,33 @@ use std::ops::Range;
 /// `text` is the source text, `path` its name, and `width` the number of columns of the terminal.
 #[must_use]
 pub fn render(spans: &Spans, diagnostics: &[Diagnostic], text: &str, path: &str, colour: bool, width: usize) -> String {
+    let problems: Vec<_> = diagnostics.iter().cloned().map(Problem::of).collect();
+    render_problems(spans, &problems, text, path, colour, width)
+}
+
+/// Does the same as [`render`] for problems.
+#[must_use]
+pub fn render_problems(
+    spans: &Spans,
+    problems: &[Problem],
+    text: &str,
+    path: &str,
+    colour: bool,
+    width: usize,
+) -> String {
     let (renderer, lines) = (renderer(colour, width), Lines::new(text));
-    let draw = |diagnostic: &Diagnostic| {
-        let mark = Mark::new(&lines, &byte_range(spans, diagnostic.at), None);
-        let second_location = diagnostic.related.as_ref();
+    let draw = |problem: &Problem| {
+        let mark = Mark::new(&lines, &byte_range(spans, problem.at), None);
+        let second_location = problem.related.as_ref();
         let related = second_location.map(|(at, label)| Mark::new(&lines, &byte_range(spans, *at), Some(label)));
-        let title = Level::ERROR.primary_title(diagnostic.message.as_str()).id(diagnostic.code.name());
+        let title = Level::ERROR.primary_title(problem.message.as_str()).id(problem.code.name());
         let mut group = title.element(snippet(text, path, &mark, related.as_ref()));
-        if let Some(help) = &diagnostic.help {
+        if let Some(help) = &problem.help {
             group = group.element(Level::HELP.message(help.as_str()));
         }
         drawn(&renderer, group)
     };
-    diagnostics.iter().map(draw).collect::<Vec<_>>().join("\n")
+    problems.iter().map(draw).collect::<Vec<_>>().join("\n")
 }
 
 /// Renders the error of a text that does not consist of tokens.

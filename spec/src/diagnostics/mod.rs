@@ -4,16 +4,18 @@
 //! compiler errors about `.life` files; `render` (feature `render`) draws it like rustc.
 
 #[cfg(feature = "render")]
-mod annotated;
+pub(crate) mod annotated;
 mod edit;
 mod excerpt;
-mod plain;
+pub(crate) mod plain;
+pub(crate) mod problem;
 
 #[cfg(feature = "render")]
 pub use annotated::{render, render_lex_error};
 pub use edit::Edit;
 pub(crate) use edit::TokenEdge;
 pub use plain::{render_plain, render_plain_lex_error};
+pub(crate) use problem::{Problem, ProblemCode};
 
 use crate::code::Code;
 use crate::ir::SpanId;
@@ -56,18 +58,6 @@ impl Diagnostic {
     pub fn maybe_help(mut self, help: Option<String>) -> Self {
         self.help = help;
         self
-    }
-
-    /// Adds the edits that apply the help.
-    pub(crate) fn fix(mut self, edits: Vec<Edit>) -> Self {
-        self.fix = edits;
-        self
-    }
-
-    /// Adds the fix that replaces the wrong token, if there is a replacement.
-    pub(crate) fn replacing(self, replacement: Option<&str>) -> Self {
-        let edits = replacement.map(|text| Edit::replace(self.at, self.at, text));
-        self.fix(Vec::from_iter(edits))
     }
 
     /// Adds a second location.
@@ -126,27 +116,35 @@ impl Spans {
 /// Collects diagnostics. Dropping a sink without reading it is a bug and panics.
 #[derive(Debug, Default)]
 pub struct Sink {
-    diagnostics: RefCell<Vec<Diagnostic>>,
+    problems: RefCell<Vec<Problem>>,
     looked: Cell<bool>,
 }
 
 impl Sink {
     /// Adds a diagnostic.
     pub fn report(&self, diagnostic: Diagnostic) {
-        self.diagnostics.borrow_mut().push(diagnostic);
+        self.add(Problem::of(diagnostic));
+    }
+
+    pub(crate) fn add(&self, problem: Problem) {
+        self.problems.borrow_mut().push(problem);
     }
 
     /// Returns the number of diagnostics so far.
     #[must_use]
     pub fn count(&self) -> usize {
-        self.diagnostics.borrow().len()
+        self.problems.borrow().len()
     }
 
     /// Returns the diagnostics in the order in which they were reported.
     #[must_use]
     pub fn into_diagnostics(self) -> Vec<Diagnostic> {
+        self.into_problems().iter().map(Problem::released).collect()
+    }
+
+    pub(crate) fn into_problems(self) -> Vec<Problem> {
         self.looked.set(true);
-        self.diagnostics.take()
+        self.problems.take()
     }
 }
 

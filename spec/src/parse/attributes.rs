@@ -5,7 +5,7 @@ use super::cursor::Cursor;
 use super::rust_types::rust_path;
 use crate::ast::{Allow, Attributes};
 use crate::code::Code;
-use crate::diagnostics::Diagnostic;
+use crate::diagnostics::Problem;
 use crate::extras::Extras;
 use crate::ir::{Name, SpanId};
 use proc_macro2::Delimiter;
@@ -29,14 +29,14 @@ impl RustAttributes {
     /// Reports the attributes that are left.
     pub(super) fn refuse(self, cursor: &Cursor<'_>) {
         if let Some(at) = self.no_bare_moves {
-            let problem = Diagnostic::new(Code::Syntax, at, "`no_bare_moves` applies to a whole declaration");
-            cursor.parser().sink.report(problem.help("put it before `context`"));
+            let problem = Problem::new(Code::Syntax, at, "`no_bare_moves` applies to a whole declaration");
+            cursor.parser().sink.add(problem.help("put it before `context`"));
         }
         if let Some(path) = self.derives.first() {
-            let problem = Diagnostic::new(Code::Syntax, path.at, "`derive` is not allowed here");
+            let problem = Problem::new(Code::Syntax, path.at, "`derive` is not allowed here");
             let help = "put it before an enum, record, event, error, command, entity, machine, or newtype without a \
                 range; for other types, implement the trait by hand";
-            cursor.parser().sink.report(problem.help(help));
+            cursor.parser().sink.add(problem.help(help));
         }
     }
 }
@@ -54,7 +54,7 @@ pub(super) fn with_rust(cursor: &mut Cursor<'_>) -> Parsed<(Attributes, RustAttr
     let mut rust = RustAttributes::default();
     while let Some(at) = cursor.take_punct("#") {
         if cursor.take_punct("!").is_some() {
-            let problem = Diagnostic::new(Code::Syntax, at, "inner documentation is not allowed here");
+            let problem = Problem::new(Code::Syntax, at, "inner documentation is not allowed here");
             return Err(problem.help("write `///` before the thing itself").into());
         }
         let group = cursor.group(Delimiter::Bracket, "`[` of an attribute")?;

@@ -10,7 +10,7 @@ use crate::ast::{
     PathDecl, TargetDecl, ValueDecl,
 };
 use crate::code::Code;
-use crate::diagnostics::Diagnostic;
+use crate::diagnostics::Problem;
 use crate::ir::{ListEdit, Name, SpanId};
 use proc_macro2::{Delimiter, TokenTree};
 
@@ -76,7 +76,7 @@ pub(super) fn by(cursor: &mut Cursor<'_>, what: &str) -> Parsed<Option<Name>> {
         "a caller can act as several actors, so keep `by {actor}` and give the others this role too; without `by`, \
          every actor is allowed"
     );
-    Err(Diagnostic::new(Code::Syntax, at, "`by` names only one actor").help(help).into())
+    Err(Problem::new(Code::Syntax, at, "`by` names only one actor").help(help).into())
 }
 
 /// `due instant` or `due instant when condition`, if it is next.
@@ -111,7 +111,7 @@ fn outcome(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<OutcomeDec
         Ok(guard) => guard,
         // The effects have errors of their own.
         Err(problem) if cursor.skip_past_arrow() => {
-            parser.sink.report(*problem);
+            parser.sink.add(*problem);
             (Some(ConditionDecl::Skipped), name.at)
         }
         Err(problem) => return Err(problem),

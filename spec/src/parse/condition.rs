@@ -6,7 +6,7 @@ use super::cursor::Cursor;
 use super::{Parsed, bindings, entity, operand};
 use crate::ast::{ConditionDecl, Operand, PathDecl, Quantifier};
 use crate::code::Code;
-use crate::diagnostics::Diagnostic;
+use crate::diagnostics::Problem;
 use crate::ir::{Comparison, ListQuery, Name, SpanId};
 use proc_macro2::{Delimiter, TokenTree};
 
@@ -28,7 +28,7 @@ pub(super) fn condition(cursor: &mut Cursor<'_>) -> Parsed<ConditionDecl> {
         }
         let conclusion = disjunction(cursor)?;
         if cursor.peek_word("implies") {
-            let problem = Diagnostic::new(Code::Syntax, cursor.location(), "a second `implies` needs parentheses");
+            let problem = Problem::new(Code::Syntax, cursor.location(), "a second `implies` needs parentheses");
             return Err(problem.help("write `a implies (b implies c)` or `(a implies b) implies c`").into());
         }
         Ok(ConditionDecl::Implies(Box::new(premise), Box::new(conclusion)))
@@ -148,7 +148,7 @@ fn collection(cursor: &mut Cursor<'_>) -> Parsed<PathDecl> {
 /// Refuses a list where only an entity can stand.
 pub(super) fn entity_only(collection: &PathDecl) -> Parsed<Name> {
     collection.bare().cloned().ok_or_else(|| {
-        let problem = Diagnostic::new(Code::Syntax, collection.first().at, "expected an entity, found a value");
+        let problem = Problem::new(Code::Syntax, collection.first().at, "expected an entity, found a value");
         problem.help(format!("select the rows by their keys: `x in Entity: x.key in {collection}`")).into()
     })
 }
@@ -245,7 +245,7 @@ fn basis_is_gone(row: &Name, at: SpanId) -> Parsed<ConditionDecl> {
     if row.text == "basis" {
         return Ok(ConditionDecl::Gone(at));
     }
-    let problem = Diagnostic::new(Code::Syntax, at, format!("`{row} is gone` is not a condition"));
+    let problem = Problem::new(Code::Syntax, at, format!("`{row} is gone` is not a condition"));
     Err(Box::new(problem.help("only `basis is gone` is one")))
 }
 

@@ -3,7 +3,7 @@
 use super::cursor::Cursor;
 use crate::ast::{Attributes, Context, EffectDecl, PayloadDecl};
 use crate::code::Code;
-use crate::diagnostics::Diagnostic;
+use crate::diagnostics::Problem;
 use crate::ir::{Name, SpanId};
 
 const ERROR: &str = "Impossible";
@@ -18,8 +18,8 @@ pub(super) fn take(cursor: &mut Cursor<'_>) -> Option<EffectDecl> {
 }
 
 /// The error for the word in any other place.
-pub(super) fn misplaced(at: SpanId) -> Diagnostic {
-    Diagnostic::new(Code::BadEffect, at, "`impossible` must be alone after `=>`")
+pub(super) fn misplaced(at: SpanId) -> Problem {
+    Problem::new(Code::BadEffect, at, "`impossible` must be alone after `=>`")
         .help("write `name when ... => impossible;`: such an outcome changes nothing")
 }
 

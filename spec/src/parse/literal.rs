@@ -5,7 +5,7 @@ use super::cursor::Cursor;
 use super::{Parsed, operand};
 use crate::ast::{Attributes, ConstDecl, LiteralDecl, Operand};
 use crate::code::Code;
-use crate::diagnostics::{Diagnostic, Edit};
+use crate::diagnostics::{Edit, Problem};
 use crate::foreign_words::time_unit;
 use crate::ir::SpanId;
 use proc_macro2::{Delimiter, Spacing, TokenTree};
@@ -38,7 +38,7 @@ pub(super) fn const_(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<
     let name = cursor.name("a constant")?;
     if name.text.starts_with(|letter: char| !letter.is_uppercase()) {
         let message = format!("the constant `{name}` does not begin with a capital letter");
-        let problem = Diagnostic::new(Code::ReservedName, name.at, message);
+        let problem = Problem::new(Code::ReservedName, name.at, message);
         return Err(problem.help("write it in capitals: the words of the language are in lower case").into());
     }
     cursor.punct("=")?;
@@ -51,7 +51,7 @@ pub(super) fn const_(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<
     };
     if count_values(&value)? > MOST_VALUES {
         let message = format!("the constant `{name}` has more than {MOST_VALUES} values");
-        return Err(Diagnostic::new(Code::NestingTooDeep, name.at, message).help("split it up").into());
+        return Err(Problem::new(Code::NestingTooDeep, name.at, message).help("split it up").into());
     }
 
     cursor.parser().constants.borrow_mut().or_insert(name.as_str(), (value.clone(), name.at));
@@ -69,7 +69,7 @@ fn count_values(value: &Operand) -> Parsed<usize> {
             Ok(1 + values.map(count_values).sum::<Parsed<usize>>()?)
         }
         other => {
-            let problem = Diagnostic::new(Code::TypeMismatch, other.location(), format!("`{other}` is not a constant"));
+            let problem = Problem::new(Code::TypeMismatch, other.location(), format!("`{other}` is not a constant"));
             Err(problem.help("write a value").into())
         }
     }
@@ -124,7 +124,7 @@ fn take_constant<T>(cursor: &mut Cursor<'_>, accept: impl FnOnce(&Operand) -> Op
 pub(super) fn integer(cursor: &mut Cursor<'_>) -> Parsed<Option<(SpanId, i64)>> {
     match quantity(cursor)? {
         Some(Quantity { at, is_duration: true, .. }) => {
-            Err(Diagnostic::new(Code::Syntax, at, "expected an integer, found a duration").into())
+            Err(Problem::new(Code::Syntax, at, "expected an integer, found a duration").into())
         }
         found => Ok(found.map(|found| (found.at, found.value))),
     }
@@ -151,7 +151,7 @@ pub(super) fn quantity(cursor: &mut Cursor<'_>) -> Parsed<Option<Quantity>> {
         duration(cursor, &text, unit)?
     } else {
         let message = format!("`{text}` does not fit: integers have 64 bits with a sign");
-        text.parse().map_err(|_| Diagnostic::new(Code::Syntax, at, message))?
+        text.parse().map_err(|_| Problem::new(Code::Syntax, at, message))?
     };
     cursor.next();
 
@@ -187,6 +187,6 @@ fn duration(cursor: &Cursor<'_>, digits: &str, unit: &str) -> Parsed<i64> {
     let millis = digits.parse().ok().and_then(|count: i64| count.checked_mul(length));
     millis.filter(|millis| (-LONGEST..=LONGEST).contains(millis)).ok_or_else(|| {
         let message = format!("`{digits}{unit}` does not fit: durations have at most 10,000 years");
-        Diagnostic::new(Code::Syntax, cursor.location(), message).into()
+        Problem::new(Code::Syntax, cursor.location(), message).into()
     })
 }

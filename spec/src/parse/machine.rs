@@ -18,7 +18,7 @@ use crate::ast::{
     KeyDecl, MoveDecl, OutcomeDecl, PayloadDecl,
 };
 use crate::code::Code;
-use crate::diagnostics::Diagnostic;
+use crate::diagnostics::Problem;
 use crate::extras::ShortForm;
 use crate::ir::{Name, SpanId};
 use crate::name_map::NameSet;
@@ -59,7 +59,7 @@ pub(super) fn machine(cursor: &mut Cursor<'_>, context: &mut Context) {
     context.commands.push(constructor(&entity, &key, initial_values));
     for transition in transitions {
         if let Err(problem) = add_transition(transition, &key, &mut entity, &mut machine, &mut context.commands) {
-            parser.sink.report(*problem);
+            parser.sink.add(*problem);
         }
     }
     add_refusals(&entity.name, cursor.location(), context);
@@ -92,7 +92,7 @@ fn split_parts<'a>(cursor: &mut Cursor<'a>, machine: &Name) -> Parts<'a> {
 
         let Some(mut item) = cursor.next_item() else { break };
         if CONTEXT_ONLY.contains(&keyword) {
-            let problem = Diagnostic::new(Code::Syntax, item.location(), format!("a machine has no `{keyword}`"));
+            let problem = Problem::new(Code::Syntax, item.location(), format!("a machine has no `{keyword}`"));
             let problem = problem.help("declare a `context` with an entity and commands");
             cursor.parser().recover::<()>(&item, Err(problem.into()));
             continue;
@@ -183,8 +183,8 @@ fn part(cursor: &mut Cursor<'_>, entity: &mut EntityDecl, initial_values: &mut V
 
 fn keep_one_initial_state(entity: &mut EntityDecl, parser: &Parser<'_>) {
     for state in entity.states.iter_mut().filter(|state| state.is_initial).skip(1) {
-        let problem = Diagnostic::new(Code::Syntax, state.name.at, "a machine has one initial state");
-        parser.sink.report(problem.help("remove this `initial`, and add a transition to the state"));
+        let problem = Problem::new(Code::Syntax, state.name.at, "a machine has one initial state");
+        parser.sink.add(problem.help("remove this `initial`, and add a transition to the state"));
         state.is_initial = false;
     }
 }
@@ -196,10 +196,8 @@ fn refuse_states_as_types(entity: &mut EntityDecl, parser: &Parser<'_>) {
         let is_state =
             entity.states.iter().any(|state| state.name.text == ty) && !parser.type_names.borrow().contains(&ty);
         if is_state {
-            let problem = Diagnostic::new(Code::Syntax, field.name.at, format!("`{ty}` is a state, and no type"));
-            parser
-                .sink
-                .report(problem.help(format!("for a transition that stays there, write `{}(): {ty}`", field.name)));
+            let problem = Problem::new(Code::Syntax, field.name.at, format!("`{ty}` is a state, and no type"));
+            parser.sink.add(problem.help(format!("for a transition that stays there, write `{}(): {ty}`", field.name)));
         }
         !is_state
     });
@@ -327,8 +325,7 @@ fn check_same_inputs(name: &Name, inputs: &[FieldDecl], first: &CommandDecl) -> 
         return Ok(());
     }
 
-    let problem =
-        Diagnostic::new(Code::TypeMismatch, name.at, format!("two transitions `{name}` have different inputs"));
+    let problem = Problem::new(Code::TypeMismatch, name.at, format!("two transitions `{name}` have different inputs"));
     Err(problem.related(first.name.at, "the first one").help(format!("write `{name}({})`", expected.join(", "))).into())
 }
 

@@ -50,7 +50,7 @@ mod wire;
 
 use crate::ast::{Context, Operand};
 use crate::code::Code;
-use crate::diagnostics::{Diagnostic, Sink, Spans};
+use crate::diagnostics::{Problem, Sink, Spans};
 use crate::extras::Extras;
 use crate::ir::{Name, SpanId};
 use crate::name_map::{NameMap, NameSet};
@@ -63,7 +63,7 @@ use std::cell::{Cell, RefCell};
 pub(crate) use token::with_self_as;
 
 /// The result of a parsing function: the syntax node, or the first error in it.
-type Parsed<T> = Result<T, Box<Diagnostic>>;
+type Parsed<T> = Result<T, Box<Problem>>;
 
 /// Limit for nested brackets, negations and type arguments. It keeps the recursion within the stack.
 pub(crate) const MAX_NESTING: usize = 128;
@@ -108,7 +108,7 @@ impl Parser<'_> {
             Ok(node) => Some(node),
             Err(problem) => {
                 cursor.collect_words(&mut self.skipped_words.borrow_mut());
-                self.sink.report(*problem);
+                self.sink.add(*problem);
                 None
             }
         }
@@ -134,7 +134,7 @@ impl Parser<'_> {
 /// parsed; the sink has the reason.
 pub(crate) fn parse(tokens: TokenStream, spans: &Spans, sink: &Sink) -> Option<(Context, NameSet)> {
     if let Some(span) = first_too_deep(&tokens) {
-        sink.report(nested_too_deep(spans.add(span)));
+        sink.add(nested_too_deep(spans.add(span)));
         return None;
     }
     let parser = Parser {
@@ -157,9 +157,9 @@ pub(crate) fn parse(tokens: TokenStream, spans: &Spans, sink: &Sink) -> Option<(
     Some((context, parser.skipped_words.into_inner()))
 }
 
-fn nested_too_deep(at: SpanId) -> Diagnostic {
+fn nested_too_deep(at: SpanId) -> Problem {
     let message = format!("nested more than {MAX_NESTING} deep");
-    Diagnostic::new(Code::NestingTooDeep, at, message).help("split it up")
+    Problem::new(Code::NestingTooDeep, at, message).help("split it up")
 }
 
 /// The first bracket beyond the nesting limit. Uses an explicit stack, so that deep input cannot overflow the call stack.
@@ -183,7 +183,7 @@ fn first_too_deep(tokens: &TokenStream) -> Option<Span> {
 }
 
 /// The error for a word where one of `known` is expected.
-fn unknown_word(word: &str, at: SpanId, message: String, what: &str, known: &[&str]) -> Diagnostic {
+fn unknown_word(word: &str, at: SpanId, message: String, what: &str, known: &[&str]) -> Problem {
     let near = nearest(word, known.iter().copied());
     let help = near.map_or_else(
         || {
@@ -192,7 +192,7 @@ fn unknown_word(word: &str, at: SpanId, message: String, what: &str, known: &[&s
         },
         |near| format!("did you mean `{near}`?"),
     );
-    Diagnostic::new(Code::Syntax, at, message).help(help).replacing(near)
+    Problem::new(Code::Syntax, at, message).help(help).replacing(near)
 }
 
 /// `context name @ "version" { items }` or `machine Name @ "version" { parts }`
@@ -246,8 +246,8 @@ fn context(cursor: &mut Cursor<'_>) -> Parsed<Context> {
     context.let_uses = parser.bindings.uses.take();
     // Text after the context is an error of its own. The context stays valid.
     if !cursor.is_empty() {
-        let problem = Diagnostic::new(Code::Syntax, cursor.location(), "this follows the end of the context");
-        parser.sink.report(problem.help("one declaration holds one context"));
+        let problem = Problem::new(Code::Syntax, cursor.location(), "this follows the end of the context");
+        parser.sink.add(problem.help("one declaration holds one context"));
     }
     Ok(context)
 }

@@ -5,7 +5,7 @@ use super::literal::{literal, take_record_constant};
 use super::{Parsed, bindings, condition, unknown_word};
 use crate::ast::{Aggregate, AggregateDecl, ArithmeticDecl, Calendar, CalendarDecl, Operand, PathDecl, RecordDecl};
 use crate::code::Code;
-use crate::diagnostics::{Diagnostic, Edit};
+use crate::diagnostics::{Edit, Problem};
 use crate::ir::{Arithmetic, Name, SpanId};
 use proc_macro2::{Delimiter, Group, TokenTree};
 
@@ -62,7 +62,7 @@ fn take_operator(
         *operators += 1;
         if *operators > MAX_OPERATORS {
             let message = format!("more than {MAX_OPERATORS} operators in one value");
-            return Err(Diagnostic::new(Code::NestingTooDeep, at, message).help("split it up").into());
+            return Err(Problem::new(Code::NestingTooDeep, at, message).help("split it up").into());
         }
     }
     Ok(found)

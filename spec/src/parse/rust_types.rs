@@ -4,7 +4,7 @@ use super::cursor::Cursor;
 use super::{Parsed, Parser};
 use crate::ast::{Attributes, Context, RangeDecl, RustTypeDecl, TypeDecl, TypeDeclKind, TypeRef};
 use crate::code::Code;
-use crate::diagnostics::Diagnostic;
+use crate::diagnostics::Problem;
 use crate::internal::{KnownType, RustType, sort};
 use crate::ir::{Name, SpanId};
 use crate::spelling::quoted;
@@ -112,19 +112,19 @@ pub(super) fn rust_path(cursor: &mut Cursor<'_>) -> Parsed<Name> {
     }
 
     if !text.chars().all(|letter| letter.is_alphanumeric() || "_:<>,;()[]#".contains(letter)) {
-        let problem = Diagnostic::new(Code::Syntax, at, "a field cannot have this Rust type");
+        let problem = Problem::new(Code::Syntax, at, "a field cannot have this Rust type");
         return Err(problem.help("name an owned type; a typed row can `carry` any other value").into());
     }
     Ok(Name { text, at })
 }
 
-fn missing_example(path: &Name) -> Diagnostic {
+fn missing_example(path: &Name) -> Problem {
     let help = match path.text.trim_start_matches("::") {
         "Uuid" => "write `uuid::Uuid`, or add its JSON after `like`",
         "Decimal" => "write `rust_decimal::Decimal`, or add its JSON after `like`",
         _ => "add its JSON after `like`; a typed row can `carry` a value without JSON, such as a socket",
     };
-    Diagnostic::new(Code::Syntax, path.at, format!("a check needs an example of `{path}`")).help(help)
+    Problem::new(Code::Syntax, path.at, format!("a check needs an example of `{path}`")).help(help)
 }
 
 fn check_examples(rust: &RustType<'_>, at: SpanId) -> Parsed<()> {
@@ -140,7 +140,7 @@ fn check_examples(rust: &RustType<'_>, at: SpanId) -> Parsed<()> {
     } else {
         return Ok(());
     };
-    Err(Diagnostic::new(Code::Syntax, at, message).help(help).into())
+    Err(Problem::new(Code::Syntax, at, message).help(help).into())
 }
 
 /// Returns true if an object, a fraction or an integer beyond `Int` comes next.

@@ -5,7 +5,7 @@ use super::cursor::Cursor;
 use super::{Parsed, Parser, command, condition, entity, types};
 use crate::ast::{AssignDecl, Attributes, ConditionDecl, EffectDecl, EntityDecl, FieldDecl, FromStates, PathDecl};
 use crate::code::Code;
-use crate::diagnostics::{Diagnostic, Edit};
+use crate::diagnostics::{Edit, Problem};
 use crate::ir::Name;
 use crate::name_map::NameSet;
 use proc_macro2::Delimiter;
@@ -62,8 +62,8 @@ pub(super) fn refuse_dropped_inputs(transitions: &[Transition], machine: &Entity
             let mut namesakes = transitions.iter().filter(|other| other.name.text == transition.name.text);
             let is_field = machine.fields.iter().any(|field| field.name.text == name.text);
             if is_field && !namesakes.any(|other| other.used_inputs.contains(&name.text)) {
-                let problem = Diagnostic::new(Code::Syntax, name.at, format!("the input `{name}` is never used"));
-                parser.sink.report(problem.help("remove its type to store it in the field, or give it another name"));
+                let problem = Problem::new(Code::Syntax, name.at, format!("the input `{name}` is never used"));
+                parser.sink.add(problem.help("remove its type to store it in the field, or give it another name"));
             }
         }
     }
@@ -78,7 +78,7 @@ fn transition_name(cursor: &mut Cursor<'_>) -> Parsed<Name> {
     }
 
     if METHODS.contains(&name.as_str()) || !name.text.starts_with(char::is_alphabetic) {
-        let problem = Diagnostic::new(Code::ReservedName, name.at, format!("no transition can be called `{name}`"));
+        let problem = Problem::new(Code::ReservedName, name.at, format!("no transition can be called `{name}`"));
         let help = "choose a name that begins with a letter and is not a method of every machine";
         return Err(problem.help(help).into());
     }
@@ -102,7 +102,7 @@ fn input(cursor: &mut Cursor<'_>, machine: &EntityDecl, stored: &mut Vec<AssignD
         return Ok(FieldDecl { attributes: Attributes::default(), name, ty, optional: false, wire: None });
     }
 
-    let problem = Diagnostic::new(Code::UnknownName, name.at, format!("no field is called `{name}`"));
+    let problem = Problem::new(Code::UnknownName, name.at, format!("no field is called `{name}`"));
     Err(problem.help(format!("declare the field, or write `{name}: Type` for an input that is not stored")).into())
 }
 

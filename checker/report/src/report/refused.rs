@@ -5,8 +5,8 @@ use crate::numbers::plural;
 use crate::report::repository::path_in_repository;
 use crate::report::{Format, github, html, json, sarif};
 use crate::verdict::{Exit, Verdict};
-use selvedge_spec::Code;
 use selvedge_spec::docgen::escape::xml;
+use selvedge_spec::internal::ProblemCode;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -85,7 +85,7 @@ fn junit(errors: &[DeclarationError]) -> String {
 fn sarif_log(errors: &[DeclarationError]) -> String {
     let codes: BTreeSet<&str> = errors.iter().map(|error| error.code).collect();
     let rule = |code: &&str| {
-        let page = Code::named(code).map_or("The file cannot be read as one declaration.", Code::page);
+        let page = ProblemCode::named(code).map_or("The file cannot be read as one declaration.", ProblemCode::page);
         json!({
             "id": format!("declaration/{code}"),
             "name": code,

@@ -14,7 +14,7 @@ use super::members::Members;
 use super::scope::{BASES, GlobalScope};
 use crate::ast::{BoundDecl, BoundEntry, Context};
 use crate::code::Code;
-use crate::diagnostics::Diagnostic;
+use crate::diagnostics::Problem;
 use crate::ir::{Bound, Command, CommandId, Field, Literal, Name, SpanId, Start, System, Type, TypeKind};
 use crate::name_map::{NameMap, NameSet};
 use crate::print::Printer;
@@ -166,7 +166,7 @@ fn subject(entry: &BoundEntry) -> String {
 
 impl<'a> BoundResolver<'a> {
     fn report(&self, at: SpanId, message: String, help: &str) {
-        self.local.scope.report(Diagnostic::new(Code::BadBound, at, message).help(help));
+        self.local.scope.report(Problem::new(Code::BadBound, at, message).help(help));
     }
 
     fn type_name(&self, ty: &Type) -> String {

@@ -6,7 +6,7 @@ use crate::analysis::scope::GlobalScope;
 use crate::analysis::value_exprs::ValueResolver;
 use crate::ast::{AlsoDecl, AssignDecl, EffectDecl, OutcomeDecl};
 use crate::code::Code;
-use crate::diagnostics::Diagnostic;
+use crate::diagnostics::Problem;
 use crate::internal::initial_names;
 use crate::ir::{Effect, Emission, EntityId, MoveId, Name, SpanId};
 
@@ -92,7 +92,7 @@ fn companions(main: Option<&EffectDecl>, effects: &[EffectDecl], scope: &GlobalS
 }
 
 pub(super) fn bad_effect(scope: &GlobalScope<'_>, at: SpanId, message: String, help: &str) {
-    scope.report(Diagnostic::new(Code::BadEffect, at, message).help(help));
+    scope.report(Problem::new(Code::BadEffect, at, message).help(help));
 }
 
 /// Resolves the main effect.
@@ -140,7 +140,7 @@ pub(super) fn creation(effects: &SortedEffects<'_>, id: EntityId, local: &LocalS
         if !taken.from.iter().any(|state| entity.is_initial(*state)) {
             let message = format!("a new row is in {}, and `{name}` does not start there", initial_names(entity,));
             let help = format!("declare `initial {0}`, and write `create in {0}`", entity.state(taken.to).name);
-            local.scope.report(Diagnostic::new(Code::MoveNotFromHere, name.at, message).help(help));
+            local.scope.report(Problem::new(Code::MoveNotFromHere, name.at, message).help(help));
             return None;
         }
         taken.to

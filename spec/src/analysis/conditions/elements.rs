@@ -3,7 +3,7 @@
 use super::LocalScope;
 use crate::ast::{Aggregate, AggregateDecl, ConditionDecl, Operand, PathDecl, Quantifier};
 use crate::code::Code;
-use crate::diagnostics::Diagnostic;
+use crate::diagnostics::Problem;
 use crate::internal::RustType;
 use crate::ir::{Comparison, Elements, Expr, Field, ListQuery, Name, Path, SpanId, Type};
 use selvedge_core::internal::Binder;
@@ -81,7 +81,7 @@ impl LocalScope<'_> {
     /// Resolves `count(...)` or `sum(...)`, the latter with the type of its values.
     pub(super) fn number_over_elements(&self, decl: &AggregateDecl) -> Option<(Expr, Option<Type>)> {
         if decl.function == Aggregate::Unique {
-            let problem = Diagnostic::new(Code::TypeMismatch, decl.at, "`unique` goes over rows, not over a list");
+            let problem = Problem::new(Code::TypeMismatch, decl.at, "`unique` goes over rows, not over a list");
             self.report(problem.help("declare a `Set`, or compare a `count(...)` of equal elements with 1"));
             return None;
         }

@@ -1,0 +1,43 @@
+//! Reads a declaration: the parser, and then the analysis.
+
+use crate::diagnostics::{Problem, Sink, Spans};
+use crate::extras::Extras;
+use crate::references::References;
+use crate::{Analysis, analysis, ast, parse};
+use proc_macro2::TokenStream;
+
+/// The result of reading a declaration, with all that the released [`Analysis`] has no field for.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct Examined {
+    /// The part that programs get.
+    pub analysis: Analysis,
+    /// The facts that the system does not have.
+    pub extras: Extras,
+    /// The problems from which the diagnostics of the analysis are derived.
+    pub problems: Vec<Problem>,
+}
+
+/// Parses and checks a declaration. `is_expanded` tells that Rust is made of it, in which its names must not collide.
+#[must_use]
+pub fn examine(tokens: TokenStream, is_expanded: bool) -> Examined {
+    let spans = Spans::default();
+    let sink = Sink::default();
+    let parsed = parse::parse(tokens, &spans, &sink);
+    let extras = parsed.as_ref().map(|(context, _)| context.extras.clone()).unwrap_or_default();
+    let let_uses = parsed.as_ref().map(|(context, _)| context.let_uses.clone()).unwrap_or_default();
+    let checked = parsed.map(|(context, skipped_words)| analysis::check(&context, skipped_words, &sink, is_expanded));
+    let (system, uses) = match checked {
+        Some((system, references)) => (Some(system), references),
+        None => (None, References::default()),
+    };
+
+    let mut problems = sink.into_problems();
+    ast::LetUse::relocate(&let_uses, &mut problems, &spans);
+    problems.sort_by_cached_key(|problem| spans.position(problem.at));
+    // An error in a constant is found again wherever the constant is used.
+    problems.dedup_by(|later, first| (later.at, &later.message) == (first.at, &first.message));
+
+    let diagnostics = problems.iter().map(Problem::released).collect();
+    Examined { analysis: Analysis { system, spans, uses, diagnostics }, extras, problems }
+}
