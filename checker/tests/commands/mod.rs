@@ -1,5 +1,6 @@
 //! The commands as a user runs them, each with a transcript of its output and exit code.
 
+mod added_codes;
 mod advice;
 mod answer_first;
 mod conform;
@@ -21,6 +22,7 @@ mod machines;
 mod migrate;
 mod no_target;
 mod released;
+mod rust_values;
 mod shell;
 pub(crate) mod support;
 mod trace;

@@ -2,10 +2,10 @@
 
 use super::cursor::Cursor;
 use super::{Parsed, Parser};
-use crate::ast::{Attributes, Context, RangeDecl, TypeDecl, TypeDeclKind, TypeRef};
+use crate::ast::{Attributes, Context, RangeDecl, RustTypeDecl, TypeDecl, TypeDeclKind, TypeRef};
 use crate::code::Code;
-use crate::diagnostics::Diagnostic;
-use crate::internal::{RustType, sort};
+use crate::diagnostics::Problem;
+use crate::internal::{KnownType, RustType, sort};
 use crate::ir::{Name, SpanId};
 use crate::spelling::quoted;
 use proc_macro2::{Delimiter, TokenTree};
@@ -44,7 +44,7 @@ impl Parser<'_> {
             let range = range.map(|(low, high)| RangeDecl { at: name.at, low, high, is_duration: false });
             let kind = TypeDeclKind::Newtype(named_type("Int", name.at), range);
             context.extras.rust_integers.push(name.text.clone());
-            context.types.push(TypeDecl { attributes: Attributes::default(), name, kind });
+            context.types.push(TypeDecl { attributes: Attributes::default(), name, kind, rust: None });
         }
     }
 }
@@ -55,7 +55,7 @@ pub(super) fn named_type(name: &str, at: SpanId) -> TypeRef {
 }
 
 /// `type Name = path::Type;` or `type Name = path::Type like "example", "example";`
-pub(super) fn rust_type(cursor: &mut Cursor<'_>, mut attributes: Attributes, context: &mut Context) -> Parsed<()> {
+pub(super) fn rust_type(cursor: &mut Cursor<'_>, attributes: Attributes, context: &mut Context) -> Parsed<()> {
     let name = cursor.name("a type")?;
     cursor.punct("=")?;
     let path = rust_path(cursor)?;
@@ -69,8 +69,9 @@ pub(super) fn rust_type(cursor: &mut Cursor<'_>, mut attributes: Attributes, con
 
     let mut rust = RustType { path: &path.text, examples: declared.iter().map(String::as_str).collect() };
     if declared.is_empty() {
-        rust.examples = known_examples(&path)?.to_vec();
-        if !matches!(rust.path, "f32" | "f64") {
+        let known = KnownType::of_path(rust.path).ok_or_else(|| missing_example(&path))?;
+        rust.examples = known.examples().to_vec();
+        if known.is_infallible() {
             context.extras.infallible_types.push(name.text.clone());
         }
     }
@@ -81,8 +82,9 @@ pub(super) fn rust_type(cursor: &mut Cursor<'_>, mut attributes: Attributes, con
     } else {
         TypeDeclKind::External(path.text.clone())
     };
-    format!("{}\n\n{rust}", attributes.docs).trim_start().clone_into(&mut attributes.docs);
-    context.types.push(TypeDecl { attributes, name, kind });
+    let examples = rust.examples.iter().map(|example| (*example).to_owned()).collect();
+    let rust = Some(RustTypeDecl { path: path.text, examples });
+    context.types.push(TypeDecl { attributes, name, kind, rust });
     Ok(())
 }
 
@@ -110,29 +112,19 @@ pub(super) fn rust_path(cursor: &mut Cursor<'_>) -> Parsed<Name> {
     }
 
     if !text.chars().all(|letter| letter.is_alphanumeric() || "_:<>,;()[]#".contains(letter)) {
-        let problem = Diagnostic::new(Code::Syntax, at, "a field cannot have this Rust type");
+        let problem = Problem::new(Code::Syntax, at, "a field cannot have this Rust type");
         return Err(problem.help("name an owned type; a typed row can `carry` any other value").into());
     }
     Ok(Name { text, at })
 }
 
-/// The examples of a type whose JSON is well known. A check of the generated code decodes them.
-fn known_examples(path: &Name) -> Parsed<&'static [&'static str]> {
-    Ok(match path.text.trim_start_matches("::") {
-        "uuid::Uuid" => &["\"00000000-0000-4000-8000-0000000#####\""],
-        "rust_decimal::Decimal" => &["\"0.50\"", "\"-12\""],
-        "f32" | "f64" => &["0.5", "-12.25"],
-        "u64" | "usize" => &["1", "2"],
-        other => {
-            let message = format!("a check needs an example of `{path}`");
-            let help = match other {
-                "Uuid" => "write `uuid::Uuid`, or add its JSON after `like`",
-                "Decimal" => "write `rust_decimal::Decimal`, or add its JSON after `like`",
-                _ => "add its JSON after `like`; a typed row can `carry` a value without JSON, such as a socket",
-            };
-            return Err(Diagnostic::new(Code::Syntax, path.at, message).help(help).into());
-        }
-    })
+fn missing_example(path: &Name) -> Problem {
+    let help = match path.text.trim_start_matches("::") {
+        "Uuid" => "write `uuid::Uuid`, or add its JSON after `like`",
+        "Decimal" => "write `rust_decimal::Decimal`, or add its JSON after `like`",
+        _ => "add its JSON after `like`; a typed row can `carry` a value without JSON, such as a socket",
+    };
+    Problem::new(Code::Syntax, path.at, format!("a check needs an example of `{path}`")).help(help)
 }
 
 fn check_examples(rust: &RustType<'_>, at: SpanId) -> Parsed<()> {
@@ -148,7 +140,7 @@ fn check_examples(rust: &RustType<'_>, at: SpanId) -> Parsed<()> {
     } else {
         return Ok(());
     };
-    Err(Diagnostic::new(Code::Syntax, at, message).help(help).into())
+    Err(Problem::new(Code::Syntax, at, message).help(help).into())
 }
 
 /// Returns true if an object, a fraction or an integer beyond `Int` comes next.
