@@ -54,7 +54,7 @@ fn every_made_value_is_legal() {
         for value in values {
             assert!(admits(&system, &ty, &value), "{types} {value:?}");
             assert_eq!(doubts(&system, &ty, &value), [], "{types}");
-            assert_eq!(decode_value(&system, &ty, &encode_value(&system, &ty, &value)).ok(), Some(value), "{types}");
+            assert_eq!(decode_value(&system, &ty, encode_value(&system, &ty, &value)).ok(), Some(value), "{types}");
         }
     }
 }

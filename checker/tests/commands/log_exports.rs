@@ -3,6 +3,7 @@
 use super::log_cases::assert_exit;
 use fastrand::Rng;
 use roxmltree::{Document, ParsingOptions};
+use selvedge_tests::scaled;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 

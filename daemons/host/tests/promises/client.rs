@@ -4,7 +4,7 @@ use crate::http::client::{Client, until};
 use crate::http::place::{Place, Running, server, version};
 use crate::support::{create_body, spec};
 use fastrand::Rng;
-use selvedge_tests::{first_seed, need};
+use selvedge_tests::{first_seed, need, scaled};
 use std::collections::BTreeMap;
 use std::sync::Mutex;
 use std::time::Duration;

@@ -102,14 +102,13 @@ impl<'a> RustType<'a> {
     pub fn legality(&self, entering: Entering<'_>) -> Legality {
         match entering {
             Entering::AnyOf(Some(other)) if other.path == self.path => Legality::Legal,
-            // Some of these values may be illegal, but a database need not have them.
-            Entering::AnyOf(_) => Legality::Unknown,
             // The wrapper refuses it, whatever the type says.
             Entering::Json("null") => Legality::Illegal,
             Entering::Json(json) if let Some(known) = self.known() => known.legality(json),
             // The author vouches for the examples, and each check of the generated code decodes them.
             Entering::Json(json) if self.is_example(json) => Legality::Legal,
-            Entering::Json(_) => Legality::Unknown,
+            // Some values of another type may be illegal, but a database need not have them.
+            Entering::AnyOf(_) | Entering::Json(_) => Legality::Unknown,
         }
     }
 
